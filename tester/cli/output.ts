@@ -7,7 +7,6 @@ import { machineSentence, withFile } from "../base/machine-error";
 import type { SuiteResult } from "../run/result";
 import {
   allLabsAbout,
-  electiveLabs,
   isOnline,
   labsAbout,
   pointsElsewhere,
@@ -61,7 +60,6 @@ export function terminalReport(impl: string, choice: ReportChoice, screen?: Scre
     numbers: numbersIn(edition),
     hiddenPoints: pointsElsewhere,
     beyond: (lab) => testsBeyond(lab).map(({ name }) => name),
-    mayRename: (lab) => edition !== undefined && electiveLabs().includes(lab),
     isOnline,
     progress: progressOn(process.stderr),
     failures: {

@@ -15,9 +15,19 @@ const WHY = "This run's seed is hidden, and so is everything that the program pr
  * seed is hidden. A hidden seed that happens to be that small is harmless to show.
  */
 export function failedOnHiddenSeed({ failure, seedsPlanned }: Pick<TestGrade, "failure" | "seedsPlanned">): boolean {
-  if (failure === undefined) return false;
-  const seed = parseToken(failure.token)?.seed;
-  return failure.token === HIDDEN_TOKEN || (seed !== undefined && seed > seedsPlanned);
+  return failure !== undefined && isHiddenToken(failure.token, seedsPlanned);
+}
+
+function isHiddenToken(token: string, seedsPlanned: number): boolean {
+  const seed = parseToken(token)?.seed;
+  return token === HIDDEN_TOKEN || (seed !== undefined && seed > seedsPlanned);
+}
+
+/** Drops the warnings and the missed goals of hidden runs, since a program controls their text. */
+function withPublicRemarks({ warnings = [], notExercised, ...test }: TestGrade): TestGrade {
+  const open = warnings.filter(({ token }) => !isHiddenToken(token, test.seedsPlanned));
+  const isPublic = test.openSeeds?.planned === test.seedsPlanned;
+  return { ...test, ...(open.length > 0 && { warnings: open }), ...(isPublic && notExercised && { notExercised }) };
 }
 
 /**
@@ -26,7 +36,7 @@ export function failedOnHiddenSeed({ failure, seedsPlanned }: Pick<TestGrade, "f
  */
 export function forStudents(grade: Grade): Grade {
   // Drop the coverage statistics too, because a program could leak the seed through them.
-  const labs = grade.labs.map(({ thoroughness, ...lab }) => lab);
+  const labs = grade.labs.map(({ thoroughness, ...lab }) => ({ ...lab, tests: lab.tests.map(withPublicRemarks) }));
   return withholdRuns({ ...grade, labs }, failedOnHiddenSeed);
 }
 

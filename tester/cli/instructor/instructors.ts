@@ -229,7 +229,7 @@ function addBundleCommand(raftlab: Command): void {
     .argument("<zip>", "file to write")
     .option("--labs <labs>", LABS)
     .option("--salt <text>", SALT)
-    .option("--seeds <n>", 'seeds per test: a number, or "grade" to use the grade tier\'s count', "5")
+    .option("--seeds <n>", 'seeds per test: a number, or "grade" for as many as the test needs', "grade")
     .option("--credit <what>", CREDIT)
     .option("--safety-cap <points>", SAFETY_CAP)
     .option("--replica <file>", REPLICA)

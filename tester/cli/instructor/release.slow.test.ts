@@ -29,7 +29,6 @@ function kitText(path: string): string {
   return readFileSync(join(kitRoot(), path), "utf8");
 }
 
-const SEEDS = "tester/course/grade-seeds.json";
 const ADDED = {
   "labs/2a/hidden/xyzzy-test.ts": scenarioText("TITLE", 5, 'import { TITLE } from "./xyzzy-helper";'),
   "labs/2a/hidden/xyzzy-helper.ts": 'export const TITLE = "Xyzzy elects";',
@@ -38,7 +37,6 @@ const ADDED = {
   "labs/9z/lab.ts": 'import { lab } from "raftlab/kit";\nexport default lab({ title: "a ninth lab" });',
   "labs/9z/scenarios/only.ts": scenarioText('"the only test"', 1),
   "raftlab.config.ts": kitText("raftlab.config.ts").replace("= {};", '= { "2a/xyzzy-test": { grade: 2 } }; // xyzzy'),
-  [SEEDS]: kitText(SEEDS).replace("{", '{ "2a/xyzzy-test": 9,'),
 };
 
 const kit = folderWith({});

@@ -1,4 +1,4 @@
-/** Marks record whether a scenario reached the situations it aimed for. They aren't in the trace and affect no verdict. */
+/** Marks record whether the steps toward a scenario's goals worked. They aren't in the trace and affect no verdict. */
 
 export const MARKS_MAX = 200;
 export const MARK_CHARS_MAX = 200;

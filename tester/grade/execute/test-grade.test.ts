@@ -69,11 +69,10 @@ test("a test that never started has no verdict", () => {
   });
 });
 
-test("a grade keeps each line's first warning, and none from a hidden seed", () => {
+test("a grade keeps each line's first warning", () => {
   const runs = [
     [1, 30],
     [2, 30],
-    [7_654_321, 40],
   ].map(([seed, line]) =>
     outcomeWith({ seed, token: `2a/x/${seed}`, warnings: [{ file: "raft.go", line, text: "It leaks." }] }),
   );
@@ -81,5 +80,5 @@ test("a grade keeps each line's first warning, and none from a hidden seed", () 
     earned: resultWith(runs).points,
     warnings: [{ file: "raft.go", line: 30, text: "It leaks.", token: "2a/x/1" }],
   });
-  expect(testGrade(resultWith(runs.slice(2)), planOf("all"), undefined)).not.toHaveProperty("warnings");
+  expect(testGrade(resultWith([outcomeWith({})]), planOf("all"), undefined)).not.toHaveProperty("warnings");
 });

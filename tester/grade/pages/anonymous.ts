@@ -28,7 +28,8 @@ export function withoutNames(grades: readonly Grade[]): Grade[] {
   }));
 }
 
-/** Removes compiler errors and reasons, because they quote code and name files. */
+/** Removes compiler errors, reasons and missed goals, because they quote code and name files. */
 function withoutReasons({ because, ...lab }: LabGrade): LabGrade {
-  return { ...lab, problems: [], ...(lab.status === "not-run" ? { because } : {}) };
+  const tests = lab.tests.map(({ notExercised, ...test }) => test);
+  return { ...lab, tests, problems: [], ...(lab.status === "not-run" ? { because } : {}) };
 }

@@ -8,6 +8,7 @@ import { adjustmentsSection } from "./sections/adjustments-section";
 import { attentionSection } from "./sections/attention-section";
 import { causesSection } from "./sections/causes-section";
 import { clustersOf, lawsOf } from "./failure-clusters";
+import { goalsSection } from "./sections/goals-section";
 import { headlineOf } from "./headline";
 import { heatSection } from "./sections/heat-section";
 import { leftOutSection } from "./sections/left-out-section";
@@ -34,6 +35,7 @@ const SECTIONS = {
   causes: "Mistakes",
   tests: "Tests",
   laws: "Laws",
+  goals: "Not exercised",
   heat: "Heat map",
   submissions: "Submissions",
   "left-out": "Missing results",
@@ -63,6 +65,7 @@ export function classPage(
     causesSection(clusters, { grades, implOf }),
     testsSection(tests),
     lawsSection(lawsOf(grades)),
+    goalsSection(grades),
     heatSection(grades.length, tests),
     reference,
     leftOutSection(grades),

@@ -193,11 +193,13 @@ function otherTest(lab: LabGrade, test: TestGrade, options: StudentPageOptions):
 function seedsWords(test: TestGrade): string {
   const { verdict, seedsRun, seedsPassed, seedsPlanned } = test;
   if (isMasked(test)) return "not shown";
-  if (verdict === "pass") return `all ${seedsPlanned} passed`;
+  if (test.notExercised !== undefined) return `${seedsPassed} passed; not exercised: ${test.notExercised.join("; ")}`;
+  if (verdict === "pass") return seedsPlanned === 1 ? "1 passed" : `all ${seedsPlanned} passed`;
   if (keepsPoints(test))
     return `${seedsRun} run; the test keeps its points, because only an audit or a run with random faults failed`;
   if (seedsPassed === seedsRun) return `${seedsRun} of ${seedsPlanned} run`;
-  if (seedsPassed === seedsRun - 1) return `stopped at seed ${seedsRun} of ${seedsPlanned}`;
+  if (seedsPassed === seedsRun - 1 && test.seedsMax === undefined)
+    return `stopped at seed ${seedsRun} of ${seedsPlanned}`;
   return `${seedsPassed} of ${seedsPlanned} passed`;
 }
 

@@ -1,8 +1,7 @@
 import type { Mark } from "../../engine/cluster/marks";
 import type { RunOutcome } from "../../run/outcome";
-import { marksText } from "./marks";
+import { marksText, notExercisedLines } from "./marks";
 import { paintFor } from "./paint";
-import { missedLines } from "./summary";
 
 const runs = (...each: (Mark[] | undefined)[]): RunOutcome[] => each.map((marks) => ({ marks }) as RunOutcome);
 const plain = paintFor(false);
@@ -19,7 +18,7 @@ test("marks are totaled per test, and those never reached are flagged", () => {
     { lab: "2c", scenario: "steered", runs: runs([held, odd], undefined, [held]) },
   ];
   expect(marksText(results, plain, 80).split("\n")).toEqual([
-    "How often each test step reached its goal (a miss costs no points):",
+    "How often each goal and each step was reached (a miss costs no points):",
     "2c/steered, 3 runs",
     "        2 of 4  a vote is held",
     "    never in 1  the voter crashes\\nbetween two saves, while its answer is still",
@@ -33,15 +32,14 @@ test("prints a short message if no test recorded marks", () => {
   );
 });
 
-test("the summary counts the passed tests that never reached a step, if the program may rename its messages", () => {
-  const held = (reached: number) => [{ name: "the install is held", reached, missed: 1 - reached }];
+test("the summary names the goals that no run of a passing test reached", () => {
+  const tried = (...each: boolean[]) =>
+    each.map((isReached) => ({ goals: [{ name: "a duel", isReached }] }) as RunOutcome);
   const results = [
-    { lab: "5a", verdict: "pass", runs: runs(held(0), held(0)) },
-    { lab: "5a", verdict: "pass", runs: runs(held(0), held(1)) },
-    { lab: "5a", verdict: "fail", runs: runs(held(0)) },
-    { lab: "2a", verdict: "pass", runs: runs(held(0)) },
+    { lab: "2c", scenario: "never", verdict: "pass", runs: tried(false, false) },
+    { lab: "2c", scenario: "later", verdict: "pass", runs: tried(false, true) },
+    { lab: "2c", scenario: "failed", verdict: "fail", runs: tried(false) },
   ] as const;
-  expect(missedLines(results, { mayRename: (lab) => lab === "5a" })).toEqual([
-    "1 test passed, but missed a step and checked less than usual. See --marks.",
-  ]);
+  expect(notExercisedLines(results, 80).slice(1)).toEqual(["  2c/never: a duel"]);
+  expect(marksText(results, plain, 80)).toContain("1 of 2  goal: a duel");
 });

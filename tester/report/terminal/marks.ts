@@ -1,12 +1,43 @@
-/** Formats the table of `raftlab test --marks`, which shows how often each step of a test reached its goal. */
+/** Reports the goals that tests missed, and the table of `raftlab test --marks` with all goals and the steps toward them. */
 import { counted } from "../../base/text/counted";
 import { aligned, line, paragraph, shownLine, type Shown } from "../../base/text/shown";
 import { marksOfRuns, type Mark } from "../../engine/cluster/marks";
+import { notExercisedIn } from "../../run/order/schedule";
+import type { RunOutcome } from "../../run/outcome";
 import type { ScenarioResult } from "../../run/result";
 import { hung } from "./fitted";
 import type { Paint } from "./paint";
 
 const COUNTS_WIDTH = 14;
+
+/** The summary names this many missed goals, and counts the rest. */
+const MISSED_MAX = 3;
+
+/** Lists the goals that passing tests never reached. */
+export function notExercisedLines(
+  results: readonly Pick<ScenarioResult, "lab" | "scenario" | "verdict" | "runs">[],
+  width: number,
+): Shown[] {
+  const missed = results
+    .filter(({ verdict }) => verdict === "pass")
+    .flatMap(({ lab, scenario, runs }) => notExercisedIn(runs).map((goal) => shownLine(`${lab}/${scenario}: ${goal}`)));
+  if (missed.length === 0) return [];
+  return [
+    line`Not exercised (these situations never arose, which costs no points):`,
+    ...missed.slice(0, MISSED_MAX).map((each) => hung(line`  ${each}`, width, 4)),
+    ...(missed.length > MISSED_MAX ? [line`  and ${missed.length - MISSED_MAX} more; --marks lists them`] : []),
+  ];
+}
+
+function goalsAndSteps({ goals = [], auditGoals = [], marks = [] }: RunOutcome): { marks: Mark[] } {
+  // An audit has too many goals to list those that it reached.
+  const listed = [...goals, ...auditGoals.filter(({ isReached }) => !isReached)].map(({ name, isReached }) => ({
+    name: `goal: ${name}`,
+    reached: Number(isReached),
+    missed: Number(!isReached),
+  }));
+  return { marks: [...listed, ...marks] };
+}
 
 function markLine({ name, reached, missed }: Mark, paint: Paint, width: number): Shown {
   const counts = aligned(
@@ -23,11 +54,14 @@ export function marksText(
   width: number,
 ): Shown {
   const tests = results.flatMap(({ lab, scenario, runs }) => {
-    const marks = marksOfRuns(runs).map((mark) => markLine(mark, paint, width));
+    const marks = marksOfRuns(runs.map(goalsAndSteps)).map((mark) => markLine(mark, paint, width));
     return marks.length === 0
       ? []
       : [line`${shownLine(`${lab}/${scenario}`)}, ${counted(runs.length, "run")}`, ...marks];
   });
   if (tests.length === 0) return line`These tests recorded no marks.`;
-  return paragraph([paint.strong(line`How often each test step reached its goal (a miss costs no points):`), ...tests]);
+  return paragraph([
+    paint.strong(line`How often each goal and each step was reached (a miss costs no points):`),
+    ...tests,
+  ]);
 }

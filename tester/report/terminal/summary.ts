@@ -3,7 +3,6 @@ import { counted } from "../../base/text/counted";
 import { LAB_POINTS } from "../../course/added";
 import { isOwnResult } from "../../course/own-scenario";
 import { courseSafetyCap } from "../../course/registry";
-import { marksOfRuns } from "../../engine/cluster/marks";
 import type { Verdict } from "../../run/outcome";
 import { scoreOf, whyCapped, type PartScore } from "../../run/points";
 import type { ScenarioResult, SuiteResult } from "../../run/result";
@@ -11,6 +10,7 @@ import { fixed, joined, line, paragraph, shown, shownLine, type Shown } from "..
 import { isStuck } from "../../run/order/early-stop";
 import { testCommand } from "../run-commands";
 import { fitted } from "./fitted";
+import { notExercisedLines } from "./marks";
 import { clipped } from "./rows";
 import { WIDTH } from "./width";
 import { labName, labTitle, type Numbers } from "./test-lines";
@@ -36,8 +36,6 @@ export interface SummaryOptions {
   hiddenPoints?: ((lab: string) => number) | undefined;
   /** Returns the names of a lab part's optional tests, which check more than the student's course requires. */
   beyond?: ((lab: string) => readonly string[]) | undefined;
-  /** Whether a program may rename messages that the lab part's tests look for. If it does, a test can miss one of its steps. */
-  mayRename?: ((lab: string) => boolean) | undefined;
 }
 
 /** Returns each lab part's score, in the order in which the parts were run. */
@@ -83,18 +81,6 @@ function beyondLines({ scenarios }: SuiteResult, scores: readonly LabScore[], op
   const left = scores.filter((score) => isWhole(score, options)).flatMap(({ lab }) => options.beyond?.(lab) ?? []);
   if (ran.length > 0 || left.length === 0) return countLines(line`Beyond your course`, ran, options.paint);
   return [line`Not run: ${counted(left.length, "test")} beyond your course (use BEYOND=1 or --beyond)`];
-}
-
-/** Counts the tests that passed although one of their steps never reached its goal in any run. */
-export function missedLines(
-  scenarios: readonly Pick<ScenarioResult, "lab" | "verdict" | "runs">[],
-  { mayRename }: Pick<SummaryOptions, "mayRename">,
-): Shown[] {
-  const passed = scenarios.filter(({ lab, verdict }) => verdict === "pass" && mayRename?.(lab));
-  const { length } = passed.filter(({ runs }) => marksOfRuns(runs).some(({ reached }) => reached === 0));
-  return length === 0
-    ? []
-    : [line`${counted(length, "test")} passed, but missed a step and checked less than usual. See --marks.`];
 }
 
 function isWhole({ lab, points }: LabScore, { hiddenPoints }: SummaryOptions): boolean {
@@ -156,7 +142,7 @@ export function summaryText(suite: SuiteResult, options: SummaryOptions): Shown 
   const scores = labScores(counting);
   const lines = scores.map((score) => pointsLine(score, counting, options));
   lines.push(...scores.flatMap(({ lab }) => hiddenLines(lab, options.hiddenPoints?.(lab))));
-  lines.push(...beyondLines(suite, scores, options), ...missedLines(scenarios, options));
+  lines.push(...beyondLines(suite, scores, options), ...notExercisedLines(scenarios, width));
   lines.push(...countLines(line`Your scenarios`, scenarios.filter(isOwnResult), paint));
   const runs = scenarios.flatMap((each) => each.runs).reduce((sum, { followUps = 0 }) => sum + 1 + followUps, 0);
   const ending = suite.isInterrupted ? ", stopped early" : "";

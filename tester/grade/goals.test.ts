@@ -1,0 +1,86 @@
+/** Tests how a grade spends its runs on a test with goals, from the plan to the pages. */
+import { planObjection } from "./execute/plan-objection";
+import { itemsOf } from "./formats/item";
+import { gradeWith } from "./grade.fixture";
+import { failedOnHiddenSeed, forStudents } from "./hidden-run";
+import { withoutNames } from "./pages/anonymous";
+import { goalsSection } from "./pages/sections/goals-section";
+import { planHash, planLabs, type SeedPlan } from "./plan";
+import { played, type Ending } from "./played.fixture";
+import { gradesFileSchema } from "./result";
+
+const TEST = { lab: "2a", name: "duel", title: "a duel", points: 10, goals: ["election"] };
+const SALTED = { key: Buffer.from("a key") };
+const WITHHELD = { ...SALTED, runsPublicSeed: true };
+const [HIT, MISS] = ["reaches its goal", "misses its goal"] as const;
+
+function graded(seeds: SeedPlan, endings: Ending[]) {
+  const [plan] = planLabs([TEST], seeds, "all", 80);
+  const lab = played(plan, (_, position) => endings[position]);
+  const grade = gradeWith([lab], { submission: "<ada>" });
+  expect(planObjection(lab, plan)).toBeUndefined();
+  gradesFileSchema.parse({ format: "raftlab/grades/1", grades: [grade] });
+  return { grade, result: lab.tests[0] };
+}
+
+test.each<[string, SeedPlan, Ending[], number]>([
+  ["the first run reaches it", {}, [HIT], 10],
+  ["the third run reaches it", {}, [MISS, MISS, HIT], 10],
+  ["no run reaches it", {}, [MISS, MISS, MISS, MISS], 10],
+  ["a retry fails", {}, [MISS, "slow"], 0],
+  ["a run has no verdict", {}, [MISS, "unknown"], 0],
+  ["a hidden run reaches it", SALTED, [HIT], 10],
+  ["no hidden run reaches it", SALTED, [MISS, MISS, MISS, MISS], 10],
+  ["the public run doesn't make up for a hidden one", SALTED, ["slow", HIT], 0],
+  ["a hidden audit fails", SALTED, ["audit fails", MISS], 10],
+  ["only the public run has reached it at first", WITHHELD, [HIT, MISS, HIT], 10],
+  ["the public run fails", WITHHELD, ["slow"], 0],
+])("a test takes exactly the runs that its goal needs: %s", (_, seeds, endings, earned) => {
+  expect(graded(seeds, endings).result).toMatchObject({ seedsRun: endings.length, earned });
+});
+
+test("a retry that runs out of time leaves the test undecided", () => {
+  expect(graded({}, [MISS, "missing"]).result).toMatchObject({ verdict: "unknown", earned: 0 });
+});
+
+test("after a hidden failure, the student gets the public run if that fails too", () => {
+  expect(graded(SALTED, ["slow", "slow"]).result.failure!.token).toBe("2a/duel/1");
+  expect(failedOnHiddenSeed(graded(SALTED, ["slow", HIT]).result)).toBe(true);
+});
+
+test("a withheld result shows the public run, whatever the hidden one did", () => {
+  for (const hidden of [HIT, "slow"] as const)
+    expect(itemsOf(graded(WITHHELD, [HIT, hidden]).grade)[0].open).toMatchObject({ status: "passed" });
+});
+
+test.each([
+  ["--seeds", TEST, { count: 3 }, "all", 3],
+  ["a course's own count", { ...TEST, grade: 7 }, {}, "all", 7],
+  ["a test without goals", { ...TEST, goals: [] }, {}, "all", 20],
+  ["partial credit", TEST, {}, "fraction", 4],
+] as const)("with %s, all seeds run", (_, test, seeds, credit, count) => {
+  expect(played(planLabs([test], seeds, credit)[0], () => HIT).tests[0].seedsRun).toBe(count);
+});
+
+test("plans with the same seeds but other runs have other hashes", () => {
+  const plans = [{}, { count: 4 }, SALTED, WITHHELD].map((seeds) => planLabs([TEST], seeds, "all")[0]);
+  expect(new Set(plans.map(planHash)).size).toBe(4);
+});
+
+test("the class report lists a goal only if no run reached it", () => {
+  expect(goalsSection([graded({}, [MISS, HIT]).grade])).toBe("");
+  expect(goalsSection([graded({}, [MISS, MISS, MISS, MISS]).grade])).toMatch(/2a\/duel.*a duel.*&#60;ada&#62;/);
+});
+
+test("students don't learn what hidden runs missed or warned of", () => {
+  const [open, hidden] = [{}, SALTED].map((seeds) => graded(seeds, [MISS, MISS, MISS, MISS]));
+  hidden.result.warnings = [1, 7_654_321].map((seed) => ({
+    file: "a.go",
+    line: 1,
+    text: "",
+    token: `2a/duel/${seed}`,
+  }));
+  expect(JSON.stringify(forStudents(open.grade))).toContain("notExercised");
+  expect(JSON.stringify([forStudents(hidden.grade), withoutNames([open.grade])])).not.toMatch(/notExercised|7654321/);
+  expect(forStudents(hidden.grade).labs[0].tests[0].warnings).toHaveLength(1);
+});
