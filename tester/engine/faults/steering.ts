@@ -10,7 +10,7 @@ import type { Message } from "../net/message";
 import { canonicalOf } from "../trace/canonical";
 import type { NodeId } from "../trace/event";
 
-/** The number of attempts that `elect` makes before it gives up. */
+/** The number of elections that a server may lose before it gets time to catch up. */
 const ATTEMPTS = 4;
 
 /** A server that receives no messages starts an election within this time. */
@@ -30,39 +30,69 @@ export function isUnasked({ isAnswer }: Message): boolean {
   return !isAnswer;
 }
 
-/** Tries to make `wanted` the leader by pausing the others until its election timer expires. Returns whether that worked. */
+/**
+ * Tries to make `wanted` the leader, and returns whether that worked. If the others refuse it, it gets time to catch up on its
+ * log before a second try.
+ */
 export async function elect(cluster: Cluster, wanted: NodeId): Promise<boolean> {
-  const others = cluster.except(wanted);
   const leads = (): boolean => cluster.server(wanted).isLeader;
   await untilNotDeposed(cluster, wanted);
-  let isPreVote = false;
-  for (let attempt = 0; attempt < ATTEMPTS && !isPreVote && !leads(); attempt++) {
-    const { term } = cluster.server(wanted);
-    for (const other of others) cluster.pause(other);
-    await untilItAsks(cluster, wanted);
-    await cluster.sleep(ARRIVAL_MS);
-    for (const other of others) cluster.resume(other);
-    isPreVote = cluster.server(wanted).term === term;
-    await (isPreVote ? electWithPreVote(cluster, wanted) : cluster.waitUpTo(SAVED_MS, leads));
+  await campaign(cluster, wanted);
+  if (!leads() && engineOf(cluster).reachesMajority(wanted)) {
+    await cluster.waitUpTo(CATCH_UP_MS, leads);
+    await campaign(cluster, wanted);
   }
   await cluster.sleep(5);
   return cluster.mark("the chosen server is elected", leads());
 }
 
-/**
- * Elects `wanted` in a program that uses PreVote. Pausing the other servers doesn't work: once resumed, they may reject its
- * pre-votes and win an election themselves. Instead, the requests that they initiate are dropped. If the first try fails,
- * `wanted` gets time to catch up on its log before a second.
- */
-async function electWithPreVote(cluster: Cluster, wanted: NodeId): Promise<void> {
+/** Pauses the others until the election timer of `wanted` expires, so that it asks first. */
+async function campaign(cluster: Cluster, wanted: NodeId): Promise<void> {
+  const others = cluster.except(wanted);
   const leads = (): boolean => cluster.server(wanted).isLeader;
-  for (const catchUpMs of [0, CATCH_UP_MS]) {
-    await cluster.waitUpTo(catchUpMs, leads);
-    if (leads()) return;
-    const requests = cluster.hold({ from: cluster.except(wanted), where: isUnasked });
-    await cluster.waitUpTo(CAMPAIGN_WITHIN_MS, leads);
-    requests.drop();
+  for (let attempt = 0; attempt < ATTEMPTS && !leads(); attempt++) {
+    const { term } = cluster.server(wanted);
+    for (const other of others) cluster.pause(other);
+    await untilItAsks(cluster, wanted);
+    await cluster.sleep(ARRIVAL_MS);
+    for (const other of others) cluster.resume(other);
+    if (cluster.server(wanted).term === term) return campaignWithPreVote(cluster, wanted);
+    await cluster.waitUpTo(SAVED_MS, leads);
   }
+}
+
+/**
+ * With PreVote, pausing the others isn't enough: once resumed, they may reject the pre-votes and win an election themselves. So
+ * the requests that they initiate are dropped. A deposed leader's requests pass, since only the answers make it step down.
+ */
+async function campaignWithPreVote(cluster: Cluster, wanted: NodeId): Promise<void> {
+  const candidate = cluster.server(wanted);
+  const isDeposed = (id: NodeId): boolean => cluster.server(id).isLeader && cluster.server(id).term < candidate.term;
+  const others = cluster.except(wanted);
+  const requests = cluster.hold({ from: others, where: (message) => isUnasked(message) && !isDeposed(message.from) });
+  await cluster.waitUpTo(CAMPAIGN_WITHIN_MS, () => candidate.isLeader);
+  const { links } = engineOf(cluster).network;
+  const isInTheWay = (id: NodeId): boolean => cluster.server(id).isLeader && links.isOpen(wanted, id);
+  if (!candidate.isLeader && others.some(isInTheWay)) await askAbsentVoters(cluster, wanted);
+  requests.drop();
+}
+
+/**
+ * With PreVote and no CheckQuorum, a leader never helps to replace itself. So the servers that are crashed or disconnected return
+ * for the election. They hear only from `wanted`, and leave as soon as it wins, so their logs stay as they are.
+ */
+async function askAbsentVoters(cluster: Cluster, wanted: NodeId): Promise<void> {
+  const { network, differences } = engineOf(cluster);
+  const crashed = cluster.except(wanted).filter((id) => !cluster.isUp(id) && differences.forgets === undefined);
+  const disconnected = cluster.except(wanted).filter((id) => network.links.isDisconnected(id));
+  if (crashed.length + disconnected.length === 0) return;
+  const rest = cluster.hold({ to: [...new Set([...crashed, ...disconnected])], where: ({ from }) => from !== wanted });
+  await cluster.boot(...crashed);
+  for (const id of disconnected) cluster.reconnect(id);
+  await cluster.waitUpTo(CAMPAIGN_WITHIN_MS, () => cluster.server(wanted).isLeader);
+  for (const id of disconnected) cluster.disconnect(id);
+  for (const id of crashed) cluster.crash(id);
+  rest.drop();
 }
 
 /** If the server claims to be leader although a later term exists, waits until it learns of that term. */

@@ -38,6 +38,10 @@ export class Links {
     }
   }
 
+  isDisconnected(node: NodeId): boolean {
+    return this.disconnected.has(node);
+  }
+
   isOpen(from: NodeId, to: NodeId): boolean {
     if (from === to) return true;
     if (this.disconnected.has(from) || this.disconnected.has(to)) return false;
