@@ -1,4 +1,4 @@
-/** Checks that docs/internals/contract-tests.md names a test for each guarantee in the students' interface. */
+/** Checks that the table beside this file names a test for each guarantee in the students' interface. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
@@ -13,7 +13,7 @@ const promises = read("docs/students/interface.md")
 
 /** Each row's section, first words, test file and test title. */
 const rows = [
-  ...read("docs/internals/contract-tests.md").matchAll(/^\| (.+?) +\| (.+?) … +\| `(.+?)` +\| (.+?) +\|$/gm),
+  ...read("tester/dev/docs/contract-tests.md").matchAll(/^\| (.+?) +\| (.+?) … +\| `(.+?)` +\| (.+?) +\|$/gm),
 ].map(([, section, words, file, title]) => ({ promise: `${section}: ${words}`, file, title }));
 
 test("each promise has a row, and each row a promise", () => {

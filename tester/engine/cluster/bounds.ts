@@ -49,7 +49,7 @@ export const QUIET_MESSAGES_A_SECOND = bounds.quietMessagesASecond.is;
 
 /**
  * A server must stop sending, saving and applying within this time after `kill()`
- * (docs/students/interface.md#crash-restart-pause-kill).
+ * (docs/students/interface.md#crash-restart-pause-kill). This is enough for a loop that checks a flag every few hundred ms.
  */
 export const KILL_GRACE_MS = 1_000;
 
