@@ -61,7 +61,7 @@ withGo("a correct program passes although the tester's calls wait for a stalled 
   ]);
   const [program, scenario] = [await loaded(files, "2b"), findScenario("2b", "basic-agreement")!];
   const places = new Set<string>();
-  const failed = await firstFailure(8, async (draw) => {
+  const failed = await firstFailure(4, async (draw) => {
     const run = await runOnce(program, scenario, 1, `q20.${draw}.stalls`);
     for (const event of run.trace.events) if (event.kind === "stall") places.add(event.place);
     return run;
@@ -77,8 +77,11 @@ withGo("a service's lost wake-up is found without a stall in the lent Raft", asy
   ]).map(({ name, text }) => ({ name, text: name.startsWith("raft/") ? asLent(text) : text }));
   const [program, scenario] = [await loaded(files, "3a"), findScenario("3a", "speed")!];
   expect((program.program as GoProgram).go.points!.filter(({ isInRaft }) => isInRaft)).toEqual([]);
-  const failed = await firstFailure(20, (draw) => runOnce(program, scenario, 1, `q20.${draw}.stalls`));
-  expect(failed!.outcome.violation!.got).toContain("its handler hasn't returned");
+  // The sweep reaches this window in every audit.
+  for (const draw of [1, 2, 3]) {
+    const { outcome } = await runOnce(program, scenario, 1, `q20.${draw}.stalls`);
+    expect(outcome.violation?.got).toContain("its handler hasn't returned");
+  }
 });
 
 withGo("a service may get entries again after a snapshot that rolls it back", async () => {

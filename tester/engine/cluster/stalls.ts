@@ -37,7 +37,8 @@ export interface Trap {
   /** Seeds the choices. */
   draw: number;
   servers: readonly NodeId[];
-  chancePpm: (window: Window) => number;
+  /** Whether to stall a thread. `pass` counts the server's passes through this window, from 1. */
+  wants: (window: Window, at: { server: NodeId; pass: number; dice: Stream }) => boolean;
   /** Each stall waits for a random one of these. */
   untils: readonly Until[];
 }
@@ -64,7 +65,7 @@ interface StallsOptions {
   sim: RunClock;
   record: Recorder;
   dice: Stream;
-  /** The numbers of the stalls that may happen. By default all may. */
+  /** The numbers of the stalls that happen. By default, the traps choose. */
   only: readonly number[] | undefined;
   turn: (server: Process, event: EventIn) => void | Promise<void>;
 }
@@ -73,8 +74,9 @@ export class Stalls {
   /** Whether a trap has ever been set. From then on, realms report their scheduling points. */
   isOn = false;
   private trap: Trap | undefined;
-  private readonly passes = new Map<number, number>();
+  private readonly passes = new Map<string, number>();
   private readonly current = new Set<Stall>();
+  /** The numbers that have been drawn, with or without a stall. Each counts only the first time, so it names one pass. */
   private readonly used = new Set<number>();
 
   constructor(private readonly options: StallsOptions) {}
@@ -82,6 +84,11 @@ export class Stalls {
   /** The servers that have a stalled thread. */
   get servers(): NodeId[] {
     return [...this.current].map(({ server }) => server.id);
+  }
+
+  /** Whether the run's edits name a stall that hasn't happened yet. */
+  get expectsMore(): boolean {
+    return this.options.only?.some((number) => !this.used.has(number)) ?? false;
   }
 
   /** Replaces the trap, or removes it. Threads that are already stalled stay so. */
@@ -104,20 +111,22 @@ export class Stalls {
   private draw(id: NodeId, window: Window): Pick<Stall, "number" | "until"> | undefined {
     const { trap, options } = this;
     if (!trap?.servers.includes(id)) return undefined;
-    const pass = (this.passes.get(window.key) ?? 0) + 1;
+    const pass = (this.passes.get(`${id} ${window.key}`) ?? 0) + 1;
     if (pass > PASSES_MAX) return undefined;
-    this.passes.set(window.key, pass);
-    const dice = options.dice.restart(trap.draw, window.key, pass);
+    this.passes.set(`${id} ${window.key}`, pass);
+    const dice = options.dice.restart(trap.draw, window.key, trap.servers.indexOf(id) * PASSES_MAX + pass);
     const [number, until] = [dice.int(1, NUMBER_MAX), dice.pick(trap.untils)];
-    const isChosen = dice.chance(trap.chancePpm(window)) && (options.only?.includes(number) ?? true);
-    return isChosen && !this.used.has(number) ? { number, until } : undefined;
+    if (this.used.has(number)) return undefined;
+    this.used.add(number);
+    // A trap's choice depends on the earlier stalls, so `only` overrules it. The trap still has to see the window.
+    const isWanted = trap.wants(window, { server: id, pass, dice });
+    return (options.only?.includes(number) ?? isWanted) ? { number, until } : undefined;
   }
 
   private begin(drawn: Omit<Stall, "isNew" | "isDue">, window: Window): number {
     const { sim, record } = this.options;
     const stall = { ...drawn, isNew: true, isDue: drawn.until === "idle" };
     this.current.add(stall);
-    this.used.add(stall.number);
     record({ kind: "stall", server: stall.server.id, stall: stall.number, ...window.describe() });
     if (window.holdsLock) sim.after(WITH_LOCK_MAX_US, () => this.release(stall));
     return stall.number;

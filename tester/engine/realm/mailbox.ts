@@ -90,6 +90,11 @@ export interface Window {
   /** `key` identifies the pair of points within the program, and `point` the second one. */
   key: number;
   point: number;
+  /**
+   * In a `wait`, the thread has waited for time, a reply or a condition, so other threads overtake it even without a stall.
+   * Any other window is a `gap` if it ends at a lock, or else a `step`.
+   */
+  kind: "gap" | "step" | "wait";
   holdsLock: boolean;
   isInReplica: boolean;
   describe(): Pick<EventOf<"stall">, "place" | "did" | "next">;

@@ -35,3 +35,13 @@ test("a call of killed() neither ends a window nor appears in one", () => {
   expect(goroutines.pass(1, POINTS.length)).toBeUndefined();
   expect(goroutines.pass(1, 3)!.describe().did).toEqual(["released x at a.go:2 (in f)"]);
 });
+
+test.each([
+  ["has slept", undefined, "wait"],
+  ["was only stalled", 1, "gap"],
+])("the kind of a window tells that its goroutine %s", (_, released, kind) => {
+  const goroutines = new Goroutines(POINTS);
+  for (const point of [0, 2]) goroutines.pass(1, point);
+  goroutines.beginTurn(released);
+  expect(goroutines.pass(1, 3)!.kind).toBe(kind);
+});

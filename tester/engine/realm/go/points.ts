@@ -37,6 +37,9 @@ const SUBJECT_MAX = 60;
 /** The skeleton's `killed()` reads a flag that no stall can outdate. A point there would only hide its caller's lines. */
 const KILL_CHECK = /^(is)?killed$/i;
 
+/** A goroutine that is woken through a channel runs at once, so only a stall lets others act before it does. */
+const ON_CHANNELS: readonly (Point["kind"] | undefined)[] = ["send", "receive", "select"];
+
 interface Goroutine {
   /** The number of its latest point. */
   last: number;
@@ -48,27 +51,40 @@ interface Goroutine {
 
 export class Goroutines {
   private readonly all = new Map<number, Goroutine>();
+  /** The goroutines that have passed a point in this turn. */
+  private readonly running = new Set<number>();
 
   constructor(private readonly points: readonly (Point | undefined)[]) {}
+
+  /** @param released the goroutine whose stall this turn ends */
+  beginTurn(released?: number): void {
+    this.running.clear();
+    if (released !== undefined) this.running.add(released);
+  }
 
   /** Notes that a goroutine is at a point. Returns the window that ends there, if a stall in it could matter. */
   pass(id: number, number: number): Window | undefined {
     const point = this.points[number];
     const before = this.all.get(id) ?? { last: TESTER_CALLS, locks: 0 };
     if (point?.kind === "access" && (before.locks > 0 || KILL_CHECK.test(point.function))) return undefined;
+    const hasWaited = !this.running.has(id) && !ON_CHANNELS.includes(this.points[before.last]?.kind);
+    this.running.add(id);
     this.all.set(id, after(before, point, number));
     if (point === undefined || ["enter", "unlock", "return"].includes(point.kind)) return undefined;
     // Go reuses the ids of goroutines, so `before` may describe one that has ended.
-    if (point.kind === "start") return this.windowOf({ last: TESTER_CALLS, locks: 0 }, point, number);
-    if (point.kind === "wake") return this.windowOf({ last: number - 1, locks: before.locks - 1 }, point, number);
+    if (point.kind === "start") return this.windowOf({ last: TESTER_CALLS, locks: 0 }, number, "gap");
+    if (point.kind === "wake") return this.windowOf({ last: number - 1, locks: before.locks - 1 }, number, "wait");
     // Delaying a handler before it has done anything is the same as delaying its request.
-    return before.last === TESTER_CALLS ? undefined : this.windowOf(before, point, number);
+    if (before.last === TESTER_CALLS) return undefined;
+    return this.windowOf(before, number, hasWaited ? "wait" : point.kind === "lock" ? "gap" : "step");
   }
 
-  private windowOf({ last, unlock, locks }: Goroutine, point: Point, number: number): Window {
+  private windowOf({ last, unlock, locks }: Goroutine, number: number, kind: Window["kind"]): Window {
+    const point = this.points[number]!;
     return {
       key: Math.max(0, last + 1) * this.points.length + number,
       point: number,
+      kind,
       holdsLock: locks > 0,
       isInReplica: point.isInRaft,
       describe: () => ({

@@ -95,8 +95,8 @@ class GoRealm implements Mailbox, World {
   private killedAtUs = -Infinity;
   private isInKillGrace = false;
   private goroutines: Goroutines | undefined;
-  /** The number of stalled goroutines. */
-  private stalled = 0;
+  /** The goroutine that each stall holds. */
+  private readonly stalled = new Map<number, number>();
 
   constructor(private readonly loaded: LoadedGo) {}
 
@@ -104,15 +104,16 @@ class GoRealm implements Mailbox, World {
     this.nowUs = nowUs;
     this.waitedNs += Math.min(this.clock.advanceTo(nowUs), CHECK_EVERY_NS);
     // A call may be waiting for a stalled goroutine, so its time starts when the last one is released.
-    if (this.stalled > 0) this.waitedNs = 0;
-    if (event[0] === "unstall") this.stalled--;
+    if (this.stalled.size > 0) this.waitedNs = 0;
+    this.goroutines?.beginTurn(event[0] === "unstall" ? this.stalled.get(event[1]) : undefined);
+    if (event[0] === "unstall") this.stalled.delete(event[1]);
     if (event[0] === "kill") this.killedAtUs = nowUs;
     this.isInKillGrace = nowUs - this.killedAtUs < GO_KILL_GRACE_US;
     const isNeedless = event[0] === "fire" && !this.clock.fired(event[1]);
     try {
       if (event[0] === "boot") this.boot(JSON.parse(event[1]) as Boot);
       else if (!isNeedless) this.run(stepOf(event));
-      if (this.waiting !== 0 && this.stalled === 0 && this.waitedNs >= DEADLOCK_S * 1e9) this.run(DUMP);
+      if (this.waiting !== 0 && this.stalled.size === 0 && this.waitedNs >= DEADLOCK_S * 1e9) this.run(DUMP);
     } catch (error) {
       this.instance = undefined;
       this.failure = this.failureOf(error);
@@ -192,7 +193,7 @@ class GoRealm implements Mailbox, World {
     this.goroutines ??= new Goroutines(this.loaded.program.go.points ?? []);
     const window = this.goroutines.pass(goroutine, point);
     const stall = (window && this.chooseStall?.(window)) ?? 0;
-    if (stall !== 0) this.stalled++;
+    if (stall !== 0) this.stalled.set(stall, goroutine);
     return stall;
   }
 

@@ -1,35 +1,57 @@
 /** Checks that a delayed thread does no harm. Each round stalls some threads, changes their server, and releases them. */
 import { ROUND_TRIP_MS } from "../../../engine/faults/walk-moves";
+import type { NodeId } from "../../../engine/trace/event";
 import type { Stage } from "../stage";
-import { episodesFor } from "./episodes";
-import { Traps } from "./traps";
+import { planFor } from "./plan";
+import { Sweep } from "./sweep";
+import { TRAP_DRAW_MAX, Traps } from "./traps";
 import { demandWakeUps } from "./wake-ups";
 
-/** The number of rounds. The more a lab part does, the more a round costs. */
-const ROUNDS = { elections: 7, log: 5, service: 3 };
+/** The sweep needs a round for each window on a command's longest path through a server. */
+const SWEEP_ROUNDS_MAX = 24;
 
-const DRAW_MAX = 1_000_000_000;
+type Crash = "before" | "after" | "never";
 
 export async function stalls(stage: Stage): Promise<void> {
-  const { cluster, dice, past } = stage;
-  const rounds = ROUNDS[cluster.hasService ? "service" : past.scenario.abilities?.mayStart ? "log" : "elections"];
-  const draw = dice.int(1, DRAW_MAX);
-  for (let round = 1; round <= rounds; round++) {
-    // Each round has its own random choices, so leaving out a stall doesn't change those of later rounds.
-    dice.restart(round, draw);
-    await playRound(stage);
+  const { dice, past } = stage;
+  const { episodes, hasSweep } = planFor(past.scenario);
+  const mayCrash = stage.mayCrash || past.scenario.abilities?.mayCrash === true;
+  const crashes: Crash[] = mayCrash ? ["before", "after", "never", "never", "never", "never"] : ["never"];
+  const draw = dice.int(1, TRAP_DRAW_MAX);
+  let round = 0;
+  for (const [episode, rounds] of dice.shuffle(episodes)) {
+    const traps = new Traps(stage);
+    for (let i = 0; i < rounds; i++) {
+      // Each round has its own random choices, so leaving out a stall doesn't change those of later rounds.
+      dice.restart(++round, draw);
+      traps.beginRound();
+      await playRound(stage, dice.pick(crashes), (leader) => episode(stage, leader, traps));
+    }
+  }
+  const sweep = new Sweep(stage);
+  for (let i = 0; hasSweep && i < SWEEP_ROUNDS_MAX && !sweep.isDone; i++) {
+    dice.restart(++round, draw);
+    await playRound(stage, "never", (leader) => sweep.playRound(leader));
   }
   dice.restart(0, draw);
+  if (hasSweep && stage.cluster.hasService) await readOnTwoServers(stage);
 }
 
-async function playRound(stage: Stage): Promise<void> {
-  const { cluster, dice, past } = stage;
-  const [episode, traps] = [dice.pick(episodesFor(stage)), new Traps(stage, dice.int(1, DRAW_MAX))];
-  const mayCrash = stage.mayCrash || past.scenario.abilities?.mayCrash === true;
-  const crash = mayCrash ? dice.pick(["before", "after", "never", "never"]) : "never";
+/** A service that has applied two commands out of order looks correct until another server replies. */
+async function readOnTwoServers(stage: Stage): Promise<void> {
+  const { workload } = stage;
+  const leader = await stage.leaderOf();
+  await workload.readAt(leader);
+  await workload.demandAnswers();
+  await workload.readAt(await stage.elect(stage.majorityWith([], leader)));
+}
+
+/** @param crash whether the server that `play` returns crashes before or after its threads are released */
+async function playRound(stage: Stage, crash: Crash, play: (leader: NodeId) => Promise<NodeId>): Promise<void> {
+  const { cluster, past } = stage;
   const begunAt = past.events.length;
   await stage.endFaults();
-  const target = await episode(stage, await stage.leaderOf(), traps);
+  const target = await play(await stage.leaderOf());
   cluster.stalls!.setTrap(undefined);
   if (crash === "before") cluster.crash(target);
   await stage.endFaults();

@@ -1,58 +1,80 @@
-/** Sets the traps of one round, which decide how likely a stall is in each window. */
+/** Sets the traps of one episode. They prefer the windows that its earlier rounds haven't stalled. */
 import type { Trap, Until } from "../../../engine/cluster/stalls";
 import type { Window } from "../../../engine/realm/mailbox";
 import type { NodeId } from "../../../engine/trace/event";
 import type { Stage } from "../stage";
 
-/** A round's chance of a stall in each window. A high one tries many windows, and a low one lets threads reach later ones. */
-const CHANCES_PPM = [150_000, 300_000, 450_000];
+/** The chance of a stall in an untried window. None is certain, because a stall hides its thread's later windows for a round. */
+const UNTRIED_PPM: Record<Window["kind"], number> = { gap: 900_000, step: 550_000, wait: 100_000 };
+
+/** The chance for a window that has been tried, or that earlier lab parts cover. Some bugs need a second stall. */
+const TRIED_PPM = 50_000;
+
+/** The chance that a window's next thread is stalled too, such as the one for another peer. */
+const FOLLOWS_PPM = 800_000;
+
+export const TRAP_DRAW_MAX = 1_000_000_000;
 
 export class Traps {
-  private readonly ppm: number;
+  /** The keys of the windows that have been stalled, for each list of release conditions. */
+  private readonly tried = new Map<string, Set<number>>();
+  private hasTriedMore = false;
+  private draw = 0;
 
-  constructor(
-    private readonly stage: Stage,
-    private draw: number,
-  ) {
-    this.ppm = stage.dice.pick(CHANCES_PPM);
+  constructor(private readonly stage: Stage) {}
+
+  /** If the previous round found no untried window, all windows get another turn. */
+  beginRound(): void {
+    if (!this.hasTriedMore) this.tried.clear();
+    this.hasTriedMore = false;
+    this.draw = this.stage.dice.int(1, TRAP_DRAW_MAX);
   }
 
-  /** Stalls some of the threads that run on these servers from now on. Each waits for a random one of `untils`. */
-  set(servers: readonly NodeId[], ...untils: Until[]): void {
-    this.replace({ servers, untils, chancePpm: (window) => this.chancePpm(window) });
+  /** Stalls some of the threads that run on this server from now on. Each waits for a random one of `untils`. */
+  set(server: NodeId, ...untils: Until[]): void {
+    this.setOutside(new Set(), server, ...untils);
+  }
+
+  /** Like {@link set}, but spares the `usual` windows, so that the server gets far enough to reach the others. */
+  setOutside(usual: ReadonlySet<number>, server: NodeId, ...untils: Until[]): void {
+    const tried = this.tried.get(untils.join()) ?? new Set();
+    this.tried.set(untils.join(), tried);
+    const chosen = new Set<number>();
+    this.replace(server, untils, (window, { pass, dice }) => {
+      const { key } = window;
+      if (pass > 1) return dice.chance(chosen.has(key) ? FOLLOWS_PPM : 0);
+      if (usual.has(key) || !dice.chance(tried.has(key) ? TRIED_PPM : this.untriedPpm(window))) return false;
+      this.hasTriedMore ||= !tried.has(key);
+      tried.add(key);
+      chosen.add(key);
+      return true;
+    });
   }
 
   /** Stalls nothing. Returns a set that collects the keys of the windows that a server passes, until the next trap is set. */
   observe(server: NodeId): ReadonlySet<number> {
     const keys = new Set<number>();
-    const chancePpm = ({ key }: Window): number => {
+    this.replace(server, ["end"], ({ key }) => {
       keys.add(key);
-      return 0;
-    };
-    this.replace({ servers: [server], untils: ["end"], chancePpm });
+      return false;
+    });
     return keys;
   }
 
-  /** Like {@link set}, but spares the `usual` windows, so that the server gets far enough to reach the others. */
-  setOutside(usual: ReadonlySet<number>, server: NodeId, ...untils: Until[]): void {
-    const chancePpm = (window: Window): number => (usual.has(window.key) ? 0 : 2 * this.chancePpm(window));
-    this.replace({ servers: [server], untils, chancePpm });
+  /** Stalls no more threads, so that the others can cause what the stalled ones wait for. Returns whether any is stalled. */
+  remove(): boolean {
+    const stalls = this.stage.cluster.stalls!;
+    stalls.setTrap(undefined);
+    return stalls.servers.length > 0;
   }
 
-  /** Spares the first window that is reached. When a reply arrives, a stall there would be no more than a late reply. */
-  setAfterFirst(server: NodeId, ...untils: Until[]): void {
-    let first: number | undefined;
-    const chancePpm = (window: Window): number =>
-      window.key === (first ??= window.key) ? 0 : 2 * this.chancePpm(window);
-    this.replace({ servers: [server], untils, chancePpm });
+  private untriedPpm({ kind, holdsLock, isInReplica }: Window): number {
+    if (isInReplica && this.stage.cluster.hasService) return TRIED_PPM;
+    // A stalled lock holder may keep its whole server from changing.
+    return UNTRIED_PPM[kind] / (holdsLock ? 4 : 1);
   }
 
-  /** A stalled lock holder hides other stalls. Under a service, the replica has already been tested by earlier lab parts. */
-  private chancePpm({ holdsLock, isInReplica }: Window): number {
-    return this.ppm / (holdsLock ? 2 : 1) / (isInReplica && this.stage.cluster.hasService ? 5 : 1);
-  }
-
-  private replace(trap: Omit<Trap, "draw">): void {
-    this.stage.cluster.stalls!.setTrap({ ...trap, draw: ++this.draw });
+  private replace(server: NodeId, untils: Until[], wants: Trap["wants"]): void {
+    this.stage.cluster.stalls!.setTrap({ servers: [server], untils, wants, draw: ++this.draw });
   }
 }

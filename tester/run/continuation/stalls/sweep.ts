@@ -1,0 +1,43 @@
+/** The sweep stalls a thread in every window that an ordinary command reaches, while a second command overtakes it. */
+import type { Trap } from "../../../engine/cluster/stalls";
+import { HEARTBEAT_MS } from "../../../engine/faults/walk-moves";
+import type { NodeId } from "../../../engine/trace/event";
+import type { Stage } from "../stage";
+import { TRAP_DRAW_MAX } from "./traps";
+
+export class Sweep {
+  private readonly tried = { leader: new Set<number>(), follower: new Set<number>() };
+  private hasTriedMore = true;
+
+  constructor(private readonly stage: Stage) {}
+
+  /** A run that leaves out stalls passes the windows sooner, but must still get to the rounds of its remaining stalls. */
+  get isDone(): boolean {
+    return !this.hasTriedMore && !this.stage.cluster.stalls!.expectsMore;
+  }
+
+  /** Stalls each thread of the leader and of one follower in its first untried window. */
+  async playRound(leader: NodeId): Promise<NodeId> {
+    const { stage } = this;
+    const { cluster, dice } = stage;
+    const draw = dice.int(1, TRAP_DRAW_MAX);
+    const servers = [leader, ...dice.sample(stage.except(leader), 1)];
+    this.hasTriedMore = false;
+    cluster.stalls!.setTrap({ draw, servers, untils: ["end"], wants: this.untried(leader) });
+    await stage.commit(leader, 1);
+    if (!this.hasTriedMore) await cluster.sleep(HEARTBEAT_MS);
+    cluster.stalls!.setTrap(undefined);
+    if (cluster.stalls!.servers.length > 0) await stage.commit(leader, 1);
+    return leader;
+  }
+
+  private untried(leader: NodeId): Trap["wants"] {
+    return ({ key, isInReplica }, { server }) => {
+      const own = server === leader ? this.tried.leader : this.tried.follower;
+      // Earlier lab parts sweep the replica under a service.
+      if ((isInReplica && this.stage.cluster.hasService) || own.has(key) || this.tried.leader.has(key)) return false;
+      own.add(key);
+      return (this.hasTriedMore = true);
+    };
+  }
+}
