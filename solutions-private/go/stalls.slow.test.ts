@@ -105,3 +105,14 @@ withGo("a vote that is counted when its server is a candidate again is found", a
   const failed = await firstFailure(20, (draw) => runOnce(program, scenario, 1, `q20.${draw}.stalls`));
   expect(failed?.outcome.violation?.law).toBe("one-leader-a-term");
 });
+
+withGo("a send on applyCh doesn't return while a stalled service is still handling the previous message", async () => {
+  const check = 'if Sent++; Sent > Handled+1 { panic("the channel has a buffer") }';
+  const files = changedReference([
+    ["raft/raft.go", "rf.applyCh <- message", `rf.applyCh <- message\n${check}`],
+    ["raft/counts.go", "", "package raft\nvar Sent, Handled int"],
+    ["kvraft/server.go", "kv.receive(message)", "kv.receive(message)\nraft.Handled++"],
+  ]);
+  const { outcome } = await runOnce(await loaded(files, "3a"), findScenario("3a", "speed")!, 1, "q20.1.stalls");
+  expect([outcome.verdict, outcome.violation]).toEqual(["pass", undefined]);
+});

@@ -3,6 +3,8 @@
 const HELPERS = `type raftlabLoop = raftlabRealm.Loop
 func raftlabExpect(values ...any) { raftlabRealm.Expect(values) }
 func raftlabWatch(channel any) { raftlabRealm.Watch(channel) }
+func raftlabSending(channel any) int { return raftlabRealm.Sending(channel) }
+func raftlabSent(number int) { raftlabRealm.Sent(number) }
 func raftlabNeedPredecessors() { raftlabRealm.NeedPredecessors() }
 func raftlabGlobal(pointer any, isCounter bool) { raftlabRealm.Global(pointer, isCounter) }
 func raftlabCounterField(names string, index int) { raftlabRealm.CounterField(names, index) }

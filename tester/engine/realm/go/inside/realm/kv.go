@@ -70,28 +70,3 @@ func raftIn(server reflect.Value) (found any) {
 	}
 	return found
 }
-
-var isWatching bool
-
-// Watch replaces the applyCh that pointer points to with a channel that reports each message to the host and then forwards it.
-func Watch(pointer any) {
-	// One constructor may call another.
-	if isWatching {
-		return
-	}
-	isWatching = true
-	parameter := reflect.ValueOf(pointer).Elem()
-	applyCh, message := reflect.ValueOf(parameter.Interface()), parameter.Type().Elem()
-	// Use the same capacity, so that a send blocks here only if it would block on the service's channel.
-	watched := reflect.MakeChan(reflect.ChanOf(reflect.BothDir, message), applyCh.Cap())
-	parameter.Set(watched)
-	go func() {
-		w := watcher{fields: readerOf(message), skipped: map[int]bool{}}
-		for each, isOpen := watched.Recv(); isOpen; each, isOpen = watched.Recv() {
-			w.watch(each)
-			applyCh.Send(each)
-			waitIfSlow()
-		}
-		applyCh.Close()
-	}()
-}

@@ -1,12 +1,15 @@
 package rewrite
 
 import (
+	"fmt"
 	"go/ast"
 	"go/types"
 	"slices"
+
+	"adapter/syntax"
 )
 
-// watchApplyChannel lets the tester observe applyCh (realm/kv.go). A service passes it to Make, or to another exported function
+// watchApplyChannel lets the tester observe applyCh (realm/relay.go). A service passes it to Make, or to another exported function
 // that returns a Raft.
 func (p *program) watchApplyChannel() {
 	for file, decl := range all[*ast.FuncDecl](p) {
@@ -18,6 +21,27 @@ func (p *program) watchApplyChannel() {
 			file.prepend(decl.Body, "raftlabWatch(&"+channel+")")
 		}
 	}
+}
+
+// awaitApplies lets the relay hold each statement that sends an ApplyMsg until the service's channel has accepted it.
+func (p *program) awaitApplies() {
+	for file, node := range all[ast.Node](p) {
+		for _, statement := range statementsOf(node) {
+			if send, is := statement.(*ast.SendStmt); is && p.sendsApplyMsg(send) {
+				at := syntax.At(send.Arrow)
+				file.insertLast(send.Pos(), "{raftlabTo,raftlabMessage:=")
+				file.edits = append(file.edits, edit{send.Arrow, send.Arrow + 2, ","})
+				file.insertLast(send.End(), fmt.Sprintf(
+					";/*line :%d:%d*/raftlabN:=raftlabSending(raftlabTo);raftlabTo<-raftlabMessage;raftlabSent(raftlabN)}", at.Line, at.Column))
+			}
+		}
+	}
+}
+
+func (p *program) sendsApplyMsg(send *ast.SendStmt) bool {
+	channel, is := p.underlying(send.Chan).(*types.Chan)
+	return is && channel.Dir() != types.RecvOnly && isNamed(channel.Elem(), "ApplyMsg") && !isPointer(channel.Elem()) &&
+		types.Identical(channel.Elem(), p.TypeOf(send.Value))
 }
 
 // applyChannel returns the name of a constructor's parameter for applyCh, or "".

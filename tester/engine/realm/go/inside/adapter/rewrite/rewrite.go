@@ -72,6 +72,7 @@ func Program(request Request) Answer {
 		p.replaceLibraryCalls()
 		if request.IsService {
 			p.watchApplyChannel()
+			p.awaitApplies()
 			p.announceStatefulConstructors()
 			p.announceCounters()
 		}

@@ -60,13 +60,22 @@ func (m *marker) mark(node ast.Node) {
 		if _, is := m.underlying(node.X).(*types.Chan); is {
 			m.file.insert(node.Body.Lbrace+1, m.pass(node.Pos(), "received", types.ExprString(node.X))+";")
 		}
-	case *ast.BlockStmt:
-		m.markEach(node.List)
-	case *ast.CaseClause:
-		m.markEach(node.Body)
-	case *ast.CommClause:
-		m.markEach(node.Body)
+	default:
+		m.markEach(statementsOf(node))
 	}
+}
+
+// statementsOf returns the statements of a block or a case, and nil for any other node.
+func statementsOf(node ast.Node) []ast.Stmt {
+	switch node := node.(type) {
+	case *ast.BlockStmt:
+		return node.List
+	case *ast.CaseClause:
+		return node.Body
+	case *ast.CommClause:
+		return node.Body
+	}
+	return nil
 }
 
 func (m *marker) markEach(statements []ast.Stmt) {
