@@ -34,6 +34,12 @@ export function isLent(text: string): boolean {
   return text.startsWith(MARK);
 }
 
+/** Blanks out a marker that a student has pasted, which would exempt the file from stalls. Lines and columns stay the same. */
+export function asOwn(file: SubmittedFile): SubmittedFile {
+  const text = file.text.replace(/^\ufeff+/, "");
+  return isLent(text) ? { ...file, text: text.slice(MARK.length).padStart(text.length) } : file;
+}
+
 /** Returns the files with `lent` in place of the file of that name, sorted by name. */
 export function withLent(files: readonly SubmittedFile[], lent: LentFile): SubmittedFile[] {
   const others = files.filter(({ name }) => folded(name) !== lent.name);

@@ -3,7 +3,8 @@ import { join } from "node:path";
 import { few } from "../../base/text/few";
 import { machineSentence, systemCode } from "../../base/machine-error";
 import { brokenSeal, checkSeal, sealedNames } from "../../run/gate/seal";
-import type { Loan } from "../../submission/lent";
+import { languageOfFiles } from "../../submission/languages";
+import { asOwn, type Loan } from "../../submission/lent";
 import { folderName } from "./folder-name";
 import type { Candidate } from "./candidate";
 import type { HandedIn } from "./handed-in";
@@ -38,7 +39,7 @@ export function candidateOf(
   lent?: Loan,
 ): Candidate {
   const { files: own, ignored, notes, problem, fault } = collectSubmission(path, protocol);
-  const { files, lending, keepsOwnReplica } = onLoan(own, lent);
+  const { files, lending, keepsOwnReplica } = onLoan(languageOfFiles(own)?.hasThreads ? own.map(asOwn) : own, lent);
   const unstaged = stagingFault(files, impl);
   const left = ignored.length === 0 ? [] : [`Ignored: ${few(ignored, IGNORED_MAX).join(", ")}.`];
   return {

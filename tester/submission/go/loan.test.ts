@@ -7,7 +7,7 @@ import { candidateOf } from "../../grade/intake/candidates";
 import { stage } from "../../grade/intake/staging";
 import { noListener } from "../../grade/listener";
 import type { Plan } from "../../grade/plan";
-import { isLent } from "../lent";
+import { asLent, isLent } from "../lent";
 import { filesIn } from "../sources";
 import { gapAmong } from "./build/blame";
 
@@ -48,6 +48,11 @@ test.each([
     ["raft1/log.go", true],
     ["raft1/raft.go", true],
   ]);
+});
+
+test("a student can't mark their own Raft as lent", () => {
+  const { impl } = candidate({ "raft/raft.go": asLent(asLent(OLDER["raft/raft.go"])) });
+  expect(filesIn(impl).map(({ text }) => isLent(text))).toEqual([false]);
 });
 
 test("a submission in another language or edition keeps its own Raft, and the instructor gets a note", () => {
