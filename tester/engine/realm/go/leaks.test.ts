@@ -8,14 +8,18 @@ function dump(count: number, status: string, { idStep = 3, stack = OWN } = {}): 
 }
 
 test("goroutines that pile up at one line get one warning", () => {
-  expect(leaksIn(dump(40, "chan send, 20 minutes"))).toEqual([
+  expect(leaksIn(dump(40, "chan send, 20 minutes"), () => "")).toEqual([
     { file: "kvraft/server.go", line: 70, text: expect.stringContaining("40 were still waiting to send on a channel") },
   ]);
+});
+
+test.each(["select", "sleep"])("goroutines that %s forever get a warning", (status) => {
+  expect(leaksIn(dump(40, status), () => dump(40, status))).toMatchObject([{ line: 70 }]);
 });
 
 test.each([
   ["a few goroutines", dump(12, "chan send")],
   ["a pool of workers", dump(64, "chan receive", { idStep: 1 })],
-  ["sleepers", dump(40, "sleep")],
+  ["sleepers that end later", dump(40, "sleep")],
   ["unfinished handlers and their helpers", dump(40, "chan receive", { stack: HANDLER }) + dump(40, "chan receive")],
-])("there is no warning for %s", (_, text) => expect(leaksIn(text)).toEqual([]));
+])("there is no warning for %s", (_, text) => expect(leaksIn(text, () => "")).toEqual([]));

@@ -8,6 +8,9 @@ import { DUMP, EFFECTS, WAKE, type RawEffect } from "./protocol";
 /** The clock jumps ahead this often and this far, so that goroutines that only wait for a timeout can end. */
 const [JUMPS, JUMP_NS] = [3, 600e9];
 
+/** A goroutine that still sleeps or selects after this many more jumps is taken to do so forever. */
+const MORE_JUMPS = 100;
+
 const WITH_STALLS = false;
 
 /** @throws Error if the program crashes, which makes the instance unusable */
@@ -17,17 +20,21 @@ export function review(instance: Instance): RunWarning[] {
   const listen = (effect: World["effect"]): void => {
     instance.world = Object.assign(Object.create(world) as World, { effect });
   };
+  const dumpAfter = (jumps: number): string => {
+    let dump = "";
+    listen((kind, raw) => {
+      if (EFFECTS[kind]?.(...raw)[0] === "goroutines") dump = raw[3];
+    });
+    for (let jump = 0; jump < jumps; jump++) {
+      world.sleep(JUMP_NS);
+      instance.step(WAKE, WITH_STALLS);
+    }
+    if (instance.review() >= LEAKED_MIN) instance.step(DUMP, WITH_STALLS);
+    return dump;
+  };
   listen((_, raw) => warnings.push(changedArguments(raw)));
   if (instance.review() < LEAKED_MIN) return warnings;
-  listen((kind, raw) => {
-    if (EFFECTS[kind]?.(...raw)[0] === "goroutines") warnings.push(...leaksIn(raw[3]));
-  });
-  for (let jump = 0; jump < JUMPS; jump++) {
-    world.sleep(JUMP_NS);
-    instance.step(WAKE, WITH_STALLS);
-  }
-  if (instance.review() >= LEAKED_MIN) instance.step(DUMP, WITH_STALLS);
-  return warnings;
+  return [...warnings, ...leaksIn(dumpAfter(JUMPS), () => dumpAfter(MORE_JUMPS))];
 }
 
 function changedArguments([line, , , file, field]: RawEffect): RunWarning {

@@ -5,7 +5,7 @@ import { THROWN_TEXT_MAX } from "../wire";
 /** The maximum number of frames per goroutine, and of lines in a deadlock report. */
 const [FRAMES_MAX, LINES_MAX] = [10, 40];
 
-interface Goroutine {
+export interface Goroutine {
   /** The wait reason that Go reports, such as `chan send`. */
   status: string;
   /** The full stack trace. */
