@@ -87,7 +87,8 @@ export function accountOf(run: RunOutcome, diagnosis?: Diagnosis): Account {
       logs,
       ...explained(found, origin, diagnosis, stats.servers),
       often: found.often === "" || origin?.isNews === true ? line`` : line`Often: ${shown(found.often)}`,
-      ...(run.stalls && { rule: line``, facts: run.stalls.map(shown), often: line`` }),
+      ...(run.stalls && { facts: run.stalls.map(shown), often: line`` }),
+      ...(run.stalls && origin === undefined && { rule: line`` }),
     },
   };
 }

@@ -38,13 +38,28 @@ function inDialect(explainer: Explainer, { changed, without }: Dialect): Explain
   };
 }
 
+/**
+ * The detectors assume that a turn's effects follow from its input, but a stalled thread acts on older input. So after the first
+ * stall, this keeps only the rule that compares a reply with the disk.
+ */
+function despiteStalls(explainer: Explainer, firstAt: number): Explainer {
+  const holds = ({ n, rule, isHint }: Broken): boolean => !isHint && (n < firstAt || rule === "saved-before-answered");
+  return {
+    diagnose: (events, violation) => ({
+      ...PLAIN.diagnose(events, violation),
+      broken: explainer.diagnose(events, violation).broken.filter(holds),
+    }),
+    brokenRules: (events) => explainer.brokenRules(events).filter(holds),
+  };
+}
+
 function explainerOf(events: readonly TraceEvent[]): Explainer {
-  // The explainers assume that a turn's effects follow from its input. A stalled thread acts on older input.
-  if (events.some(({ kind }) => kind === "stall")) return PLAIN;
   const { name } = protocolIn(events);
   const explainer = EXPLAINERS[familyOf(name)] ?? PLAIN;
   const dialect = dialects.find((each) => each.name === name);
-  return dialect === undefined ? explainer : inDialect(explainer, dialect);
+  const own = dialect === undefined ? explainer : inDialect(explainer, dialect);
+  const stall = events.find(({ kind }) => kind === "stall");
+  return stall === undefined ? own : despiteStalls(own, stall.n);
 }
 
 export function brokenRules(events: readonly TraceEvent[]): Broken[] {

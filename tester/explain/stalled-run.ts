@@ -1,13 +1,13 @@
-/** Explains a run with stalls. It names no rule, because the detectors assume that a turn's effects follow from its input. */
+/** Explains a run with stalls. */
 import type { EventOf, TraceEvent } from "../engine/trace/event";
 import { EventDescriber } from "../engine/trace/event-describer";
 import { stallsIn } from "../engine/trace/stalls";
-import type { Explanation } from "./diagnosis";
+import type { Broken, Explanation } from "./diagnosis";
 
 const STALLS_MAX = 3;
 
 /** The story has the start and the end of the last stalls, and the latest change of their servers in between. */
-export function explainStalls(events: readonly TraceEvent[]): Explanation {
+export function explainStalls(events: readonly TraceEvent[], broken: Broken[]): Explanation {
   const describer = new EventDescriber([], (events[0] as EventOf<"run">).servers);
   const told = stallsIn(events)
     .slice(-STALLS_MAX)
@@ -19,5 +19,5 @@ export function explainStalls(events: readonly TraceEvent[]): Explanation {
   const story = [...new Set(told)]
     .sort((a, b) => a.n - b.n)
     .map((event) => ({ n: event.n, atUs: event.atUs, text: describer.sentence(event)! }));
-  return { broken: [], story, waiting: [], hidden: [] };
+  return { broken, story, waiting: [], hidden: [] };
 }

@@ -76,18 +76,18 @@ function ranPart({ ran = [], width = WIDTH, impl, paint }: FailureOptions): Part
   };
 }
 
-/** The cause is the story of the stalls, or else a certain diagnosis, or else the facts. */
+/** The cause is a certain diagnosis, or else the story of the stalls, or else the facts. */
 function causeParts(
   failure: NonNullable<Account["failure"]>,
-  hasStalls: boolean,
+  blamesStalls: boolean,
   options: FailureOptions,
 ): Record<"cause" | "moreFacts" | "guess", Part> {
   const { width = WIDTH } = options;
   const isCertain = failure.origin?.isCertain === true;
   const [seen, storm] = [failure.facts.map((fact) => line`  ${fact}`), stormLines(failure, options)];
-  const facts = hasStalls ? storm : [...seen, ...storm];
-  const cause = hasStalls ? textWithEnding(seen, width) : text(isCertain ? causeLines(failure) : facts, width);
-  const moreFacts = text(isCertain || hasStalls ? facts : [], width);
+  const facts = blamesStalls ? storm : [...seen, ...storm];
+  const cause = blamesStalls ? textWithEnding(seen, width) : text(isCertain ? causeLines(failure) : facts, width);
+  const moreFacts = text(isCertain || blamesStalls ? facts : [], width);
   const guess = text(isCertain ? [] : causeLines(failure), width);
   return { cause, moreFacts, guess };
 }
@@ -96,8 +96,8 @@ function causeParts(
 export function briefFailure({ run, failure }: Account, options: FailureOptions, rows: number): Shown[] {
   if (failure === undefined) return [];
   const { width = WIDTH } = options;
-  const hasStalls = run.stalls !== undefined;
-  const { cause, moreFacts, guess } = causeParts(failure, hasStalls, options);
+  const blamesStalls = run.stalls !== undefined && failure.origin === undefined;
+  const { cause, moreFacts, guess } = causeParts(failure, blamesStalls, options);
   const note = auditNote(run);
   // The note may not fit, so the law's heading also mentions the audit.
   const place = note === undefined ? failure.place : line`${failure.place}, during an audit`;
@@ -115,7 +115,7 @@ export function briefFailure({ run, failure }: Account, options: FailureOptions,
   const parts = [...top, moreFacts, guess, ran, audit, evidence, story, waiting, hidden, logs, advice];
   const claims = [
     [law, leastRows],
-    [cause, hasStalls ? rows : 10],
+    [cause, blamesStalls ? rows : 10],
     [guess, 7],
     [ran, 1 + RAN_LINES_MAX],
     [moreFacts, 5],

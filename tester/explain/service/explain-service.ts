@@ -22,8 +22,8 @@ const ATTEMPTS_MAX = 2;
 const LIMIT_DEMANDS: readonly string[] = ["state-size", "snapshot-size", "no-snapshot", "operation-speed"];
 
 export function explainRun(events: readonly TraceEvent[], violation: Violation): Explanation {
-  if (events.some(({ kind }) => kind === "stall")) return explainStalls(events);
   const below = (hasLayers(events) ? diagnoseLayers : diagnose)(events, violation);
+  if (events.some(({ kind }) => kind === "stall")) return explainStalls(events, below.broken);
   if (!events.some(({ kind }) => kind === "invoke")) return below;
   const run = new ServiceRun(viewOf(events));
   const [first] = below.broken;

@@ -8,6 +8,7 @@ test.each<[string, Fails, string]>([
   ["one stall", (only) => only.includes(4), "q9.7.stalls.4"],
   ["two stalls", (only) => only.includes(2) && only.includes(9), "q9.7.stalls.2-9"],
   ["no stall", () => true, "q9.7.stalls.0"],
+  ["one stall or another timing", (only, n) => only.includes(4) || n > 29, "q49.7.stalls.0"],
   ["one stall and the right timing", (only, n) => only.includes(8) && (only.includes(1) || n > 9), "q29.7.stalls.8"],
 ])("reduces a failure that needs %s", async (_, fails, edits) => {
   const found = await withFewestStalls(parseEdits("q9.7.stalls")[0] as Sequel, async ({ only = ALL, ...sequel }) =>

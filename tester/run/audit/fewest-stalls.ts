@@ -16,7 +16,16 @@ const [SHIFTS, SHIFT_EVENTS] = [9, 20];
 /** Returns undefined if the sequel passes. */
 export async function withFewestStalls(sequel: Sequel, play: Play): Promise<Failing | undefined> {
   const first = await play(sequel);
-  return first && withOtherTiming(await withoutChunks(first, play), play);
+  return first && withoutAny(await withOtherTiming(await withoutChunks(first, play), play), play);
+}
+
+/** A stall may only have changed the timing for an ordinary bug. A run without stalls blames no window, and gets a full diagnosis. */
+async function withoutAny(best: Failing, play: Play): Promise<Failing> {
+  for (let shift = 1; shift < SHIFTS && best.only.length > 0; shift++) {
+    const failing = await play({ ...best, n: best.n + shift * SHIFT_EVENTS, only: [] });
+    if (failing !== undefined) return failing;
+  }
+  return best;
 }
 
 /** Removes chunks of decreasing size, the earliest stalls first. */
