@@ -55,7 +55,9 @@ const plainTestSchema = z.strictObject({
   /** Set if a run gave a different result when it was repeated. Read it with `dependsOnMachine`, because older grades lack it. */
   isUnrepeatable: z.literal(true).optional(),
   /** Findings that cost no points. Students see only those from public seeds. */
-  warnings: z.array(z.object({ file: z.string(), line: z.number(), text: z.string(), token: z.string() })).optional(),
+  warnings: z
+    .array(z.object({ file: z.string().optional(), line: z.number().optional(), text: z.string(), token: z.string() }))
+    .optional(),
   /** The SHA-256 of the runs' trace hashes, in hex. Two gradings have the same hash if and only if their runs were identical. */
   hash: z.string(),
 });

@@ -2,10 +2,9 @@
 import { cpuMs } from "../base/platform/cpu-clock";
 import type { Scenario } from "../course/scenario";
 import type { Bootable } from "../engine/realm/mailbox";
-import { brief } from "../engine/trace/brief";
 import { isAudit, printEdits } from "../engine/trace/edit";
-import { stallsIn, THREAD } from "../engine/trace/stalls";
 import { Auditor } from "./audit/auditor";
+import { withFailedAudit, withUnfinishedAudit } from "./audit/stall-warnings";
 import type { RunOptions } from "./playthrough";
 import { runOnce, type Run } from "./run";
 import { searchByWalks, walkEventsOf } from "./search/walks";
@@ -13,12 +12,11 @@ import { searchByWalks, walkEventsOf } from "./search/walks";
 /** If a replayed audit passes, it is retried from this many events, since a code change may have shifted the event numbers. */
 const AUDITED_AGAIN = 6;
 
-/** The maximum number of characters that a warning quotes from a failure. */
-const WHAT_MAX = 300;
-
 interface FurtherRuns {
   failed: Run | undefined;
   runs: number;
+  /** The token of an audit with stalls that ended early. */
+  unfinished?: string | undefined;
 }
 
 const NONE: FurtherRuns = { failed: undefined, runs: 0 };
@@ -38,8 +36,7 @@ export async function followUp(loaded: Bootable, scenario: Scenario, passed: Run
   const failed = audits.failed ?? walks.failed;
   // Stalls come last. They may cost no points, and must then hide no failure that does.
   const stalls = isAudited && failed === undefined ? await stall(loaded, scenario, passed, options) : NONE;
-  const shown =
-    failed ?? (scenario.abilities?.stallsCount ? stalls.failed : undefined) ?? noting(passed, stalls.failed);
+  const shown = failed ?? (scenario.abilities?.stallsCount ? stalls.failed : undefined) ?? noting(passed, stalls);
   const spentMs = passed.outcome.cpuMs + cpuMs() - before;
   const { goals } = passed.outcome;
   return {
@@ -56,18 +53,16 @@ export async function followUp(loaded: Bootable, scenario: Scenario, passed: Run
 async function stall(loaded: Bootable, scenario: Scenario, passed: Run, options: RunOptions): Promise<FurtherRuns> {
   if (passed.edited.all.some(isAudit)) return NONE;
   const auditor = new Auditor(loaded, scenario, passed.outcome.seed, options);
-  return { failed: await auditor.stall(passed.trace.events, passed.edited.all), runs: auditor.count };
+  return {
+    failed: await auditor.stall(passed.trace.events, passed.edited.all),
+    runs: auditor.count,
+    unfinished: auditor.unfinished,
+  };
 }
 
-/** Reports a failure that costs no points as a warning at its last stall. One that needs no stall has no line to warn of. */
-function noting(passed: Run, failed: Run | undefined): Run {
-  const last = failed?.outcome.verdict === "fail" ? stallsIn(failed.trace.events).at(-1) : undefined;
-  if (last === undefined) return passed;
-  const { token, violation } = failed!.outcome;
-  const [, file, line] = /^([^]*):(\d+)$/.exec(last.stall.place)!;
-  const text = `a run fails if a ${THREAD} is delayed here. ${brief(violation!.what, WHAT_MAX)}`;
-  const warnings = [{ file, line: Number(line), text, token }, ...(passed.outcome.warnings ?? [])];
-  return { ...passed, outcome: { ...passed.outcome, warnings } };
+function noting(passed: Run, { failed, unfinished }: FurtherRuns): Run {
+  if (failed !== undefined) return { ...passed, outcome: withFailedAudit(passed.outcome, failed) };
+  return unfinished === undefined ? passed : { ...passed, outcome: withUnfinishedAudit(passed.outcome, unfinished) };
 }
 
 /** Audits the run, after removing any audit from its edits. If that audit named continuations, the same ones are played. */

@@ -60,7 +60,10 @@ export const outcomeSchema = z.object({
   /** Set if a server printed a source position, as in a stack trace. The trace then changes when that line moves. */
   logsLines: z.literal(true).optional(),
   /** Likely mistakes that a passing run showed, such as leaked threads. They cost no points. `token` names an audit that showed it. */
-  warnings: list(z.object({ file: text(500), line: count, text: text(500), token: text().optional() }), 20).optional(),
+  warnings: list(
+    z.object({ file: text(500).optional(), line: count.optional(), text: text(500), token: text().optional() }),
+    20,
+  ).optional(),
   /** The hex SHA-256 of the trace's JSONL. */
   traceHash: z.string(),
   /** The run's CPU time. This is the only field that isn't deterministic. */

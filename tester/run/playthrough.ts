@@ -99,6 +99,8 @@ export class Playthrough {
   auditedAtUs: number | undefined;
   /** Only a passing run without edits is reviewed, because any other may end in the middle of its work. */
   warnings: RunWarning[] = [];
+  /** Whether the run ended early, because the program exceeded a budget during a stall. */
+  isCutShort = false;
   /** Set when the run starts. */
   cluster!: ClusterEngine;
   private readonly scenario: Scenario;
@@ -203,6 +205,7 @@ export class Playthrough {
     if (this.isOver) return;
     if (isRunaway(happening) && this.cluster.stalls!.servers.length > 0) {
       // The program may be waiting busily for a stalled thread. That is no failure, but the run can't continue.
+      this.isCutShort = true;
       this.record({ kind: "end" });
       return this.cluster.stop();
     }

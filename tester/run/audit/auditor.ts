@@ -1,5 +1,5 @@
 /** Audits a passing run: continues it from a few of its events with extra faults, until one such run fails. */
-import type { Scenario } from "../../course/scenario";
+import { tokenIn, type Scenario } from "../../course/scenario";
 import type { Bootable } from "../../engine/realm/mailbox";
 import { Randomness, type Stream } from "../../engine/sim/random";
 import { hasStalls, printEdits, type Audit, type Edit, type Sequel } from "../../engine/trace/edit";
@@ -42,6 +42,8 @@ function stallsPpm({ groups, servers, maxRaftState = -1 }: Scenario): number {
 /** The audits of one seed of one test. They are a pure function of the submission, the test and the seed. */
 export class Auditor {
   count = 0;
+  /** The token of an audit with stalls that ended early. */
+  unfinished: string | undefined;
   private readonly dice: Stream;
 
   /** @param sample the minimum number of events to audit per run; overrides the default sampling rate */
@@ -108,9 +110,11 @@ export class Auditor {
   private async makeWithStalls(sequel: Sequel, before: readonly Edit[]): Promise<Run | undefined> {
     const { loaded, scenario, seed, options } = this;
     const failing = await withFewestStalls(sequel, async (tried) => {
-      const played = new Playthrough(loaded, scenario, seed, printEdits([...before, tried]), options);
+      const edits = printEdits([...before, tried]);
+      const played = new Playthrough(loaded, scenario, seed, edits, options);
       this.count++;
       await played.fromTheStart();
+      if (played.isCutShort) this.unfinished = tokenIn(scenario, { protocol: loaded.program.protocol, seed, edits });
       const { events } = played.trace;
       return played.violation && { ...begunIn(events, tried), only: stallsIn(events).map(({ stall }) => stall.stall) };
     });

@@ -144,4 +144,5 @@ test.each([
   const pool = new Pool(PROGRAM, 1, CONFINEMENT, kitWith(crashesTwice));
   const { outcome } = await pool.run({ ...REQUEST, followsUp: true }).finally(() => pool.close());
   expect(outcome.verdict).toBe(verdict);
+  expect(outcome.warnings?.[0].token ?? outcome.token).toContain(`q9.1.${name}`);
 });

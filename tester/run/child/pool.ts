@@ -5,6 +5,8 @@ import { hasStalls, parseEdits } from "../../engine/trace/edit";
 import { kitRoot } from "../../base/kit-root";
 import { Positions } from "../../engine/realm/source-map";
 import { languageOf } from "../../submission/languages";
+import { tokenOf } from "../../course/token";
+import { withUnfinishedAudit } from "../audit/stall-warnings";
 import { CONTROL_REQUEST } from "../control/scenario";
 import { GivenUp, KitFault } from "../../base/fault";
 import type { Mode, RunReply, RunRequest } from "./child-messages";
@@ -108,8 +110,14 @@ export class Pool implements Runner {
 
   /** Repeats only the run that exceeded a limit: the requested run, or the audit or walk that followed it. */
   private async repeatAlone(request: RunRequest, ending: OverLimit, failed?: Failed): Promise<RunReply> {
-    if (wasStalling(request, ending)) return this.alone(withoutFollowUps(request));
+    if (wasStalling(request, ending)) return this.withoutStalls(request, ending);
     return endedIn(ending, await this.alone(runOf(request, ending), ending, failed));
+  }
+
+  /** Returns the reply of the requested run alone, with a warning that its audit with stalls has no result. */
+  private async withoutStalls(request: RunRequest, ending: Ending): Promise<RunReply> {
+    const reply = await this.alone(withoutFollowUps(request));
+    return { ...reply, outcome: withUnfinishedAudit(reply.outcome, tokenOf(runOf(request, ending))) };
   }
 
   /** Returns the reply for a run that stayed within the limits. */
@@ -185,7 +193,7 @@ export class Pool implements Runner {
     const [before, last] = failed.map((each) => (each as Exclude<Failed, { kind: "fault" }>).how);
     const isOwn = failed.every(({ kind }) => kind === "died") && (await this.works());
     if (this.isClosed) throw new GivenUp();
-    if (isOwn && wasStalling(request, failed[1])) return this.alone(withoutFollowUps(request));
+    if (isOwn && wasStalling(request, failed[1])) return this.withoutStalls(request, failed[1]);
     if (isOwn) return endedIn(failed[1], { outcome: crashedOutcome(runOf(request, failed[1]), last) });
     throw new KitFault(`a child process exited twice without replying (${before})`);
   }

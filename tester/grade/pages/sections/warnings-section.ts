@@ -8,7 +8,7 @@ export function warningsSection(labs: readonly LabGrade[], impl: string): string
   const all = labs.flatMap(({ tests }) => tests).flatMap(({ warnings = [] }) => warnings);
   const items = firstOfEachLine(all).map(
     ({ file, line, text, token }) =>
-      `<p><code>${escape(`${file}:${line}`)}</code>: ${isolated(text)}<br>Replay: ${replayMarkup(token, impl)}</p>`,
+      `<p>${file === undefined ? "" : `<code>${escape(`${file}:${line}`)}</code>: `}${isolated(text)}<br>Replay: ${replayMarkup(token, impl)}</p>`,
   );
   if (items.length === 0) return [];
   return [`<section id="warnings">\n<h2>Warnings</h2>\n<p>These cost no points.</p>\n${items.join("\n")}\n</section>`];

@@ -1,0 +1,31 @@
+/** Adds a warning to a passing run whose audit with stalls didn't pass, but costs no points. */
+import { brief } from "../../engine/trace/brief";
+import { stallsIn, THREAD } from "../../engine/trace/stalls";
+import type { RunOutcome } from "../outcome";
+import type { Run } from "../run";
+
+/** The maximum number of characters that a warning quotes from a failure. */
+const WHAT_MAX = 300;
+
+const UNFINISHED =
+  `a check with delayed ${THREAD}s exceeded a limit or crashed, so it has no result. ` +
+  `Look for a loop that waits for another ${THREAD} without sleeping.`;
+
+function withWarning(passed: RunOutcome, warning: NonNullable<RunOutcome["warnings"]>[number]): RunOutcome {
+  return { ...passed, warnings: [warning, ...(passed.warnings ?? [])] };
+}
+
+/** @param token the audit that couldn't finish */
+export function withUnfinishedAudit(passed: RunOutcome, token: string): RunOutcome {
+  return withWarning(passed, { text: UNFINISHED, token });
+}
+
+/** The warning names the line of the last stall, if the failure needs one. */
+export function withFailedAudit(passed: RunOutcome, { outcome: { token, violation }, trace }: Run): RunOutcome {
+  if (violation === undefined) return withUnfinishedAudit(passed, token);
+  const [what, last] = [brief(violation.what, WHAT_MAX), stallsIn(trace.events).at(-1)];
+  if (last === undefined) return withWarning(passed, { text: `a run with extra faults fails. ${what}`, token });
+  const [, file, line] = /^([^]*):(\d+)$/.exec(last.stall.place)!;
+  const text = `a run fails if a ${THREAD} is delayed here. ${what}`;
+  return withWarning(passed, { file, line: Number(line), text, token });
+}
