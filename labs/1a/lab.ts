@@ -50,6 +50,7 @@ export default lab({
     unreliable,
     "race-unreliable": raceUnreliable,
   },
+  races: { race: (key) => ({ read: ["get", key], write: ["put", key, key, 0] }) },
   scopes: {
     "go-labs": {
       numbers: { 2025: "2" },

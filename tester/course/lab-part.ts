@@ -17,7 +17,7 @@ import {
   type Rule,
 } from "./definition";
 import { isLaw } from "./lab-law";
-import { isScenario, type Abilities, type Scenario, type ScenarioDefinition } from "./scenario";
+import { isScenario, type Abilities, type Race, type Scenario, type ScenarioDefinition } from "./scenario";
 import { checkScopes, type LabScope } from "./scope";
 import { isService, type Service } from "./service";
 
@@ -69,6 +69,8 @@ export interface LabDefinition {
   targetCpuMs?: number;
   /** Where the handout teaches each rule of the diagnosis: `"build"` for the section "What to build", or a hint's number. */
   teaches?: Readonly<Record<string, "build" | number>>;
+  /** @internal The tests whose lone server gets an audit with stalls, each with the operations for that. */
+  races?: Readonly<Record<string, Race>>;
   /** @internal What a row of defaults.ts changes in this part. A course with older defaults doesn't get it. */
   additions?: readonly Addition[];
 }
@@ -93,9 +95,11 @@ type WithoutDefault =
 
 /** A lab part with its defaults filled in. */
 export interface LabPart
-  extends Required<Omit<LabDefinition, WithoutDefault | "additions">>, Pick<LabDefinition, WithoutDefault> {
+  extends Required<Omit<LabDefinition, WithoutDefault | "additions" | "races">>, Pick<LabDefinition, WithoutDefault> {
   /** @internal */
   additions?: readonly Addition[];
+  /** @internal */
+  races?: Readonly<Record<string, Race>>;
   /** The name of its service, or `raft` if it has none. */
   role: Role;
 }
@@ -125,6 +129,7 @@ const FIELDS: Readonly<Record<keyof LabDefinition, Rule>> = {
   gaps: optional(listOf("paths", TEXT.fits)),
   targetCpuMs: optional(COUNT),
   teaches: optional(OBJECT),
+  races: optional(OBJECT),
   additions: optional(listOf("objects", isObject)),
 };
 
@@ -176,13 +181,14 @@ function abilitiesIn(
   part: LabPart,
   { name = "", scope = {}, continuations, stallsCount }: ScenarioPlacement,
 ): Abilities {
-  const { service, search, sequels = 1, walks = {} } = part;
+  const { service, search, sequels = 1, walks = {}, races = {} } = part;
   return {
     isAudited: isAuditedIn(part, name),
     mayStart: service === undefined && search?.mayStart === true,
     mayCrash: search?.mayCrash === true,
     sequels: continuations ? sequels : 0,
     stallsCount,
+    race: Object.hasOwn(races, name) ? races[name] : undefined,
     walkEvents: Object.hasOwn(walks, name) ? walks[name] : 0,
     servers: scope.servers,
     repeatsRequests: service?.outlastsFaults === true && !scope.walksGoBeyond,

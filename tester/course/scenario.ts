@@ -64,6 +64,9 @@ export interface ScenarioDefinition extends ScenarioData {
   isHidden?: true;
 }
 
+/** @internal Returns a read and a write of a new key. Two clerks issue that write at once. */
+export type Race = (key: string) => Record<"read" | "write", Walk["read"]>;
+
 /** The actions that generated runs, such as audits and walks, may take in a lab part. */
 export interface Abilities {
   isAudited: boolean;
@@ -73,6 +76,8 @@ export interface Abilities {
   sequels: number;
   /** Whether a failed audit with stalls counts. If not, it is only reported. */
   stallsCount?: boolean | undefined;
+  /** @internal Set if the test's lone server gets an audit with stalls. */
+  race?: Race | undefined;
   /** The budget of the test's walks on each seed, in events. It is 0 if the test has no walks. */
   walkEvents: number;
   /** The cluster sizes that the scope allows in a walk. Undefined allows any size. */

@@ -3,6 +3,7 @@ import { cpuMs } from "../base/platform/cpu-clock";
 import type { Scenario } from "../course/scenario";
 import type { Bootable } from "../engine/realm/mailbox";
 import { isAudit, printEdits } from "../engine/trace/edit";
+import { languageOf } from "../submission/languages";
 import { Auditor } from "./audit/auditor";
 import { withFailedAudit, withUnfinishedAudit } from "./audit/stall-warnings";
 import type { RunOptions } from "./playthrough";
@@ -29,13 +30,14 @@ export async function followUp(loaded: Bootable, scenario: Scenario, passed: Run
   const { seed } = passed.outcome;
   const isAudited = scenario.abilities?.isAudited === true;
   const hasWalks = passed.edited.all.length === 0 && walkEventsOf(scenario) > 0;
-  if (!isAudited && !hasWalks) return passed;
+  const isStalled = isAudited || (scenario.abilities?.race !== undefined && languageOf(loaded.program)?.hasThreads);
+  if (!isStalled && !hasWalks) return passed;
   const before = cpuMs();
   const audits = isAudited ? await audit(loaded, scenario, passed, options) : NONE;
   const walks = hasWalks && audits.failed === undefined ? await searchByWalks(loaded, scenario, seed, options) : NONE;
   const failed = audits.failed ?? walks.failed;
   // Stalls come last. They may cost no points, and must then hide no failure that does.
-  const stalls = isAudited && failed === undefined ? await stall(loaded, scenario, passed, options) : NONE;
+  const stalls = isStalled && failed === undefined ? await stall(loaded, scenario, passed, options) : NONE;
   const shown = failed ?? (scenario.abilities?.stallsCount ? stalls.failed : undefined) ?? noting(passed, stalls);
   const spentMs = passed.outcome.cpuMs + cpuMs() - before;
   const { goals } = passed.outcome;

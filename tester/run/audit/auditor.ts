@@ -9,6 +9,7 @@ import { protocolOf } from "../../protocols/protocols";
 import { languageOf } from "../../submission/languages";
 import { sequelOf } from "../continuation/choose";
 import { begunIn, CONTINUATIONS } from "../continuation/continuations";
+import { raceAfter } from "../continuation/stalls/lone-server";
 import { Playthrough, type RunOptions } from "../playthrough";
 import { confirmFailure, type Run } from "../run";
 import { auditsOf, type AuditOptions } from "./choose";
@@ -100,6 +101,7 @@ export class Auditor {
   async stall(events: readonly TraceEvent[], edits: readonly Edit[]): Promise<Run | undefined> {
     const { scenario, loaded, seed } = this;
     if (!languageOf(loaded.program)?.hasThreads) return undefined;
+    if (scenario.abilities?.race !== undefined) return this.makeWithStalls(raceAfter(events), edits);
     const dice = new Randomness(seed).stream("sequels").restart(events.length, 1);
     if (!dice.chance(stallsPpm(scenario))) return undefined;
     const sequel = sequelOf(events, scenario, dice, ["stalls", dice.pick(CONTINUATIONS.stalls.next)]);

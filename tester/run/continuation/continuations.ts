@@ -113,7 +113,8 @@ export const SERVERS_MIN = 3;
 export async function playSequel(cluster: ClusterEngine, { draw, names }: Sequel, past: Past): Promise<void> {
   const groups = cluster.groups && replicatedGroups(cluster.groups);
   const servers = groups === undefined ? cluster.servers : (groups[draw % groups.length]?.servers ?? []);
-  if (servers.length < SERVERS_MIN) return;
+  const isRace = past.scenario.abilities?.race !== undefined && names.every((name) => name === "stalls");
+  if (servers.length < SERVERS_MIN && !isRace) return;
   cluster.dice.restart(0, draw);
   cluster.become(reliable);
   endCutOffClients(cluster, past);

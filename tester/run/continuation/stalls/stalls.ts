@@ -2,17 +2,20 @@
 import { ROUND_TRIP_MS } from "../../../engine/faults/walk-moves";
 import type { NodeId } from "../../../engine/trace/event";
 import type { Stage } from "../stage";
+import { stallLoneServer } from "./lone-server";
 import { planFor } from "./plan";
 import { Sweep } from "./sweep";
 import { TRAP_DRAW_MAX, Traps } from "./traps";
 import { demandWakeUps } from "./wake-ups";
 
-/** The sweep needs a round for each window on a command's longest path through a server. */
-const SWEEP_ROUNDS_MAX = 24;
-
 type Crash = "before" | "after" | "never";
 
-export async function stalls(stage: Stage): Promise<void> {
+export function stalls(stage: Stage): Promise<void> {
+  const race = stage.past.scenario.abilities?.race;
+  return race === undefined ? stallReplicas(stage) : stallLoneServer(stage, race);
+}
+
+async function stallReplicas(stage: Stage): Promise<void> {
   const { dice, past } = stage;
   const { episodes, hasSweep } = planFor(past.scenario);
   const mayCrash = stage.mayCrash || past.scenario.abilities?.mayCrash === true;
@@ -29,7 +32,7 @@ export async function stalls(stage: Stage): Promise<void> {
     }
   }
   const sweep = new Sweep(stage);
-  for (let i = 0; hasSweep && i < SWEEP_ROUNDS_MAX && !sweep.isDone; i++) {
+  while (hasSweep && !sweep.isDone) {
     dice.restart(++round, draw);
     await playRound(stage, "never", (leader) => sweep.playRound(leader));
   }

@@ -5,25 +5,34 @@ import type { NodeId } from "../../../engine/trace/event";
 import type { Stage } from "../stage";
 import { TRAP_DRAW_MAX } from "./traps";
 
+/** A sweep needs a round for each window on a command's longest path through a server. */
+const ROUNDS_MAX = 24;
+
 export class Sweep {
   private readonly tried = { leader: new Set<number>(), follower: new Set<number>() };
   private hasTriedMore = true;
+  private rounds = 0;
 
   constructor(private readonly stage: Stage) {}
 
   /** A run that leaves out stalls passes the windows sooner, but must still get to the rounds of its remaining stalls. */
   get isDone(): boolean {
-    return !this.hasTriedMore && !this.stage.cluster.stalls!.expectsMore;
+    return this.rounds === ROUNDS_MAX || (!this.hasTriedMore && !this.stage.cluster.stalls!.expectsMore);
   }
 
-  /** Stalls each thread of the leader and of one follower in its first untried window. */
+  /** Begins a round, which stalls each thread of these servers in its first untried window. The leader comes first. */
+  setTrap(servers: readonly NodeId[]): void {
+    const { cluster, dice } = this.stage;
+    this.rounds++;
+    this.hasTriedMore = false;
+    const draw = dice.int(1, TRAP_DRAW_MAX);
+    cluster.stalls!.setTrap({ draw, servers, untils: ["end"], wants: this.untried(servers[0]) });
+  }
+
   async playRound(leader: NodeId): Promise<NodeId> {
     const { stage } = this;
     const { cluster, dice } = stage;
-    const draw = dice.int(1, TRAP_DRAW_MAX);
-    const servers = [leader, ...dice.sample(stage.except(leader), 1)];
-    this.hasTriedMore = false;
-    cluster.stalls!.setTrap({ draw, servers, untils: ["end"], wants: this.untried(leader) });
+    this.setTrap([leader, dice.pick(stage.except(leader))]);
     await stage.commit(leader, 1);
     if (!this.hasTriedMore) await cluster.sleep(HEARTBEAT_MS);
     cluster.stalls!.setTrap(undefined);
