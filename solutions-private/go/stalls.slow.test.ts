@@ -10,12 +10,17 @@ import { runOnce, type Run } from "../../tester/run/run";
 import { asLent } from "../../tester/submission/lent";
 import { loadProgram } from "../../tester/submission/load";
 import { changedReference, HAS_GO } from "./forms.fixture";
+import { writeRepository } from "./versioned/forms.fixture";
 
 const withGo = HAS_GO ? test : test.skip;
 
 function loaded(files: { name: string; text: string }[], lab: string): Promise<Bootable> {
+  return built((folder) => stage(files, folder), lab);
+}
+
+function built(write: (folder: string) => void, lab: string): Promise<Bootable> {
   return inScratchFolder(async (folder) => {
-    stage(files, folder);
+    write(folder);
     const compiled = await compileIn({ kind: "none" }, folder, labPart(lab).role);
     if (!compiled.ok) throw new Error(JSON.stringify(compiled.problems));
     return loadProgram(compiled.program);
@@ -99,11 +104,27 @@ withGo("a service may get entries again after a snapshot that rolls it back", as
   expect([outcome.verdict, outcome.violation]).toEqual(["pass", undefined]);
 });
 
-withGo("a vote that is counted when its server is a candidate again is found", async () => {
-  const files = changedReference([["raft/election.go", "\t\tcount()", "rf.mu.Unlock()\nrf.mu.Lock()\ncount()"]]);
-  const [program, scenario] = [await loaded(files, "2a"), findScenario("2a", "initial-election")!];
-  const failed = await firstFailure(20, (draw) => runOnce(program, scenario, 1, `q20.${draw}.stalls`));
-  expect(failed?.outcome.violation?.law).toBe("one-leader-a-term");
+withGo("a goroutine is held until its server is a candidate again, or leader again", async () => {
+  const check = 'if term, is := rf.GetState(); is && term > args.Term && len(args.Entries) > 0 { panic("again") }';
+  const files = changedReference([
+    ["raft/election.go", "\t\tcount()", "rf.mu.Unlock()\nrf.mu.Lock()\ncount()"],
+    ["raft/replication.go", "\tvar reply", `${check}\nvar reply`],
+  ]);
+  const program = await loaded(files, "2b");
+  const failureIn = (lab: string, name: string): Promise<Run | undefined> =>
+    firstFailure(6, (draw) => runOnce(program, findScenario(lab, name)!, 1, `q20.${draw}.stalls`));
+  expect((await failureIn("2a", "initial-election"))?.outcome.violation?.law).toBe("one-leader-a-term");
+  expect((await failureIn("2b", "basic-agreement"))?.outcome.violation?.what).toContain("panic: again");
+});
+
+withGo("a lone server's Put must check the version and write in one critical section", async () => {
+  const version = "kv.keys.Rows[args.Key].Version";
+  const torn = `fits := args.Version == ${version}\nkv.mu.Unlock()\nkv.mu.Lock()\nif fits { args.Version = ${version} }`;
+  const put = "*reply = kv.keys.Put";
+  const program = await built((to) => writeRepository(2025, to, [["kvsrv1/server.go", put, `${torn}\n${put}`]]), "1a");
+  const scenario = findScenario("1a", "race")!;
+  const { outcome } = await followUp(program, scenario, await runOnce(program, scenario, 1, ""), {});
+  expect(outcome.stalls?.join(" ")).toMatch(/released kv.mu .* \(in Put\).* Without this delay, the run passes\.$/);
 });
 
 withGo("a send on applyCh doesn't return while a stalled service is still handling the previous message", async () => {

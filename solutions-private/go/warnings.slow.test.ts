@@ -28,7 +28,7 @@ if (!HAS_GO) process.stdout.write("skipped: no Go\n");
   for (let seed = 1; seed <= 10 && named.size < 2; seed++) {
     const { outcome, trace } = await runOnce(loaded, findScenario("2b", "follower-failure")!, seed, "");
     expect([outcome.verdict, trace.events.filter(({ kind }) => kind === "log")]).toEqual(["pass", []]);
-    for (const { file, line } of outcome.warnings ?? []) named.add(texts.get(file)![line - 1].trim());
+    for (const { file, line } of outcome.warnings ?? []) named.add(texts.get(file!)![line! - 1].trim());
   }
   expect([...named].sort()).toEqual([LEAK, expect.stringContaining('Call("Raft.AppendEntries"')]);
 });

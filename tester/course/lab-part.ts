@@ -177,18 +177,22 @@ function isAuditedIn({ isAudited = false, service, scenarios }: LabPart, name: s
   return isAudited && (service?.interface.hasGroups === true || scenarios[name]?.groups === undefined);
 }
 
+function raceIn({ races = {} }: LabPart, name: string): Race | undefined {
+  return Object.hasOwn(races, name) ? races[name] : undefined;
+}
+
 function abilitiesIn(
   part: LabPart,
   { name = "", scope = {}, continuations, stallsCount }: ScenarioPlacement,
 ): Abilities {
-  const { service, search, sequels = 1, walks = {}, races = {} } = part;
+  const { service, search, sequels = 1, walks = {} } = part;
   return {
     isAudited: isAuditedIn(part, name),
     mayStart: service === undefined && search?.mayStart === true,
     mayCrash: search?.mayCrash === true,
     sequels: continuations ? sequels : 0,
     stallsCount,
-    race: Object.hasOwn(races, name) ? races[name] : undefined,
+    race: raceIn(part, name),
     walkEvents: Object.hasOwn(walks, name) ? walks[name] : 0,
     servers: scope.servers,
     repeatsRequests: service?.outlastsFaults === true && !scope.walksGoBeyond,

@@ -30,14 +30,13 @@ export async function followUp(loaded: Bootable, scenario: Scenario, passed: Run
   const { seed } = passed.outcome;
   const isAudited = scenario.abilities?.isAudited === true;
   const hasWalks = passed.edited.all.length === 0 && walkEventsOf(scenario) > 0;
-  const isStalled = isAudited || (scenario.abilities?.race !== undefined && languageOf(loaded.program)?.hasThreads);
-  if (!isStalled && !hasWalks) return passed;
+  if (!hasAudits(loaded, scenario) && !hasWalks) return passed;
   const before = cpuMs();
   const audits = isAudited ? await audit(loaded, scenario, passed, options) : NONE;
   const walks = hasWalks && audits.failed === undefined ? await searchByWalks(loaded, scenario, seed, options) : NONE;
   const failed = audits.failed ?? walks.failed;
   // Stalls come last. They may cost no points, and must then hide no failure that does.
-  const stalls = isStalled && failed === undefined ? await stall(loaded, scenario, passed, options) : NONE;
+  const stalls = failed === undefined ? await stall(loaded, scenario, passed, options) : NONE;
   const shown = failed ?? (scenario.abilities?.stallsCount ? stalls.failed : undefined) ?? noting(passed, stalls);
   const spentMs = passed.outcome.cpuMs + cpuMs() - before;
   const { goals } = passed.outcome;
@@ -52,8 +51,13 @@ export async function followUp(loaded: Bootable, scenario: Scenario, passed: Run
   };
 }
 
+/** A test with a race has only the audit with stalls. */
+function hasAudits({ program }: Bootable, { abilities }: Scenario): boolean {
+  return abilities?.isAudited === true || (abilities?.race !== undefined && languageOf(program)?.hasThreads === true);
+}
+
 async function stall(loaded: Bootable, scenario: Scenario, passed: Run, options: RunOptions): Promise<FurtherRuns> {
-  if (passed.edited.all.some(isAudit)) return NONE;
+  if (!hasAudits(loaded, scenario) || passed.edited.all.some(isAudit)) return NONE;
   const auditor = new Auditor(loaded, scenario, passed.outcome.seed, options);
   return {
     failed: await auditor.stall(passed.trace.events, passed.edited.all),

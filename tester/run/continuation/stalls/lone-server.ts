@@ -16,7 +16,7 @@ export function raceAfter(events: readonly TraceEvent[]): Sequel {
 }
 
 export async function stallLoneServer(stage: Stage, race: Race): Promise<void> {
-  const { cluster, servers } = stage;
+  const { cluster } = stage;
   await stage.endFaults();
   // The test's own requests must not use up the windows.
   await cluster.sleep(OPERATIONS_MS);
@@ -25,7 +25,7 @@ export async function stallLoneServer(stage: Stage, race: Race): Promise<void> {
   const isIdle = (): boolean => clerks.every(({ open }) => open === undefined);
   for (const sweep = new Sweep(stage); !sweep.isDone && isIdle();) {
     const { read, write } = race(cluster.command(COMMAND_LABEL));
-    sweep.setTrap(servers);
+    sweep.setTrap(cluster.servers);
     void writer.ask(...write);
     void reader.ask(...read);
     await cluster.sleep(ROUND_TRIP_MS);
