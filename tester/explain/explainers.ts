@@ -5,6 +5,7 @@ import { viewOf } from "./run-view";
 import { storyOf } from "./story";
 import type { TraceEvent } from "../engine/trace/event";
 import { groupsIn, GroupView } from "../engine/trace/groups";
+import { isTrigger } from "../engine/trace/turns";
 import { familyOf } from "../protocols/family";
 import { dialects, protocolIn } from "../protocols/protocols";
 import * as px from "./px/diagnose";
@@ -42,8 +43,11 @@ function inDialect(explainer: Explainer, { changed, without }: Dialect): Explain
  * The detectors assume that a turn's effects follow from its input, but a stalled thread acts on older input. So after the first
  * stall, this keeps only the rule that compares a reply with the disk.
  */
-function despiteStalls(explainer: Explainer, firstAt: number): Explainer {
-  const holds = ({ n, rule, isHint }: Broken): boolean => !isHint && (n < firstAt || rule === "saved-before-answered");
+function despiteStalls(explainer: Explainer, beforeStall: readonly TraceEvent[]): Explainer {
+  // The stall's own turn is unfinished, and a finding about an earlier turn may rest on later events.
+  const early = explainer.brokenRules(beforeStall.slice(0, beforeStall.filter(isTrigger).at(-1)?.n));
+  const holds = ({ n, rule, isHint }: Broken): boolean =>
+    !isHint && (rule === "saved-before-answered" || early.some((each) => each.n === n && each.rule === rule));
   return {
     diagnose: (events, violation) => ({
       ...PLAIN.diagnose(events, violation),
@@ -59,7 +63,7 @@ function explainerOf(events: readonly TraceEvent[]): Explainer {
   const dialect = dialects.find((each) => each.name === name);
   const own = dialect === undefined ? explainer : inDialect(explainer, dialect);
   const stall = events.find(({ kind }) => kind === "stall");
-  return stall === undefined ? own : despiteStalls(own, stall.n);
+  return stall === undefined ? own : despiteStalls(own, events.slice(0, stall.n));
 }
 
 export function brokenRules(events: readonly TraceEvent[]): Broken[] {
