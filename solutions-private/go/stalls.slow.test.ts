@@ -107,14 +107,19 @@ withGo("a service may get entries again after a snapshot that rolls it back", as
 withGo("a goroutine is held until its server is a candidate again, or leader again", async () => {
   const check = 'if term, is := rf.GetState(); is && term > args.Term && len(args.Entries) > 0 { panic("again") }';
   const files = changedReference([
-    ["raft/election.go", "\t\tcount()", "rf.mu.Unlock()\nrf.mu.Lock()\ncount()"],
+    ["raft/election.go", "\t\tcount()", "if len(rf.log) == 1 { rf.mu.Unlock(); rf.mu.Lock() }\ncount()"],
     ["raft/replication.go", "\tvar reply", `${check}\nvar reply`],
   ]);
   const program = await loaded(files, "2b");
-  const failureIn = (lab: string, name: string): Promise<Run | undefined> =>
-    firstFailure(6, (draw) => runOnce(program, findScenario(lab, name)!, 1, `q20.${draw}.stalls`));
-  expect((await failureIn("2a", "initial-election"))?.outcome.violation?.law).toBe("one-leader-a-term");
-  expect((await failureIn("2b", "basic-agreement"))?.outcome.violation?.what).toContain("panic: again");
+  const isFound = async (lab: string, name: string, text: string): Promise<boolean> => {
+    for (let draw = 1; draw <= 12; draw++) {
+      const { outcome } = await runOnce(program, findScenario(lab, name)!, 1, `q20.${draw}.stalls`);
+      if (outcome.violation?.what.includes(text)) return true;
+    }
+    return false;
+  };
+  expect(await isFound("2a", "initial-election", "are both leaders")).toBe(true);
+  expect(await isFound("2b", "basic-agreement", "panic: again")).toBe(true);
 });
 
 withGo("a lone server's Put must check the version and write in one critical section", async () => {

@@ -10,7 +10,7 @@ import type { Traps } from "./traps";
 export type Episode = (stage: Stage, leader: NodeId, traps: Traps) => Promise<NodeId>;
 
 /** Slightly more than the usual timeouts of a service's handlers. */
-const TIMEOUTS_MS = [600, 1_100, 1_100, 2_100];
+const TIMEOUTS_MS = [1_100, 1_100, 2_100];
 
 /** Commands overlap, so a thread is overtaken by the next request, commit or snapshot. */
 export async function traffic(stage: Stage, leader: NodeId, traps: Traps): Promise<NodeId> {
@@ -24,16 +24,24 @@ export async function traffic(stage: Stage, leader: NodeId, traps: Traps): Promi
   return target;
 }
 
-/** A commit or its result is so late that the service's handler times out, and the clerk asks again. */
-export async function timeouts(stage: Stage, leader: NodeId, traps: Traps): Promise<NodeId> {
+/** A service's handler has just timed out when its command is committed. */
+export async function lateCommit(stage: Stage, leader: NodeId, traps: Traps): Promise<NodeId> {
   const { cluster, dice, workload } = stage;
-  const replies = dice.chance(700_000) ? cluster.hold({ from: stage.servers, to: leader, part: "answer" }) : undefined;
-  if (replies === undefined) traps.set(leader, "request", "end");
+  const replies = cluster.hold({ from: stage.servers, to: leader, part: "answer" });
   await workload.offer(leader, 1);
-  if (replies !== undefined) traps.set(leader, "apply", "end");
+  traps.set(leader, "apply", "end");
   await cluster.sleep(dice.pick(TIMEOUTS_MS));
-  if (replies !== undefined) cluster.release(replies);
+  cluster.release(replies);
   await cluster.sleep(2 * ROUND_TRIP_MS);
+  return leader;
+}
+
+/** A command is committed in time, but a stall outlasts the service's timeouts. */
+export async function lateResult({ cluster, dice, workload }: Stage, leader: NodeId, traps: Traps): Promise<NodeId> {
+  traps.set(leader, "request", "end", "end");
+  await workload.offer(leader, 1);
+  await cluster.sleep(HEARTBEAT_MS);
+  if (traps.remove()) await cluster.sleep(dice.pick(TIMEOUTS_MS));
   return leader;
 }
 

@@ -23,6 +23,7 @@ const LOG: Plan = {
     [episode.newLeader, 3],
     [episode.oldRequest, 2],
     [episode.leaderAgain, 1],
+    [episode.candidateAgain, 1],
     [episode.rivals, 1],
     [episode.traffic, 1],
   ],
@@ -40,7 +41,8 @@ const SNAPSHOTS: Plan = {
 
 const SERVICE: Plan = {
   episodes: [
-    [episode.timeouts, 2],
+    [episode.lateCommit, 1],
+    [episode.lateResult, 2],
     [episode.newLeader, 1],
     [episode.traffic, 1],
   ],
