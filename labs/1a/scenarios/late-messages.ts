@@ -1,4 +1,5 @@
 import { duplicating, reliable, reordering, scenario } from "raftlab/kit";
+import { putIsLate } from "../../shared/goals/versioned-puts";
 import { holdReply, holdRequest } from "../../shared/versioned/held-put";
 import { beginPut, read, readBack, withTraffic } from "../../shared/versioned/traffic";
 
@@ -7,7 +8,7 @@ export default scenario(
   "late and repeated messages",
   {
     points: 8,
-    goals: ["service"],
+    goals: ["service", putIsLate(3_000)],
     servers: 1,
     network: reliable,
     promises: ["hold", "duplicate", "delay"],
@@ -15,14 +16,15 @@ export default scenario(
   async (stage) => {
     const { cluster, clients } = stage;
     const clerk = await clients.clerk();
-    for (const hold of [holdRequest, holdReply]) {
-      const version = await read(stage, clerk, "k0");
-      const late = await hold(cluster, clerk, () => beginPut(stage, clerk, "k0", version));
-      late.close();
-      await cluster.sleep(cluster.dice.pick([300, 3_000, 8_000]));
-      cluster.release(late);
-      await clients.answered(clerk);
-    }
+    for (const lateMs of [300, 3_000, 8_000])
+      for (const hold of [holdRequest, holdReply]) {
+        const version = await read(stage, clerk, "k0");
+        const late = await hold(cluster, clerk, () => beginPut(stage, clerk, "k0", version));
+        late.close();
+        await cluster.sleep(lateMs);
+        cluster.release(late);
+        await clients.answered(clerk);
+      }
     cluster.become({
       ...duplicating,
       name: "duplicating and reordering",

@@ -1,4 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
+import { rivalWritesFirst } from "../../shared/goals/versioned-puts";
 import { holdReply, untilIdle } from "../../shared/versioned/held-put";
 import { beginPut, read, readBack } from "../../shared/versioned/traffic";
 
@@ -8,7 +9,13 @@ import { beginPut, read, readBack } from "../../shared/versioned/traffic";
  */
 export default scenario(
   "the reply to a put is lost",
-  { points: 12, goals: ["service"], servers: 1, network: reliable, promises: ["hold", "lose"] },
+  {
+    points: 12,
+    goals: ["service", rivalWritesFirst("put", "reply")],
+    servers: 1,
+    network: reliable,
+    promises: ["hold", "lose"],
+  },
   async (stage) => {
     const { cluster, clients } = stage;
     const [clerk, other] = await clients.several(2);

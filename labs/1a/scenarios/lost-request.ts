@@ -1,11 +1,18 @@
 import { reliable, scenario } from "raftlab/kit";
+import { rivalWritesFirst } from "../../shared/goals/versioned-puts";
 import { holdRequest, untilIdle } from "../../shared/versioned/held-put";
 import { beginPut, read, readBack } from "../../shared/versioned/traffic";
 
 /** The first attempt at a put is lost. The retry succeeds, finds no such key, or finds that another clerk wrote first. */
 export default scenario(
   "a put request is lost",
-  { points: 12, goals: ["service"], servers: 1, network: reliable, promises: ["hold", "lose"] },
+  {
+    points: 12,
+    goals: ["service", rivalWritesFirst("put", "request")],
+    servers: 1,
+    network: reliable,
+    promises: ["hold", "lose"],
+  },
   async (stage) => {
     const { cluster, clients } = stage;
     const [clerk, other] = await clients.several(2);

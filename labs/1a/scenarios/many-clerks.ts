@@ -1,4 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
+import { replyIsLost } from "../../shared/goals/versioned-puts";
 import { holdReply } from "../../shared/versioned/held-put";
 import { beginPut, readBack } from "../../shared/versioned/traffic";
 
@@ -10,7 +11,7 @@ export default scenario(
   "the server keeps no state per clerk",
   {
     points: 10,
-    goals: ["service"],
+    goals: ["service", replyIsLost("put")],
     servers: 1,
     network: reliable,
     classic: true,

@@ -1,12 +1,22 @@
 import { scenario, unreliable } from "raftlab/kit";
+import { rivalWritesFirst } from "../../shared/goals/versioned-puts";
+import { overwriteBeforeRetry } from "../../shared/versioned/lost-reply";
 import { readBack, withTraffic } from "../../shared/versioned/traffic";
 
 /** Clerks race for two keys while requests and replies are lost. */
 export default scenario(
   "many clerks on an unreliable network",
-  { points: 10, goals: ["service"], servers: 1, network: unreliable, promises: ["lose", "delay"] },
+  {
+    points: 10,
+    goals: ["service", rivalWritesFirst("put", "reply"), rivalWritesFirst("put", "request")],
+    servers: 1,
+    network: unreliable,
+    promises: ["lose", "delay", "disconnect"],
+  },
   async (stage) => {
-    const [clerk, keys] = await withTraffic(stage, { clerks: 5, rounds: 12, keys: 2, thinkMs: 20 });
+    const [clerk, keys] = await withTraffic(stage, { clerks: 5, rounds: 12, keys: 2, thinkMs: 20 }, (clerks) =>
+      overwriteBeforeRetry(stage.cluster, clerks),
+    );
     await readBack(stage, clerk, keys);
   },
 );

@@ -1,10 +1,11 @@
 import { reliable, scenario } from "raftlab/kit";
+import { putsRace } from "../../shared/goals/versioned-puts";
 import { readBack, withTraffic } from "../../shared/versioned/traffic";
 
 /** When several puts specify the same version, exactly one succeeds. Corresponds to MIT's TestPutConcurrentReliable. */
 export default scenario(
   "ten clerks race for one key",
-  { points: 12, goals: ["service"], servers: 1, network: reliable, classic: true },
+  { points: 12, goals: ["service", putsRace], servers: 1, network: reliable, classic: true },
   async (stage) => {
     const [clerk, keys] = await withTraffic(stage, { clerks: 10, rounds: 8, keys: 1, thinkMs: 5 });
     await readBack(stage, clerk, keys);

@@ -1,10 +1,11 @@
 import { reliable, scenario } from "raftlab/kit";
+import { clerksWait } from "../../shared/goals/versioned-puts";
 import { beginPut, put, read, readBack } from "../../shared/versioned/traffic";
 
 /** A get and a put can't reach the server for 30 seconds. A clerk must never give up. */
 export default scenario(
   "the server is unreachable",
-  { points: 8, goals: ["service"], servers: 1, network: reliable, promises: ["disconnect"] },
+  { points: 8, goals: ["service", clerksWait(29_000)], servers: 1, network: reliable, promises: ["disconnect"] },
   async (stage) => {
     const { cluster, clients } = stage;
     const [reader, writer] = await clients.several(2);

@@ -1,4 +1,5 @@
 import { scenario, unreliable } from "raftlab/kit";
+import { replyIsLost, requestIsLost } from "../../shared/goals/versioned-puts";
 import { readBack, write } from "../../shared/versioned/traffic";
 
 /** One clerk writes 40 versions of a key, and reads each one. Corresponds to MIT's TestUnreliableNet. */
@@ -6,7 +7,7 @@ export default scenario(
   "one clerk on an unreliable network",
   {
     points: 10,
-    goals: ["service"],
+    goals: ["service", replyIsLost("put"), requestIsLost("put")],
     servers: 1,
     network: unreliable,
     classic: true,

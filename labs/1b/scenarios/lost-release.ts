@@ -1,4 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
+import { requestIsLost, rivalWritesFirst } from "../../shared/goals/versioned-puts";
 import { Contest, LOCK, lockUsers, POLLED_WITHIN_MS } from "../../shared/lock/stories";
 import { holdReply, holdRequest, untilIdle } from "../../shared/versioned/held-put";
 
@@ -8,7 +9,13 @@ import { holdReply, holdRequest, untilIdle } from "../../shared/versioned/held-p
  */
 export default scenario(
   "a release is retried after another client has the lock",
-  { points: 14, goals: ["service"], servers: 1, network: reliable, promises: ["hold", "lose"] },
+  {
+    points: 14,
+    goals: ["service", rivalWritesFirst("release", "reply"), requestIsLost("release")],
+    servers: 1,
+    network: reliable,
+    promises: ["hold", "lose"],
+  },
   async (stage) => {
     const { cluster, clients } = stage;
     const [first, second, third] = await lockUsers(stage, 3);

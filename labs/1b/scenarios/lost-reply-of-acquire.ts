@@ -1,4 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
+import { replyIsLost } from "../../shared/goals/versioned-puts";
 import { Contest, keepsOthersOut, lockUsers, POLLED_WITHIN_MS } from "../../shared/lock/stories";
 import { holdReply } from "../../shared/versioned/held-put";
 
@@ -8,7 +9,7 @@ import { holdReply } from "../../shared/versioned/held-put";
  */
 export default scenario(
   "a client has the lock and doesn't know it",
-  { points: 12, goals: ["service"], servers: 1, network: reliable, promises: ["hold", "lose"] },
+  { points: 12, goals: ["service", replyIsLost("acquire")], servers: 1, network: reliable, promises: ["hold", "lose"] },
   async (stage) => {
     const { cluster } = stage;
     const [winner, other] = await lockUsers(stage, 2);

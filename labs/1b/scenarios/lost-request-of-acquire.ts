@@ -1,4 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
+import { rivalWritesFirst } from "../../shared/goals/versioned-puts";
 import { Contest, LOCK, lockUsers, POLLED_WITHIN_MS } from "../../shared/lock/stories";
 import { holdRequest, untilIdle } from "../../shared/versioned/held-put";
 
@@ -8,7 +9,13 @@ import { holdRequest, untilIdle } from "../../shared/versioned/held-put";
  */
 export default scenario(
   "a client gets ErrMaybe and doesn't have the lock",
-  { points: 12, goals: ["service"], servers: 1, network: reliable, promises: ["hold", "lose"] },
+  {
+    points: 12,
+    goals: ["service", rivalWritesFirst("acquire", "request")],
+    servers: 1,
+    network: reliable,
+    promises: ["hold", "lose"],
+  },
   async (stage) => {
     const { cluster, clients } = stage;
     const [loser, winner] = await lockUsers(stage, 2);

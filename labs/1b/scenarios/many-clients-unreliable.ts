@@ -1,4 +1,5 @@
 import { scenario, unreliable } from "raftlab/kit";
+import { rivalWritesFirst } from "../../shared/goals/versioned-puts";
 import { takeTurns } from "../../shared/lock/stories";
 
 /** Each of ten clients must get the lock twice. Corresponds to MIT's TestManyClientsUnreliable. */
@@ -6,7 +7,7 @@ export default scenario(
   "ten clients on an unreliable network",
   {
     points: 12,
-    goals: ["service"],
+    goals: ["service", rivalWritesFirst("acquire", "request")],
     servers: 1,
     network: unreliable,
     classic: true,

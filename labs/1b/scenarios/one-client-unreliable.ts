@@ -1,4 +1,5 @@
 import { scenario, unreliable } from "raftlab/kit";
+import { replyIsLost } from "../../shared/goals/versioned-puts";
 import { takeTurns } from "../../shared/lock/stories";
 
 /** One client acquires and releases the lock many times. Corresponds to MIT's TestOneClientUnreliable. */
@@ -6,13 +7,13 @@ export default scenario(
   "one client on an unreliable network",
   {
     points: 8,
-    goals: ["service"],
+    goals: ["service", replyIsLost("acquire"), replyIsLost("release")],
     servers: 1,
     network: unreliable,
     classic: true,
     promises: ["lose", "delay"],
   },
   async (stage) => {
-    await takeTurns(stage, 1, 20);
+    await takeTurns(stage, 1, 40);
   },
 );

@@ -1,10 +1,11 @@
 import { reliable, scenario, SETTLE_MS } from "raftlab/kit";
 import { allServersCount, increment, submitAt } from "../../shared/counter/stories";
+import { nonLeaderIsAsked } from "../../shared/goals/service-leaders";
 
 /** Sends submits to a follower, and to a partitioned server that has become a candidate. */
 export default scenario(
   "followers and candidates reject submits",
-  { points: 6, goals: ["service"], servers: 3, network: reliable, promises: ["partition"] },
+  { points: 6, goals: ["service", nonLeaderIsAsked], servers: 3, network: reliable, promises: ["partition"] },
   async (stage) => {
     const { cluster, demands, clients } = stage;
     const [clerk, other] = await clients.several(2);

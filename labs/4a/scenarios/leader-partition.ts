@@ -1,6 +1,7 @@
 import { reliable, scenario } from "raftlab/kit";
 import { allReturn } from "../../shared/counter/laws";
 import { allServersCount, increment, strand, submitAt } from "../../shared/counter/stories";
+import { leaderIsDeposed } from "../../shared/goals/service-leaders";
 
 /** The number of submits that wait at the partitioned leader. */
 const SUBMITS = 20;
@@ -19,7 +20,7 @@ export default scenario(
   "submits wait at a deposed leader",
   {
     points: 12,
-    goals: ["failover"],
+    goals: ["failover", leaderIsDeposed],
     servers: 3,
     network: reliable,
     classic: true,

@@ -1,12 +1,34 @@
-import { ARRIVAL_MS, reliable, scenario, SETTLE_MS } from "raftlab/kit";
+import { ARRIVAL_MS, reliable, scenario, SETTLE_MS, type Clerk, type ScenarioContext } from "raftlab/kit";
 import { allServersCount, increment, strand, submitAt } from "../../shared/counter/stories";
+import { leaderIsReelected, oldLeaderIsAsked } from "../../shared/goals/service-leaders";
 
-/** A deposed leader learns, at the same instant, of the new term and of the entries that replaced its own. */
+/** The tester can't see when a layer checks its leadership, so it takes several elections until one falls between two checks. */
+const REELECTIONS = 10;
+
+/** The successor commits nothing and is partitioned away, so only the old leader's longer log can win the next election. */
+async function reelect(stage: ScenarioContext, stranded: Clerk, free: Clerk): Promise<void> {
+  const { cluster, demands, clients } = stage;
+  await increment(stage, free);
+  const leader = await strand(stage, stranded, free);
+  submitAt(stage, stranded, leader, 2);
+  const successor = await demands.leader();
+  cluster.partition([successor], cluster.except(successor));
+  const { term } = cluster.server(successor);
+  await cluster.reach("the old leader learns of the new term", () => cluster.server(leader).term >= term, SETTLE_MS);
+  await demands.leader();
+  cluster.heal();
+  await clients.answered(stranded);
+}
+
+/**
+ * A deposed leader learns, at the same instant, of the new term and of the entries that replaced its own. Then leaders with
+ * waiting submits are deposed and elected again.
+ */
 export default scenario(
   "another entry is committed at a submit's index",
   {
     points: 12,
-    goals: ["failover"],
+    goals: ["failover", oldLeaderIsAsked, leaderIsReelected],
     servers: 3,
     network: reliable,
     promises: ["hold", "partition"],
@@ -28,6 +50,8 @@ export default scenario(
       cluster.release(news);
       await clients.answered(stranded);
     }
+    // No law limits how long a submit waits in a program with its own message formats.
+    if (!cluster.hasOwnMessages) for (let round = 0; round < REELECTIONS; round++) await reelect(stage, stranded, free);
     await allServersCount(stage, free);
   },
 );

@@ -1,5 +1,6 @@
 import { reliable, scenario } from "raftlab/kit";
 import { allServersCount, increment, submitAt } from "../../shared/counter/stories";
+import { leaderCrashes } from "../../shared/goals/service-leaders";
 import { restartAll } from "../../shared/versioned/restart";
 
 /**
@@ -10,7 +11,7 @@ export default scenario(
   "new submits wait while old entries are replayed",
   {
     points: 10,
-    goals: ["recovery"],
+    goals: ["recovery", leaderCrashes],
     servers: 3,
     network: reliable,
     classic: true,
@@ -19,10 +20,10 @@ export default scenario(
   async (stage) => {
     const { cluster, demands, clients } = stage;
     const [clerk, other] = await clients.several(2);
-    for (let round = 0; round < 3; round++) {
+    for (const crashAfterMs of [1, 2, 3, 4]) {
       await increment(stage, clerk, 2);
       submitAt(stage, other, await demands.leader(), 5);
-      await cluster.sleep(cluster.dice.int(1, 4));
+      await cluster.sleep(crashAfterMs);
       await restartAll(cluster);
       await clients.answered(other);
       submitAt(stage, other, await demands.leader(), 5);

@@ -1,5 +1,6 @@
 import { ELECTION_GRACE_MS, KILL_GRACE_MS, reliable, scenario } from "raftlab/kit";
 import { allServersCount, strand, submitAt } from "../../shared/counter/stories";
+import { leaderIsKilled } from "../../shared/goals/service-leaders";
 
 /**
  * Submits wait at a leader that can't commit them, and all servers are killed. The submits must return, and the servers must
@@ -9,7 +10,7 @@ export default scenario(
   "waiting submits return after kill",
   {
     points: 6,
-    goals: ["service"],
+    goals: ["service", leaderIsKilled],
     servers: 3,
     network: reliable,
     classic: true,

@@ -1,4 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
+import { putsRace } from "../../shared/goals/versioned-puts";
 import { anotherServes } from "../../shared/replicated/stories";
 import { withTraffic } from "../../shared/versioned/traffic";
 
@@ -7,7 +8,7 @@ export default scenario(
   "many clerks",
   {
     points: 4,
-    goals: ["failover"],
+    goals: ["failover", putsRace],
     servers: 5,
     network: reliable,
     classic: true,

@@ -1,4 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
+import { putOutlivesLeader } from "../../shared/goals/versioned-puts";
 import { anotherServes } from "../../shared/replicated/stories";
 import { STEER_MS } from "../../shared/versioned/held-put";
 import { beginPut, put } from "../../shared/versioned/traffic";
@@ -11,7 +12,7 @@ export default scenario(
   "a leader is deposed with a write in its log",
   {
     points: 7,
-    goals: ["failover"],
+    goals: ["failover", putOutlivesLeader],
     servers: 3,
     network: reliable,
     promises: ["cut", "partition", "disconnect"],

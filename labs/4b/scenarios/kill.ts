@@ -1,4 +1,5 @@
 import { ELECTION_GRACE_MS, KILL_GRACE_MS, reliable, scenario } from "raftlab/kit";
+import { leaderIsKilled } from "../../shared/goals/service-leaders";
 import { anotherServes } from "../../shared/replicated/stories";
 import { beginPut, read } from "../../shared/versioned/traffic";
 
@@ -7,7 +8,7 @@ export default scenario(
   "killed servers are silent",
   {
     points: 3,
-    goals: ["failover"],
+    goals: ["failover", leaderIsKilled],
     servers: 3,
     network: reliable,
     promises: ["partition", "kill", "disconnect"],

@@ -1,4 +1,5 @@
 import { ELECTION_GRACE_MS, reliable, scenario } from "raftlab/kit";
+import { oldLeaderIsAsked } from "../../shared/goals/service-leaders";
 import { anotherServes } from "../../shared/replicated/stories";
 import { put, read } from "../../shared/versioned/traffic";
 
@@ -10,7 +11,7 @@ export default scenario(
   "the clerks still reach a deposed leader",
   {
     points: 5,
-    goals: ["failover"],
+    goals: ["failover", oldLeaderIsAsked],
     servers: 3,
     network: reliable,
     promises: ["partition", "disconnect"],

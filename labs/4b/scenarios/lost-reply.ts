@@ -1,4 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
+import { retryMeetsNewLeader } from "../../shared/goals/versioned-puts";
 import { holdReply } from "../../shared/versioned/held-put";
 import { beginPut, read, readBack } from "../../shared/versioned/traffic";
 
@@ -7,7 +8,7 @@ export default scenario(
   "the reply to a put is lost",
   {
     points: 6,
-    goals: ["failover"],
+    goals: ["failover", retryMeetsNewLeader],
     servers: 3,
     network: reliable,
     promises: ["hold", "disconnect", "lose"],

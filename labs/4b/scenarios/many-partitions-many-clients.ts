@@ -1,4 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
+import { retryMeetsNewLeader } from "../../shared/goals/versioned-puts";
 import { anotherServes, partitions } from "../../shared/replicated/stories";
 import { withTraffic } from "../../shared/versioned/traffic";
 
@@ -9,7 +10,7 @@ export default scenario(
   "partitions, many clerks",
   {
     points: 5,
-    goals: ["failover"],
+    goals: ["failover", retryMeetsNewLeader],
     servers: 5,
     network: reliable,
     classic: true,
@@ -18,7 +19,7 @@ export default scenario(
   async (stage) => {
     const { cluster } = stage;
     const traffic = { clerks: 5, rounds: 6, keys: 1, thinkMs: 700 };
-    const [clerk, keys] = await withTraffic(stage, traffic, () => partitions(cluster));
+    const [clerk, keys] = await withTraffic(stage, traffic, (clerks) => partitions(cluster, clerks));
     await anotherServes(stage, clerk, keys);
   },
 );

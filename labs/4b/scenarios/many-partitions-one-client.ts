@@ -1,4 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
+import { retryMeetsNewLeader } from "../../shared/goals/versioned-puts";
 import { anotherServes, partitions } from "../../shared/replicated/stories";
 import { withTraffic } from "../../shared/versioned/traffic";
 
@@ -7,7 +8,7 @@ export default scenario(
   "partitions, one clerk",
   {
     points: 4,
-    goals: ["failover"],
+    goals: ["failover", retryMeetsNewLeader],
     servers: 5,
     network: reliable,
     classic: true,
@@ -16,7 +17,7 @@ export default scenario(
   async (stage) => {
     const { cluster } = stage;
     const traffic = { clerks: 1, rounds: 12, keys: 1, thinkMs: 350 };
-    const [clerk, keys] = await withTraffic(stage, traffic, () => partitions(cluster));
+    const [clerk, keys] = await withTraffic(stage, traffic, (clerks) => partitions(cluster, clerks));
     await anotherServes(stage, clerk, keys);
   },
 );

@@ -1,8 +1,9 @@
 import { reliable, scenario } from "raftlab/kit";
+import { clerksWait } from "../../shared/goals/versioned-puts";
 import { clerksPause } from "../../shared/replicated/service";
 import { anotherServes } from "../../shared/replicated/stories";
 import { restartAll } from "../../shared/versioned/restart";
-import { put } from "../../shared/versioned/traffic";
+import { beginPut, put } from "../../shared/versioned/traffic";
 
 /**
  * The maximum request rate. A clerk that sleeps 10 ms after trying all three servers stays below it. One that never sleeps sends
@@ -10,12 +11,18 @@ import { put } from "../../shared/versioned/traffic";
  */
 const REQUESTS_A_SECOND = 200;
 
-/** No leader can be elected, and every server rejects requests immediately. The clerk must neither give up nor flood them. */
+/** As long as the outage in Lab 1A. */
+const DOWN_MS = 30_000;
+
+/**
+ * No leader can be elected, and every server rejects requests immediately. The clerk must neither give up nor flood them. Then
+ * all servers are down for a long time, and the first one stays down.
+ */
 export default scenario(
   "a clerk waits for an election",
   {
     points: 4,
-    goals: ["failover"],
+    goals: ["failover", clerksWait(DOWN_MS / 2)],
     servers: 3,
     network: reliable,
     promises: ["partition", "disconnect", "crash", "restart"],
@@ -38,6 +45,15 @@ export default scenario(
     );
     cluster.heal();
     await clients.answered(clerk);
+
+    const writer = await clients.clerk();
+    for (const id of cluster.servers) cluster.crash(id);
+    void clerk.ask("get", "k");
+    void beginPut(stage, writer, "k", 1);
+    await cluster.sleep(DOWN_MS);
+    await cluster.restart(...cluster.except(0));
+    await clients.answered(clerk, writer);
+    await cluster.restart(0);
     await anotherServes(stage, clerk, ["k"]);
   },
 );

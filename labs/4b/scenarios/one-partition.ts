@@ -1,4 +1,5 @@
 import { ELECTION_GRACE_MS, reliable, scenario } from "raftlab/kit";
+import { oldLeaderIsAsked } from "../../shared/goals/service-leaders";
 import { anotherServes } from "../../shared/replicated/stories";
 import { beginPut, put, read, write } from "../../shared/versioned/traffic";
 
@@ -10,7 +11,7 @@ export default scenario(
   "progress in the majority, none in the minority",
   {
     points: 6,
-    goals: ["failover"],
+    goals: ["failover", oldLeaderIsAsked],
     servers: 5,
     network: reliable,
     classic: true,

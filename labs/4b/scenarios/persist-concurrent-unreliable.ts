@@ -1,5 +1,6 @@
-import { blackouts, scenario, unreliable } from "raftlab/kit";
-import { anotherServes } from "../../shared/replicated/stories";
+import { scenario, unreliable } from "raftlab/kit";
+import { retryMeetsRestart } from "../../shared/goals/versioned-puts";
+import { anotherServes, restarts } from "../../shared/replicated/stories";
 import { withTraffic } from "../../shared/versioned/traffic";
 
 /**
@@ -10,7 +11,7 @@ export default scenario(
   "restarts on an unreliable network",
   {
     points: 5,
-    goals: ["failover"],
+    goals: ["failover", retryMeetsRestart],
     servers: 5,
     network: unreliable,
     classic: true,
@@ -19,7 +20,7 @@ export default scenario(
   async (stage) => {
     const { cluster } = stage;
     const traffic = { clerks: 5, rounds: 6, keys: 1, thinkMs: 700 };
-    const [clerk, keys] = await withTraffic(stage, traffic, () => blackouts(cluster, 2));
+    const [clerk, keys] = await withTraffic(stage, traffic, (clerks) => restarts(cluster, clerks));
     await anotherServes(stage, clerk, keys);
   },
 );

@@ -1,5 +1,6 @@
-import { blackouts, reliable, scenario } from "raftlab/kit";
-import { anotherServes } from "../../shared/replicated/stories";
+import { reliable, scenario } from "raftlab/kit";
+import { retryMeetsRestart } from "../../shared/goals/versioned-puts";
+import { anotherServes, restarts } from "../../shared/replicated/stories";
 import { withTraffic } from "../../shared/versioned/traffic";
 
 /**
@@ -10,7 +11,7 @@ export default scenario(
   "restarts, one clerk",
   {
     points: 4,
-    goals: ["failover"],
+    goals: ["failover", retryMeetsRestart],
     servers: 5,
     network: reliable,
     classic: true,
@@ -19,7 +20,7 @@ export default scenario(
   async (stage) => {
     const { cluster } = stage;
     const traffic = { clerks: 1, rounds: 12, keys: 1, thinkMs: 350 };
-    const [clerk, keys] = await withTraffic(stage, traffic, () => blackouts(cluster, 2));
+    const [clerk, keys] = await withTraffic(stage, traffic, (clerks) => restarts(cluster, clerks));
     await anotherServes(stage, clerk, keys);
   },
 );

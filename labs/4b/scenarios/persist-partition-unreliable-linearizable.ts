@@ -1,4 +1,5 @@
 import { scenario, unreliable } from "raftlab/kit";
+import { retryMeetsRestart } from "../../shared/goals/versioned-puts";
 import { anotherServes, partitionsAndRestarts } from "../../shared/replicated/stories";
 import { withTraffic } from "../../shared/versioned/traffic";
 
@@ -10,7 +11,7 @@ export default scenario(
   "seven servers, fifteen clerks and all faults",
   {
     points: 6,
-    goals: ["failover"],
+    goals: ["failover", retryMeetsRestart],
     servers: 7,
     network: unreliable,
     classic: true,
@@ -19,7 +20,7 @@ export default scenario(
   async (stage) => {
     const { cluster } = stage;
     const traffic = { clerks: 15, rounds: 3, keys: 4, thinkMs: 1_200 };
-    const [clerk, keys] = await withTraffic(stage, traffic, (clerks) => partitionsAndRestarts(cluster, clerks));
+    const [clerk, keys] = await withTraffic(stage, traffic, (clerks) => partitionsAndRestarts(cluster, clerks, clerks));
     await anotherServes(stage, clerk, keys);
   },
 );

@@ -1,4 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
+import { retryMeetsRestart } from "../../shared/goals/versioned-puts";
 import { anotherServes, partitionsAndRestarts } from "../../shared/replicated/stories";
 import { withTraffic } from "../../shared/versioned/traffic";
 
@@ -10,7 +11,7 @@ export default scenario(
   "restarts and partitions",
   {
     points: 5,
-    goals: ["failover"],
+    goals: ["failover", retryMeetsRestart],
     servers: 5,
     network: reliable,
     classic: true,
@@ -19,7 +20,7 @@ export default scenario(
   async (stage) => {
     const { cluster } = stage;
     const traffic = { clerks: 5, rounds: 6, keys: 1, thinkMs: 700 };
-    const [clerk, keys] = await withTraffic(stage, traffic, () => partitionsAndRestarts(cluster));
+    const [clerk, keys] = await withTraffic(stage, traffic, (clerks) => partitionsAndRestarts(cluster, clerks));
     await anotherServes(stage, clerk, keys);
   },
 );

@@ -1,5 +1,7 @@
 import { scenario, unreliable } from "raftlab/kit";
+import { rivalWritesFirst } from "../../shared/goals/versioned-puts";
 import { anotherServes } from "../../shared/replicated/stories";
+import { overwriteBeforeRetry } from "../../shared/versioned/lost-reply";
 import { withTraffic } from "../../shared/versioned/traffic";
 
 /** Clerks race for the same versions while messages are lost. Corresponds to MIT's TestUnreliable4B. */
@@ -7,7 +9,7 @@ export default scenario(
   "many clerks on an unreliable network",
   {
     points: 5,
-    goals: ["failover"],
+    goals: ["failover", rivalWritesFirst("put", "reply")],
     servers: 5,
     network: unreliable,
     classic: true,
@@ -15,7 +17,7 @@ export default scenario(
   },
   async (stage) => {
     const traffic = { clerks: 5, rounds: 6, keys: 1, thinkMs: 10 };
-    const [clerk, keys] = await withTraffic(stage, traffic);
+    const [clerk, keys] = await withTraffic(stage, traffic, (clerks) => overwriteBeforeRetry(stage.cluster, clerks));
     await anotherServes(stage, clerk, keys);
   },
 );

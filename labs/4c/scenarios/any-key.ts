@@ -1,4 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
+import { restoredServerServes } from "../../shared/goals/service-leaders";
 import { snapshotsServe } from "../../shared/replicated/stories";
 import { MAX_RAFT_STATE } from "../../shared/small-state";
 import { ODD_TEXTS, writeOddTexts } from "../../shared/versioned/traffic";
@@ -8,7 +9,7 @@ export default scenario(
   "arbitrary keys survive in a snapshot",
   {
     points: 6,
-    goals: ["compaction"],
+    goals: ["compaction", restoredServerServes],
     servers: 3,
     network: reliable,
     maxRaftState: MAX_RAFT_STATE,

@@ -1,5 +1,6 @@
 import { reliable, scenario } from "raftlab/kit";
 import { increment } from "../../shared/counter/stories";
+import { restoredServerServes } from "../../shared/goals/service-leaders";
 import { layerRestores } from "../../shared/replicated/service";
 import { MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
 import { restartAll } from "../../shared/versioned/restart";
@@ -15,7 +16,7 @@ export default scenario(
   "the counter restarts from a snapshot",
   {
     points: 4,
-    goals: ["compaction"],
+    goals: ["compaction", restoredServerServes],
     servers: 3,
     groups: [{ name: "counter", size: 3, runs: "counter" }],
     network: reliable,

@@ -1,4 +1,5 @@
 import { drawCrash, reliable, scenario } from "raftlab/kit";
+import { crashSplitsEvent } from "../../shared/goals/service-leaders";
 import { snapshotsServe } from "../../shared/replicated/stories";
 import { MAX_RAFT_STATE } from "../../shared/small-state";
 import { withTraffic } from "../../shared/versioned/traffic";
@@ -8,7 +9,7 @@ export default scenario(
   "crashes around every save",
   {
     points: 8,
-    goals: ["compaction"],
+    goals: ["compaction", crashSplitsEvent],
     servers: 3,
     network: reliable,
     maxRaftState: MAX_RAFT_STATE,

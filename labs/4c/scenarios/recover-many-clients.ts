@@ -1,5 +1,6 @@
-import { blackouts, reliable, scenario } from "raftlab/kit";
-import { snapshotsServe } from "../../shared/replicated/stories";
+import { reliable, scenario } from "raftlab/kit";
+import { retryMeetsRestart } from "../../shared/goals/versioned-puts";
+import { restarts, snapshotsServe } from "../../shared/replicated/stories";
 import { MAX_RAFT_STATE } from "../../shared/small-state";
 import { withTraffic } from "../../shared/versioned/traffic";
 
@@ -11,17 +12,17 @@ export default scenario(
   "restarts with snapshots, many clerks",
   {
     points: 7,
-    goals: ["compaction"],
+    goals: ["compaction", retryMeetsRestart],
     servers: 5,
     network: reliable,
     maxRaftState: MAX_RAFT_STATE,
     classic: true,
-    promises: ["crash", "restart", "snapshot"],
+    promises: ["crash", "restart", "snapshot", "disconnect"],
   },
   async (stage) => {
     const { cluster } = stage;
     const traffic = { clerks: 20, rounds: 3, keys: 2, thinkMs: 1_200 };
-    const [clerk, keys] = await withTraffic(stage, traffic, () => blackouts(cluster, 2));
+    const [clerk, keys] = await withTraffic(stage, traffic, (clerks) => restarts(cluster, clerks));
     await snapshotsServe(stage, clerk, keys);
   },
 );

@@ -1,4 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
+import { restoredServerServes } from "../../shared/goals/service-leaders";
 import { snapshotsServe, untilSnapshots } from "../../shared/replicated/stories";
 import { MAX_RAFT_STATE } from "../../shared/small-state";
 import { restartAll } from "../../shared/versioned/restart";
@@ -12,7 +13,7 @@ export default scenario(
   "a restart from a snapshot",
   {
     points: 8,
-    goals: ["compaction"],
+    goals: ["compaction", restoredServerServes],
     servers: 3,
     network: reliable,
     maxRaftState: MAX_RAFT_STATE,

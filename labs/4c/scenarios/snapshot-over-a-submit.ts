@@ -1,4 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
+import { snapshotCoversRequest } from "../../shared/goals/service-leaders";
 import { snapshotsServe, untilSnapshots } from "../../shared/replicated/stories";
 import { MAX_RAFT_STATE } from "../../shared/small-state";
 import { beginPut, put, write } from "../../shared/versioned/traffic";
@@ -8,7 +9,7 @@ export default scenario(
   "a snapshot covers a waiting submit",
   {
     points: 8,
-    goals: ["compaction"],
+    goals: ["compaction", snapshotCoversRequest],
     servers: 3,
     network: reliable,
     maxRaftState: MAX_RAFT_STATE,

@@ -1,4 +1,5 @@
 import { elect, reliable, scenario, SETTLE_MS } from "raftlab/kit";
+import { laggardServes } from "../../shared/goals/service-leaders";
 import { snapshotsServe, untilSnapshots } from "../../shared/replicated/stories";
 import { MAX_RAFT_STATE } from "../../shared/small-state";
 import { put, readBack, write } from "../../shared/versioned/traffic";
@@ -11,7 +12,7 @@ export default scenario(
   "a server catches up from a snapshot and becomes leader",
   {
     points: 10,
-    goals: ["compaction"],
+    goals: ["compaction", laggardServes],
     servers: 3,
     network: reliable,
     maxRaftState: MAX_RAFT_STATE,

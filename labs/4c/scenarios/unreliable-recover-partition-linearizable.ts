@@ -1,4 +1,5 @@
 import { scenario, unreliable } from "raftlab/kit";
+import { retryMeetsRestart } from "../../shared/goals/versioned-puts";
 import { partitionsAndRestarts, snapshotsServe } from "../../shared/replicated/stories";
 import { MAX_RAFT_STATE } from "../../shared/small-state";
 import { withTraffic } from "../../shared/versioned/traffic";
@@ -12,17 +13,17 @@ export default scenario(
   "snapshots with seven servers, fifteen clerks and all faults",
   {
     points: 9,
-    goals: ["compaction"],
+    goals: ["compaction", retryMeetsRestart],
     servers: 7,
     network: unreliable,
     maxRaftState: MAX_RAFT_STATE,
     classic: true,
-    promises: ["lose", "delay", "crash", "restart", "partition", "snapshot"],
+    promises: ["lose", "delay", "crash", "restart", "partition", "snapshot", "disconnect"],
   },
   async (stage) => {
     const { cluster } = stage;
     const traffic = { clerks: 15, rounds: 3, keys: 4, thinkMs: 1_200 };
-    const [clerk, keys] = await withTraffic(stage, traffic, (clerks) => partitionsAndRestarts(cluster, clerks));
+    const [clerk, keys] = await withTraffic(stage, traffic, (clerks) => partitionsAndRestarts(cluster, clerks, clerks));
     await snapshotsServe(stage, clerk, keys);
   },
 );

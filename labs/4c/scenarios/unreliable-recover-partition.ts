@@ -1,4 +1,5 @@
 import { scenario, unreliable } from "raftlab/kit";
+import { retryMeetsRestart } from "../../shared/goals/versioned-puts";
 import { partitionsAndRestarts, snapshotsServe } from "../../shared/replicated/stories";
 import { MAX_RAFT_STATE } from "../../shared/small-state";
 import { withTraffic } from "../../shared/versioned/traffic";
@@ -11,17 +12,17 @@ export default scenario(
   "snapshots, restarts and partitions",
   {
     points: 8,
-    goals: ["compaction"],
+    goals: ["compaction", retryMeetsRestart],
     servers: 5,
     network: unreliable,
     maxRaftState: MAX_RAFT_STATE,
     classic: true,
-    promises: ["lose", "delay", "crash", "restart", "partition", "snapshot"],
+    promises: ["lose", "delay", "crash", "restart", "partition", "snapshot", "disconnect"],
   },
   async (stage) => {
     const { cluster } = stage;
     const traffic = { clerks: 5, rounds: 6, keys: 1, thinkMs: 700 };
-    const [clerk, keys] = await withTraffic(stage, traffic, () => partitionsAndRestarts(cluster));
+    const [clerk, keys] = await withTraffic(stage, traffic, (clerks) => partitionsAndRestarts(cluster, clerks));
     await snapshotsServe(stage, clerk, keys);
   },
 );

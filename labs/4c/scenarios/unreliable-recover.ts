@@ -1,5 +1,6 @@
-import { blackouts, scenario, unreliable } from "raftlab/kit";
-import { snapshotsServe } from "../../shared/replicated/stories";
+import { scenario, unreliable } from "raftlab/kit";
+import { retryMeetsRestart } from "../../shared/goals/versioned-puts";
+import { restarts, snapshotsServe } from "../../shared/replicated/stories";
 import { MAX_RAFT_STATE } from "../../shared/small-state";
 import { withTraffic } from "../../shared/versioned/traffic";
 
@@ -11,17 +12,17 @@ export default scenario(
   "snapshots and restarts on an unreliable network",
   {
     points: 7,
-    goals: ["compaction"],
+    goals: ["compaction", retryMeetsRestart],
     servers: 5,
     network: unreliable,
     maxRaftState: MAX_RAFT_STATE,
     classic: true,
-    promises: ["lose", "delay", "crash", "restart", "snapshot"],
+    promises: ["lose", "delay", "crash", "restart", "snapshot", "disconnect"],
   },
   async (stage) => {
     const { cluster } = stage;
     const traffic = { clerks: 5, rounds: 6, keys: 1, thinkMs: 700 };
-    const [clerk, keys] = await withTraffic(stage, traffic, () => blackouts(cluster, 2));
+    const [clerk, keys] = await withTraffic(stage, traffic, (clerks) => restarts(cluster, clerks));
     await snapshotsServe(stage, clerk, keys);
   },
 );

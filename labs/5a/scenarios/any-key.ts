@@ -2,7 +2,8 @@
  * Tests that unusual keys and values survive a shard move and a snapshot. One shard holds several keys with different versions.
  */
 import { reliable, scenario } from "raftlab/kit";
-import { keyIn } from "../../shared/sharded/config";
+import { restoredServerServes } from "../../shared/goals/service-leaders";
+import { ALL_SHARDS, keyIn } from "../../shared/sharded/config";
 import { Deployment, withGroups } from "../../shared/sharded/deployment";
 import { untilSnapshots } from "../../shared/sharded/stories";
 
@@ -12,7 +13,7 @@ export default scenario(
   "arbitrary keys move with their versions",
   {
     points: 3,
-    goals: ["service"],
+    goals: ["service", restoredServerServes],
     ...withGroups(2),
     network: reliable,
     maxRaftState: 1_000,
@@ -31,6 +32,8 @@ export default scenario(
     store.switchOff("G1");
     await untilSnapshots(store, keyIn(0));
     await store.restart("G2");
+    // Some shards were empty when they moved.
+    for (const shard of ALL_SHARDS) await store.write(keyIn(shard));
     await store.readAll();
   },
 );

@@ -1,13 +1,25 @@
 import { reliable, scenario } from "raftlab/kit";
+import { waitsForStore } from "../../shared/goals/controllers";
+import { shardComesBack } from "../../shared/goals/shard-moves";
+import { storeAway, storeAwayAtEachRequest } from "../../shared/sharded/absences";
 import { ALL_SHARDS, keyIn } from "../../shared/sharded/config";
 import { bodyOf, Deployment, withGroups } from "../../shared/sharded/deployment";
 import { METHODS } from "../../shared/sharded/moves";
 import { STEER_MS } from "../../shared/sharded/stories";
 
-/** G1 rejects a clerk's request. Before the clerk reads the new configuration, the shard is back at G1 with a newer value. */
+/**
+ * G1 rejects a clerk's request. Before the clerk reads the new configuration, the shard is back at G1 with a newer value. Then
+ * the configuration store is unreachable for a long time: for a change, for a query, and for clerks that have missed the change.
+ */
 export default scenario(
   "a shard moves away and back",
-  { points: 4, goals: ["service"], ...withGroups(2), network: reliable, promises: ["hold", "cut"] },
+  {
+    points: 4,
+    goals: ["service", shardComesBack, waitsForStore("changeConfigTo"), waitsForStore("query")],
+    ...withGroups(2),
+    network: reliable,
+    promises: ["hold", "cut", "disconnect", "crash", "restart"],
+  },
   async (stage) => {
     const { cluster } = stage;
     const shard = cluster.dice.pick(ALL_SHARDS);
@@ -27,6 +39,13 @@ export default scenario(
     await store.change(store.moving({ [shard]: "G1" }));
     cluster.heal();
     await store.answered(clerk);
+
+    await storeAwayAtEachRequest(store, "changeConfigTo", store.moving({ [shard]: "G2" }));
+    void store.begin(clerk, "get", key);
+    void store.beginPut(store.clerk, key, 2);
+    void store.begin(store.controller, "query");
+    await storeAway(store);
+    await store.answered(clerk, store.clerk, store.controller);
     await store.readAll();
   },
 );

@@ -1,17 +1,21 @@
 import { reliable, scenario } from "raftlab/kit";
+import { leaderChangesAtEachStep } from "../../shared/goals/shard-moves";
+import { putOutlivesLeader } from "../../shared/goals/versioned-puts";
+import { leaderAwayAt } from "../../shared/sharded/absences";
 import { ALL_SHARDS, keyIn } from "../../shared/sharded/config";
 import { Deployment, withGroups } from "../../shared/sharded/deployment";
+import { VERBS } from "../../shared/sharded/moves";
 import { IN_FLIGHT_MS, STEER_MS } from "../../shared/sharded/stories";
 
 /**
- * The followers store a write, but the leader's term ends before it finds out. It may therefore return ErrWrongLeader for a write
- * that still takes effect.
+ * The followers store a write, but the leader's term ends before it finds out. It may therefore return ErrWrongLeader for a
+ * write that still takes effect. Then a leader is deposed with each step of a move in its log.
  */
 export default scenario(
   "a leader is deposed with a write in its log",
   {
     points: 4,
-    goals: ["service"],
+    goals: ["service", putOutlivesLeader, leaderChangesAtEachStep],
     ...withGroups(2),
     network: reliable,
     promises: ["cut", "partition"],
@@ -30,7 +34,7 @@ export default scenario(
     await cluster.reach("a follower becomes leader", () => cluster.claimant(followers) !== undefined, STEER_MS);
     cluster.heal();
     await store.answered(store.clerk);
-    await store.change(store.moving({ [shard]: "G2" }));
+    for (const verb of VERBS) await leaderAwayAt(store, verb, shard, "deposed");
     await store.readAll();
   },
 );

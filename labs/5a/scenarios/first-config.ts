@@ -16,7 +16,7 @@ export default scenario(
     promises: ["crash", "restart"],
   },
   async (stage) => {
-    const store = await Deployment.start(stage, [], ["G1"]);
+    const store = await Deployment.start(stage, [], (starting) => starting.switchOff("G1"));
     await store.ask(await stage.clients.other("controller"), "query");
     await store.switchOn("G1");
     await store.write("k");

@@ -1,22 +1,25 @@
 import { reliable, scenario } from "raftlab/kit";
+import { laggardServes } from "../../shared/goals/service-leaders";
+import { clerksMeetFrozenShard } from "../../shared/goals/shard-moves";
 import { ALL_SHARDS, keyIn } from "../../shared/sharded/config";
 import { Deployment, withGroups } from "../../shared/sharded/deployment";
 import { METHODS } from "../../shared/sharded/moves";
+import { laggardMissesChange } from "../../shared/sharded/snapshots";
 import { STEER_MS, toAllServers, untilSnapshots } from "../../shared/sharded/stories";
 
 /**
  * While a shard's install request is held, both its old and its new owner must reject gets and puts. The old owner must keep
- * doing so after it restarts from a snapshot.
+ * doing so after it restarts from a snapshot. Then a server learns of the next change only from a snapshot.
  */
 export default scenario(
   "a shard in transit between two groups",
   {
     points: 5,
-    goals: ["service"],
+    goals: ["service", clerksMeetFrozenShard, laggardServes],
     ...withGroups(2),
     network: reliable,
     maxRaftState: 1_000,
-    promises: ["hold", "echo", "restart", "duplicate", "crash"],
+    promises: ["hold", "echo", "restart", "duplicate", "crash", "disconnect", "snapshot"],
   },
   async (stage) => {
     const { cluster } = stage;
@@ -42,6 +45,6 @@ export default scenario(
     await cluster.sleep(300);
     cluster.release(installs);
     await store.answered(store.controller, reader, writer);
-    await store.readAll();
+    await laggardMissesChange(store, shard, other);
   },
 );

@@ -1,4 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
+import { stepsComeLate } from "../../shared/goals/shard-moves";
 import { Deployment, withGroups } from "../../shared/sharded/deployment";
 import { lateSteps } from "../../shared/sharded/stories";
 
@@ -7,7 +8,7 @@ export default scenario(
   "a late install",
   {
     points: 4,
-    goals: ["service"],
+    goals: ["service", stepsComeLate("install")],
     ...withGroups(2),
     network: reliable,
     promises: ["echo", "duplicate"],

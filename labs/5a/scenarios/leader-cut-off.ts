@@ -1,14 +1,25 @@
 import { reliable, scenario } from "raftlab/kit";
+import { oldLeaderIsAsked } from "../../shared/goals/service-leaders";
+import { leaderChangesAtEachStep, movesWithoutFirstServer } from "../../shared/goals/shard-moves";
+import { eachServerAway, leaderAwayAt } from "../../shared/sharded/absences";
 import { ALL_SHARDS, keyIn } from "../../shared/sharded/config";
 import { Deployment, withGroups } from "../../shared/sharded/deployment";
+import { VERBS } from "../../shared/sharded/moves";
 
 /**
  * A leader is partitioned from its group, but not from the clients. A shard moves from that group to another, where it gets a
- * write. Then clerks that still use the old leader read and write.
+ * write. Then clerks that still use the old leader read and write. Later moves lose a leader at each step, and then do
+ * without each server in turn.
  */
 export default scenario(
   "a leader that only the clerks can reach",
-  { points: 5, goals: ["service"], ...withGroups(2), network: reliable, promises: ["partition"] },
+  {
+    points: 5,
+    goals: ["service", oldLeaderIsAsked, leaderChangesAtEachStep, movesWithoutFirstServer],
+    ...withGroups(2),
+    network: reliable,
+    promises: ["partition", "crash", "restart"],
+  },
   async (stage) => {
     const { cluster } = stage;
     const shard = cluster.dice.pick(ALL_SHARDS);
@@ -26,7 +37,8 @@ export default scenario(
     void store.beginPut(writer, key, 1);
     await store.answered(reader, writer);
     cluster.heal();
-    await store.change(store.moving({ [shard]: "G1" }));
+    for (const verb of VERBS) await leaderAwayAt(store, verb, shard, "moved");
+    await eachServerAway(store, shard);
     await store.readAll();
   },
 );

@@ -1,26 +1,57 @@
-import { reliable, scenario, type Message } from "raftlab/kit";
+import { reliable, scenario, type Clerk, type Message } from "raftlab/kit";
+import { clerksOutliveGroup } from "../../shared/goals/shard-moves";
+import { replyIsLost, retryMeetsNewOwner } from "../../shared/goals/versioned-puts";
 import { ALL_SHARDS, keyIn } from "../../shared/sharded/config";
 import { bodyOf, Deployment, withGroups } from "../../shared/sharded/deployment";
 import { METHODS } from "../../shared/sharded/moves";
-import { STEER_MS } from "../../shared/sharded/stories";
+import { losingWrites, STEER_MS } from "../../shared/sharded/stories";
 import { versionIn } from "../../shared/versioned/operations";
 
-/** A write succeeds, its reply is lost, and its shard moves before the clerk's retry gets through. */
+/** A put and a get lose their replies from G2, which then leaves and is shut down. */
+async function ownerLeaves(store: Deployment, key: string, writer: Clerk): Promise<void> {
+  const { cluster } = store.stage;
+  const version = versionIn(await store.read(key));
+  const clerks = [writer, store.clerk];
+  for (const { id } of clerks) for (const server of store.servers("G2")) cluster.cut(server, id);
+  const replies = cluster.capture({
+    from: store.servers("G2"),
+    to: clerks.map(({ id }) => id),
+    where: (reply) => bodyOf(reply).status === "OK",
+  });
+  void store.beginPut(writer, key, version);
+  void store.begin(store.clerk, "get", key);
+  await cluster.reach(
+    "G2 serves both clerks",
+    () => clerks.every(({ id }) => replies.seen.some(({ to }) => to === id)),
+    STEER_MS,
+  );
+  cluster.disconnect(writer.id, store.clerk.id);
+  await store.change(store.among("G1"));
+  store.switchOff("G2");
+  cluster.heal();
+  await store.answered(...clerks);
+}
+
+/**
+ * A write succeeds, its reply is lost, and its shard moves before the clerk's retry gets through. In the last round, the old
+ * owner leaves for good. The controller's first writes lose their replies too.
+ */
 export default scenario(
   "a reply is lost, and then the shard moves",
   {
     points: 5,
-    goals: ["service"],
+    goals: ["service", retryMeetsNewOwner, clerksOutliveGroup, replyIsLost("initConfig")],
     ...withGroups(2),
     network: reliable,
-    promises: ["hold", "disconnect", "lose"],
+    promises: ["hold", "disconnect", "lose", "crash", "cut"],
   },
   async (stage) => {
     const { cluster } = stage;
     const [shard, atFirst, atSecond] = cluster.dice.sample(ALL_SHARDS, 3);
     const key = keyIn(shard);
-    const store = await Deployment.start(stage, [shard]);
-    await store.change(store.moving({ [atSecond]: "G2" }));
+    const store = await Deployment.start(stage, [shard], (starting) => losingWrites(starting, [starting.controller]));
+    void store.begin(store.controller, "changeConfigTo", store.moving({ [atSecond]: "G2" }));
+    await losingWrites(store, [store.controller]);
     const clerk = await stage.clients.clerk();
     for (const hearsWrongGroup of [true, true, false]) {
       // Let the clerk find both leaders first. Otherwise a follower's rejection, rather than the lost reply, could cause
@@ -50,6 +81,7 @@ export default scenario(
       await store.read(key, clerk);
       await store.ask(clerk, "put", key, cluster.command("v"), version);
     }
+    await ownerLeaves(store, key, clerk);
     await store.readAll();
   },
 );

@@ -1,4 +1,5 @@
 import { scenario, unreliable } from "raftlab/kit";
+import { clerkMeetsMove } from "../../shared/goals/shard-moves";
 import { withGroups } from "../../shared/sharded/deployment";
 import { clerksDuringMoves } from "../../shared/sharded/stories";
 
@@ -7,7 +8,7 @@ export default scenario(
   "many clerks during moves, unreliable",
   {
     points: 4,
-    goals: ["service"],
+    goals: ["service", clerkMeetsMove],
     classic: true,
     ...withGroups(3),
     network: unreliable,

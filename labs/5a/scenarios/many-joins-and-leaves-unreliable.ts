@@ -1,4 +1,5 @@
 import { scenario, unreliable } from "raftlab/kit";
+import { stepReplyIsLost } from "../../shared/goals/shard-moves";
 import { withGroups } from "../../shared/sharded/deployment";
 import { joinsAndLeaves, SOME_SHARDS } from "../../shared/sharded/stories";
 
@@ -9,7 +10,7 @@ export default scenario(
   "joins and leaves, unreliable",
   {
     points: 3,
-    goals: ["service"],
+    goals: ["service", stepReplyIsLost],
     classic: true,
     ...withGroups(3),
     network: unreliable,

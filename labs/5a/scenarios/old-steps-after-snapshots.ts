@@ -1,4 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
+import { lateStepsMeetSnapshots } from "../../shared/goals/shard-moves";
 import { Deployment, withGroups } from "../../shared/sharded/deployment";
 import { lateSteps, restartFromSnapshots } from "../../shared/sharded/stories";
 
@@ -7,7 +8,7 @@ export default scenario(
   "move requests from older configurations after a restart from snapshots",
   {
     points: 5,
-    goals: ["service", "compaction"],
+    goals: ["service", "compaction", lateStepsMeetSnapshots],
     ...withGroups(2),
     network: reliable,
     maxRaftState: 1_000,

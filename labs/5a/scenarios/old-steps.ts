@@ -1,5 +1,7 @@
 import { reliable, scenario } from "raftlab/kit";
+import { stepsComeLate } from "../../shared/goals/shard-moves";
 import { Deployment, withGroups } from "../../shared/sharded/deployment";
+import { VERBS } from "../../shared/sharded/moves";
 import { lateSteps } from "../../shared/sharded/stories";
 
 /** After each move of a shard, the freeze, install and delete requests of its earlier moves are redelivered. */
@@ -7,7 +9,7 @@ export default scenario(
   "move requests from older configurations",
   {
     points: 10,
-    goals: ["service"],
+    goals: ["service", stepsComeLate(...VERBS)],
     ...withGroups(2),
     network: reliable,
     promises: ["echo", "duplicate"],

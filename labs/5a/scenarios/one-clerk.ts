@@ -1,10 +1,11 @@
 import { reliable, scenario } from "raftlab/kit";
+import { clerkMeetsMove } from "../../shared/goals/shard-moves";
 import { withGroups } from "../../shared/sharded/deployment";
 import { clerksDuringMoves } from "../../shared/sharded/stories";
 
 /** One clerk works on three keys whose shards keep moving. Corresponds to MIT's TestOneConcurrentClerkReliable5A. */
 export default scenario(
   "one clerk during moves",
-  { points: 2, goals: ["service"], classic: true, ...withGroups(3), network: reliable },
+  { points: 2, goals: ["service", clerkMeetsMove], classic: true, ...withGroups(3), network: reliable },
   (stage) => clerksDuringMoves(stage, 1, 5),
 );

@@ -1,4 +1,5 @@
 import { drawCrash, reliable, scenario, unreliable } from "raftlab/kit";
+import { clerkMeetsMove } from "../../shared/goals/shard-moves";
 import { ALL_SHARDS } from "../../shared/sharded/config";
 import { Deployment, withGroups } from "../../shared/sharded/deployment";
 import { withTraffic } from "../../shared/sharded/traffic";
@@ -10,7 +11,7 @@ export default scenario(
   "random faults",
   {
     points: 5,
-    goals: ["service"],
+    goals: ["service", clerkMeetsMove],
     ...withGroups(3),
     network: reliable,
     maxRaftState: 1_000,

@@ -1,18 +1,19 @@
-import { afterSave, reliable, scenario } from "raftlab/kit";
+import { afterSave, reliable, scenario, type Clerk } from "raftlab/kit";
+import { groupRestartsAtEachStep, waitsForGroup } from "../../shared/goals/shard-moves";
+import { changeUntil, groupAt, groupAwayAt } from "../../shared/sharded/absences";
 import { ALL_SHARDS, keyIn } from "../../shared/sharded/config";
 import { Deployment, withGroups } from "../../shared/sharded/deployment";
-import { METHODS } from "../../shared/sharded/moves";
-import { STEER_MS } from "../../shared/sharded/stories";
+import { METHODS, VERBS } from "../../shared/sharded/moves";
 
 /**
  * A whole group crashes right after a majority has saved a freeze, an install or a delete. The move must finish even though no
- * clerk sends a request.
+ * clerk sends a request. Then a group is down for a long time at each step. A get and a put wait out the first absence.
  */
 export default scenario(
   "a group restarts during a move",
   {
     points: 3,
-    goals: ["service", "recovery"],
+    goals: ["service", "recovery", groupRestartsAtEachStep, waitsForGroup("changeConfigTo")],
     ...withGroups(2),
     network: reliable,
     promises: ["crash within", "restart", "crash"],
@@ -21,13 +22,11 @@ export default scenario(
     const { cluster } = stage;
     const shard = cluster.dice.pick(ALL_SHARDS);
     const store = await Deployment.start(stage, [shard]);
-    for (const method of Object.values(METHODS)) {
+    for (const verb of VERBS) {
       const config = store.shuffling([shard]);
-      const group = (method === METHODS.install ? config : store.config).shards[shard];
+      const group = groupAt(store, verb, shard, config);
       const leader = await store.leader(group);
-      const steps = cluster.capture({ to: leader, method });
-      void store.begin(store.controller, "changeConfigTo", config);
-      await cluster.reach("the move request is sent to the leader", () => steps.seen.length > 0, STEER_MS);
+      await changeUntil(store, config, { to: leader, method: METHODS[verb] });
       const followers = store.servers(group).filter((id) => id !== leader);
       for (const id of followers) cluster.crashWithin(id, afterSave);
       await cluster.reach("a follower saves the move request", () => followers.some((id) => !cluster.isUp(id)), 1_000);
@@ -36,6 +35,8 @@ export default scenario(
       await store.answered(store.controller);
       await store.write(keyIn(shard));
     }
+    const clerks: [Clerk, Clerk] = [await stage.clients.clerk(), store.clerk];
+    for (const verb of VERBS) await groupAwayAt(store, verb, shard, verb === "freeze" ? clerks : undefined);
     await store.readAll();
   },
 );

@@ -3,6 +3,7 @@
  * move with the shard or be rejected.
  */
 import { reliable, scenario } from "raftlab/kit";
+import { freezeFollowsPut, putFollowsFreeze } from "../../shared/goals/shard-moves";
 import { ALL_SHARDS, keyIn } from "../../shared/sharded/config";
 import { Deployment, withGroups } from "../../shared/sharded/deployment";
 import { METHODS } from "../../shared/sharded/moves";
@@ -13,7 +14,13 @@ const PUT = "ShardServer.put";
 
 export default scenario(
   "a write races with a freeze",
-  { points: 4, goals: ["service"], ...withGroups(2), network: reliable, promises: ["hold"] },
+  {
+    points: 4,
+    goals: ["service", putFollowsFreeze, freezeFollowsPut],
+    ...withGroups(2),
+    network: reliable,
+    promises: ["hold"],
+  },
   async (stage) => {
     const { cluster } = stage;
     const shard = cluster.dice.pick(ALL_SHARDS);

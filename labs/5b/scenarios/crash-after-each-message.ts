@@ -1,17 +1,19 @@
 import { reliable, scenario } from "raftlab/kit";
+import { controllerCrashesAtEachStep } from "../../shared/goals/shard-moves";
 import { ALL_SHARDS, keyIn } from "../../shared/sharded/config";
 import { Deployment, withGroups } from "../../shared/sharded/deployment";
 import { crashAfterMessage, MESSAGES_MAX } from "../../shared/sharded/stories";
 
 /**
  * The first controller crashes after its first message, the next one after its second message, and so on through a whole change.
+ * In each change, one group joins and another leaves.
  */
 export default scenario(
   "the controller crashes after each message",
   {
     points: 24,
-    goals: ["service"],
-    ...withGroups(2),
+    goals: ["service", controllerCrashesAtEachStep],
+    ...withGroups(3),
     network: reliable,
     promises: ["crash within"],
   },
@@ -19,9 +21,10 @@ export default scenario(
     const { cluster } = stage;
     const shards = cluster.dice.sample(ALL_SHARDS, 2);
     const store = await Deployment.start(stage, shards);
+    await store.change(store.moving({ [shards[0]]: "G2", [shards[1]]: "G2" }));
     for (let count = 1; count <= MESSAGES_MAX; count++) {
       const { controller } = store;
-      const change = () => store.begin(controller, "changeConfigTo", store.shuffling(shards));
+      const change = () => store.begin(controller, "changeConfigTo", store.replacing(store.config.shards[shards[0]]));
       if (!(await crashAfterMessage(store, controller, count, change))) break;
       await store.newController();
       await store.write(keyIn(shards[count % 2]));

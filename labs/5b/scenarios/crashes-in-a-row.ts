@@ -1,17 +1,20 @@
 import { reliable, scenario } from "raftlab/kit";
+import { recoveryCrashes } from "../../shared/goals/controllers";
+import { waitsForGroup } from "../../shared/goals/shard-moves";
+import { abandonChange, recoveryWaitsAtEachStep } from "../../shared/sharded/absences";
 import { ALL_SHARDS } from "../../shared/sharded/config";
 import { Deployment, withGroups } from "../../shared/sharded/deployment";
 import { crashAfterMessage, MESSAGES_MAX } from "../../shared/sharded/stories";
 
 /**
  * Each controller that tries to finish the change crashes a little later than the previous one. Then the groups restart from
- * snapshots.
+ * snapshots. Finally, a new controller has to wait a long time for a group at each step.
  */
 export default scenario(
   "the new controller crashes, too",
   {
     points: 16,
-    goals: ["service"],
+    goals: ["service", recoveryCrashes, waitsForGroup("initController")],
     ...withGroups(2),
     network: reliable,
     maxRaftState: 1_000,
@@ -21,10 +24,10 @@ export default scenario(
     const { cluster } = stage;
     const shards = cluster.dice.sample(ALL_SHARDS, 2);
     const store = await Deployment.start(stage, shards);
-    for (let round = 0; round < 2; round++) {
-      const change = () => store.begin(store.controller, "changeConfigTo", store.shuffling(shards));
-      let isDown = await crashAfterMessage(store, store.controller, cluster.dice.int(3, 10), change);
-      for (let count = 3; isDown && count <= MESSAGES_MAX; count += cluster.dice.int(1, 3)) {
+    for (const verb of ["freeze", "delete"] as const) {
+      await abandonChange(store, store.shuffling(shards), verb);
+      let isDown = true;
+      for (let count = 2; isDown && count <= MESSAGES_MAX; count++) {
         const next = await stage.clients.other("controller");
         isDown = await crashAfterMessage(store, next, count, () => store.begin(next, "initController"));
       }
@@ -32,6 +35,7 @@ export default scenario(
       await store.restart(...store.names);
       for (const key of store.keys) await store.write(key);
     }
+    await recoveryWaitsAtEachStep(store, shards[0]);
     await store.readAll();
   },
 );

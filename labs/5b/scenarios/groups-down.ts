@@ -1,5 +1,8 @@
 import { reliable, scenario } from "raftlab/kit";
+import { waitsForGroup } from "../../shared/goals/shard-moves";
+import { groupAwayAt } from "../../shared/sharded/absences";
 import { Deployment, withGroups } from "../../shared/sharded/deployment";
+import { VERBS } from "../../shared/sharded/moves";
 import { hangingChange, SOME_SHARDS } from "../../shared/sharded/stories";
 
 /** Longer than the request timeout, to expose a controller that gives up after a limited number of retries. */
@@ -7,13 +10,14 @@ const DOWN_MS = 8_000;
 
 /**
  * A join needs the shards' old owner, and a leave needs their new owner. Each time, that group is down. The controller must keep
- * retrying, and return only when the change is done. Corresponds to MIT's TestJoinLeave5B.
+ * retrying, and return only when the change is done. Then a group goes down at each step of a move. Corresponds to MIT's
+ * TestJoinLeave5B.
  */
 export default scenario(
   "a change waits for a group that is down",
   {
     points: 10,
-    goals: ["service"],
+    goals: ["service", waitsForGroup("changeConfigTo")],
     classic: true,
     ...withGroups(2),
     network: reliable,
@@ -29,5 +33,7 @@ export default scenario(
       await store.answered(store.controller);
       await store.readAll();
     }
+    for (const verb of VERBS) await groupAwayAt(store, verb, SOME_SHARDS[0]);
+    await store.readAll();
   },
 );

@@ -1,17 +1,23 @@
 import { reliable, scenario } from "raftlab/kit";
+import { waitsForStore } from "../../shared/goals/controllers";
+import { replyIsLost } from "../../shared/goals/versioned-puts";
+import { abandonChange, storeAwayAtEachRequest } from "../../shared/sharded/absences";
 import { ALL_SHARDS, keyIn } from "../../shared/sharded/config";
 import { Deployment, withGroups } from "../../shared/sharded/deployment";
 import { losingWrites } from "../../shared/sharded/stories";
 
-/** Each of the controller's writes to the store succeeds, but its reply is lost, so every put returns ErrMaybe. */
+/**
+ * Each of the controller's writes to the store succeeds, but its reply is lost, so every put returns ErrMaybe. The same happens
+ * to a controller that recovers a change. The next one can't reach the store for a long time.
+ */
 export default scenario(
   "the store's replies to the controller are lost",
   {
     points: 16,
-    goals: ["service"],
+    goals: ["service", replyIsLost("changeConfigTo"), replyIsLost("initController"), waitsForStore("initController")],
     ...withGroups(2),
     network: reliable,
-    promises: ["hold", "lose"],
+    promises: ["hold", "lose", "crash", "restart", "disconnect"],
   },
   async (stage) => {
     const { cluster } = stage;
@@ -23,6 +29,13 @@ export default scenario(
       await losingWrites(store, [controller]);
       await store.write(keyIn(shard));
     }
+    await abandonChange(store, store.shuffling([shard]), "install");
+    void store.begin(store.controller, "initController");
+    await losingWrites(store, [store.controller]);
+
+    await abandonChange(store, store.shuffling([shard]), "install");
+    await storeAwayAtEachRequest(store, "initController");
+    await store.change(store.shuffling([shard]));
     await store.readAll();
   },
 );

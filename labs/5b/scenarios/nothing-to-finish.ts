@@ -2,7 +2,10 @@ import { reliable, scenario } from "raftlab/kit";
 import { ALL_SHARDS, keyIn } from "../../shared/sharded/config";
 import { Deployment, withGroups } from "../../shared/sharded/deployment";
 
-/** New controllers start when no change is in progress. They must leave everything as it is, and then make their own changes. */
+/**
+ * New controllers start when no change is in progress. They must leave everything as it is, and then make their own changes. The
+ * last one starts right after a group has left and been shut down.
+ */
 export default scenario(
   "a new controller with nothing to finish",
   { points: 8, goals: ["service"], ...withGroups(2), network: reliable, promises: ["crash"] },
@@ -10,12 +13,13 @@ export default scenario(
     const { cluster } = stage;
     const shard = cluster.dice.pick(ALL_SHARDS);
     const store = await Deployment.start(stage, [shard]);
-    for (const owner of ["G2", "G1", "G1"]) {
+    for (const owner of ["G2", "G1", "G1", "G2"]) {
       await store.newController();
       await store.ask(store.controller, "query");
       await store.change(store.moving({ [shard]: owner }));
       await store.write(keyIn(shard));
     }
+    await store.change(store.among("G1"));
     store.switchOff("G2");
     await store.newController();
     await store.readAll();

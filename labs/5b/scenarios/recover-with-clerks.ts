@@ -1,4 +1,5 @@
 import { scenario, unreliable } from "raftlab/kit";
+import { changeIsRecovered } from "../../shared/goals/controllers";
 import { withGroups } from "../../shared/sharded/deployment";
 import { interruptedChanges } from "../../shared/sharded/stories";
 
@@ -7,7 +8,7 @@ export default scenario(
   "recovery while clerks work, unreliable",
   {
     points: 12,
-    goals: ["service"],
+    goals: ["service", changeIsRecovered],
     ...withGroups(2),
     network: unreliable,
     promises: ["lose", "disconnect", "restart", "delay", "crash"],

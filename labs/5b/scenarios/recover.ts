@@ -1,4 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
+import { changeIsRecovered } from "../../shared/goals/controllers";
 import { withGroups } from "../../shared/sharded/deployment";
 import { interruptedChanges } from "../../shared/sharded/stories";
 
@@ -10,7 +11,7 @@ export default scenario(
   "a new controller finishes a change",
   {
     points: 14,
-    goals: ["service"],
+    goals: ["service", changeIsRecovered],
     classic: true,
     ...withGroups(2),
     network: reliable,

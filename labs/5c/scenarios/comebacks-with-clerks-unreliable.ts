@@ -1,4 +1,5 @@
 import { scenario, unreliable } from "raftlab/kit";
+import { controllerComesBack } from "../../shared/goals/controllers";
 import { withGroups } from "../../shared/sharded/deployment";
 import { interruptedChanges } from "../../shared/sharded/stories";
 
@@ -10,7 +11,7 @@ export default scenario(
   "controllers come back while clerks work, unreliable",
   {
     points: 6,
-    goals: ["service"],
+    goals: ["service", controllerComesBack],
     classic: true,
     ...withGroups(2),
     network: unreliable,

@@ -1,4 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
+import { controllerComesBack } from "../../shared/goals/controllers";
 import { Deployment, withGroups } from "../../shared/sharded/deployment";
 import { overtakenJoin, SOME_SHARDS } from "../../shared/sharded/stories";
 
@@ -7,7 +8,7 @@ export default scenario(
   "the old controller finds its change already done",
   {
     points: 8,
-    goals: ["service"],
+    goals: ["service", controllerComesBack],
     ...withGroups(2),
     network: reliable,
     promises: ["disconnect", "restart", "crash"],

@@ -1,16 +1,20 @@
 import { reliable, scenario } from "raftlab/kit";
+import { overtakenAtSteps } from "../../shared/goals/shard-moves";
+import { changeUntil } from "../../shared/sharded/absences";
 import { Deployment, withGroups } from "../../shared/sharded/deployment";
-import { overtakenJoin, SOME_SHARDS } from "../../shared/sharded/stories";
+import { METHODS } from "../../shared/sharded/moves";
+import { overtakenJoin, SOME_SHARDS, untilArrived } from "../../shared/sharded/stories";
 
 /**
  * A new controller finishes a join, and then removes the new group, which is shut down. Then the old controller is reconnected,
- * and its call must return. Corresponds to MIT's TestPartitionControllerJoin5C.
+ * and its call must return. The same happens to controllers that are about to freeze and to delete a shard of a group that
+ * leaves. Corresponds to MIT's TestPartitionControllerJoin5C.
  */
 export default scenario(
   "the old controller comes back",
   {
     points: 8,
-    goals: ["service"],
+    goals: ["service", overtakenAtSteps("changeConfigTo")],
     classic: true,
     ...withGroups(2),
     network: reliable,
@@ -24,6 +28,18 @@ export default scenario(
     store.switchOff("G2");
     cluster.reconnect(old.id);
     await store.answered(old);
+    for (const verb of ["freeze", "delete"] as const) {
+      await store.switchOn("G2");
+      await store.change(store.moving({ [SOME_SHARDS[0]]: "G2" }));
+      const stalled = store.controller;
+      await changeUntil(store, store.among("G1"), { method: METHODS[verb] });
+      cluster.disconnect(stalled.id);
+      await untilArrived(store);
+      await store.newController();
+      store.switchOff("G2");
+      cluster.reconnect(stalled.id);
+      await store.answered(stalled);
+    }
     await store.readAll();
   },
 );

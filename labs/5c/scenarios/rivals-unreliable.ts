@@ -1,4 +1,5 @@
 import { scenario, unreliable } from "raftlab/kit";
+import { proposalsRace } from "../../shared/goals/controllers";
 import { withGroups } from "../../shared/sharded/deployment";
 import { rivals } from "../../shared/sharded/stories";
 
@@ -10,7 +11,7 @@ export default scenario(
   "rival controllers, unreliable",
   {
     points: 10,
-    goals: ["service"],
+    goals: ["service", proposalsRace],
     classic: true,
     ...withGroups(3),
     network: unreliable,

@@ -1,4 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
+import { proposalsRace } from "../../shared/goals/controllers";
 import { withGroups } from "../../shared/sharded/deployment";
 import { rivals } from "../../shared/sharded/stories";
 
@@ -7,6 +8,6 @@ import { rivals } from "../../shared/sharded/stories";
  */
 export default scenario(
   "rival controllers",
-  { points: 10, goals: ["service"], classic: true, ...withGroups(3), network: reliable },
+  { points: 10, goals: ["service", proposalsRace], classic: true, ...withGroups(3), network: reliable },
   (stage) => rivals(stage, 4, 4),
 );

@@ -1,4 +1,6 @@
 import { reliable, scenario } from "raftlab/kit";
+import { proposalsRace } from "../../shared/goals/controllers";
+import { replyIsLost } from "../../shared/goals/versioned-puts";
 import { ALL_SHARDS } from "../../shared/sharded/config";
 import { Deployment, withGroups } from "../../shared/sharded/deployment";
 import { changeOnceMore, IN_FLIGHT_MS, STEER_MS } from "../../shared/sharded/stories";
@@ -8,7 +10,7 @@ export default scenario(
   "two controllers claim the same configuration number",
   {
     points: 14,
-    goals: ["service"],
+    goals: ["service", proposalsRace, replyIsLost("changeConfigTo")],
     ...withGroups(3),
     network: reliable,
     promises: ["hold", "lose"],

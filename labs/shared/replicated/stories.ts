@@ -1,6 +1,8 @@
 /** Steps for the tests of the replicated store. */
 import { blackouts, reliable, repartition, type Clerk, type Cluster, type ScenarioContext } from "raftlab/kit";
 import { smallStateAtRest } from "../small-state";
+import { STEER_MS } from "../versioned/held-put";
+import { beforeRetry } from "../versioned/lost-reply";
 import { restartAll } from "../versioned/restart";
 import { put, read, readBack, write } from "../versioned/traffic";
 
@@ -55,12 +57,33 @@ export async function putsInARow(stage: ScenarioContext, clerk: Clerk, key: stri
   clients.inSpeed(count, cluster.nowMs - beganAtMs, EACH_MS, why);
 }
 
-/** Partitions come and go. They also separate the given clerks, while other clerks can reach both sides. */
-export function partitions(cluster: Cluster, clerks: readonly Clerk[] = []): Promise<void> {
-  return repartition(cluster, { rounds: 3, lastMs: [400, 1_000], clerks: clerks.map(({ id }) => id) });
+const PARTITIONS = { rounds: 3, lastMs: [400, 1_000] } as const;
+
+/** Partitions come and go. The first one deposes the leader between a put and its retry. The clerks can reach both sides. */
+export async function partitions(cluster: Cluster, clerks: readonly Clerk[]): Promise<void> {
+  await beforeRetry(cluster, clerks, (leader) => {
+    const others = cluster.except(leader);
+    cluster.partition([leader], others);
+    return cluster.reach("a follower becomes leader", () => cluster.claimant(others) !== undefined, STEER_MS);
+  });
+  await repartition(cluster, PARTITIONS);
 }
 
-/** Like `partitions`, but all servers also crash at once. */
-export function partitionsAndRestarts(cluster: Cluster, clerks: readonly Clerk[] = []): Promise<unknown> {
-  return Promise.all([partitions(cluster, clerks), blackouts(cluster, 2)]);
+/** All servers crash at once: first between a put and its retry, and then at random times. */
+export async function restarts(cluster: Cluster, clerks: readonly Clerk[]): Promise<void> {
+  await beforeRetry(cluster, clerks, () => restartAll(cluster));
+  await blackouts(cluster, 2);
+}
+
+/** Like `restarts`, but partitions also come and go. They separate the clerks in `separated` too. */
+export async function partitionsAndRestarts(
+  cluster: Cluster,
+  clerks: readonly Clerk[],
+  separated: readonly Clerk[] = [],
+): Promise<void> {
+  await beforeRetry(cluster, clerks, () => restartAll(cluster));
+  await Promise.all([
+    repartition(cluster, { ...PARTITIONS, clerks: separated.map(({ id }) => id) }),
+    blackouts(cluster, 2),
+  ]);
 }

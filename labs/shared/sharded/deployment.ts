@@ -69,13 +69,18 @@ export class Deployment {
 
   /**
    * Publishes the first configuration, and writes one key to each of `shards`.
-   * @param off the groups to shut down first
+   * @param meanwhile injects faults into `initConfig`, which hasn't sent anything yet
    */
-  static async start(stage: ScenarioContext, shards = ALL_SHARDS, off: readonly string[] = []): Promise<Deployment> {
+  static async start(
+    stage: ScenarioContext,
+    shards = ALL_SHARDS,
+    meanwhile?: (store: Deployment) => unknown,
+  ): Promise<Deployment> {
     const store = new Deployment(stage, await stage.clients.other("controller"));
     if (stage.cluster.hasOwnMessages) store.observer = await stage.clients.other("controller");
-    store.switchOff(...off);
-    await store.ask(store.controller, "initConfig", store.moving({}));
+    void store.begin(store.controller, "initConfig", store.moving({}));
+    await meanwhile?.(store);
+    await store.answered(store.controller);
     // Create the clerk only now, because its constructor may read the configuration.
     store.clerk = await stage.clients.clerk();
     for (const shard of shards) await store.write(keyIn(shard));
@@ -109,6 +114,14 @@ export class Deployment {
     const other = (shard: number): string =>
       this.stage.cluster.dice.pick(this.names.filter((name) => name !== config.shards[shard]));
     return this.moving(Object.fromEntries(shards.map((shard) => [shard, other(shard)])), config);
+  }
+
+  /** Returns the next configuration, in which a group joins and takes over all shards of `group`, which leaves. */
+  replacing(group: string): Config {
+    const { num, shards, groups } = this.config;
+    const successor = this.names.find((name) => !(name in groups))!;
+    const replace = (name: string): string => (name === group ? successor : name);
+    return { num: num + 1, shards: shards.map(replace), groups: this.members(Object.keys(groups).map(replace)) };
   }
 
   private members(names: readonly string[]): Config["groups"] {

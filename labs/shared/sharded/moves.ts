@@ -1,8 +1,8 @@
 /** An index of the proposals, shard moves and published configurations in a run's history. */
 import type { LawFinding, NodeId } from "raftlab/kit";
 import { showResult, type Answer, type Call, type History, type Line, type Operation } from "../versioned/history";
-import type { Whereabouts } from "../versioned/laws";
 import { CONFIG_KEY, parsed, shardOf, textOf, type Config } from "./config";
+import type { Whereabouts } from "../versioned/laws";
 
 export type Verb = "freeze" | "install" | "delete";
 
@@ -12,7 +12,10 @@ export const METHODS: Readonly<Record<Verb, string>> = {
   delete: "ShardServer.deleteShard",
 };
 
-const VERBS = new Map(Object.entries(METHODS).map(([verb, method]) => [method, verb as Verb]));
+/** The steps of a move, in order. */
+export const VERBS: readonly Verb[] = ["freeze", "install", "delete"];
+
+const VERB_OF_METHOD = new Map(VERBS.map((verb) => [METHODS[verb], verb]));
 
 /** One step of a shard move: a freeze, install or delete request. */
 export interface Step {
@@ -143,7 +146,7 @@ export class Moves {
     for (; this.read < this.history.sent.length; this.read++) {
       const call = this.history.sent[this.read];
       const { method, args } = call;
-      const verb = VERBS.get(method);
+      const verb = VERB_OF_METHOD.get(method);
       if (verb !== undefined && typeof args.shard === "number" && typeof args.num === "number") {
         const step = { verb, shard: args.shard, num: args.num, group: this.groupOf(call.to), call };
         this.steps.set(call, step);

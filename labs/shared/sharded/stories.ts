@@ -18,7 +18,7 @@ export const SOME_SHARDS: readonly number[] = [2, 5, 7, 11];
  * Waits for an old controller's last message to arrive, since a new controller can't know about a message in flight. It doesn't
  * use `sleep`, because shrinking may shorten a sleep.
  */
-function untilArrived({ stage }: Deployment): Promise<void> {
+export function untilArrived({ stage }: Deployment): Promise<void> {
   return stage.cluster.waitUpTo(IN_FLIGHT_MS, () => false);
 }
 
@@ -62,16 +62,18 @@ export async function clerksDuringMoves(stage: ScenarioContext, clerks: number, 
   });
 }
 
-/** Writes a key until every server of its group has saved a new snapshot, which covers all earlier operations. */
-export async function untilSnapshots(store: Deployment, key: string): Promise<void> {
+/** Writes a key until each of `servers` has saved a new snapshot, which covers all earlier operations. */
+export async function untilSnapshots(
+  store: Deployment,
+  key: string,
+  servers = store.servers(store.ownerOf(key)),
+): Promise<void> {
   const { cluster, groups } = store.stage;
   const group = store.ownerOf(key);
-  await groups.demands(group).applied(Math.max(...store.servers(group).map((id) => cluster.server(id).applied)));
+  await groups.demands(group).applied(Math.max(...servers.map((id) => cluster.server(id).applied)));
   // The write makes the next snapshot differ from the last one.
   await store.write(key);
-  const before = store
-    .servers(group)
-    .map((id) => ({ disk: cluster.server(id).disk, snapshot: cluster.server(id).disk.snapshot }));
+  const before = servers.map((id) => ({ disk: cluster.server(id).disk, snapshot: cluster.server(id).disk.snapshot }));
   const isDone = (): boolean => before.every(({ disk, snapshot }) => disk.snapshot !== snapshot);
   for (let writes = 0; writes < 40 && !isDone(); writes++) await store.write(key, 200);
   cluster.mark("every server of the group has a new snapshot", isDone());
@@ -177,7 +179,8 @@ export async function interruptedChanges(
   await withTraffic(store, { clerks, shards, thinkMs: cluster.isLossy ? 800 : 250 }, async () => {
     for (let round = 0; round < rounds; round++) {
       const [old, config] = [store.controller, store.shuffling(shards)];
-      await hangingChange(store, config, cluster.dice.pick([store.config, config]).shards[Math.max(...shards)]);
+      // The old owner and the new owner take turns being down.
+      await hangingChange(store, config, [store.config, config][round % 2].shards[Math.max(...shards)]);
       cluster.disconnect(old.id);
       await untilArrived(store);
       await store.switchOn(...store.names);
@@ -216,26 +219,30 @@ export const MESSAGES_MAX = 40;
 
 /**
  * Stalls a controller at each of its messages in turn, by holding that message and all later ones. A new controller finishes the
- * change, `meanwhile` runs, and then the held messages arrive.
+ * change and moves the shard `moves` more times, a clerk writes, and then the held messages arrive.
+ * @param abandon leaves a change unfinished. If it is given, the stalled controller is one that recovers that change.
  */
 export async function pausedAtEachMessage(
-  stage: ScenarioContext,
-  meanwhile: (store: Deployment, shard: number) => Promise<void>,
+  store: Deployment,
+  shard: number,
+  moves: number,
+  abandon?: () => Promise<void>,
 ): Promise<void> {
-  const { cluster } = stage;
-  const shard = cluster.dice.pick(ALL_SHARDS);
-  const store = await Deployment.start(stage, [shard]);
+  const { cluster } = store.stage;
   for (let passed = 0; passed < MESSAGES_MAX; passed++) {
+    await abandon?.();
     const old = store.controller;
     const sent = cluster.capture({ from: old.id });
     const hold = cluster.hold({ from: old.id, where: ({ call }) => call >= (sent.seen[passed]?.call ?? Infinity) });
-    void store.begin(old, "changeConfigTo", store.shuffling([shard]));
+    if (abandon === undefined) void store.begin(old, "changeConfigTo", store.shuffling([shard]));
+    else void store.begin(old, "initController");
     await cluster.waitUpTo(STEER_MS, () => hold.caught.length > 0 || old.open === undefined);
     const isPaused = hold.caught.length > 0;
     if (isPaused) {
       await untilArrived(store);
       await store.newController();
-      await meanwhile(store, shard);
+      for (let move = 0; move < moves; move++) await store.change(store.shuffling([shard]));
+      await store.write(keyIn(shard));
     }
     cluster.release(hold);
     sent.close();

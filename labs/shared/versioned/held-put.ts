@@ -8,7 +8,10 @@ export const STEER_MS = 5_000;
  * Whether a message belongs to a put. If the program has its own message formats, any method counts unless it is named like a
  * read.
  */
-function isPut({ hasOwnMessages }: Cluster, { method }: Message): boolean {
+export function isPut(
+  { hasOwnMessages }: Pick<Cluster, "hasOwnMessages">,
+  { method }: Pick<Message, "method">,
+): boolean {
   return hasOwnMessages ? !/get|read|query|fetch|look/i.test(method) : method.endsWith(".put");
 }
 

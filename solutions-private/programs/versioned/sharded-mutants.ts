@@ -459,6 +459,85 @@ const ofControllers: Mutant[] = [
   }),
 ];
 
+const WITH_SLEEP = controller(`import type { Connect, Peer }`, `import { sleep, type Connect, type Peer }`);
+const KNOWS_RECOVERY = [
+  controller(`private readonly groups: Groups;`, `private readonly groups: Groups;\nprivate isRecovering = false;`),
+  controller(FINISH, `this.isRecovering = true;\n${FINISH}\nthis.isRecovering = false;`),
+];
+
+/** These mutants go wrong only when a party that they wait for is away. */
+const ofAbsences: Mutant[] = [
+  wrong({
+    name: "delete-is-best-effort",
+    lab: "5a",
+    sin: "The controller waits ten seconds for a delete, and then carries on as if it were done.",
+    changes: [
+      WITH_SLEEP,
+      controller(
+        `await this.insist<MoveReply>(from,`,
+        `await Promise.race([sleep(10_000), this.insist<MoveReply>(from,`,
+      ),
+      controller(`deleteShard", { shard, num }));`, `deleteShard", { shard, num }))]);`),
+    ],
+  }),
+  wrong({
+    name: "publication-times-out",
+    lab: "5a",
+    sin: "The controller waits five seconds for the store, and then returns as if it had published.",
+    changes: [
+      WITH_SLEEP,
+      controller(
+        PUBLISH,
+        `await Promise.race([sleep(5_000), this.store.put(CONFIG_KEY, JSON.stringify(next), version)]);`,
+      ),
+    ],
+  }),
+  wrong({
+    name: "sharded-clerk-gives-up",
+    lab: "5a",
+    sin: "The clerk returns ErrNoKey after a hundred rounds.",
+    changes: [
+      clerk(
+        `for (;;) {`,
+        `for (let rounds = 0; ; rounds++) {\nif (rounds === 100) return { status: "ErrNoKey" } as Reply;`,
+      ),
+    ],
+  }),
+  wrong({
+    name: "recovery-gives-up-on-a-group",
+    lab: "5b",
+    sin: "A new controller gives up on a group after a hundred rounds, and skips the step.",
+    changes: [
+      ...KNOWS_RECOVERY,
+      controller(
+        `for (;;) {`,
+        `for (let rounds = 0; ; rounds++) {\nif (this.isRecovering && rounds === 100) return { status: "ErrStale" };`,
+      ),
+    ],
+  }),
+  wrong({
+    name: "silent-store-has-no-claim",
+    lab: "5b",
+    sin: "A new controller assumes that there is nothing to finish if the store doesn't answer for five seconds.",
+    changes: [
+      WITH_SLEEP,
+      controller(
+        FINISH,
+        `const claimed = await Promise.race([sleep(5_000), this.read(NEXT_KEY)]);\nif (claimed) await this.finish(claimed.config);`,
+      ),
+    ],
+  }),
+  wrong({
+    name: "recovery-forgets-a-leaving-group",
+    lab: "5b",
+    sin: "A new controller skips the shards of a group that the claimed configuration doesn't list.",
+    changes: [
+      ...KNOWS_RECOVERY,
+      controller(MOVE, `if (this.isRecovering && !(old.shards[shard] in next.groups)) continue;\n${MOVE}`),
+    ],
+  }),
+];
+
 /** These mutants have a correct service, so their failures must blame Raft. */
 const onBrokenRafts: Mutant[] = [
   wrong({
@@ -480,4 +559,10 @@ const onBrokenRafts: Mutant[] = [
   }),
 ];
 
-export const shardedMutants: readonly Mutant[] = [...ofGroups, ...ofClerks, ...ofControllers, ...onBrokenRafts];
+export const shardedMutants: readonly Mutant[] = [
+  ...ofGroups,
+  ...ofClerks,
+  ...ofControllers,
+  ...ofAbsences,
+  ...onBrokenRafts,
+];
