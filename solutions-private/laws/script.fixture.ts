@@ -1,9 +1,10 @@
 /** Scripts the events of a run and feeds them to a law. */
 import { lawOnHistory } from "../../labs/shared/versioned/history";
 import type { Json } from "../../tester/api";
-import type { EventOf, Group } from "../../tester/engine/trace/event";
+import type { EventOf, Group, Part } from "../../tester/engine/trace/event";
 import { runEvent } from "../../tester/engine/trace/run-event.fixture";
 import { Trace } from "../../tester/engine/trace/trace";
+import { IndexedRun, type RunView } from "../../tester/laws/goals/run-view";
 import { judge, type Law } from "../../tester/laws/law";
 import type { TimedHappening } from "../../tester/laws/made-trace.fixture";
 
@@ -77,6 +78,13 @@ export class Script {
     return this.add({ kind: "return", server: client, from: to, call });
   }
 
+  /** The latest call's request or reply is lost. */
+  lose(part: Part): this {
+    const { client, to: server, call } = this.calls.at(-1)!;
+    const [from, to] = part === "request" ? [client, server] : [server, client];
+    return this.add({ kind: "lose", call, part, from, to, why: "lost" });
+  }
+
   timeOut(client: number, fields: Partial<EventOf<"unmet">> = {}): this {
     return this.add({
       kind: "unmet",
@@ -101,18 +109,25 @@ export class Script {
 
   /** Returns a law's first violation, for a program that uses either its own messages or the handout's. */
   breachOf(law: Law, messages: "own" | "handout" = "own"): ReturnType<ReturnType<typeof judge>> {
+    const [run, ...events] = this.view(messages).events;
+    const judged = judge([OTHER_LAW, law], run as EventOf<"run">);
+    for (const event of events) {
+      const breach = judged(event);
+      if (breach !== undefined) return breach;
+    }
+    return undefined;
+  }
+
+  /** Returns the finished run, as a goal sees it. */
+  view(messages: "own" | "handout" = "handout"): RunView {
     const trace = new Trace();
     const facts = { groups: GROUPS, hasOwnMessages: messages === "own" || undefined };
-    const run = trace.record(0, runEvent({ role: "sharded", servers: GROUPS.length, facts }));
-    const judged = judge([OTHER_LAW, law], run as EventOf<"run">);
+    trace.record(0, runEvent({ role: "sharded", servers: GROUPS.length, facts }));
     const events: TimedHappening[] = [
       ...this.events,
       { kind: "end", atMs: this.events.at(-1)!.atMs ?? this.events.length * STEP_MS },
     ];
-    for (const [i, { atMs = i * STEP_MS, ...event }] of events.entries()) {
-      const breach = judged(trace.record(atMs * 1_000, event));
-      if (breach !== undefined) return breach;
-    }
-    return undefined;
+    for (const [i, { atMs = i * STEP_MS, ...event }] of events.entries()) trace.record(atMs * 1_000, event);
+    return new IndexedRun(trace.events);
   }
 }

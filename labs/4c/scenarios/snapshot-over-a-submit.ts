@@ -1,15 +1,47 @@
-import { reliable, scenario } from "raftlab/kit";
-import { snapshotCoversRequest } from "../../shared/goals/service-leaders";
+import { reliable, scenario, SETTLE_MS, type Clerk, type ScenarioContext } from "raftlab/kit";
+import { laggardServes, snapshotCoversRequest } from "../../shared/goals/service-leaders";
 import { snapshotsServe, untilSnapshots } from "../../shared/replicated/stories";
 import { MAX_RAFT_STATE } from "../../shared/small-state";
-import { beginPut, put, write } from "../../shared/versioned/traffic";
+import { beginPut, put, readBack, write } from "../../shared/versioned/traffic";
 
-/** A put waits at a deposed leader. That server installs a snapshot instead of applying the entry at the put's index. */
+/** A round trip on this network is shorter than any timer. */
+const FASTEST = { ...reliable, name: "fast", maxUs: reliable.minUs };
+
+async function entryFollowsSnapshot(stage: ScenarioContext, clerk: Clerk): Promise<void> {
+  const { cluster, demands } = stage;
+  const leader = await demands.leader();
+  const [laggard, third] = cluster.except(leader);
+  cluster.crash(laggard);
+  await write(stage, clerk, "k");
+  await untilSnapshots(stage, clerk);
+  await put(stage, clerk, "next", 0);
+  cluster.become(FASTEST);
+  await cluster.restart(laggard);
+  await cluster.reach(
+    "the follower catches up",
+    () => cluster.server(laggard).applied >= cluster.server(leader).applied,
+    SETTLE_MS,
+  );
+  cluster.become(reliable);
+
+  // The third server misses a write, so only the laggard can win the next election.
+  cluster.crash(third);
+  await put(stage, clerk, "last", 0);
+  cluster.crash(leader);
+  await cluster.restart(third);
+  await readBack(stage, clerk, ["k", "next", "last"]);
+  await cluster.restart(leader);
+}
+
+/**
+ * A put waits at a deposed leader. That server installs a snapshot instead of applying the entry at the put's index. Then a
+ * follower gets a snapshot and the next entry in quick succession, and becomes leader.
+ */
 export default scenario(
   "a snapshot covers a waiting submit",
   {
     points: 8,
-    goals: ["compaction", snapshotCoversRequest],
+    goals: ["compaction", snapshotCoversRequest, laggardServes],
     servers: 3,
     network: reliable,
     maxRaftState: MAX_RAFT_STATE,
@@ -26,6 +58,7 @@ export default scenario(
     await untilSnapshots(stage, free);
     cluster.heal();
     await clients.answered(stranded);
+    await entryFollowsSnapshot(stage, free);
     await snapshotsServe(stage, free, ["k"]);
   },
 );
