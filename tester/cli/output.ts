@@ -6,6 +6,7 @@ import { kitIdentity, labHashes } from "../run/kit-identity";
 import { machineSentence, withFile } from "../base/machine-error";
 import type { SuiteResult } from "../run/result";
 import {
+  electiveLabs,
   allLabsAbout,
   isOnline,
   labsAbout,
