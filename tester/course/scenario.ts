@@ -18,6 +18,11 @@ export interface ScenarioData extends ClusterSetting {
   /** The points that the test is worth. The tests of a built-in lab part add up to 100. */
   points: number;
   /**
+   * One sentence in the past tense that says what the test does: `The tester cut off the leader, and reconnected it after a new
+   * election.` A failure report starts with it. Without it, the report shows only the title.
+   */
+  summary?: string;
+  /**
    * The behaviors that a run must show in order to pass, so that a program that does nothing fails. It is empty for a scenario
    * that isn't a test, such as a benchmark.
    */
@@ -157,6 +162,7 @@ const isGoal = (value: unknown): boolean => isObject(value) && TITLE.fits(value.
 
 const FIELDS: Readonly<Partial<Record<keyof ScenarioData, Rule>>> = {
   points: { wanted: "a number of at least 0", fits: (value) => Number.isFinite(value) && (value as number) >= 0 },
+  summary: optional(TITLE),
   goals: optional(
     listOf(
       `goals made with goal(), or values from ${Object.keys(POINTS).join(", ")}`,
