@@ -40,7 +40,7 @@ export default lab({
   protocol: "px",
   search: { mayStart: true, mayCrash: false },
   isAudited: true,
-  sequels: 3,
+  sequels: 2,
   walks: { "random-faults": 12_000 },
   gaps: ["starter/px/replica.ts"],
   targetCpuMs: 60,

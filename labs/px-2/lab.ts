@@ -31,7 +31,7 @@ export default lab({
   standsOn: ["px-1"],
   search: { mayStart: true, mayCrash: true },
   isAudited: true,
-  sequels: 3,
+  sequels: 2,
   walks: { "random-faults-with-snapshots": 9_000 },
   gaps: ["starter/px/replica.ts"],
   targetCpuMs: 60,

@@ -34,7 +34,7 @@ export default lab({
   protocol: "vr",
   search: { mayStart: true, mayCrash: false },
   isAudited: true,
-  sequels: 3,
+  sequels: 2,
   walks: { "random-faults": 15_000 },
   gaps: ["starter/vr/replica.ts"],
   targetCpuMs: 40,

@@ -31,7 +31,7 @@ export default lab({
   standsOn: ["vr-1"],
   search: { mayStart: true, mayCrash: true },
   isAudited: true,
-  sequels: 3,
+  sequels: 2,
   walks: { "random-faults-with-snapshots": 11_000 },
   gaps: ["starter/vr/replica.ts"],
   targetCpuMs: 60,

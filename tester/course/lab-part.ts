@@ -59,7 +59,7 @@ export interface LabDefinition {
   walks?: Readonly<Record<string, number>>;
   /** @deprecated The old name of `walks`. */
   searched?: Readonly<Record<string, number>>;
-  /** How many times each audited run is entered in the random draw for a continuation. The default is 1. */
+  /** How many times the part plays its continuations, each time with other random choices. The default is 1. */
   sequels?: number;
   /** The part's overrides for each value of the setting `scope`. A value that isn't listed changes nothing. */
   scopes?: Readonly<Record<string, LabScope>>;

@@ -77,7 +77,7 @@ export interface Abilities {
   isAudited: boolean;
   mayStart: boolean;
   mayCrash: boolean;
-  /** How many times each audited run is entered in the draw for a continuation, or 0 if the course disables continuations. */
+  /** How many times the lab part plays its continuations, or 0 if the course disables them. */
   sequels: number;
   /** Whether a failed audit with stalls counts. If not, it is only reported. */
   stallsCount?: boolean | undefined;

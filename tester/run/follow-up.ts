@@ -4,6 +4,7 @@ import type { Scenario } from "../course/scenario";
 import type { Bootable } from "../engine/realm/mailbox";
 import { isAudit, printEdits } from "../engine/trace/edit";
 import { languageOf } from "../submission/languages";
+import { mergeGoals, type GoalResult } from "../laws/goals/goal";
 import { Auditor } from "./audit/auditor";
 import { withFailedAudit, withUnfinishedAudit } from "./audit/stall-warnings";
 import type { RunOptions } from "./playthrough";
@@ -18,6 +19,7 @@ interface FurtherRuns {
   runs: number;
   /** The token of an audit with stalls that ended early. */
   unfinished?: string | undefined;
+  goals?: GoalResult[];
 }
 
 const NONE: FurtherRuns = { failed: undefined, runs: 0 };
@@ -45,6 +47,7 @@ export async function followUp(loaded: Bootable, scenario: Scenario, passed: Run
     outcome: {
       ...shown.outcome,
       ...(goals && { goals }),
+      ...(audits.goals?.length && { auditGoals: audits.goals }),
       followUps: audits.runs + walks.runs + stalls.runs,
       cpuMs: spentMs,
     },
@@ -84,5 +87,5 @@ async function audit(loaded: Bootable, scenario: Scenario, passed: Run, options:
   const failed = await (takeover?.kind === "sequel"
     ? auditor.continueLike(takeover, events, plain)
     : auditor.audit(events, plain));
-  return { failed, runs: auditor.count };
+  return { failed, runs: auditor.count, goals: mergeGoals(auditor.goals) };
 }

@@ -2,14 +2,15 @@
  * Tests continuations with whole programs: each kind exposes the mistake that it targets, and correct programs pass all of them.
  */
 import { currentCourse, useCourse } from "../../../tester/course/course";
-import { findScenario, labPart, useScope } from "../../../tester/course/registry";
+import { findScenario, labPart } from "../../../tester/course/registry";
 import { parseToken } from "../../../tester/course/token";
 import { LoadedProgram } from "../../../tester/engine/realm/realm";
 import { Randomness } from "../../../tester/engine/sim/random";
 import { CONTINUATION_NAMES, printEdits, type ContinuationName, type Sequel } from "../../../tester/engine/trace/edit";
 import { auditNote } from "../../../tester/report/audit-note";
-import { sequelOf } from "../../../tester/run/continuation/choose";
+import { sequelOf } from "../../../tester/run/continuation/place";
 import { begunIn } from "../../../tester/run/continuation/continuations";
+import { goalsOfSequel } from "../../../tester/run/continuation/goals";
 import { perform } from "../../../tester/run/perform";
 import { runOnce, type Run } from "../../../tester/run/run";
 import { Budget } from "../../../tester/run/search/budget";
@@ -29,6 +30,10 @@ const mutant = (name: string): Changed => allMutants.find((each) => each.name ==
 const DEAF_TO_HEARTBEATS = changed(REFERENCE, {
   find: "} else if (reply.success) {",
   replace: "} else if (args.entries.length === 0) {\n} else if (reply.success) {",
+});
+const CREDITS_ITS_WHOLE_LOG = changed(REFERENCE, {
+  find: "} else if (reply.success) {",
+  replace: "} else if (reply.success) {\nthis.matchIndex[peer] = this.lastLogIndex();",
 });
 const REPEATS_ITS_VOTE = changed(REFERENCE, {
   find: "  requestVote(args: RequestVoteArgs): RequestVoteReply {",
@@ -73,9 +78,9 @@ async function passing(source: Changed, test: string) {
   const { outcome, trace } = await runOnce(program, scenario, 1, "");
   expect(outcome.verdict).toBe("pass");
   const dice = new Randomness(1).stream("sequels");
-  const draw = (names?: readonly ContinuationName[]) => sequelOf(trace.events, scenario, dice, names)!;
+  const draw = (names: readonly ContinuationName[]) => sequelOf(trace.events, scenario, dice, names)!;
   const play = (names: readonly ContinuationName[]) => runOnce(program, scenario, 1, printEdits([draw(names)]));
-  return { program, draw, play };
+  return { program, play };
 }
 
 async function firstFailure(play: () => Promise<Run>): Promise<Run> {
@@ -118,11 +123,35 @@ test.each([
   ["4a/basic", VERSIONED],
 ])("a correct program passes every continuation of %s", async (test, source) => {
   const { play } = await passing(source, test);
-  const { outcome, trace } = await play([...CONTINUATION_NAMES, "silence"]);
-  expect(outcome.verdict).toBe("pass");
-  const steps = trace.events.flatMap((event) => (event.kind === "step" ? [event.text] : []));
-  expect(steps.at(-1)).not.toMatch(/ends early/);
-  expect(steps).toContain("audit: one server is cut off for a long time");
+  const half = CONTINUATION_NAMES.length / 2;
+  for (const names of [CONTINUATION_NAMES.slice(0, half), CONTINUATION_NAMES.slice(half)]) {
+    const { outcome, trace, edited } = await play([...names, "silence"]);
+    expect(outcome.verdict).toBe("pass");
+    expect(begunIn(trace.events, edited.last("sequel") as Sequel).names).toEqual([...names, "silence"]);
+  }
+});
+
+test("a test reports the goals of its sequels", async () => {
+  const { program } = await passing(REFERENCE, "2b/basic-agreement");
+  const run = { lab: "2b", scenario: "basic-agreement", seed: 1, edits: "", trace: "never", followsUp: true } as const;
+  const { auditGoals } = (await perform(program, run)).outcome;
+  expect(auditGoals).toContainEqual({
+    name: "an answer arrives late, after its receiver has been deposed",
+    isReached: true,
+  });
+});
+
+test("a pair is missed if its messages arrive without its change", async () => {
+  const { play } = await passing(REFERENCE, "2b/basic-agreement");
+  // Lab 2B has neither snapshots nor crashes.
+  const { trace, edited } = await play(["stale-growth", "stale-compaction", "stale-installation", "stale-restart"]);
+  const results = goalsOfSequel(trace.events, edited.last("sequel") as Sequel);
+  expect(results.map((own) => own.map(({ isReached }) => isReached))).toEqual([
+    [true, true],
+    [false, false],
+    [false],
+    [false],
+  ]);
 });
 
 test("a run with groups demands progress", async () => {
@@ -208,25 +237,14 @@ test("a token names only the continuations that began before the failure", async
 });
 
 test("a test plays continuations unless the course switches them off", async () => {
-  const { program } = await passing(DEAF_TO_HEARTBEATS, "2b/basic-agreement");
+  const { program } = await passing(CREDITS_ITS_WHOLE_LOG, "2b/basic-agreement");
   const run = { lab: "2b", scenario: "basic-agreement", edits: "", trace: "never", followsUp: true } as const;
   let seed = 1;
-  while ((await perform(program, { ...run, seed })).outcome.verdict === "pass") expect(++seed).toBeLessThan(200);
+  while ((await perform(program, { ...run, seed })).outcome.verdict === "pass") expect(++seed).toBeLessThan(3);
   const failed = await perform(program, { ...run, seed });
   expect(failed.outcome.edits).toMatch(/^q/);
   const course = currentCourse();
   useCourse(() => ({ ...course, continuations: false }));
   const { outcome } = await perform(program, { ...run, seed }).finally(() => useCourse(() => course));
   expect(outcome.verdict).toBe("pass");
-});
-
-test("clerk requests are never duplicated under the go-labs scope", async () => {
-  const drawn = async (): Promise<ContinuationName[]> => {
-    const { draw } = await passing(REFERENCE, "3a/any-key-and-value");
-    return Array.from({ length: 50 }, () => draw().names).flat();
-  };
-  expect(await drawn()).toContain("old-requests");
-  useScope("go-labs");
-  const names = await drawn().finally(() => useScope(undefined));
-  expect(names).not.toContain("old-requests");
 });

@@ -43,6 +43,22 @@ export const CONTINUATION_NAMES = [
   "late-rival",
   "late-answers",
   "stalls",
+  "stale-growth",
+  "stale-compaction",
+  "stale-installation",
+  "stale-overtaking",
+  "stale-restart",
+  "stale-campaign",
+  "stale-deposal",
+  "stale-reelection",
+  "lost-messages",
+  "doubled-messages",
+  "lost-requests",
+  "late-replies",
+  "echoed-requests",
+  "absent-follower",
+  "absent-leader",
+  "reboot",
 ] as const;
 export type ContinuationName = (typeof CONTINUATION_NAMES)[number];
 

@@ -5,46 +5,39 @@ import { Randomness, type Stream } from "../../engine/sim/random";
 import { hasStalls, printEdits, type Audit, type Edit, type Sequel } from "../../engine/trace/edit";
 import type { TraceEvent } from "../../engine/trace/event";
 import { stallsIn } from "../../engine/trace/stalls";
+import { missedGoals, type GoalResult } from "../../laws/goals/goal";
 import { protocolOf } from "../../protocols/protocols";
 import { languageOf } from "../../submission/languages";
-import { sequelOf } from "../continuation/choose";
-import { begunIn, CONTINUATIONS } from "../continuation/continuations";
 import { raceAfter } from "../continuation/stalls/lone-server";
+import { begunIn } from "../continuation/continuations";
+import { goalsOfSequel } from "../continuation/goals";
+import { sequelOf } from "../continuation/place";
+import { sequelsOf, stallsOf, stillOpen, type Chain } from "../continuation/plan";
 import { Playthrough, type RunOptions } from "../playthrough";
 import { confirmFailure, type Run } from "../run";
 import { auditsOf, type AuditOptions } from "./choose";
 import { withFewestStalls } from "./fewest-stalls";
 import { auditsOfGroups } from "./group-audit";
 
-/** The fraction of runs that are audited at a random event. If `powerFails` is "anywhere", every run is. */
+/**
+ * The fraction of runs that are audited at a random event, in a course without continuations. Otherwise, sequels end in such
+ * losses. If `powerFails` is "anywhere", every run is audited, because a power cut needs no replay.
+ */
 const SAMPLED_RUNS_PPM = 500_000;
 
 /** The fraction of runs with groups that are audited, with or without a crash. It is lower because an audit replays the run. */
 const SAMPLED_RUNS_OF_GROUPS_PPM = 250_000;
 
-/** The fraction of runs that get a sequel (an audit that plays random continuations), by kind of run. */
-const SEQUELS_PPM = {
-  small: 500_000,
-  large: 900_000,
-  withCrash: 400_000,
-  groups: 100_000,
-  groupsWithSnapshots: 500_000,
-};
-
-/** The fraction of runs that get an audit with stalls. In a small cluster, it is cheaper and one thread can do more harm. */
-const STALLS_PPM = { small: 900_000, large: 120_000, withSnapshots: 300_000, groups: 400_000 };
-
-function stallsPpm({ groups, servers, maxRaftState = -1 }: Scenario): number {
-  if (groups !== undefined) return STALLS_PPM.groups;
-  if (servers <= 3) return STALLS_PPM.small;
-  return maxRaftState >= 0 ? STALLS_PPM.withSnapshots : STALLS_PPM.large;
-}
+/** The maximum number of sequels that try to reach a continuation's goals. */
+const ATTEMPTS = 5;
 
 /** The audits of one seed of one test. They are a pure function of the submission, the test and the seed. */
 export class Auditor {
   count = 0;
   /** The token of an audit with stalls that ended early. */
   unfinished: string | undefined;
+  /** The goals of the planned sequels that have passed. */
+  readonly goals: GoalResult[] = [];
   private readonly dice: Stream;
 
   /** @param sample the minimum number of events to audit per run; overrides the default sampling rate */
@@ -70,10 +63,39 @@ export class Auditor {
       const failed = await this.make(audit, events, edits, powerFails);
       if (failed !== undefined) return failed;
     }
-    if (this.sample !== undefined || !this.scenario.abilities?.sequels) return undefined;
-    for (const sequel of this.sequels(events, powerFails)) {
-      const failed = await this.make(sequel, events, edits, powerFails);
+    return this.sample === undefined ? this.playPlan(events, edits) : undefined;
+  }
+
+  /** Plays the test's share of its lab part's sequels. Returns the first one that doesn't pass, if any. */
+  async playPlan(events: readonly TraceEvent[], edits: readonly Edit[]): Promise<Run | undefined> {
+    const dice = new Randomness(this.seed).stream("sequels").restart(events.length);
+    for (const chain of sequelsOf(this.scenario, this.seed)) {
+      const failed = await this.pursue(chain, events, edits, dice);
       if (failed !== undefined) return failed;
+    }
+    return undefined;
+  }
+
+  /** Plays a chain until it has reached its goals. */
+  private async pursue(
+    chain: Chain,
+    events: readonly TraceEvent[],
+    edits: readonly Edit[],
+    dice: Stream,
+  ): Promise<Run | undefined> {
+    for (let attempt = 0, names = chain; attempt < ATTEMPTS && names.length > 0; attempt++) {
+      const sequel = sequelOf(events, this.scenario, dice, names);
+      if (sequel === undefined) return undefined;
+      const played = await this.play(sequel, events, edits);
+      const failed = await this.judge(played, sequel, edits, this.powerFails(events));
+      if (failed !== undefined) return failed;
+      const results = goalsOfSequel(played.trace.events, sequel);
+      this.goals.push(...results.flat());
+      const missed = missedGoals(this.goals);
+      names = stillOpen(
+        names,
+        results.map((own) => own.some(({ name }) => missed.includes(name))),
+      );
     }
     return undefined;
   }
@@ -103,9 +125,12 @@ export class Auditor {
     if (!languageOf(loaded.program)?.hasThreads) return undefined;
     if (scenario.abilities?.race !== undefined) return this.makeWithStalls(raceAfter(events), edits);
     const dice = new Randomness(seed).stream("sequels").restart(events.length, 1);
-    if (!dice.chance(stallsPpm(scenario))) return undefined;
-    const sequel = sequelOf(events, scenario, dice, ["stalls", dice.pick(CONTINUATIONS.stalls.next)]);
-    return sequel && this.makeWithStalls(sequel, edits);
+    for (const chain of stallsOf(scenario, seed)) {
+      const sequel = sequelOf(events, scenario, dice, chain);
+      const failed = sequel && (await this.makeWithStalls(sequel, edits));
+      if (failed !== undefined) return failed;
+    }
+    return undefined;
   }
 
   /** Plays a sequel with stalls. If it fails, returns a run with as few of them as possible. */
@@ -123,29 +148,12 @@ export class Auditor {
     return failing && confirmFailure(loaded, scenario, seed, printEdits([...before, failing]), options);
   }
 
-  private sequels(events: readonly TraceEvent[], powerFails: AuditOptions["powerFails"]): Sequel[] {
-    const { scenario, loaded, seed } = this;
-    const dice = new Randomness(seed).stream("sequels").restart(events.length);
-    const chances = scenario.abilities?.sequels ?? 0;
-    const draw = (): Sequel | undefined =>
-      dice.chance(this.sequelsPpm(powerFails))
-        ? sequelOf(events, scenario, dice, undefined, languageOf(loaded.program)?.waitsForService)
-        : undefined;
-    return Array.from({ length: chances }, draw).filter((sequel) => sequel !== undefined);
-  }
-
-  private sequelsPpm(powerFails: AuditOptions["powerFails"]): number {
-    const { groups, servers, service, maxRaftState = -1 } = this.scenario;
-    if (groups !== undefined) return maxRaftState >= 0 ? SEQUELS_PPM.groupsWithSnapshots : SEQUELS_PPM.groups;
-    if (powerFails === "anywhere") return SEQUELS_PPM.withCrash;
-    return servers > 3 && service === undefined ? SEQUELS_PPM.large : SEQUELS_PPM.small;
-  }
-
   private choose(events: readonly TraceEvent[], powerFails: AuditOptions["powerFails"]): Audit[] {
     const { dice } = this;
     if (this.scenario.groups !== undefined)
       return auditsOfGroups(events, this.sample ?? Number(dice.chance(SAMPLED_RUNS_OF_GROUPS_PPM)), dice);
-    const sample = this.sample ?? Number(powerFails === "anywhere" || dice.chance(SAMPLED_RUNS_PPM));
+    const isSampled = (): boolean => !this.scenario.abilities?.sequels && dice.chance(SAMPLED_RUNS_PPM);
+    const sample = this.sample ?? Number(powerFails === "anywhere" || isSampled());
     return auditsOf(events, { powerFails, sample, after: 0 }, dice);
   }
 
@@ -166,10 +174,29 @@ export class Auditor {
     powerFails: AuditOptions["powerFails"],
   ): Promise<Run | undefined> {
     if (audit.kind === "sequel" && hasStalls(audit)) return this.makeWithStalls(audit, before);
+    return this.judge(await this.play(audit, events, before), audit, before, powerFails);
+  }
+
+  private async play(
+    audit: Audit | Sequel,
+    events: readonly TraceEvent[],
+    before: readonly Edit[],
+  ): Promise<Playthrough> {
     const { loaded, scenario, seed, options } = this;
     const played = new Playthrough(loaded, scenario, seed, printEdits([...before, audit]), options);
     this.count++;
     await (audit.kind === "powerCut" ? played.afterPowerCut(events) : played.fromTheStart());
+    return played;
+  }
+
+  /** Returns the audit's run if it has failed, or else a power cut within it that fails. */
+  private async judge(
+    played: Playthrough,
+    audit: Audit | Sequel,
+    before: readonly Edit[],
+    powerFails: AuditOptions["powerFails"],
+  ): Promise<Run | undefined> {
+    const { loaded, scenario, seed, options } = this;
     // The token and the failure must name only the continuations that actually started.
     const editsUpTo = (n: number): Edit[] => [
       ...before,

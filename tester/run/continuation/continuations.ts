@@ -2,10 +2,12 @@
  * The list of continuations. Each extends a passing run to test one property, using none of the program's fields
  * (docs/internals/audits.md).
  */
+import type { Scenario } from "../../course/scenario";
 import type { ClusterEngine } from "../../engine/cluster/cluster";
 import { reliable } from "../../engine/net/profile";
 import type { ContinuationName, Sequel } from "../../engine/trace/edit";
 import type { Group, TraceEvent } from "../../engine/trace/event";
+import { absentFollower, absentLeader } from "./absence";
 import { caughtUp, halfCaughtUp } from "./caught-up";
 import { lateAnswers } from "./late-answers";
 import { lateRival } from "./late-rival";
@@ -13,7 +15,13 @@ import { longOutage } from "./long-outage";
 import { loss } from "./loss";
 import { oldMessages, oldRequests } from "./old-messages";
 import { Operations } from "./operations";
+import * as change from "./pairs/changes";
+import { echoedRequests, lateReplies, lostRequests } from "./pairs/clients";
+import { doubledMessages, lostMessages } from "./pairs/mishaps";
+import { staleAfter } from "./pairs/stale";
+import { reboot } from "./reboot";
 import { secondReign } from "./second-reign";
+import { compacts, hasLog, repeatsRequests, survivesCrashes } from "./setting";
 import { silence } from "./silence";
 import { slowService } from "./slow-service";
 import { stalls } from "./stalls/stalls";
@@ -27,77 +35,127 @@ interface Continuation {
   summary: string;
   /** Plays the continuation. The cluster may be in any state at the start, and faults may remain in place at the end. */
   play: (stage: Stage) => Promise<void>;
-  /** The continuations that may follow, each repeated according to its weight. One that ends a run must demand progress. */
-  next: readonly ContinuationName[];
+  /** Whether a plan may give the continuation to this test. By default, it fits every test. */
+  needs?: ((test: Scenario) => boolean) | undefined;
+}
+
+function stale(occasion: string, changed: change.Change, needs?: Continuation["needs"]): Continuation {
+  return {
+    title: `old messages arrive after ${occasion}`,
+    summary: `delivered old messages late or again, after ${occasion}`,
+    play: staleAfter(changed),
+    needs,
+  };
 }
 
 export const CONTINUATIONS: Readonly<Record<ContinuationName, Continuation>> = {
-  loss: { title: "some servers fail", summary: "kept only a bare majority running", play: loss, next: [] },
+  loss: { title: "some servers fail", summary: "kept only a bare majority running", play: loss },
   silence: {
     title: "faults end, and the cluster is idle",
     summary: "ended all faults and waited before sending new work",
     play: silence,
-    next: [],
   },
   "second-reign": {
     title: "one server runs for leader twice",
     summary: "made one server leader or candidate twice, with another leader in between",
     play: secondReign,
-    next: ["silence", "silence", "loss", "second-reign", "old-messages"],
   },
   "late-rival": {
     title: "a losing candidate's requests arrive late",
     summary: "let two candidates run in the same term and delivered the loser's requests late",
     play: lateRival,
-    next: ["silence", "loss"],
+    needs: ({ servers }) => servers >= 5,
   },
   "old-messages": {
     title: "old messages arrive again",
     summary: "delivered old messages again",
     play: oldMessages,
-    next: ["loss"],
   },
   "late-answers": {
     title: "replies arrive late",
     summary: "delivered replies long after their requests",
     play: lateAnswers,
-    next: ["loss", "loss", "silence"],
   },
   "old-requests": {
     title: "old client requests arrive again",
     summary: "delivered old client requests again",
     play: oldRequests,
-    next: ["silence"],
+    needs: repeatsRequests,
   },
   "caught-up": {
     title: "one server is cut off and then starts an election",
     summary: "cut one server off and then let it start an election",
     play: caughtUp,
-    next: ["old-requests", "old-requests", "old-requests", "silence", "old-messages"],
   },
   "half-caught-up": {
     title: "one server is cut off and briefly reconnected",
     summary: "cut one server off and then briefly connected it to a leader",
     play: halfCaughtUp,
-    next: ["loss", "loss", "silence"],
   },
   "long-outage": {
     title: "one server is cut off for a long time",
     summary: "isolated one server for a long time",
     play: longOutage,
-    next: [],
   },
   "slow-service": {
     title: "the service on one server falls behind",
     summary: "let the service on one server fall behind",
     play: slowService,
-    next: ["silence", "silence", "loss"],
   },
   stalls: {
     title: `${THREAD}s may be delayed`,
     summary: `caused elections and other changes while it could delay ${THREAD}s`,
     play: stalls,
-    next: ["silence", "silence", "loss"],
+  },
+  "stale-growth": stale("further commands", change.growth, hasLog),
+  "stale-compaction": stale("a compaction", change.compaction, compacts),
+  "stale-installation": stale("a snapshot for a follower", change.installation, compacts),
+  "stale-overtaking": stale("a snapshot for a former leader", change.overtaking, compacts),
+  "stale-restart": stale("a restart", change.restart, survivesCrashes),
+  "stale-campaign": stale("a failed election", change.secondCampaign),
+  "stale-deposal": stale("a change of leader", change.deposal),
+  "stale-reelection": stale("a reelection", change.reelection),
+  "lost-messages": {
+    title: "one message of each kind is lost",
+    summary: "lost one message of each kind after an election",
+    play: lostMessages,
+  },
+  "doubled-messages": {
+    title: "requests arrive twice",
+    summary: "delivered requests twice during and after an election",
+    play: doubledMessages,
+  },
+  "lost-requests": {
+    title: "one client message of each kind is lost",
+    summary: "lost one message of each kind between clients and servers",
+    play: lostRequests,
+  },
+  "late-replies": {
+    title: "replies reach clients late",
+    summary: "delivered replies to clients late",
+    play: lateReplies,
+  },
+  "echoed-requests": {
+    title: "client requests keep arriving again",
+    summary: "delivered client requests again during later operations",
+    play: echoedRequests,
+    needs: repeatsRequests,
+  },
+  "absent-follower": {
+    title: "a follower stays away",
+    summary: "kept a follower away for a long time",
+    play: absentFollower,
+  },
+  "absent-leader": {
+    title: "the leader stays away",
+    summary: "kept the leader away for a long time",
+    play: absentLeader,
+  },
+  reboot: {
+    title: "servers crash and restart",
+    summary: "crashed and restarted servers",
+    play: reboot,
+    needs: survivesCrashes,
   },
 };
 
@@ -136,9 +194,13 @@ function endCutOffClients(cluster: ClusterEngine, { events }: Past): void {
 
 /** Returns the sequel without the continuations that haven't started within these events. */
 export function begunIn(events: readonly TraceEvent[], sequel: Sequel): Sequel {
-  const steps = new Set(sequel.names.map(stepOf));
-  const begun = events.filter((event) => event.kind === "step" && steps.has(event.text));
-  return { ...sequel, names: sequel.names.slice(0, Math.max(1, begun.length)) };
+  return { ...sequel, names: sequel.names.slice(0, Math.max(1, startsIn(events, sequel).length)) };
+}
+
+/** Returns the numbers of the events at which the sequel's continuations start. */
+export function startsIn(events: readonly TraceEvent[], { names }: Sequel): number[] {
+  const steps = new Set(names.map(stepOf));
+  return events.filter((event) => event.kind === "step" && steps.has(event.text)).map(({ n }) => n);
 }
 
 function stepOf(name: ContinuationName): string {

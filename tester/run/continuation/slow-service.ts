@@ -8,7 +8,7 @@ import type { Stage } from "./stage";
 const SLOW_MS = 1_400;
 
 export async function slowService(stage: Stage): Promise<void> {
-  const { cluster, dice, workload, past } = stage;
+  const { cluster, dice, workload } = stage;
   await stage.endFaults();
   const leader = await stage.leaderOf();
   const slow = dice.chance(cluster.hasService ? 400_000 : 200_000) ? leader : dice.pick(stage.except(leader));
@@ -20,8 +20,7 @@ export async function slowService(stage: Stage): Promise<void> {
   await stage.commit(leader, 1);
   await cluster.waitUpTo(2 * HEARTBEAT_MS, () => server.applied > applied);
   for (let batches = dice.pick([0, 0, 1, 3]); batches > 0; batches--) await stage.commit(leader, dice.int(1, 2));
-  const compacts = past.scenario.snapshotEvery !== undefined || (past.scenario.maxRaftState ?? -1) >= 0;
-  await (dice.chance(compacts ? 700_000 : 250_000) ? overtake : changeLeader)(stage, slow, leader);
+  await (dice.chance(stage.compacts ? 700_000 : 250_000) ? overtake : changeLeader)(stage, slow, leader);
   await stage.endFaults();
   await cluster.sleep(Math.max(0, endMs - cluster.nowMs) + ROUND_TRIP_MS);
   await workload.offer(await stage.leaderOf(), dice.int(0, 1));

@@ -6,6 +6,7 @@ import { campaign } from "../../engine/faults/walk-stage";
 import type { Message } from "../../engine/net/message";
 import type { Stream } from "../../engine/sim/random";
 import type { NodeId, TraceEvent } from "../../engine/trace/event";
+import { compacts, hasLog, survivesCrashes } from "./setting";
 import { workloadOf, type Workload } from "./workload";
 
 /** The run that is being continued. */
@@ -42,6 +43,18 @@ export class Stage {
   /** Whether the scenario has crashed a server. If not, a continuation mustn't either, because the program may save nothing. */
   get mayCrash(): boolean {
     return this.past.events.some(({ kind }) => kind === "crash");
+  }
+
+  get survivesCrashes(): boolean {
+    return survivesCrashes(this.past.scenario);
+  }
+
+  get hasLog(): boolean {
+    return hasLog(this.past.scenario);
+  }
+
+  get compacts(): boolean {
+    return compacts(this.past.scenario);
   }
 
   except(...servers: readonly NodeId[]): NodeId[] {

@@ -1,0 +1,190 @@
+/** The changes that servers go through while messages to them become stale. */
+import type { Hold } from "../../../engine/cluster/verbs";
+import { isUnasked } from "../../../engine/faults/steering";
+import { ELECTION_MS, HEARTBEAT_MS, ROUND_TRIP_MS } from "../../../engine/faults/walk-moves";
+import type { NodeId } from "../../../engine/trace/event";
+import type { Stage } from "../stage";
+import { compact, electAmong, keepOnly } from "./repair";
+
+/**
+ * Changes a healthy cluster, and returns closed holds with more late messages. Most changes end with an entry that only a bare
+ * majority has, so that a loss reveals whether one server has dropped it.
+ */
+export type Change = (stage: Stage, leader: NodeId) => Promise<Hold[]>;
+
+/** The logs grow within one term. */
+export const growth: Change = async (stage, leader) => {
+  const { answers } = await shrinkToMajority(stage, leader);
+  await stage.commit(leader, 1);
+  await stage.commit(leader, stage.dice.int(1, 2));
+  return [answers];
+};
+
+/** The leader and its followers compact their logs within one term. */
+export const compaction: Change = async (stage, leader) => {
+  const { members, answers } = await shrinkToMajority(stage, leader);
+  await compact(stage, leader, members);
+  await stage.commit(leader, stage.dice.pick([0, 1, 2]));
+  return [answers];
+};
+
+/** Followers fall behind, and install a snapshot from the same leader. */
+export const installation: Change = async (stage, leader) => {
+  const { members, answers } = await shrinkToMajority(stage, leader);
+  answers.drop();
+  await catchUpAfter(stage, stage.except(...members), async () => {
+    await compact(stage, leader, [leader]);
+    return leader;
+  });
+  await stage.commit(leader, 1);
+  return [];
+};
+
+/** The followers restart, and sometimes the leader too. They haven't heard from anyone since. */
+export const restart: Change = async (stage, leader) => {
+  const { cluster, dice } = stage;
+  const late = await dice.pick(stage.compacts ? [compaction, installation] : [growth])(stage, leader);
+  if (!stage.survivesCrashes) return late;
+  const running = stage.except(leader).filter((id) => cluster.server(id).isRunning);
+  const victims = dice.chance(300_000) ? [...running, leader] : running;
+  stage.split();
+  for (const id of victims) cluster.crash(id);
+  await cluster.boot(...victims);
+  return late;
+};
+
+/** A follower runs for leader, gets no answer, and runs again. */
+export const secondCampaign: Change = async (stage, leader) => {
+  const { cluster, dice } = stage;
+  const [candidate, ...voters] = dice.shuffle(stage.except(leader));
+  stage.split([candidate, ...voters]);
+  cluster.pause(leader);
+  const hasPreVote = await asksInSameTerm(stage, candidate, voters);
+  if (hasPreVote) await passPreVote(stage, candidate, voters);
+  const votes = cluster.hold({ from: voters, to: candidate });
+  await cluster.sleep(ROUND_TRIP_MS);
+  for (const id of voters) cluster.resume(id);
+  await closeWhenAnswered(stage, votes);
+  for (const id of voters) cluster.pause(id);
+  if (hasPreVote) await passPreVote(stage, candidate, voters);
+  else await untilNewTerm(stage, candidate);
+  return [votes];
+};
+
+/** The leader is deposed, and its successor replaces its last entries. */
+export const deposal: Change = async (stage, leader) => {
+  const { members, late } = await depose(stage, leader, (next) => stage.commit(next, 1));
+  await stage.commit(members[0], stage.dice.int(0, 1));
+  return late;
+};
+
+/** The leader is deposed, and installs a snapshot from its successor. */
+export const overtaking: Change = async (stage, leader) => {
+  const { late } = await depose(stage, leader, (next) => compact(stage, next, [next]));
+  return late;
+};
+
+/** The leader is deposed, loses its last entries, and leads again. */
+export const reelection: Change = async (stage, leader) => {
+  const { cluster } = stage;
+  const { members, late } = await depose(stage, leader, (id) => stage.commit(id, 1));
+  const [next] = members;
+  cluster.pause(next);
+  const last = await stage.electFirst(stage.majorityWith([leader, ...members], next));
+  await cluster.sleep(2 * ROUND_TRIP_MS);
+  if (stage.majority === 2) return late;
+  // Let the leader's next entries lack a single acknowledgment.
+  stage.split([last, ...members.filter((id) => id !== last && id !== next).slice(0, stage.majority - 2)]);
+  await stage.workload.offer(last, 1);
+  await cluster.sleep(HEARTBEAT_MS);
+  return late;
+};
+
+/** Leaves the leader with a bare majority. The other servers' last answers are held. */
+async function shrinkToMajority(stage: Stage, leader: NodeId): Promise<{ members: NodeId[]; answers: Hold }> {
+  const members = stage.majorityWith([leader]);
+  const answers = stage.cluster.hold({ from: stage.except(...members), to: leader });
+  await stage.workload.offer(leader, 1);
+  await closeWhenAnswered(stage, answers);
+  keepOnly(stage, members);
+  return { members, answers };
+}
+
+/**
+ * Gives the leader entries that only a minority gets, and holds its last requests and their answers. Another server is elected,
+ * does the work, and brings the former leader up to date.
+ */
+async function depose(
+  stage: Stage,
+  leader: NodeId,
+  work: (next: NodeId) => Promise<void>,
+): Promise<{ members: NodeId[]; late: Hold[] }> {
+  const { cluster, servers } = stage;
+  const rest = stage.majorityWith([], leader);
+  const answers = cluster.hold({ from: servers, to: leader });
+  // If the leader is alone in its minority, only earlier requests can get answers.
+  await cluster.waitUpTo(2 * HEARTBEAT_MS, () => rest.length < servers.length - 1 || answers.caught.length > 0);
+  const requests = cluster.hold({ from: leader, to: rest });
+  await stage.workload.offer(leader, cluster.hasService ? 1 : 5);
+  await cluster.sleep(HEARTBEAT_MS);
+  await closeWhenAnswered(stage, answers);
+  requests.close();
+  const members = await catchUpAfter(stage, [leader], async () => {
+    const next = await electAmong(stage, rest);
+    await work(next);
+    return next;
+  });
+  return { members, late: [answers, requests] };
+}
+
+/**
+ * Brings paused servers up to date within a bare majority. Returns that majority, with its leader first.
+ * @param moveOn lets the other servers get ahead, and returns their leader
+ */
+async function catchUpAfter(
+  stage: Stage,
+  laggards: readonly NodeId[],
+  moveOn: () => Promise<NodeId>,
+): Promise<NodeId[]> {
+  const { cluster, servers } = stage;
+  // A call over a cut link may hang for seconds, whereas a held call fails as soon as it is dropped.
+  const missed = cluster.hold({ from: servers, to: laggards });
+  const leader = await moveOn();
+  const members = stage.majorityWith([leader, ...laggards, ...servers.filter((id) => cluster.server(id).isRunning)]);
+  keepOnly(stage, members);
+  missed.drop();
+  await Promise.all(laggards.map((id) => stage.wakeBy(id, leader)));
+  const { applied } = cluster.server(leader);
+  await cluster.waitUpTo(2 * ELECTION_MS, () => laggards.every((id) => cluster.server(id).applied >= applied));
+  await cluster.sleep(ROUND_TRIP_MS);
+  return members;
+}
+
+async function closeWhenAnswered({ cluster }: Stage, hold: Hold): Promise<void> {
+  await cluster.waitUpTo(2 * HEARTBEAT_MS, () => hold.caught.length > 0);
+  await cluster.sleep(ROUND_TRIP_MS);
+  hold.close();
+}
+
+/** Pauses the voters until the candidate asks them. Returns whether it has kept its term, as a program with PreVote does. */
+async function asksInSameTerm({ cluster }: Stage, candidate: NodeId, voters: readonly NodeId[]): Promise<boolean> {
+  const { term } = cluster.server(candidate);
+  for (const id of voters) cluster.pause(id);
+  const asked = cluster.capture({ from: candidate, to: voters, where: isUnasked });
+  await cluster.waitUpTo(2 * ELECTION_MS, () => asked.seen.length > 0);
+  asked.close();
+  return cluster.server(candidate).term === term;
+}
+
+/** Lets the voters answer, but not campaign, until the candidate enters a new term. */
+async function passPreVote(stage: Stage, candidate: NodeId, voters: readonly NodeId[]): Promise<void> {
+  const rivalry = stage.cluster.hold({ from: voters, where: isUnasked });
+  for (const id of voters) stage.cluster.resume(id);
+  await untilNewTerm(stage, candidate);
+  rivalry.drop();
+}
+
+function untilNewTerm({ cluster }: Stage, id: NodeId): Promise<void> {
+  const { term } = cluster.server(id);
+  return cluster.waitUpTo(3 * ELECTION_MS, () => cluster.server(id).term > term);
+}

@@ -1,0 +1,66 @@
+/** The goals of the pairs. They read from a trace which messages were stale, and what their receivers had done meanwhile. */
+import { goal, type Goal } from "../../../laws/goals/goal";
+import type { Delivery, RunView, TermAndRole } from "../../../laws/goals/run-view";
+import { groupBy } from "../../../base/group-by";
+import { kindOf } from "./kinds";
+
+/** Whether a message's receiver went through some change between the sending and the delivery. */
+export type HasChanged = (run: RunView, delivery: Delivery) => boolean;
+
+const did =
+  (kind: "apply" | "applySnapshot" | "boot"): HasChanged =>
+  (run, { to, sent, n }) =>
+    run.between(kind, to, sent.n, n).length > 0;
+
+export const hasApplied = did("apply");
+export const hasInstalled = did("applySnapshot");
+export const hasRestarted = did("boot");
+
+export const hasCompacted: HasChanged = (run, { to, sent, n }) =>
+  run.between("save", to, sent.n, n).some(({ snapshot }) => snapshot !== undefined) ||
+  run.between("snapshot", to, sent.n, n).length > 0;
+
+export const hasNewTerm: HasChanged = (run, { to, sent, before }) =>
+  !before.isLeader && before.term > run.stateAt(to, sent.n).term;
+
+const ledEarlier: HasChanged = (run, { to, sent, n, before }) => {
+  const states: TermAndRole[] = [run.stateAt(to, sent.n), ...run.between("state", to, sent.n, n)];
+  return states.some(({ isLeader, term }) => isLeader && term < before.term);
+};
+
+export const wasDeposed: HasChanged = (run, each) => !each.before.isLeader && ledEarlier(run, each);
+export const leadsAgain: HasChanged = (run, each) => each.before.isLeader && ledEarlier(run, each);
+
+export function isCopy({ arrived }: Delivery): boolean {
+  return arrived.kind === "deliver" && arrived.copy > 0;
+}
+
+/** Returns the deliveries of messages that the tester had held. */
+export function lateIn(run: RunView): Delivery[] {
+  const held = new Set(run.all("held").map(({ call, to }) => `${call} ${to}`));
+  return run.deliveries.filter((each) => !isCopy(each) && held.has(`${each.request.call} ${each.to}`));
+}
+
+/** The goal that some server gets a held message after the change. */
+export function lateAfter(change: string, hasChanged: HasChanged): Goal {
+  return goal(`an answer arrives late, after its receiver ${change}`, (run) =>
+    lateIn(run).some((each) => each.to < run.servers && hasChanged(run, each)),
+  );
+}
+
+/** The goal that some server gets a request again after the change, for each kind of request that its peers had sent it. */
+export function repeatedAfter(change: string, hasChanged: HasChanged): Goal {
+  return goal(`each kind of request arrives again, after its receiver ${change}`, (run) => {
+    const stale = run.deliveries.filter((each) => isCopy(each) && hasChanged(run, each));
+    return [...groupBy(stale, ({ to }) => to).values()].some((own) => hasEveryKind(run, own));
+  });
+}
+
+function hasEveryKind(run: RunView, stale: readonly Delivery[]): boolean {
+  const kinds = new Set(stale.map(({ request }) => kindOf(request.method, request.args)));
+  const last = Math.max(...stale.map(({ sent }) => sent.n));
+  return run
+    .all("send")
+    .filter(({ n, server, to }) => n <= last && to === stale[0].to && server !== to && server < run.servers)
+    .every(({ method, args }) => kinds.has(kindOf(method, args)));
+}

@@ -1,0 +1,70 @@
+/** Chooses the event from which a passing run is continued. */
+import type { Scenario } from "../../course/scenario";
+import type { Stream } from "../../engine/sim/random";
+import type { ContinuationName, Sequel } from "../../engine/trace/edit";
+import type { EventOf, TraceEvent } from "../../engine/trace/event";
+import { groupsIn } from "../../engine/trace/groups";
+import { replicatedGroups, SERVERS_MIN } from "./continuations";
+import { DRAW_MAX } from "./stage";
+
+/** A sequel starts at one of this many first moments. Continuations create their own situations, so they need little history. */
+const EARLY_MOMENTS = 12;
+
+/** Returns a sequel that plays these continuations from a random event, or undefined if the run can't be continued. */
+export function sequelOf(
+  events: readonly TraceEvent[],
+  scenario: Scenario,
+  dice: Stream,
+  names: readonly ContinuationName[],
+): Sequel | undefined {
+  const run = events[0] as EventOf<"run">;
+  if (run.servers < SERVERS_MIN) return undefined;
+  // Nothing can be required of a server that the scenario has killed.
+  const alive = events.slice(0, events.find(({ kind }) => kind === "kill")?.n);
+  const place = scenario.groups === undefined ? placeInCluster(alive, dice, names[0]) : placeInGroup(alive, dice);
+  return place && { kind: "sequel", ...place, names };
+}
+
+type Place = Pick<Sequel, "n" | "draw">;
+
+/**
+ * Picks the starting event, after all servers have booted. It is an early one, because the run must be replayed up to the event.
+ * For `silence` it may be any, because that continuation relies on the scenario's own faults.
+ */
+function placeInCluster(events: readonly TraceEvent[], dice: Stream, first: ContinuationName): Place | undefined {
+  const booted = allBootedAt(events);
+  const moments = events.filter(({ n, kind }) => n > booted && (kind === "state" || kind === "apply"));
+  if (moments.length === 0) return undefined;
+  const { n } = dice.pick(first === "silence" ? moments : moments.slice(0, EARLY_MOMENTS));
+  return { n, draw: dice.int(1, DRAW_MAX) };
+}
+
+/**
+ * Picks the starting event and the group. A continuation can't issue a shard controller's operations itself, so it starts while
+ * an operation is in progress, preferably a controller's. It targets the first group that this operation calls.
+ */
+function placeInGroup(events: readonly TraceEvent[], dice: Stream): Place | undefined {
+  const groups = replicatedGroups(groupsIn(events[0] as EventOf<"run">));
+  const others = new Set<number>();
+  const begun = new Map<number, EventOf<"invoke">>();
+  const places: { n: number; group: number; isOther: boolean }[] = [];
+  for (const event of events) {
+    if (event.kind === "boot" && event.runs !== undefined) others.add(event.server);
+    if (event.kind === "invoke") begun.set(event.server, event);
+    if (event.kind !== "send" || !begun.has(event.server)) continue;
+    const group = groups.findIndex(({ servers }) => servers.includes(event.to));
+    if (group < 0) continue;
+    places.push({ n: begun.get(event.server)!.n, group, isOther: others.has(event.server) });
+    begun.delete(event.server);
+  }
+  const wanted = places.some(({ isOther }) => isOther) ? places.filter(({ isOther }) => isOther) : places;
+  if (wanted.length === 0) return undefined;
+  const [{ n, group }] = dice.sample(wanted, 2).sort((a, b) => a.n - b.n);
+  return { n, draw: dice.int(1, DRAW_MAX) * groups.length + group };
+}
+
+function allBootedAt(events: readonly TraceEvent[]): number {
+  const { servers } = events[0] as EventOf<"run">;
+  const boots = events.filter((event) => event.kind === "boot" && event.server < servers && event.incarnation === 1);
+  return boots.at(-1)?.n ?? Infinity;
+}

@@ -1,0 +1,61 @@
+import { currentCourse, useCourse } from "../../course/course";
+import { findScenario, scenariosOf, useScope } from "../../course/registry";
+import { sequelsOf, stallsOf, stillOpen } from "./plan";
+
+const course = currentCourse();
+const sharesIn = (lab: string) => scenariosOf(lab).map((test) => sequelsOf(test, 1));
+const namesIn = (lab: string) => sharesIn(lab).flat(2);
+
+afterEach(() => {
+  useScope(undefined);
+  useCourse(() => course);
+});
+
+test.each(["all", "go-labs"])("under the scope %s, a part gets the pairs that its tests allow", (scope) => {
+  useScope(scope);
+  const pairs = ["stale-deposal", "stale-growth", "stale-restart", "stale-installation"] as const;
+  const dealt = ["2a", "2b", "2c", "2d"].map((lab) => pairs.filter((name) => namesIn(lab).includes(name)));
+  expect(dealt).toEqual([1, 2, 3, 4].map((count) => pairs.slice(0, count)));
+});
+
+test("under a service, only a test that restarts servers gets a reboot", () => {
+  const hosts = scenariosOf("3a").filter((test) => sequelsOf(test, 1).flat().includes("reboot"));
+  expect(hosts.map(({ promises }) => promises?.includes("restart"))).toEqual([true]);
+});
+
+test("a part skips the basic sequels of a part that it stands on", () => {
+  expect(["2b", "2c", "3a", "3b"].filter((lab) => namesIn(lab).includes("long-outage"))).toEqual(["2b", "3a"]);
+});
+
+test("clerk requests are never duplicated under the go-labs scope", () => {
+  const repeating = () => new Set(namesIn("3a").filter((name) => /^(old|echoed)-requests/.test(name))).size;
+  expect(repeating()).toBe(2);
+  useScope("go-labs");
+  expect(repeating()).toBe(0);
+});
+
+test("a course's points don't change the deal", () => {
+  const before = sharesIn("2b");
+  const changed = { ...course, tests: { "2b/basic-agreement": { points: 0 } } };
+  useCourse(() => changed);
+  expect(sharesIn("2b")).toEqual(before);
+});
+
+test("a course without continuations plays only stalls", () => {
+  const changed = { ...course, continuations: false };
+  useCourse(() => changed);
+  expect(namesIn("2b")).toEqual([]);
+  expect(stallsOf(findScenario("2b", "basic-agreement")!, 1)).toEqual([["stalls", "silence"]]);
+});
+
+test("the seeds of a test without goals take turns", () => {
+  const host = scenariosOf("5b").find((test) => sequelsOf(test, 1).length > 1)!;
+  const share = sequelsOf(host, 1);
+  expect(share.map((_, seed) => sequelsOf({ ...host, goals: [] }, seed))).toEqual(share.map((chain) => [chain]));
+});
+
+test("another attempt plays only the parts with an open goal", () => {
+  const chain = ["stale-growth", "loss", "caught-up", "old-requests", "silence"] as const;
+  expect(stillOpen(chain, [false, false, false, true, false])).toEqual(chain.slice(2));
+  expect(stillOpen(chain, [false, false, false, false, false])).toEqual([]);
+});

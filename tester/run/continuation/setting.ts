@@ -1,0 +1,24 @@
+/** What a test's settings allow a continuation to do. */
+import type { Scenario } from "../../course/scenario";
+
+export function hasLog({ service, abilities }: Scenario): boolean {
+  return service !== undefined || abilities?.mayStart === true;
+}
+
+export function compacts({ snapshotEvery, maxRaftState = -1 }: Scenario): boolean {
+  return snapshotEvery !== undefined || maxRaftState >= 0;
+}
+
+/** Whether the test itself restarts servers. */
+export function restarts({ promises = [] }: Scenario): boolean {
+  return promises.includes("restart");
+}
+
+/** Whether the test or its lab part requires a program to survive crashes. */
+export function survivesCrashes(test: Scenario): boolean {
+  return restarts(test) || test.abilities?.mayCrash === true;
+}
+
+export function repeatsRequests({ abilities, asksOnce }: Scenario): boolean {
+  return abilities?.repeatsRequests === true && !asksOnce;
+}
