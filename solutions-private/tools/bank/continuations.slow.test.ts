@@ -31,9 +31,10 @@ const DEAF_TO_HEARTBEATS = changed(REFERENCE, {
   find: "} else if (reply.success) {",
   replace: "} else if (args.entries.length === 0) {\n} else if (reply.success) {",
 });
-const CREDITS_ITS_WHOLE_LOG = changed(REFERENCE, {
+const TRUSTS_LATE_REPLIES = changed(REFERENCE, {
   find: "} else if (reply.success) {",
-  replace: "} else if (reply.success) {\nthis.matchIndex[peer] = this.lastLogIndex();",
+  replace: `} else if (reply.success) {
+    if (this.matchIndex[peer] > prevLogIndex + args.entries.length + 1) this.matchIndex[peer] = this.lastLogIndex();`,
 });
 const REPEATS_ITS_VOTE = changed(REFERENCE, {
   find: "  requestVote(args: RequestVoteArgs): RequestVoteReply {",
@@ -98,7 +99,7 @@ test.each<[ContinuationName[], string, Changed, string]>([
   [["caught-up", "silence"], "2b/basic-agreement", mutant("commits-past-the-checked-batch"), "same-command-same-index"],
   [["caught-up", "silence"], "2b/no-majority", mutant("commit-runs-past-the-batch"), "same-command-same-index"],
   [["late-rival", "silence"], "2b/no-majority", mutant("log-mismatch-wipes-the-ballot"), "one-leader-a-term"],
-  [["slow-service", "loss"], "2d/everyone-crashes", KEEPS_A_LATE_SNAPSHOT, "applied-in-order"],
+  [["slow-service", "loss"], "2d/everyone-crashes", KEEPS_A_LATE_SNAPSHOT, "snapshots-cover-what-was-applied"],
   [["second-reign"], "2b/no-majority", mutant("match-index-outlives-leadership"), "committed-by-a-majority"],
   [["old-messages", "loss"], "vr-2/servers-restart", ENTERS_WHILE_RECOVERING, "same-command-same-index"],
   [["late-answers", "loss"], "vr-2/servers-restart", RECOVERS_TWICE, "same-command-same-index"],
@@ -237,7 +238,7 @@ test("a token names only the continuations that began before the failure", async
 });
 
 test("a test plays continuations unless the course switches them off", async () => {
-  const { program } = await passing(CREDITS_ITS_WHOLE_LOG, "2b/basic-agreement");
+  const { program } = await passing(TRUSTS_LATE_REPLIES, "2b/basic-agreement");
   const run = { lab: "2b", scenario: "basic-agreement", edits: "", trace: "never", followsUp: true } as const;
   let seed = 1;
   while ((await perform(program, { ...run, seed })).outcome.verdict === "pass") expect(++seed).toBeLessThan(3);

@@ -1,10 +1,15 @@
 /** The changes that servers go through while messages to them become stale. */
+import { groupBy } from "../../../base/group-by";
 import type { Hold } from "../../../engine/cluster/verbs";
 import { isUnasked } from "../../../engine/faults/steering";
 import { ELECTION_MS, HEARTBEAT_MS, ROUND_TRIP_MS } from "../../../engine/faults/walk-moves";
 import type { NodeId } from "../../../engine/trace/event";
 import type { Stage } from "../stage";
+import { kindOf } from "./kinds";
 import { compact, electAmong, keepOnly } from "./repair";
+
+/** The maximum number of kinds of request that get a restart of their own. */
+const RESTARTS_MAX = 6;
 
 /**
  * Changes a healthy cluster, and returns closed holds with more late messages. Most changes end with an entry that only a bare
@@ -40,16 +45,26 @@ export const installation: Change = async (stage, leader) => {
   return [];
 };
 
-/** The followers restart, and sometimes the leader too. They haven't heard from anyone since. */
+/** The followers restart, and sometimes the leader too. Each kind of request is the first to arrive after some restart. */
 export const restart: Change = async (stage, leader) => {
   const { cluster, dice } = stage;
   const late = await dice.pick(stage.compacts ? [compaction, installation] : [growth])(stage, leader);
   if (!stage.survivesCrashes) return late;
   const running = stage.except(leader).filter((id) => cluster.server(id).isRunning);
   const victims = dice.chance(300_000) ? [...running, leader] : running;
-  stage.split();
+  const fresh = cluster.hold({ from: stage.servers, to: stage.servers, where: ({ copy }) => copy === 0 });
+  const old = stage.past.requests().filter(({ from, to }) => from === leader && to === running[0]);
+  for (const [request] of [...groupBy(old, ({ method, text }) => kindOf(method, text)).values()].slice(
+    0,
+    RESTARTS_MAX,
+  )) {
+    cluster.crash(request.to);
+    await cluster.boot(request.to);
+    await cluster.deliverAgain([request], { thenWaitMs: ROUND_TRIP_MS });
+  }
   for (const id of victims) cluster.crash(id);
   await cluster.boot(...victims);
+  fresh.drop();
   return late;
 };
 
@@ -66,8 +81,8 @@ export const secondCampaign: Change = async (stage, leader) => {
   for (const id of voters) cluster.resume(id);
   await closeWhenAnswered(stage, votes);
   for (const id of voters) cluster.pause(id);
-  if (hasPreVote) await passPreVote(stage, candidate, voters);
-  else await untilNewTerm(stage, candidate);
+  // Some protocols without PreVote also enter no new term while they hear from nobody.
+  if (hasPreVote || !(await untilNewTerm(stage, candidate))) await passPreVote(stage, candidate, voters);
   return [votes];
 };
 
@@ -184,7 +199,7 @@ async function passPreVote(stage: Stage, candidate: NodeId, voters: readonly Nod
   rivalry.drop();
 }
 
-function untilNewTerm({ cluster }: Stage, id: NodeId): Promise<void> {
+function untilNewTerm({ cluster }: Stage, id: NodeId): Promise<boolean> {
   const { term } = cluster.server(id);
-  return cluster.waitUpTo(3 * ELECTION_MS, () => cluster.server(id).term > term);
+  return cluster.until(() => cluster.server(id).term > term, 2 * ELECTION_MS);
 }

@@ -61,13 +61,13 @@ export async function echoedRequests(stage: Stage): Promise<void> {
     await workload.offer(await stage.leaderOf(), 2);
     await untilIdle(stage);
   };
-  let times = 0;
+  let [times, read] = [0, 0];
   const react = async (): Promise<void> => {
     times++;
-    sent.seen.length = 0;
+    read = sent.seen.length;
     await echo(stage, ECHOED.atStep);
   };
-  await reactDuring(stage, work(), () => sent.seen.length > 0 && times < STEPS_MAX, react);
+  await reactDuring(stage, work(), () => sent.seen.length > read && times < STEPS_MAX, react);
   sent.close();
   await echo(stage, ECHOED.atEnd);
   await cluster.sleep(10 * ROUND_TRIP_MS);

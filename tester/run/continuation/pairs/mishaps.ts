@@ -5,8 +5,8 @@ import type { Stage } from "../stage";
 import { KindsSeen } from "./kinds";
 import { electRepairer, openGap } from "./repair";
 
-/** The maximum number of times that requests are doubled. */
-const DOUBLINGS_MAX = 24;
+/** The maximum number of times that requests are doubled. If a program answers with requests, each copy causes more. */
+const DOUBLINGS_MAX = 40;
 
 /** Loses the first message of each kind on each link, while a new leader repairs logs and commits a last command. */
 export async function lostMessages(stage: Stage): Promise<void> {
@@ -19,7 +19,7 @@ export async function lostMessages(stage: Stage): Promise<void> {
   });
 }
 
-/** Delivers each request between servers twice, while a new leader is elected and repairs logs. */
+/** Delivers requests between servers twice, while a new leader is elected and repairs logs. */
 export async function doubledMessages(stage: Stage): Promise<void> {
   const { cluster, servers } = stage;
   const gap = await openGap(stage);
@@ -29,18 +29,13 @@ export async function doubledMessages(stage: Stage): Promise<void> {
     await repair();
     await stage.commit(leader, 2);
   };
-  let rounds = 0;
-  await reactDuring(
-    stage,
-    work(),
-    () => sent.seen.length > 0 && rounds < DOUBLINGS_MAX,
-    async () => {
-      rounds++;
-      // A program may answer with requests. Doubling the answers to copies too would make their number explode.
-      const distinct = new Map(sent.seen.splice(0).map((each) => [`${each.from} ${each.to} ${each.method}`, each]));
-      await cluster.deliverAgain([...distinct.values()], { thenWaitMs: 1 });
-    },
-  );
+  let [times, read] = [0, 0];
+  const double = async (): Promise<void> => {
+    const requests = sent.seen.slice(read, read + 2 * servers.length);
+    [times, read] = [times + 1, sent.seen.length];
+    await cluster.deliverAgain(requests, { thenWaitMs: 1 });
+  };
+  await reactDuring(stage, work(), () => sent.seen.length > read && times < DOUBLINGS_MAX, double);
   sent.close();
 }
 

@@ -7,6 +7,9 @@ import type { Stage } from "../stage";
 /** The time for a follower to catch up, if a few messages go missing and each is sent again with a heartbeat. */
 const REPAIR_MS = 6 * HEARTBEAT_MS;
 
+/** The numbers of entries to commit before a snapshot. Some programs keep a few entries that their snapshot covers. */
+const COMPACTED = [6, 6, 12];
+
 /** A cluster in which one server is cut off and has fallen behind. */
 interface Gap {
   leader: NodeId;
@@ -68,7 +71,7 @@ export async function spread({ cluster, servers, workload }: Stage, leader: Node
 /** Commits entries until the members have new snapshots. */
 export async function compact(stage: Stage, leader: NodeId, members: readonly NodeId[]): Promise<void> {
   const { cluster } = stage;
-  await stretch(stage, leader, [2, 3]);
+  await stretch(stage, leader, COMPACTED);
   const { applied } = cluster.server(leader);
   await cluster.waitUpTo(2 * HEARTBEAT_MS, () => members.every((id) => cluster.server(id).applied >= applied));
   for (const id of members) if (id !== leader) await cluster.snapshot(id);
