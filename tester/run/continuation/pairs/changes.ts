@@ -81,8 +81,14 @@ export const secondCampaign: Change = async (stage, leader) => {
   for (const id of voters) cluster.resume(id);
   await closeWhenAnswered(stage, votes);
   for (const id of voters) cluster.pause(id);
-  // Some protocols without PreVote also enter no new term while they hear from nobody.
-  if (hasPreVote || !(await untilNewTerm(stage, candidate))) await passPreVote(stage, candidate, voters);
+  if (hasPreVote) await passPreVote(stage, candidate, voters);
+  else if (!(await untilNewTerm(stage, candidate))) {
+    // Some protocols leave a term only after they have heard from a majority in it.
+    for (const id of voters) cluster.resume(id);
+    await stage.leaderOf([candidate, ...voters]);
+    await cluster.sleep(ROUND_TRIP_MS);
+    await asksInSameTerm(stage, candidate, voters);
+  }
   return [votes];
 };
 
