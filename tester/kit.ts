@@ -75,6 +75,7 @@ export {
   afterSnapshot,
   answeredUnsaved,
   beforeAnswer,
+  beforeSave,
   betweenSaveAndWord,
   betweenSaves,
   betweenWordAndSave,

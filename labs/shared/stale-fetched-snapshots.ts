@@ -1,9 +1,14 @@
-import { reliable, scenario, SETTLE_MS, type Hold, type NodeId, type ScenarioContext } from "raftlab/kit";
+import { goal, reliable, scenario, SETTLE_MS, type Hold, type NodeId, type ScenarioContext } from "raftlab/kit";
 import { anotherLeaderCommits } from "./change-of-leader";
 import { burst, smallAtRest, SNAPSHOT_EVERY, snapshotsTo, twoSnapshots } from "./compaction";
+import { releasedMessages } from "./goals/history";
 
 /** Time for a server to handle a late snapshot. */
 const HANDLED_MS = 50;
+
+const overtaken = goal("a held snapshot reaches a server that has installed another one", (run) =>
+  releasedMessages(run).some(({ to, sent, n }) => run.between("applySnapshot", to, sent.n, n).length > 0),
+);
 
 /**
  * The stale snapshot test for protocols in which a lagging server may fetch its snapshot, which then arrives in a reply. The
@@ -14,7 +19,7 @@ export default scenario(
   "a stale snapshot arrives late, several times",
   {
     points: 5,
-    goals: ["compaction"],
+    goals: ["compaction", overtaken],
     servers: 3,
     network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,

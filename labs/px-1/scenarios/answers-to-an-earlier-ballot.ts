@@ -1,10 +1,25 @@
-import { elect, reliable, scenario } from "raftlab/kit";
+import { elect, goal, reliable, scenario } from "raftlab/kit";
+import { propose } from "../../shared/propose";
+import { appliedAt, elections, releasedMessages } from "../../shared/goals/history";
+import { hasProposal, proposalsIn } from "../../shared/goals/proposals";
 
 /** Time for every server that receives a proposal to reply to it. */
 const ANSWERED_MS = 10;
 
 /** Time for a reconnected leader to learn of a higher ballot: a heartbeat of 200 ms, with some slack. */
 const PRE_EMPTED_WITHIN_MS = 250;
+
+const oldReply = goal("a leader gets a reply from its earlier ballot, about a slot that is still open", (run) =>
+  releasedMessages(run).some(
+    ({ from, to, n, sent, sender, before }) =>
+      before.isLeader &&
+      elections(run).filter(({ term }) => sender.term < term && term < before.term).length === 1 &&
+      proposalsIn(run).some(
+        (proposal) =>
+          proposal.server === to && proposal.index > appliedAt(run, to, n) && hasProposal(run, from, proposal, sent.n),
+      ),
+  ),
+);
 
 /**
  * A leader and one acceptor, out of five servers, accept a command. The acceptor's reply is still in flight when the leader is
@@ -16,19 +31,19 @@ export default scenario(
   "replies to proposals from an earlier ballot",
   {
     points: 4,
-    goals: ["succession"],
+    goals: ["succession", oldReply],
     servers: 5,
     network: reliable,
     promises: ["disconnect", "partition", "hold", "pause"],
   },
-  async ({ cluster, demands }) => {
+  async (stage) => {
+    const { cluster, demands } = stage;
     await demands.agree("set a");
     const leader = await demands.leader();
     const [mate, ...others] = cluster.dice.shuffle(cluster.except(leader));
     const answers = cluster.hold({ from: mate, to: leader });
     cluster.partition([leader, mate], others);
-    await demands.tryAt(leader, cluster.command("set b"));
-    await cluster.sleep(cluster.dice.int(5, 150));
+    await propose(stage, leader, [mate]);
     answers.close();
 
     // A second leader is elected and disconnected. It gets a different command for the same slot, which no other server sees.
@@ -40,12 +55,13 @@ export default scenario(
     // The first leader is preempted and wins again. From then on, its proposals reach only one server.
     const [helper, witness] = others.filter((id) => id !== rival);
     cluster.heal();
-    cluster.disconnect(rival);
+    cluster.disconnect(rival, mate);
     const leads = (): boolean => cluster.server(leader).isLeader;
     await cluster.reach("the first leader is preempted", () => !leads(), PRE_EMPTED_WITHIN_MS);
     const unheard = cluster.hold({ from: leader, to: [mate, witness], part: "request", where: leads });
     await elect(cluster, leader);
     await cluster.sleep(ANSWERED_MS);
+    cluster.reconnect(mate);
     cluster.release(answers);
     await cluster.sleep(ANSWERED_MS);
 

@@ -1,7 +1,17 @@
-import { ELECTION_GRACE_MS, reliable, scenario, SETTLE_MS } from "raftlab/kit";
+import { ARRIVAL_MS, ELECTION_GRACE_MS, goal, reliable, scenario, SETTLE_MS } from "raftlab/kit";
+import { releasedMessages } from "../../shared/goals/history";
 
 /** The number of rounds in which candidates preempt each other. */
 const ROUNDS = 4;
+
+const rivals = goal("two candidates' requests cross", (run) => {
+  const requests = releasedMessages(run).filter(({ sender }) => !sender.isLeader);
+  return requests.some((one) =>
+    requests.some(
+      (other) => other.from === one.to && other.to === one.from && other.sent.n < one.n && one.sent.n < other.n,
+    ),
+  );
+});
 
 /**
  * Several servers run for leader at once, and their requests are interleaved so that they preempt each other. Once the network is
@@ -9,16 +19,23 @@ const ROUNDS = 4;
  */
 export default scenario(
   "dueling proposers",
-  { points: 4, goals: ["re-election", "agreement"], servers: 5, network: reliable, promises: ["hold", "disconnect"] },
+  {
+    points: 4,
+    goals: ["re-election", "agreement", rivals],
+    servers: 5,
+    network: reliable,
+    promises: ["hold", "disconnect"],
+  },
   async ({ cluster, demands }) => {
     await demands.agree("set a");
     const leader = await demands.leader();
     cluster.disconnect(leader);
     for (let round = 0; round < ROUNDS; round++) {
-      const hold = cluster.hold({ part: "request" });
+      const hold = cluster.hold({ from: cluster.except(leader), part: "request" });
       const runners = (): number => new Set(hold.caught.map(({ from }) => from)).size;
       const wanted = cluster.dice.int(2, 3);
       await cluster.reach("several servers run for leader", () => runners() >= wanted, ELECTION_GRACE_MS);
+      await cluster.sleep(ARRIVAL_MS);
       cluster.release(hold, (caught) => cluster.dice.shuffle(caught));
       await cluster.sleep(cluster.dice.int(0, 20));
     }

@@ -1,4 +1,36 @@
-import { reliable, scenario, SETTLE_MS } from "raftlab/kit";
+import { goal, hasReached, reliable, scenario, SETTLE_MS, type RunView } from "raftlab/kit";
+import { propose } from "../../shared/propose";
+import { appliedAt, nextElection } from "../../shared/goals/history";
+import { carries, hasProposal, proposalsIn, type Proposal } from "../../shared/goals/proposals";
+
+/** Time for a leader to close a batch, so that the next command travels alone. */
+const BATCH_MS = 20;
+
+/** Returns the pairs of consecutive proposals in which a leader made the second while the first was undecided. */
+function overlapping(run: RunView): [Proposal, Proposal][] {
+  const proposals = proposalsIn(run);
+  return proposals
+    .slice(1)
+    .map((second, i): [Proposal, Proposal] => [proposals[i], second])
+    .filter(([first, { server, term, n }]) => first.term === term && appliedAt(run, server, n) < first.index);
+}
+
+const hole = goal(
+  "a new leader has a command for a slot, but none for the slot before",
+  (run) =>
+    overlapping(run).some(([first, second]) => {
+      const next = nextElection(run, second.n);
+      return (
+        next !== undefined &&
+        hasProposal(run, next.server, second, next.n) &&
+        !hasProposal(run, next.server, first, next.n)
+      );
+    }),
+  (run) =>
+    overlapping(run).some(([first, second]) =>
+      run.all("send").some((sent) => carries(sent, second) && !carries(sent, first)),
+    ),
+);
 
 /**
  * Other servers accept a leader's later command, but none accepts its earlier one. Then the leader is disconnected. The next
@@ -7,16 +39,18 @@ import { reliable, scenario, SETTLE_MS } from "raftlab/kit";
  */
 export default scenario(
   "a hole in the log after a leader change",
-  { points: 6, goals: ["succession"], servers: 3, network: reliable, promises: ["disconnect", "hold"] },
-  async ({ cluster, demands }) => {
+  { points: 6, goals: ["succession", hole], servers: 3, network: reliable, promises: ["disconnect", "hold"] },
+  async (stage) => {
+    const { cluster, demands } = stage;
     await demands.agree("set a");
-    for (let round = 0; round < 2; round++) {
+    for (let round = 0; round < 2 && !hasReached(cluster, hole); round++) {
       const leader = await demands.calm(SETTLE_MS);
       const missing = cluster.command("set b");
       const hold = cluster.hold({ from: leader, part: "request", where: ({ text }) => text.includes(missing) });
       await demands.tryAt(leader, missing);
-      await demands.tryAt(leader, cluster.command("set c"));
-      await cluster.sleep(5);
+      await cluster.reach("a proposal is held", () => hold.caught.length > 0, SETTLE_MS);
+      await cluster.sleep(BATCH_MS);
+      await propose(stage, leader, cluster.except(leader));
       cluster.disconnect(leader);
       await demands.agree("set d");
       cluster.release(hold);

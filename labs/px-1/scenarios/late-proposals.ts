@@ -1,4 +1,18 @@
-import { reliable, scenario } from "raftlab/kit";
+import { ARRIVAL_MS, committed, goal, reliable, scenario, SETTLE_MS, type Goal } from "raftlab/kit";
+import { propose } from "../../shared/propose";
+import { allAppliedAt } from "../../shared/goals/history";
+import { lateProposals } from "../../shared/goals/proposals";
+
+function lateProposal({ isKnown }: { isKnown: boolean }): Goal {
+  return goal(
+    `an old proposal reaches an acceptor that ${isKnown ? "knows" : "doesn't know"} that the slot is decided`,
+    (run) =>
+      lateProposals(run).some(({ to, n, index }) => {
+        const knows = allAppliedAt(run, n).map((applied) => applied >= index);
+        return knows.includes(true) && knows[to] === isKnown;
+      }),
+  );
+}
 
 /**
  * A leader's proposals are in flight when another leader takes over and decides the same slots. When they arrive, every acceptor
@@ -6,24 +20,33 @@ import { reliable, scenario } from "raftlab/kit";
  */
 export default scenario(
   "late proposals from a former leader",
-  { points: 4, goals: ["succession"], servers: 3, network: reliable, promises: ["hold", "disconnect"] },
-  async ({ cluster, demands }) => {
+  {
+    points: 4,
+    goals: ["succession", lateProposal({ isKnown: false }), lateProposal({ isKnown: true })],
+    servers: 3,
+    network: reliable,
+    promises: ["hold", "disconnect"],
+  },
+  async (stage) => {
+    const { cluster, demands } = stage;
     await demands.agree("set a");
-    const former = await demands.leader();
-    const proposals = cluster.hold({ from: former, part: "request" });
-    for (let i = 0; i < 3; i++) await demands.tryAt(former, cluster.command("set b"));
-    await cluster.sleep(cluster.dice.int(0, 200));
-    proposals.close();
-    cluster.disconnect(former);
-    await demands.agree("set c");
-    const leader = await demands.leader();
-    cluster.release(proposals, (caught) => cluster.dice.shuffle(caught));
-    await cluster.sleep(cluster.dice.int(2, 50));
+    for (const isKnown of cluster.dice.shuffle([false, true])) {
+      const former = await demands.leader();
+      const proposals = cluster.hold({ from: former, part: "request" });
+      await propose(stage, former, cluster.except(former), 3);
+      proposals.close();
+      cluster.disconnect(former);
+      if (isKnown) await demands.agree("set c");
+      const leader = await demands.leader();
+      if (!isKnown) await committed(cluster, leader, await demands.tryAt(leader, cluster.command("set c")), SETTLE_MS);
 
-    cluster.disconnect(leader);
-    cluster.reconnect(former);
-    await demands.agree("set d");
-    cluster.heal();
-    await demands.agree("set e");
+      cluster.disconnect(leader);
+      cluster.reconnect(former);
+      cluster.release(proposals, (caught) => cluster.dice.shuffle(caught));
+      await cluster.sleep(ARRIVAL_MS);
+      await demands.agree("set d");
+      cluster.heal();
+      await demands.agree("set e");
+    }
   },
 );

@@ -1,7 +1,22 @@
-import { committed, reliable, scenario } from "raftlab/kit";
+import { ARRIVAL_MS, goal, hasReached, reliable, scenario, SETTLE_MS, type ScenarioContext } from "raftlab/kit";
+import { propose } from "../../shared/propose";
+import { appliedAt } from "../../shared/goals/history";
+import { lateProposals } from "../../shared/goals/proposals";
 
-/** Time to elect a new leader, or to decide its command: the full time limit from the handout. */
-const DECIDED_WITHIN_MS = 5_000;
+/** The most rounds that the test plays to reach its goal. */
+const ROUNDS = 3;
+
+const overtaken = goal(
+  "an acceptor that missed a ballot's prepare request gets its proposal, and then an older one",
+  (run) =>
+    lateProposals(run).some(({ from, to, n, sent, sender, index }) => {
+      const news = run.deliveries.filter(
+        (each) => each.to === to && each.from !== from && sent.n < each.n && each.n < n,
+      );
+      const isUnprepared = news[0]?.before.term === sender.term && news.every((each) => each.sender.isLeader);
+      return isUnprepared && appliedAt(run, news[0].from, n) >= index && appliedAt(run, to, n) < index;
+    }),
+);
 
 /**
  * An acceptor gets a new leader's proposal before it has seen that ballot's prepare request. Accepting a proposal implies a
@@ -10,38 +25,46 @@ const DECIDED_WITHIN_MS = 5_000;
  */
 export default scenario(
   "a proposal overtakes its prepare request",
-  { points: 4, goals: ["succession"], servers: 5, network: reliable, promises: ["hold", "partition", "disconnect"] },
-  async ({ cluster, demands }) => {
+  {
+    points: 4,
+    goals: ["succession", overtaken],
+    servers: 5,
+    network: reliable,
+    promises: ["hold", "partition", "disconnect", "pause"],
+  },
+  async (stage) => {
+    const { cluster, demands } = stage;
     await demands.agree("set a");
-    const former = await demands.leader();
-    const [acceptor, ...others] = cluster.dice.shuffle(cluster.except(former));
-    const late = cluster.hold({ from: former, to: acceptor, part: "request" });
-    await demands.tryAt(former, cluster.command("set b"));
-    await cluster.sleep(cluster.dice.int(2, 150));
-    late.close();
-
-    // The others elect a leader. The acceptor doesn't learn of it until that leader proposes a command.
-    cluster.disconnect(former);
-    const before = cluster.server(former).term;
-    const unheard = cluster.hold({ to: acceptor, part: "request" });
-    const leads = (): number | undefined =>
-      others.find((id) => cluster.server(id).isLeader && cluster.server(id).term > before);
-    await cluster.reach("the others elect a leader", () => leads() !== undefined, DECIDED_WITHIN_MS);
-    unheard.close();
-    const leader = leads();
-    if (leader !== undefined) {
-      const [mate, away] = cluster.dice.shuffle(others.filter((id) => id !== leader));
-      cluster.partition([leader, acceptor, mate], [away], [former]);
-      const taken = await demands.tryAt(leader, cluster.command("set c"));
-      await committed(cluster, leader, taken, DECIDED_WITHIN_MS);
-      cluster.heal();
-      cluster.disconnect(leader, mate);
-      cluster.release(late);
-      await cluster.sleep(2);
-    }
-    cluster.release(unheard);
-    await demands.agree("set d");
-    cluster.heal();
-    await demands.agree("set e");
+    for (let round = 0; round < ROUNDS && !hasReached(cluster, overtaken); round++) await overtake(stage);
   },
 );
+
+async function overtake(stage: ScenarioContext): Promise<void> {
+  const { cluster, demands } = stage;
+  const former = await demands.leader();
+  const [acceptor, ...others] = cluster.dice.shuffle(cluster.except(former));
+  // The acceptor is paused while the others elect a leader. Otherwise it would time out, and promise a ballot of its own.
+  cluster.pause(acceptor);
+  cluster.partition([former], [acceptor], others);
+  const late = cluster.hold({ from: former, to: acceptor, part: "request" });
+  await propose(stage, former, [acceptor], 3);
+  late.close();
+  await demands.agree("set c");
+
+  const leader = await demands.leader();
+  const [mate, away] = cluster.dice.shuffle(others.filter((id) => id !== leader));
+  cluster.partition([leader, acceptor, mate], [away], [former]);
+  const { applied } = cluster.server(leader);
+  await propose(stage, leader, [acceptor]);
+  cluster.resume(acceptor);
+  await cluster.reach("the leader decides the slot", () => cluster.server(leader).applied > applied, SETTLE_MS);
+
+  // In the remaining majority, only the acceptor has the decided command.
+  cluster.heal();
+  cluster.disconnect(leader, mate);
+  cluster.release(late);
+  await cluster.sleep(ARRIVAL_MS);
+  await demands.agree("set d");
+  cluster.heal();
+  await demands.agree("set e");
+}

@@ -1,4 +1,19 @@
-import { elect, reliable, scenario, SETTLE_MS } from "raftlab/kit";
+import { elect, goal, reliable, scenario, untilItAsks, type Goal } from "raftlab/kit";
+import { burst, SNAPSHOT_TAKEN_MS } from "../../shared/compaction";
+import { appliedAt, elections } from "../../shared/goals/history";
+
+function asksForForgotten(role: "leader" | "follower"): Goal {
+  return goal(`a ${role} promises a ballot to a candidate that lacks slots in its snapshot`, (run) =>
+    run.deliveries.some(({ from, to, n, sender, before, after }) => {
+      if (sender.isLeader || after.term === before.term) return false;
+      const hasLed = elections(run).findLast((election) => election.n < n)?.server === to;
+      return (
+        hasLed === (role === "leader") &&
+        run.between("snapshot", to, 0, n).some(({ index }) => index > appliedAt(run, from, n))
+      );
+    }),
+  );
+}
 
 /**
  * A server is disconnected while the others decide many slots and compact them. When it returns, it runs for leader before it has
@@ -9,27 +24,29 @@ export default scenario(
   "a candidate lacks slots that others have discarded",
   {
     points: 6,
-    goals: ["succession"],
+    goals: ["succession", asksForForgotten("leader"), asksForForgotten("follower")],
     servers: 3,
     network: reliable,
     snapshotEvery: 10,
     promises: ["disconnect", "pause", "snapshot"],
   },
-  async ({ cluster, demands }) => {
+  async (stage) => {
+    const { cluster, demands } = stage;
     await demands.agree("set a");
-    const leader = await demands.leader();
-    const [away] = cluster.dice.shuffle(cluster.except(leader));
-    cluster.disconnect(away);
-    const entries = cluster.dice.int(11, 25);
-    for (let i = 0; i < entries; i++) await demands.agree("set b");
-    await cluster.sleep(SETTLE_MS);
+    for (const asksLeader of cluster.dice.shuffle([true, false])) {
+      const away = cluster.dice.pick(cluster.except(await demands.leader()));
+      cluster.disconnect(away);
+      await burst(stage, cluster.dice.int(11, 25));
+      await cluster.sleep(SNAPSHOT_TAKEN_MS);
+      await untilItAsks(cluster, away);
 
-    const [gone] = cluster.except(away, leader);
-    cluster.disconnect(cluster.dice.chance(500_000) ? gone : leader);
-    cluster.reconnect(away);
-    await elect(cluster, away);
-    await demands.agree("set c");
-    cluster.heal();
-    await demands.agree("set d");
+      const leader = await demands.leader();
+      cluster.disconnect(asksLeader ? cluster.except(away, leader)[0] : leader);
+      cluster.reconnect(away);
+      await elect(cluster, away);
+      await demands.agree("set c");
+      cluster.heal();
+      await demands.agree("set d");
+    }
   },
 );

@@ -1,27 +1,54 @@
-import { committed, reliable, scenario } from "raftlab/kit";
+import {
+  ARRIVAL_MS,
+  beforeSave,
+  goal,
+  LEADER_WITHIN_MS,
+  reliable,
+  scenario,
+  SETTLE_MS,
+  type Cluster,
+  type NodeId,
+  type ScenarioContext,
+} from "raftlab/kit";
+import { propose } from "../../shared/propose";
+import { nextElection } from "../../shared/goals/history";
+import { lateProposals } from "../../shared/goals/proposals";
 
 /** Time to decide a command on healthy links. It is well below an acceptor's election timeout. */
 const DECIDED_WITHIN_MS = 50;
 
+const proposalAfterRestart = goal(
+  "an acceptor promises a ballot, restarts, and gets a proposal with a lower one",
+  (run) =>
+    lateProposals(run).some(({ to, n, sent, sender }) =>
+      run.between("crash", to, sent.n, n).some((crash) => run.stateAt(to, crash.n).term > sender.term),
+    ),
+);
+
+const leadsAfterCrash = goal("a leader crashes while it proposes a command, and is the next leader", (run) =>
+  run.all("crash").some(({ server, n, cut }) => cut > 0 && nextElection(run, n)?.server === server),
+);
+
 /**
  * An acceptor promises a new leader's ballot, crashes, and restarts. Then it gets a delayed proposal from the former leader. It
- * must keep its promise, because the new leader is about to decide the same slot (Paxos Made Simple §2.5).
+ * must keep its promise, because the new leader is about to decide the same slot (Paxos Made Simple §2.5). Then a leader
+ * crashes while it proposes a command, and leads again.
  */
 export default scenario(
   "a promise survives a crash",
   {
     points: 4,
-    goals: ["recovery", "succession"],
+    goals: ["recovery", "succession", proposalAfterRestart, leadsAfterCrash],
     servers: 3,
     network: reliable,
-    promises: ["disconnect", "hold", "crash", "restart"],
+    promises: ["disconnect", "hold", "crash", "restart", "crash within", "pause"],
   },
-  async ({ cluster, demands }) => {
+  async (stage) => {
+    const { cluster, demands } = stage;
     await demands.agree("set a");
     const former = await demands.leader();
     const late = cluster.hold({ from: former, part: "request" });
-    const proposed = await demands.tryAt(former, cluster.command("set b"));
-    await cluster.sleep(cluster.dice.int(2, 100));
+    await propose(stage, former, cluster.except(former));
     late.close();
     cluster.disconnect(former);
 
@@ -34,12 +61,49 @@ export default scenario(
 
     cluster.reconnect(former);
     cluster.release(late);
-    await committed(cluster, former, proposed, DECIDED_WITHIN_MS);
+    await cluster.sleep(DECIDED_WITHIN_MS);
     cluster.disconnect(former);
     cluster.reconnect(leader);
     await demands.tryAt(leader, cluster.command("set c"));
     await demands.agree("set d");
     cluster.heal();
     await demands.agree("set e");
+    await leaderRestarts(stage);
   },
 );
+
+/**
+ * A leader crashes just before it saves a command. Anything that it has sent by then reaches one acceptor, the witness. The
+ * leader restarts, and decides another command with the third server. The witness learns of that decision last.
+ */
+async function leaderRestarts({ cluster, demands }: ScenarioContext): Promise<void> {
+  const leader = await demands.leader();
+  const [witness, other] = cluster.dice.shuffle(cluster.except(leader));
+  cluster.disconnect(other);
+  cluster.crashWithin(leader, beforeSave);
+  await demands.tryAt(leader, cluster.command("set f"));
+  await cluster.reach("the leader crashes before it saves", () => !cluster.isUp(leader), SETTLE_MS);
+  cluster.callOffCrashes();
+  await cluster.sleep(ARRIVAL_MS);
+
+  // The pause keeps the witness from choosing a ballot of its own.
+  cluster.pause(witness);
+  cluster.disconnect(witness);
+  cluster.reconnect(other);
+  cluster.pause(other);
+  await cluster.restart(leader);
+  await resumeWhenAsked(cluster, other, leader);
+  await demands.agree("set g");
+  cluster.reconnect(witness);
+  await resumeWhenAsked(cluster, witness, await demands.leader());
+  await demands.agree("set h");
+}
+
+/** Resumes a server once a request from `sender` waits for it. It handles that request before its own timeout. */
+async function resumeWhenAsked(cluster: Cluster, paused: NodeId, sender: NodeId): Promise<void> {
+  const asked = cluster.capture({ from: sender, to: paused, part: "request" });
+  await cluster.reach("a request is sent to the paused server", () => asked.seen.length > 0, LEADER_WITHIN_MS);
+  asked.close();
+  await cluster.sleep(ARRIVAL_MS);
+  cluster.resume(paused);
+}

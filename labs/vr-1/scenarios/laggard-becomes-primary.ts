@@ -1,7 +1,20 @@
-import { reliable, scenario } from "raftlab/kit";
+import { goal, reliable, scenario } from "raftlab/kit";
+import { appliedAt, elections, heardFrom } from "../../shared/goals/history";
+import { proposalsIn } from "../../shared/goals/proposals";
 
 /** The maximum number of operations that the next primary misses. */
 const MISSED_MAX = 12;
+
+const laggardLeads = goal("a replica that has missed a committed operation becomes primary", (run) =>
+  elections(run).some(({ server, n }, i, all) => {
+    if (i === 0 || all[i - 1].server === server) return false;
+    const former = all[i - 1].server;
+    const last = proposalsIn(run).findLast(
+      (each) => each.server === former && each.n < n && each.index === appliedAt(run, former, n),
+    );
+    return last !== undefined && !heardFrom(run, server, former, last.n, n);
+  }),
+);
 
 /**
  * The replica that is next in line is disconnected while the others commit, and then becomes primary. It must adopt the best log
@@ -10,7 +23,7 @@ const MISSED_MAX = 12;
  */
 export default scenario(
   "a lagging replica becomes primary",
-  { points: 6, goals: ["succession"], servers: 3, network: reliable, promises: ["disconnect"] },
+  { points: 6, goals: ["succession", laggardLeads], servers: 3, network: reliable, promises: ["disconnect"] },
   async ({ cluster, demands }) => {
     for (let round = 0; round < 3; round++) {
       await demands.agree("set a");

@@ -1,8 +1,24 @@
-import { reliable, scenario } from "raftlab/kit";
+import { ARRIVAL_MS, committed, goal, reliable, scenario, SETTLE_MS, type ScenarioContext } from "raftlab/kit";
 import { anotherLeaderCommits } from "../../shared/change-of-leader";
+import { appliedAt, releasedMessages } from "../../shared/goals/history";
 
 /** Time for a backup to start a view change on its own. */
 const ASKED_WITHIN_MS = 5_000;
+
+const oldViewChange = goal("a view change message reaches a replica in a later view", (run) =>
+  releasedMessages(run).some(({ sender, before }) => !sender.isLeader && sender.term < before.term),
+);
+
+const repeatedStart = goal("a view's first message reaches a backup again, after an operation is committed", (run) =>
+  run.deliveries.some(
+    ({ from, to, n, arrived, sender, before }) =>
+      arrived.kind === "deliver" &&
+      arrived.copy > 0 &&
+      sender.isLeader &&
+      sender.term === before.term &&
+      appliedAt(run, to, n) < appliedAt(run, from, n),
+  ),
+);
 
 /**
  * Holds the view change messages of two backups, while the cluster continues in the old view and in later ones. Then delivers
@@ -12,14 +28,14 @@ export default scenario(
   "messages from an old view change",
   {
     points: 5,
-    goals: ["succession"],
+    goals: ["succession", oldViewChange, repeatedStart],
     servers: 5,
     network: reliable,
-    promises: ["disconnect", "hold", "cut"],
+    promises: ["disconnect", "hold", "cut", "echo", "duplicate"],
   },
   async (stage) => {
     const { cluster, demands } = stage;
-    for (let round = 0; round < 3; round++) {
+    for (const changes of cluster.dice.shuffle([0, 2])) {
       await demands.agree("set a");
       const primary = await demands.leader();
       const some = cluster.dice.sample(cluster.except(primary), 2);
@@ -35,11 +51,33 @@ export default scenario(
       cluster.heal();
       const command = cluster.command("set b");
       const index = await demands.agree("set b", { command });
-      if (cluster.dice.chance(500_000)) await anotherLeaderCommits(stage);
+      for (let i = 0; i < changes; i++) await anotherLeaderCommits(stage);
       cluster.release(said, (caught) => cluster.dice.shuffle(caught));
       await demands.agree("set c");
       demands.holds(index, command);
     }
-    await anotherLeaderCommits(stage);
+    await repeatViewChange(stage);
   },
 );
+
+/** The messages of a view change arrive again, when only the new primary knows that its first operation is committed. */
+async function repeatViewChange({ cluster, demands }: ScenarioContext): Promise<void> {
+  const former = await demands.leader();
+  cluster.disconnect(former);
+  const change = cluster.capture({ from: cluster.except(former), to: cluster.except(former), part: "request" });
+  const primary = await demands.leader();
+  await cluster.sleep(ARRIVAL_MS);
+  change.close();
+
+  const command = cluster.command("set d");
+  const agreed = await committed(cluster, primary, await demands.tryAt(primary, command), SETTLE_MS);
+  const news = cluster.hold({ from: primary, where: ({ copy }) => copy === 0 });
+  await cluster.deliverAgain(change.seen, { thenWaitMs: ARRIVAL_MS });
+  cluster.disconnect(primary);
+  news.drop();
+  cluster.reconnect(former);
+  await demands.agree("set e");
+  cluster.heal();
+  await demands.agree("set f");
+  if (agreed !== undefined) demands.holds(agreed.index, command);
+}

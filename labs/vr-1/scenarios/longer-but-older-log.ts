@@ -1,4 +1,14 @@
-import { committed, LEADER_WITHIN_MS, reliable, scenario, type NodeId, type ScenarioContext } from "raftlab/kit";
+import {
+  committed,
+  goal,
+  LEADER_WITHIN_MS,
+  reliable,
+  scenario,
+  type Cluster,
+  type NodeId,
+  type ScenarioContext,
+} from "raftlab/kit";
+import { conflictsIn } from "../../shared/goals/proposals";
 
 /** The number of operations that only the old primary gets. It is enough to make that log longer than the logs of later views. */
 const NEVER_COMMITTED = 6;
@@ -6,29 +16,48 @@ const NEVER_COMMITTED = 6;
 /** Time for a primary to commit an operation, even if it sends operations only with its heartbeats. */
 const COMMIT_WITHIN_MS = 1_500;
 
+const olderLeads = goal("a replica with a longer but older log becomes primary", (run) =>
+  conflictsIn(run).some(({ older, election }) => election.server === older.server),
+);
+
+const newerLeads = goal("a new primary is offered a longer but older log", (run) =>
+  conflictsIn(run).some(({ older, election }) => election.server !== older.server),
+);
+
+const secondAttempt = goal("a longer but older log goes through a view change that fails", (run) =>
+  conflictsIn(run).some(({ newer, election }) => election.term > newer.term + 1),
+);
+
 /**
  * A replica returns with many operations from an old view, and joins a replica that has a shorter log from a later view (VR §4.2
  * step 3). The last operation in the shorter log is committed, but neither replica knows that, so it survives only if the right
- * log is chosen. The test runs twice, so that each of the two replicas is the next primary once.
+ * log is chosen. Each of the two replicas is the next primary once. In a third round, their first view change fails.
  */
 export default scenario(
   "a longer but older log",
-  { points: 4, goals: ["succession"], servers: 3, network: reliable, promises: ["disconnect"] },
+  {
+    points: 4,
+    goals: ["succession", olderLeads, newerLeads, secondAttempt],
+    servers: 3,
+    network: reliable,
+    promises: ["disconnect"],
+  },
   async (stage) => {
     const { cluster, demands } = stage;
-    for (const isOldOneNext of cluster.dice.shuffle([true, false])) {
+    for (const round of cluster.dice.shuffle(["older leads", "newer leads", "interrupted"] as const)) {
       await demands.agree("set a");
       const old = await demands.leader();
       cluster.disconnect(old);
       for (let i = 0; i < NEVER_COMMITTED; i++) await demands.tryAt(old, cluster.command("set b"));
       await demands.agree("set c");
-      if (isOldOneNext) await endView(stage, old);
+      if (round === "older leads") await endView(stage, old);
 
       const primary = await demands.leader();
       const command = cluster.command("set d");
       const agreed = await committed(cluster, primary, await demands.tryAt(primary, command), COMMIT_WITHIN_MS);
       cluster.disconnect(primary);
       cluster.reconnect(old);
+      if (round === "interrupted") await interruptViewChange(cluster, old, cluster.server(primary).term);
       await demands.agree("set e");
       cluster.heal();
       await demands.agree("set f");
@@ -36,6 +65,16 @@ export default scenario(
     }
   },
 );
+
+/** Disconnects a replica as soon as it joins a view after `view`, until it gives up on that one. */
+async function interruptViewChange(cluster: Cluster, replica: NodeId, view: number): Promise<void> {
+  const state = cluster.server(replica);
+  if (!(await cluster.reach("the old primary joins a view change", () => state.term > view, LEADER_WITHIN_MS))) return;
+  const { term } = state;
+  cluster.disconnect(replica);
+  await cluster.reach("the view change fails", () => state.term > term, LEADER_WITHIN_MS);
+  cluster.reconnect(replica);
+}
 
 /** Forces a view change between the two remaining replicas, so that the backup becomes primary. */
 async function endView({ cluster, demands }: ScenarioContext, absent: NodeId): Promise<void> {

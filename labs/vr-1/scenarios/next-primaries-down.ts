@@ -1,5 +1,10 @@
-import { reliable, scenario } from "raftlab/kit";
+import { goal, reliable, scenario } from "raftlab/kit";
 import { anotherLeaderCommits } from "../../shared/change-of-leader";
+import { elections } from "../../shared/goals/history";
+
+const skipsTwo = goal("the replicas skip two views in a row", (run) =>
+  elections(run).some(({ term }, i, all) => i > 0 && term > all[i - 1].term + 2),
+);
 
 /**
  * The primary of view v is replica v mod n (VR §4). This test disconnects the primary together with the next one or two in line.
@@ -7,7 +12,7 @@ import { anotherLeaderCommits } from "../../shared/change-of-leader";
  */
 export default scenario(
   "the next primaries are down, too",
-  { points: 6, goals: ["succession"], servers: 7, network: reliable, promises: ["disconnect"] },
+  { points: 6, goals: ["succession", skipsTwo], servers: 7, network: reliable, promises: ["disconnect"] },
   async (stage) => {
     const { cluster, demands } = stage;
     await demands.agree("set a");

@@ -1,5 +1,7 @@
-import { reliable, scenario, type ScenarioContext } from "raftlab/kit";
+import { goal, reliable, scenario, type Cluster, type Hold, type NodeId, type ScenarioContext } from "raftlab/kit";
 import { anotherLeaderCommits } from "../../shared/change-of-leader";
+import { heardFrom, nextElection } from "../../shared/goals/history";
+import { carries, lateProposals, proposalsIn } from "../../shared/goals/proposals";
 
 /** Time for a backup that gets no messages to start a view change. */
 const ASKED_WITHIN_MS = 5_000;
@@ -13,13 +15,31 @@ const LOST_FOR_MS = 20;
 /** The approximate duration of a view change on healthy links. */
 const CHANGE_MS = 6;
 
+const afterItsLog = goal("an operation of the old view reaches a backup that waits for the new view to start", (run) =>
+  lateProposals(run).some(({ to, n, sent }) => {
+    const next = nextElection(run, sent.n);
+    return next !== undefined && next.n < n && next.server !== to && !heardFrom(run, to, next.server, next.n, n);
+  }),
+);
+
+const lostOperation = goal("the messages with a new operation are lost", (run) => {
+  const lost = new Set(run.all("lose").flatMap(({ why, call }) => (why === "lost" ? call : [])));
+  return run.all("send").some((sent) => lost.has(sent.call) && proposalsIn(run).some((each) => carries(sent, each)));
+});
+
 /**
  * The primary's operations reach the backups during a view change (VR §8.1). A backup that has sent its log for the new view must
  * not acknowledge them, or the old primary would consider them committed.
  */
 export default scenario(
   "an operation arrives in the middle of a view change",
-  { points: 4, goals: ["succession"], servers: 3, network: reliable, promises: ["hold", "disconnect", "lose"] },
+  {
+    points: 4,
+    goals: ["succession", afterItsLog, lostOperation],
+    servers: 3,
+    network: reliable,
+    promises: ["hold", "disconnect", "lose"],
+  },
   async (stage) => {
     const { cluster, demands } = stage;
     for (let round = 0; round < 4; round++) {
@@ -32,9 +52,13 @@ export default scenario(
       const unheard = cluster.hold({ from: backups, to: primary, part: "request" });
       const asked = cluster.capture({ from: backups, part: "request" });
       await cluster.reach("a backup starts a view change", () => asked.seen.length > 0, ASKED_WITHIN_MS);
-      await cluster.sleep(cluster.dice.int(0, CHANGE_MS));
-      cluster.release(late);
-      await cluster.sleep(ANSWERED_MS);
+      if (round === 0) {
+        await releaseAsViewStarts(cluster, backups, late);
+      } else {
+        await cluster.sleep(cluster.dice.int(0, CHANGE_MS));
+        cluster.release(late);
+        await cluster.sleep(ANSWERED_MS);
+      }
       cluster.release(unheard);
       await demands.agree("set c");
     }
@@ -42,6 +66,15 @@ export default scenario(
     await anotherLeaderCommits(stage);
   },
 );
+
+/** Delivers the operations when one backup has become primary, and the other doesn't know that yet. */
+async function releaseAsViewStarts(cluster: Cluster, backups: readonly NodeId[], late: Hold): Promise<void> {
+  await cluster.reach("the next view starts", () => cluster.claimant(backups) !== undefined, ASKED_WITHIN_MS);
+  const news = cluster.hold({ from: backups, to: backups });
+  cluster.release(late);
+  await cluster.sleep(ANSWERED_MS);
+  cluster.release(news);
+}
 
 /** An operation's message is lost, and nothing else is submitted. The primary must resend the operation, unless its view ends. */
 async function operationIsLost({ cluster, demands }: ScenarioContext): Promise<void> {

@@ -1,4 +1,6 @@
-import { ARRIVAL_MS, committed, reliable, scenario, type Cluster, type NodeId } from "raftlab/kit";
+import { ARRIVAL_MS, committed, goal, reliable, scenario, type Cluster, type NodeId } from "raftlab/kit";
+import { appliedAt, heardFrom, nextElection, releasedMessages } from "../../shared/goals/history";
+import { hasProposal, proposalsIn } from "../../shared/goals/proposals";
 
 /** Time for a primary to commit an operation, even if it sends operations only with its heartbeats. */
 const COMMIT_WITHIN_MS = 1_000;
@@ -12,6 +14,22 @@ const HEARD_WITHIN_MS = 500;
 /** Time for a replica to react after it learns of a later view. */
 const ACTED_MS = 50;
 
+const noStateTransfer = goal(
+  "a replica with a committed operation hears of a later view, but can't reach its primary",
+  (run) =>
+    releasedMessages(run).some(({ from, to, n, sender, before }) => {
+      const next = nextElection(run, n);
+      if (next === undefined || !sender.isLeader || sender.term <= before.term || heardFrom(run, from, to, n, next.n))
+        return false;
+      return proposalsIn(run).some(
+        (each) =>
+          appliedAt(run, to, n) < each.index &&
+          each.index <= appliedAt(run, each.server, n) &&
+          hasProposal(run, to, each, n),
+      );
+    }),
+);
+
 /**
  * Tests a flaw in the paper (VR §5.2; found by Vanlightly's TLA+ specification). An operation is committed on three of five
  * replicas, and only the primary knows that. One of the three misses the next view change, learns of the new view, and requests a
@@ -22,7 +40,7 @@ export default scenario(
   "a replica keeps its log until the new one arrives",
   {
     points: 8,
-    goals: ["succession"],
+    goals: ["succession", noStateTransfer],
     servers: 5,
     network: reliable,
     promises: ["disconnect", "partition", "cut", "hold", "pause"],

@@ -1,7 +1,25 @@
-import { ELECTION_GRACE_MS, LEADER_WITHIN_MS, reliable, scenario } from "raftlab/kit";
+import { ELECTION_GRACE_MS, goal, LEADER_WITHIN_MS, reliable, scenario, type Goal } from "raftlab/kit";
+import { appliedAt } from "../../shared/goals/history";
 
 /** Time for a restarted replica to send its recovery requests and get the replies. */
 const ASKED_MS = 10;
+
+function asksOutdated(view: "an earlier" | "a later"): Goal {
+  return goal(`a restarted replica reaches one that lacks an operation, and is in ${view} view`, (run) =>
+    run.all("crash").some(({ server, n }) => {
+      const { term } = run.stateAt(server, n);
+      const recovered = run.between("apply", server, n)[0]?.n ?? Infinity;
+      return run.deliveries.some(
+        ({ from, to, sent, before }) =>
+          from === server &&
+          n < sent.n &&
+          sent.n < recovered &&
+          (view === "a later" ? before.term > term : before.term < term) &&
+          appliedAt(run, to, sent.n) < appliedAt(run, server, n),
+      );
+    }),
+  );
+}
 
 /**
  * Two of three replicas have an operation, and one of them crashes. It restarts without its log, and can reach only the third
@@ -13,7 +31,7 @@ export default scenario(
   "a majority lacks a committed operation",
   {
     points: 8,
-    goals: ["recovery"],
+    goals: ["recovery", asksOutdated("an earlier"), asksOutdated("a later")],
     servers: 3,
     network: reliable,
     promises: ["disconnect", "cut", "crash", "restart"],

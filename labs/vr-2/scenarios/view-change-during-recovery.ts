@@ -1,8 +1,16 @@
-import { reliable, scenario } from "raftlab/kit";
+import { goal, reliable, scenario } from "raftlab/kit";
 import { anotherLeaderCommits } from "../../shared/change-of-leader";
+import { nextElection } from "../../shared/goals/history";
 
 /** The longest delay between the crash and the restart. The primary is disconnected at most a quarter of this time later. */
 const WITHIN_MS = 20;
+
+const changeDuringRecovery = goal("a new view starts before a restarted replica has recovered", (run) =>
+  run.all("crash").some(({ server, n }) => {
+    const next = nextElection(run, n);
+    return next !== undefined && run.between("apply", server, n, next.n).length === 0;
+  }),
+);
 
 /**
  * A replica recovers during a view change, with operations in flight. It must use the reply from the primary of the latest view
@@ -12,7 +20,7 @@ export default scenario(
   "a view change during a recovery",
   {
     points: 8,
-    goals: ["recovery", "succession"],
+    goals: ["recovery", "succession", changeDuringRecovery],
     servers: 5,
     network: reliable,
     promises: ["disconnect", "crash", "restart"],
@@ -25,13 +33,14 @@ export default scenario(
       const index = await demands.agree("set a", { command });
       const primary = await demands.leader();
       const next = (primary + 1) % cluster.size;
-      const victim = dice.chance(500_000) ? next : dice.pick(cluster.except(primary));
+      const victim = round % 2 === 0 ? next : dice.pick(cluster.except(primary, next));
       await demands.tryAt(primary, cluster.command("set b"));
       cluster.crash(victim);
       await cluster.sleep(dice.int(0, WITHIN_MS));
 
       const back = cluster.restart(victim);
-      await cluster.sleep(dice.int(0, WITHIN_MS) / 4);
+      // In the first two rounds, the primary is gone before it can reply.
+      await cluster.sleep(round < 2 ? 0 : dice.int(0, WITHIN_MS) / 4);
       await demands.tryAt(primary, cluster.command("set b"));
       cluster.disconnect(primary);
       await back;

@@ -1,10 +1,19 @@
-import { ARRIVAL_MS, committed, reliable, scenario, type Cluster, type Hold, type NodeId } from "raftlab/kit";
+import { ARRIVAL_MS, committed, goal, reliable, scenario, type Cluster, type Hold, type NodeId } from "raftlab/kit";
+import { elections, releasedMessages } from "../../shared/goals/history";
 
 /** Time for a backup that gets no messages to start a view change. */
 const ASKS_WITHIN_MS = 5_000;
 
 /** Time to commit a command on healthy links. It is well below a backup's view change timeout. */
 const COMMIT_WITHIN_MS = 20;
+
+const fromFormerLife = goal("a backup's view change message arrives after the backup has restarted", (run) =>
+  releasedMessages(run).some(
+    ({ from, sent, sender, n }) =>
+      sender.term > (elections(run).findLast((election) => election.n < sent.n)?.term ?? 0) &&
+      run.between("boot", from, sent.n, n).length > 0,
+  ),
+);
 
 /**
  * Tests a flaw in the paper (VR §4.3; Michael et al., DISC 2017). Both backups start a view change, one after the other, and
@@ -16,7 +25,7 @@ export default scenario(
   "a crash after starting a view change",
   {
     points: 8,
-    goals: ["recovery", "succession"],
+    goals: ["recovery", "succession", fromFormerLife],
     servers: 3,
     network: reliable,
     promises: ["disconnect", "hold", "crash", "restart", "lose"],

@@ -347,6 +347,31 @@ export const mutants: readonly WrongReplica[] = [
     changes: [{ find: "    this.promised = state.promised;\n", replace: "" }],
   },
   {
+    name: "ballot-reused",
+    lab: "px-2",
+    sin: "A leader sends a proposal before it saves it, and leads with the same ballot again after a restart.",
+    rule: "one-command-for-ballot-and-slot",
+    changes: [
+      {
+        find: "    this.persist();\n    this.countAcceptors();\n    for (const peer of this.others()) void this.sendProposals(peer, [slot]);",
+        replace:
+          "    for (const peer of this.others()) void this.sendProposals(peer, [slot]);\n    this.persist();\n    this.countAcceptors();",
+      },
+      {
+        find: "Math.max(this.promised, this.highestSeen) + 1",
+        replace: "Math.max(this.promised, this.highestSeen + 1)",
+      },
+      {
+        find: "this.promise(this.nextBallot());",
+        replace: "this.highestSeen = this.nextBallot();\n    this.promise(this.highestSeen);",
+      },
+      {
+        find: "if (ballot <= this.promised || this.killed) return",
+        replace: "if (ballot < this.promised || this.killed) return",
+      },
+    ],
+  },
+  {
     name: "all-accepted-is-decided-after-a-restart",
     lab: "px-2",
     sin: "A restarted server treats all accepted commands on its disk as decided.",
