@@ -13,10 +13,12 @@ export async function writeAnyText({ cluster, clients }: ScenarioContext, clerk:
   // Read half of the keys before they are written.
   for (const key of cluster.dice.sample(KEYS, KEYS.length / 2)) await clients.get(clerk, key);
   const values = cluster.dice.shuffle(VALUES);
-  for (const [i, key] of cluster.dice.shuffle(KEYS).entries()) {
+  const keys = cluster.dice.shuffle(KEYS);
+  for (const [i, key] of keys.entries()) {
     await clients.append(clerk, key, values[i % values.length]);
   }
-  const [long, replaced, ...extended] = cluster.dice.sample(KEYS, 5);
+  // The last keys have the same values as the first, so every value survives these puts.
+  const [long, replaced, ...extended] = keys.slice(0, 5);
   await clients.put(clerk, replaced, cluster.dice.pick(VALUES));
   for (const key of extended) await clients.append(clerk, key, `${cluster.dice.pick(VALUES)}.`);
   await clients.put(clerk, long, LONG_VALUE);

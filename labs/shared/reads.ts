@@ -33,3 +33,19 @@ export async function getAt(
     await clients.answered(clerk);
   }
 }
+
+/** Reads a key until its value contains `text`, which another client is appending. */
+export async function readUntil(
+  { cluster, clients }: ScenarioContext,
+  clerk: Clerk,
+  key: string,
+  text: string,
+): Promise<void> {
+  const endMs = cluster.nowMs + 2 * SETTLE_MS;
+  while (cluster.nowMs < endMs) {
+    const value = await clients.ask<string | null>(clerk, "get", key);
+    // A read that shrinking has removed returns null.
+    if (value === null || value.includes(text)) return;
+    await cluster.sleep(SETTLE_MS / 5);
+  }
+}

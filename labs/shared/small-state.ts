@@ -1,5 +1,5 @@
 /** Steps for the tests of a service that takes its own snapshots. */
-import type { Clerk, NodeId, ScenarioContext } from "raftlab/kit";
+import { SETTLE_MS, type Clerk, type NodeId, type ScenarioContext } from "raftlab/kit";
 
 /** The `maxRaftState` in the tests with snapshots, in bytes. */
 export const MAX_RAFT_STATE = 1_000;
@@ -36,5 +36,6 @@ export async function appendUntilSnapshot(
     await clients.append(clerk, cluster.dice.pick(["x", "y"]), `(${cluster.command("item")})`);
     if (apartMs > 0) await cluster.sleep(apartMs);
   }
-  cluster.mark("the appends trigger a new snapshot", isCovered());
+  // Some services check the size of their log only from time to time.
+  await cluster.reach("the appends trigger a new snapshot", isCovered, SETTLE_MS);
 }

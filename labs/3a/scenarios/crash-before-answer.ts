@@ -1,8 +1,33 @@
-import { beforeAnswer, elect, reliable, scenario, type Clerk, type ScenarioContext } from "raftlab/kit";
+import { beforeAnswer, elect, goal, reliable, scenario, type Clerk, type ScenarioContext } from "raftlab/kit";
 import { anotherServes } from "../../shared/change-of-leader";
+import { skipTime } from "../../shared/skip-time";
+import { elections } from "../../shared/goals/history";
+import { isWrite, requestGoal } from "../../shared/goals/requests";
 
 /** Longer than the timeouts that services usually put on a request. */
 const AGE_MS = 12_000;
+
+const retryAfterCrash = requestGoal(
+  "a client retries a write after the leader crashed between commit and reply",
+  isWrite,
+  ({ operation, n }, run) =>
+    run
+      .all("crash")
+      .some(
+        (crash) => crash.cut > 0 && crash.n < n && run.between("apply", crash.server, operation.n, crash.n).length > 0,
+      ),
+);
+
+const leadsAfterRestart = goal("a leader restarts, and leads again", (run) =>
+  run
+    .all("crash")
+    .some(
+      ({ server, n, cut }) =>
+        cut === 0 &&
+        run.stateAt(server, n).isLeader &&
+        elections(run).some((election) => election.n > n && election.server === server),
+    ),
+);
 
 /**
  * The leader crashes after an append is committed, but before it replies. When the client retries, the next leader must know that
@@ -12,7 +37,7 @@ export default scenario(
   "a crash between commit and reply",
   {
     points: 4,
-    goals: ["failover"],
+    goals: ["failover", retryAfterCrash, leadsAfterRestart],
     servers: 3,
     network: reliable,
     promises: ["disconnect", "pause", "crash", "crash within", "restart"],
@@ -21,15 +46,15 @@ export default scenario(
     const { cluster, demands, clients } = stage;
     const [clerk, other] = await clients.several(2);
     await clients.append(clerk, "k1", "(a0)");
-    for (let round = 0; round < 4; round++) {
+    for (const [round, isReplaced] of [true, false, true].entries()) {
       const leader = await demands.leader();
       cluster.crashWithin(leader, beforeAnswer());
       void clerk.append("k1", `(${round})`);
       await cluster.reach("the leader crashes between commit and reply", () => !cluster.server(leader).isUp, 1_500);
       cluster.callOffCrashes();
       // Either the other two elect a leader that has the entry, or the old leader restarts before they can.
-      if (cluster.dice.chance(600_000)) await demands.leader();
-      if (cluster.dice.chance(500_000)) void other.append("k1", `(b${round})`);
+      if (isReplaced) await demands.leader();
+      if (round > 0) void other.append("k1", `(b${round})`);
       await cluster.restart(leader);
       await clients.answered(clerk, other);
     }
@@ -44,7 +69,8 @@ export default scenario(
  * the same effect as the first time, and none of them may be mistaken for the new request.
  */
 async function leadsAgain({ cluster, demands, clients }: ScenarioContext, clerk: Clerk): Promise<void> {
-  await cluster.sleep(AGE_MS);
+  await skipTime(cluster, AGE_MS);
+  await clients.get(clerk, "k1");
   const leader = await demands.leader();
   for (const life of [1, 2]) {
     cluster.crash(leader);

@@ -1,4 +1,12 @@
+/** Tests kill() on a key/value server with a waiting client. */
 import { ELECTION_GRACE_MS, KILL_GRACE_MS, reliable, scenario, SETTLE_MS } from "raftlab/kit";
+import { atLeader, requestGoal } from "../../shared/goals/requests";
+
+const killedWhileWaiting = requestGoal(
+  "a leader is killed while a client waits for it",
+  atLeader,
+  ({ to, n, done }, run) => run.between("kill", to, n, done).length > 0,
+);
 
 /**
  * `kill()` stops a key/value server and its Raft, even if requests are waiting. One second later, it must no longer send
@@ -8,7 +16,7 @@ export default scenario(
   "killed servers are silent",
   {
     points: 3,
-    goals: ["service"],
+    goals: ["service", killedWhileWaiting],
     servers: 3,
     network: reliable,
     promises: ["disconnect", "partition", "kill"],

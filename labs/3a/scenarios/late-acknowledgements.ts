@@ -3,6 +3,7 @@ import {
   scenario,
   type Clerk,
   type Cluster,
+  type Goal,
   type Hold,
   type Message,
   type NodeId,
@@ -10,6 +11,15 @@ import {
 } from "raftlab/kit";
 import { USUAL_HEARTBEAT_MS } from "../../shared/messages";
 import { answeredAt, readAt } from "../../shared/reads";
+import { releasedMessages } from "../../shared/goals/history";
+import {
+  atDeposedLeader,
+  atLeader,
+  isRead,
+  lacksAWrite,
+  lastWriteBefore,
+  requestGoal,
+} from "../../shared/goals/requests";
 
 /** Time for the leader's next heartbeat, even in a slow program. */
 const HEARTBEAT_WITHIN_MS = 1_200;
@@ -36,6 +46,31 @@ interface Clerks {
 /** Performs the write and the two reads. Both reads go to a follower that gets no entries. */
 type Lag = (cluster: Cluster, leader: NodeId, laggard: NodeId, clerks: Clerks) => Promise<void>;
 
+const FOLLOWER_READS = "a follower answers a read";
+
+const lateReplyDuringRead = requestGoal(
+  "a deposed leader gets a read, and then a reply from before the latest write",
+  isRead,
+  atLeader,
+  lacksAWrite,
+  ({ to, n, done, operation }, run) =>
+    releasedMessages(run).some(
+      (late) => late.to === to && n < late.n && late.n < done && late.sent.n < lastWriteBefore(run, operation.n)!.n,
+    ),
+);
+
+const readAtLaggard: Goal = {
+  ...requestGoal(
+    "a read reaches a follower while the entry of a completed write is held",
+    isRead,
+    lacksAWrite,
+    (request, run) => !atDeposedLeader(request, run),
+    ({ to, n }, run) =>
+      releasedMessages(run).some((late) => late.to === to && late.sender.isLeader && late.sent.n < n && n < late.n),
+  ),
+  appliesTo: ({ marks }) => marks.some(({ name, reached }) => name === FOLLOWER_READS && reached > 0),
+};
+
 /**
  * While a client reads, a follower's replies to the leader are held. The leader is partitioned, and a new leader accepts a write.
  * Then the old leader gets a new read, a duplicate of the earlier one, and the held replies. Those replies were sent before the
@@ -46,31 +81,38 @@ export default scenario(
   "late acknowledgments during a read",
   {
     points: 5,
-    goals: ["failover"],
+    goals: ["failover", lateReplyDuringRead, readAtLaggard],
     servers: 3,
     network: reliable,
-    promises: ["partition", "cut", "hold", "echo", "duplicate"],
+    promises: ["partition", "cut", "hold", "echo", "duplicate", "pause"],
   },
   async (stage) => {
     const [reader, second, writer] = await stage.clients.several(3);
-    for (const followers of [1, 2]) await atAnOldLeader(stage, writer, [reader, second], followers);
+    for (const followers of [1, 2]) {
+      const hasLed = await atAnOldLeader(stage, writer, [reader, second], { followers, isPaused: false });
+      if (!hasLed) await atAnOldLeader(stage, writer, [reader, second], { followers, isPaused: true });
+    }
     for (const lag of [slowToConfirm, slowToAnswer])
       await atALaggard(stage, { writer, early: reader, late: second }, lag);
   },
 );
 
-/**
- * @param followers how many followers have their replies held. If both do, the first read is still pending when the second
- * arrives.
- */
+interface Round {
+  /** How many followers have their replies held. If both do, the first read is still pending when the second arrives. */
+  followers: number;
+  /** Whether the old leader is paused until the read and the replies arrive, so that it can't step down on its own. */
+  isPaused: boolean;
+}
+
+/** Returns whether the old leader still considered itself leader when the replies arrived. */
 async function atAnOldLeader(
   stage: ScenarioContext,
   writer: Clerk,
   readers: readonly Clerk[],
-  followers: number,
-): Promise<void> {
+  { followers, isPaused }: Round,
+): Promise<boolean> {
   const { cluster, demands, clients } = stage;
-  await clients.put(writer, "x", `a${followers}`);
+  await clients.put(writer, "x", cluster.command("a"));
   for (const reader of readers) await clients.get(reader, "x");
   const old = await demands.leader();
   const others = cluster.except(old);
@@ -78,8 +120,9 @@ async function atAnOldLeader(
   const cutAtUs = cluster.nowUs;
 
   cluster.partition([old, ...readers.map(({ id }) => id)], [...others, writer.id]);
+  if (isPaused) cluster.pause(old);
   await demands.leader();
-  await clients.put(writer, "x", `b${followers}`);
+  await clients.put(writer, "x", cluster.command("b"));
 
   // The old leader gets the held replies, but no news of the new term. One read arrives before those replies, and one after.
   cluster.heal();
@@ -90,20 +133,20 @@ async function atAnOldLeader(
   const asked = cluster.capture({ from: old, to: others, part: "request" });
   await cluster.sleep(ASKING_MS);
   // Some leaders delay a read until their next heartbeat.
-  await cluster.reach(
-    "the old leader sends requests to its followers",
-    () => asked.seen.length > 0,
-    USUAL_HEARTBEAT_MS,
-  );
+  await cluster.waitUpTo(USUAL_HEARTBEAT_MS, () => asked.seen.length > 0);
   if (reads.length > 0) await cluster.deliverAgain(reads, { thenWaitMs: ASKING_MS });
+  const { isLeader } = cluster.server(old);
   cluster.release(answers);
   read();
+  await cluster.sleep(ASKING_MS);
+  if (isPaused) cluster.resume(old);
   await cluster.sleep(2 * ASKING_MS);
 
   cluster.release(news);
   cluster.heal();
   await clients.answered(...readers);
   await clients.get(readers[0], "x");
+  return isLeader;
 }
 
 /**
@@ -146,7 +189,7 @@ async function atALaggard({ cluster, demands, clients }: ScenarioContext, clerks
   const leader = await demands.leader();
   const laggard = cluster.dice.pick(cluster.except(leader));
   await Promise.all([early, late].map((clerk) => readAt(cluster, laggard, clerk, ASKED_WITHIN_MS)));
-  if (cluster.mark("a follower answers a read", early.open === undefined)) {
+  if (cluster.mark(FOLLOWER_READS, early.open === undefined)) {
     const entries = cluster.hold({ from: leader, to: laggard, part: "request" });
     await lag(cluster, leader, laggard, clerks);
     await cluster.waitUpTo(FOUND_WITHIN_MS, () => late.open === undefined);
@@ -177,7 +220,7 @@ const slowToConfirm: Lag = async (cluster, leader, laggard, { writer, early, lat
   cluster.release(ofTheReads);
 };
 
-/** The follower has asked the leader about the first read. The reply is still in flight when the second read arrives. */
+/** The follower has asked the leader about the first read. The reply is slow, and the reply about the second read overtakes it. */
 const slowToAnswer: Lag = async (cluster, leader, laggard, { writer, early, late }) => {
   const answers = cluster.hold({ from: leader, to: laggard, part: "reply" });
   await readAt(cluster, laggard, early, 2 * ASKING_MS);
@@ -189,5 +232,5 @@ const slowToAnswer: Lag = async (cluster, leader, laggard, { writer, early, late
   );
   await cluster.sleep(1);
   await readAt(cluster, laggard, late, ASKING_MS);
-  cluster.release(answers);
+  cluster.release(answers, (caught) => caught.toReversed());
 };

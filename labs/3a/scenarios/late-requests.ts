@@ -1,11 +1,20 @@
-import { duplicating, elect, reliable, reordering, scenario, type Message, type NodeId } from "raftlab/kit";
+import { duplicating, elect, goal, reliable, reordering, scenario, type Message, type NodeId } from "raftlab/kit";
 import { workload } from "../../shared/workload";
+import { clientRequests, isWrite } from "../../shared/goals/requests";
 
 /** Time for a server to catch up after it was disconnected: a few slow heartbeats. */
 const CAUGHT_UP_WITHIN_MS = 1_000;
 
 /** Time for the old requests to arrive, and for any resulting entries to be committed. */
 const LATE_MS = 100;
+
+const oldWriteAgain = goal("a leader gets a copy of a write after the client's next write has returned", (run) => {
+  const writes = clientRequests(run).filter((request) => isWrite(request, run));
+  return writes.some(
+    ({ from, n, done, before }) =>
+      before.isLeader && done < n && writes.some((next) => next.from === from && done < next.done && next.done < n),
+  );
+});
 
 /**
  * The network duplicates and reorders client requests. Later, one server becomes leader and gets a copy of every request that was
@@ -15,7 +24,7 @@ export default scenario(
   "requests that arrive twice or late",
   {
     points: 4,
-    goals: ["failover"],
+    goals: ["failover", oldWriteAgain],
     servers: 3,
     network: reliable,
     promises: ["disconnect", "echo", "duplicate", "delay", "pause"],

@@ -1,5 +1,19 @@
-import { ELECTION_GRACE_MS, reliable, scenario } from "raftlab/kit";
+import { ELECTION_GRACE_MS, reliable, scenario, type Clerk, type Goal, type ScenarioContext } from "raftlab/kit";
 import { anotherServes } from "../../shared/change-of-leader";
+import { requestGoal } from "../../shared/goals/requests";
+
+/** Whether the messages to the leader are lost, or those from it. */
+type Direction = "to" | "from";
+
+function askedWhileCut(lost: Direction): Goal {
+  return requestGoal(`a client reaches a server while its peers' links ${lost} it are cut`, ({ to, n }, run) => {
+    const faults = run.all("fault").filter((fault) => fault.n < n);
+    const links = faults
+      .slice(faults.findLastIndex(({ verb }) => verb === "heal") + 1)
+      .flatMap((fault) => (fault.verb === "cut" ? [fault.link] : []));
+    return links.filter((link) => link[lost === "to" ? 1 : 0] === to).length === run.servers - 1;
+  });
+}
 
 /**
  * A leader's links to its peers work in only one direction. It gets no acknowledgments from a majority, so it must not answer
@@ -9,32 +23,37 @@ export default scenario(
   "a leader that can only send, or only receive",
   {
     points: 4,
-    goals: ["failover"],
+    goals: ["failover", askedWhileCut("to"), askedWhileCut("from")],
     servers: 3,
     network: reliable,
     promises: ["disconnect", "cut"],
   },
   async (stage) => {
-    const { cluster, demands, clients } = stage;
-    const [reader, writer, before] = await clients.several(3);
-    await clients.put(before, "x", "v1");
-    for (const clerk of [reader, writer]) await clients.get(clerk, "x");
-    const leader = await demands.leader();
-    const others = cluster.except(leader);
-    const isDeaf = cluster.dice.chance(500_000);
-    for (const other of others) {
-      if (isDeaf) cluster.cut(other, leader);
-      else cluster.cut(leader, other);
-      for (const clerk of [reader, writer]) cluster.cut(clerk.id, other);
-    }
-    await cluster.sleep(ELECTION_GRACE_MS);
-    void reader.get("x");
-    void writer.append("x", "(v2)");
-    await clients.unanswered([reader, writer], 1_000);
-
-    cluster.heal();
-    await clients.answered(reader, writer);
-    await clients.get(before, "x");
-    await anotherServes(stage, before);
+    const clerks = await stage.clients.several(3);
+    for (const lost of stage.cluster.dice.shuffle(["to", "from"] as const)) await askOneWayLeader(stage, clerks, lost);
+    await anotherServes(stage, clerks[2]);
   },
 );
+
+async function askOneWayLeader(
+  { cluster, demands, clients }: ScenarioContext,
+  [reader, writer, free]: readonly Clerk[],
+  lost: Direction,
+): Promise<void> {
+  await clients.put(free, "x", cluster.command("v"));
+  for (const clerk of [reader, writer]) await clients.get(clerk, "x");
+  const leader = await demands.leader();
+  for (const other of cluster.except(leader)) {
+    if (lost === "to") cluster.cut(other, leader);
+    else cluster.cut(leader, other);
+    for (const clerk of [reader, writer]) cluster.cut(clerk.id, other);
+  }
+  await cluster.sleep(ELECTION_GRACE_MS);
+  void reader.get("x");
+  void writer.append("x", `(${cluster.command("w")})`);
+  await clients.unanswered([reader, writer], 1_000);
+
+  cluster.heal();
+  await clients.answered(reader, writer);
+  await clients.get(free, "x");
+}

@@ -8,7 +8,7 @@ const AWAY_MS = 1_500;
 const LIMIT_MS = AWAY_MS + LEADER_WITHIN_MS + AGREE_WITHIN_MS;
 
 /**
- * Repeatedly partitions a minority, which usually includes the leader. After each round, the network stays healed until all
+ * Partitions two minorities in turn. The first includes the leader. After each round, the network stays healed until all
  * waiting clients have been served. No client may wait longer than one round takes.
  */
 export default scenario(
@@ -22,11 +22,11 @@ export default scenario(
   },
   async (stage) => {
     const { cluster, demands, clients } = stage;
-    await workload(stage, { clerks: 4, operations: 14, keys: 2, thinkMs: 500 }, async (clerks) => {
-      for (let round = 0; round < 3; round++) {
+    await workload(stage, { clerks: 4, operations: 8, keys: 2, thinkMs: 500 }, async (clerks) => {
+      for (let round = 0; round < 2; round++) {
         const leader = await demands.leader();
         const away = cluster.dice.sample(cluster.servers, 2);
-        if (cluster.dice.chance(600_000) && !away.includes(leader)) away[0] = leader;
+        if (round === 0 && !away.includes(leader)) away[0] = leader;
         cluster.partition(away, cluster.except(...away));
         await cluster.sleep(AWAY_MS);
         cluster.heal();

@@ -1,17 +1,35 @@
-import { reliable, scenario } from "raftlab/kit";
+import { reliable, scenario, type RunView } from "raftlab/kit";
 import { anotherServes } from "../../shared/change-of-leader";
-
-/** The number of rounds. In the last one, the clients are disconnected for a long time. */
-const ROUNDS = 3;
+import { readUntil } from "../../shared/reads";
+import { skipTime } from "../../shared/skip-time";
+import { nextElection } from "../../shared/goals/history";
+import { repeatsAnAppend, requestGoal, type ClientRequest } from "../../shared/goals/requests";
 
 /** How long replies are dropped: long enough for several retries, each of which is committed. */
 const SILENT_MS = 400;
 
 /**
- * How long the clients are disconnected. It is over a minute, to catch servers that forget a request after that time and no
+ * How long a client is disconnected. It is over a minute, to catch servers that forget a request after that time and no
  * longer recognize its retry as a duplicate.
  */
 const AWAY_MS = 65_000;
+
+const isUnderNewLeader = ({ operation, n }: ClientRequest, run: RunView): boolean =>
+  (nextElection(run, operation.n)?.n ?? n) < n;
+
+const RETRIES = [
+  requestGoal(
+    "a client retries a committed append under the same leader",
+    repeatsAnAppend,
+    (request, run) => !isUnderNewLeader(request, run),
+  ),
+  requestGoal("a client retries a committed append under a new leader", isUnderNewLeader, repeatsAnAppend),
+  requestGoal(
+    "a client retries a committed append a minute later",
+    ({ operation, arrived }) => arrived.atUs - operation.atUs > 1_000 * AWAY_MS,
+    repeatsAnAppend,
+  ),
+];
 
 /**
  * All replies to two clients are lost for a while, so they don't learn that their operations succeeded. They retry, possibly at a
@@ -21,7 +39,7 @@ export default scenario(
   "lost replies",
   {
     points: 3,
-    goals: ["failover"],
+    goals: ["failover", ...RETRIES],
     servers: 3,
     network: reliable,
     promises: ["disconnect", "cut", "pause"],
@@ -30,23 +48,21 @@ export default scenario(
     const { cluster, demands, clients } = stage;
     const [first, second, other] = await clients.several(3);
     for (const clerk of [first, second, other]) await clients.append(clerk, "k1", `(${clerk.id})`);
-    for (let round = 0; round < ROUNDS; round++) {
+    for (const [round, retry] of (["at once", "at a new leader", "much later"] as const).entries()) {
       for (const id of cluster.servers) for (const clerk of [first, second]) cluster.cut(id, clerk.id);
       void first.append("k1", `(a${round})`);
-      void second.append(cluster.dice.pick(["k1", "k2"]), `(b${round})`);
+      // A minute of retries is costly to simulate, so only one client goes through it.
+      if (retry !== "much later") void second.append(cluster.dice.pick(["k1", "k2"]), `(b${round})`);
       await cluster.sleep(cluster.dice.int(5, 50));
       await clients.append(other, "k1", `(c${round})`);
+      await readUntil(stage, other, "k1", `(a${round})`);
       await cluster.sleep(cluster.dice.int(0, SILENT_MS));
-      if (round === ROUNDS - 1) {
-        cluster.disconnect(first.id, second.id);
-        // Pause the servers, so that their clocks advance but nothing else happens.
-        for (const id of cluster.servers) cluster.pause(id);
-        await cluster.sleep(AWAY_MS);
-        for (const id of cluster.servers) cluster.resume(id);
+      if (retry === "much later") {
+        cluster.disconnect(first.id);
+        await skipTime(cluster, AWAY_MS);
       }
       const leader = await demands.leader();
-      const isDeposed = cluster.dice.chance(500_000);
-      if (isDeposed) {
+      if (retry === "at a new leader" || (retry === "much later" && cluster.dice.chance(500_000))) {
         cluster.disconnect(leader);
         await demands.leader();
         await clients.append(other, "k1", `(d${round})`);

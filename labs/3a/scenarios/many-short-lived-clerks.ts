@@ -1,8 +1,14 @@
-import { reliable, scenario } from "raftlab/kit";
+/** Tests that servers tell many clients apart. */
+import { ARRIVAL_MS, reliable, scenario } from "raftlab/kit";
 import { anotherServes } from "../../shared/change-of-leader";
+import { readUntil } from "../../shared/reads";
+import { repeatsAnAppend, requestGoal } from "../../shared/goals/requests";
 
-/** Time for a request to reach its server. */
-const ARRIVAL_MS = 5;
+const lateRetry = requestGoal(
+  "a client retries a committed append after many other clients have written",
+  ({ n }, run) => n > run.all("boot").at(-1)!.n,
+  repeatsAnAppend,
+);
 
 /**
  * Many clients each append once or twice to the same key, and are never heard from again. The servers must tell them apart, and
@@ -13,18 +19,19 @@ export default scenario(
   "many short-lived clients",
   {
     points: 3,
-    goals: ["failover"],
+    goals: ["failover", lateRetry],
     servers: 3,
     network: reliable,
     promises: ["disconnect", "cut"],
   },
   async (stage) => {
     const { cluster, clients } = stage;
-    const patient = await clients.clerk();
+    const [patient, last] = await clients.several(2);
     await clients.append(patient, "k1", "(v1)");
     for (const server of cluster.servers) cluster.cut(server, patient.id);
     void patient.append("k1", "(v2)");
     await cluster.sleep(ARRIVAL_MS);
+    await readUntil(stage, last, "k1", "(v2)");
     cluster.disconnect(patient.id);
 
     for (let round = 0; round < 8; round++) {
@@ -36,7 +43,6 @@ export default scenario(
     }
     cluster.heal();
     await clients.answered(patient);
-    const last = await clients.clerk();
     await anotherServes(stage, last);
     await clients.get(last, "k1");
   },

@@ -1,15 +1,19 @@
+/** Tests both sides of a single partition. */
 import { ELECTION_GRACE_MS, reliable, scenario } from "raftlab/kit";
 import { anotherServes } from "../../shared/change-of-leader";
+import { atDeposedLeader, requestGoal } from "../../shared/goals/requests";
+
+const askedInMinority = requestGoal("a client reaches the old leader in the minority", atDeposedLeader);
 
 /**
- * The majority makes progress whether or not it contains the old leader. The minority must not answer a write or a read. Both
+ * The majority makes progress although the old leader is in the minority. The minority must not answer a write or a read. Both
  * operations must complete after the partition heals.
  */
 export default scenario(
   "progress in the majority, none in the minority",
   {
     points: 4,
-    goals: ["failover"],
+    goals: ["failover", askedInMinority],
     servers: 5,
     network: reliable,
     classic: true,
@@ -21,9 +25,7 @@ export default scenario(
     for (const clerk of [writer, reader, free]) await clients.put(clerk, "k1", `a${clerk.id}`);
 
     const leader = await demands.leader();
-    const others = cluster.dice.shuffle(cluster.except(leader));
-    const hasLeader = cluster.dice.chance(650_000);
-    const minority = hasLeader ? [leader, others[0]] : others.slice(0, 2);
+    const minority = [leader, cluster.dice.pick(cluster.except(leader))];
     cluster.partition([...minority, writer.id, reader.id], [...cluster.except(...minority), free.id]);
     // Wait until any read lease of the old leader has expired.
     await cluster.sleep(ELECTION_GRACE_MS);

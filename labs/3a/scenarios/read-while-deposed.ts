@@ -6,12 +6,16 @@ import {
   SETTLE_MS,
   type Clerk,
   type Cluster,
+  type Goal,
   type Message,
   type NodeId,
   type ScenarioContext,
 } from "raftlab/kit";
 import { holdVote } from "../../shared/held-vote";
-import { readAt } from "../../shared/reads";
+import { ANNOUNCED_WITHIN_MS } from "../../shared/messages";
+import { answeredAt, readAt } from "../../shared/reads";
+import { elections, releasedMessages } from "../../shared/goals/history";
+import { atDeposedLeader, atLeader, isRead, lacksAWrite, requestGoal } from "../../shared/goals/requests";
 
 /** How long clients get to read from a leader. This includes time to try the other servers first. */
 const READING_MS = 300;
@@ -25,6 +29,36 @@ const ENTRY_CHARS = 15;
  */
 const MANY_READS = 40;
 
+const readAtNewLeader = requestGoal(
+  "a read reaches a new leader that hasn't applied the latest write",
+  isRead,
+  atLeader,
+  (request, run) => !atDeposedLeader(request, run),
+  lacksAWrite,
+);
+
+function readAfterElection({ hasRestart }: { hasRestart: boolean }): Goal {
+  const voter = hasRestart ? "had just restarted" : "had just heard from it";
+  return requestGoal(
+    `a read reaches a leader that was deposed by a voter that ${voter}`,
+    isRead,
+    atDeposedLeader,
+    lacksAWrite,
+    ({ to, n }, run) => {
+      const own = elections(run).findLast((election) => election.server === to && election.n < n)!;
+      const isSince = (event: { n: number }): boolean => own.n < event.n && event.n < n;
+      const isAsked = releasedMessages(run).some((late) => isSince(late) && !late.sender.isLeader);
+      return isAsked && run.all("crash").some(isSince) === hasRestart;
+    },
+  );
+}
+
+/** In Viewstamped Replication, a restarted replica has no vote until the old primary has helped it to recover. */
+const readAfterVoterRestart: Goal = {
+  ...readAfterElection({ hasRestart: true }),
+  appliesTo: (run) => run.all("run")[0].protocol !== "vr",
+};
+
 /**
  * A leader is partitioned along with two clients, which read as soon as a new leader has accepted a write. A leader may serve
  * reads locally only while no other server can be leader, so the old one must have stopped by then (Raft §8). The new leader's
@@ -34,7 +68,7 @@ export default scenario(
   "a read right after a new leader is elected",
   {
     points: 6,
-    goals: ["failover"],
+    goals: ["failover", readAtNewLeader, readAfterElection({ hasRestart: false }), readAfterVoterRestart],
     servers: 3,
     network: reliable,
     promises: ["disconnect", "partition", "cut", "hold", "crash", "restart"],
@@ -44,10 +78,13 @@ export default scenario(
     const [reader, second, writer] = await clients.several(3);
     await beforeItsFirstCommit(stage, writer, [reader, second]);
     for (let i = 0; i < MANY_READS; i++) await clients.get(reader, "x");
-    for (const [round, aboutToVote] of cluster.dice.shuffle([afterHearing, afterRestart]).entries()) {
+    for (const [round, aboutToVote] of [afterHearing, afterRestart].entries()) {
       await clients.put(writer, "x", `a${round}`);
-      for (const clerk of [reader, second, writer]) await clients.get(clerk, "x");
       const old = await demands.leader();
+      // A client usually returns to the server that answered it last.
+      for (const clerk of [reader, second]) await answeredAt(cluster, old, clerk, SETTLE_MS);
+      cluster.heal();
+      await clients.answered();
       const release = await aboutToVote(cluster, old);
 
       cluster.partition([old, reader.id, second.id], [...cluster.except(old), writer.id]);
@@ -77,12 +114,15 @@ async function beforeItsFirstCommit(
   await clients.put(writer, "x", "v1");
   const old = await demands.leader();
   const others = cluster.except(old);
+  const heartbeats = cluster.capture({ from: old, to: others, part: "request" });
+  await cluster.sleep(ANNOUNCED_WITHIN_MS);
+  heartbeats.close();
   const { applied } = cluster.server(old);
   void writer.put("x", "v2");
   await cluster.reach("the old leader commits the write", () => cluster.server(old).applied > applied, SETTLE_MS);
   cluster.partition([old], others);
   const leader = await demands.leader();
-  let shortest = Infinity;
+  let shortest = Math.min(...heartbeats.seen.map(({ text }) => text.length));
   const hasEntries = ({ text }: Message): boolean =>
     text.length > (shortest = Math.min(shortest, text.length)) + ENTRY_CHARS;
   const entries = cluster.hold({ from: leader, to: others, part: "request", where: hasEntries });

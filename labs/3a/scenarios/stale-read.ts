@@ -1,4 +1,5 @@
 import { ELECTION_GRACE_MS, reliable, scenario, type Clerk, type ScenarioContext } from "raftlab/kit";
+import { atDeposedLeader, atLeader, isRead, lacksAWrite, requestGoal } from "../../shared/goals/requests";
 
 /** Time for a client to try every server. */
 const ASKED_WITHIN_MS = 1_500;
@@ -6,9 +7,25 @@ const ASKED_WITHIN_MS = 1_500;
 /** How long the test waits to confirm that a client gets no reply. */
 const UNANSWERED_MS = 1_500;
 
+const readWhileRunning = requestGoal(
+  "a read reaches a deposed leader that has missed a write",
+  isRead,
+  ({ arrived, n }) => arrived.n === n,
+  atDeposedLeader,
+  lacksAWrite,
+);
+
+const readWhilePaused = requestGoal(
+  "a read waits for a paused leader that has missed a write",
+  isRead,
+  ({ arrived, n }) => arrived.n < n,
+  atLeader,
+  lacksAWrite,
+);
+
 const DATA = {
   points: 3,
-  goals: ["failover"],
+  goals: ["failover", readWhileRunning, readWhilePaused],
   servers: 5,
   network: reliable,
   promises: ["partition", "pause"],
@@ -37,7 +54,7 @@ async function readAtTheDeposed(stage: ScenarioContext, then?: typeof pastTheMin
     const deposed = await demands.leader();
 
     // The deposed leader may keep one follower, since two of five servers still aren't a majority.
-    const mates = cluster.dice.sample(cluster.except(deposed), cluster.dice.int(0, 1));
+    const mates = cluster.dice.sample(cluster.except(deposed), standsStill ? 0 : 1);
     cluster.partition([deposed, ...mates, reader.id], [...cluster.except(deposed, ...mates), writer.id]);
     if (standsStill) cluster.pause(deposed);
     await demands.leader();

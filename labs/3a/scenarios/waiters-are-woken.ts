@@ -1,5 +1,18 @@
-import { ARRIVAL_MS, elect, reliable, scenario, SETTLE_MS, type Clerk, type ScenarioContext } from "raftlab/kit";
+import {
+  ARRIVAL_MS,
+  elect,
+  hasReached,
+  reliable,
+  scenario,
+  SETTLE_MS,
+  type Clerk,
+  type NodeId,
+  type ScenarioContext,
+} from "raftlab/kit";
+import { USUAL_HEARTBEAT_MS } from "../../shared/messages";
 import { answeredAt } from "../../shared/reads";
+import { elections } from "../../shared/goals/history";
+import { atDeposedLeader, atLeader, isWrite, lacksAWrite, requestGoal } from "../../shared/goals/requests";
 
 /**
  * The time limit, counted from when a deposed leader is reachable again. It allows one second for each of four steps: the leader
@@ -8,18 +21,36 @@ import { answeredAt } from "../../shared/reads";
  */
 const WITHIN_MS = 4_000;
 
-/** The fraction of runs in which another entry is committed at the index of the first pending operation. */
-const MEANWHILE_PPM = 100_000;
-
 /** Time for impatient clients to retry, so that the deposed leader has their requests twice. */
 const IMPATIENCE_MS = 1_500;
 
 /** How long a client may take to find the leader when no other server is reachable. */
 const FOUND_WITHIN_MS = 2_000;
 
+const replacedWhileWaiting = requestGoal(
+  "a leader is replaced while a write waits for it",
+  isWrite,
+  atLeader,
+  ({ to, n, done }, run) => elections(run).some((next) => next.server !== to && n < next.n && next.n < done),
+);
+
+const retryInLaterTerm = requestGoal(
+  "a leader is elected again while a write from its earlier term is unanswered",
+  isWrite,
+  atLeader,
+  ({ to, n, done }, run) => run.between("state", to, n, done).some(({ isLeader }) => isLeader),
+);
+
+const writeAtDeposed = requestGoal(
+  "a write reaches a deposed leader that has missed other writes",
+  isWrite,
+  atDeposedLeader,
+  lacksAWrite,
+);
+
 const DATA = {
   points: 6,
-  goals: ["failover"],
+  goals: ["failover", replacedWhileWaiting, retryInLaterTerm, writeAtDeposed],
   servers: 3,
   network: reliable,
   promises: ["partition", "pause", "cut", "hold"],
@@ -39,24 +70,13 @@ export const deposedWithWaiters = scenario("a leader is deposed while clients wa
 );
 
 async function depose(stage: ScenarioContext, { isTimed }: { isTimed: boolean }): Promise<void> {
-  const { cluster, demands, clients } = stage;
-  const [writer, reader, other] = await clients.several(3);
-  for (const clerk of [writer, reader, other]) await clients.append(clerk, "x", `(${clerk.id})`);
-  const deposed = await demands.leader();
-  cluster.partition([deposed, writer.id, reader.id], [...cluster.except(deposed), other.id]);
-  const beganAtMs = cluster.nowMs;
-  void writer.append("x", "(v1)");
-  void reader.get("x");
-  await cluster.sleep(10);
-  await demands.leader();
-  if (cluster.dice.chance(MEANWHILE_PPM)) await clients.append(other, "y", "(v2)");
-  if (cluster.dice.chance(500_000)) await cluster.sleep(IMPATIENCE_MS);
-
-  cluster.heal();
-  const sinceMs = cluster.nowMs - beganAtMs;
-  await clients.answered(writer, reader);
-  const why = `after ${sinceMs.toFixed(0)} ms, the old leader could learn that it had been deposed`;
-  if (isTimed) clients.neverWaitedLongerThan(sinceMs + WITHIN_MS, why);
+  const { cluster, clients } = stage;
+  const clerks = await clients.several(3);
+  const [writer, reader, other] = clerks;
+  const first = await deposeWhileWaiting(stage, clerks, 0);
+  if (isTimed) demandRejection(stage, first.unawareMs);
+  const { deposed, unawareMs } = await deposeWhileWaiting(stage, clerks, IMPATIENCE_MS);
+  if (isTimed) demandRejection(stage, Math.max(first.unawareMs, unawareMs));
 
   // Check that the old leader has the same state as the others, using a client that can reach no other server.
   await elect(cluster, deposed);
@@ -64,9 +84,38 @@ async function depose(stage: ScenarioContext, { isTimed }: { isTimed: boolean })
   cluster.heal();
   await clients.answered(reader);
   await leadsAgain(stage, writer);
-  await replacedAndLeadsAgain(stage, writer, other);
-  await replacedAtOnce(stage, writer, other);
+  await replacedAndLeadsAgain(stage, writer, other, { isWriterAway: false });
+  // A server that forwards requests gets the write done before it leads again, unless the client stays away until then.
+  if (!hasReached(cluster, retryInLaterTerm)) await replacedAndLeadsAgain(stage, writer, other, { isWriterAway: true });
+  for (const isPaused of [false, true]) await replacedAtOnce(stage, writer, other, { isPaused });
   await clients.get(other, "x");
+}
+
+/** Partitions the leader with two waiting clients, until `lingerMs` after the others have replaced it. */
+async function deposeWhileWaiting(
+  { cluster, demands, clients }: ScenarioContext,
+  [writer, reader, other]: readonly Clerk[],
+  lingerMs: number,
+): Promise<{ deposed: NodeId; unawareMs: number }> {
+  for (const clerk of [writer, reader, other]) await clients.append(clerk, "x", `(${cluster.command("a")})`);
+  const deposed = await demands.leader();
+  cluster.partition([deposed, writer.id, reader.id], [...cluster.except(deposed), other.id]);
+  const beganAtMs = cluster.nowMs;
+  void writer.append("x", `(${cluster.command("b")})`);
+  void reader.get("x");
+  await cluster.sleep(10);
+  await demands.leader();
+  await cluster.sleep(lingerMs);
+
+  cluster.heal();
+  const unawareMs = cluster.nowMs - beganAtMs;
+  await clients.answered(writer, reader);
+  return { deposed, unawareMs };
+}
+
+function demandRejection({ clients }: ScenarioContext, unawareMs: number): void {
+  const why = `after ${unawareMs.toFixed(0)} ms, the old leader could learn that it had been deposed`;
+  clients.neverWaitedLongerThan(unawareMs + WITHIN_MS, why);
 }
 
 /** All servers are isolated while a request is pending. The leader is then re-elected, and gets the retry in a later term. */
@@ -87,34 +136,44 @@ async function replacedAndLeadsAgain(
   { cluster, demands, clients }: ScenarioContext,
   writer: Clerk,
   other: Clerk,
+  { isWriterAway }: { isWriterAway: boolean },
 ): Promise<void> {
   const old = await demands.leader();
   const others = cluster.except(old);
   cluster.partition([old, writer.id], [...others, other.id]);
-  void writer.append("x", "(v5)");
-  await clients.append(other, "x", "(v6)");
+  void writer.append("x", `(${cluster.command("v")})`);
+  await clients.append(other, "x", `(${cluster.command("v")})`);
   cluster.heal();
-  for (const id of others) cluster.cut(writer.id, id);
-  await clients.append(other, "x", "(v7)");
+  for (const id of isWriterAway ? cluster.servers : others) cluster.cut(writer.id, id);
+  await clients.append(other, "x", `(${cluster.command("v")})`);
   await elect(cluster, old);
   cluster.heal();
   await clients.answered(writer);
 }
 
-/** An old leader accepts a write. Right afterward, it learns both of the new term and of the entries that replaced the write. */
+/**
+ * An old leader accepts a write. Right afterward, it learns both of the new term and of the entries that replaced the write.
+ * If it is paused until then, it can't step down on its own first.
+ */
 async function replacedAtOnce(
   { cluster, demands, clients }: ScenarioContext,
   writer: Clerk,
   other: Clerk,
+  { isPaused }: { isPaused: boolean },
 ): Promise<void> {
+  await clients.append(writer, "x", `(${cluster.command("v")})`);
   const old = await demands.leader();
   const others = cluster.except(old);
   cluster.partition([old, writer.id], [...others, other.id]);
   const news = cluster.hold({ from: others, to: old });
-  for (let i = 0; i < 2; i++) await clients.append(other, "x", `(w${i})`);
-  void writer.append("x", "(v8)");
+  if (isPaused) cluster.pause(old);
+  for (let i = 0; i < 2; i++) await clients.append(other, "x", `(${cluster.command("w")})`);
+  await cluster.sleep(USUAL_HEARTBEAT_MS);
+  void writer.append("x", `(${cluster.command("v")})`);
   await cluster.sleep(ARRIVAL_MS);
   cluster.heal();
   cluster.release(news);
+  await cluster.sleep(ARRIVAL_MS);
+  if (isPaused) cluster.resume(old);
   await clients.answered(writer);
 }

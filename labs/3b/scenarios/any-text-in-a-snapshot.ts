@@ -1,13 +1,21 @@
+/** Tests snapshots of unusual keys and values. */
 import { reliable, scenario } from "raftlab/kit";
 import { readAnyText, writeAnyText } from "../../shared/any-text";
 import { MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
+import { afterBootFromSnapshot, isRead, requestGoal } from "../../shared/goals/requests";
+
+const readFromSnapshot = requestGoal(
+  "a read reaches a server that has restarted from a snapshot",
+  isRead,
+  afterBootFromSnapshot,
+);
 
 /** Keys and values must come back from a snapshot unchanged, whatever characters they contain. */
 export default scenario(
   "any string survives a restart from a snapshot",
   {
     points: 9,
-    goals: ["compaction"],
+    goals: ["compaction", readFromSnapshot],
     servers: 3,
     network: reliable,
     maxRaftState: MAX_RAFT_STATE,

@@ -2,12 +2,20 @@ import { elect, reliable, SAVED_MS, scenario, type Clerk, type ScenarioContext }
 import { untilInstalled } from "../../shared/compaction";
 import { getAt, readAt } from "../../shared/reads";
 import { appendUntilSnapshot, MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
+import { afterInstall, atLeader, isRead, readAfterRestart, requestGoal } from "../../shared/goals/requests";
 
 /** Time for a client to try each of five servers. */
 const ASKED_WITHIN_MS = 600;
 
 /** The gap between two writes. It gives a leader that waits for replies enough time to resend each entry before compacting it. */
 const APART_MS = 40;
+
+const readAfterInstall = requestGoal(
+  "a read reaches a leader that has installed a snapshot",
+  isRead,
+  atLeader,
+  afterInstall,
+);
 
 /**
  * A server is disconnected while the others handle puts and appends and take snapshots. It installs a snapshot in place of its
@@ -17,7 +25,7 @@ export default scenario(
   "a server that got a snapshot becomes leader",
   {
     points: 5,
-    goals: ["compaction"],
+    goals: ["compaction", readAfterInstall, readAfterRestart],
     servers: 5,
     network: reliable,
     maxRaftState: MAX_RAFT_STATE,

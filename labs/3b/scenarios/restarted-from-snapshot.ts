@@ -2,12 +2,23 @@ import { afterSnapshot, elect, reliable, scenario, SETTLE_MS, type Clerk, type S
 import { pieces } from "../../shared/compaction";
 import { answeredAt, getAt } from "../../shared/reads";
 import { APPENDS_AT_MOST, appendUntilSnapshot, MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
+import { atLeader, isRead, readAfterRestart, requestGoal } from "../../shared/goals/requests";
 
 /** A value this large makes a snapshot span several pieces, in programs that split snapshots. */
 const LARGE_BYTES = 3_000;
 
 /** A link so slow that many operations complete while a snapshot's pieces are being sent. */
 const SLOW = { ...reliable, minUs: 20_000, maxUs: 25_000 };
+
+const readAfterCrashInSave = requestGoal(
+  "a read reaches a leader that crashed right after it saved a snapshot",
+  isRead,
+  atLeader,
+  ({ to, n }, run) => {
+    const crash = run.between("crash", to, 0, n).at(-1);
+    return crash !== undefined && crash.kept > 0 && run.between("save", to, 0, crash.n).at(-1)?.snapshot !== undefined;
+  },
+);
 
 /**
  * Each server in turn restarts from its snapshot, becomes leader, and serves reads. The results must include all earlier writes,
@@ -17,7 +28,7 @@ export default scenario(
   "a server that restarted from a snapshot becomes leader",
   {
     points: 6,
-    goals: ["compaction"],
+    goals: ["compaction", readAfterRestart, readAfterCrashInSave],
     servers: 3,
     network: reliable,
     maxRaftState: MAX_RAFT_STATE,

@@ -1,9 +1,30 @@
 import { elect, reliable, scenario, SETTLE_MS, type Clerk } from "raftlab/kit";
-import { getAt } from "../../shared/reads";
+import { getAt, readUntil } from "../../shared/reads";
 import { appendUntilSnapshot, MAX_RAFT_STATE } from "../../shared/small-state";
+import {
+  afterBootFromSnapshot,
+  afterInstall,
+  atLeader,
+  repeatsAnAppend,
+  requestGoal,
+} from "../../shared/goals/requests";
 
 /** Time for a reconnected server to get its leader's snapshot: two slow heartbeats. */
 const TOGETHER_MS = 400;
+
+const retryAfterInstall = requestGoal(
+  "a client retries a committed append at a leader that has installed a snapshot",
+  atLeader,
+  afterInstall,
+  repeatsAnAppend,
+);
+
+const retryAfterRestart = requestGoal(
+  "a client retries a committed append at a leader that has restarted from a snapshot",
+  atLeader,
+  afterBootFromSnapshot,
+  repeatsAnAppend,
+);
 
 /**
  * Two appends and a read succeed, their replies are lost, and then a snapshot covers them. The clients retry at a leader that got
@@ -14,7 +35,7 @@ export default scenario(
   "a retry after a snapshot",
   {
     points: 18,
-    goals: ["compaction"],
+    goals: ["compaction", retryAfterInstall, retryAfterRestart],
     servers: 3,
     network: reliable,
     maxRaftState: MAX_RAFT_STATE,
@@ -34,9 +55,11 @@ export default scenario(
     void second.append("x", "(v2)");
     void reader.get("x");
     await cluster.sleep(cluster.dice.int(20, 60));
+    for (const text of ["(v1)", "(v2)"]) await readUntil(stage, other, "x", text);
     // Some clients keep retrying. Others are disconnected until everything is in a snapshot.
     for (const { id } of asking) if (cluster.dice.chance(500_000)) cluster.disconnect(id);
-    await appendUntilSnapshot(stage, other, cluster.except(laggard));
+    // After two snapshots, even a leader that keeps some old entries has to send one.
+    for (let i = 0; i < 2; i++) await appendUntilSnapshot(stage, other, cluster.except(laggard));
 
     cluster.reconnect(laggard);
     await clients.append(other, "y", "(v3)");

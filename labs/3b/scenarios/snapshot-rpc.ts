@@ -1,5 +1,8 @@
-import { reliable, scenario } from "raftlab/kit";
+/** Tests that a lagging server catches up from a snapshot. */
+import { goal, reliable, scenario, SETTLE_MS } from "raftlab/kit";
 import { MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
+
+const installed = goal("the lagging server installs a snapshot", (run) => run.all("applySnapshot").length > 0);
 
 /**
  * A server falls so far behind that the others have discarded the entries that it needs. It gets a snapshot, and is then needed
@@ -9,7 +12,7 @@ export default scenario(
   "a snapshot for a server that fell far behind",
   {
     points: 4,
-    goals: ["compaction"],
+    goals: ["compaction", installed],
     servers: 3,
     network: reliable,
     maxRaftState: MAX_RAFT_STATE,
@@ -36,5 +39,6 @@ export default scenario(
     cluster.heal();
     await clients.append(clerk, "e", "E");
     for (const key of ["b", "c", "e", "9"]) await clients.get(clerk, key);
+    await cluster.waitUpTo(SETTLE_MS, () => cluster.server(laggard).restored > 0);
   },
 );

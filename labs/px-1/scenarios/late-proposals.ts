@@ -1,3 +1,4 @@
+/** Tests proposals that arrive after their slots are decided. */
 import { ARRIVAL_MS, committed, goal, reliable, scenario, SETTLE_MS, type Goal } from "raftlab/kit";
 import { propose } from "../../shared/propose";
 import { allAppliedAt } from "../../shared/goals/history";

@@ -1,3 +1,4 @@
+/** Tests a candidate that is behind the other servers' snapshots. */
 import { elect, goal, reliable, scenario, untilItAsks, type Goal } from "raftlab/kit";
 import { burst, SNAPSHOT_TAKEN_MS } from "../../shared/compaction";
 import { appliedAt, elections } from "../../shared/goals/history";

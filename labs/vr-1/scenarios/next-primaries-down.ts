@@ -1,3 +1,4 @@
+/** Tests view changes whose primaries are unreachable. */
 import { goal, reliable, scenario } from "raftlab/kit";
 import { anotherLeaderCommits } from "../../shared/change-of-leader";
 import { elections } from "../../shared/goals/history";
