@@ -66,7 +66,9 @@ function oldest(folder: string, names: readonly string[]): string[] {
  * weren't rerun, except for the oldest ones beyond `KEPT_MAX`. Disk errors are ignored.
  */
 export function forgetFixed({ impl, scenarios }: SuiteResult, folder: string): void {
-  const passed = scenarios.flatMap(({ runs }) => runs).filter(({ verdict }) => verdict === "pass");
+  const passed = scenarios
+    .flatMap(({ runs, isUnaudited }) => (isUnaudited ? [] : runs))
+    .filter(({ verdict }) => verdict === "pass");
   const stems = new Set(passed.map(({ token }) => `${filePrefixOf(impl)}${fileNameOf(token)}`));
   unlessRefused(() => {
     const names = existsSync(folder) ? readdirSync(folder) : [];

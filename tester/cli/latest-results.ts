@@ -21,7 +21,7 @@ export interface LatestResult {
   code: string;
   /** The hash of the compiled program that ran. It is missing from files written by older versions. */
   compiled?: string | undefined;
-  /** Set if only an audit or a walk failed, in which case the test keeps its points. */
+  /** Set if only an audit or a walk failed or was skipped, in which case the test keeps its points. */
   keepsPoints?: true;
   /** The run of this test that caused the lab part's points to be capped, if any. */
   cappedBy?: CappingRun | undefined;
@@ -56,7 +56,9 @@ export function latestResults(impl: string, project = projectRoot()): Readonly<R
   return read(join(project, LATEST_FILE))[resolve(impl)] ?? {};
 }
 
-function latestOf({ verdict, earned, cappedBy }: ScenarioResult, code: string, compiled?: string): LatestResult {
+function latestOf(result: ScenarioResult, code: string, compiled?: string): LatestResult {
+  const { earned, cappedBy, isUnaudited } = result;
+  const verdict = isUnaudited && result.verdict === "pass" ? "unknown" : result.verdict;
   return { verdict, code, compiled, ...(verdict !== "pass" && earned > 0 && { keepsPoints: true }), cappedBy };
 }
 

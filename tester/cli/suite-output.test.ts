@@ -55,7 +55,7 @@ test("for an untouched starter, the first step is printed once", () => {
   expect(printed(suiteWith([gap("initial election"), gap("re-election")]))).toBe(
     `${GAP}
 Other tests: 1 not started. See all with ALL=1 or --all.
-Lab 2A: 0 of 100 points
+Lab 2A: at least 0 of 100 points
 `,
   );
 });
@@ -63,8 +63,8 @@ Lab 2A: 0 of 100 points
 test("a lab part that isn't started is reported before any other failure", () => {
   expect(printed(suiteWith([gap("basic"), FAILED_RESULT, PASSED_RESULT]))).toBe(
     `${GAP}
-Other tests: 1 failed, 1 passed. See all with ALL=1 or --all.
-Lab 2A: 20 of 100 points
+1 test fails (20 points). See all with ALL=1 or --all.
+Lab 2A: at least 20 of 100 points
 `,
   );
 });
@@ -95,15 +95,17 @@ test("the most basic failure is shown with one command, and one line counts all 
 
   Replay:    npx raftlab replay 2a/long/7
 
-Other tests: 1 failed, 2 passed. See all with ALL=1 or --all.
-Lab 2A: 40 of 100 points
+2 tests fail in this way (40 points). See all with ALL=1 or --all.
+Lab 2A: at least 40 of 100 points
 `);
 });
 
 test("with no row limit, each passing test gets a line, and the other failures are listed", () => {
   const text = printed(suiteWith([PASSED_RESULT, failed("long", 900), failed("short", 90)]), { isBrief: false });
   expect(text).toMatch(/^Lab 2A +time.*\nPassed {2}initial election.*\n\nFAILED {2}long/);
-  expect(text).toContain("\n\nFAILED in Lab 2A: At most one leader per term\n     1.204 s  2a/short/7\n\nLab 2A: 20");
+  expect(text).toContain(
+    "\n\nFAILED in Lab 2A: At most one leader per term\n     1.204 s  2a/short/7\n\nLab 2A: at least 20",
+  );
   expect(text).toMatch(/\nFix 2a\/long\/7 first\. .*\n {2}npx raftlab test 2a\/long --seed 7\n$/);
 });
 
@@ -115,7 +117,7 @@ test.each([
 ])("skipped tests are reported with a reason, and still count toward the maximum points: %j", (changes, reason) => {
   const text = printed(suiteWith([FAILED_RESULT], changes), { testCount: 22 }).replace(/\n {8}/g, " ");
   expect(text).toContain(`Other tests: ${reason}.`);
-  expect(text).toMatch(/\nLab 2A: 0 of 100 points\n$/);
+  expect(text).toMatch(/\nLab 2A: at least 0 of 100 points\n$/);
 });
 
 test("warnings are printed first, and only if a test fails", () => {
@@ -139,7 +141,9 @@ test("after a full score it suggests the next step", () => {
 
 test("points are totaled per lab, and runs and time across all labs", () => {
   const text = printed(suiteWith([PASSED_RESULT, PASSED_RESULT, { ...PASSED_RESULT, lab: "2b" }]));
-  expect(text).toMatch(/\n\nLab 2A: 40 of 100 points\nLab 2B: 20 of 100 points\n24 runs of 3 tests in 1\.9 s\n/);
+  expect(text).toMatch(
+    /\n\nLab 2A: at least 40 of 100 points\nLab 2B: 20 of 100 points\n24 runs of 3 tests in 1\.9 s\n/,
+  );
 });
 
 test("a type error is printed with no other output", () => {

@@ -34,3 +34,15 @@ function explains({ account }: ExplainedResult, { account: doubtful, shown }: Ex
   const isSameLaw = shown?.breaksSafety === true && shown.violation?.law === account.run.violation?.law;
   return isSameLaw || account.diagnosis?.broken[0].rule === doubtful?.diagnosis?.broken[0]?.rule;
 }
+
+/** Whether the kit knows what caused a failure: a broken rule that the trace proves, or a line that threw. */
+export function hasKnownCause({ account }: ExplainedResult): boolean {
+  return account?.failure?.origin?.isCertain === true || (account?.failure?.violation.frames.length ?? 0) > 0;
+}
+
+/** Whether two failures break the same rule or law at the same line, or the cause of the first explains the second. */
+export function hasSameCause(first: ExplainedResult, other: ExplainedResult): boolean {
+  const [a, b] = [first, other].map(({ account }) => account?.failure);
+  if (a?.cause === b?.cause) return a?.violation.frames[0] === b?.violation.frames[0];
+  return !hasKnownCause(other) && explains(first, other);
+}

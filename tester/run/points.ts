@@ -58,6 +58,20 @@ export function scoreOf(tests: readonly Scored[], safetyCap: number | undefined)
   return { points, earned: Math.min(earned, cap), cap };
 }
 
+/**
+ * Returns the points that a lab part is sure to earn, given the tests that have run. The others might still cap it.
+ * @param total the points of all its tests
+ */
+export function leastScoreOf(tests: readonly Scored[], total: number, safetyCap: number | undefined): number {
+  return Math.min(scoreOf(tests, undefined).earned, Math.floor((total * (safetyCap ?? 100)) / 100));
+}
+
+/** Whether no further audit can change a lab part's score: it is capped already, or has lost enough to be below the cap. */
+export function isCapSettled(tests: readonly (Scored & Pick<RunOutcome, "verdict">)[], safetyCap: number): boolean {
+  const { points, earned } = scoreOf(tests.filter(isFailure), undefined);
+  return tests.some(({ cappedBy }) => cappedBy !== undefined) || points - earned >= 100 - safetyCap;
+}
+
 const CAPPED_BECAUSE: Readonly<Record<CappingRun["because"], string>> = {
   safety: "a run broke a safety law",
   "follow-up": "an audit or a run with random faults failed",

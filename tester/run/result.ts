@@ -91,6 +91,8 @@ interface ScenarioFacts extends ScenarioCard, Compared {
   code?: Code | undefined;
   /** The situations that each of `runs` reached, if requested. */
   situations?: number[][] | undefined;
+  /** Set if its audits and walks were skipped, because they couldn't change the score. A pass then only vouches for the points. */
+  isUnaudited?: true | undefined;
   /** False if the scenario was canceled before all its seeds ran. */
   isComplete: boolean;
   /** The time during which at least one of its runs was executing. Time in the queue doesn't count. */

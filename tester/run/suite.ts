@@ -11,6 +11,7 @@ import type { RunReply, RunRequest } from "./child/child-messages";
 import { addRun, noCoverage, type Coverage } from "./coverage";
 import { earlySteps, type EarlyRun, type EarlyStep } from "./order/early-runs";
 import { longTestsBefore } from "./order/long-runs";
+import { isCapSettled } from "./points";
 import type { Problem, ScenarioResult, SuiteResult } from "./result";
 import { courseSafetyCap, labPart, protocolOfLab, scenariosOf } from "../course/registry";
 import { UNCONFINED, type Confinement } from "./sandbox/sandbox";
@@ -57,6 +58,8 @@ export interface SuiteOptions {
   sparesTests?: boolean;
   /** Called with each result. Returning true stops the suite and skips the remaining scenarios. */
   endsAfter?: ((result: ScenarioResult) => boolean) | undefined;
+  /** Once this returns true, only the score matters. Failures aren't inspected, and audits that can't change it are skipped. */
+  needsOnlyScore?: (() => boolean) | undefined;
   /** Whether to keep the traces of passing runs too. */
   traceAlways?: boolean | undefined;
   /** Whether to record the situations that each run reaches, for thoroughness.ts. */
@@ -117,6 +120,8 @@ class RoleSuite {
   private readonly early: EarlyStep[];
   /** Set once an early run's result will stop the suite, so that further early runs would be wasted. */
   private isEarlyCut = false;
+  private earlyFailure: ScenarioResult | undefined;
+  private readonly sparesTests: boolean;
   private done = 0;
   /** The servers' states by token. An early failure is reported twice, and shouldn't be rerun twice. */
   private readonly inspections = new Map<string, Inspected[] | undefined>();
@@ -132,6 +137,7 @@ class RoleSuite {
   ) {
     const { scheduleOf = (scenario) => scheduleFor(options.seeds, options.base, scenario) } = options;
     const { sparesTests = options.seeds.kind === "tier" && courseSafetyCap() !== undefined } = options;
+    this.sparesTests = sparesTests;
     this.tallies = scenarios.map((scenario) => new Tally(scenario, scheduleOf(scenario), { ...options, sparesTests }));
     this.early = earlySteps(options.early ?? [], this.tallies);
   }
@@ -208,7 +214,8 @@ class RoleSuite {
     for (const { tally, reply } of this.early) {
       const answer = await Promise.race([reply, work]);
       if (!answer || answer.outcome.verdict !== "fail") continue;
-      return this.listener.early?.(await this.inspected(tally.resultOf(answer)), this.program!);
+      this.earlyFailure = await this.inspected(tally.resultOf(answer));
+      return this.listener.early?.(this.earlyFailure, this.program!);
     }
   }
 
@@ -245,7 +252,7 @@ class RoleSuite {
     const { inspects } = this.options;
     const isWanted = inspects === "all" || (inspects === "failed" && verdict === "fail");
     if (!isWanted || trace === undefined || shown === undefined) return result;
-    if (!this.inspections.has(shown.token))
+    if (!this.inspections.has(shown.token) && !this.options.needsOnlyScore?.())
       this.inspections.set(shown.token, result.states ?? (await this.statesOf(shown)));
     const { branches = languageOf(this.program!)?.functionsOf(this.program!), texts } = this.program!;
     const states = this.inspections.get(shown.token);
@@ -305,7 +312,8 @@ class RoleSuite {
   /** Executes one seed. Returns undefined if the suite was canceled. */
   private async runSeed(tally: Tally, seed: number): Promise<RunReply | undefined> {
     const { edits = "", traceAlways, notesSituations, notesBranches: branches } = this.options;
-    const followsUp = this.options.edits === undefined || undefined;
+    if (this.skipsFollowUps(tally.scenario.lab)) tally.isUnaudited = true;
+    const followsUp = (this.options.edits === undefined && !tally.isUnaudited) || undefined;
     const trace = traceAlways ? "always" : "unless passed";
     const more = { ...(notesSituations && { situations: notesSituations }), ...this.languageOptions() };
     const { lab, name: scenario } = tally.scenario;
@@ -325,6 +333,16 @@ class RoleSuite {
     } finally {
       if (hasBegun) tally.stop();
     }
+  }
+
+  private skipsFollowUps(lab: string): boolean {
+    const cap = courseSafetyCap();
+    if (cap === undefined || !this.sparesTests || !this.options.needsOnlyScore?.()) return false;
+    const known = [...this.results, ...(this.earlyFailure?.cappedBy ? [this.earlyFailure] : [])];
+    return isCapSettled(
+      known.filter((each) => each.lab === lab),
+      cap,
+    );
   }
 
   private languageOptions(): Pick<RunRequest, "inspects" | "traceMax"> {

@@ -46,7 +46,7 @@ async function gradeInBoth(
   name: string,
   impl: string,
   target: number,
-): Promise<Figure & { out: string }> {
+): Promise<Figure & { out: string; floorS: number }> {
   const [before, now] = await inBoth(bench.kits, (kit) => graded(bench, kit, dirname(impl)));
   const note = `points: ${before.points} and ${now.points}`;
   const times = { values: [before.cpuS, now.cpuS] as const, wallS: now.s, floorS: floorIn(now.out) };

@@ -5,14 +5,15 @@ import { basename, join } from "node:path";
 import { medianOf } from "../../../tester/grade/pages/distribution";
 import { sampleOf } from "../../../tester/grade/execute/verification";
 import { REFERENCE } from "../../programs/bank";
+import type { Mutant } from "../../programs/change";
 import { inBoth, type Bench, type Figure, type Pair, type Skipped } from "./figure";
 import { edit, written, WRONG } from "./programs";
 import { finished, raftlab, Timed } from "./timed";
 
 const SUMMARY = /(\d+) runs? of \d+ tests?/;
 /** Matches a complete failure message, which ends with the replay command. */
-const FAILURE = /^FAILED {2}[^]*?Replay: +npx raftlab replay [^/]+\/[^/]+\/\d+/m;
-const POINTS = /^Lab \w+: (\d+) of \d+ points/m;
+const FAILURE = /^FAILED {2}[^]*?npx raftlab \w+ [^/]+\/[^/]+\/\d+/m;
+const POINTS = /^Lab \w+: (?:at least )?(\d+) of \d+ points/m;
 const ALL_POINTS = /: (\d+) of \1 points/;
 
 const median = (values: readonly number[]): number => medianOf(values)!;
@@ -53,33 +54,35 @@ export async function* labParts(bench: Bench): AsyncGenerator<Figure> {
   }
 }
 
-/** Measures the time until the first failure is shown. Each mutant is tested only once, on its lab part, so nothing is cached. */
+/** Tests a mutant twice, with an edit in between that doesn't fix it, and times the second command. */
+async function testedAgain(bench: Bench, kit: string, program: Mutant): Promise<Again> {
+  const impl = written(bench.scratch, program);
+  const words = ["make", `test-${program.lab}`, `IMPL=${impl}`];
+  await finished([...words, "FIRST=1", "SHRINK=0"], kit);
+  edit(impl);
+  const command = new Timed(words, kit);
+  const shownS = await command.until(FAILURE);
+  return { shownS, endedS: await command.until(), isCaught: FAILURE.test(command.text) };
+}
+
+interface Again {
+  shownS: number;
+  endedS: number;
+  isCaught: boolean;
+}
+
+/** Measures the time until the failure is shown again, and until the command ends. */
 export async function* firstFailure(bench: Bench): AsyncGenerator<Figure> {
-  const all: Pair<{ s: number; impl: string; text: string }>[] = [];
-  const floors: number[] = [];
-  for (const program of sampleOf(WRONG, bench.wrong)) {
-    const pair = await inBoth(bench.kits, async (kit) => {
-      const impl = written(bench.scratch, program);
-      const command = new Timed(["make", `test-${program.lab}`, `IMPL=${impl}`], kit);
-      const s = await command.until(FAILURE);
-      await command.stop();
-      return { s, impl, text: command.text };
-    });
-    all.push(pair);
-    // The lower bound includes the earlier tests, because a failure is shown only after they have passed.
-    floors.push(await floorOf(bench.kits[1], bench.scratch, [program.lab, "--first", "--impl", pair[1].impl]));
-  }
-  const [before, now] = [0, 1].map((side) => median(all.map((each) => each[side].s)));
-  const caught = [0, 1].map((side) => all.filter((each) => FAILURE.test(each[side].text)).length);
-  const note = `caught: ${caught.join(" and ")} of ${all.length}`;
-  yield {
-    what: "until the first failure",
-    unit: "s",
-    target: 0.5,
-    values: [before, now],
-    floorS: median(floors),
-    note,
+  const all: Pair<Again>[] = [];
+  for (const program of sampleOf(WRONG, bench.wrong))
+    all.push(await inBoth(bench.kits, (kit) => testedAgain(bench, kit, program)));
+  const caught = [0, 1].map((side) => all.filter((each) => each[side].isCaught).length);
+  const figure = (what: string, field: "shownS" | "endedS"): Figure => {
+    const [before, now] = [0, 1].map((side) => median(all.map((each) => each[side][field])));
+    return { what, unit: "s", target: 0.5, values: [before, now] };
   };
+  yield figure("until the failure, after an edit", "shownS");
+  yield { ...figure("until that command ends", "endedS"), note: `caught: ${caught.join(" and ")} of ${all.length}` };
 }
 
 /** Times Lab 2 in Go, including the build. A warm-up command first compiles Go's standard library for each kit. */

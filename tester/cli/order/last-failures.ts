@@ -1,4 +1,4 @@
-/** Remembers the runs that failed last time, so that `--watch` can run them first. Nothing else depends on this cache. */
+/** Remembers the runs that failed last time, so that the next command can run them first. Nothing else depends on this cache. */
 import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { projectRoot } from "../../base/kit-root";
@@ -36,7 +36,7 @@ export function keepLastFailures(
   const before = lastFailures(impl, project);
   const isOpen = ({ lab, name, seed }: EarlyRun): boolean =>
     !results.some((each) => {
-      const isDecided = each.verdict === "fail" || each.runs.some((run) => run.seed === seed);
+      const isDecided = each.verdict === "fail" || (!each.isUnaudited && each.runs.some((run) => run.seed === seed));
       return each.lab === lab && each.scenario === name && isDecided;
     });
   const isFirst = ({ lab, scenario }: ScenarioResult): number =>

@@ -21,7 +21,9 @@ export interface StudentSuite extends SuiteOptions {
   /** Look for a smaller run after a failure. */
   shrinks: boolean;
   /** Start with the runs that failed last time, and show the first one that still fails. */
-  isWatched?: boolean;
+  startsWithLastFailure?: boolean;
+  /** Whether the user sees only one failure and the score, so that work on anything else would be wasted. */
+  isOneScreen?: boolean;
 }
 
 /** A suite's findings so far: last time's failures that recurred, the finished tests, and each lab part's program hash. */
@@ -37,11 +39,12 @@ export async function runForStudent(
   output: Output,
   warm?: WarmProcesses,
 ): Promise<StudentResult> {
-  const { impl, shrinks, isWatched } = options;
+  const { impl, shrinks, isOneScreen = false, startsWithLastFailure = isOneScreen } = options;
   const found: Found = { again: [], results: [], compiled: new Map() };
-  const early = isWatched ? lastFailures(impl) : [];
-  const compare = shrinks ? comparedForFirst(() => firstOf(found)) : undefined;
-  const asked = { ...options, early, compare, inspects: "failed", notesBranches: true } as const;
+  const early = startsWithLastFailure ? lastFailures(impl) : [];
+  const compare = shrinks ? comparedForFirst(() => firstOf(found), !isOneScreen) : undefined;
+  const needsOnlyScore = (): boolean => isOneScreen && firstOf(found, false) !== undefined;
+  const asked = { ...options, early, compare, needsOnlyScore, inspects: "failed", notesBranches: true } as const;
   const suite = await runSuite(asked, listenerFor(options, output, found), warm);
   // If one of last time's failures recurred before an interrupt, remember that run, because its test may have no result yet.
   const known = suite.isInterrupted && found.again.length > 0 ? found.again.slice(0, 1) : suite.scenarios;
@@ -49,10 +52,10 @@ export async function runForStudent(
   return { ...suite, compiled: found.compiled };
 }
 
-/** Returns the failure that is shown to the student in full. */
-function firstOf({ again, results }: Found): ScenarioResult | undefined {
+/** Returns the failure that is shown to the student in full. See `firstToFix` for `isAll`. */
+function firstOf({ again, results }: Found, isAll = true): ScenarioResult | undefined {
   const lab = results.find(({ verdict }) => verdict === "fail")?.lab;
-  return again[0] ?? firstToFix(results.filter((each) => each.lab === lab).map(withAccount));
+  return again[0] ?? firstToFix(results.filter((each) => each.lab === lab).map(withAccount), isAll);
 }
 
 function listenerFor(

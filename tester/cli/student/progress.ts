@@ -1,7 +1,7 @@
 /** `raftlab progress`: shows the points of all lab parts, based on each test's latest result. */
 import { counted } from "../../base/text/counted";
 import { EXIT } from "../../run/outcome";
-import { scoreOf } from "../../run/points";
+import { leastScoreOf, scoreOf } from "../../run/points";
 import { protocolOf } from "../../protocols/protocols";
 import {
   courseSafetyCap,
@@ -39,6 +39,8 @@ interface Row {
   /** The number of tests that reached unwritten code. */
   notStarted: number;
   isRun: boolean;
+  /** Whether only some of its tests have a result. */
+  isPartial: boolean;
   /** Whether any of the lab part's results come from an older version of the code. */
   isOld: boolean;
 }
@@ -47,17 +49,21 @@ async function rowOf(lab: string, folder: string, protocol: string, programs: Cu
   const latest = latestResults(folder);
   const results = scenariosOf(lab).map(({ name, points }) => ({ points, latest: latest[`${lab}/${name}`] }));
   const run = results.filter((each) => each.latest !== undefined);
-  const passed = run.filter((each) => each.latest.verdict === "pass");
   const notStarted = run.filter((each) => each.latest.verdict === "not-started").length;
   const scored = results.map(({ points, latest }) => ({
     points,
     earned: latest?.verdict === "pass" || latest?.keepsPoints ? points : 0,
     cappedBy: latest?.cappedBy,
   }));
+  const { points, earned } = scoreOf(scored, courseSafetyCap());
+  const decided = run.filter((each) => each.latest.verdict !== "unknown" || each.latest.keepsPoints);
+  const isPartial = run.length > 0 && decided.length < results.length;
   return {
     lab,
-    ...scoreOf(scored, courseSafetyCap()),
-    failed: run.length - passed.length - notStarted,
+    points,
+    earned: isPartial ? leastScoreOf(scored, points, courseSafetyCap()) : earned,
+    isPartial,
+    failed: run.filter((each) => each.latest.verdict === "fail").length,
     notStarted,
     isRun: run.length > 0,
     isOld: !(await programs.haveRun(
@@ -69,12 +75,13 @@ async function rowOf(lab: string, folder: string, protocol: string, programs: Cu
   };
 }
 
-function rowLine({ lab, earned, points, failed, notStarted, isRun, isOld }: Row, paint: Paint): Shown {
+function rowLine({ lab, earned, points, failed, notStarted, isRun, isPartial, isOld }: Row, paint: Paint): Shown {
   const { title } = labPart(lab);
   const done = points === 0 ? 0 : Math.floor((earned * BAR) / points);
   const bar = shown(`[${"=".repeat(done)}${" ".repeat(BAR - done)}]`);
   const states = [
     ...(isRun ? [] : [line`not run`]),
+    ...(isPartial ? [line`at least ${earned}, only partly run`] : []),
     ...(failed > 0 ? [line`${counted(failed, "test")} failed`] : []),
     ...(notStarted > 0 ? [line`${counted(notStarted, "test")} not started`] : []),
     ...(isOld ? [line`older code`] : []),

@@ -69,8 +69,9 @@ function mine(options: TestOptions, watched: Watched | undefined): Promise<numbe
   return testMine({ ...options, signal }, (names) => test(names, options, watched));
 }
 
-function howToRun({ jobs, keepGoing = false, first, all, verbose, json, shrink }: TestOptions) {
+function howToRun({ jobs, keepGoing = false, first, all, verbose, json, shrink, ...more }: TestOptions) {
   return {
+    isOneScreen: ![all, verbose, keepGoing, json, more.lcov, more.marks, more.compareWithGrade].some(Boolean),
     jobs: chooseJobs(jobs),
     keepGoing,
     endsAfter: endOf({ first, all: all || keepGoing }),
@@ -104,7 +105,7 @@ export async function test(what: readonly string[], options: TestOptions, watche
   const asked = { impl, protocol, scenarios, seeds, base, confinement, signal, ...howToRun(options) };
   const suite = options.inProcess
     ? await inProcess(impl, scenarios, options, protocol)
-    : await runForStudent({ ...asked, isWatched: watched !== undefined }, report, warm);
+    : await runForStudent({ ...asked, ...(watched && { startsWithLastFailure: true }) }, report, warm);
   if (watched === undefined) warm.close();
   if (signal.reason === SUPERSEDED) {
     report.abandon();

@@ -3,14 +3,16 @@ import { counted } from "../../base/text/counted";
 import { LAB_POINTS } from "../../course/added";
 import { isOwnResult } from "../../course/own-scenario";
 import { courseSafetyCap } from "../../course/registry";
+import type { ExplainedResult } from "../../explain/explain";
 import type { Verdict } from "../../run/outcome";
-import { scoreOf, whyCapped, type PartScore } from "../../run/points";
+import { leastScoreOf, scoreOf, whyCapped, type PartScore } from "../../run/points";
 import type { ScenarioResult, SuiteResult } from "../../run/result";
 import { fixed, joined, line, paragraph, shown, shownLine, type Shown } from "../../base/text/shown";
 import { isStuck } from "../../run/order/early-stop";
 import { testCommand } from "../run-commands";
 import { fitted } from "./fitted";
 import { notExercisedLines } from "./marks";
+import { mistakeSentences } from "./mistakes";
 import { clipped } from "./rows";
 import { WIDTH } from "./width";
 import { labName, labTitle, type Numbers } from "./test-lines";
@@ -28,7 +30,7 @@ export interface SummaryOptions {
   width?: number;
   testCount?: ((lab: string) => number) | undefined;
   /** The failed or not-started test that the student should look at first. */
-  first?: ScenarioResult | undefined;
+  first?: ExplainedResult | undefined;
   after?: ((lab: string) => string | undefined) | undefined;
   /** The lab numbers of the student's course, if it uses a different handout. */
   numbers?: Numbers | undefined;
@@ -45,7 +47,7 @@ export function labScores(scenarios: readonly ScenarioResult[]): LabScore[] {
   return labs.map((lab) => ({ lab, ...scoreOf(testsOf(lab), courseSafetyCap()) }));
 }
 
-/** Formats `Lab 2A: 70 of 100 points`. The total covers the whole lab part, even if only some of its tests were run. */
+/** Formats `Lab 2A: 70 of 100 points`. If some of its tests have no result, it says "at least". */
 function pointsLine({ lab, points }: LabScore, tests: readonly ScenarioResult[], options: SummaryOptions): Shown {
   const total = LAB_POINTS - (options.hiddenPoints?.(lab) ?? 0);
   const own = tests.filter((each) => each.lab === lab);
@@ -55,7 +57,9 @@ function pointsLine({ lab, points }: LabScore, tests: readonly ScenarioResult[],
   const painter = earned === points ? options.paint.good : options.paint.bad;
   const undecided = own.filter(({ verdict }) => verdict === "unknown").length;
   const open = undecided === 0 ? "" : line`, with ${counted(undecided, "test")} undecided`;
-  return painter(line`Lab ${labName(lab)}: ${earned} of ${total} points${cap}${open}`);
+  const isExact = points >= total && undecided === 0;
+  const sum = isExact ? earned : line`at least ${leastScoreOf(own, total, courseSafetyCap())}`;
+  return painter(line`Lab ${labName(lab)}: ${sum} of ${total} points${cap}${open}`);
 }
 
 export function hiddenLines(lab: string, points = 0): Shown[] {
@@ -156,8 +160,8 @@ const OTHERS_ROWS = 2;
 /** The maximum height of {@link briefSummary} for one lab part, including the blank line before it. */
 export const BRIEF_SUMMARY_ROWS = 1 + OTHERS_ROWS + 1;
 
-/** Counts the verdicts of all tests except the one whose failure was shown. */
-function othersLines(suite: SuiteResult, options: SummaryOptions): Shown[] {
+/** Says where the missing points went. */
+function othersLines(suite: SuiteResult, results: readonly ExplainedResult[], options: SummaryOptions): Shown[] {
   const { first, width = WIDTH } = options;
   const others = suite.scenarios.filter(({ lab, scenario }) => lab !== first!.lab || scenario !== first!.scenario);
   const count = (verdict: Verdict, words: Shown): Shown[] => {
@@ -165,18 +169,21 @@ function othersLines(suite: SuiteResult, options: SummaryOptions): Shown[] {
     return length === 0 ? [] : [line`${length} ${words}`];
   };
   const counts = [
-    ...count("fail", line`failed`),
     ...count("not-started", line`not started`),
     ...count("unknown", line`unknown`),
-    ...count("pass", line`passed`),
     ...notRun(suite, options),
   ];
-  const more = others.length + (suite.leftOut ?? 0) > 0 ? " See all with ALL=1 or --all." : "";
-  return counts.length === 0 ? [] : clipped([line`Other tests: ${joined(counts, ", ")}.${more}`], OTHERS_ROWS, width);
+  const hasMore = others.length + (suite.leftOut ?? 0) > 0;
+  const sentences = [
+    ...(hasMore ? mistakeSentences(first!, results) : []),
+    ...(counts.length === 0 ? [] : [line`Other tests: ${joined(counts, ", ")}.`]),
+    ...(hasMore ? [line`See all with ALL=1 or --all.`] : []),
+  ];
+  return sentences.length === 0 ? [] : clipped([joined(sentences, " ")], OTHERS_ROWS, width);
 }
 
-/** Returns the summary that follows the first failure: one line for all other tests, then the points. */
-export function briefSummary(suite: SuiteResult, options: SummaryOptions): Shown {
+/** Returns the summary that follows the first failure: what it and the other failures cost, then the points. */
+export function briefSummary(suite: SuiteResult, results: readonly ExplainedResult[], options: SummaryOptions): Shown {
   const { scenarios } = suite;
   const { first, paint, width = WIDTH } = options;
   const counting = countedOf(suite, options);
@@ -186,5 +193,5 @@ export function briefSummary(suite: SuiteResult, options: SummaryOptions): Shown
   // If the printed failure came from an earlier suite of the same command, this suite's summary gets only one row.
   if (scenarios.every(({ lab }) => lab !== first!.lab))
     return paragraph(clipped([joined([...scores, ...notRun(suite, options)], ", ")], 1, width));
-  return paragraph([line``, ...othersLines(suite, options), ...scores]);
+  return paragraph([line``, ...othersLines(suite, results, options), ...scores]);
 }

@@ -57,8 +57,8 @@ test("a failure takes at most 36 rows, with passed tests, warnings and long path
     };
     const screen = printed(tell, { impl, draw: () => page, testCount: () => 99 });
     expect(rowsOf(screen)).toBeLessThanOrEqual(ROWS_MAX);
-    expect(screen.match(/^FAILED|^ {2}Broken law: word|^ {2}Replay: |^Lab 2A: 40 of 100 points$/gm)).toEqual(
-      expect.arrayContaining(["FAILED", "  Broken law: word", "  Replay: ", "Lab 2A: 40 of 100 points"]),
+    expect(screen.match(/^FAILED|^ {2}Broken law: word|^ {2}Replay: |^Lab 2A: at least 40 of 100 points$/gm)).toEqual(
+      expect.arrayContaining(["FAILED", "  Broken law: word", "  Replay: ", "Lab 2A: at least 40 of 100 points"]),
     );
   });
   fc.assert(property, { numRuns: 60 });
@@ -130,8 +130,8 @@ test("a repeat failure that is reported early remains the only one shown in full
     for (const result of [basic, remembered]) report.result(result);
     report.end(suiteWith([basic, remembered]));
   });
-  expect(screen.match(/^FAILED.*|^Other tests: [^.]*/gm)).toEqual([
+  expect(screen.match(/^FAILED.*|^\d tests? fails?/gm)).toEqual([
     "FAILED  remembered (Lab 2A, seed 7)",
-    "Other tests: 1 failed",
+    "2 tests fail",
   ]);
 });

@@ -47,6 +47,7 @@ export class TerminalReport {
   private readonly isBrief: boolean;
   /** The results of the lab part that is running. */
   private part: ExplainedResult[] = [];
+  private readonly failures: ExplainedResult[] = [];
   /** The lab part whose table was printed last. */
   private tabled: string | undefined;
   /** The failed or not-started test to fix first, once it has been printed. */
@@ -88,6 +89,7 @@ export class TerminalReport {
   result(result: ExplainedResult): void {
     if (result.lab !== this.part[0]?.lab) this.closePart();
     this.part.push(result);
+    if (result.verdict === "fail") this.failures.push(result);
     if (result.verdict === "pass" && !this.isBrief) this.passed(result);
     if (this.first === undefined) this.choose(this.options.tellsAll === true);
     if (result.verdict === "fail" && this.options.tellsAll && !this.hasTold(result)) this.failed(result);
@@ -120,7 +122,7 @@ export class TerminalReport {
     const below = [...warnings, ...(note === undefined ? [] : [note]), ...summary];
     this.closePart(below);
     for (const text of below) this.paragraph(text);
-    if (suite.scenarios.length > 0 && isAfterFailure) this.print(briefSummary(suite, options));
+    if (suite.scenarios.length > 0 && isAfterFailure) this.print(briefSummary(suite, this.failures, options));
     if (suite.fault !== undefined) this.fault(suite.fault);
     this.tabled = undefined;
     this.progressLine.clear();

@@ -20,6 +20,7 @@ export class Tally {
   readonly ended: Promise<void>;
   /** Resolves `ended`. */
   end!: () => void;
+  isUnaudited: true | undefined;
   /** The seeds that are known to be needed. The list grows when a run misses a goal. */
   private readonly seeds: number[];
   /** Indexed by the seed's position. */
@@ -129,6 +130,7 @@ export class Tally {
       ...cardOf(this.scenario),
       ...run,
       earned: 0,
+      cappedBy: cappingRunOf({ points: this.scenario.points, runs: [outcome] }),
       seedsPlanned: this.seeds.length,
       isComplete: false,
       wallMs: 0,
@@ -152,6 +154,7 @@ export class Tally {
       shown: this.shown?.reply.outcome,
       trace: this.shown?.reply.trace,
       states: this.shown?.reply.states,
+      ...(this.isUnaudited && { isUnaudited: true }),
       isComplete,
       wallMs: this.spentMs,
     };
