@@ -14,7 +14,7 @@ function note(text: Shown): void {
 }
 
 /** @param first returns the failure that is shown to the student */
-export function comparedForFirst(first: () => ScenarioResult | undefined, shrinks: boolean): Comparer {
+export function comparedForFirst(first: () => ScenarioResult | undefined, shrinks = true): Comparer {
   const compare = firstFailureComparer(
     (failed) => failed.find(({ shown }) => shown?.token === first()?.shown?.token),
     {

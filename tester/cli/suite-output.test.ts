@@ -142,7 +142,7 @@ test("after a full score it suggests the next step", () => {
 test("points are totaled per lab, and runs and time across all labs", () => {
   const text = printed(suiteWith([PASSED_RESULT, PASSED_RESULT, { ...PASSED_RESULT, lab: "2b" }]));
   expect(text).toMatch(
-    /\n\nLab 2A: at least 40 of 100 points\nLab 2B: 20 of 100 points\n24 runs of 3 tests in 1\.9 s\n/,
+    /\n\nLab 2A: at least 40 of 100 points\nLab 2B: at least 20 of 100 points\n24 runs of 3 tests in 1\.9 s\n/,
   );
 });
 

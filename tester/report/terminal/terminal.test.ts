@@ -123,7 +123,10 @@ test("a story that is too long keeps its first and its last events", () => {
 test("a repeat failure that is reported early remains the only one shown in full", () => {
   const [basic, remembered] = ["basic", "remembered"].map((name) => {
     const run = { ...FAILED, token: `2a/${name}/7` };
-    return { ...resultWith([run], { title: name, scenario: name, verdict: "fail" }), account: accountOf(run) };
+    return {
+      ...resultWith([run], { title: name, scenario: name, verdict: "fail", earned: 0 }),
+      account: accountOf(run),
+    };
   });
   const screen = printed((report) => {
     report.early(remembered);
