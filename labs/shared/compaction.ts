@@ -12,6 +12,9 @@ import {
 /** In Lab 2D, the tester gives each server a snapshot after this many entries, as MIT's tests do. */
 export const SNAPSHOT_EVERY = 10;
 
+/** A server that is this many entries behind needs a snapshot, even if its leader keeps some entries that the snapshot covers. */
+export const BEYOND_A_TAIL = 2 * SNAPSHOT_EVERY;
+
 /** The maximum delay before the tester gives a server a snapshot that is due. */
 export const SNAPSHOT_TAKEN_MS = 6;
 
@@ -38,6 +41,16 @@ export async function fill({ demands }: ScenarioContext, index: number): Promise
   return last;
 }
 
+/** Commits `atLeast` commands or more, so that the log ends at a snapshot, and waits until that is taken. Returns its index. */
+export async function upToASnapshot(stage: ScenarioContext, atLeast = 1): Promise<number> {
+  let last = await burst(stage, atLeast - 1);
+  // A change of leader can add entries, so the first try may overshoot.
+  for (let tries = 0; tries < 3 && last % SNAPSHOT_EVERY > 0; tries++)
+    last = await burst(stage, SNAPSHOT_EVERY - (last % SNAPSHOT_EVERY) - 1);
+  await stage.cluster.sleep(SNAPSHOT_TAKEN_MS);
+  return last;
+}
+
 /**
  * Commits enough commands for two snapshots, and waits until they are taken. After two, even a program that keeps some old
  * entries for lagging servers must have compacted its log.
@@ -47,6 +60,31 @@ export async function twoSnapshots(stage: ScenarioContext): Promise<void> {
   const end = last + SNAPSHOT_EVERY;
   while (last < end) last = await burst(stage, SNAPSHOT_EVERY);
   await stage.cluster.sleep(SNAPSHOT_TAKEN_MS);
+}
+
+/**
+ * Disconnects a server, and commits `count` + 1 commands. Then fails all pending requests to that server. Otherwise a leader that
+ * sends one request at a time would wait seconds for a timeout, and the test's next fault would miss the snapshot transfer.
+ * @returns the index of the last command
+ */
+export async function misses(stage: ScenarioContext, absent: NodeId, count: number): Promise<number> {
+  const { cluster } = stage;
+  const calls = cluster.hold({ to: absent, part: "request" });
+  cluster.disconnect(absent);
+  const last = await burst(stage, count);
+  await cluster.sleep(SNAPSHOT_TAKEN_MS);
+  calls.drop();
+  return last;
+}
+
+/** Makes a server miss more than one snapshot interval. The next snapshot is then far off, so it can't repair a faulty transfer. */
+export async function fallsBehind(stage: ScenarioContext, absent: NodeId): Promise<void> {
+  const { cluster } = stage;
+  await misses(
+    stage,
+    absent,
+    BEYOND_A_TAIL - (cluster.server(absent).applied % SNAPSHOT_EVERY) + cluster.dice.int(-1, 1),
+  );
 }
 
 /**
@@ -92,10 +130,10 @@ function textsIn(json: string): string[] {
   return json.split('"').filter((text, i) => i % 2 === 1 && text.length > 3 && /[^a-zA-Z]/.test(text));
 }
 
-/** Waits until a server delivers its leader's snapshot to the service. */
-export async function untilInstalled(cluster: Cluster, laggard: NodeId): Promise<void> {
+/** Waits until a server delivers its leader's snapshot to the service. Returns whether it did. */
+export function untilInstalled(cluster: Cluster, laggard: NodeId): Promise<boolean> {
   const { restored } = cluster.server(laggard);
-  await cluster.reach(
+  return cluster.reach(
     "the lagging server installs a snapshot",
     () => cluster.server(laggard).restored > restored,
     SETTLE_MS,

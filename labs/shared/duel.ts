@@ -1,5 +1,8 @@
 import {
+  afterSave,
   ARRIVAL_MS,
+  betweenSaves,
+  firstOf,
   isUnasked,
   SAVED_MS,
   untilItAsks,
@@ -86,8 +89,11 @@ export class Duel {
    * @param loser the second candidate; a random one by default
    */
   static async begin(cluster: Cluster, voter: NodeId, loser?: NodeId): Promise<Duel> {
-    const before = cluster.server(voter).term;
+    const before = Math.max(...cluster.servers.map((id) => cluster.server(id).term));
     cluster.crash(voter);
+    // A leader must restart before it can be a candidate.
+    for (const id of cluster.servers) if (cluster.server(id).isLeader) cluster.crash(id);
+    await cluster.restart(...cluster.except(voter));
     const duel = new Duel(cluster, voter, before, loser);
     await duel.oneStands();
     if (duel.hasPreVotes || !(await duel.oneStands())) {
@@ -118,21 +124,72 @@ export class Duel {
   }
 
   /**
-   * Starts a duel whose voter is the leader and doesn't crash. The voter learns of the new term from a candidate's reply, and
-   * saves that term before it is asked for its vote.
+   * Starts a duel whose voter is the leader and doesn't crash. The voter learns of the new term from a candidate's reply.
+   * @param then what the voter does once it has saved that term. A restart suits a program whose deposed leader would start an
+   * election at once.
    */
-  static async beginWithLeader(cluster: Cluster, voter: NodeId): Promise<Duel> {
+  static async beginWithLeader(cluster: Cluster, voter: NodeId, then: "stays up" | "restarts"): Promise<Duel> {
     const unheard = cluster.hold({ from: voter, part: "request" });
     const duel = new Duel(cluster, voter, cluster.server(voter).term);
-    await duel.oneStands();
-    await duel.oneStands();
-    const [, last] = duel.standing;
-    if (last !== undefined) cluster.resume(last);
+    const isCalled = (id: NodeId): boolean => unheard.caught.some(({ to }) => to === id);
+    await cluster.reach(
+      "the leader's heartbeats are held",
+      () => cluster.except(voter).every(isCalled),
+      STANDS_WITHIN_MS,
+    );
+    // A leader that keeps running without replies may step down.
+    cluster.pause(voter);
+    await duel.bothStand();
+
+    const last = duel.standing.at(-1) ?? duel.second;
+    const answers = cluster.capture({ from: last, to: voter });
     duel.answersFromUs = cluster.nowUs;
+    cluster.resume(last);
     cluster.release(unheard, (caught) => latestOfEachLink(caught).filter(({ to }) => to === last));
+    await cluster.reach("a candidate replies to the old leader", () => answers.seen.length > 0, SAVED_MS);
     await cluster.sleep(ARRIVAL_MS);
-    if (last !== undefined) cluster.pause(last);
+    cluster.pause(last);
+    if (then === "restarts") cluster.crashWithin(voter, firstOf(betweenSaves, afterSave));
+    cluster.resume(voter);
+    await cluster.sleep(SAVED_MS);
+    cluster.callOffCrashes();
+    await cluster.restart(voter);
+    await duel.untilReadyToVote(voter);
     return duel;
+  }
+
+  /**
+   * Makes both candidates raise their terms without the voter's help. Each is paused when its election timer expires. If they ask
+   * for pre-votes, their requests then cross, so each grants the other's before it raises its own term.
+   */
+  private async bothStand(): Promise<void> {
+    const { cluster, first, second } = this;
+    const preVotes = cluster.hold({ from: [first, second], where: isUnasked });
+    const hasAsked = (id: NodeId): boolean =>
+      cluster.server(id).isRunning &&
+      (this.standsSinceUs(id) < Infinity ? this.holds.get(id)! : preVotes).caught.some(
+        ({ from, to }) => from === id && to !== this.voter,
+      );
+    const asking: NodeId[] = [];
+    while (asking.length < 2) {
+      if (
+        !(await cluster.reach(
+          "a follower's election timer expires",
+          () => [first, second].some(hasAsked),
+          STANDS_WITHIN_MS,
+        ))
+      )
+        break;
+      asking.push([first, second].find(hasAsked)!);
+      cluster.pause(asking.at(-1)!);
+    }
+    await cluster.sleep(ARRIVAL_MS);
+    cluster.release(preVotes, (caught) => caught.filter(({ to }) => to !== this.voter));
+    await cluster.sleep(ARRIVAL_MS);
+    this.standing.push(...asking.filter((id) => this.standsSinceUs(id) < Infinity));
+    const waiting = asking.filter((id) => !this.standing.includes(id));
+    for (const id of waiting) cluster.resume(id);
+    for (let left = waiting.length; left > 0; left--) await this.oneStands();
   }
 
   /** Delivers a candidate's last request to `to`. The candidate is paused, so it doesn't see the reply yet. */

@@ -1,17 +1,26 @@
 /** Steps that delay snapshots and the replies to them. */
-import { ARRIVAL_MS, committed, SAVED_MS, type Message, type NodeId, type ScenarioContext } from "raftlab/kit";
-import { fill, pieces, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, snapshots, twoSnapshots, untilInstalled } from "./compaction";
+import {
+  ARRIVAL_MS,
+  committed,
+  hasReached,
+  SAVED_MS,
+  SETTLE_MS,
+  type Cluster,
+  type Message,
+  type NodeId,
+  type ScenarioContext,
+  type Selector,
+} from "raftlab/kit";
+import { BEYOND_A_TAIL, fill, pieces, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, snapshots, upToASnapshot } from "./compaction";
 import { carriesOneOf, ANNOUNCED_WITHIN_MS } from "./messages";
 import { Sleeper } from "./sleeper";
+import { snapshotOfAppliedEntries, snapshotOfStoredEntries } from "./goals/snapshots-in-flight";
 
 /** Time to commit a command on healthy links: two slow heartbeats, with some slack. */
 const COMMIT_WITHIN_MS = 1_500;
 
 /** Time for a leader that batches commands to send them. */
 const SENT_WITHIN_MS = 12;
-
-/** A server that is this many entries behind needs a snapshot, even if its leader keeps some entries that the snapshot covers. */
-const BEYOND_A_TAIL = 2 * SNAPSHOT_EVERY;
 
 /** Whether the receiver of a late snapshot has merely stored the covered entries, or also knows that they are committed. */
 export type Knowledge = "stored" | "committed";
@@ -24,7 +33,10 @@ export type Knowledge = "stored" | "committed";
 export async function lateSnapshot(stage: ScenarioContext, covered: Knowledge): Promise<void> {
   // Try with one snapshot and with two, because a program that keeps some covered entries sends a snapshot only after the second.
   for (const snapshots of [1, 2]) await sendLate(stage, covered, snapshots);
-  await twoSnapshots(stage);
+  const wanted = covered === "stored" ? snapshotOfStoredEntries : snapshotOfAppliedEntries;
+  for (const extra of [SNAPSHOT_EVERY / 2, BEYOND_A_TAIL])
+    if (!hasReached(stage.cluster, wanted)) await lostEntriesArrive(stage, covered, extra);
+  await upToASnapshot(stage, SNAPSHOT_EVERY);
 }
 
 /** @param count the number of snapshots that come due while the entries are in flight */
@@ -76,6 +88,49 @@ async function sendLate(stage: ScenarioContext, covered: Knowledge, count: numbe
   await demands.agree("set u");
   cluster.heal();
   await demands.agree("set v");
+}
+
+/**
+ * The way for a leader that sends no snapshot while its entries await a reply. The calls with the entries fail, so the leader
+ * sends its snapshot. Copies of those calls then arrive just before it.
+ * @param extra the number of additional entries that the snapshot covers
+ */
+async function lostEntriesArrive(stage: ScenarioContext, covered: Knowledge, extra: number): Promise<void> {
+  const { cluster, demands } = stage;
+  const last = await upToASnapshot(stage);
+  const leader = await demands.leader();
+  const [late, other] = cluster.dice.shuffle(cluster.except(leader));
+  const commands = Array.from({ length: extra + 4 }, () => cluster.command("set t"));
+  const toLate = { from: leader, to: late, part: "request" } as const;
+  const entries = { ...toLate, where: carriesOneOf(commands) };
+  const sent = cluster.capture(toLate);
+  const answers = cluster.hold({ from: other, to: leader });
+  for (const command of commands) await demands.tryAt(leader, command);
+  await loseUntil(cluster, entries, () => sent.seen.some(carriesOneOf(commands.slice(-1))));
+  if (covered === "stored") sent.close();
+  cluster.release(answers);
+  await loseUntil(cluster, entries, () => cluster.server(leader).applied >= last + commands.length);
+  const { length } = sent.seen;
+  if (covered === "committed") await loseUntil(cluster, entries, () => sent.seen.slice(length).some(entries.where));
+  sent.close();
+
+  const isPiece = pieces(stage).where!;
+  const snapshot = cluster.hold({ ...toLate, where: (message) => !entries.where(message) && isPiece(message) });
+  await cluster.snapshot(leader, last + commands.length - 2);
+  await loseUntil(cluster, entries, () => snapshot.caught.length > 0);
+  await cluster.deliverAgain(sent.seen, { thenWaitMs: SENT_WITHIN_MS });
+  cluster.release(snapshot);
+  await demands.agree("set v");
+}
+
+/** Makes the selected calls fail until a condition holds, or until the time for a commit is up. */
+async function loseUntil(cluster: Cluster, calls: Selector, isOver: () => boolean): Promise<void> {
+  const endMs = cluster.nowMs + COMMIT_WITHIN_MS;
+  while (!isOver() && cluster.nowMs < endMs) {
+    const hold = cluster.hold(calls);
+    await cluster.waitUpTo(SENT_WITHIN_MS, isOver);
+    hold.drop();
+  }
 }
 
 /**
@@ -188,10 +243,22 @@ async function sendBehind(stage: ScenarioContext, extra: number): Promise<boolea
 export async function lateAnswer(stage: ScenarioContext, leader: NodeId, absent: NodeId, waitMs = 0): Promise<void> {
   const { cluster, demands } = stage;
   cluster.reconnect(absent);
-  await untilInstalled(cluster, absent);
+  // A program may deliver the snapshot to its service before it saves it, or only after it has replied.
+  const server = cluster.server(absent);
+  const [{ restored }, { snapshot }] = [server, server.disk];
+  const isInstalled = (): boolean => server.restored > restored;
+  await cluster.reach(
+    "the lagging server accepts a snapshot",
+    () => isInstalled() || server.disk.snapshot !== snapshot,
+    SETTLE_MS,
+  );
   const answers = cluster.hold({ from: absent, to: leader });
   cluster.cut(leader, absent);
-  await committed(cluster, leader, await demands.tryAt(leader, cluster.command("set x")), ANNOUNCED_WITHIN_MS);
+  // Pause the server once it has replied, so that it doesn't start an election.
+  await cluster.waitUpTo(SAVED_MS, () => answers.caught.length > 0 && isInstalled());
+  cluster.pause(absent);
+  const taken = await demands.tryAt(leader, cluster.command("set x"));
+  await committed(cluster, leader, taken, ANNOUNCED_WITHIN_MS);
   await cluster.snapshot(leader);
   const sent = cluster.capture(pieces(stage, leader, absent));
   await cluster.waitUpTo(waitMs, () => sent.seen.length > 0);
@@ -200,4 +267,10 @@ export async function lateAnswer(stage: ScenarioContext, leader: NodeId, absent:
   await cluster.sleep(ARRIVAL_MS);
   cluster.mend(leader, absent);
   cluster.release(answers);
+  await cluster.sleep(ARRIVAL_MS);
+  const heard = cluster.capture({ from: leader, to: absent });
+  await cluster.waitUpTo(ANNOUNCED_WITHIN_MS, () => heard.seen.length > 0);
+  heard.close();
+  await cluster.sleep(ARRIVAL_MS);
+  cluster.resume(absent);
 }

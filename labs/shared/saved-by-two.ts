@@ -1,11 +1,19 @@
 /** Steps in which two of three servers commit entries, and one of the two crashes immediately. */
-import { SAVED_MS, type NodeId, type ScenarioContext, type Started } from "raftlab/kit";
+import { ARRIVAL_MS, SAVED_MS, type CrashPlan, type NodeId, type ScenarioContext, type Started } from "raftlab/kit";
 
 /** Time for the leader's next heartbeat, even in a slow program. */
 export const HEARTBEAT_WITHIN_MS = 1_200;
 
 /** The label of the command that replaces the first of a server's old, uncommitted entries. */
 const REPLACING = "set y";
+
+/** Crashes right after the next message that says something. A program that replies with requests also sends empty replies. */
+export const afterItsReply: CrashPlan = (effects) => {
+  const reply = effects.findIndex(
+    (effect) => effect[0] === "send" || (effect[0] === "answer" && !/^(null|true|\{\})?$/.test(effect[2])),
+  );
+  return reply < 0 ? undefined : reply + 1;
+};
 
 /** The servers' roles: the leader, the one follower that it can reach, and the server that never gets the entries. */
 export interface Cast {
@@ -44,6 +52,8 @@ export async function savedByTwo(
   const [back, gone] = comesBack === "holder" ? [holder, leader] : [leader, holder];
   cluster.crash(back);
   cluster.disconnect(gone);
+  // Entries that are still in flight must not reach the third server.
+  await cluster.sleep(ARRIVAL_MS);
   await cluster.restart(back);
   cluster.reconnect(absent);
   await demands.agree("set q");
@@ -55,12 +65,13 @@ export async function savedByTwo(
 /**
  * Makes `holder` a former leader whose log ends in `length` entries that no other server has. Leaves `holder` and `absent`
  * disconnected.
+ * @param missed the number of entries that the other two commit meanwhile
  */
-export async function withAnOldTail({ cluster, demands }: ScenarioContext, length: number): Promise<Cast> {
+export async function withAnOldTail({ cluster, demands }: ScenarioContext, length: number, missed = 1): Promise<Cast> {
   const holder = await demands.leader();
   cluster.disconnect(holder);
   for (let i = 0; i < length; i++) await demands.tryAt(holder, cluster.command("set s"));
-  await demands.agree(REPLACING);
+  for (let i = 0; i < missed; i++) await demands.agree(REPLACING);
   const leader = await demands.leader();
   const absent = cluster.except(leader, holder)[0]!;
   cluster.disconnect(absent);

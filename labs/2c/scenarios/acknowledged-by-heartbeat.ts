@@ -19,6 +19,7 @@ import {
   type Cast,
   type Entries,
 } from "../../shared/saved-by-two";
+import { followerIsSoleHolder, leaderIsSoleHolder, replacementHasSoleHolder } from "../../shared/goals/crashes";
 
 /** How long before the next heartbeat the commands are submitted. */
 const AHEAD_MS = [2, 4] as const;
@@ -56,15 +57,15 @@ export default scenario(
   "a heartbeat reply acknowledges an entry",
   {
     points: 4,
-    goals: ["recovery"],
+    goals: ["recovery", followerIsSoleHolder, leaderIsSoleHolder, replacementHasSoleHolder],
     servers: 3,
     network: reliable,
     promises: ["disconnect", "hold", "pause", "crash", "crash within", "restart"],
   },
   async (stage) => {
     const { cluster, demands } = stage;
+    await demands.agree("set a");
     for (const round of ROUNDS) {
-      await demands.agree("set a");
       const { replaces, isAtWork, arrivesWith } = round;
       const cast = await (replaces ? withAnOldTail(stage, cluster.dice.int(...REPLACED)) : beforeAHeartbeat(stage));
       await savedByTwo(stage, cast, round, async ([command]) => {

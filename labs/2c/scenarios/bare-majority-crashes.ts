@@ -1,10 +1,13 @@
-import { afterAnswer, committed, reliable, scenario } from "raftlab/kit";
+import { ARRIVAL_MS, committed, reliable, SAVED_MS, scenario, type CrashPlan, type ScenarioContext } from "raftlab/kit";
+import { followerIsSoleHolder, leaderIsSoleHolder } from "../../shared/goals/crashes";
+import { afterItsReply, type Cast } from "../../shared/saved-by-two";
+import { carriesOneOf } from "../../shared/messages";
 
 /** Time from `start` to a follower's reply: a slow heartbeat, with some slack. */
 const COMMIT_WITHIN_MS = 2_000;
 
 /**
- * Two of three servers commit an entry, and then one or both of them crash. A crashed server restarts and can reach only the
+ * Two of three servers commit an entry, and then one of them crashes. That server restarts and can reach only the
  * third server, so the entry survives only if it was saved (Raft §5.4.3; Figure 2 requires saving before replying). The test
  * controls message delivery, so every run reaches this situation.
  */
@@ -12,43 +15,65 @@ export default scenario(
   "a bare majority commits and crashes",
   {
     points: 5,
-    goals: ["recovery"],
+    goals: ["recovery", followerIsSoleHolder, leaderIsSoleHolder],
     servers: 3,
     network: reliable,
-    promises: ["disconnect", "hold", "crash", "crash within", "restart"],
+    promises: ["disconnect", "hold", "pause", "crash within", "restart"],
   },
-  async ({ cluster, demands }) => {
-    for (let round = 0; round < 3; round++) {
-      await demands.agree("set a");
+  async (stage) => {
+    const { cluster, demands } = stage;
+    await demands.agree("set a");
+    for (const commitAndCrash of [followerCrashes, leaderCrashes]) {
       const leader = await demands.leader();
       const [holder, absent] = cluster.dice.shuffle(cluster.except(leader));
       cluster.disconnect(absent);
-      const command = cluster.command("set b");
-      const hold = cluster.hold({
-        from: leader,
-        to: holder,
-        part: "request",
-        where: ({ text }) => text.includes(command),
-      });
-      const taken = await demands.tryAt(leader, command);
-      await cluster.reach("the entry is held", () => hold.caught.length > 0, COMMIT_WITHIN_MS);
-
-      // Pick who crashes: the follower right after it sends its reply, the leader after it receives that reply, or both.
-      const crashing = cluster.dice.pick([[holder], [leader], [holder, leader]]);
-      if (crashing.includes(holder)) cluster.crashWithin(holder, afterAnswer);
-      cluster.release(hold);
-      const agreed = await committed(cluster, leader, taken, COMMIT_WITHIN_MS);
-      for (const id of crashing) cluster.crash(id);
-
-      const back = cluster.dice.pick(crashing);
-      cluster.disconnect(...[leader, holder].filter((id) => id !== back));
-      await cluster.sleep(cluster.dice.int(0, 100));
-      await cluster.restart(...crashing);
+      await commitAndCrash(stage, { leader, holder, absent }, cluster.command("set b"));
+      cluster.callOffCrashes();
+      await cluster.sleep(cluster.dice.int(ARRIVAL_MS, 100));
+      await cluster.restart(leader, holder);
       cluster.reconnect(absent);
       await demands.agree("set c");
-      if (agreed !== undefined) demands.holds(agreed.index, command);
       cluster.heal();
       await demands.agree("set d");
     }
   },
 );
+
+/** The follower crashes right after it sends its reply. */
+async function followerCrashes(
+  { cluster, demands }: ScenarioContext,
+  { leader, holder }: Cast,
+  command: string,
+): Promise<void> {
+  const entry = cluster.hold({ from: leader, to: holder, where: carriesOneOf([command]) });
+  const taken = await demands.tryAt(leader, command);
+  await cluster.reach("the entry is held", () => entry.caught.length > 0, COMMIT_WITHIN_MS);
+  cluster.crashWithin(holder, afterItsReply);
+  cluster.release(entry);
+  await committed(cluster, leader, taken, COMMIT_WITHIN_MS);
+  cluster.crash(holder);
+  cluster.disconnect(leader);
+}
+
+/** The leader crashes right after it applies the entry. It is paused until the reply is there, so no background save finishes. */
+async function leaderCrashes(
+  { cluster, demands }: ScenarioContext,
+  { leader, holder }: Cast,
+  command: string,
+): Promise<void> {
+  const entry = cluster.capture({ from: leader, to: holder, where: carriesOneOf([command]) });
+  await demands.tryAt(leader, command);
+  await cluster.reach("the entry is sent", () => entry.seen.length > 0, COMMIT_WITHIN_MS);
+  cluster.pause(leader);
+  await cluster.sleep(SAVED_MS);
+  cluster.crashWithin(leader, afterApply);
+  cluster.resume(leader);
+  await cluster.reach("the leader applies the entry and crashes", () => !cluster.isUp(leader), COMMIT_WITHIN_MS);
+  cluster.crash(leader);
+  cluster.disconnect(holder);
+}
+
+const afterApply: CrashPlan = (effects) => {
+  const apply = effects.findIndex(([kind]) => kind === "apply");
+  return apply < 0 ? undefined : apply + 1;
+};

@@ -1,4 +1,5 @@
 import { drawCrash, everyoneRestarts, reliable, scenario } from "raftlab/kit";
+import { crashesWithinAnEvent } from "../../shared/goals/crashes";
 
 /**
  * With commands in flight, servers crash in the middle of handling an event: before a save, between a save and a message, or
@@ -8,7 +9,7 @@ export default scenario(
   "crashes around each save",
   {
     points: 4,
-    goals: ["recovery"],
+    goals: ["recovery", crashesWithinAnEvent],
     servers: 3,
     network: reliable,
     promises: ["crash", "crash within", "restart"],

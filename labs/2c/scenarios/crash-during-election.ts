@@ -1,4 +1,5 @@
-import { drawCrash, everyoneRestarts, reliable, scenario } from "raftlab/kit";
+import { drawCrash, ELECTION_GRACE_MS, everyoneRestarts, isUnasked, reliable, scenario } from "raftlab/kit";
+import { crashesWithinAnEvent } from "../../shared/goals/crashes";
 
 /**
  * The leader crashes. During the election that follows, voters and candidates crash in the middle of handling an event (Raft
@@ -8,7 +9,7 @@ export default scenario(
   "crashes in the middle of elections",
   {
     points: 3,
-    goals: ["recovery"],
+    goals: ["recovery", crashesWithinAnEvent],
     servers: 5,
     network: reliable,
     promises: ["crash", "crash within", "restart"],
@@ -21,8 +22,12 @@ export default scenario(
       await demands.tryAt(leader, cluster.command("set a"));
       cluster.crash(leader);
       for (const id of dice.sample(cluster.except(leader), dice.int(1, 4))) cluster.crashWithin(id, drawCrash(dice));
+      // The random waits start with the election, however long the program's timeouts are.
+      const asked = cluster.capture({ where: isUnasked });
+      await cluster.waitUpTo(ELECTION_GRACE_MS, () => asked.seen.length > 0);
+      asked.close();
       for (let i = 0; i < 3; i++) {
-        await cluster.sleep(dice.int(0, 300));
+        await cluster.sleep(dice.int(0, 150));
         const down = cluster.servers.filter((id) => !cluster.server(id).isUp);
         await cluster.restart(...down.filter(() => dice.chance(600_000)));
       }

@@ -16,9 +16,11 @@ import {
 } from "raftlab/kit";
 import { Duel } from "../../shared/duel";
 import { USUAL_HEARTBEAT_MS } from "../../shared/messages";
+import { voteBeforeInterruptedSave } from "../../shared/goals/second-vote";
+import { followerCrashesWhileSaving } from "../../shared/goals/crashes";
 
 /** Time for a voter that gets no messages to start its own election. */
-const CAMPAIGN_WITHIN_MS = 1_500;
+const CAMPAIGN_WITHIN_MS = 2_000;
 
 /** Time for the leader's next heartbeat, even in a slow program. */
 const HEARTBEAT_WITHIN_MS = 1_200;
@@ -31,7 +33,7 @@ export default scenario(
   "a crash between two saves",
   {
     points: 5,
-    goals: ["recovery"],
+    goals: ["recovery", voteBeforeInterruptedSave, followerCrashesWhileSaving],
     servers: 3,
     network: reliable,
     promises: ["disconnect", "cut", "hold", "pause", "crash", "crash within", "restart", "lose"],
@@ -51,18 +53,17 @@ export default scenario(
       await demands.agree("set b");
     }
     await whileAppending(stage);
+    await whileCatchingUp(stage);
     await everyoneRestarts(stage);
   },
 );
 
-/** The voter gets no messages, starts an election for the next term, and crashes between two saves. */
+/** The voter gets no messages, starts an election for the next term, and crashes after its first save. */
 async function asACandidate(cluster: Cluster, { voter }: Duel): Promise<void> {
-  cluster.crashWithin(voter, betweenSaves);
-  await cluster.reach(
-    "the voter crashes between two saves as a candidate",
-    () => !cluster.server(voter).isUp,
-    CAMPAIGN_WITHIN_MS,
-  );
+  cluster.crashWithin(voter, firstOf(betweenSaves, afterSave));
+  // With pre-votes, the voter saves nothing.
+  await cluster.waitUpTo(CAMPAIGN_WITHIN_MS, () => !cluster.server(voter).isUp);
+  cluster.callOffCrashes();
 }
 
 /** The winner restarts, and asks for the voter's vote in the next term. The voter crashes after its first save. */
@@ -94,7 +95,7 @@ async function whileAppending({ cluster, demands }: ScenarioContext): Promise<vo
     cluster.hold({ to: holder, where: ({ text }) => text.includes(first) && text.includes(second) === hasSecond });
   const [alone, both] = [withFirst(false), withFirst(true)];
   const taken = await demands.tryAt(leader, first);
-  await cluster.reach("the first entry is held", () => alone.caught.length > 0, USUAL_HEARTBEAT_MS);
+  await cluster.reach("the first entry is held", () => alone.caught.length > 0, HEARTBEAT_WITHIN_MS);
   await demands.tryAt(leader, second);
   await cluster.reach(
     "the first entry is sent again with the second",
@@ -114,4 +115,21 @@ async function whileAppending({ cluster, demands }: ScenarioContext): Promise<vo
   await demands.agree("set e");
   if (agreed !== undefined) demands.holds(agreed.index, first);
   cluster.heal();
+}
+
+/** A follower gets entries that are already committed, and crashes after its first save. */
+async function whileCatchingUp({ cluster, demands }: ScenarioContext): Promise<void> {
+  await demands.agree("set f");
+  const behind = cluster.dice.pick(cluster.except(await demands.leader()));
+  const command = cluster.command("set g");
+  cluster.crash(behind);
+  await demands.agree("set g", { command });
+  const entry = cluster.hold({ to: behind, where: ({ text }) => text.includes(command) });
+  await cluster.restart(behind);
+  await cluster.reach("the committed entry is held", () => entry.caught.length > 0, LEADER_WITHIN_MS);
+  cluster.crashWithin(behind, firstOf(betweenSaves, afterSave));
+  cluster.release(entry);
+  await cluster.sleep(SAVED_MS);
+  cluster.callOffCrashes();
+  await cluster.restart(behind);
 }

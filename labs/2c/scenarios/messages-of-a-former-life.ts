@@ -1,4 +1,6 @@
 import { elect, reliable, scenario } from "raftlab/kit";
+import { requestOfAFormerLife } from "../../shared/goals/crashes";
+import { USUAL_HEARTBEAT_MS } from "../../shared/messages";
 
 /** Time for a leader to send its messages: a slow heartbeat. */
 const SENT_MS = 260;
@@ -12,7 +14,7 @@ export default scenario(
   "messages from before a crash",
   {
     points: 3,
-    goals: ["recovery"],
+    goals: ["recovery", requestOfAFormerLife],
     servers: 3,
     network: reliable,
     promises: ["hold", "pause", "crash", "restart"],
@@ -23,7 +25,8 @@ export default scenario(
     const requests = cluster.hold({ from: leader, part: "request" });
     const replies = cluster.hold({ to: leader, part: "answer" });
     for (let i = 0; i < 3; i++) await demands.tryAt(leader, cluster.command("set b"));
-    await cluster.sleep(cluster.dice.int(0, SENT_MS));
+    await cluster.reach("a request is held", () => requests.caught.length > 0, SENT_MS);
+    await cluster.sleep(cluster.dice.int(0, USUAL_HEARTBEAT_MS));
     cluster.crash(leader);
     // Stop holding new messages, because the restarted server may need them to catch up.
     requests.close();
@@ -32,7 +35,7 @@ export default scenario(
     await cluster.restart(leader);
     await demands.applied(index);
     cluster.release(requests, (caught) => cluster.dice.shuffle(caught));
-    if (cluster.dice.chance(500_000)) await elect(cluster, leader);
+    await elect(cluster, leader);
     cluster.release(replies);
     await cluster.sleep(5);
     await demands.agree("set d");

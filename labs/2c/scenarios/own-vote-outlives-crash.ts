@@ -1,5 +1,6 @@
 import { reliable, scenario } from "raftlab/kit";
 import { Duel } from "../../shared/duel";
+import { winnerIsAsked } from "../../shared/goals/second-vote";
 
 /** Time for the crashed leader's last messages to be dropped. If they arrived, the other candidate would follow that leader. */
 const LOST_MS = 3;
@@ -12,21 +13,19 @@ export default scenario(
   "a candidate's own vote survives its crash",
   {
     points: 7,
-    goals: ["recovery"],
+    goals: ["recovery", winnerIsAsked],
     servers: 3,
     network: reliable,
     promises: ["disconnect", "hold", "pause", "crash", "restart", "lose"],
   },
   async ({ cluster, demands }) => {
-    for (const isLeader of [true, true, false]) {
-      await demands.agree("set a");
+    await demands.agree("set a");
+    const initial = await demands.leader();
+    // Each server wins once. If possible, its rival is the leader that it voted for in the previous term.
+    for (const winner of [...cluster.except(initial), initial]) {
       const leader = await demands.leader();
-      if (!isLeader) {
-        // Restart the leader so that it runs as a candidate. Its rival will be a server that voted for it in the previous term.
-        cluster.crash(leader);
-        await cluster.restart(leader);
-      }
-      const duel = await Duel.begin(cluster, isLeader ? leader : cluster.dice.pick(cluster.except(leader)), leader);
+      const loser = leader === winner ? cluster.dice.pick(cluster.except(winner)) : leader;
+      const duel = await Duel.begin(cluster, cluster.except(winner, loser)[0], loser);
       const { first, voter } = duel;
       await duel.ask(first, voter);
       if (await duel.win()) {

@@ -1,14 +1,15 @@
-import { reliable, scenario } from "raftlab/kit";
+import { ARRIVAL_MS, reliable, scenario } from "raftlab/kit";
+import { followerIsSoleHolder, leaderIsSoleHolder } from "../../shared/goals/crashes";
 
 /**
  * The leader and one follower commit without the third server, and then both crash. One of them restarts, and can reach only the
- * third server, which is behind (Raft §5.3).
+ * third server, which is behind (Raft §5.3). That is first the follower, and then the leader.
  */
 export default scenario(
   "a partitioned pair crashes",
   {
     points: 3,
-    goals: ["recovery"],
+    goals: ["recovery", followerIsSoleHolder, leaderIsSoleHolder],
     servers: 3,
     network: reliable,
     classic: true,
@@ -16,18 +17,22 @@ export default scenario(
   },
   async ({ cluster, demands }) => {
     await demands.agree("set a");
-    const leader = await demands.leader();
-    const [mate, lagging] = cluster.dice.shuffle(cluster.except(leader));
-    cluster.disconnect(lagging);
-    const index = await demands.agree("set b");
+    for (const back of ["follower", "leader"]) {
+      const leader = await demands.leader();
+      const [mate, lagging] = cluster.dice.shuffle(cluster.except(leader));
+      cluster.disconnect(lagging);
+      const index = await demands.agree("set b");
 
-    for (const id of [leader, mate]) cluster.crash(id);
-    cluster.reconnect(lagging);
-    await cluster.restart(cluster.dice.pick([leader, mate]));
-    await demands.agree("set c");
-    await demands.applied(index);
+      for (const id of [leader, mate]) cluster.crash(id);
+      // Their last messages must not reach the third server.
+      await cluster.sleep(ARRIVAL_MS);
+      cluster.reconnect(lagging);
+      await cluster.restart(back === "leader" ? leader : mate);
+      await demands.agree("set c");
+      await demands.applied(index);
 
-    await cluster.restart(leader, mate);
-    await demands.agree("set d");
+      await cluster.restart(leader, mate);
+      await demands.agree("set d");
+    }
   },
 );

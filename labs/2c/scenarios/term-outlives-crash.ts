@@ -1,9 +1,10 @@
-import { reliable, scenario } from "raftlab/kit";
+import { everyoneRestarts, reliable, scenario } from "raftlab/kit";
+import { crashesInLeadersTerm, crashesAfterACandidate } from "../../shared/goals/crashes";
 
-/** Time for every server to send a message in the new term: several slow heartbeats. */
-const SPOKEN_MS = 2_000;
+/** Time for every server to send a message in the new term: a slow heartbeat, with some slack. */
+const SPOKEN_MS = 300;
 
-/** Time for a losing candidate to request votes again, and for one request and its reply to arrive. */
+/** Time for a losing candidate to request votes, and for one request and its reply to arrive. */
 const ASKED_WITHIN_MS = 2_000;
 const ANSWERED_MS = 4;
 
@@ -16,7 +17,7 @@ export default scenario(
   "a term survives a crash",
   {
     points: 4,
-    goals: ["recovery"],
+    goals: ["recovery", crashesInLeadersTerm, crashesAfterACandidate],
     servers: 5,
     network: reliable,
     promises: ["disconnect", "hold", "crash", "restart"],
@@ -27,8 +28,11 @@ export default scenario(
     const away = cluster.dice.pick(cluster.except(former));
     cluster.crash(away);
     cluster.disconnect(former);
-    await demands.leader();
+    const { term } = cluster.server(await demands.leader());
+    // Let the requests for votes get lost first.
+    await cluster.sleep(ANSWERED_MS);
     await cluster.restart(away);
+    await cluster.reach("the restarted server learns the term", () => cluster.server(away).term >= term, SPOKEN_MS);
     cluster.reconnect(former);
     await demands.calm(SPOKEN_MS);
     for (const id of [former, away]) cluster.crash(id);
@@ -38,7 +42,6 @@ export default scenario(
     const [behind, voter] = cluster.dice.shuffle(cluster.except(await demands.leader()));
     cluster.disconnect(behind);
     await demands.agree("set c");
-    await cluster.sleep(SPOKEN_MS);
     // The candidate can exchange messages only with the voter.
     const others = cluster.except(behind, voter);
     const unheard = [cluster.hold({ from: behind, to: others }), cluster.hold({ from: others, to: behind })];
@@ -50,5 +53,6 @@ export default scenario(
     for (const held of unheard) cluster.release(held);
     await cluster.restart(voter);
     await demands.agree("set d");
+    await everyoneRestarts({ cluster, demands });
   },
 );

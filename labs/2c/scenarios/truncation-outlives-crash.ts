@@ -1,7 +1,12 @@
 import { reliable, scenario, type ScenarioContext } from "raftlab/kit";
+import { replacementHasSoleHolder, restartsWithOldTail } from "../../shared/goals/crashes";
+import { ANNOUNCED_WITHIN_MS } from "../../shared/messages";
 
 /** Time from `start` to commit on healthy links: two slow heartbeats, with some slack. */
 const COMMIT_WITHIN_MS = 2_000;
+
+/** The length of the old tail. */
+const TAIL = 3;
 
 /** More entries than fit in one message, in most programs that limit the size of a batch. */
 const MANY = 140;
@@ -14,46 +19,51 @@ export default scenario(
   "a replaced log tail stays replaced",
   {
     points: 6,
-    goals: ["recovery"],
+    goals: ["recovery", replacementHasSoleHolder, restartsWithOldTail],
     servers: 3,
     network: reliable,
     promises: ["disconnect", "crash", "restart"],
   },
   async (stage) => {
-    const { cluster, demands } = stage;
-    await demands.agree("set a");
-    const former = await demands.leader();
-    const [one, other] = cluster.except(former);
-    cluster.disconnect(former);
-    for (let i = 0; i < 3; i++) await demands.tryAt(former, cluster.command("set b"));
-
-    // The former leader rejoins as the only reachable follower, and its tail is replaced.
-    const leader = await demands.leader();
-    const lagging = leader === one ? other : one;
-    cluster.disconnect(lagging);
-    cluster.reconnect(former);
-    let last = 0;
-    for (let i = cluster.dice.pick([1, 1, 2, 3]); i > 0; i--) {
-      last = (await demands.tryAt(leader, cluster.command("set c")))?.index ?? last;
-    }
-    await cluster.reach(
-      "the replacement entries are committed",
-      () => cluster.server(leader).applied >= last,
-      COMMIT_WITHIN_MS,
-    );
-    // Crash either immediately, or after the follower has learned of the commit.
-    await cluster.sleep(cluster.dice.pick([0, 300]));
-    cluster.crash(former);
-
-    cluster.disconnect(leader);
-    await cluster.restart(former);
-    cluster.reconnect(lagging);
-    await demands.agree("set d");
-    cluster.heal();
-    await demands.agree("set e");
+    await stage.demands.agree("set a");
+    // The log gets shorter, and the follower crashes at once. Then it keeps its length, and the follower learns of the commit.
+    await replaceTail(stage, 1, 0);
+    await replaceTail(stage, TAIL, ANNOUNCED_WITHIN_MS);
     await afterALongTerm(stage);
   },
 );
+
+/** Replaces a former leader's tail with `count` entries. That server crashes `crashAfterMs` after they are committed. */
+async function replaceTail({ cluster, demands }: ScenarioContext, count: number, crashAfterMs: number): Promise<void> {
+  const former = await demands.leader();
+  const [one, other] = cluster.except(former);
+  cluster.disconnect(former);
+  for (let i = 0; i < TAIL; i++) await demands.tryAt(former, cluster.command("set b"));
+
+  // The former leader rejoins as the only reachable follower, and its tail is replaced.
+  const leader = await demands.leader();
+  const lagging = leader === one ? other : one;
+  cluster.disconnect(lagging);
+  cluster.reconnect(former);
+  let last = 0;
+  for (let i = count; i > 0; i--) {
+    last = (await demands.tryAt(leader, cluster.command("set c")))?.index ?? last;
+  }
+  await cluster.reach(
+    "the replacement entries are committed",
+    () => cluster.server(leader).applied >= last,
+    COMMIT_WITHIN_MS,
+  );
+  await cluster.sleep(crashAfterMs);
+  cluster.crash(former);
+
+  cluster.disconnect(leader);
+  await cluster.restart(former);
+  cluster.reconnect(lagging);
+  await demands.agree("set d");
+  cluster.heal();
+  await demands.agree("set e");
+}
 
 /**
  * A former leader has an old tail after many committed entries from the same term. It restarts, and so forgets what is committed.

@@ -14,11 +14,11 @@ export default scenario(
   },
   async (stage) => {
     const { cluster, demands } = stage;
-    for (let round = 0; round < 3; round++) {
+    for (const role of ["follower", "leader"]) {
       const command = cluster.command("set a");
       const index = await demands.agree("set a", { command });
       const leader = await demands.leader();
-      const victim = cluster.dice.pick(cluster.servers);
+      const victim = role === "leader" ? leader : cluster.except(leader)[0];
       cluster.crash(victim);
       if (victim !== leader) {
         const lonely = cluster.command("set b");

@@ -1,14 +1,15 @@
 import {
   afterSave,
   betweenSaves,
-  ELECTION_GRACE_MS,
   everyoneRestarts,
   firstOf,
   reliable,
+  SAVED_MS,
   scenario,
   type ScenarioContext,
 } from "raftlab/kit";
 import { shareTail } from "../../shared/shared-tail";
+import { restartsWithOldTail, followerCrashesWhileSaving } from "../../shared/goals/crashes";
 
 /** Time for a new entry to reach a follower and be saved: two slow heartbeats, with some slack. */
 const SAVED_WITHIN_MS = 700;
@@ -21,7 +22,7 @@ export default scenario(
   "a leader restarts with an uncommitted tail",
   {
     points: 3,
-    goals: ["recovery"],
+    goals: ["recovery", restartsWithOldTail, followerCrashesWhileSaving],
     servers: 5,
     network: reliable,
     promises: ["disconnect", "partition", "crash", "crash within", "restart"],
@@ -36,7 +37,7 @@ export default scenario(
     await cluster.sleep(cluster.dice.int(0, 200));
     cluster.crash(leader);
     await cluster.restart(leader);
-    await demands.notApplied(tail, ELECTION_GRACE_MS);
+    await demands.notApplied(tail, SAVED_WITHIN_MS);
     for (let i = cluster.dice.int(1, 4); i > 0; i--) await demands.agree("set c");
     cluster.reconnect(leader);
     await demands.agree("set d");
@@ -59,6 +60,7 @@ async function halfReplaced(stage: ScenarioContext): Promise<void> {
     () => cluster.server(companion).term === cluster.server(leader).term,
     SAVED_WITHIN_MS,
   );
+  await cluster.sleep(SAVED_MS);
   cluster.crashWithin(companion, firstOf(betweenSaves, afterSave));
   await demands.tryAt(leader, cluster.command("set e"));
   await cluster.reach(

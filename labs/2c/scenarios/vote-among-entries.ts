@@ -1,10 +1,11 @@
-import { everyoneRestarts, reliable, scenario } from "raftlab/kit";
+import { everyoneRestarts, reliable, SAVED_MS, scenario } from "raftlab/kit";
 import { Duel } from "../../shared/duel";
+import { voteAfterEntries } from "../../shared/goals/second-vote";
 
 /** Time from `start` until two servers commit: a slow heartbeat, with some slack. */
 const COMMIT_WITHIN_MS = 1_000;
 
-/** The maximum gap between the entries and the vote request, and between the vote and the crash: one write to a slow disk. */
+/** The maximum random gap between the entries and the vote request, and between the vote and the crash: one write to a slow disk. */
 const APART_MS = 8;
 
 /**
@@ -16,7 +17,7 @@ export default scenario(
   "a vote right after entries",
   {
     points: 5,
-    goals: ["recovery"],
+    goals: ["recovery", voteAfterEntries],
     servers: 3,
     network: reliable,
     promises: ["disconnect", "hold", "pause", "crash", "restart", "lose"],
@@ -24,8 +25,12 @@ export default scenario(
   async (stage) => {
     const { cluster, demands } = stage;
     const { dice } = cluster;
-    for (let round = 0; round < 3; round++) {
-      await demands.agree("set a");
+    await demands.agree("set a");
+    for (const [voteAfterMs, crashAfterMs] of [
+      [0, 0],
+      [0, SAVED_MS],
+      [dice.int(1, APART_MS), dice.int(1, APART_MS)],
+    ]) {
       const leader = await demands.leader();
       const voter = dice.pick(cluster.except(leader));
       const entries = cluster.hold({ from: leader, to: voter, part: "request" });
@@ -36,14 +41,12 @@ export default scenario(
         COMMIT_WITHIN_MS,
       );
       entries.close();
-      cluster.crash(leader);
-      await cluster.restart(leader);
 
       const duel = await Duel.begin(cluster, voter);
       cluster.release(entries);
-      await cluster.sleep(dice.int(0, APART_MS));
+      await cluster.sleep(voteAfterMs);
       await duel.ask(duel.first, voter);
-      await cluster.sleep(dice.int(0, APART_MS));
+      await cluster.sleep(crashAfterMs);
       if (await duel.win()) {
         cluster.crash(voter);
         await cluster.restart(voter);

@@ -1,5 +1,7 @@
-import { afterAnswer, betweenWordAndSave, firstOf, reliable, scenario } from "raftlab/kit";
+import { hasReached, reliable, scenario, type ScenarioContext } from "raftlab/kit";
 import { Duel } from "../../shared/duel";
+import { voteInNewTerm, voteInKnownTerm } from "../../shared/goals/second-vote";
+import { afterItsReply } from "../../shared/saved-by-two";
 
 /**
  * A server votes, its candidate wins, and the server crashes. After it restarts, another candidate from the same term asks for
@@ -10,28 +12,35 @@ export default scenario(
   "one vote per term, even after a crash",
   {
     points: 8,
-    goals: ["recovery"],
+    goals: ["recovery", voteInNewTerm, voteInKnownTerm],
     servers: 3,
     network: reliable,
     promises: ["disconnect", "hold", "echo", "duplicate", "pause", "crash", "crash within", "restart", "lose"],
   },
-  async ({ cluster, demands }) => {
-    // The voter either learns the new term from the vote request, or has saved that term earlier.
-    for (const [round, begin] of [Duel.begin, Duel.begin, Duel.beginWithLeader].entries()) {
-      await demands.agree("set a");
-      const duel = await begin(cluster, await demands.leader());
-      const { first, voter } = duel;
-      // The voter crashes either right after it replies, or after its candidate has become leader.
-      const atOnce = cluster.dice.chance(500_000);
-      if (atOnce) cluster.crashWithin(voter, firstOf(betweenWordAndSave, afterAnswer));
-      await (round === 1 ? duel.askTwice(first, voter) : duel.ask(first, voter));
-      if (await duel.win()) {
-        cluster.crash(voter);
-        await cluster.restart(voter);
-        await duel.tryAgain(voter);
-      }
-      await duel.end();
-      await demands.agree("set b");
+  async (stage) => {
+    const { cluster, demands } = stage;
+    await demands.agree("set a");
+    // S0 is once the winner and once the loser, because a program may treat that id differently.
+    const [voter, other] = cluster.dice.shuffle(cluster.except(0));
+    await play(stage, await Duel.begin(cluster, voter, other), "ask");
+    await play(stage, await Duel.begin(cluster, voter, 0), "askTwice");
+    for (const then of ["stays up", "restarts"] as const) {
+      await play(stage, await Duel.beginWithLeader(cluster, await demands.leader(), then), "ask");
+      if (hasReached(cluster, voteInKnownTerm)) break;
     }
   },
 );
+
+/** The voter crashes right after its reply, or at the latest when its candidate has won. */
+async function play({ cluster, demands }: ScenarioContext, duel: Duel, asks: "ask" | "askTwice"): Promise<void> {
+  const { first, voter } = duel;
+  cluster.crashWithin(voter, afterItsReply);
+  await duel[asks](first, voter);
+  if (await duel.win()) {
+    cluster.crash(voter);
+    await cluster.restart(voter);
+    await duel.tryAgain(voter);
+  }
+  await duel.end();
+  await demands.agree("set b");
+}

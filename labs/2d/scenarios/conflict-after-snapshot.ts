@@ -1,5 +1,6 @@
 import { elect, reliable, scenario } from "raftlab/kit";
-import { burst, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, twoSnapshots } from "../../shared/compaction";
+import { SNAPSHOT_EVERY, twoSnapshots, upToASnapshot } from "../../shared/compaction";
+import { conflictFollowsSnapshot } from "../../shared/goals/compacted-logs";
 
 /**
  * A former leader has its own snapshot, followed directly by entries that no other server has. The others have committed
@@ -10,7 +11,7 @@ export default scenario(
   "conflicting entries right after a snapshot",
   {
     points: 5,
-    goals: ["compaction"],
+    goals: ["compaction", conflictFollowsSnapshot],
     servers: 3,
     network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,
@@ -18,9 +19,8 @@ export default scenario(
   },
   async (stage) => {
     const { cluster, demands } = stage;
-    await burst(stage, SNAPSHOT_EVERY - 1);
-    await cluster.sleep(SNAPSHOT_TAKEN_MS);
-    for (let round = 0; round < 2; round++) {
+    for (const isLeaderNew of [true, false]) {
+      await upToASnapshot(stage);
       const former = await demands.leader();
       cluster.disconnect(former);
       // These entries are too few to trigger a snapshot, so the former leader will be sent entries rather than a snapshot.
@@ -29,13 +29,12 @@ export default scenario(
       for (let i = 0; i < own; i++) await demands.tryAt(former, cluster.command("set a"));
       for (let i = 0; i < count; i++) await demands.agree("set b");
       // A new leader starts probing at the end of its log, where the former leader has an entry from a different term.
-      const next = cluster.dice.pick(cluster.except(former));
-      if (cluster.dice.chance(500_000)) await elect(cluster, next);
+      if (isLeaderNew) await elect(cluster, cluster.except(former, await demands.leader())[0]);
       cluster.reconnect(former);
       await demands.agree("set c");
       await elect(cluster, former);
       await demands.agree("set d");
-      await twoSnapshots(stage);
     }
+    await twoSnapshots(stage);
   },
 );

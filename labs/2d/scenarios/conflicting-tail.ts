@@ -1,6 +1,7 @@
 import { elect, reliable, scenario, type NodeId, type ScenarioContext } from "raftlab/kit";
-import { burst, fill, smallAtRest, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, twoSnapshots } from "../../shared/compaction";
+import { burst, smallAtRest, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, upToASnapshot } from "../../shared/compaction";
 import { shareTail } from "../../shared/shared-tail";
+import { snapshotIsPassedOn, snapshotEndsInOldTail } from "../../shared/goals/compacted-logs";
 
 /**
  * A former leader has uncommitted entries at indices that the others have committed and compacted. When it installs their
@@ -10,52 +11,64 @@ export default scenario(
   "a snapshot replaces conflicting entries",
   {
     points: 5,
-    goals: ["compaction"],
+    goals: ["compaction", snapshotIsPassedOn, snapshotEndsInOldTail],
     servers: 5,
     network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,
     promises: ["disconnect", "partition", "pause", "crash", "restart", "snapshot"],
   },
   async (stage) => {
-    const { cluster, demands } = stage;
+    const { cluster } = stage;
     await passedOn(stage);
-    const before = (await demands.agree("set a")) % SNAPSHOT_EVERY;
-    const former = await demands.leader();
-    const laggard = cluster.dice.pick(cluster.except(former));
-    cluster.disconnect(former);
-    // Crash the lagging server instead of disconnecting it, so that it returns in its old term and won't depose the leader.
-    cluster.crash(laggard);
-    // The former leader's uncommitted entries end at the index of the others' next snapshot, or after it.
-    const tail = cluster.dice.pick([SNAPSHOT_EVERY - 1, SNAPSHOT_EVERY + 5]);
-    for (let i = 0; i < tail; i++) await demands.tryAt(former, cluster.command("set b"));
-    // In half of the runs, the others have no entries after the snapshot.
-    const more = cluster.dice.chance(500_000) ? 0 : cluster.dice.int(1, 6);
-    await burst(stage, SNAPSHOT_EVERY - before - 1 + more);
-    await cluster.sleep(SNAPSHOT_TAKEN_MS);
-    cluster.reconnect(former);
-    const index = await demands.agree("set c");
-
-    if (cluster.dice.chance(500_000)) {
-      cluster.crash(former);
-      await cluster.restart(former);
-    }
-    // The former leader must now send the lagging server either the snapshot or entries that follow it.
-    await elect(cluster, former);
-    await cluster.restart(laggard);
-    await demands.agree("set d");
-    cluster.disconnect(await demands.leader());
-    await demands.agree("set e");
-    cluster.heal();
-    await demands.applied(index);
+    const restartsFirst = cluster.dice.chance(500_000);
+    await overOldTail(stage, { beyond: 6, more: 0, restarts: restartsFirst });
+    await overOldTail(stage, { beyond: 0, more: cluster.dice.int(1, 3), restarts: !restartsFirst });
     await replacedUpToSnapshot(stage);
-    await twoSnapshots(stage);
+    await upToASnapshot(stage);
     await smallAtRest(stage);
   },
 );
 
+interface Round {
+  /** How far the former leader's uncommitted entries reach beyond the others' next snapshot. */
+  beyond: number;
+  /** How many entries the others have after that snapshot. */
+  more: number;
+  /** Whether the former leader restarts after it has installed the snapshot. */
+  restarts: boolean;
+}
+
+/** A former leader installs a snapshot over its uncommitted entries, and is elected again. */
+async function overOldTail(stage: ScenarioContext, { beyond, more, restarts }: Round): Promise<void> {
+  const { cluster, demands } = stage;
+  await upToASnapshot(stage);
+  const former = await demands.leader();
+  const laggard = cluster.dice.pick(cluster.except(former));
+  cluster.disconnect(former);
+  // Crash the lagging server instead of disconnecting it, so that it returns in its old term and won't depose the leader.
+  cluster.crash(laggard);
+  for (let i = 0; i < SNAPSHOT_EVERY + beyond; i++) await demands.tryAt(former, cluster.command("set b"));
+  await burst(stage, SNAPSHOT_EVERY - 1 + more);
+  await cluster.sleep(SNAPSHOT_TAKEN_MS);
+  cluster.reconnect(former);
+  const index = await demands.agree("set c");
+
+  if (restarts) {
+    cluster.crash(former);
+    await cluster.restart(former);
+  }
+  // The former leader must now send the lagging server either the snapshot or entries that follow it.
+  await elect(cluster, former);
+  await cluster.restart(laggard);
+  await demands.agree("set d");
+  cluster.disconnect(await demands.leader());
+  await demands.agree("set e");
+  cluster.heal();
+  await demands.applied(index);
+}
+
 /**
- * Two servers miss every entry. One installs the snapshot, becomes leader, and sends the snapshot to the other. This step returns
- * after the next snapshot is taken.
+ * Two servers miss every entry. One installs the snapshot, becomes leader, and sends the snapshot to the other.
  */
 async function passedOn(stage: ScenarioContext): Promise<void> {
   const { cluster, demands } = stage;
@@ -67,8 +80,7 @@ async function passedOn(stage: ScenarioContext): Promise<void> {
   await demands.agree("set f");
   await elect(cluster, first);
   await cluster.restart(second);
-  await fill(stage, 2 * SNAPSHOT_EVERY);
-  await cluster.sleep(SNAPSHOT_TAKEN_MS);
+  await demands.agree("set a");
 }
 
 /**

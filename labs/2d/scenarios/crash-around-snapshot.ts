@@ -1,5 +1,16 @@
-import { betweenSaves, drawCrash, reliable, scenario } from "raftlab/kit";
-import { smallAtRest, SNAPSHOT_EVERY, twoSnapshots } from "../../shared/compaction";
+import {
+  afterSnapshot,
+  betweenSaves,
+  drawCrash,
+  LEADER_WITHIN_MS,
+  reliable,
+  scenario,
+  type Cluster,
+  type NodeId,
+  type ScenarioContext,
+} from "raftlab/kit";
+import { smallAtRest, SNAPSHOT_EVERY, twoSnapshots, upToASnapshot } from "../../shared/compaction";
+import { crashesWhileInstalling, crashesWhileTaking } from "../../shared/goals/compacted-logs";
 
 /**
  * Servers crash while they take or install a snapshot. After a restart, a server's saved state must match its saved snapshot
@@ -9,7 +20,7 @@ export default scenario(
   "crashes around snapshots",
   {
     points: 5,
-    goals: ["compaction"],
+    goals: ["compaction", crashesWhileInstalling, crashesWhileTaking],
     servers: 3,
     network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,
@@ -19,11 +30,11 @@ export default scenario(
     const { cluster, demands } = stage;
     const { dice } = cluster;
     await demands.agree("set a");
-    for (let round = 0; round < 4; round++) {
+    await whileSavingSnapshots(stage);
+    for (const halves of [true, false, false]) {
       const leader = await demands.leader();
       const absent = dice.pick(cluster.except(leader));
-      if (dice.chance(600_000)) cluster.disconnect(absent);
-      const halves = dice.chance(600_000);
+      if (halves || dice.chance(600_000)) cluster.disconnect(absent);
       for (const id of cluster.servers) if (halves || dice.chance(300_000)) cluster.crashWithin(id, plan(halves));
       for (let i = dice.int(SNAPSHOT_EVERY, SNAPSHOT_EVERY + 5); i > 0; i--) {
         await demands.tryAt(leader, cluster.command("set b"));
@@ -38,7 +49,7 @@ export default scenario(
       await cluster.restart(...cluster.servers);
       await demands.agree("set c");
     }
-    await twoSnapshots(stage);
+    await upToASnapshot(stage, SNAPSHOT_EVERY);
     await smallAtRest(stage);
 
     function plan(halves: boolean): ReturnType<typeof drawCrash> {
@@ -46,3 +57,25 @@ export default scenario(
     }
   },
 );
+
+/** A follower crashes as it saves its leader's snapshot, and then as it saves one of its own. */
+async function whileSavingSnapshots(stage: ScenarioContext): Promise<void> {
+  const { cluster, demands } = stage;
+  const victim = cluster.dice.pick(cluster.except(await demands.leader()));
+  cluster.disconnect(victim);
+  await twoSnapshots(stage);
+  for (const cause of [() => cluster.reconnect(victim), () => cluster.snapshot(victim)]) {
+    crashAtNextSnapshot(cluster, victim);
+    await cause();
+    await cluster.reach("the server crashes as it saves a snapshot", () => !cluster.isUp(victim), LEADER_WITHIN_MS);
+    cluster.callOffCrashes();
+    await cluster.restart(victim);
+    await demands.agree("set d");
+  }
+}
+
+/** Plans a crash after the first save of the next event that saves a new snapshot. */
+function crashAtNextSnapshot(cluster: Cluster, id: NodeId): void {
+  const afterNew = afterSnapshot(cluster.server(id).disk.snapshot);
+  cluster.crashWithin(id, (effects) => afterNew(effects) && (betweenSaves(effects) ?? afterNew(effects)));
+}

@@ -1,6 +1,7 @@
 import { reliable, scenario } from "raftlab/kit";
 import { SNAPSHOT_EVERY } from "../../shared/compaction";
 import { lateSnapshot, snapshotBehindEntries } from "../../shared/late-snapshot";
+import { snapshotOfStoredEntries } from "../../shared/goals/snapshots-in-flight";
 
 /**
  * A snapshot arrives after its receiver has acknowledged the entries that follow it. The receiver must keep those entries,
@@ -10,7 +11,7 @@ export default scenario(
   "entries after a late snapshot are kept",
   {
     points: 5,
-    goals: ["compaction"],
+    goals: ["compaction", snapshotOfStoredEntries],
     servers: 3,
     network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,

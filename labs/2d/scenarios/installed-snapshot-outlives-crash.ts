@@ -1,7 +1,6 @@
 import {
   afterAnswer,
   answeredUnsaved,
-  betweenSaveAndWord,
   betweenSaves,
   elect,
   firstOf,
@@ -14,11 +13,14 @@ import {
   burst,
   SNAPSHOT_EVERY,
   SNAPSHOT_TAKEN_MS,
-  snapshots,
-  twoSnapshots,
+  snapshotsTo,
   untilInstalled,
+  upToASnapshot,
 } from "../../shared/compaction";
 import { replacedOnDisk, savedByTwo, withAnOldTail, type Cast } from "../../shared/saved-by-two";
+import { crashesAfterSnapshot } from "../../shared/goals/snapshots-in-flight";
+import { snapshotEndsInOldTail } from "../../shared/goals/compacted-logs";
+import { leaderIsSoleHolder } from "../../shared/goals/crashes";
 
 /** Time for a leader to commit, or to contact a server that has returned: a few slow heartbeats. */
 const HEARTBEATS_MS = 1_000;
@@ -32,7 +34,7 @@ export default scenario(
   "an installed snapshot survives a crash",
   {
     points: 6,
-    goals: ["compaction"],
+    goals: ["compaction", crashesAfterSnapshot, snapshotEndsInOldTail, leaderIsSoleHolder],
     servers: 3,
     network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,
@@ -41,7 +43,7 @@ export default scenario(
   async (stage) => {
     const { cluster, demands } = stage;
     const { dice } = cluster;
-    let last = await burst(stage, dice.int(0, 5));
+    let last = await burst(stage, dice.int(0, 2));
     const leader = await demands.leader();
     const [absent, keeper] = dice.shuffle(cluster.except(leader));
     cluster.disconnect(absent);
@@ -56,10 +58,10 @@ export default scenario(
     cluster.crash(keeper);
     await cluster.sleep(SNAPSHOT_TAKEN_MS);
 
-    const hold = cluster.hold(snapshots(stage, undefined, absent));
+    const hold = cluster.hold(snapshotsTo(stage, absent));
     cluster.reconnect(absent);
     await cluster.reach("a snapshot is held", () => hold.caught.length > 0, HEARTBEATS_MS);
-    const plan = firstOf(betweenSaves, answeredUnsaved, dice.pick([afterAnswer, betweenSaveAndWord]));
+    const plan = firstOf(betweenSaves, answeredUnsaved, afterAnswer);
     cluster.crashWithin(absent, plan);
     cluster.release(hold);
     await cluster.reach(
@@ -77,10 +79,13 @@ export default scenario(
     await demands.agree("set c");
     // The follower's next entry has the same index as an old entry that it once saved. It must save the new entry anyway.
     await savedByTwo(stage, await overALongerLog(stage), { commands: 1, comesBack: "holder" });
+    // Keep the regular snapshots out of the next step.
+    await upToASnapshot(stage);
+    await demands.agree("set c");
     await replacedOnDisk(stage, (holder) => cluster.snapshot(holder));
     await shortenedLogLeads(stage);
     await snapshotWhileSaving(stage);
-    await twoSnapshots(stage);
+    await upToASnapshot(stage, SNAPSHOT_EVERY);
   },
 );
 
@@ -105,14 +110,19 @@ async function snapshotWhileSaving({ cluster, demands }: ScenarioContext): Promi
 }
 
 /** Gives one follower (`holder`) a log that is longer than the leader's, and then has it install a snapshot over that log. */
-async function overALongerLog(stage: ScenarioContext): Promise<Cast> {
+async function overALongerLog(stage: ScenarioContext, missed = 1): Promise<Cast> {
   const { cluster } = stage;
-  const cast = await withAnOldTail(stage, SNAPSHOT_EVERY / 2);
+  const cast = await withAnOldTail(stage, missed + 4, missed);
   await cluster.snapshot(cast.leader);
   // Wait until the messages in flight have been dropped, so that `holder` gets the snapshot and not the entries.
   await cluster.sleep(SNAPSHOT_TAKEN_MS);
   cluster.reconnect(cast.holder);
-  await untilInstalled(cluster, cast.holder);
+  if (!(await untilInstalled(cluster, cast.holder)) && missed === 1) {
+    // The leader may keep some entries that its snapshot covers.
+    cluster.heal();
+    await stage.demands.agree("set c");
+    return overALongerLog(stage, SNAPSHOT_EVERY + 1);
+  }
   await cluster.sleep(SNAPSHOT_TAKEN_MS);
   return cast;
 }

@@ -1,5 +1,6 @@
 import { reliable, scenario } from "raftlab/kit";
 import { burst, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, twoSnapshots } from "../../shared/compaction";
+import { coveredEntryArrivesAgain } from "../../shared/goals/compacted-logs";
 
 /**
  * AppendEntries requests arrive late and twice, after a snapshot covers some or all of their entries. The receiver must keep both
@@ -9,7 +10,7 @@ export default scenario(
   "late AppendEntries around a snapshot",
   {
     points: 5,
-    goals: ["compaction"],
+    goals: ["compaction", coveredEntryArrivesAgain],
     servers: 3,
     network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,
@@ -17,9 +18,11 @@ export default scenario(
   },
   async (stage) => {
     const { cluster, demands } = stage;
-    await burst(stage, cluster.dice.int(SNAPSHOT_EVERY - 7, SNAPSHOT_EVERY - 3));
+    const last = await burst(stage, cluster.dice.int(SNAPSHOT_EVERY - 7, SNAPSHOT_EVERY - 3));
     const leader = await demands.leader();
-    const labels = Array.from({ length: cluster.dice.int(2, 8) }, () => cluster.command("set a"));
+    const labels = Array.from({ length: SNAPSHOT_EVERY - last + cluster.dice.int(1, 3) }, () =>
+      cluster.command("set a"),
+    );
     const sent = cluster.capture({
       from: leader,
       part: "request",

@@ -1,5 +1,13 @@
-import { reliable, scenario } from "raftlab/kit";
-import { burst, smallAtRest, SNAPSHOT_EVERY, snapshotsTo, twoSnapshots } from "../../shared/compaction";
+import { LEADER_WITHIN_MS, reliable, scenario } from "raftlab/kit";
+import { burst, smallAtRest, SNAPSHOT_EVERY, snapshotsTo, upToASnapshot } from "../../shared/compaction";
+import { snapshotOfFormerLeader } from "../../shared/goals/snapshots-in-flight";
+
+/** How the leader leaves, and what the receiver does before the snapshot arrives. */
+const ROUNDS = [
+  { leaves: "crash", receiver: "follows the next leader" },
+  { leaves: "disconnect", receiver: "waits" },
+  { leaves: "crash", receiver: "restarts" },
+] as const;
 
 /**
  * While a snapshot is in flight, the leader changes and the receiver may restart. Then the snapshot arrives, along with the one
@@ -9,7 +17,7 @@ export default scenario(
   "the leader changes while a snapshot is in flight",
   {
     points: 4,
-    goals: ["compaction"],
+    goals: ["compaction", snapshotOfFormerLeader],
     servers: 5,
     network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,
@@ -19,28 +27,36 @@ export default scenario(
     const { cluster, demands } = stage;
     const { dice } = cluster;
     await demands.agree("set a");
-    for (let round = 0; round < 3; round++) {
+    for (const { leaves, receiver } of ROUNDS) {
       const leader = await demands.leader();
       const absent = dice.pick(cluster.except(leader));
       cluster.disconnect(absent);
       await burst(stage, dice.int(SNAPSHOT_EVERY, SNAPSHOT_EVERY + 5));
       const hold = cluster.hold(snapshotsTo(stage, absent));
       cluster.reconnect(absent);
-      await cluster.reach("a snapshot is held", () => hold.caught.length > 0, 1_000);
-      if (dice.chance(500_000)) cluster.crash(leader);
-      else cluster.disconnect(leader);
-      await cluster.sleep(dice.int(0, 1_500));
-      if (dice.chance(400_000)) {
+      await cluster.reach("a snapshot is held", () => hold.caught.length > 0, LEADER_WITHIN_MS);
+      // The returning server may have caused an election.
+      const sender = cluster.claimant(cluster.except(absent)) ?? leader;
+      const { term } = cluster.server(sender);
+      cluster[leaves](sender);
+      if (receiver === "follows the next leader")
+        await cluster.reach(
+          "the receiver moves to a later term",
+          () => cluster.server(absent).term > term,
+          LEADER_WITHIN_MS,
+        );
+      await cluster.sleep(dice.int(0, 700));
+      if (receiver === "restarts") {
         cluster.crash(absent);
         await cluster.restart(absent);
       }
       cluster.release(hold, (caught) => dice.shuffle(caught));
       await demands.agree("set b");
       cluster.heal();
-      await cluster.restart(leader);
+      await cluster.restart(sender);
       await demands.agree("set c");
     }
-    await twoSnapshots(stage);
+    await upToASnapshot(stage, SNAPSHOT_EVERY);
     await smallAtRest(stage);
   },
 );

@@ -1,5 +1,6 @@
-import { committed, elect, reliable, scenario, type ScenarioContext } from "raftlab/kit";
-import { burst, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, twoSnapshots } from "../../shared/compaction";
+import { committed, elect, reliable, SAVED_MS, scenario, type ScenarioContext } from "raftlab/kit";
+import { burst, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, upToASnapshot } from "../../shared/compaction";
+import { emptyLogIsAsked, emptyLogLeads } from "../../shared/goals/compacted-logs";
 
 /** Time for several elections. */
 const CAMPAIGNS_MS = 1_500;
@@ -15,7 +16,7 @@ export default scenario(
   "a log that ends with its snapshot",
   {
     points: 4,
-    goals: ["compaction"],
+    goals: ["compaction", emptyLogIsAsked, emptyLogLeads],
     servers: 3,
     network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,
@@ -26,7 +27,7 @@ export default scenario(
 
     // One server lacks the last entry that the snapshot covers. The others have the snapshot and an empty log, and must not elect
     // that server.
-    await burst(stage, SNAPSHOT_EVERY - 2);
+    await burst(stage, SNAPSHOT_EVERY - 2 - (await demands.agree("set a")));
     const first = await demands.leader();
     const lacking = cluster.dice.pick(cluster.except(first));
     cluster.disconnect(lacking);
@@ -35,13 +36,13 @@ export default scenario(
     cluster.disconnect(first);
     cluster.reconnect(lacking);
     await elect(cluster, lacking);
-    const last = await demands.agree("set b");
+    await demands.agree("set b");
     cluster.heal();
 
     // Fill the logs exactly up to the next snapshot, which is from a later term. All servers then restart with only that
     // snapshot.
-    await burst(stage, 2 * SNAPSHOT_EVERY - last - 1);
-    await cluster.sleep(SNAPSHOT_TAKEN_MS);
+    await upToASnapshot(stage);
+    await cluster.sleep(SAVED_MS);
     for (const id of cluster.servers) cluster.crash(id);
     await cluster.restart(...cluster.servers);
     await elect(cluster, cluster.dice.pick(cluster.servers));
@@ -61,7 +62,7 @@ export default scenario(
     await demands.agree("set d");
     cluster.heal();
     await snapshotsPassALaggard(stage);
-    await twoSnapshots(stage);
+    await upToASnapshot(stage, SNAPSHOT_EVERY);
   },
 );
 

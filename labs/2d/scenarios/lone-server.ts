@@ -15,7 +15,7 @@ export default scenario(
   async (stage) => {
     const { cluster, demands } = stage;
     let last = 0;
-    for (let round = 0; round < 5; round++) {
+    for (let round = 0; round < 4; round++) {
       const next = await burst(stage, cluster.dice.int(3, 20));
       if (next <= last) demands.at(last + 1, next);
       last = next;
@@ -23,7 +23,13 @@ export default scenario(
       cluster.crash(0);
       await cluster.restart(0);
     }
+    // Two snapshots reach Raft in the wrong order, as they may after any long burst.
+    last = await burst(stage, 2);
+    await cluster.snapshot(0, last);
+    await cluster.snapshot(0, last - 1);
     await demands.agree("set a");
+    cluster.crash(0);
+    await cluster.restart(0);
     await twoSnapshots(stage);
     await smallAtRest(stage);
   },

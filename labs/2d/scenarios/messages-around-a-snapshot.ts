@@ -1,17 +1,31 @@
-import { reliable, reordering, scenario, type Message, type NodeId, type ScenarioContext } from "raftlab/kit";
+import {
+  reliable,
+  reordering,
+  scenario,
+  SETTLE_MS,
+  type Message,
+  type NodeId,
+  type ScenarioContext,
+} from "raftlab/kit";
 import {
   AFTER_A_BURST,
   burst,
-  fill,
+  fallsBehind,
+  misses,
   pieces,
   smallAtRest,
   SNAPSHOT_EVERY,
   SNAPSHOT_TAKEN_MS,
   snapshots,
-  twoSnapshots,
   untilInstalled,
+  upToASnapshot,
 } from "../../shared/compaction";
 import { lateAnswer } from "../../shared/late-snapshot";
+import {
+  answerAfterNextSnapshot,
+  crashesAfterSnapshot,
+  pieceOfAnOlderSnapshot,
+} from "../../shared/goals/snapshots-in-flight";
 
 /** Large enough to need several pieces. Programs that split snapshots usually use pieces of 1 to 4 KB. */
 const SNAPSHOT_BYTES = 12_000;
@@ -35,22 +49,31 @@ export default scenario(
   "old messages arrive along with a snapshot",
   {
     points: 10,
-    goals: ["compaction"],
+    goals: ["compaction", answerAfterNextSnapshot, crashesAfterSnapshot, pieceOfAnOlderSnapshot],
     servers: 3,
     network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,
     snapshotBytes: SNAPSHOT_BYTES,
-    promises: ["disconnect", "cut", "hold", "delay", "echo", "duplicate", "crash", "restart", "snapshot", "lose"],
+    promises: [
+      "disconnect",
+      "cut",
+      "hold",
+      "delay",
+      "echo",
+      "duplicate",
+      "pause",
+      "crash",
+      "restart",
+      "snapshot",
+      "lose",
+    ],
   },
   async (context) => {
-    const { cluster, demands } = context;
     await firstEntryAgain(context);
-    for (const trouble of cluster.dice.shuffle([
+    const whole = context.cluster.capture({ where: ({ text }) => text.length >= SNAPSHOT_BYTES });
+    await playAll(context, [
       repetitions,
-      pieceOfAnOlder,
       beginningOfAnOlder,
-      anotherSnapshot,
-      ofAnotherLeader,
       restart,
       withoutSender,
       lostAnswers,
@@ -58,21 +81,28 @@ export default scenario(
       lost("the last piece is lost", snapshots, 1),
       lateAnswer,
       restartAfter,
-    ])) {
-      await demands.agree("set a");
-      const leader = await demands.leader();
-      const absent = cluster.dice.pick(cluster.except(leader));
-      await misses(context, absent, cluster.dice.int(SNAPSHOT_EVERY, 2 * SNAPSHOT_EVERY));
-      await trouble(context, leader, absent);
-      await demands.agree("set b");
-    }
+    ]);
+    whole.close();
+    if (whole.seen.length === 0) await playAll(context, [pieceTwice, pieceOfAnOlder, anotherSnapshot, ofAnotherLeader]);
     await entriesBetweenPieces(context);
     await entryAfterTheLastPiece(context);
     await entriesInstead(context);
-    await twoSnapshots(context);
+    await upToASnapshot(context);
     await smallAtRest(context);
   },
 );
+
+/** For each trouble, makes a follower need a snapshot. */
+async function playAll(stage: ScenarioContext, troubles: readonly Trouble[]): Promise<void> {
+  const { cluster, demands } = stage;
+  for (const trouble of cluster.dice.shuffle(troubles)) {
+    const leader = await demands.leader();
+    const absent = cluster.dice.pick(cluster.except(leader));
+    await fallsBehind(stage, absent);
+    await trouble(stage, leader, absent);
+    await demands.agree("set b");
+  }
+}
 
 /** Redelivers the very first entry after every server has compacted it out of its log. */
 async function firstEntryAgain(stage: ScenarioContext): Promise<void> {
@@ -90,14 +120,17 @@ const repetitions: Trouble = async (stage, leader, absent) => {
   cluster.become({ ...reordering, longPpm: 300_000, longUs: 20_000 });
   const sent = cluster.capture({ from: leader, to: absent, part: "request" });
   cluster.reconnect(absent);
-  await cluster.reach(
-    "several requests go to the returning server",
-    () => sent.seen.length > cluster.dice.int(1, 3),
-    FOR_MS,
-  );
+  const count = cluster.dice.int(2, 4);
+  await cluster.reach("several requests go to the returning server", () => sent.seen.length >= count, SETTLE_MS);
   const again = cluster.deliverAgain([...sent.seen], { everyMs: EVERY_MS, forMs: FOR_MS });
   await Promise.all([again, burst(stage, SNAPSHOT_EVERY)]);
   cluster.become(reliable);
+};
+
+/** The second piece arrives twice. */
+const pieceTwice: Trouble = async (stage, leader, absent) => {
+  const piece = await secondPiece(stage, leader, absent);
+  if (piece !== undefined) await stage.cluster.deliverAgain([piece], { thenWaitMs: EVERY_MS });
 };
 
 /** The receiver is disconnected during the transfer. When it returns, there is a newer snapshot. */
@@ -134,7 +167,7 @@ const beginningOfAnOlder: Trouble = async (stage, leader, absent) => {
   const { cluster } = stage;
   const delayed = cluster.hold(pieces(stage, leader, absent));
   cluster.reconnect(absent);
-  await cluster.reach("a first piece is held", () => delayed.caught.length > 0, FOR_MS);
+  await cluster.reach("a first piece is held", () => delayed.caught.length > 0, SETTLE_MS);
   const older = delayed.caught.slice(0, 1);
   delayed.drop();
   await misses(stage, absent, SNAPSHOT_EVERY);
@@ -184,10 +217,12 @@ const lostAnswers: Trouble = async ({ cluster, demands }, leader, absent) => {
 function lost(mark: string, which: typeof pieces, tries: number): Trouble {
   return async (stage, leader, absent) => {
     const { cluster } = stage;
-    const hold = cluster.hold(which(stage, leader, absent));
     cluster.reconnect(absent);
-    await cluster.reach(mark, () => hold.caught.length >= tries, SILENT_MS[1]);
-    hold.drop();
+    for (let i = 0; i < tries; i++) {
+      const hold = cluster.hold(which(stage, leader, absent));
+      await cluster.reach(mark, () => hold.caught.length > 0, SETTLE_MS);
+      hold.drop();
+    }
   };
 }
 
@@ -241,26 +276,10 @@ async function snapshotAheadOfEntries(
   return { absent, missed: entries.seen, covered };
 }
 
-/**
- * Disconnects a server, and commits `count` + 1 commands. Then fails all pending requests to that server. Otherwise a leader that
- * sends one request at a time would wait seconds for a timeout, and the test's next fault would miss the snapshot transfer.
- * @returns the index of the last command
- */
-async function misses(stage: ScenarioContext, absent: NodeId, count: number): Promise<number> {
-  const { cluster } = stage;
-  const calls = cluster.hold({ to: absent, part: "request" });
-  cluster.disconnect(absent);
-  const last = await burst(stage, count);
-  await cluster.sleep(SNAPSHOT_TAKEN_MS);
-  calls.drop();
-  return last;
-}
-
 /** Waits until all servers have just taken a snapshot, so that the next one is as far off as possible. Then picks a follower. */
 async function afterASnapshot(stage: ScenarioContext): Promise<{ leader: NodeId; absent: NodeId }> {
   const { cluster, demands } = stage;
-  await fill(stage, SNAPSHOT_EVERY * Math.ceil((await demands.agree("set a")) / SNAPSHOT_EVERY));
-  await cluster.sleep(SNAPSHOT_TAKEN_MS);
+  await upToASnapshot(stage);
   const leader = await demands.leader();
   return { leader, absent: cluster.dice.pick(cluster.except(leader)) };
 }
@@ -270,7 +289,9 @@ async function secondPiece(stage: ScenarioContext, leader: NodeId, absent: NodeI
   const { cluster } = stage;
   const sent = cluster.capture(pieces(stage, leader, absent));
   cluster.reconnect(absent);
-  await cluster.reach("a second piece is sent", () => sent.seen.length > 1, FOR_MS);
+  const { applied } = cluster.server(leader);
+  const isOver = (): boolean => sent.seen.length > 1 || cluster.server(absent).applied >= applied;
+  await cluster.reach("a second piece is sent, or the server catches up", isOver, SETTLE_MS);
   sent.close();
   return sent.seen.at(1);
 }

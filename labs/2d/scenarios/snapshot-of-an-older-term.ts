@@ -1,5 +1,6 @@
-import { elect, reliable, scenario } from "raftlab/kit";
+import { ARRIVAL_MS, elect, reliable, scenario } from "raftlab/kit";
 import { fill, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, twoSnapshots } from "../../shared/compaction";
+import { snapshotEndsInOlderTerm } from "../../shared/goals/compacted-logs";
 
 /** Time from `start` until the last server commits, on healthy links: a few slow heartbeats. */
 const COMMIT_WITHIN_MS = 1_500;
@@ -12,7 +13,7 @@ export default scenario(
   "a snapshot that ends in an older term",
   {
     points: 3,
-    goals: ["compaction"],
+    goals: ["compaction", snapshotEndsInOlderTerm],
     servers: 3,
     network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,
@@ -25,6 +26,7 @@ export default scenario(
     const [next, ending] = cluster.dice.shuffle(cluster.except(former));
 
     // All servers get the entry that triggers a snapshot, but `next` doesn't learn that it is committed.
+    cluster.pause(ending);
     const index = (await demands.tryAt(former, cluster.command("set a")))?.index ?? 0;
     await cluster.reach(
       "the leader commits the entry",
@@ -32,6 +34,8 @@ export default scenario(
       COMMIT_WITHIN_MS,
     );
     cluster.disconnect(next);
+    await cluster.sleep(ARRIVAL_MS);
+    cluster.resume(ending);
     await cluster.reach(
       "a follower applies the entry",
       () => cluster.server(ending).applied >= index,

@@ -1,6 +1,7 @@
 import { reliable, scenario } from "raftlab/kit";
 import { SNAPSHOT_EVERY } from "../../shared/compaction";
 import { lateSnapshot, overtakenSnapshot } from "../../shared/late-snapshot";
+import { snapshotOfAppliedEntries } from "../../shared/goals/snapshots-in-flight";
 
 /**
  * A snapshot arrives when its receiver has just applied everything that it covers, and has acknowledged later entries. The
@@ -10,7 +11,7 @@ export default scenario(
   "a snapshot of entries that are already applied",
   {
     points: 4,
-    goals: ["compaction"],
+    goals: ["compaction", snapshotOfAppliedEntries],
     servers: 3,
     network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,

@@ -1,7 +1,12 @@
 import { elect, reliable, scenario } from "raftlab/kit";
-import { burst, pieces, smallAtRest, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, twoSnapshots } from "../../shared/compaction";
+import { burst, fallsBehind, pieces, smallAtRest, SNAPSHOT_EVERY, upToASnapshot } from "../../shared/compaction";
 import { lateAnswer } from "../../shared/late-snapshot";
-import { USUAL_HEARTBEAT_MS } from "../../shared/messages";
+import { ANNOUNCED_WITHIN_MS } from "../../shared/messages";
+import {
+  answerAfterNextSnapshot,
+  outdatedSnapshot,
+  snapshotOfFormerLeader,
+} from "../../shared/goals/snapshots-in-flight";
 
 /** How often old snapshots are redelivered, and for how long. */
 const EVERY_MS = 30;
@@ -15,11 +20,11 @@ export default scenario(
   "a stale snapshot arrives late, several times",
   {
     points: 5,
-    goals: ["compaction"],
+    goals: ["compaction", answerAfterNextSnapshot, outdatedSnapshot, snapshotOfFormerLeader],
     servers: 3,
     network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,
-    promises: ["disconnect", "cut", "hold", "echo", "duplicate", "pause", "snapshot"],
+    promises: ["disconnect", "cut", "hold", "echo", "duplicate", "pause", "snapshot", "lose"],
   },
   async (stage) => {
     const { cluster, demands } = stage;
@@ -27,15 +32,13 @@ export default scenario(
     const leader = await demands.leader();
     const [absent] = cluster.dice.shuffle(cluster.except(leader));
     const sent = cluster.capture(pieces(stage, leader, absent));
-    cluster.disconnect(absent);
-    await burst(stage, cluster.dice.int(SNAPSHOT_EVERY, 2 * SNAPSHOT_EVERY));
-    await cluster.sleep(SNAPSHOT_TAKEN_MS);
-    await lateAnswer(stage, leader, absent, USUAL_HEARTBEAT_MS);
+    await fallsBehind(stage, absent);
+    await lateAnswer(stage, leader, absent, ANNOUNCED_WITHIN_MS);
     await demands.agree("set b");
 
-    const again = (): Promise<void> => cluster.deliverAgain(sent.seen, { everyMs: EVERY_MS, forMs: FOR_MS });
-    await Promise.all([again(), burst(stage, SNAPSHOT_EVERY)]);
-    await again();
+    const again = (forMs = FOR_MS): Promise<void> => cluster.deliverAgain(sent.seen, { everyMs: EVERY_MS, forMs });
+    await Promise.all([again(ANNOUNCED_WITHIN_MS), burst(stage, SNAPSHOT_EVERY)]);
+    await again(ANNOUNCED_WITHIN_MS);
     cluster.disconnect(leader);
     await elect(cluster, absent);
     await demands.leader();
@@ -50,7 +53,7 @@ export default scenario(
     await Promise.all([again(), demands.agree("set e")]);
     cluster.heal();
     await demands.agree("set f");
-    await twoSnapshots(stage);
+    await upToASnapshot(stage);
     await smallAtRest(stage);
   },
 );

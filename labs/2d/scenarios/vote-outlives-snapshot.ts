@@ -1,9 +1,10 @@
-import { reliable, SAVED_MS, scenario } from "raftlab/kit";
-import { SNAPSHOT_EVERY, twoSnapshots } from "../../shared/compaction";
+import { everyoneRestarts, reliable, SAVED_MS, scenario } from "raftlab/kit";
+import { SNAPSHOT_EVERY, upToASnapshot } from "../../shared/compaction";
 import { Duel } from "../../shared/duel";
+import { voteBeforeOwnSnapshot, voteBeforeInstalledSnapshot } from "../../shared/goals/second-vote";
 
 /** Time for the new leader to bring its voter up to date: a few heartbeats. */
-const ANNOUNCED_WITHIN_MS = 500;
+const ANNOUNCED_WITHIN_MS = 1_000;
 
 /**
  * A server votes, and then either takes a snapshot and crashes, or installs its leader's snapshot. Then another candidate from
@@ -13,7 +14,7 @@ export default scenario(
   "one vote per term, with a snapshot in between",
   {
     points: 4,
-    goals: ["recovery"],
+    goals: ["recovery", voteBeforeOwnSnapshot, voteBeforeInstalledSnapshot],
     servers: 3,
     network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,
@@ -26,13 +27,9 @@ export default scenario(
       const leader = await demands.leader();
       const voter = whose === "its own" ? leader : cluster.dice.pick(cluster.except(leader));
       if (voter !== leader) {
-        cluster.disconnect(voter);
-        await twoSnapshots(stage);
-        // Restart the leader, so that both other servers can become candidates.
-        cluster.crash(leader);
-        await cluster.restart(leader);
+        cluster.crash(voter);
+        await upToASnapshot(stage, SNAPSHOT_EVERY);
       }
-      cluster.reconnect(voter);
       const duel = await Duel.begin(cluster, voter);
       const { first, second } = duel;
       await duel.ask(first, voter);
@@ -42,7 +39,7 @@ export default scenario(
         cluster.reconnect(first);
         await cluster.reach(
           "the winner brings the voter up to date",
-          () => cluster.server(voter).applied > restored,
+          () => cluster.server(voter)[voter === leader ? "applied" : "restored"] > restored,
           ANNOUNCED_WITHIN_MS,
         );
         cluster.disconnect(first);
@@ -57,5 +54,6 @@ export default scenario(
       await duel.end();
       await demands.agree("set b");
     }
+    await everyoneRestarts(stage);
   },
 );

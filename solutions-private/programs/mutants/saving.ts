@@ -130,6 +130,42 @@ const unsaved: readonly Mutant[] = [
     ],
   },
   {
+    name: "prevote-vote-saved-only-with-term",
+    lab: "2c",
+    sin: "A server that uses pre-votes saves its vote only if the same request raised its term.",
+    rule: "saved-before-answered",
+    source: "Raft Figure 2 (State: updated on stable storage before responding to RPCs)",
+    changes: [
+      ...preVote,
+      {
+        find: `if (args.term > this.currentTerm) this.becomeFollower(args.term);\n    const free`,
+        replace: `const isNewTerm = args.term > this.currentTerm;\n    if (args.term > this.currentTerm) this.becomeFollower(args.term);\n    const free`,
+      },
+      {
+        find: `this.votedFor = args.candidateId;\n      this.persist();`,
+        replace: `this.votedFor = args.candidateId;\n      if (isNewTerm) this.persist();`,
+      },
+    ],
+  },
+  {
+    name: "one-way-vote-saved-only-with-term",
+    lab: "2c",
+    sin: "A server that sends its vote as a request saves it only if the candidate raised its term.",
+    rule: "saved-before-answered",
+    source: "Raft Figure 2 (State: updated on stable storage before responding to RPCs)",
+    folder: "variants/message-ids",
+    changes: [
+      {
+        find: `this.observeTerm(request.term);\n    if (request.term < this.currentTerm || !this.isUp`,
+        replace: `const isNewTerm = request.term > this.currentTerm;\n    this.observeTerm(request.term);\n    if (request.term < this.currentTerm || !this.isUp`,
+      },
+      {
+        find: `this.votedFor = request.candidateId;\n    this.persist();`,
+        replace: `this.votedFor = request.candidateId;\n    if (isNewTerm) this.persist();`,
+      },
+    ],
+  },
+  {
     name: "vote-answered-before-it-is-saved",
     lab: "2c",
     sin: "A server sends its vote first, and saves it a moment later.",
