@@ -1,4 +1,4 @@
-import { elect, reliable, scenario } from "raftlab/kit";
+import { elect, everyoneRestarts, reliable, scenario } from "raftlab/kit";
 import { requestOfAFormerLife } from "../../shared/goals/crashes";
 import { USUAL_HEARTBEAT_MS } from "../../shared/messages";
 
@@ -38,9 +38,6 @@ export default scenario(
     await elect(cluster, leader);
     cluster.release(replies);
     await cluster.sleep(5);
-    await demands.agree("set d");
-    cluster.crash(leader);
-    await cluster.restart(leader);
-    await demands.agree("set e");
+    await everyoneRestarts({ cluster, demands });
   },
 );
