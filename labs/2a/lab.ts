@@ -1,5 +1,5 @@
 /** The definition of Lab 2A: its settings and tests. */
-import { lab } from "raftlab/kit";
+import { lab, worth } from "raftlab/kit";
 import { BEYOND, GO_LABS_SERVERS } from "../shared/go-labs";
 import initialElection from "./scenarios/initial-election";
 import reElection from "./scenarios/re-election";
@@ -23,6 +23,7 @@ import oneWayCuts from "./scenarios/one-way-cuts";
 import lossyNetwork from "./scenarios/lossy-network";
 import repeatedAndLateMessages from "./scenarios/repeated-and-late-messages";
 import randomFaults from "./scenarios/random-faults";
+import absentFollowers from "./scenarios/absent-followers";
 
 export default lab({
   title: "leader election",
@@ -76,6 +77,18 @@ export default lab({
     "repeated-and-late-messages": repeatedAndLateMessages,
     "random-faults": randomFaults,
   },
+  additions: [
+    {
+      since: "stable-leader",
+      // The points come from tests that are also beyond "go-labs", so the weights in that scope stay the same.
+      scenarios: {
+        "lone-server": worth(2, loneServer),
+        "two-servers": worth(2, twoServers),
+        "four-servers": worth(3, fourServers),
+        "absent-followers": absentFollowers,
+      },
+    },
+  ],
   scopes: {
     "go-labs": {
       numbers: { 2024: "3A", 2025: "3A" },
@@ -84,6 +97,7 @@ export default lab({
         "lone-server": BEYOND.loneServer,
         "two-servers": BEYOND.evenCluster,
         "four-servers": BEYOND.evenCluster,
+        "absent-followers": "it allows elections while a follower is away.",
       },
     },
   },

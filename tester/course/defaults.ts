@@ -17,6 +17,7 @@ export const NEW_DEFAULTS = {
   "rsm-snapshots": "0.5",
   continuations: "0.5",
   stalls: "0.5",
+  "stable-leader": "0.5",
 } as const satisfies Record<string, DefaultsRelease>;
 
 export type NewDefault = keyof typeof NEW_DEFAULTS;

@@ -145,7 +145,8 @@ export function lab(definition: LabDefinition): LabPart {
     checkValue(owner, "the name of a scenario", name, NAME);
     checkValue(owner, `the scenario "${name}"`, story, { wanted: "made with scenario()", fits: isScenario });
   }
-  checkScopes(owner, definition.scopes ?? {}, Object.keys(scenarios));
+  const tests = [definition, ...(definition.additions ?? [])].flatMap((each) => Object.keys(each.scenarios ?? {}));
+  checkScopes(owner, definition.scopes ?? {}, tests);
   const walks = { ...definition.searched, ...definition.walks };
   return { ...definition, scenarios, laws, role, protocol, standsOn, gaps, targetCpuMs, teaches, walks };
 }

@@ -107,6 +107,22 @@ export const timers: readonly Mutant[] = [
     changes: [{ find: `const HEARTBEAT_MS = 100;`, replace: `const HEARTBEAT_MS = 700;` }],
   },
   {
+    name: "heartbeats-wait-for-all-replies",
+    lab: "2a",
+    sin: "The leader waits for every reply before its next heartbeat, so one absent follower silences it.",
+    rule: "heartbeats-keep-the-peace",
+    source: "Raft §5.2",
+    changes: [
+      {
+        find: `    this.replicateToAll();\n    this.heartbeatTimer = setTimeout(() => this.heartbeat(), HEARTBEAT_MS);`,
+        replace: `    const term = this.currentTerm;
+    void Promise.all(this.others().map((peer) => this.replicate(peer))).then(() => {
+      if (this.currentTerm === term) this.heartbeatTimer = setTimeout(() => this.heartbeat(), HEARTBEAT_MS);
+    });`,
+      },
+    ],
+  },
+  {
     name: "heartbeats-to-one-follower",
     lab: "2a",
     sin: "The leader sends its periodic messages to only one of the other servers.",

@@ -134,7 +134,12 @@ export class Demands {
     };
     if (cluster.edits.changesScenario) this.owing();
     if ((await cluster.untilOver(moved, forMs)) && !this.isWaived("command", "wait")) {
-      const expected = `${cluster.name(leader)} still leads term ${term}, because all links and servers are healthy`;
+      const members = cluster.healthy(this.servers) ?? this.servers;
+      const why =
+        members.length < this.servers.length
+          ? `${cluster.name(...members)} are a healthy majority`
+          : "all links and servers are healthy";
+      const expected = `${cluster.name(leader)} still leads term ${term}, because ${why}`;
       cluster.unmet("calm", [leader], expected, this.terms(cluster.servers));
     }
   }
