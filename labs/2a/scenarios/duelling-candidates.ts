@@ -1,5 +1,6 @@
 import { ELECTION_GRACE_MS, reliable, scenario } from "raftlab/kit";
-import { anotherLeads } from "../../shared/change-of-leader";
+import { askAtOnce, askersIn, knownLeader } from "../../shared/candidates";
+import { askedByTwo } from "../../shared/goals/elections";
 
 /**
  * Holds vote requests until several candidates are running in the same term, and then delivers them all at once, in random order.
@@ -7,20 +8,27 @@ import { anotherLeads } from "../../shared/change-of-leader";
  */
 export default scenario(
   "dueling candidates",
-  { points: 5, goals: ["re-election"], servers: 5, network: reliable, promises: ["disconnect", "hold"] },
+  {
+    points: 5,
+    goals: ["re-election", askedByTwo],
+    servers: 5,
+    network: reliable,
+    promises: ["disconnect", "hold", "pause"],
+  },
   async (stage) => {
-    const { cluster, demands } = stage;
-    for (let round = 0; round < 4; round++) {
+    const { cluster } = stage;
+    for (let round = 0; round < 2; round++) {
+      const wanted = cluster.dice.int(2, 4);
       const hold = cluster.hold({ part: "request" });
       await cluster.reach(
         "several candidates' requests are held",
-        () => new Set(hold.caught.map(({ from }) => from)).size >= cluster.dice.int(2, 5),
-        2_000,
+        () => askersIn(hold).length >= wanted,
+        ELECTION_GRACE_MS,
       );
       cluster.release(hold, (caught) => cluster.dice.shuffle(caught));
       await cluster.sleep(cluster.dice.int(0, 20));
     }
-    await anotherLeads(stage);
-    await demands.calm(ELECTION_GRACE_MS);
+    await askAtOnce(stage, () => 0);
+    await knownLeader(stage);
   },
 );

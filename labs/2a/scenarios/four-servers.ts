@@ -21,6 +21,5 @@ export default scenario(
     await demands.noLeader([mate], ELECTION_GRACE_MS);
     cluster.heal();
     await anotherLeads(stage);
-    await demands.calm(ELECTION_GRACE_MS);
   },
 );

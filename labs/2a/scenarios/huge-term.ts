@@ -1,5 +1,11 @@
-import { ELECTION_GRACE_MS, reliable, scenario, SETTLE_MS } from "raftlab/kit";
+import { ELECTION_GRACE_MS, reliable, SAVED_MS, scenario, SETTLE_MS, type ScenarioContext } from "raftlab/kit";
+import { knownLeader } from "../../shared/candidates";
 import { anotherLeads } from "../../shared/change-of-leader";
+import { higherTermReturns } from "../../shared/goals/elections";
+import { nextCandidate } from "../../shared/held-vote";
+
+/** How far the absent server's term may rise, and how long it has for that. With PreVote, it doesn't rise at all. */
+const AWAY = { terms: 12, ms: 7_000 };
 
 /**
  * A server is disconnected for a long time, and returns with a much higher term. The others must adopt that term and elect a
@@ -7,17 +13,41 @@ import { anotherLeads } from "../../shared/change-of-leader";
  */
 export default scenario(
   "a server rejoins with a huge term",
-  { points: 4, goals: ["re-election"], servers: 3, network: reliable, promises: ["disconnect"] },
+  {
+    points: 4,
+    goals: ["re-election", higherTermReturns],
+    servers: 3,
+    network: reliable,
+    promises: ["disconnect", "pause"],
+  },
   async (stage) => {
     const { cluster, demands } = stage;
     const leader = await demands.leader();
     const absent = cluster.dice.pick(cluster.except(leader));
     cluster.disconnect(absent);
-    await cluster.sleep(cluster.dice.int(4_000, 12_000));
+    const { term } = cluster.server(leader);
+    await cluster.waitUpTo(AWAY.ms, () => cluster.server(absent).term >= term + AWAY.terms);
     cluster.reconnect(absent);
-    await cluster.sleep(SETTLE_MS);
-    await demands.calm(ELECTION_GRACE_MS);
-    await anotherLeads(stage);
+    await knownLeader(stage);
     await demands.calm(SETTLE_MS);
+    await oneTermAhead(stage);
+    await anotherLeads(stage);
   },
 );
+
+/** A candidate's requests are lost, and the others stay with their leader. This puts even a server with PreVote a term ahead. */
+async function oneTermAhead(stage: ScenarioContext): Promise<void> {
+  const { cluster, demands } = stage;
+  const leader = await demands.leader();
+  cluster.pause(leader);
+  const candidate = await nextCandidate(cluster, leader);
+  cluster.disconnect(candidate);
+  cluster.reconnect(leader);
+  cluster.resume(leader);
+  await cluster.sleep(SAVED_MS);
+  cluster.reconnect(candidate);
+  // The others may learn of the term only when the candidate asks again.
+  await cluster.waitUpTo(ELECTION_GRACE_MS, () => cluster.server(leader).term >= cluster.server(candidate).term);
+  await knownLeader(stage);
+  await demands.calm(0);
+}

@@ -10,6 +10,7 @@ import {
   type NodeId,
   type ScenarioContext,
 } from "raftlab/kit";
+import { askedInLaterTerm, leaderIsAsked } from "../../shared/goals/elections";
 import { nextCandidate } from "../../shared/held-vote";
 
 /** Time for a candidate to count the votes that it has received and become leader. */
@@ -24,7 +25,7 @@ export default scenario(
   "late vote requests",
   {
     points: 5,
-    goals: ["re-election"],
+    goals: ["re-election", leaderIsAsked, askedInLaterTerm],
     servers: 5,
     network: reliable,
     promises: ["disconnect", "cut", "hold", "pause"],

@@ -1,5 +1,7 @@
-import { ELECTION_GRACE_MS, reliable, scenario, SETTLE_MS } from "raftlab/kit";
+import { ELECTION_GRACE_MS, LEADER_WITHIN_MS, reliable, SAVED_MS, scenario } from "raftlab/kit";
+import { askersIn, holdCandidates } from "../../shared/candidates";
 import { anotherLeads } from "../../shared/change-of-leader";
+import { loserHearsWinner } from "../../shared/goals/elections";
 
 /**
  * Two candidates ask for votes in the same term, and one wins. The loser must follow the winner, and not start another election
@@ -7,20 +9,24 @@ import { anotherLeads } from "../../shared/change-of-leader";
  */
 export default scenario(
   "the loser of an election follows the winner",
-  { points: 6, goals: ["re-election"], servers: 3, network: reliable, promises: ["disconnect", "hold"] },
+  {
+    points: 6,
+    goals: ["re-election", loserHearsWinner],
+    servers: 3,
+    network: reliable,
+    promises: ["disconnect", "hold"],
+  },
   async (stage) => {
     const { cluster, demands } = stage;
-    const hold = cluster.hold({ part: "request" });
-    const candidates = (): number[] => [...new Set(hold.caught.map(({ from }) => from))];
-    await cluster.reach("two candidates' requests are held", () => candidates().length === 2, ELECTION_GRACE_MS);
+    const hold = holdCandidates(cluster, cluster.servers);
+    await cluster.reach("two candidates' requests are held", () => askersIn(hold).length > 1, LEADER_WITHIN_MS);
     cluster.release(hold);
-    await cluster.reach("one of the two candidates wins immediately", () => cluster.claimant() !== undefined, 20);
+    await cluster.reach("one of the two candidates wins immediately", () => cluster.claimant() !== undefined, SAVED_MS);
     await cluster.sleep(10);
     const leader = cluster.claimant();
     const term = (id: number): number => cluster.server(id).term;
     const isWon = leader !== undefined && cluster.servers.every((id) => term(id) === term(leader));
     if (isWon) await demands.keeps(leader, ELECTION_GRACE_MS);
     await anotherLeads(stage);
-    await demands.calm(SETTLE_MS);
   },
 );

@@ -1,4 +1,4 @@
-import { ELECTION_GRACE_MS, reliable, scenario, SETTLE_MS, unreliable } from "raftlab/kit";
+import { reliable, scenario, SETTLE_MS, unreliable } from "raftlab/kit";
 
 /** The network loses 10% of all messages and delays the rest. Elections take longer, but must still succeed. */
 export default scenario(
@@ -14,13 +14,12 @@ export default scenario(
     for (let round = 0; round < 3; round++) {
       const leader = await demands.leader();
       cluster.disconnect(leader);
-      await cluster.sleep(cluster.dice.int(0, 1_500));
       await demands.leader();
       cluster.reconnect(leader);
-      await cluster.sleep(cluster.dice.int(0, 1_500));
+      await cluster.sleep(cluster.dice.int(0, 1_000));
     }
     cluster.become(reliable);
     await cluster.sleep(SETTLE_MS);
-    await demands.calm(ELECTION_GRACE_MS);
+    await demands.calm(SETTLE_MS);
   },
 );

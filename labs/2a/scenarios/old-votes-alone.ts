@@ -3,14 +3,16 @@ import {
   isUnasked,
   LEADER_WITHIN_MS,
   reliable,
+  SAVED_MS,
   scenario,
   SETTLE_MS,
-  untilNotDeposed,
   type Hold,
   type NodeId,
   type ScenarioContext,
 } from "raftlab/kit";
+import { knownLeader } from "../../shared/candidates";
 import { anotherLeads } from "../../shared/change-of-leader";
+import { oldMajorityArrives } from "../../shared/goals/elections";
 import { nextCandidate } from "../../shared/held-vote";
 
 /** Long enough for a candidate to resend its request, but shorter than most election timeouts. */
@@ -24,13 +26,13 @@ export default scenario(
   "old votes reach an isolated candidate",
   {
     points: 5,
-    goals: ["re-election"],
+    goals: ["re-election", oldMajorityArrives],
     servers: 5,
     network: reliable,
     promises: ["disconnect", "partition", "cut", "hold", "lose"],
   },
   async (stage) => {
-    const { cluster, demands } = stage;
+    const { cluster } = stage;
     const hold = cluster.hold({ part: "answer" });
     const answers = (id: number): number => hold.caught.filter(({ to }) => to === id).length;
     const asked = (): number | undefined => cluster.servers.find((id) => answers(id) >= cluster.majority);
@@ -39,11 +41,9 @@ export default scenario(
     if (candidate === undefined) cluster.release(hold);
     else await campaignAlone(stage, hold, candidate);
     cluster.heal();
-    await cluster.sleep(ELECTION_GRACE_MS);
     await oneSlowVoter(stage);
     await onlyVotesAreLate(stage);
     await anotherLeads(stage);
-    await demands.calm(ELECTION_GRACE_MS);
   },
 );
 
@@ -67,17 +67,21 @@ async function campaignAlone({ cluster, demands }: ScenarioContext, answers: Hol
 }
 
 /** A candidate can reach only one voter. The replies are slow, so it may ask repeatedly, but must count that vote only once. */
-async function oneSlowVoter({ cluster, demands }: ScenarioContext): Promise<void> {
-  const leader = await demands.leader();
+async function oneSlowVoter(stage: ScenarioContext): Promise<void> {
+  const { cluster } = stage;
+  const leader = await knownLeader(stage);
   const candidate = await nextCandidate(cluster, leader);
   const voter = cluster.dice.pick(cluster.except(leader, candidate));
   cluster.partition([candidate, voter], cluster.except(candidate, voter));
   const votes = cluster.hold({ from: voter, to: candidate });
   const { term } = cluster.server(candidate);
-  await cluster.sleep(SLOW_VOTE_MS);
+  await cluster.sleep(SAVED_MS);
+  // The first replies may include one to a pre-vote.
+  const early = Math.max(1, votes.caught.length);
+  await cluster.sleep(SLOW_VOTE_MS - SAVED_MS);
   await cluster.reach(
     "the slow voter replies twice, or the term ends",
-    () => votes.caught.length > 1 || cluster.server(candidate).term > term,
+    () => votes.caught.length > early || cluster.server(candidate).term > term,
     SETTLE_MS,
   );
   cluster.release(votes);
@@ -89,10 +93,11 @@ async function oneSlowVoter({ cluster, demands }: ScenarioContext): Promise<void
  * Like `campaignAlone`, but for programs that use pre-votes. Pre-votes get replies here, so the candidate does reach a later
  * term.
  */
-async function onlyVotesAreLate({ cluster, demands }: ScenarioContext): Promise<void> {
-  await untilNotDeposed(cluster, await demands.leader());
+async function onlyVotesAreLate(stage: ScenarioContext): Promise<void> {
+  const { cluster } = stage;
+  const leader = await knownLeader(stage);
   const sent = cluster.capture({ part: "request" });
-  const candidate = await nextCandidate(cluster, await demands.leader());
+  const candidate = await nextCandidate(cluster, leader);
   const { term } = cluster.server(candidate);
   const stoodAtUs = cluster.nowUs;
   const others = cluster.except(candidate);

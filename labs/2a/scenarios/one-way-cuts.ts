@@ -1,4 +1,4 @@
-import { ELECTION_GRACE_MS, reliable, scenario } from "raftlab/kit";
+import { ELECTION_GRACE_MS, reliable, scenario, SETTLE_MS } from "raftlab/kit";
 import { anotherLeads } from "../../shared/change-of-leader";
 
 /**
@@ -24,11 +24,11 @@ export default scenario(
     for (let round = 0; round < 12; round++) {
       const [from, to] = cluster.dice.sample(cluster.servers, 2);
       cluster.cut(from, to);
-      await cluster.sleep(cluster.dice.int(50, 500));
+      await cluster.sleep(cluster.dice.int(50, 300));
       if (cluster.dice.chance(400_000)) cluster.mend(from, to);
     }
     cluster.heal();
     await anotherLeads(stage);
-    await demands.calm(ELECTION_GRACE_MS);
+    await demands.calm(SETTLE_MS);
   },
 );

@@ -1,4 +1,4 @@
-import { ELECTION_GRACE_MS, reliable, scenario, SETTLE_MS, swarm, SWARM_FAULTS } from "raftlab/kit";
+import { reliable, scenario, SETTLE_MS, swarm, SWARM_FAULTS } from "raftlab/kit";
 import { anotherLeads } from "../../shared/change-of-leader";
 
 /** Injects random faults. Each run picks the fault types and their rates. Then a majority is healed, and must elect a leader. */
@@ -12,6 +12,6 @@ export default scenario(
     cluster.heal();
     await cluster.sleep(SETTLE_MS);
     await anotherLeads(stage);
-    await demands.calm(ELECTION_GRACE_MS);
+    await demands.calm(SETTLE_MS);
   },
 );

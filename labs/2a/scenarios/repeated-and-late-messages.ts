@@ -1,4 +1,4 @@
-import { duplicating, ELECTION_GRACE_MS, reliable, reordering, scenario, SETTLE_MS } from "raftlab/kit";
+import { duplicating, reliable, reordering, scenario, SETTLE_MS } from "raftlab/kit";
 
 /** Requests arrive twice and out of order. A duplicate must have no effect (Raft §5.5: RPCs are idempotent). */
 export default scenario(
@@ -20,6 +20,6 @@ export default scenario(
     }
     cluster.become(reliable);
     await cluster.sleep(SETTLE_MS);
-    await demands.calm(ELECTION_GRACE_MS);
+    await demands.calm(SETTLE_MS);
   },
 );

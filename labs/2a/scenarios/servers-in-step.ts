@@ -1,4 +1,4 @@
-import { ELECTION_GRACE_MS, even, scenario } from "raftlab/kit";
+import { even, scenario, SETTLE_MS } from "raftlab/kit";
 
 /**
  * The time limit for an election. A program may check its clock only every 100 ms, which leaves it only a few distinct timeouts.
@@ -28,6 +28,6 @@ export default scenario(
     cluster.disconnect(leader);
     await demands.leader({ graceMs: PATIENCE_MS });
     cluster.reconnect(leader);
-    await demands.calm(ELECTION_GRACE_MS);
+    await demands.calm(SETTLE_MS);
   },
 );

@@ -1,4 +1,5 @@
 import { LEADER_WITHIN_MS, reliable, scenario, SETTLE_MS, type Cluster, type Message, type NodeId } from "raftlab/kit";
+import { formerLeaderRepeats } from "../../shared/goals/former-leaders";
 import { latestOfEachLink } from "../../shared/messages";
 
 /** The interval at which the old messages are redelivered. It is shorter than any election timeout. */
@@ -15,7 +16,7 @@ export default scenario(
   "messages from former leaders",
   {
     points: 6,
-    goals: ["re-election"],
+    goals: ["re-election", formerLeaderRepeats],
     servers: 5,
     network: reliable,
     promises: ["disconnect", "pause", "echo", "duplicate"],

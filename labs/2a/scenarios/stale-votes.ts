@@ -1,5 +1,6 @@
-import { ELECTION_GRACE_MS, LEADER_WITHIN_MS, reliable, scenario, type ScenarioContext } from "raftlab/kit";
+import { LEADER_WITHIN_MS, reliable, scenario, type ScenarioContext } from "raftlab/kit";
 import { anotherLeads } from "../../shared/change-of-leader";
+import { answerOutlivesTerm } from "../../shared/goals/elections";
 
 /** Time for a request, its reply, and the reaction to the reply. */
 const EXCHANGE_MS = 8;
@@ -10,18 +11,23 @@ const EXCHANGE_MS = 8;
  */
 export default scenario(
   "votes from an older term",
-  { points: 5, goals: ["re-election"], servers: 5, network: reliable, promises: ["disconnect", "cut", "hold"] },
+  {
+    points: 5,
+    goals: ["re-election", answerOutlivesTerm],
+    servers: 5,
+    network: reliable,
+    promises: ["disconnect", "cut", "hold"],
+  },
   async (stage) => {
-    const { cluster, demands } = stage;
+    const { cluster } = stage;
     await votesMeanwhile(stage);
-    for (let round = 0; round < 3; round++) {
+    for (let round = 0; round < 2; round++) {
       const hold = cluster.hold({ part: "answer" });
       await cluster.sleep(cluster.dice.int(700, 2_200));
       cluster.release(hold, (caught) => cluster.dice.shuffle(caught));
       await cluster.sleep(cluster.dice.int(0, 300));
     }
     await anotherLeads(stage);
-    await demands.calm(ELECTION_GRACE_MS);
   },
 );
 

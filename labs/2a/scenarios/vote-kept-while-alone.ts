@@ -1,11 +1,13 @@
-import { LEADER_WITHIN_MS, reliable, SAVED_MS, scenario, SETTLE_MS, type NodeId } from "raftlab/kit";
+import { LEADER_WITHIN_MS, reliable, SAVED_MS, scenario, untilItAsks, type Cluster, type NodeId } from "raftlab/kit";
+import { failElection, highestTerm, knownLeader } from "../../shared/candidates";
 import { anotherLeads } from "../../shared/change-of-leader";
+import { askedLongAfter } from "../../shared/goals/elections";
 
-/** How long a server stays isolated: longer than a slow program's election timeout. */
+/** The least time for which a server stays isolated: enough for most leaders that check their quorum to step down. */
 const ALONE_MS = 1_100;
 
 /** How long the voter follows the winner before it is isolated: for one message, or for several heartbeats. */
-const FOLLOWING_MS = [5, 300] as const;
+const FOLLOWING_MS = { short: 5, long: 300 };
 
 /** Time for a request and its reply on a healthy network, with some slack. */
 const EXCHANGE_MS = 6;
@@ -19,49 +21,64 @@ export default scenario(
   "an isolated server remembers its vote",
   {
     points: 4,
-    goals: ["re-election"],
+    goals: ["re-election", askedLongAfter],
     servers: 3,
     network: reliable,
     promises: ["disconnect", "cut", "hold", "pause", "lose"],
   },
-  async (context) => {
-    const { cluster, demands } = context;
-    const term = (id: NodeId): number => cluster.server(id).term;
-    const before = Math.max(...cluster.servers.map(term));
-    const candidate = (): NodeId | undefined => cluster.servers.find((id) => term(id) > before);
-    await cluster.reach("a server raises its term", () => candidate() !== undefined, LEADER_WITHIN_MS);
-    const held = candidate() ?? cluster.dice.pick(cluster.servers);
-    const hold = cluster.hold({ from: held, part: "request" });
-    await cluster.reach("the candidate's requests are held", () => hold.caught.length > 0, SAVED_MS);
-    cluster.pause(held);
-
-    const others = cluster.except(held);
-    for (const other of others) cluster.cut(other, held);
-    await cluster.reach(
-      "another server wins in the meantime",
-      () => cluster.claimant(others) !== undefined,
-      LEADER_WITHIN_MS,
-    );
-    const winner = cluster.claimant(others) ?? others[0]!;
-    const voter = cluster.except(held, winner)[0]!;
-    await cluster.sleep(cluster.dice.pick(FOLLOWING_MS));
-    const heartbeats = cluster.hold({ from: winner, to: voter });
-    cluster.cut(voter, winner);
-    await cluster.sleep(ALONE_MS);
-    // One late heartbeat makes the voter a follower again, in the same term.
-    cluster.release(heartbeats, (caught) => caught.slice(0, 1));
-    await cluster.sleep(EXCHANGE_MS);
-    cluster.cut(winner, voter);
-    await cluster.sleep(ALONE_MS);
-
-    for (const asked of others) cluster.mend(asked, held);
-    cluster.release(hold);
-    await cluster.sleep(SAVED_MS);
-    cluster.resume(held);
-    await cluster.sleep(EXCHANGE_MS);
-
-    cluster.heal();
-    await anotherLeads(context);
-    await demands.calm(SETTLE_MS);
+  async (stage) => {
+    const { cluster } = stage;
+    if (await askAfterIsolation(cluster, FOLLOWING_MS.long)) {
+      const repeated = await failElection(cluster, await knownLeader(stage));
+      await askAfterIsolation(cluster, FOLLOWING_MS.short);
+      repeated.drop();
+    }
+    await anotherLeads(stage);
   },
 );
+
+/** Plays the story once, in a cluster that has no leader. Returns whether the voter stayed in its term. */
+async function askAfterIsolation(cluster: Cluster, followingMs: number): Promise<boolean> {
+  const term = (id: NodeId): number => cluster.server(id).term;
+  const before = highestTerm(cluster);
+  const candidate = (): NodeId | undefined => cluster.servers.find((id) => term(id) > before);
+  await cluster.reach("a server raises its term", () => candidate() !== undefined, LEADER_WITHIN_MS);
+  const held = candidate() ?? cluster.dice.pick(cluster.servers);
+  const hold = cluster.hold({ from: held, part: "request" });
+  await cluster.reach("the candidate's requests are held", () => hold.caught.length > 0, SAVED_MS);
+  cluster.pause(held);
+
+  const others = cluster.except(held);
+  for (const other of others) cluster.cut(other, held);
+  await cluster.reach(
+    "another server wins in the meantime",
+    () => cluster.claimant(others) !== undefined,
+    LEADER_WITHIN_MS,
+  );
+  const winner = cluster.claimant(others) ?? others[0]!;
+  const voter = cluster.except(held, winner)[0]!;
+  await cluster.sleep(followingMs);
+  await isolate(cluster, winner, voter);
+  const hasStayed = term(voter) === term(held);
+
+  for (const asked of others) cluster.mend(asked, held);
+  cluster.release(hold);
+  await cluster.sleep(SAVED_MS);
+  cluster.resume(held);
+  await cluster.sleep(EXCHANGE_MS);
+
+  cluster.heal();
+  return hasStayed;
+}
+
+/** Separates the two until the voter has timed out twice. In between, one late heartbeat makes it a follower again. */
+async function isolate(cluster: Cluster, winner: NodeId, voter: NodeId): Promise<void> {
+  const timeOut = (): Promise<unknown> => Promise.all([cluster.sleep(ALONE_MS), untilItAsks(cluster, voter)]);
+  const heartbeats = cluster.hold({ from: winner, to: voter });
+  cluster.cut(voter, winner);
+  await timeOut();
+  cluster.release(heartbeats, (caught) => caught.slice(0, 1));
+  await cluster.sleep(EXCHANGE_MS);
+  cluster.cut(winner, voter);
+  await timeOut();
+}

@@ -1,10 +1,11 @@
 import { reliable, scenario } from "raftlab/kit";
 import { anotherLeaderCommits } from "../../shared/change-of-leader";
+import { reversedBurst } from "../../shared/goals/replication";
 
 /** All messages between two servers pile up for a while, and then arrive at once, oldest first or newest first. */
 export default scenario(
   "delayed messages arrive in a burst",
-  { points: 3, goals: ["succession"], servers: 3, network: reliable, promises: ["disconnect", "hold"] },
+  { points: 3, goals: ["succession", reversedBurst], servers: 3, network: reliable, promises: ["disconnect", "hold"] },
   async (stage) => {
     const { cluster, demands } = stage;
     await demands.agree("set a");
@@ -16,7 +17,7 @@ export default scenario(
         await demands.tryAt(leader, cluster.command("set b"));
         await cluster.sleep(cluster.dice.int(1, 250));
       }
-      cluster.release(hold, (caught) => (cluster.dice.chance(500_000) ? caught : caught.reverse()));
+      cluster.release(hold, (caught) => (round === 1 ? caught : caught.reverse()));
       await demands.agree("set c");
     }
     await anotherLeaderCommits(stage);

@@ -1,4 +1,5 @@
 import { elect, reliable, scenario, type ScenarioContext } from "raftlab/kit";
+import { outdatedReturns } from "../../shared/goals/replication";
 import { nextCandidate } from "../../shared/held-vote";
 
 /** Time for a leader to step down, in programs that do so when replies stop: two slow election timeouts, with some slack. */
@@ -6,15 +7,21 @@ const ALONE_MS = 2_200;
 
 /**
  * A server raises its term to ask for votes, and is disconnected at that instant. The others stay in their term and commit more
- * entries. Then the server returns, and in some runs the leader is disconnected. Now one server has the higher term and another
+ * entries. Then the server returns, and in some rounds the leader is disconnected. Now one server has the higher term and another
  * has the longer log. All servers must still get the entries, from this leader or the next (Raft §5.1, §5.4.1).
  */
 export default scenario(
   "a new candidate is disconnected immediately",
-  { points: 2, goals: ["succession"], servers: 3, network: reliable, promises: ["disconnect", "pause"] },
+  {
+    points: 2,
+    goals: ["succession", outdatedReturns],
+    servers: 3,
+    network: reliable,
+    promises: ["disconnect", "pause"],
+  },
   async (stage) => {
     const { cluster, demands } = stage;
-    for (let round = 0; round < 3; round++) {
+    for (const isLeaderLost of [true, false, true]) {
       await demands.agree("set a");
       const leader = await demands.leader();
       const early = await nextCandidate(cluster, leader);
@@ -22,7 +29,7 @@ export default scenario(
       cluster.reconnect(leader);
       for (let i = cluster.dice.int(1, 3); i > 0; i--) await demands.agree("set b");
 
-      if (cluster.dice.chance(500_000)) cluster.disconnect(await demands.leader());
+      if (isLeaderLost) cluster.disconnect(await demands.leader());
       cluster.reconnect(early);
       await demands.agree("set c");
       cluster.heal();

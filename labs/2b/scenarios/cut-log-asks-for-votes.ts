@@ -1,4 +1,5 @@
 import { elect, reliable, scenario } from "raftlab/kit";
+import { formerLeaderAsks } from "../../shared/goals/replication";
 
 /**
  * A leader appends entries that no other server has. A new leader replaces them with fewer entries, and then commits more while
@@ -9,7 +10,7 @@ export default scenario(
   "a server with a truncated log asks for votes",
   {
     points: 2,
-    goals: ["succession"],
+    goals: ["succession", formerLeaderAsks],
     servers: 3,
     network: reliable,
     promises: ["disconnect", "pause"],

@@ -1,13 +1,17 @@
 import {
+  ARRIVAL_MS,
   committed,
   ELECTION_GRACE_MS,
   isUnasked,
   reliable,
   scenario,
   SETTLE_MS,
+  type Cluster,
+  type Hold,
   type NodeId,
   type ScenarioContext,
 } from "raftlab/kit";
+import { deposedWhileAccepting } from "../../shared/goals/former-leaders";
 import { holdVote } from "../../shared/held-vote";
 
 /** Time for the old leader to finish any work that it had already scheduled. */
@@ -25,23 +29,24 @@ export default scenario(
   "a leader steps down while it accepts commands",
   {
     points: 4,
-    goals: ["succession"],
+    goals: ["succession", deposedWhileAccepting],
     servers: 3,
     network: reliable,
-    promises: ["disconnect", "cut", "hold", "echo", "duplicate", "lose"],
+    promises: ["disconnect", "cut", "hold", "echo", "duplicate", "lose", "pause"],
   },
   async (stage) => {
     const { cluster, demands } = stage;
     await demands.agree("set a");
     for (let round = 0; round < 3; round++) {
-      const old = await demands.calm(SETTLE_MS);
+      const old = await demands.leader();
+      const replies = round === 0 ? await pauseBeforeReplies(cluster, old) : undefined;
       cluster.disconnect(old);
-      for (let i = cluster.dice.int(0, 1); i > 0; i--) await demands.tryAt(old, cluster.command("set b"));
+      if (round === 1) await demands.tryAt(old, cluster.command("set b"));
       await demands.agree("set c");
       await demands.agree("set c");
       const leader = await demands.leader();
       cluster.heal();
-      await (round === 0 ? takenAsItIsRefused(stage, old) : demands.tryAt(old, cluster.command("set d")));
+      await (replies ? takenAsItIsRefused(stage, old, replies) : demands.tryAt(old, cluster.command("set d")));
       await cluster.sleep(cluster.dice.int(0, 1));
       await demands.tryAt(leader, cluster.command("set e"));
       await Promise.all([leadsOn(stage, leader), demands.agree("set f")]);
@@ -51,10 +56,23 @@ export default scenario(
   },
 );
 
+/** Pauses a leader, and holds its followers' last replies. If it gets them when it resumes, it believes that it has a quorum. */
+async function pauseBeforeReplies(cluster: Cluster, leader: NodeId): Promise<Hold> {
+  const replies = cluster.hold({ to: leader });
+  await cluster.reach("a reply to the leader is held", () => replies.caught.length > 0, SETTLE_MS);
+  cluster.pause(leader);
+  replies.close();
+  return replies;
+}
+
 /** The old leader accepts a command. Half a millisecond later, it learns that its last heartbeat was rejected. */
-async function takenAsItIsRefused({ cluster, demands }: ScenarioContext, old: NodeId): Promise<void> {
-  const news = cluster.hold({ to: old, where: isUnasked });
-  const refusals = cluster.hold({ to: old });
+async function takenAsItIsRefused({ cluster, demands }: ScenarioContext, old: NodeId, replies: Hold): Promise<void> {
+  const early = [...replies.caught];
+  const news = cluster.hold({ to: old, where: (message) => isUnasked(message) && !early.includes(message) });
+  const refusals = cluster.hold({ to: old, where: (message) => !early.includes(message) });
+  cluster.release(replies);
+  await cluster.sleep(ARRIVAL_MS);
+  cluster.resume(old);
   await cluster.reach(
     "the old leader's heartbeat is rejected, or it steps down",
     () => refusals.caught.length > 0 || !cluster.server(old).isLeader,

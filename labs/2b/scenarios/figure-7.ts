@@ -1,4 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
+import { entryReplaced } from "../../shared/goals/replication";
 
 /**
  * Followers have missing entries, extra entries, or both, as in Figure 7. The leader must make their logs match its own (Raft
@@ -8,7 +9,7 @@ export default scenario(
   "the logs of Figure 7",
   {
     points: 4,
-    goals: ["succession"],
+    goals: ["succession", entryReplaced],
     servers: 7,
     network: reliable,
     promises: ["disconnect", "partition"],
@@ -18,7 +19,7 @@ export default scenario(
     for (let round = 0; round < 4; round++) {
       const leader = await demands.leader();
       // The leader's next entries reach a few random servers, too few to commit. Then another server takes over.
-      const few = cluster.dice.sample(cluster.except(leader), cluster.dice.int(0, 2));
+      const few = cluster.dice.sample(cluster.except(leader), round % 3);
       cluster.partition([leader, ...few], cluster.except(leader, ...few));
       for (let i = cluster.dice.int(1, 3); i > 0; i--) await demands.tryAt(leader, cluster.command("set b"));
       await cluster.sleep(cluster.dice.int(20, 400));

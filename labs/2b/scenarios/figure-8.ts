@@ -1,4 +1,5 @@
 import { LEADER_WITHIN_MS, reliable, scenario, type NodeId } from "raftlab/kit";
+import { figure8 } from "../../shared/goals/replication";
 
 /**
  * An entry from an older term can be replaced even when a majority stores it, so a leader must not commit it by counting replicas
@@ -6,7 +7,7 @@ import { LEADER_WITHIN_MS, reliable, scenario, type NodeId } from "raftlab/kit";
  */
 export default scenario(
   "figure 8: an older term's entry",
-  { points: 4, goals: ["succession"], servers: 5, network: reliable, promises: ["disconnect", "partition"] },
+  { points: 4, goals: ["succession", figure8], servers: 5, network: reliable, promises: ["disconnect", "partition"] },
   async ({ cluster, demands }) => {
     await demands.agree("set a");
     // (a) An entry from the first leader reaches one other server.

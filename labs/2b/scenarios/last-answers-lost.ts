@@ -1,13 +1,19 @@
-import { committed, reliable, scenario, SETTLE_MS, type NodeId, type ScenarioContext, type Started } from "raftlab/kit";
+import {
+  committed,
+  reliable,
+  SAVED_MS,
+  scenario,
+  SETTLE_MS,
+  type NodeId,
+  type ScenarioContext,
+  type Started,
+} from "raftlab/kit";
 import { anotherLeaderCommits } from "../../shared/change-of-leader";
+import { lastEntryLost, lastRepliesLost } from "../../shared/goals/replication";
+import { ANNOUNCED_WITHIN_MS, carriesOneOf } from "../../shared/messages";
 
-/** How long the leader's messages are dropped. This is shorter than an election timeout. */
-const DEAF_MS = [5, 150] as const;
-
-/**
- * How long the replies are dropped: longer than a slow heartbeat, but too short for a leader to step down for lack of replies.
- */
-const SILENT_MS = [300, 500] as const;
+/** How long the news of a commit is dropped. This is shorter than most election timeouts. */
+const DEAF_MS = 150;
 
 /** How many consecutive commands are lost. This is more than a program is likely to keep in flight at once. */
 const MANY = 20;
@@ -16,7 +22,7 @@ const MANY = 20;
 const LARGE = { every: 7, bytes: 5_000 };
 
 /** How long one follower's replies are dropped. A retry delay that grows without limit would be very long by the end. */
-const LONG_SILENCE_MS = [45_000, 60_000] as const;
+const LONG_SILENCE_MS = 30_000;
 
 /** The gap between two commands, so that no two share a message. */
 const APART_MS = 3;
@@ -45,7 +51,7 @@ export default scenario(
   "the last replies are lost",
   {
     points: 2,
-    goals: ["succession"],
+    goals: ["succession", lastRepliesLost, lastEntryLost],
     servers: 3,
     network: reliable,
     promises: ["cut", "disconnect"],
@@ -69,15 +75,18 @@ async function loseTheLast(stage: ScenarioContext, { loses, commands, isNewLeade
       ? followers.map((id) => [id, leader] as const)
       : [[leader, cluster.dice.pick(followers)] as const];
   for (const [from, to] of links) cluster.cut(from, to);
+  const sent = cluster.capture({ from: leader, to: links.flat(), where: carriesOneOf(["set b"]) });
   let taken: Started | undefined;
   for (let i = 0; i < commands; i++) {
     taken = await demands.tryAt(leader, cluster.command("set b", i % LARGE.every === 1 ? LARGE.bytes : 0));
     await cluster.sleep(APART_MS);
   }
-  const [least, most] = loses === "answers" ? SILENT_MS : DEAF_MS;
-  await cluster.sleep(cluster.dice.int(least, most));
+  // End the loss soon after the entries are sent, before anyone has a reason to give up on the leader.
+  await cluster.waitUpTo(ANNOUNCED_WITHIN_MS, () => sent.seen.length >= links.length);
+  sent.close();
+  await cluster.sleep(SAVED_MS);
   for (const [from, to] of links) cluster.mend(from, to);
-  await cluster.sleep(SETTLE_MS);
+  await cluster.waitUpTo(SETTLE_MS, () => followers.every((id) => cluster.server(id).applied >= (taken?.index ?? 0)));
   await demands.appliedWhileLeading(leader, taken);
 }
 
@@ -88,7 +97,7 @@ async function loseTheCommit({ cluster, demands }: ScenarioContext): Promise<voi
   const taken = await demands.tryAt(leader, cluster.command("set c"));
   await committed(cluster, leader, taken, SETTLE_MS);
   for (const id of cluster.except(leader)) cluster.cut(leader, id);
-  await cluster.sleep(DEAF_MS[1]);
+  await cluster.sleep(DEAF_MS);
   cluster.heal();
   await demands.appliedWhileLeading(leader, taken);
 }
@@ -99,8 +108,15 @@ async function loseForLong({ cluster, demands }: ScenarioContext): Promise<void>
   const leader = await demands.leader();
   const silent = cluster.dice.pick(cluster.except(leader));
   cluster.cut(silent, leader);
-  await demands.tryAt(leader, cluster.command("set d"));
-  await cluster.sleep(cluster.dice.int(...LONG_SILENCE_MS));
+  const command = cluster.command("set d");
+  const tries = cluster.capture({ from: leader, to: silent, where: carriesOneOf([command]) });
+  await demands.tryAt(leader, command);
+  await cluster.sleep(LONG_SILENCE_MS);
+  // Lose one more retry, so that the leader's longest delay has just begun.
+  const { length } = tries.seen;
+  if (length > 1) await cluster.waitUpTo(LONG_SILENCE_MS, () => tries.seen.length > length);
+  tries.close();
+  await cluster.sleep(SAVED_MS);
   cluster.mend(silent, leader);
   await demands.agree("set e");
 }

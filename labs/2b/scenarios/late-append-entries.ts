@@ -1,4 +1,5 @@
 import { committed, reliable, scenario, type Cluster, type Hold, type NodeId, type ScenarioContext } from "raftlab/kit";
+import { overtakenByCommit, overtakenBySuccessor } from "../../shared/goals/replication";
 
 /** Time for a command to be committed: two slow heartbeats, with some slack. */
 const COMMIT_WITHIN_MS = 2_000;
@@ -17,7 +18,7 @@ export default scenario(
   "a late AppendEntries",
   {
     points: 3,
-    goals: ["succession"],
+    goals: ["succession", overtakenByCommit, overtakenBySuccessor],
     servers: 3,
     network: reliable,
     promises: ["disconnect", "hold", "pause", "lose"],

@@ -1,4 +1,6 @@
-import { reliable, scenario } from "raftlab/kit";
+import { reliable, scenario, untilNotDeposed } from "raftlab/kit";
+import { askFirst } from "../../shared/candidates";
+import { formerLeaderAsks } from "../../shared/goals/replication";
 
 /** The number of entries that are committed first, in the old term. It is more than some programs send in one message. */
 const MANY = 20;
@@ -9,7 +11,13 @@ const MANY = 20;
  */
 export default scenario(
   "a longer but older log",
-  { points: 3, goals: ["succession"], servers: 3, network: reliable, promises: ["disconnect"] },
+  {
+    points: 3,
+    goals: ["succession", formerLeaderAsks],
+    servers: 3,
+    network: reliable,
+    promises: ["disconnect", "pause"],
+  },
   async ({ cluster, demands }) => {
     const first = await demands.leader();
     for (let i = 1; i < MANY; i++) await demands.tryAt(first, cluster.command("set a"));
@@ -24,6 +32,8 @@ export default scenario(
 
     cluster.disconnect(leader);
     cluster.reconnect(old);
+    await untilNotDeposed(cluster, old);
+    await askFirst(cluster, old, cluster.except(old, leader)[0]);
     await demands.agree("set d");
     cluster.heal();
     await demands.agree("set e");

@@ -2,11 +2,28 @@ import {
   AGREE_WITHIN_MS,
   ARRIVAL_MS,
   ELECTION_GRACE_MS,
+  isUnasked,
+  LEADER_WITHIN_MS,
   reliable,
+  SAVED_MS,
   scenario,
   untilItAsks,
+  type Cluster,
+  type Hold,
+  type NodeId,
   type ScenarioContext,
 } from "raftlab/kit";
+import {
+  askFirst,
+  askersIn,
+  failElection,
+  highestTerm,
+  holdCandidates,
+  pauseTwoCandidates,
+} from "../../shared/candidates";
+import { followerIsAsked } from "../../shared/goals/elections";
+import { outdatedAsks } from "../../shared/goals/replication";
+import { ANNOUNCED_WITHIN_MS } from "../../shared/messages";
 
 /**
  * A server with an outdated log keeps asking for votes. It must not get any, and must not keep the others from electing a leader
@@ -16,36 +33,36 @@ export default scenario(
   "a candidate with an older log",
   {
     points: 3,
-    goals: ["succession"],
+    goals: ["succession", outdatedAsks, followerIsAsked],
     servers: 3,
     network: reliable,
-    promises: ["disconnect", "echo", "duplicate", "pause"],
+    promises: ["disconnect", "echo", "duplicate", "pause", "hold", "cut", "lose"],
   },
   async (stage) => {
     const { cluster, demands } = stage;
-    await demands.agree("set a");
+    await loserFollows(stage);
     const leader = await demands.leader();
     const [current, behind] = cluster.dice.shuffle(cluster.except(leader));
     cluster.disconnect(behind);
     await demands.agree("set b");
     await demands.agree("set b");
-    await cluster.sleep(cluster.dice.int(0, 3_000));
+    await cluster.sleep(cluster.dice.int(0, 1_000));
 
+    // Its first request arrives twice, long before the voter's own timer expires. Its next one arrives after any lease has ended.
+    const capture = cluster.capture({ from: behind, to: current, part: "request" });
+    await untilItAsks(cluster, behind);
     cluster.disconnect(leader);
     cluster.reconnect(behind);
-    const capture = cluster.capture({ from: behind, to: current, part: "request" });
+    await cluster.deliverAgain(capture.seen, { thenWaitMs: SAVED_MS });
     const led = (): boolean => cluster.server(current).isLeader;
-    // Let the server with the outdated log ask first.
-    cluster.pause(current);
-    await untilItAsks(cluster, behind);
-    await cluster.sleep(ARRIVAL_MS);
-    cluster.resume(current);
+    await askFirst(cluster, behind, current);
     const echoing = cluster.deliverAgain(capture.seen, { everyMs: 50, forMs: 2 * AGREE_WITHIN_MS, until: led });
     await demands.leader();
     await demands.agree("set c");
     cluster.heal();
     await demands.agree("set d");
     await echoing;
+    await outdatedVoter(stage);
     await onlyTheFormerLeader(stage);
   },
 );
@@ -61,4 +78,58 @@ async function onlyTheFormerLeader({ cluster, demands }: ScenarioContext): Promi
   await cluster.sleep(ELECTION_GRACE_MS);
   cluster.reconnect(leader);
   await demands.agree("set f");
+}
+
+/** Two candidates ask in the same term. The loser has voted for itself, but must accept the winner's entries. */
+async function loserFollows({ cluster, demands }: ScenarioContext): Promise<void> {
+  const requests = holdCandidates(cluster, cluster.servers);
+  await cluster.reach("two candidates' requests are held", () => askersIn(requests).length > 1, LEADER_WITHIN_MS);
+  cluster.release(requests);
+  await demands.agree("set a");
+}
+
+/** The outdated server is the only voter for two candidates of one term. */
+async function outdatedVoter({ cluster, demands }: ScenarioContext): Promise<void> {
+  const leader = await demands.leader();
+  const voter = cluster.dice.pick(cluster.except(leader));
+  cluster.disconnect(voter);
+  await demands.agree("set g");
+  cluster.reconnect(voter);
+  const repeated = await failElection(cluster, leader);
+  const requests = holdCandidates(cluster, cluster.except(voter));
+  const [candidates] = await Promise.all([pauseTwoCandidates(cluster, requests), keepFromStanding(cluster, voter)]);
+  if (candidates.length === 2) await askInTurn(cluster, requests, voter, candidates);
+  else cluster.release(requests);
+  repeated.drop();
+  for (const id of cluster.servers) cluster.resume(id);
+  await cluster.sleep(SAVED_MS);
+  cluster.heal();
+  await demands.agree("set h");
+}
+
+/** Pauses the outdated server, unless it has to answer pre-votes. In that case, its log keeps it from becoming a candidate. */
+async function keepFromStanding(cluster: Cluster, voter: NodeId): Promise<void> {
+  const term = highestTerm(cluster);
+  const asked = cluster.capture({ to: voter, where: isUnasked });
+  cluster.pause(voter);
+  await cluster.waitUpTo(LEADER_WITHIN_MS, () => asked.seen.length > 0);
+  asked.close();
+  if (highestTerm(cluster) === term) cluster.resume(voter);
+}
+
+/** The winner is elected, and repairs the voter's log. The loser's request arrives when any lease of the winner has run out. */
+async function askInTurn(cluster: Cluster, requests: Hold, voter: NodeId, [loser, winner]: NodeId[]): Promise<void> {
+  const late = cluster.hold({ from: loser });
+  cluster.cut(winner, loser);
+  cluster.release(requests);
+  await cluster.sleep(ARRIVAL_MS);
+  for (const id of [voter, winner]) cluster.resume(id);
+  await cluster.sleep(ANNOUNCED_WITHIN_MS);
+  cluster.disconnect(winner);
+  for (const id of [voter, winner]) cluster.pause(id);
+  await cluster.sleep(ELECTION_GRACE_MS);
+  cluster.release(late);
+  await cluster.sleep(ARRIVAL_MS);
+  cluster.resume(voter);
+  await cluster.sleep(SAVED_MS);
 }

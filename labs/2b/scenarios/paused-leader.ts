@@ -1,4 +1,5 @@
 import { reliable, scenario, type ScenarioContext } from "raftlab/kit";
+import { resumesReplaced, twoLeadersHeard } from "../../shared/goals/former-leaders";
 
 /** Time for a leader to send its new entries: a slow heartbeat, with some slack. */
 const SENT_WITHIN_MS = 300;
@@ -6,7 +7,13 @@ const SENT_WITHIN_MS = 300;
 /** A leader is paused with entries in flight. It resumes after the others have elected a new leader. */
 export default scenario(
   "a paused leader comes back with entries",
-  { points: 4, goals: ["succession"], servers: 5, network: reliable, promises: ["pause", "partition", "cut"] },
+  {
+    points: 4,
+    goals: ["succession", resumesReplaced, twoLeadersHeard],
+    servers: 5,
+    network: reliable,
+    promises: ["pause", "partition", "cut"],
+  },
   async (stage) => {
     const { cluster, demands } = stage;
     await demands.agree("set a");

@@ -1,4 +1,5 @@
 import { elect, LEADER_WITHIN_MS, reliable, SAVED_MS, scenario, SETTLE_MS, type ScenarioContext } from "raftlab/kit";
+import { oldReplyToNewLeader } from "../../shared/goals/former-leaders";
 
 /** The number of entries that the leader sends to one follower in its first term. */
 const STORED = 7;
@@ -18,7 +19,7 @@ export default scenario(
   "replies from a leader's earlier term",
   {
     points: 4,
-    goals: ["succession"],
+    goals: ["succession", oldReplyToNewLeader],
     servers: 5,
     network: reliable,
     promises: ["disconnect", "partition", "cut", "hold", "pause"],

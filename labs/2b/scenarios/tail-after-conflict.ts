@@ -1,4 +1,9 @@
-import { reliable, scenario } from "raftlab/kit";
+import { reliable, SAVED_MS, scenario, type ScenarioContext } from "raftlab/kit";
+import { tailReplacedByOne } from "../../shared/goals/replication";
+import { ANNOUNCED_WITHIN_MS, carriesOneOf } from "../../shared/messages";
+
+/** More entries than many programs send in one message. */
+const MANY = 70;
 
 /**
  * A follower has three entries from an old term where the leader has one. It must delete the conflicting entry and all that
@@ -6,8 +11,15 @@ import { reliable, scenario } from "raftlab/kit";
  */
 export default scenario(
   "entries after a conflicting entry are removed too",
-  { points: 4, goals: ["succession"], servers: 5, network: reliable, promises: ["disconnect", "partition"] },
-  async ({ cluster, demands }) => {
+  {
+    points: 4,
+    goals: ["succession", tailReplacedByOne],
+    servers: 5,
+    network: reliable,
+    promises: ["disconnect", "partition"],
+  },
+  async (stage) => {
+    const { cluster, demands } = stage;
     // The very first entry of a log can conflict, too.
     const first = await demands.leader();
     cluster.disconnect(first);
@@ -34,5 +46,32 @@ export default scenario(
     await demands.agree("set e");
     cluster.heal();
     await demands.agree("set f");
+    await conflictFarAhead(stage);
   },
 );
+
+/**
+ * A former leader returns with many entries that were committed without its knowledge, followed by one that was replaced. The
+ * repair may take several messages, and only the last one reaches the conflict.
+ */
+async function conflictFarAhead(stage: ScenarioContext): Promise<void> {
+  const { cluster, demands } = stage;
+  const old = await demands.leader();
+  const [heir, absent, ...voters] = cluster.dice.shuffle(cluster.except(old));
+  cluster.partition([old, heir], [absent], voters);
+  const commands = Array.from({ length: MANY }, () => cluster.command("set g"));
+  const last = cluster.capture({ from: old, to: heir, where: carriesOneOf(commands.slice(-1)) });
+  for (const command of commands) await demands.tryAt(old, command);
+  await cluster.waitUpTo(ANNOUNCED_WITHIN_MS, () => last.seen.length > 0);
+  last.close();
+  await cluster.sleep(SAVED_MS);
+
+  // Of these three servers, only `heir` can win.
+  cluster.partition([old], [absent], [heir, ...voters]);
+  await demands.tryAt(old, cluster.command("set h"));
+  await demands.agree("set i");
+  cluster.partition([old], [heir], [absent, ...voters]);
+  await demands.agree("set j");
+  cluster.heal();
+  await demands.agree("set k");
+}
