@@ -1,4 +1,5 @@
 import {
+  hasReached,
   LEADER_WITHIN_MS,
   reliable,
   SAVED_MS,
@@ -47,11 +48,15 @@ function readAfterElection({ hasRestart }: { hasRestart: boolean }): Goal {
     ({ to, n }, run) => {
       const own = elections(run).findLast((election) => election.server === to && election.n < n)!;
       const isSince = (event: { n: number }): boolean => own.n < event.n && event.n < n;
-      const isAsked = releasedMessages(run).some((late) => isSince(late) && !late.sender.isLeader);
+      const isAsked = releasedMessages(run).some(
+        (late) => isSince(late) && !late.sender.isLeader && late.before.term === own.term,
+      );
       return isAsked && run.all("crash").some(isSince) === hasRestart;
     },
   );
 }
+
+const readAfterHearing = readAfterElection({ hasRestart: false });
 
 /** In Viewstamped Replication, a restarted replica has no vote until the old primary has helped it to recover. */
 const readAfterVoterRestart: Goal = {
@@ -68,39 +73,49 @@ export default scenario(
   "a read right after a new leader is elected",
   {
     points: 6,
-    goals: ["failover", readAtNewLeader, readAfterElection({ hasRestart: false }), readAfterVoterRestart],
+    goals: ["failover", readAtNewLeader, readAfterHearing, readAfterVoterRestart],
     servers: 3,
     network: reliable,
     promises: ["disconnect", "partition", "cut", "hold", "crash", "restart"],
   },
   async (stage) => {
-    const { cluster, demands, clients } = stage;
+    const { cluster, clients } = stage;
     const [reader, second, writer] = await clients.several(3);
     await beforeItsFirstCommit(stage, writer, [reader, second]);
     for (let i = 0; i < MANY_READS; i++) await clients.get(reader, "x");
-    for (const [round, aboutToVote] of [afterHearing, afterRestart].entries()) {
-      await clients.put(writer, "x", `a${round}`);
-      const old = await demands.leader();
-      // A client usually returns to the server that answered it last.
-      for (const clerk of [reader, second]) await answeredAt(cluster, old, clerk, SETTLE_MS);
-      cluster.heal();
-      await clients.answered();
-      const release = await aboutToVote(cluster, old);
-
-      cluster.partition([old, reader.id, second.id], [...cluster.except(old), writer.id]);
-      release();
-      void reader.get("x");
-      void writer.put("x", `b${round}`);
-      await cluster.reach("the next leader answers the write", () => writer.open === undefined, 2 * LEADER_WITHIN_MS);
-      for (const clerk of [reader, second]) if (clerk.open === undefined) void clerk.get("x");
-      await cluster.sleep(READING_MS);
-
-      cluster.heal();
-      await clients.answered();
-      await clients.get(reader, "x");
-    }
+    // The voter may time out before it hears from the old leader.
+    for (let round = 0; round < 3 && !hasReached(cluster, readAfterHearing); round++)
+      await readAtOldLeader(stage, writer, [reader, second], afterHearing);
+    await readAtOldLeader(stage, writer, [reader, second], afterRestart);
   },
 );
+
+async function readAtOldLeader(
+  { cluster, demands, clients }: ScenarioContext,
+  writer: Clerk,
+  [reader, second]: readonly Clerk[],
+  aboutToVote: typeof afterHearing,
+): Promise<void> {
+  await clients.put(writer, "x", cluster.command("a"));
+  const old = await demands.leader();
+  // A client usually returns to the server that answered it last.
+  for (const clerk of [reader, second]) await answeredAt(cluster, old, clerk, SETTLE_MS);
+  cluster.heal();
+  await clients.answered();
+  const release = await aboutToVote(cluster, old);
+
+  cluster.partition([old, reader.id, second.id], [...cluster.except(old), writer.id]);
+  release();
+  void reader.get("x");
+  void writer.put("x", cluster.command("b"));
+  await cluster.reach("the next leader answers the write", () => writer.open === undefined, 2 * LEADER_WITHIN_MS);
+  for (const clerk of [reader, second]) if (clerk.open === undefined) void clerk.get("x");
+  await cluster.sleep(READING_MS);
+
+  cluster.heal();
+  await clients.answered();
+  await clients.get(reader, "x");
+}
 
 /**
  * A write has been acknowledged, but the new leader doesn't know yet that it is committed. That leader's heartbeats get through,

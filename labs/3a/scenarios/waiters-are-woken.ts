@@ -2,6 +2,7 @@ import {
   ARRIVAL_MS,
   elect,
   hasReached,
+  LEADER_WITHIN_MS,
   reliable,
   scenario,
   SETTLE_MS,
@@ -87,7 +88,10 @@ async function depose(stage: ScenarioContext, { isTimed }: { isTimed: boolean })
   await replacedAndLeadsAgain(stage, writer, other, { isWriterAway: false });
   // A server that forwards requests gets the write done before it leads again, unless the client stays away until then.
   if (!hasReached(cluster, retryInLaterTerm)) await replacedAndLeadsAgain(stage, writer, other, { isWriterAway: true });
-  for (const isPaused of [false, true]) await replacedAtOnce(stage, writer, other, { isPaused });
+  // Play it twice, because a server's periodic check for a new term may come between the two pieces of news.
+  const hasLed = await replacedAtOnce(stage, writer, other, { isPaused: false });
+  await replacedAtOnce(stage, writer, other, { isPaused: !hasLed });
+  await replacedAndElectedAtOnce(stage, writer, other);
   await clients.get(other, "x");
 }
 
@@ -153,16 +157,16 @@ async function replacedAndLeadsAgain(
 
 /**
  * An old leader accepts a write. Right afterward, it learns both of the new term and of the entries that replaced the write.
- * If it is paused until then, it can't step down on its own first.
+ * If it is paused until then, it can't step down on its own first. Returns whether it was still leader for the write.
  */
 async function replacedAtOnce(
-  { cluster, demands, clients }: ScenarioContext,
+  stage: ScenarioContext,
   writer: Clerk,
   other: Clerk,
   { isPaused }: { isPaused: boolean },
-): Promise<void> {
-  await clients.append(writer, "x", `(${cluster.command("v")})`);
-  const old = await demands.leader();
+): Promise<boolean> {
+  const { cluster, clients } = stage;
+  const old = await leaderKnownTo(stage, writer);
   const others = cluster.except(old);
   cluster.partition([old, writer.id], [...others, other.id]);
   const news = cluster.hold({ from: others, to: old });
@@ -172,8 +176,45 @@ async function replacedAtOnce(
   void writer.append("x", `(${cluster.command("v")})`);
   await cluster.sleep(ARRIVAL_MS);
   cluster.heal();
+  const { isLeader } = cluster.server(old);
   cluster.release(news);
   await cluster.sleep(ARRIVAL_MS);
   if (isPaused) cluster.resume(old);
   await clients.answered(writer);
+  return isLeader;
+}
+
+/** An old leader accepts a write, and gets the entry that replaces it. It leads again before it knows that entry is committed. */
+async function replacedAndElectedAtOnce(stage: ScenarioContext, writer: Clerk, other: Clerk): Promise<void> {
+  const { cluster, clients } = stage;
+  const old = await leaderKnownTo(stage, writer);
+  const others = cluster.except(old);
+  cluster.partition([old, writer.id], [...others, other.id]);
+  const news = cluster.hold({ from: others, to: old });
+  void other.append("x", "(v8)");
+  const isAhead = (id: NodeId): boolean => cluster.server(id).applied > cluster.server(old).applied;
+  await cluster.reach("the next leader commits an entry", () => others.some(isAhead), 2 * LEADER_WITHIN_MS);
+  const { nowUs } = cluster;
+  await clients.answered(other);
+  void writer.append("x", "(v9)");
+  await cluster.sleep(ARRIVAL_MS);
+
+  cluster.heal();
+  const commits = cluster.hold({ from: others, to: old, where: ({ sentAtUs }) => sentAtUs >= nowUs });
+  cluster.release(news);
+  await cluster.sleep(ARRIVAL_MS);
+  commits.drop();
+  await elect(cluster, old);
+  await clients.append(other, "x", "(w9)");
+  await clients.answered(writer);
+}
+
+/** Returns the leader, after a client has written through it. A client usually returns to the server that answered it last. */
+async function leaderKnownTo({ cluster, demands, clients }: ScenarioContext, clerk: Clerk): Promise<NodeId> {
+  for (const id of cluster.except(await demands.leader())) cluster.cut(clerk.id, id);
+  void clerk.append("x", `(${cluster.command("v")})`);
+  await cluster.waitUpTo(FOUND_WITHIN_MS, () => clerk.open === undefined);
+  cluster.heal();
+  await clients.answered(clerk);
+  return demands.leader();
 }
