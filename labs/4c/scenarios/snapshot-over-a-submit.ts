@@ -14,9 +14,15 @@ async function entryFollowsSnapshot(stage: ScenarioContext, clerk: Clerk): Promi
   cluster.crash(laggard);
   await write(stage, clerk, "k");
   await untilSnapshots(stage, clerk);
+  const { snapshot } = cluster.server(leader).disk;
   await put(stage, clerk, "next", 0);
+  if (cluster.server(leader).disk.snapshot !== snapshot) await put(stage, clerk, "next", 1);
   cluster.become(FASTEST);
+  // Let the leader's earlier RPCs to the laggard fail, so that it is free to send the entry at once.
+  const news = cluster.hold({ to: laggard });
+  await cluster.sleep(300);
   await cluster.restart(laggard);
+  cluster.release(news);
   await cluster.reach(
     "the follower catches up",
     () => cluster.server(laggard).applied >= cluster.server(leader).applied,
@@ -45,7 +51,7 @@ export default scenario(
     servers: 3,
     network: reliable,
     maxRaftState: MAX_RAFT_STATE,
-    promises: ["partition", "snapshot", "crash", "restart"],
+    promises: ["partition", "snapshot", "crash", "restart", "hold"],
   },
   async (stage) => {
     const { cluster, demands, clients } = stage;
@@ -56,7 +62,13 @@ export default scenario(
     void beginPut(stage, stranded, "k", 1);
     await write(stage, free, "k");
     await untilSnapshots(stage, free);
+    // The old leader learns of the new term and gets the snapshot at the same instant.
+    const news = cluster.hold({ from: cluster.except(leader), to: leader });
     cluster.heal();
+    await cluster.sleep(300);
+    cluster.release(news);
+    // The clerk may have moved on, so wait until the old leader's reply is overdue.
+    await cluster.sleep(SETTLE_MS + 300);
     await clients.answered(stranded);
     await entryFollowsSnapshot(stage, free);
     await snapshotsServe(stage, free, ["k"]);

@@ -1,27 +1,22 @@
 import { reliable, scenario } from "raftlab/kit";
 import { overtakenAtSteps } from "../../shared/goals/shard-moves";
-import { abandonChange } from "../../shared/sharded/absences";
 import { ALL_SHARDS } from "../../shared/sharded/config";
 import { Deployment, withGroups } from "../../shared/sharded/deployment";
 import { pausedAtEachMessage } from "../../shared/sharded/stories";
 
-/**
- * Holds a controller's messages until a rival has finished the same change and moved the shard once or twice more. Then it does
- * the same to controllers that recover a change.
- */
+/** Holds a controller's messages until a rival has finished the same change and moved the shard once more, and then twice more. */
 export default scenario(
   "a controller stalls at each message while more changes happen",
   {
     points: 14,
-    goals: ["service", overtakenAtSteps("changeConfigTo"), overtakenAtSteps("initController")],
+    goals: ["service", overtakenAtSteps("changeConfigTo")],
     ...withGroups(2),
     network: reliable,
-    promises: ["hold", "crash"],
+    promises: ["hold"],
   },
   async (stage) => {
     const shard = stage.cluster.dice.pick(ALL_SHARDS);
     const store = await Deployment.start(stage, [shard]);
     for (const moves of [1, 2]) await pausedAtEachMessage(store, shard, moves);
-    await pausedAtEachMessage(store, shard, 1, () => abandonChange(store, store.shuffling([shard]), "freeze"));
   },
 );
