@@ -1,12 +1,26 @@
 /**
- * The fixed interface. A submission may import only these names, `from "raftlab"`.
+ * The fixed interface. A submission imports these names `from "raftlab"`.
  *
  * It mirrors the interface from the lecture: `rf.Start(command) → (index, term, isLeader)`, an `ApplyMsg` for each committed
  * entry, RPCs between peers, a persister, `GetState` and `Kill`. docs/students/interface.md explains every line.
  */
 
 /** A value that can be sent to another server, to the disk or to the service. It is always copied, never shared. */
-export type Json = null | boolean | number | string | Json[] | { [key: string]: Json };
+export type Json = null | boolean | number | string | Json[] | JsonObject;
+
+/** An object or a readonly array. Its members must be JSON too, which the tester checks when the value is sent. */
+interface JsonObject {
+  // oxlint-disable-next-line typescript/no-explicit-any -- an interface fits an index signature only if its type is any
+  [key: string]: any;
+  /** Rules out a Map, a Set, a promise and a typed array. */
+  [Symbol.toStringTag]?: never;
+  /** Rules out a Date. */
+  [Symbol.toPrimitive]?: never;
+  /** Rules out a function. */
+  [Symbol.hasInstance]?: never;
+  /** Leaves ordinary arrays to `Json[]`, so that their elements keep their type. */
+  copyWithin?: never;
+}
 
 /**
  * The classes whose methods peers can call. If you declare yours, as the starter does, `call` knows the argument and reply

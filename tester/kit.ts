@@ -25,7 +25,7 @@ export { checkHistory, gradeClass, run } from "./run/library";
 export type { ClassOptions, HistoryOptions, HistoryResult, RunResult, SubmissionGrade } from "./run/library";
 
 // The events that a law receives.
-export type { Json } from "./api";
+export type { Json } from "./engine/trace/json-value";
 export type { EventOf, TraceEvent } from "./course/public-events";
 export { argumentsOf, resultOf } from "./engine/trace/operations";
 

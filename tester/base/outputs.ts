@@ -9,8 +9,8 @@ export const SITE = `${BUILT}/site`;
 /** The folder of the website files that are the same for every course. */
 export const SITE_PARTS = `${BUILT}/site-parts`;
 
-/** The runtime of a build output: Node, a simulated server's realm, or a browser. `bundling.ts` has the options for each. */
-export type Runner = "node" | "realm" | "page";
+/** The runtime of a build output: Node, a server's realm, a submission's script, or a browser. `bundling.ts` has their options. */
+export type Runner = "node" | "realm" | "submission" | "page";
 
 /**
  * A set of files that are built or shipped together: the instructor's repository (`kit`), the students' handout, the npm package
@@ -45,6 +45,7 @@ const TABLE = {
   "compile-child.js": { entry: "tester/submission/compiler/compile-child.ts", runner: "node", shippedIn: EVERYWHERE },
   "live-child.js": { entry: "tester/live/node/child.ts", runner: "node", shippedIn: FOR_STUDENTS },
   "inside.js": { entry: "tester/engine/realm/inside/main.ts", runner: "realm", shippedIn: EVERYWHERE },
+  "node-modules.js": { entry: "tester/engine/realm/node-modules/main.ts", runner: "submission", shippedIn: EVERYWHERE },
   "hashes.json": { entry: "tester/build/kit-hashes.ts", runner: "build", shippedIn: EVERYWHERE },
   // The licenses of the packages that are bundled into the other outputs.
   "THIRD-PARTY-LICENSES.txt": {

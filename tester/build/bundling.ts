@@ -3,6 +3,7 @@ import { mkdirSync, renameSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { build, type BuildOptions, type OutputFile, type Plugin } from "esbuild";
 import { BUILT, builtPath, EXTERNALS, OUTPUTS, type OutputName, type Runner } from "../base/outputs";
+import { NODE_BUNDLE } from "../engine/realm/node-modules/names";
 import { findLabs, type LabFiles } from "./course/lab-files";
 import { withLabs } from "./course/lab-list";
 import { hashKit } from "./kit-hashes";
@@ -13,6 +14,17 @@ import { withOldPaths } from "./course/old-paths";
 const BUNDLING = {
   node: { bundle: true, platform: "node", format: "cjs", target: "node20", external: Object.keys(EXTERNALS) },
   realm: { bundle: true, platform: "browser", format: "iife", target: "es2022" },
+  // The output must be a single line (see compile.ts), and a template literal could hold a line break.
+  submission: {
+    bundle: true,
+    platform: "browser",
+    format: "iife",
+    target: "es2022",
+    globalName: NODE_BUNDLE,
+    minifyWhitespace: true,
+    legalComments: "none",
+    supported: { "template-literal": false },
+  },
   page: {
     bundle: true,
     minify: true,

@@ -35,7 +35,14 @@ function isJudging(path: string): boolean {
   return JUDGING.test(path) && !isOwnTest && !LEFT_OUT.includes(path) && !NOT_AFFECTING_GRADES.includes(path);
 }
 
-const RUN_PROGRAMS = ["child.js", "watcher.js", "inside.js", "compile-child.js", "typecheck-child.js"] as const;
+const RUN_PROGRAMS = [
+  "child.js",
+  "watcher.js",
+  "inside.js",
+  "node-modules.js",
+  "compile-child.js",
+  "typecheck-child.js",
+] as const;
 
 /** The entry points of the code that determines a verdict. A handout has all of them. */
 const JUDGES = [

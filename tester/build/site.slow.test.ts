@@ -37,8 +37,10 @@ function sentBytes(url: string): number {
 }
 
 /** Not a real Raft, but it sends requests, sleeps, uses random numbers and saves state. */
-const TALKATIVE = toyRaft(`const tick = async () => {
-      console.log(new Date(), Math.random());
+const TALKATIVE =
+  'import { randomInt } from "node:crypto"; ' +
+  toyRaft(`const tick = async () => {
+      console.log(new Date(), Math.random(), randomInt(1000));
       persister.save(String(await peers[0].call("Raft.requestVote", { me })));
       setTimeout(tick, 100 * Math.random());
     };

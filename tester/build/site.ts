@@ -5,6 +5,7 @@ import { dirname, join, posix } from "node:path";
 import type { Kit } from "../playground/kit";
 import { SCENES, type Scene } from "../playground/scenes/scene";
 import { LANGUAGE, type Declarations } from "../playground/language/declarations";
+import { DECLARATIONS } from "../submission/type-check/declarations";
 import { LIB_FILES } from "../submission/type-check/lib";
 import { interfaceOf } from "../run/gate/compile";
 import { handRulesOf } from "../course/by-hand";
@@ -38,11 +39,8 @@ const EXAMPLE_FILE = "raft.ts";
 const READ = [
   "package.json",
   "tester/api.ts",
-  ...(["inside.js", "timeline-page.js", "timeline-page.css"] as const).map(builtPath),
+  ...(["inside.js", "node-modules.js", "timeline-page.js", "timeline-page.css"] as const).map(builtPath),
 ];
-
-/** The kit's own declarations for submissions. */
-const DECLARED = ["tester/api.ts", "tester/realm/globals.d.ts", "tester/submission/type-check/required-classes.ts"];
 
 const WORKER = "playground-worker.js";
 
@@ -129,7 +127,7 @@ function languageFiles(names: readonly string[]): Map<string, string> {
 
 function declarationsOf(root: string): Declarations {
   const language = [...languageFiles(LIB_FILES)].map(([name, text]) => [`${LANGUAGE}/${name}`, text]);
-  const own = DECLARED.map((file) => [`/${file}`, readFileSync(join(root, file), "utf8")]);
+  const own = DECLARATIONS.map((file) => [`/${file}`, readFileSync(join(root, file), "utf8")]);
   return {
     files: Object.fromEntries([...language, ...own]) as Record<string, string>,
     replicas: Object.fromEntries(

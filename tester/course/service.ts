@@ -1,6 +1,6 @@
 /** Defines a service: the classes that students build on their replica, and the model that checks their results. */
 import { UsageError } from "../base/usage-error";
-import type { Json } from "../api";
+import type { Json } from "../engine/trace/json-value";
 import type {
   ClientClass,
   ExportedClass,

@@ -1,4 +1,4 @@
-import type { Json } from "../api";
+import type { Json } from "../engine/trace/json-value";
 import { breach, END, invoke, type TimedHappening } from "./made-trace.fixture";
 import { linearizableAs, type ServiceModel } from "./service-model";
 

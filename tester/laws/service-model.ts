@@ -1,5 +1,5 @@
 /** Builds the linearizability law from a lab's model of its service. */
-import type { Json } from "../api";
+import type { Json } from "../engine/trace/json-value";
 import { canonical, canonicalOf } from "../engine/trace/canonical";
 import { argumentsOf, resultOf, formatCall } from "../engine/trace/operations";
 import type { Law } from "./law";

@@ -4,6 +4,7 @@
  * These declarations are only for students' code. starter/tsconfig.json and the type check use them in place of the DOM's or
  * Node's. The top-level tsconfig.json excludes them from the kit's own code.
  */
+/// <reference path="./node-modules.d.ts" />
 
 /** Calls `callback` once, after `delayMs` of virtual time. The delay is at least 1 ms, and the call may be up to 1 ms late. */
 declare function setTimeout<A extends unknown[]>(callback: (...args: A) => void, delayMs?: number, ...args: A): number;

@@ -71,7 +71,7 @@ test("a syntax error is reported with tsc's message", async () => {
 
 test("a forbidden import and a missing file are reported", async () => {
   const importing = await runSuite(optionsFor(folders.add(`import "fs";\n${toyRaft("")}`)));
-  const text = 'imports "fs"; a submission may import only "raftlab" and its own files';
+  const text = `imports "fs", which isn't available to submissions: save state with the persister`;
   expect(importing.problems).toContainEqual<Problem>({ file: "raft.ts", line: 1, column: 8, text });
   const missing = await runSuite(optionsFor(folders.add()));
   expect(missing.problems).toEqual([{ text: "There is no raft.ts, server.ts or client.ts in the submission." }]);

@@ -91,6 +91,3 @@ export function withExactImports({ name, text }: { name: string; text: string },
     return file === undefined ? whole : JSON.stringify(top + file);
   });
 }
-
-/** The error for an import of `raftlab/kit`, which an editor may have added automatically. */
-export const IMPORTS_THE_KIT = `imports "raftlab/kit", which is for tests; a submission may import only "raftlab" and its own files`;

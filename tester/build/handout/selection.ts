@@ -25,6 +25,7 @@ export const READ_LATER = [
   "tester/report/page.css",
   "tester/report/paper.css",
   "tester/realm/globals.d.ts",
+  "tester/realm/node-modules.d.ts",
   "tester/submission/type-check/required-classes.ts",
   "tester/jest.config.json",
   "tester/smoke.test.ts",

@@ -57,7 +57,7 @@ test("in a copy of the handout, only starter/ is checked, and only for the submi
 
 test.each([
   [`import "./log";`, 'imports "./log", which doesn\'t exist'],
-  [`import "fs";`, 'imports "fs"; a submission may import only "raftlab" and its own files'],
+  [`import "fs";`, `imports "fs", which isn't available to submissions: save state with the persister`],
   [`const x: string = 1;`, "/raft.ts:1:7 - error TS2322: Type 'number' is not assignable to type 'string'."],
   [`fetch("x");`, "uses fetch, which isn't available to submissions"],
 ])("%s: is rejected with the reason", async (line, why) => {

@@ -1,5 +1,5 @@
 /** A scenario's handle to one clerk, and the encoding of its operations and their results. */
-import type { Json } from "../../api";
+import type { Json } from "../trace/json-value";
 import type { OperationSignature, ServiceInterface } from "../realm/entries";
 import type { EventIn } from "../realm/mailbox";
 import type { NodeId } from "../trace/event";

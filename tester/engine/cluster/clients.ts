@@ -1,4 +1,4 @@
-import type { Json } from "../../api";
+import type { Json } from "../trace/json-value";
 import type { NodeId } from "../trace/event";
 import {
   AGREE_UNDER_LOSS_WITHIN_MS,

@@ -1,6 +1,6 @@
 /** The moves that a user can make on a cluster in the playground, and their syntax in a token: `w300_x2_w50_b2`. */
 import { bytesToHex, hexToBytes, utf8ToBytes } from "@noble/hashes/utils";
-import type { Json } from "../../api";
+import type { Json } from "./json-value";
 import type { NodeId } from "./event";
 
 /** The letter for each kind of move, grouped by the fields that follow the letter. */

@@ -4,7 +4,7 @@
  * Simple string operations (a read with a string argument and result, or a write with two string arguments and no result) are
  * stored in `key` and `value`. Any other operation is stored as JSON in `args` and `reply`, with an empty `key`.
  */
-import type { Json } from "../../api";
+import type { Json } from "./json-value";
 import type { EventOf } from "./event";
 
 /** An operation that a clerk is asked to perform. */

@@ -8,6 +8,7 @@ import { counted } from "../../base/text/counted";
 import { buildSync, type BuildOptions } from "esbuild";
 import { labName } from "../../report/terminal/test-lines";
 import { HUNT_FILE } from "../../run/gate/compile";
+import { NODE_SPECIFIERS } from "../../engine/realm/node-modules/names";
 import { lookupAmong, withExactImports } from "../../submission/imports";
 import { Sources } from "../../submission/sources";
 import type { Exercise } from "./hunt-key";
@@ -25,7 +26,7 @@ function linesOf(program: Pick<BuildOptions, "entryPoints" | "stdin">): string[]
     ...program,
     bundle: true,
     write: false,
-    external: ["raftlab"],
+    external: ["raftlab", ...NODE_SPECIFIERS],
     tsconfigRaw: "{}",
     format: "esm",
     target: "es2022",

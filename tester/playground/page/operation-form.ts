@@ -1,5 +1,5 @@
 /** The form that makes a clerk send an operation to the lab part's service. */
-import type { Json } from "../../api";
+import type { Json } from "../../engine/trace/json-value";
 import type { HandRules } from "../../course/hand-rules";
 import { element, find } from "../../report/element";
 

@@ -3,7 +3,7 @@
  * without that leader if possible. The scenario may have left faults in place, so the audit requires no progress and checks only
  * the laws.
  */
-import type { Json } from "../../api";
+import type { Json } from "../../engine/trace/json-value";
 import { LEADER_WITHIN_MS } from "../../engine/cluster/bounds";
 import type { ClusterEngine } from "../../engine/cluster/cluster";
 import { reliable } from "../../engine/net/profile";

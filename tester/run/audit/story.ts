@@ -2,7 +2,7 @@
  * The fault schedule of an audit. It takes over from a scenario and creates the worst legal case: only a chosen majority keeps
  * running, and its first member starts an election before the others. Finally, all servers come back.
  */
-import type { Json } from "../../api";
+import type { Json } from "../../engine/trace/json-value";
 import type { Abilities } from "../../course/scenario";
 import type { Walk } from "../../course/service";
 import { BACKUP_PER_ENTRY_MS } from "../../engine/cluster/bounds";

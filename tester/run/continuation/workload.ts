@@ -1,5 +1,5 @@
 /** Gives the servers work during a continuation: commands, or the operations of a service's clerks. */
-import type { Json } from "../../api";
+import type { Json } from "../../engine/trace/json-value";
 import type { Scenario } from "../../course/scenario";
 import type { Walk } from "../../course/service";
 import { leadTo } from "../../course/walks";

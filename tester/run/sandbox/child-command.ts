@@ -76,7 +76,13 @@ const COMPILE_THREADS = 160;
 export function compileCommand(kit: string, args: readonly string[], folder: string): ChildCommand {
   // Pass esbuild the path of its binary, because the permission model of Node 22 and later blocks its search.
   const starts = { path: `node_modules/${esbuildProgram()}`, variable: "ESBUILD_BINARY_PATH" };
-  const reads = [builtPath("compile-child.js"), "node_modules/esbuild/", "tester/api.ts", starts.path];
+  const reads = [
+    builtPath("compile-child.js"),
+    builtPath("node-modules.js"),
+    "node_modules/esbuild/",
+    "tester/api.ts",
+    starts.path,
+  ];
   return {
     script: "compile-child.js",
     args,

@@ -14,7 +14,10 @@ async function problemsOf(files: Record<string, string>, role: "raft" | "kv" = "
   return compiled.ok ? [] : compiled.problems.map(showProblem);
 }
 
-const RULE = 'a submission may import only "raftlab" and its own files';
+const RULE = `a submission may import only "raftlab", its own files, and Node's assert, assert/strict, crypto, events and timers/promises`;
+const UNKNOWN = `${RULE}. Put the code in a file of your own, and import that as "./name"`;
+const NO_FILES = "which isn't available to submissions: save state with the persister";
+const STATEMENT = "use an import statement at the top of the file";
 
 test("comments don't affect the compiled script, and branches keep their line numbers", async () => {
   const source = (note: string, more: string): string => `/*! ${note} */${more}
@@ -56,17 +59,17 @@ describe("imports", () => {
   });
 
   test.each([
-    [`import "fs";`, `raft.ts:1:8 imports "fs"; ${RULE}`],
-    [`\nimport fs from "node:fs"; fs;`, `raft.ts:2:16 imports "node:fs"; ${RULE}`],
-    [`export * from "typescript";`, `raft.ts:1:15 imports "typescript"; ${RULE}`],
-    [`import "/etc/hosts";`, `raft.ts:1:8 imports "/etc/hosts"; ${RULE}`],
-    [`import "raftlab/tester/api";`, `raft.ts:1:8 imports "raftlab/tester/api"; ${RULE}`],
+    [`import "fs";`, `raft.ts:1:8 imports "fs", ${NO_FILES}`],
+    [`\nimport fs from "node:fs"; fs;`, `raft.ts:2:16 imports "node:fs", ${NO_FILES}`],
+    [`export * from "typescript";`, `raft.ts:1:15 imports "typescript"; ${UNKNOWN}`],
+    [`import "/etc/hosts";`, `raft.ts:1:8 imports "/etc/hosts"; ${UNKNOWN}`],
+    [`import "raftlab/tester/api";`, `raft.ts:1:8 imports "raftlab/tester/api"; ${UNKNOWN}`],
     [`import "./nowhere";`, `raft.ts:1:8 imports "./nowhere", which doesn't exist`],
     [`import "./a\\0b";`, `raft.ts:1:8 imports "./a\0b", which doesn't exist`],
     [`import "./${"a".repeat(5_000)}";`, `raft.ts:1:8 imports "./${"a".repeat(5_000)}", which doesn't exist`],
-    [`require("fs");`, `raft.ts:1:9 imports "fs" with require-call; ${RULE}, using import statements`],
-    [`import("./b");`, `raft.ts:1:8 imports "./b" with import(); ${RULE}, using import statements`],
-    [`const b = "./b"; import(b);`, `raft.ts:1:18 uses import(); ${RULE}, using import statements`],
+    [`require("fs");`, `raft.ts:1:9 imports "fs" with require-call: ${STATEMENT}`],
+    [`import("./b");`, `raft.ts:1:8 imports "./b" with import(): ${STATEMENT}`],
+    [`const b = "./b"; import(b);`, `raft.ts:1:18 uses import(): ${STATEMENT}`],
   ])("%s is rejected", async (code, expected) => {
     expect(await problemsOf({ "raft.ts": code, "b.ts": "" })).toEqual([expected]);
   });
@@ -185,7 +188,7 @@ describe("the program", () => {
 
 test("the compiler and the type check reject an import of the kit with the same message", async () => {
   const files = { "raft.ts": `import { scenario } from "raftlab/kit";\nscenario;` };
-  const sentence = `imports "raftlab/kit", which is for tests; a submission may import only "raftlab" and its own files`;
+  const sentence = `imports "raftlab/kit", which is for tests: import from "raftlab"`;
   expect(await problemsOf(files)).toEqual([expect.stringContaining(sentence)]);
   const { diagnostics } = findTypeErrors(new Sources(new MemoryTree(files)), "raft", DEMANDING.replica, kitRoot());
   expect(diagnostics).toMatchObject([{ file: "raft.ts", line: 1, text: sentence }]);

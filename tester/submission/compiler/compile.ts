@@ -2,7 +2,8 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { build, type BuildFailure, type Message, type OnLoadArgs, type OnResolveArgs, type Plugin } from "esbuild";
-import { IMPORTS_THE_KIT, ownPath } from "../imports";
+import { IMPORT_RULE, refusedImport } from "../import-advice";
+import { ownPath } from "../imports";
 import { isGivenFile } from "../given";
 import { languageOfFiles } from "../languages";
 import { facadeOf, isLent } from "../lent";
@@ -20,6 +21,8 @@ import {
   type RoleInterface,
   type ServiceInterface,
 } from "../../engine/realm/entries";
+import { NODE_BUNDLE, NODE_SPECIFIERS, withoutPrefix } from "../../engine/realm/node-modules/names";
+import { builtPath } from "../../base/outputs";
 import { sha256 } from "../../base/platform/sha256";
 import { kitRoot } from "../../base/kit-root";
 import type { Compiled, Problem } from "./problem";
@@ -36,6 +39,16 @@ type Script = Pick<Program, "script" | "map" | "branches">;
 const API = "raftlab";
 const ENTRY = "raftlab-entry";
 const FACADE = "raftlab-facade";
+const NODE = "raftlab-node";
+
+/**
+ * Returns the code of Node's modules if the bundled modules use one, and "" otherwise. It goes on the script's first line, which
+ * isn't instrumented, has no source positions, and is left out of stack traces.
+ */
+function nodeCodeFor(modules: string): string {
+  if (!modules.includes(NODE_BUNDLE)) return "";
+  return readFileSync(join(kitRoot(), builtPath("node-modules.js")), "utf8").trim();
+}
 
 /** Prevents a program from reading the source of a file that the course supplied (a lent file). */
 const HIDE_FUNCTIONS = `Object.defineProperty(Function.prototype,"toString",{value:()=>"function () { [hidden] }"});`;
@@ -56,20 +69,20 @@ function scriptOf(
   const notes = branches.map((_, number) => `var ${name}${number}=${name}From;`).join("");
   const before = `"use strict";{let ${name}=0;globalThis[Symbol.for("raftlab.load")]((${name}Over,${name}Ran,${name}From) => {${isSecret ? HIDE_FUNCTIONS : ""}${notes}`;
   const after = `return submission;},${JSON.stringify(replica)},(steps) => {${name}=steps;},${JSON.stringify(service)});}`;
-  return { script: before + text + after, map, branches };
+  return { script: before + nodeCodeFor(text) + text + after, map, branches };
 }
 
 /** Like {@link scriptOf}, but without instrumentation, so that a debugger stops only in the student's own code. */
 function uncountedScriptOf(modules: string, map: string, replica: ReplicaClass, service?: ServiceInterface): Script {
   const before = `"use strict";globalThis[Symbol.for("raftlab.load")](() => {`;
   const after = `return submission;},${JSON.stringify(replica)},Object,${JSON.stringify(service)});`;
-  return { script: before + modules + after, map };
+  return { script: before + nodeCodeFor(modules) + modules + after, map };
 }
 
 /** The files in which the protocols expect their replica class. */
 const REPLICA_FILES: readonly string[] = ["raft.ts", "replica.ts"];
 
-const RULE = `a submission may import only "raftlab" and its own files`;
+const USE_A_STATEMENT = "use an import statement at the top of the file";
 
 /** The module of a missing optional class is empty. */
 function entryCode(role: RoleInterface, { file }: ReplicaClass, sources: Sources): string {
@@ -87,14 +100,14 @@ function allowList(sources: Sources, entry: string, files: Map<string, string>, 
   const refusal = (text: string) => ({ errors: [{ text }] });
 
   const resolveOwn = ({ path, importer, namespace, kind }: OnResolveArgs) => {
-    if (kind === "dynamic-import") return refusal(`imports "${path}" with import(); ${RULE}, using import statements`);
-    if (kind !== "import-statement") return refusal(`imports "${path}" with ${kind}; ${RULE}, using import statements`);
+    if (kind === "dynamic-import") return refusal(`imports "${path}" with import(): ${USE_A_STATEMENT}`);
+    if (kind !== "import-statement") return refusal(`imports "${path}" with ${kind}: ${USE_A_STATEMENT}`);
     if (path === "raftlab") return { path: "api.ts", namespace: API };
-    if (path === "raftlab/kit") return refusal(IMPORTS_THE_KIT);
-    if (!path.startsWith(".")) return refusal(`imports "${path}"; ${RULE}`);
+    if (NODE_SPECIFIERS.includes(path)) return { path: withoutPrefix(path), namespace: NODE };
+    if (!path.startsWith(".")) return refusal(refusedImport(path));
     // Never look up a path outside the submission, so that an error can't reveal whether the file exists.
     const own = ownPath(namespace === OWN ? importer : "", path);
-    if (own === undefined) return refusal(`imports "${path}", which is outside the submission; ${RULE}`);
+    if (own === undefined) return refusal(`imports "${path}", which is outside the submission; ${IMPORT_RULE}`);
     const file = sources.imported(own, "code");
     if (file === undefined) return refusal(`imports "${path}", which doesn't exist`);
     return { path: file, namespace: namespace !== FACADE && facadeFor(file) !== undefined ? FACADE : OWN };
@@ -113,6 +126,9 @@ function allowList(sources: Sources, entry: string, files: Map<string, string>, 
       build.onResolve({ filter: /.*/ }, resolveOwn);
       build.onLoad({ filter: /.*/, namespace: ENTRY }, () => ({ contents: entry, loader: "ts" }));
       build.onLoad({ filter: /.*/, namespace: FACADE }, ({ path }) => ({ contents: facadeFor(path)!, loader: "js" }));
+      build.onLoad({ filter: /.*/, namespace: NODE }, ({ path }) => ({
+        contents: `module.exports = ${NODE_BUNDLE}.modules["${path}"];`,
+      }));
       build.onLoad({ filter: /.*/, namespace: OWN }, loadOwn);
       build.onLoad({ filter: /.*/, namespace: API }, () => ({
         contents: readFileSync(join(kitRoot(), "tester", "api.ts"), "utf8"),
@@ -129,7 +145,7 @@ function hashOf(files: Map<string, string>): string {
 
 /** Clearer replacements for esbuild's messages, keyed by esbuild's message id. */
 const CLEARER_MESSAGES: Readonly<Record<string, string>> = {
-  "unsupported-dynamic-import": `uses import(); ${RULE}, using import statements`,
+  "unsupported-dynamic-import": `uses import(): ${USE_A_STATEMENT}`,
   "html-comment-in-js": "uses <!-- or -->, which old scripts treat as a comment: add a space between the characters",
 };
 

@@ -2,6 +2,7 @@
 export const DECLARATIONS = [
   "tester/api.ts",
   "tester/realm/globals.d.ts",
+  "tester/realm/node-modules.d.ts",
   "tester/submission/type-check/required-classes.ts",
   "tester/submission/type-check/lib.ts",
 ];

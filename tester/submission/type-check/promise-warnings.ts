@@ -51,7 +51,14 @@ class PromiseFinder {
 
   private checkStatement(expression: ts.Expression): void {
     const pause = ts.isCallExpression(expression) ? this.pauseBehind(expression) : expression;
-    if (pause !== undefined && isPause(pause)) this.add(expression, NO_PAUSE);
+    const isSleep = pause !== undefined && (isPause(pause) || this.isNodeTimer(pause));
+    if (isSleep || this.isNodeTimer(expression)) this.add(expression, NO_PAUSE);
+  }
+
+  /** Whether a node calls a function of `node:timers/promises`. */
+  private isNodeTimer(node: ts.Node): boolean {
+    const declaration = ts.isCallExpression(node) ? this.checker.getResolvedSignature(node)?.declaration : undefined;
+    return ts.findAncestor(declaration, ts.isModuleDeclaration)?.name.text === "timers/promises";
   }
 
   /** If the called function only returns or awaits one expression, such as `new Promise(…)`, returns that expression. */

@@ -4,6 +4,7 @@ import * as ts from "typescript";
 import { Sources } from "../sources";
 import { entriesOf, presentPart, type ReplicaClass, type RoleInterface } from "../../engine/realm/entries";
 import { demandsOf, interfacesSource, type RequiredClass, type RequiredExport } from "./demands";
+import { mayNeedExactJson, useExactJson } from "./exact-json";
 import { LIB_FILES } from "./lib";
 import type { Problem } from "../compiler/problem";
 import { promiseWarnings } from "./promise-warnings";
@@ -166,13 +167,14 @@ const PROBLEMS_MAX = 200;
 const TEXT_MAX = 4_000;
 
 /** Converts a diagnostic to a problem, without any path on this machine. Indented lines after the first give the cause. */
-function problemOf({ file, start, messageText, code }: ts.Diagnostic): Problem {
+function problemOf({ file, start, length = 0, messageText, code }: ts.Diagnostic): Problem {
   const words = ts
     .flattenDiagnosticMessageText(messageText, "\n")
     .replaceAll(OWN_FOLDER, "")
     // api.ts wraps reply types in NoInfer, which would only confuse the student.
     .replace(/NoInfer<(\w+)>/g, "$1");
-  const text = forStudents(code, words.slice(0, TEXT_MAX));
+  const marked = file?.text.slice(start).slice(0, Math.min(length, TEXT_MAX));
+  const text = forStudents(code, words.slice(0, TEXT_MAX), marked);
   return file === undefined || start === undefined ? { text } : { ...placeOf(file, start), text };
 }
 
@@ -237,12 +239,31 @@ export function findTypeErrors(
   const sources = typeof submission === "string" ? new Sources(submission, replica.file, files) : submission;
   if (sources.problem !== undefined) return { diagnostics: [{ text: sources.problem }], contract: [], warnings: [] };
   const role = presentPart(demanded, sources);
-  const spelled = (file: string): string => sources.named(file)?.name ?? file;
   const demandedFile = join(kit, "tester", "submission", "type-check", "required-classes.ts");
-  const entries = entriesOf(role, replica).map((file) => OWN_FOLDER + spelled(file));
+  const entries = entriesOf(role, replica).map((file) => OWN_FOLDER + spelled(file, sources));
   const roots = [...entries, demandedFile, INTERFACES_FILE, join(kit, "tester", "realm", "globals.d.ts")];
   const options = optionsFor(kit);
-  const program = ts.createProgram(roots, options, hostFor(options, sources, kit, interfacesSource(role)));
+  const host = hostFor(options, sources, kit, interfacesSource(role));
+  const check = (): TypeErrors =>
+    errorsIn(ts.createProgram(roots, options, host), sources, role, replica, demandedFile);
+  const found = check();
+  if (!mayNeedExactJson([...found.diagnostics, ...found.contract])) return found;
+  useExactJson(host);
+  const exact = check();
+  return exact.diagnostics.length + exact.contract.length === 0 ? exact : found;
+}
+
+function spelled(file: string, sources: Sources): string {
+  return sources.named(file)?.name ?? file;
+}
+
+function errorsIn(
+  program: ts.Program,
+  sources: Sources,
+  role: RoleInterface,
+  replica: ReplicaClass,
+  demandedFile: string,
+): TypeErrors {
   const fault = faultIn(program, role);
   if (fault !== undefined) return { diagnostics: [], contract: [], warnings: [], fault };
   const own = program.getSourceFiles().filter(({ fileName }) => fileName.startsWith(OWN_FOLDER));
@@ -255,7 +276,7 @@ export function findTypeErrors(
   const diagnostics = found.slice(0, PROBLEMS_MAX).map((diagnostic) => problemOf(diagnostic));
   for (const source of own) diagnostics.push(...libraryReferences(source), ...absentNames(program, source));
   const contract = new Contract(program, replica, demandedFile);
-  for (const demand of demandsOf(role, replica)) contract.check({ ...demand, file: spelled(demand.file) });
+  for (const demand of demandsOf(role, replica)) contract.check({ ...demand, file: spelled(demand.file, sources) });
   const warnings = diagnostics.length > 0 ? [] : own.flatMap((source) => warningsIn(program, source, role));
   const notes = sources.notes.map((text) => ({ text }));
   return { diagnostics, contract: contract.problems, warnings: [...notes, ...warnings] };

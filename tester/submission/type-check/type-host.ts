@@ -5,6 +5,7 @@
 import { realpathSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import * as ts from "typescript";
+import { NODE_SPECIFIERS } from "../../engine/realm/node-modules/names";
 import { ownPath } from "../imports";
 import type { Sources } from "../sources";
 import { parseOnce } from "./parsed-once";
@@ -26,6 +27,13 @@ function real(path: string): string {
 
 /** The virtual path of the interfaces that demands.ts generates. */
 export const INTERFACES_FILE = "/raftlab-interfaces.ts";
+
+const QUOTED_NODE_MODULE = new RegExp(`["'](${NODE_SPECIFIERS.join("|")})["']`);
+
+/** Whether a file declares Node's modules, and the submission names none of them. */
+function isUnneeded(path: string, { files }: Sources): boolean {
+  return path.endsWith("/node-modules.d.ts") && !files.some(({ text }) => QUOTED_NODE_MODULE.test(text));
+}
 
 /** @param interfaces the text of {@link INTERFACES_FILE} */
 export function hostFor(
@@ -54,7 +62,8 @@ export function hostFor(
   const { fileExists, readFile, directoryExists } = host;
   host.fileExists = (path) => ownText(path) !== undefined || (isShown(path) && fileExists.call(host, path));
   const shownText = (path: string): string | undefined => {
-    const text = isShown(path) ? readFile.call(host, path) : undefined;
+    if (!isShown(path)) return undefined;
+    const text = isUnneeded(path, sources) ? "" : readFile.call(host, path);
     return path.startsWith(languages) ? text?.replace(DOC_COMMENT, "") : text;
   };
   host.readFile = (path) => ownText(path) ?? shownText(path);

@@ -1,5 +1,6 @@
 /** Rewrites TypeScript's messages for students, who can change neither the compiler options nor the installed packages. */
-import { IMPORTS_THE_KIT } from "../imports";
+import { NODE_SPECIFIERS, withoutPrefix } from "../../engine/realm/node-modules/names";
+import { refusedImport, refusedMember } from "../import-advice";
 import { LANGUAGE } from "./lib";
 import { didYouMean } from "../../engine/realm/near-name";
 
@@ -44,6 +45,22 @@ function isNewer(what: string, instead: string | undefined): string {
   return `uses ${what}, which is newer than ${LANGUAGE}, the version that submissions use: ${advice}`;
 }
 
+/** Matches a missing member of a module, in a named import and in a property access. */
+const NO_EXPORT = /^(?:Module )?'"(?<module>[^"]+)"' has no exported member (?:named )?'(?<member>\w+)'/;
+const NO_MEMBER = /^Property '(?<member>\w+)' does not exist on type 'typeof import\("(?<module>[^"]+)"\)'/;
+const NOT_IN_GLOBAL_CRYPTO = /^Property '(?<member>\w+)' does not exist on type '\{ randomUUID\(\).*getRandomValues/;
+
+function aboutImport(words: string, marked: string): string | undefined {
+  const [, specifier] = /^["']([^./].*)["']$/.exec(marked) ?? [];
+  if (specifier !== undefined && /^Cannot find (module|name) /.test(words)) return refusedImport(specifier);
+  const found = NO_EXPORT.exec(words) ?? NO_MEMBER.exec(words) ?? NOT_IN_GLOBAL_CRYPTO.exec(words);
+  const { module = "crypto", member } = found?.groups ?? {};
+  if (member === undefined || !NODE_SPECIFIERS.includes(module)) return undefined;
+  if (member === "randomInt") return 'uses randomInt: import it from "node:crypto"';
+  if (member === "assert") return 'imports { assert }: write import assert from "node:assert"';
+  return refusedMember(withoutPrefix(module), member);
+}
+
 function aboutName(words: string): string | undefined {
   const [, name] = NAME_ADVICE.exec(words) ?? NAME.exec(words) ?? [];
   return name !== undefined && (NAME_ADVICE.test(words) || name in globalThis) ? lacks(name) : undefined;
@@ -85,8 +102,13 @@ function withoutSettings(words: string): string {
   return sentences.filter((sentence) => !SETTING.test(sentence)).join("");
 }
 
-/** Returns the text of a problem, given tsc's error code and message. */
-export function forStudents(code: number, words: string): string {
-  if (/^Cannot find module .*'raftlab\/kit'/.test(words)) return IMPORTS_THE_KIT;
-  return aboutName(words) ?? aboutCall(words) ?? aboutLanguage(words) ?? `error TS${code}: ${withoutSettings(words)}`;
+/** Returns the text of a problem, given tsc's error code and message, and the source text that it marks. */
+export function forStudents(code: number, words: string, marked = ""): string {
+  return (
+    aboutImport(words, marked) ??
+    aboutName(words) ??
+    aboutCall(words) ??
+    aboutLanguage(words) ??
+    `error TS${code}: ${withoutSettings(words)}`
+  );
 }

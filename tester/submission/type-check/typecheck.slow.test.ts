@@ -28,7 +28,7 @@ test("correct code has no errors", async () => {
 test.each([
   ["process.exit(1)", "uses process, which isn't available to submissions"],
   ["fetch('x')", "uses fetch, which isn't available to submissions"],
-  ["void import('node:fs')", "uses node:fs, which isn't available to submissions"],
+  ["void import('node:fs')", `imports "node:fs", which isn't available to submissions`],
   ["vote(1)", "error TS2304: Cannot find name 'vote'."],
   ["require('fs')", "uses require, which isn't available to submissions"],
   ["new SharedArrayBuffer(1)", "uses SharedArrayBuffer, which isn't available to submissions"],

@@ -10,6 +10,9 @@ import { charCodeAt, defineProperty, slice } from "./builtins";
 /** The file name under which the host runs the submission's script. The host maps its positions to the source files. */
 export const SCRIPT_NAME = "submission.js";
 
+/** The line of that script that holds only the kit's code, including the Node modules that the submission imports. */
+const KIT_LINE = 1;
+
 /** The number of frames that V8 records. It exceeds the number kept, because the kit's and the host's frames are dropped. */
 const RECORDED_FRAMES = 50;
 /** The maximum number of frames in a formatted stack. */
@@ -63,7 +66,7 @@ export function writeStack(error: unknown, sites: readonly CallSite[]): string {
   let kept = 0;
   for (let i = 0; i < sites.length && kept < KEPT_FRAMES; i++) {
     const site = sites[i]!;
-    if (site.getFileName() !== SCRIPT_NAME) continue;
+    if (site.getFileName() !== SCRIPT_NAME || site.getLineNumber() === KIT_LINE) continue;
     text += "\n    " + frameOf(site);
     kept++;
   }

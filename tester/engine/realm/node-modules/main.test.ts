@@ -1,0 +1,46 @@
+import { Randomness } from "../../sim/random";
+import { ofKind, programOf, raftWith, serverWith, throwsIn } from "../lone-server.fixture";
+import { NODE_BUNDLE } from "./names";
+
+const IMPORTS = `import assert from "assert"; import Emitter from "events"; import { randomInt, randomUUID } from "crypto";`;
+
+/** Returns the effects of a handler whose body starts on line 14. */
+async function effectsOf(body: string, seed = 1) {
+  const server = await serverWith(`run() {\n${body} }`, { dice: new Randomness(seed).dice(0, 1) }, IMPORTS);
+  return server.request("Raft.run");
+}
+
+test.each([
+  ["assert(1 > 2)", "The asserted condition is false"],
+  ["assert.strict.equal(1, '1')", "Expected 1 to be '1'"],
+  ["assert.deepStrictEqual({ a: [1] }, { a: [] })", "Expected { a: [ 1 ] } to equal { a: [] }"],
+  ["new Emitter().once('a', assert.fail).emit('a', 'why')", "why"],
+])("%s fails at the student's line", async (code, message) => {
+  expect(throwsIn(await effectsOf(code))).toMatchObject([
+    { text: `AssertionError: ${message}`, frames: [expect.stringContaining("Raft.run (raft.ts:14:")] },
+  ]);
+});
+
+test("a module's frames don't crowd the student's out of a stack", async () => {
+  const code = "const e = new Emitter(); e.on('a', (n) => { assert(n < 9); e.emit('a', n + 1); }).emit('a', 0)";
+  expect(throwsIn(await effectsOf(code))[0].frames).toHaveLength(11);
+});
+
+test("an endless loop that calls a module is blamed on the student's loop", async () => {
+  const [{ text, frames }] = throwsIn(await effectsOf("while (this.me < 1) { assert(true); }"));
+  expect([text, ...frames]).toEqual(["while (this.me < 1)", expect.stringContaining("raft.ts:14:")]);
+});
+
+test("only a program that uses a module carries its code, which adds no branches", async () => {
+  const [plain, using] = await Promise.all(
+    ["Object", "assert"].map((name) => programOf({ "raft.ts": raftWith(`x = ${name}(1);`, IMPORTS) })),
+  );
+  expect([plain, using].map(({ script }) => script.includes(NODE_BUNDLE))).toEqual([false, true]);
+  expect(using.branches).toEqual(plain.branches);
+});
+
+test.each(["randomUUID()", "randomInt(1e9)"])("%s follows the seed", async (call) => {
+  const drawn = async (seed: number) => ofKind(await effectsOf(`return ${call}`, seed), "answer")[0][1];
+  const first = await drawn(1);
+  expect([(await drawn(1)) === first, (await drawn(2)) === first]).toEqual([true, false]);
+});

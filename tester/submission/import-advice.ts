@@ -1,0 +1,51 @@
+/** Says what to write in place of an import that a submission can't have. The compiler and the type check both use these words. */
+import { NODE_MODULES, withoutPrefix } from "../engine/realm/node-modules/names";
+
+export const IMPORT_RULE = `a submission may import only "raftlab", its own files, and Node's ${NODE_MODULES.slice(0, -1).join(", ")} and ${NODE_MODULES.at(-1)}`;
+
+type Advice = readonly (readonly [names: RegExp, instead: string])[];
+
+const FOR_MODULES: Advice = [
+  [/^(fs|fs-extra|path|sqlite3?|level)$/, "save state with the persister"],
+  [/^(net|http[s2]?|dgram|dns|tls|axios|express|ws|node-fetch)$/, "reach other servers with peer.call"],
+  [/^(child_process|cluster|worker_threads)$/, "run concurrent work in async functions"],
+  [/^timers$/, "use the global setTimeout, setInterval and setImmediate"],
+  [/^perf_hooks$/, "use the global performance.now()"],
+  [/^(console|debug|pino|winston|chalk)$/, "print with the global console.log"],
+  [/^(process|os|dotenv)$/, "use constants for settings, performance.now() for time, and queueMicrotask for nextTick"],
+  [/^util$/, 'print with console.log, compare with assert.deepStrictEqual, and wait with "node:timers/promises"'],
+  [/^(buffer|string_decoder|v8)$/, "encode with JSON.stringify or TextEncoder, and copy with structuredClone"],
+  [/^(stream|rxjs|eventemitter[23]|mitt)$/, 'use EventEmitter from "node:events"'],
+  [/^(uuid|nanoid|ulid)$/, 'use randomUUID from "node:crypto"'],
+  [/^(delay|p-timeout)$/, 'use sleep from "raftlab", with Promise.race for a timeout'],
+  [/^async-(mutex|lock)$/, "you need no lock, because nothing interrupts your code until it awaits"],
+  [/^(lodash.*|underscore|ramda)$/, "use the methods of Array and Object, and structuredClone for a deep copy"],
+  [/^(test|jest|@jest|vitest|chai|tiny-invariant)$/, 'check with "node:assert", and keep tests in my-tests/'],
+];
+
+const FOR_CRYPTO: Advice = [
+  [/random/i, "use randomUUID() for an ID, randomInt(max) for a number, or getRandomValues(array) for bytes"],
+  [/hash|hmac|subtle/i, "compare the strings themselves, or compute a simple hash with charCodeAt"],
+  [/^/, 'use randomUUID, randomInt or getRandomValues from "node:crypto"'],
+];
+
+function adviceFor(name: string, advice: Advice): string | undefined {
+  return advice.find(([names]) => names.test(name))?.[1];
+}
+
+/** Returns the error for an import that is neither relative nor one of those allowed. */
+export function refusedImport(specifier: string): string {
+  // An editor may have added these automatically.
+  if (/^raftlab\/(kit|testing)$/.test(specifier))
+    return `imports "${specifier}", which is for tests: import from "raftlab"`;
+  const instead = adviceFor(withoutPrefix(specifier).split("/")[0], FOR_MODULES);
+  if (instead !== undefined) return `imports "${specifier}", which isn't available to submissions: ${instead}`;
+  return `imports "${specifier}"; ${IMPORT_RULE}. Put the code in a file of your own, and import that as "./name"`;
+}
+
+/** Returns the error for a member that one of the allowed Node modules lacks. */
+export function refusedMember(module: string, member: string): string {
+  const instead =
+    module === "crypto" ? adviceFor(member, FOR_CRYPTO) : "see docs/students/interface.md#imports for what is";
+  return `uses ${module}.${member}, which isn't available to submissions: ${instead}`;
+}
