@@ -31,7 +31,8 @@ function restsOn(run: RunView, crash: Crash, { server: leader, index, n }: Accep
 }
 
 function hasSoleHolder(run: RunView, isMeant: (crash: Crash, entry: Accepted) => boolean): boolean {
-  const accepted = acceptedIn(run);
+  // Sorted, because a deposed leader may accept a command after its successor.
+  const accepted = acceptedIn(run).sort((a, b) => a.term - b.term);
   return run.all("crash").some((crash) => {
     const entry = accepted.filter(({ n }) => n < crash.n).at(-1);
     return entry !== undefined && isMeant(crash, entry) && restsOn(run, crash, entry);
