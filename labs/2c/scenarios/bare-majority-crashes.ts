@@ -6,6 +6,9 @@ import { carriesOneOf } from "../../shared/messages";
 /** Time from `start` to a follower's reply: a slow heartbeat, with some slack. */
 const COMMIT_WITHIN_MS = 2_000;
 
+/** The most entries that race against the leader's disk. */
+const ATTEMPTS = 10;
+
 /**
  * Two of three servers commit an entry, and then one of them crashes. That server restarts and can reach only the
  * third server, so the entry survives only if it was saved (Raft §5.4.3; Figure 2 requires saving before replying). The test
@@ -27,7 +30,7 @@ export default scenario(
       const leader = await demands.leader();
       const [holder, absent] = cluster.dice.shuffle(cluster.except(leader));
       cluster.disconnect(absent);
-      await commitAndCrash(stage, { leader, holder, absent }, cluster.command("set b"));
+      await commitAndCrash(stage, { leader, holder, absent });
       cluster.callOffCrashes();
       await cluster.sleep(cluster.dice.int(ARRIVAL_MS, 100));
       await cluster.restart(leader, holder);
@@ -40,11 +43,8 @@ export default scenario(
 );
 
 /** The follower crashes right after it sends its reply. */
-async function followerCrashes(
-  { cluster, demands }: ScenarioContext,
-  { leader, holder }: Cast,
-  command: string,
-): Promise<void> {
+async function followerCrashes({ cluster, demands }: ScenarioContext, { leader, holder }: Cast): Promise<void> {
+  const command = cluster.command("set b");
   const entry = cluster.hold({ from: leader, to: holder, where: carriesOneOf([command]) });
   const taken = await demands.tryAt(leader, command);
   await cluster.reach("the entry is held", () => entry.caught.length > 0, COMMIT_WITHIN_MS);
@@ -56,14 +56,10 @@ async function followerCrashes(
 }
 
 /** The leader crashes right after it applies the entry. It is paused until the reply is there, so no background save finishes. */
-async function leaderCrashes(
-  { cluster, demands }: ScenarioContext,
-  { leader, holder }: Cast,
-  command: string,
-): Promise<void> {
-  const entry = cluster.capture({ from: leader, to: holder, where: carriesOneOf([command]) });
-  await demands.tryAt(leader, command);
-  await cluster.reach("the entry is sent", () => entry.seen.length > 0, COMMIT_WITHIN_MS);
+async function leaderCrashes(stage: ScenarioContext, cast: Cast): Promise<void> {
+  const { cluster } = stage;
+  const { leader, holder } = cast;
+  await sendAheadOfSave(stage, cast);
   cluster.pause(leader);
   await cluster.sleep(SAVED_MS);
   cluster.crashWithin(leader, afterApply);
@@ -71,6 +67,22 @@ async function leaderCrashes(
   await cluster.reach("the leader applies the entry and crashes", () => !cluster.isUp(leader), COMMIT_WITHIN_MS);
   cluster.crash(leader);
   cluster.disconnect(holder);
+}
+
+/** Returns when the leader has sent a new entry. If a background save finishes first, tries again with another entry. */
+async function sendAheadOfSave({ cluster, demands }: ScenarioContext, { leader, holder }: Cast): Promise<void> {
+  for (let attempt = 1; ; attempt++) {
+    const command = cluster.command("set b");
+    const { state } = cluster.server(leader).disk;
+    const hasSaved = (): boolean => cluster.server(leader).disk.state !== state;
+    const entry = cluster.capture({ from: leader, to: holder, where: carriesOneOf([command]) });
+    const taken = await demands.tryAt(leader, command);
+    const savesAtOnce = hasSaved();
+    await cluster.reach("the entry is sent", () => entry.seen.length > 0, COMMIT_WITHIN_MS);
+    entry.close();
+    if (savesAtOnce || !hasSaved() || attempt === ATTEMPTS) return;
+    await committed(cluster, leader, taken, COMMIT_WITHIN_MS);
+  }
 }
 
 const afterApply: CrashPlan = (effects) => {
