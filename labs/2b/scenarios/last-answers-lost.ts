@@ -88,6 +88,8 @@ async function loseTheLast(stage: ScenarioContext, { loses, commands, isNewLeade
   for (const [from, to] of links) cluster.mend(from, to);
   await cluster.waitUpTo(SETTLE_MS, () => followers.every((id) => cluster.server(id).applied >= (taken?.index ?? 0)));
   await demands.appliedWhileLeading(leader, taken);
+  // Let the retries end, so that none of them carries the next command.
+  await cluster.sleep(SETTLE_MS);
 }
 
 /** The followers have the last entry, but miss the first message that says it is committed. */

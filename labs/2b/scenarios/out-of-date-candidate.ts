@@ -39,33 +39,42 @@ export default scenario(
     promises: ["disconnect", "echo", "duplicate", "pause", "hold", "cut", "lose"],
   },
   async (stage) => {
-    const { cluster, demands } = stage;
     await loserFollows(stage);
-    const leader = await demands.leader();
-    const [current, behind] = cluster.dice.shuffle(cluster.except(leader));
-    cluster.disconnect(behind);
-    await demands.agree("set b");
-    await demands.agree("set b");
-    await cluster.sleep(cluster.dice.int(0, 1_000));
-
-    // Its first request arrives twice, long before the voter's own timer expires. Its next one arrives after any lease has ended.
-    const capture = cluster.capture({ from: behind, to: current, part: "request" });
-    await untilItAsks(cluster, behind);
-    cluster.disconnect(leader);
-    cluster.reconnect(behind);
-    await cluster.deliverAgain(capture.seen, { thenWaitMs: SAVED_MS });
-    const led = (): boolean => cluster.server(current).isLeader;
-    await askFirst(cluster, behind, current);
-    const echoing = cluster.deliverAgain(capture.seen, { everyMs: 50, forMs: 2 * AGREE_WITHIN_MS, until: led });
-    await demands.leader();
-    await demands.agree("set c");
-    cluster.heal();
-    await demands.agree("set d");
-    await echoing;
+    for (const isVoterPaused of [false, true]) await askAgainAndAgain(stage, { isVoterPaused });
     await outdatedVoter(stage);
     await onlyTheFormerLeader(stage);
   },
 );
+
+/**
+ * The outdated server's requests keep arriving, from the instant at which the leader leaves. With `isVoterPaused`, the voter
+ * gets them only after any lease has ended.
+ */
+async function askAgainAndAgain(
+  { cluster, demands }: ScenarioContext,
+  { isVoterPaused }: { isVoterPaused: boolean },
+): Promise<void> {
+  const leader = await demands.leader();
+  const [current, behind] = cluster.dice.shuffle(cluster.except(leader));
+  cluster.disconnect(behind);
+  await demands.agree("set b");
+  await demands.agree("set b");
+  await cluster.sleep(cluster.dice.int(0, 500));
+
+  const capture = cluster.capture({ from: behind, to: current, part: "request" });
+  await untilItAsks(cluster, behind);
+  cluster.disconnect(leader);
+  cluster.reconnect(behind);
+  const led = (): boolean => cluster.server(current).isLeader;
+  if (isVoterPaused) await askFirst(cluster, behind, current);
+  const echoing = cluster.deliverAgain(capture.seen, { everyMs: 50, forMs: 2 * AGREE_WITHIN_MS, until: led });
+  await demands.leader();
+  await demands.agree("set c");
+  cluster.heal();
+  await demands.agree("set d");
+  await echoing;
+  capture.close();
+}
 
 /**
  * A disconnected leader accepts an entry, and is then reconnected to one follower. If they hold an election, only the former
