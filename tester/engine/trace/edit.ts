@@ -56,6 +56,7 @@ export const CONTINUATION_NAMES = [
   "lost-requests",
   "late-replies",
   "echoed-requests",
+  "returning-leader",
   "absent-follower",
   "absent-leader",
   "reboot",

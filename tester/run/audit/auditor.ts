@@ -29,7 +29,7 @@ const SAMPLED_RUNS_PPM = 500_000;
 const SAMPLED_RUNS_OF_GROUPS_PPM = 250_000;
 
 /** The maximum number of sequels that try to reach a continuation's goals. */
-const ATTEMPTS = 5;
+const ATTEMPTS = 8;
 
 /** The audits of one seed of one test. They are a pure function of the submission, the test and the seed. */
 export class Auditor {

@@ -16,8 +16,9 @@ import { loss } from "./loss";
 import { oldMessages, oldRequests } from "./old-messages";
 import { Operations } from "./operations";
 import * as change from "./pairs/changes";
-import { echoedRequests, lateReplies, lostRequests } from "./pairs/clients";
+import { echoedRequests, lateReplies, lostRequests, returningLeader } from "./pairs/clients";
 import { doubledMessages, lostMessages } from "./pairs/mishaps";
+import { secondCampaign } from "./pairs/second-campaign";
 import { staleAfter } from "./pairs/stale";
 import { reboot } from "./reboot";
 import { secondReign } from "./second-reign";
@@ -112,7 +113,7 @@ export const CONTINUATIONS: Readonly<Record<ContinuationName, Continuation>> = {
   "stale-installation": stale("a snapshot for a follower", change.installation, compacts),
   "stale-overtaking": stale("a snapshot for a former leader", change.overtaking, compacts),
   "stale-restart": stale("a restart", change.restart, survivesCrashes),
-  "stale-campaign": stale("a failed election", change.secondCampaign),
+  "stale-campaign": stale("a failed election", secondCampaign),
   "stale-deposal": stale("a change of leader", change.deposal),
   "stale-reelection": stale("a reelection", change.reelection),
   "lost-messages": {
@@ -140,6 +141,11 @@ export const CONTINUATIONS: Readonly<Record<ContinuationName, Continuation>> = {
     summary: "delivered client requests again during later operations",
     play: echoedRequests,
     needs: repeatsRequests,
+  },
+  "returning-leader": {
+    title: "the leader falls behind and leads again",
+    summary: "cut the leader off, and later let it catch up and lead again",
+    play: returningLeader,
   },
   "absent-follower": {
     title: "a follower stays away",

@@ -61,7 +61,7 @@ const LOG: Plan = {
 const SERVICE: Plan = {
   small: [
     ["lost-requests", "caught-up", "old-requests", "silence"],
-    ["lost-requests", "reboot", "old-requests", "silence"],
+    ["lost-requests", "reboot", "old-requests", "silence", "returning-leader", "old-requests", "silence"],
     ["second-reign", "old-requests", "silence", "second-reign", "silence"],
     ["stale-overtaking", "silence", "caught-up", "silence"],
     ["stale-installation", "loss", "slow-service", "reboot", "silence"],
@@ -77,7 +77,8 @@ const GROUPS: Plan = {
     ["lost-requests", "silence"],
     ["echoed-requests", "silence"],
     ["late-replies", "echoed-requests", "silence"],
-    ["caught-up", "old-requests", "silence"],
+    ["returning-leader", "old-requests", "silence"],
+    ["returning-leader", "old-requests", "silence"],
     ["caught-up", "old-requests", "silence"],
     ["reboot", "echoed-requests", "silence"],
     ["second-reign", "old-requests", "silence"],
@@ -97,6 +98,8 @@ const STALLS: Plan = {
   large: [["stalls", "loss"]],
   basic: [],
 };
+
+const BEST_WITH_SNAPSHOTS: Chain = ["caught-up", "returning-leader", "slow-service"];
 
 /** Returns the sequels that follow a passing run of this test. */
 export function sequelsOf(test: Scenario, seed: number): Chain[] {
@@ -165,7 +168,7 @@ function fitting(hosts: readonly Scenario[], chain: Chain, size: keyof Plan): Sc
     (test) => chain.every((name) => isAllowed(name, test)),
     (test) => !crashes || restarts(test),
     (test) => sizeOf(test) === (size === "large" ? 5 : 3),
-    (test) => !chain.some((name) => name === "caught-up" || name === "slow-service") || compacts(test),
+    (test) => !chain.some((name) => BEST_WITH_SNAPSHOTS.includes(name)) || compacts(test),
     // Two groups are enough to move something, and each further one costs time.
     ({ groups = [] }) => groups.filter((group) => group.size >= SERVERS_MIN).length === 2,
   ];

@@ -1,7 +1,6 @@
 /** The changes that servers go through while messages to them become stale. */
 import { groupBy } from "../../../base/group-by";
 import type { Hold } from "../../../engine/cluster/verbs";
-import { isUnasked } from "../../../engine/faults/steering";
 import { ELECTION_MS, HEARTBEAT_MS, ROUND_TRIP_MS } from "../../../engine/faults/walk-moves";
 import type { NodeId } from "../../../engine/trace/event";
 import type { Stage } from "../stage";
@@ -66,30 +65,6 @@ export const restart: Change = async (stage, leader) => {
   await cluster.boot(...victims);
   fresh.drop();
   return late;
-};
-
-/** A follower runs for leader, gets no answer, and runs again. */
-export const secondCampaign: Change = async (stage, leader) => {
-  const { cluster, dice } = stage;
-  const [candidate, ...voters] = dice.shuffle(stage.except(leader));
-  stage.split([candidate, ...voters]);
-  cluster.pause(leader);
-  const hasPreVote = await asksInSameTerm(stage, candidate, voters);
-  if (hasPreVote) await passPreVote(stage, candidate, voters);
-  const votes = cluster.hold({ from: voters, to: candidate });
-  await cluster.sleep(ROUND_TRIP_MS);
-  for (const id of voters) cluster.resume(id);
-  await closeWhenAnswered(stage, votes);
-  for (const id of voters) cluster.pause(id);
-  if (hasPreVote) await passPreVote(stage, candidate, voters);
-  else if (!(await untilNewTerm(stage, candidate))) {
-    // Some protocols leave a term only after they have heard from a majority in it.
-    for (const id of voters) cluster.resume(id);
-    await stage.leaderOf([candidate, ...voters]);
-    await cluster.sleep(ROUND_TRIP_MS);
-    await asksInSameTerm(stage, candidate, voters);
-  }
-  return [votes];
 };
 
 /** The leader is deposed, and its successor replaces its last entries. */
@@ -181,31 +156,8 @@ async function catchUpAfter(
   return members;
 }
 
-async function closeWhenAnswered({ cluster }: Stage, hold: Hold): Promise<void> {
+export async function closeWhenAnswered({ cluster }: Stage, hold: Hold): Promise<void> {
   await cluster.waitUpTo(2 * HEARTBEAT_MS, () => hold.caught.length > 0);
   await cluster.sleep(ROUND_TRIP_MS);
   hold.close();
-}
-
-/** Pauses the voters until the candidate asks them. Returns whether it has kept its term, as a program with PreVote does. */
-async function asksInSameTerm({ cluster }: Stage, candidate: NodeId, voters: readonly NodeId[]): Promise<boolean> {
-  const { term } = cluster.server(candidate);
-  for (const id of voters) cluster.pause(id);
-  const asked = cluster.capture({ from: candidate, to: voters, where: isUnasked });
-  await cluster.waitUpTo(2 * ELECTION_MS, () => asked.seen.length > 0);
-  asked.close();
-  return cluster.server(candidate).term === term;
-}
-
-/** Lets the voters answer, but not campaign, until the candidate enters a new term. */
-async function passPreVote(stage: Stage, candidate: NodeId, voters: readonly NodeId[]): Promise<void> {
-  const rivalry = stage.cluster.hold({ from: voters, where: isUnasked });
-  for (const id of voters) stage.cluster.resume(id);
-  await untilNewTerm(stage, candidate);
-  rivalry.drop();
-}
-
-function untilNewTerm({ cluster }: Stage, id: NodeId): Promise<boolean> {
-  const { term } = cluster.server(id);
-  return cluster.until(() => cluster.server(id).term > term, 2 * ELECTION_MS);
 }

@@ -2,9 +2,11 @@
 import { groupBy } from "../../../base/group-by";
 import { ELECTION_MS, ROUND_TRIP_MS } from "../../../engine/faults/walk-moves";
 import type { Message } from "../../../engine/net/message";
+import { stretch } from "../caught-up";
 import { Operations } from "../operations";
 import type { Stage } from "../stage";
 import { reactDuring, whileLosing } from "./mishaps";
+import { electAmong } from "./repair";
 
 /** How long to wait for operations that aren't required to finish. */
 const OPERATIONS_MS = 3_000;
@@ -72,6 +74,20 @@ export async function echoedRequests(stage: Stage): Promise<void> {
   await echo(stage, ECHOED.atEnd);
   await cluster.sleep(10 * ROUND_TRIP_MS);
   await workload.readRecentKeys();
+}
+
+/** Lets the leader fall behind, catch up and lead again. Of all servers, it has the most old requests that can arrive again. */
+export async function returningLeader(stage: Stage): Promise<void> {
+  const { cluster, dice, workload } = stage;
+  await stage.endFaults();
+  const first = await stage.leaderOf();
+  await workload.readRecentKeys();
+  const next = await electAmong(stage, dice.shuffle(stage.except(first)));
+  await untilIdle(stage);
+  await stretch(stage, next);
+  await stage.endFaults();
+  await cluster.waitUpTo(ELECTION_MS, () => cluster.server(first).applied >= cluster.server(next).applied);
+  await stage.electFirst(stage.majorityWith([first], next));
 }
 
 function isForLeader({ cluster }: Stage, { from, to }: Message): boolean {

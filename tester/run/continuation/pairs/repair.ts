@@ -1,5 +1,5 @@
 /** Makes a program send all its kinds of message: a new leader is elected, and has to repair the logs of its followers. */
-import { HEARTBEAT_MS, ROUND_TRIP_MS } from "../../../engine/faults/walk-moves";
+import { ELECTION_MS, HEARTBEAT_MS, ROUND_TRIP_MS } from "../../../engine/faults/walk-moves";
 import type { NodeId } from "../../../engine/trace/event";
 import { stretch } from "../caught-up";
 import type { Stage } from "../stage";
@@ -87,7 +87,11 @@ export function keepOnly(stage: Stage, members: readonly NodeId[]): void {
 
 /** Keeps only the members, lets the first one start an election, and returns their leader. */
 export async function electAmong(stage: Stage, members: readonly NodeId[]): Promise<NodeId> {
+  const states = members.map((id) => stage.cluster.server(id));
+  const before = Math.max(...states.map(({ term }) => term));
   keepOnly(stage, members);
   await stage.triggerElection(members);
+  // Where servers keep their own terms, `leaderOf` alone would accept a deposed leader.
+  await stage.cluster.waitUpTo(ELECTION_MS, () => states.some(({ isLeader, term }) => isLeader && term > before));
   return stage.leaderOf(members);
 }
