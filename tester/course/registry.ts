@@ -133,6 +133,7 @@ function testsOf(lab: string, part: LabPart, scopeName: string): Tests {
       ...story,
       ...set(name),
       ...inheritedFields(lab, name),
+      relatives: () => ({ own: definedTestsOf(lab), earlier: part.standsOn.flatMap(definedTestsOf) }),
     }));
   const { [scopeName]: scope, ...others } = part.scopes ?? {};
   const reasons = new Map(Object.entries(scope?.beyond ?? {}));
@@ -151,6 +152,16 @@ function testsOf(lab: string, part: LabPart, scopeName: string): Tests {
       .flatMap(listedIn)
       .map((test) => ({ ...test, points: 0 })),
   };
+}
+
+/** Returns the tests that count by a lab part's definition. It ignores a course's points, which may change without new runs. */
+function definedTestsOf(lab: string): Scenario[] {
+  if (!isLab(lab)) return [];
+  const { scenarios, beyond = {} } = scopeIn(lab);
+  const tests = new Map(everyTestOf(lab).map((test) => [test.name, test]));
+  return Object.entries({ ...labPart(lab).scenarios, ...scenarios })
+    .filter(([name, { points }]) => points > 0 && !Object.hasOwn(beyond, name))
+    .flatMap(([name]) => tests.get(name) ?? []);
 }
 
 /** A cache, keyed by course and then by `scope lab`. */

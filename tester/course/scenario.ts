@@ -128,6 +128,8 @@ export interface Scenario extends ScenarioDefinition {
   beyond?: string;
   /** @internal Inherited from its lab part. */
   abilities?: Abilities | undefined;
+  /** @internal Returns the tests with which it shares the continuations: those of its lab part, and of the parts below. */
+  relatives?: () => Readonly<Record<"own" | "earlier", readonly Scenario[]>>;
   /** @internal Needed to replay a token that includes a walk. Unlike `abilities`, it is also set for a student's own test. */
   walkable?: Walkable;
   /** @internal Set only for a student's own test. */

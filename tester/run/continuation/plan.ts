@@ -1,5 +1,4 @@
 /** Lists the sequels that a lab part plays, and deals them to its tests. The deal depends only on the part's definition. */
-import { everyTestOf, isLab, labPart, scopeIn } from "../../course/registry";
 import type { Scenario } from "../../course/scenario";
 import type { ContinuationName } from "../../engine/trace/edit";
 import { CONTINUATIONS, SERVERS_MIN } from "./continuations";
@@ -105,7 +104,7 @@ const BEST_WITH_SNAPSHOTS: Chain = ["caught-up", "returning-leader", "slow-servi
 export function sequelsOf(test: Scenario, seed: number): Chain[] {
   const plan = planOf(test);
   const isAlike = (other: Scenario): boolean => other.role === test.role && planOf(other) === plan;
-  const isLater = isLab(test.lab) && labPart(test.lab).standsOn.some((lab) => hostsIn(lab).some(isAlike));
+  const isLater = hostsAmong(test.relatives?.().earlier).some(isAlike);
   return shareOf(test, seed, isLater ? { ...plan, basic: [] } : plan, test.abilities?.sequels ?? 0);
 }
 
@@ -127,25 +126,18 @@ export function stillOpen(chain: Chain, isOpen: readonly boolean[]): Chain {
 }
 
 function shareOf(test: Scenario, seed: number, plan: Plan, times: number): Chain[] {
-  const share = deal(plan, times, hostsIn(test.lab)).get(test.name) ?? [];
+  const share = deal(plan, times, hostsAmong(test.relatives?.().own)).get(test.name) ?? [];
   if ((test.goals?.length ?? 0) > 0) return share;
   // A test without goals runs many seeds, which take turns.
   const turns = Math.ceil(share.length / times);
   return share.filter((_, i) => i % turns === seed % turns);
 }
 
-/**
- * Returns the tests that may play sequels. Students must get the same deal as the grader, so hidden tests are a last resort. A
- * course's points don't matter, because stored runs stay valid when those change.
- */
-function hostsIn(lab: string): Scenario[] {
-  if (!isLab(lab)) return [];
-  const { scenarios, beyond = {} } = scopeIn(lab);
-  const tests = new Map(everyTestOf(lab).map((test) => [test.name, test]));
-  const hosts = Object.entries({ ...labPart(lab).scenarios, ...scenarios })
-    .filter(([name, { points }]) => points > 0 && !Object.hasOwn(beyond, name))
-    .flatMap(([name]) => tests.get(name) ?? [])
-    .filter((test) => test.abilities?.isAudited && sizeOf(test) >= SERVERS_MIN && !test.promises?.includes("kill"));
+/** Returns the tests that may play sequels. Students must get the same deal as the grader, so hidden tests are a last resort. */
+function hostsAmong(tests: readonly Scenario[] = []): Scenario[] {
+  const hosts = tests.filter(
+    (test) => test.abilities?.isAudited && sizeOf(test) >= SERVERS_MIN && !test.promises?.includes("kill"),
+  );
   return preferring(hosts, ({ isHidden }) => !isHidden);
 }
 
