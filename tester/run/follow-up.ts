@@ -4,9 +4,10 @@ import type { Scenario } from "../course/scenario";
 import type { Bootable } from "../engine/realm/mailbox";
 import { isAudit, printEdits } from "../engine/trace/edit";
 import { languageOf } from "../submission/languages";
-import { mergeGoals, type GoalResult } from "../laws/goals/goal";
+import { mergeGoals } from "../laws/goals/goal";
 import { Auditor } from "./audit/auditor";
 import { withFailedAudit, withUnfinishedAudit } from "./audit/stall-warnings";
+import type { RunOutcome } from "./outcome";
 import type { RunOptions } from "./playthrough";
 import { runOnce, type Run } from "./run";
 import { searchByWalks, walkEventsOf } from "./search/walks";
@@ -19,7 +20,7 @@ interface FurtherRuns {
   runs: number;
   /** The token of an audit with stalls that ended early. */
   unfinished?: string | undefined;
-  goals?: GoalResult[];
+  reported?: Pick<RunOutcome, "auditGoals">;
 }
 
 const NONE: FurtherRuns = { failed: undefined, runs: 0 };
@@ -47,7 +48,7 @@ export async function followUp(loaded: Bootable, scenario: Scenario, passed: Run
     outcome: {
       ...shown.outcome,
       ...(goals && { goals }),
-      ...(audits.goals?.length && { auditGoals: audits.goals }),
+      ...audits.reported,
       followUps: audits.runs + walks.runs + stalls.runs,
       cpuMs: spentMs,
     },
@@ -87,5 +88,6 @@ async function audit(loaded: Bootable, scenario: Scenario, passed: Run, options:
   const failed = await (takeover?.kind === "sequel"
     ? auditor.continueLike(takeover, events, plain)
     : auditor.audit(events, plain));
-  return { failed, runs: auditor.count, goals: mergeGoals(auditor.goals) };
+  const auditGoals = mergeGoals(auditor.goals);
+  return { failed, runs: auditor.count, reported: auditGoals.length > 0 ? { auditGoals } : {} };
 }

@@ -161,7 +161,7 @@ test("a run with groups demands progress", async () => {
     find: "  private startElection(): void {",
     replace: "  private startElection(): void {\n    if (this.lastLogIndex() > 0) return;",
   });
-  const { play } = await passing(leadsOnlyOnce, "5a/away-and-back");
+  const { play } = await passing(leadsOnlyOnce, "5a/delete");
   expect((await play(["loss"])).outcome.violation?.law).toBe("leader");
 });
 
