@@ -79,6 +79,7 @@ function failed(scenario: string, events: number): ScenarioResult {
 test("the most basic failure is shown with one command, and one line counts all other tests", () => {
   const text = printed(suiteWith([PASSED_RESULT, failed("long", 900), failed("short", 90), PASSED_RESULT]));
   expect(text).toBe(`FAILED  long (Lab 2A, seed 7)
+
   Broken law: At most one leader per term (Raft §5.2), at 1.204 s, S0 and S2
   S2 became leader of term 3, which S0 has led since 0.911 s.
     expected  one leader in term 3
@@ -87,9 +88,7 @@ test("the most basic failure is shown with one command, and one line counts all 
   Last events:
     0.911 s  S0 becomes leader of term 3
     1.190 s  S1 votes for S2 in term 3
-
-  What the servers printed:
-    1.203 s  S2: won with 2 votes
+    1.203 s  S2 prints: won with 2 votes
 
   Often: votedFor isn't kept for the whole term.
 

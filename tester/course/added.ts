@@ -12,6 +12,7 @@ export const LAB_POINTS = 100;
 /** The default exports of the files that a lab part's lab.ts doesn't list, by folder and file name. */
 interface Found {
   lab: string;
+  modules?: LabPart["modules"];
   scenarios?: Readonly<Record<string, ScenarioDefinition>>;
   hidden?: Readonly<Record<string, ScenarioDefinition>>;
   laws?: Readonly<Record<string, Law>>;
@@ -61,6 +62,7 @@ export function withAdded(part: LabPart, found: Found): LabPart {
   const listed = (law: Law): Law => (law === keyValueLaw ? law : guarded(law, `labs/${found.lab}/lab.ts`));
   return {
     ...part,
+    modules: found.modules,
     ...(part.service && { service: { ...part.service, law: listed(part.service.law) } }),
     scenarios: { ...part.scenarios, ...Object.fromEntries([...open, ...hidden]) },
     laws: [...(part.laws ?? []).map(listed), ...laws],

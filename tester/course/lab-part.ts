@@ -96,6 +96,8 @@ type WithoutDefault =
 /** A lab part with its defaults filled in. */
 export interface LabPart
   extends Required<Omit<LabDefinition, WithoutDefault | "additions" | "races">>, Pick<LabDefinition, WithoutDefault> {
+  /** @internal The exports of the files that define its public tests, by path. */
+  modules?: Readonly<Record<string, object>> | undefined;
   /** @internal */
   additions?: readonly Addition[];
   /** @internal */

@@ -31,6 +31,7 @@ const FIELDS = {
 };
 
 const SETTINGS: readonly (keyof MySettings)[] = [
+  "summary",
   "servers",
   "groups",
   "seeds",

@@ -12,5 +12,5 @@ test("a failure report uses the terminal's order and isn't truncated on a narrow
     readAgain: `${"a long hint ".repeat(30)}ends`,
   });
   const { report } = rowOf({ ...resultWith([FAILED], { verdict: "fail" }), account }, 40);
-  expect(report).toMatch(/^ {2}Broken first: [^]*Broken law: [^]*ends\n[^]*Replay: /);
+  expect(report).toMatch(/labs\/2a[^]* {2}Broken first: [^]*Broken law: [^]*ends\n[^]*Replay: /);
 });

@@ -3,7 +3,7 @@ import { counted } from "../base/text/counted";
 import { paragraph } from "../base/text/shown";
 import type { ExplainedResult } from "../explain/explain";
 import { traceOf } from "../explain/parsed-trace";
-import { linesOfFailure } from "../report/branches/failure-lines";
+import { cluesOf } from "../report/clues";
 import { briefFailure, briefFoot } from "../report/brief-failure";
 import { logSection } from "../report/failure";
 import { DEFAULT_IMPL } from "../report/run-commands";
@@ -29,7 +29,7 @@ export function rowOf(result: ExplainedResult, width: number): TestRow {
     return { name, verdict, note, report: notStartedText(gap, DEFAULT_IMPL, paint, width) };
   }
   if (verdict === "unknown") return { name, verdict, note: run.reason ?? "", report: run.token };
-  const options = { impl: DEFAULT_IMPL, paint, width, ran: linesOfFailure(result) };
+  const options = { impl: DEFAULT_IMPL, paint, width, clues: cluesOf(result) };
   const report = paragraph([...briefFailure(account!, options, Infinity), ...briefFoot(run.token, options)]);
   return { name, verdict, note: run.violation?.title ?? "", report };
 }

@@ -22,11 +22,11 @@ export function auditNote({ lab, scenario, edits, auditedAtUs, stats }: RunOutco
       ...audit.names.map((name) => (hasGroups && name === "loss" ? LOSS_OF_A_GROUP : CONTINUATIONS[name].summary)),
       ...(powerCut ? ["cut the power"] : []),
     ];
-    return line`This run is an audit. At ${secondsOf(auditedAtUs)} the tester stopped following the test's script. It ${shown(deeds.join(". Then it "))}.`;
+    return line`This run is an audit. At ${secondsOf(auditedAtUs)} the tester left the test's script. It ${shown(deeds.join(". Then it "))}.`;
   }
   const who = listed(audit.members.map((id) => nameOf(id, stats.servers)));
   const deed = deedOf(edited, who, hasGroups);
-  return line`This run is an audit. At ${secondsOf(auditedAtUs)} the tester stopped following the test's script. It ${deed}. All laws must still hold.`;
+  return line`This run is an audit. At ${secondsOf(auditedAtUs)} the tester left the test's script. It ${deed}.`;
 }
 
 function deedOf(edited: Edits, who: Shown, hasGroups: boolean): Shown {

@@ -1,13 +1,14 @@
-/** Fits a failure report into a given number of rows: the cause first, then as much of the rest as fits. */
+/** Fits a failure report into a given number of rows: the test, what went wrong, the events before, and the code. */
 import { counted } from "../base/text/counted";
-import { line, shown, shownLine, type Shown } from "../base/text/shown";
+import { line, shownLine, type Shown } from "../base/text/shown";
 import type { Account, Failure } from "../explain/account";
 import { auditNote } from "./audit-note";
-import { causeLines, itemLine, storyOf, stormLines, violationLines, type FailureOptions } from "./failure";
-import { RAN_LINES_MAX, ranLines } from "./ran-lines";
+import { causeLines, codeSection, itemLine, stormLines, violationLines, type FailureOptions } from "./failure";
+import { storyPart } from "./brief-story";
 import { replayCommand } from "./run-commands";
 import { clipped, rowsOf, shared, type Part } from "./terminal/rows";
 import { WIDTH } from "./terminal/width";
+import { testNote } from "./test-note";
 
 const EMPTY = line``;
 
@@ -29,12 +30,12 @@ function textWithEnding(lines: readonly Shown[], width: number): Part {
 }
 
 /** Returns a section that lists items under a heading. If they don't all fit, a count replaces the items in the middle. */
-function list(heading: Shown, items: readonly Shown[], options: FailureOptions, firstShare = 1 / 3): Part {
+function list(heading: Shown, items: readonly Shown[], options: FailureOptions): Part {
   const { paint, width = WIDTH } = options;
   const lines = items.map((item) => paint.speaker(itemLine(item, width)));
   const keeping = (count: number): Shown[] => {
     if (count === lines.length) return lines;
-    const firsts = Math.ceil((count - 1) * firstShare);
+    const firsts = Math.ceil((count - 1) / 3);
     const gap = paint.faint(line`    … ${counted(lines.length - count, "more line")}`);
     return [...lines.slice(0, firsts), gap, ...lines.slice(firsts - count)];
   };
@@ -57,7 +58,8 @@ function lawPart({ title, place, violation }: Failure, options: FailureOptions):
     const room = rows - 1 - heading.length;
     // Clip a long message, so that the student's source line still fits.
     const own = clipped(ownLine, room - 1, width);
-    const seen = [...clipped([what], room - own.length, width), ...own];
+    const isDropped = room < 2 && own.length === 0 && rowsOf([what], width) > room;
+    const seen = isDropped ? [] : [...clipped([what], room - own.length, width), ...own];
     const details = clipped(compared, Infinity, width);
     const comparison = seen.length + details.length <= room ? details : [];
     const stack = clipped(callers, room - seen.length - comparison.length, width);
@@ -66,14 +68,9 @@ function lawPart({ title, place, violation }: Failure, options: FailureOptions):
   return { law, leastRows: 1 + heading.length + clipped([what], 3, width).length + clipped(ownLine, 7, width).length };
 }
 
-/** The list of the student's lines that ran is left out if it would get fewer rows than this. */
-const RAN_ROWS_MIN = 5;
-
-function ranPart({ ran = [], width = WIDTH, impl, paint }: FailureOptions): Part {
-  return (rows) => {
-    const lines = rows < RAN_ROWS_MIN ? [] : ranLines(ran, { impl, paint, width, maxLines: rows - 1 });
-    return lines.length === 0 ? [] : [EMPTY, ...lines];
-  };
+/** Removes a section's blank line, so that it continues the section before it. */
+function attached(part: Part): Part {
+  return (rows) => part(rows + 1).slice(1);
 }
 
 /** The cause is a certain diagnosis, or else the story of the stalls, or else the facts. */
@@ -88,7 +85,7 @@ function causeParts(
   const facts = blamesStalls ? storm : [...seen, ...storm];
   const cause = blamesStalls ? textWithEnding(seen, width) : text(isCertain ? causeLines(failure) : facts, width);
   const moreFacts = text(isCertain || blamesStalls ? facts : [], width);
-  const guess = text(isCertain ? [] : causeLines(failure), width);
+  const guess = attached(text(isCertain ? [] : causeLines(failure), width));
   return { cause, moreFacts, guess };
 }
 
@@ -98,45 +95,40 @@ export function briefFailure({ run, failure }: Account, options: FailureOptions,
   const { width = WIDTH } = options;
   const blamesStalls = run.stalls !== undefined && failure.origin === undefined;
   const { cause, moreFacts, guess } = causeParts(failure, blamesStalls, options);
-  const note = auditNote(run);
-  // The note may not fit, so the law's heading also mentions the audit.
-  const place = note === undefined ? failure.place : line`${failure.place}, during an audit`;
-  const { law, leastRows } = lawPart({ ...failure, place }, options);
-  const ran = ranPart(options);
-  const audit = whole([note], width);
+  const notes = [testNote(run), auditNote(run)].flatMap((note) => (note === undefined ? [] : [line`  ${note}`]));
+  const test = attached(text(notes, width));
+  const { law: lawAlone, leastRows } = lawPart(failure, options);
+  // An error thrown by the student's code explains itself, so it comes first.
+  const isThrown = failure.violation.frames.length > 0;
+  const isConsequence = !isThrown && failure.origin?.isCertain === true && failure.origin.isNews;
+  const law = isConsequence ? attached(lawAlone) : lawAlone;
+  const code: Part = (rows) => codeSection(options, rows);
   const evidence = list(line`What the clients did:`, failure.violation.evidence ?? [], options);
-  const story = list(...storyOf(failure), options);
+  const story = storyPart(failure, options);
   const waiting = list(line`At the end:`, failure.facts.length > 0 ? [] : failure.waiting, options);
   const hidden = list(line`Not seen:`, failure.hidden, options);
-  const logs = list(line`What the servers printed:`, failure.logs.map(shown), options, 0);
   const advice = whole([failure.often, failure.readAgain], width);
-  // An error thrown by the student's code explains itself, so it comes first.
-  const top = failure.violation.frames.length > 0 ? [law, cause] : [cause, law];
-  const parts = [...top, moreFacts, guess, ran, audit, evidence, story, waiting, hidden, logs, advice];
+  const top = isThrown ? [law, cause] : [cause, law];
+  const parts = [test, ...top, moreFacts, guess, evidence, story, waiting, hidden, code, advice];
   const claims = [
-    [law, leastRows],
-    [cause, blamesStalls ? rows : 10],
-    [guess, 7],
-    [ran, 1 + RAN_LINES_MAX],
+    [law, isConsequence ? 3 : leastRows],
+    [cause, blamesStalls ? rows : 8],
+    [test, 5],
+    [guess, 6],
+    [code, 10],
+    [story, 4],
+    [code, 15],
+    [evidence, 6],
+    [story, 6],
     [moreFacts, 5],
     [law, Math.max(leastRows, 10)],
+    [code, 18],
     [evidence, 10],
-    [audit, rows],
-    [story, 9],
-    [logs, 5],
-    [waiting, 7],
     [advice, 6],
-    [evidence, rows],
-    [story, rows],
-    [law, rows],
-    [logs, 10],
-    [waiting, rows],
-    [hidden, rows],
+    [story, 10],
+    ...parts.map((part) => [part, rows] as const),
   ] as const;
-  // A scrolling page has no row limit, so it shows every section in full. Only the list of lines that ran keeps its limit.
-  const unlimited = rows === Infinity ? parts.filter((part) => part !== ran).map((part) => [part, rows] as const) : [];
-  // Drop the first blank line, which would follow the heading.
-  return shared(parts, [...claims, ...unlimited], rows + 1, width).slice(1);
+  return shared(parts, claims, rows, width);
 }
 
 /** The maximum number of rows for a command or a path. We never insert line breaks into them, because users copy them. */

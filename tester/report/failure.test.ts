@@ -138,7 +138,7 @@ test("long output is cut to its last lines with a note, and long lines are trunc
 });
 
 test.each([
-  [6, "during an audit"],
+  [12, "This run is an audit"],
   [25, "cut the power"],
 ])("in %i rows, an audit with many faults says: %s", (rows, words) => {
   const audit = { ...FAILED, edits: "q9.7.second-reign.loss,a20.0-1", auditedAtUs: 1_000 };

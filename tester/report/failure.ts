@@ -5,8 +5,9 @@ import { cutShown, line, paragraph, shown, shownLine, type Shown } from "../base
 import { secondsOf } from "../engine/trace/event";
 import type { Account, Failure } from "../explain/account";
 import { linkCommand, replayCommand } from "./run-commands";
-import type { RanEvent } from "./branches/lines-that-ran";
-import { RAN_LINES_MAX, ranLines } from "./ran-lines";
+import type { Clues } from "./clues";
+import { codeFrame } from "./frame/code-frame";
+import { clipped } from "./terminal/rows";
 import { auditNote } from "./audit-note";
 import { contrastLines } from "./contrast";
 import type { Paint } from "./terminal/paint";
@@ -23,8 +24,7 @@ export interface FailureOptions {
   timeline?: string | undefined;
   smaller?: Smaller | undefined;
   contrast?: Contrast | undefined;
-  /** The student's lines that ran when the rule was broken. */
-  ran?: readonly RanEvent[] | undefined;
+  clues?: Clues | undefined;
   /** Whether the course has a playground that can show the run. */
   isOnline?: boolean | undefined;
 }
@@ -46,13 +46,14 @@ function section(heading: Shown, lines: readonly Shown[], width: number, paint: 
   return [EMPTY, line`  ${heading}`, ...told];
 }
 
-/** Formats what happened. If the violation points to the student's code, the source line is quoted below it. */
+/** Formats what happened. If the violation points to the student's code, a source line that has no frame is quoted. */
 export function violationLines(
   violation: Failure["violation"],
-  { impl, sources = impl, width = WIDTH }: FailureOptions,
+  { impl, sources = impl, width = WIDTH, clues }: FailureOptions,
 ): { what: Shown; frames: Shown[]; compared: Shown[] } {
   const { what, expected, got, frames } = violation;
-  const quoted = quotedFrom(frames[0] ?? what, sources, width);
+  const isFramed = clues?.site !== undefined && frames[0]?.includes(`${clues.site.file}:${clues.site.line}:`);
+  const quoted = isFramed ? [] : quotedFrom(frames[0] ?? what, sources, width);
   const [first, ...others] = frames.map((frame) => line`      ${withPaths(frame, impl)}`);
   return {
     what: line`  ${withPaths(what, impl)}`,
@@ -92,8 +93,19 @@ export function causeLines({ rule, origin }: Failure): Shown[] {
 }
 
 export function storyOf({ story, before }: Failure): [Shown, readonly Shown[]] {
-  if (story.length === 0) return [line`Last events:`, before];
-  return [line`What led to this:`, story.map(({ atUs, text }) => line`${secondsOf(atUs)}  ${text}`)];
+  if (story.length === 0) return [line`Last events`, before];
+  return [line`What led to this`, story.map(({ atUs, text }) => line`${secondsOf(atUs)}  ${text}`)];
+}
+
+/** Returns a blank line and the code frame, or the functions that ran, in at most `rows` rows. */
+export function codeSection({ clues = {}, impl, paint, width = WIDTH }: FailureOptions, rows = Infinity): Shown[] {
+  const { site, functions = [] } = clues;
+  const lists = functions.map(
+    ({ when, names }) => line`  These functions ran ${shownLine(`${when}: ${names.join(", ")}`)}`,
+  );
+  const lines =
+    site === undefined ? clipped(lists, rows - 1, width) : codeFrame(site, { impl, paint, width }, rows - 1);
+  return lines.length === 0 ? [] : [EMPTY, ...lines];
 }
 
 function failureLines(failure: Failure, audit: Shown | undefined, options: FailureOptions): Shown[] {
@@ -101,6 +113,7 @@ function failureLines(failure: Failure, audit: Shown | undefined, options: Failu
   const { title, place, facts, waiting, hidden, logs } = failure;
   const { evidence = [] } = failure.violation;
   const { what, frames, compared } = violationLines(failure.violation, options);
+  const [heading, story] = storyOf(failure);
   const fit = (text: Shown): Shown => fitted(text, width);
   const apart = (lines: readonly Shown[]): Shown[] => (lines.length === 0 ? [] : [EMPTY, ...lines.map(fit)]);
   return [
@@ -111,13 +124,13 @@ function failureLines(failure: Failure, audit: Shown | undefined, options: Failu
     ...apart(stormLines(failure, options)),
     ...apart(audit === undefined ? [] : [line`  ${audit}`]),
     ...apart([...causeLines(failure), ...facts.map((fact) => line`  ${fact}`)]),
-    ...ranLines(options.ran ?? [], { ...options, width, maxLines: RAN_LINES_MAX }),
     // This list can be long, so it comes after the first broken rule.
     ...section(line`What the clients did:`, evidence, width),
-    ...section(...storyOf(failure), width, paint.speaker),
+    ...section(line`${heading}:`, story, width, paint.speaker),
     ...section(line`At the end:`, waiting, width, paint.speaker),
     ...section(line`Not seen:`, hidden, width),
     ...logSection(logs, paint, width),
+    ...codeSection(options),
     ...adviceSection(failure).map(fit),
   ];
 }
@@ -135,7 +148,7 @@ export function comparedLines({ failure }: Account, options: FailureOptions): Sh
 
 /**
  * Returns the full report of a failed run. The order is: law, time and servers, what happened, first broken rule, events that led
- * to it, server output, advice, replay command, timeline. The text starts with a blank line and has no trailing newline.
+ * to it, server output, code, advice, replay command, timeline. The text starts with a blank line and has no trailing newline.
  */
 export function failureText(account: Account, options: FailureOptions): Shown {
   const { run, failure } = account;

@@ -8,7 +8,7 @@ import { isLent } from "../submission/lent";
 import { cutTo, wrapped } from "./terminal/fitted";
 
 /** A longer source line is cut, so that generated code can't fill the screen. */
-const CODE_MAX = 240;
+export const CODE_MAX = 240;
 
 /** Matches a source location as the tester prints it: `raft.ts:88:39` or `util/log.ts:3`. */
 const PLACE = /(?<![\p{L}\w./\\-])([\p{L}\w-][\p{L}\w./-]{0,99}\.m?ts):(\d+)/gu;
@@ -50,7 +50,7 @@ export function sourceLine(impl: string, file: string, number: number): Shown[] 
 }
 
 /** Wraps a line of code to `width` columns. Later rows start at `column`. */
-export function codeRows(code: Shown, width: number, column: number): Shown[] {
+function codeRows(code: Shown, width: number, column: number): Shown[] {
   // A wrapped row may start with text that CI reads as a command. Escaping that widens the row, so cut it again.
   return wrapped(cutShown(code, CODE_MAX), width, column).map((row) => cutTo(shownLine(row), width));
 }

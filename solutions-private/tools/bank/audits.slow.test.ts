@@ -30,7 +30,7 @@ test("an audit fails a passing run, and its token replays and is diagnosed", asy
   expect(again.outcome.traceHash).toBe(outcome.traceHash);
   expect(diagnose(again.trace.events, outcome.violation!).broken[0].rule).toBe("saved-before-answered");
   expect(auditNote(outcome)).toMatch(
-    /At \d\.\d+ s the tester stopped following the test's script\. It cut power to .* S\d and S\d first/,
+    /At \d\.\d+ s the tester left the test's script\. It cut power to .* S\d and S\d first/,
   );
 });
 

@@ -1,7 +1,6 @@
 /** Scores the diagnosis of a failure, and checks whether the source lines that it shows contain the mutation. */
 import type { ExplainedResult } from "../../../tester/explain/explain";
-import type { RanLine } from "../../../tester/report/branches/lines-that-ran";
-import { linesOfFailure } from "../../../tester/report/branches/failure-lines";
+import { cluesOf } from "../../../tester/report/clues";
 import { paintFor } from "../../../tester/report/terminal/paint";
 import { TerminalReport } from "../../../tester/report/terminal/terminal";
 import type { Mutation } from "./mutations";
@@ -38,23 +37,16 @@ function placesIn(frame: string | undefined): Place[] {
   return file === undefined ? [] : [{ file, line: Number(line) }];
 }
 
-/** Returns the executed source lines that fit on the student's screen along with the failure message. */
+/** Returns the lines of the code frame on the student's screen. */
 function linesOnScreen(result: ExplainedResult): Place[] {
   let screen = "";
   const write = (text: string): void => void (screen += text);
   const options = { write, verbose: false, impl: "starter", paint: paintFor(false), draw: () => "timeline.html" };
   // Reserve one row of the screen for the error line that `make` prints.
   new TerminalReport({ ...options, rowsTaken: () => 1 }).early(result);
-  // A row starts with a line number or a range: `- 128 false*`, `171-173`.
-  const rows = [...screen.matchAll(/^ {2}[- ] +(\d+)(?:-(\d+))? .*/gm)];
-  const isPrinted = ({ line, text }: RanLine): boolean =>
-    rows.some(
-      ([row, first, last = first]) => +first <= line && line <= +last && row.includes(text.trim().slice(0, 10)),
-    );
-  return linesOfFailure(result)
-    .flatMap(({ lines }) => lines)
-    .filter(isPrinted)
-    .map(({ file, line }) => ({ file, line }));
+  const file = cluesOf(result).site?.file;
+  if (file === undefined) return [];
+  return [...screen.matchAll(/^ {2}[> ] {1,3}(\d+) \|/gm)].map(([, line]) => ({ file, line: Number(line) }));
 }
 
 export async function saidOf(result: ExplainedResult, trial: Trial): Promise<Said> {
@@ -65,7 +57,7 @@ export async function saidOf(result: ExplainedResult, trial: Trial): Promise<Sai
     ...(storm === undefined ? [] : [{ kind: "storm", text: storm.what }]),
   ];
   const holds = [origin?.isCertain, violation.frames.length > 0, facts.length > 0, origin !== undefined, true];
-  const ran = origin?.isCertain ? linesOnScreen(await trial.inspected(result)) : [];
+  const ran = result.trace !== undefined ? linesOnScreen(await trial.inspected(result)) : [];
   return {
     token: run.token,
     law: violation.law,
@@ -80,7 +72,7 @@ export async function saidOf(result: ExplainedResult, trial: Trial): Promise<Sai
   };
 }
 
-/** Blank lines, comments, and lines of only brackets and `else`. The kit never shows these. */
+/** Blank lines, comments, and lines of only brackets and `else`. */
 const NO_CODE = /^([\s()[\]{},;]|else)*(\/\/.*|\/?\*.*)?$/;
 
 /**

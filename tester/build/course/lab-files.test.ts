@@ -37,9 +37,9 @@ test("a course's tests, laws and lab parts are discovered from files, and helper
       "labs/shared/helper.ts": TEST,
     }),
   );
-  expect(found).toEqual([
+  expect(found).toMatchObject([
     { lab: "2a", scenarios: ["again", "mine"], hidden: ["secret"], laws: ["strict"] },
-    { lab: "9z", scenarios: ["off"], hidden: [], laws: [] },
+    { lab: "9z", listed: ["labs/9z/scenarios/listed.ts"], scenarios: ["off"], hidden: [], laws: [] },
   ]);
 });
 

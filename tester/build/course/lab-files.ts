@@ -12,6 +12,8 @@ type AddedKind = (typeof ADDED_KINDS)[number];
 /** A lab part's tests and laws that lab.ts doesn't import, and that the build therefore adds. Names are sorted and omit `.ts`. */
 export interface LabFiles extends Record<AddedKind, readonly string[]> {
   lab: string;
+  /** The paths of the files that lab.ts imports from any `scenarios/` and from `shared/`. */
+  listed?: readonly string[];
 }
 
 /** Matches a name that may appear in a run's token. */
@@ -63,7 +65,8 @@ function filesOf(lab: string, listed: readonly string[], own: readonly Definitio
       throw new UsageError(`Rename ${path}: its lab part already has a test with that name.`);
   }
   const namesOf = (kind: AddedKind) => added.filter((each) => each.kind === kind).map(({ name }) => name);
-  return { lab, scenarios: namesOf("scenarios"), hidden: namesOf("hidden"), laws: namesOf("laws") };
+  const tests = listed.filter((path) => /^labs\/([\w-]+\/scenarios|shared)\/[\w-]+\.ts$/.test(path));
+  return { lab, listed: tests, scenarios: namesOf("scenarios"), hidden: namesOf("hidden"), laws: namesOf("laws") };
 }
 
 /** Throws if a test would never run: in a folder without a lab.ts, every definition must be imported by another file. */
@@ -86,7 +89,15 @@ function survey(root: string): { parts: LabFiles[]; unused: Unused[] } {
   checkNoneIsLost([...sources.values()], orphans);
   const sourceOf = (lab: string, name: string): LabSource => sources.get(`labs/${lab}/${name}.ts`)!;
   const ownOf = (lab: string): Definition[] => definitions.filter((each) => each.lab === lab);
-  const parts = labs.map((lab) => filesOf(lab, sourceOf(lab, "lab").imports(), ownOf(lab)));
+  const parts = labs.map((lab) =>
+    filesOf(
+      lab,
+      sourceOf(lab, "lab")
+        .imports()
+        .filter((path) => sources.has(path)),
+      ownOf(lab),
+    ),
+  );
   const roots = parts.flatMap((part) => {
     const added = ADDED_KINDS.flatMap((kind) => part[kind].map((name) => `${kind}/${name}`));
     return ["lab", ...added].map((name) => sourceOf(part.lab, name));

@@ -8,15 +8,18 @@ export const LAB_LIST = "labs/labs.ts";
 
 export function labList(parts: readonly LabFiles[]): string {
   const imports: string[] = [];
-  const imported = (path: string): string => {
-    imports.push(`import file${imports.length + 1} from "./${path}";`);
+  const imported = (path: string, form: "" | "* as " = ""): string => {
+    imports.push(`import ${form}file${imports.length + 1} from "./${path}";`);
     return `file${imports.length}`;
   };
-  const exports = parts.map(({ lab, ...files }, i) => {
+  const exports = parts.map(({ lab, listed = [], ...files }, i) => {
     const added = ADDED_KINDS.filter((kind) => files[kind].length > 0).map((kind) => {
       const named = files[kind].map((name) => `"${name}": ${imported(`${lab}/${kind}/${name}`)}`);
       return `, ${kind}: { ${named.join(", ")} }`;
     });
+    const paths = new Set([...listed, ...files.scenarios.map((name) => `labs/${lab}/scenarios/${name}.ts`)]);
+    const modules = [...paths].map((path) => `"${path}": ${imported(path.replace(/^labs\/|\.ts$/g, ""), "* as ")}`);
+    added.push(`, modules: { ${modules.join(", ")} }`);
     const part = `withAdded(${imported(`${lab}/lab`)}, { lab: "${lab}"${added.join("")} })`;
     return `const part${i} = ${part};\nexport { part${i} as "${lab}" };`;
   });

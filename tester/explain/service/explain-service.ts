@@ -10,8 +10,9 @@ import { viewOf } from "../run-view";
 import { explainStalls } from "../stalled-run";
 import { folded } from "../story";
 import { serviceFacts } from "./facts";
-import { SERVICE_RULES } from "./hints";
+import { restoreWords, SERVICE_RULES } from "./hints";
 import { diagnoseLayers, hasLayers, isAboutReplicas } from "./layers";
+import { requestFacts } from "./request-facts";
 import { ServiceRun, type Attempt, type Operation } from "./service-run";
 
 /** A story includes only the last few faults, and the last few attempts of a client. */
@@ -28,7 +29,11 @@ export function explainRun(events: readonly TraceEvent[], violation: Violation):
   const run = new ServiceRun(viewOf(events));
   const [first] = below.broken;
   const isGuessed = SERVICE_RULES.some((rule) => rule === first?.rule);
-  const facts = [...(below.facts ?? []), ...(isGuessed ? [] : serviceFacts(run, violation))];
+  const facts = [
+    ...(below.facts ?? []),
+    ...requestFacts(run, violation),
+    ...(isGuessed ? [] : serviceFacts(run, violation)),
+  ];
   const isBelow =
     isAboutReplicas(events, violation) || (first !== undefined && !isGuessed && !LIMIT_DEMANDS.includes(violation.law));
   if (isBelow || violation.frames.length > 0) return { ...below, facts };
@@ -60,8 +65,7 @@ function clientsPart(run: ServiceRun, subject: Operation, { writeAt, n }: Violat
   );
   const server = subject.endedBy?.answer.server;
   const restore = server === undefined || write === subject ? undefined : run.restoreBefore(server, n);
-  const restores =
-    restore === undefined ? [] : [lineAt(restore, `${run.name(server!)} restores its state from a snapshot`)];
+  const restores = restore === undefined ? [] : [lineAt(restore, `${run.name(server!)} ${restoreWords(restore)}`)];
   const ending = write !== subject && applies.length === 0 ? attemptLines(run, write).slice(-1) : [];
   return [...applies, ...ending, ...restores, ...attemptLines(run, subject)];
 }

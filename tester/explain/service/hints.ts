@@ -45,6 +45,11 @@ function hint(rule: ServiceRule, at: TraceEvent & { server: NodeId }, what: stri
   return { rule, n: at.n, atUs: at.atUs, servers: [at.server], what, isHint: true };
 }
 
+/** The trace shows that a service had a snapshot to load, but not whether it loaded it. */
+export function restoreWords({ kind }: TraceEvent): string {
+  return kind === "boot" ? "restarts with a saved snapshot" : "delivers a snapshot to its service";
+}
+
 function firstOf<Item>(items: readonly Item[], guess: (item: Item) => Hint | undefined): Hint | undefined {
   for (const item of items) {
     const found = guess(item);
@@ -166,7 +171,7 @@ class Guesses {
   private putBehind(put: Operation, { ok }: Operation): Hint | undefined {
     if (put.invoke.op !== "put" || (ok?.value ?? "").indexOf(put.invoke.value!) <= 0 || !this.isDistinct(put))
       return undefined;
-    const what = `a get reads ${JSON.stringify(brief(ok!.value!))}, so ${this.run.tell(put)} didn't replace the value`;
+    const what = `a get reads ${JSON.stringify(brief(ok!.value!))}, which has other text before ${this.run.tell(put)}`;
     return hint("operations-mean-what-they-say", ok!, what);
   }
 
@@ -186,7 +191,7 @@ class Guesses {
     }
     const restore = run.restoreBefore(answer.server, answer.n);
     if (restore === undefined || restore.n < (missed?.entries[0].n ?? 0)) return undefined;
-    const what = `${server} restores its state from a snapshot, and later returns the wrong value`;
+    const what = `${server} ${restoreWords(restore)}, and later returns the wrong value`;
     return hint("snapshot-holds-the-service", { ...restore, server: answer.server }, what);
   }
 

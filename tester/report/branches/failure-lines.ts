@@ -24,14 +24,13 @@ export function linesOfFailure({
   const run = new RunLines(events, states, code);
   const [broken] = account.diagnosis!.broken;
   const numbers = broken.ranAt ?? [broken.n, ...restartBefore(broken, events)];
-  const finding = { words: broken.words, what: broken.what };
   return numbers.flatMap((n, i): RanEvent[] => {
     const turn = run.turnAt(n);
     if (turn === undefined || numbers.slice(0, i).some((earlier) => run.turnAt(earlier) === turn)) return [];
-    const { server, trigger } = turn;
+    const { server } = turn;
     const { atUs } = events[n];
     const name = nameOf(server, account.run.stats.servers);
     const lines = run.linesOf(turn);
-    return lines.length === 0 ? [] : [{ n, atUs, server, name, trigger: trigger?.kind, finding, lines }];
+    return lines.length === 0 ? [] : [{ n, atUs, server, name, lines }];
   });
 }

@@ -85,7 +85,7 @@ test("a finding selects the turns to show; a hint or a stalled run shows no line
   const [broken] = result.account!.diagnosis!.broken;
   const boot = result.events.find(({ kind }) => kind === "boot")!;
   broken.ranAt = [boot.n, broken.n, broken.n];
-  expect(linesOfFailure(result).map(({ trigger }) => trigger)).toEqual(["boot", "fire"]);
+  expect(linesOfFailure(result).map(({ n }) => n)).toEqual([boot.n, broken.n]);
   result.account!.failure!.origin!.isCertain = false;
   expect(linesOfFailure(result)).toEqual([]);
   const idle = await inspected("");

@@ -5,12 +5,10 @@ import type { Inspected } from "../../engine/trace/inspected";
 import { loggedTurns, type LoggedTurn } from "./logged-turns";
 import { isSameFunction, type ListedLine } from "./ran-line";
 
-/** A line that ran, with the data used to decide whether to show it. */
+/** A line that ran. */
 export interface RanLine extends ListedLine {
   /** Set if the line is the first line of its function, or continues a statement from an earlier line. */
   part?: "head" | "continuation" | undefined;
-  /** The fraction of the run's turns in which the line ran (with the same outcome, if it has one). */
-  share: number;
 }
 
 /** The lines of one turn. Files and functions are in order of first execution, and lines are in source order. */
@@ -20,16 +18,13 @@ export interface RanEvent {
   server: NodeId;
   /** The server's name, such as `S1`. */
   name: string;
-  trigger?: TraceEvent["kind"] | undefined;
-  /** The text of the broken rule, and the text of the finding. */
-  finding: { words: string; what: string };
   lines: RanLine[];
 }
 
 const RARE_MAX = 3;
 
 /** Matches the same line breaks that source maps count. */
-const LINE_BREAK = /\r\n?|[\n\u2028\u2029]/;
+export const LINE_BREAK = /\r\n?|[\n\u2028\u2029]/;
 
 /** Matches a line with no content of its own, such as `} else {`. */
 const BARE = /^\W*(else|try|do|finally|catch\s*(\(\w*\))?)?\W*$/;
@@ -45,9 +40,8 @@ export class RunLines {
   private readonly turns: ReadonlyMap<number, LoggedTurn>;
   private readonly branches: readonly Branch[];
   private readonly texts: ReadonlyMap<string, string[]>;
-  /** The number of turns in which each branch ran. `total` counts all turns. */
+  /** The number of turns in which each branch ran. */
   private readonly counts = new Map<Branch, number>();
-  private readonly total: number;
   /** The branches of the outermost condition on each line, keyed by `file:line`. */
   private readonly tests = new Map<string, Branch[]>();
   /** The `file:line` of every line where a statement starts. */
@@ -63,7 +57,6 @@ export class RunLines {
     for (const { ran = "" } of states) paths.set(ran, (paths.get(ran) ?? 0) + 1);
     for (const [ran, turns] of paths)
       for (const branch of this.branchesIn(ran)) this.counts.set(branch, this.countOf(branch) + turns);
-    this.total = states.length;
     const isOperand = ({ kind }: Branch): number => Number(kind === "operand");
     for (const branch of branches.filter(({ test }) => test).sort((a, b) => isOperand(a) - isOperand(b))) {
       const place = `${branch.file}:${branch.decidedAt}`;
@@ -107,9 +100,8 @@ export class RunLines {
       const isHead = line === within.line && within.lines.length > 0 && /[{(]\s*$/.test(text);
       const part = isHead ? "head" : this.statements.has(place) ? undefined : "continuation";
       const test = this.tested(place, ran);
-      const share = (test?.turns || this.countOf(isHead ? within : branch)) / this.total;
       const { name } = within;
-      lines.set(place, { file, line, text, outcome: test?.outcome, within: { line: within.line, name }, part, share });
+      lines.set(place, { file, line, text, outcome: test?.outcome, within: { line: within.line, name }, part });
       if (test !== undefined) tested.set(lines.get(place)!, test);
     };
     for (const branch of path) {

@@ -111,13 +111,11 @@ test("errors in the code take at most 36 rows, and those that are left out are c
   expect(printed((report) => report.problems(problems), { tellsAll: true })).toContain("none.ts:50:1");
 });
 
-test("a story that is too long keeps its first and its last events", () => {
+test("a story that is too long keeps its last events, and says that it is cut", () => {
   const story = Array.from({ length: 60 }, (_, i) => `event ${i + 1}`);
   const run = { ...FAILED, story };
   const failure = { ...resultWith([run], { verdict: "fail" }), account: accountOf(run) };
-  expect(printed((report) => report.result(failure))).toMatch(
-    /Last events:\n {4}event 1\n[^]* {4}… \d+ more lines\n[^]* {4}event 60\n/,
-  );
+  expect(printed((report) => report.result(failure))).toMatch(/Last events \(\d+ of 61 lines\):\n[^]* {4}event 60\n/);
 });
 
 test("a repeat failure that is reported early remains the only one shown in full", () => {

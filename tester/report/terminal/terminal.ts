@@ -5,7 +5,7 @@ import { fitted } from "./fitted";
 import { line, paragraph, shown, shownLine, type Shown } from "../../base/text/shown";
 import { firstToFix } from "../../explain/first-to-fix";
 import { traceOf } from "../../explain/parsed-trace";
-import { linesOfFailure } from "../branches/failure-lines";
+import { cluesOf } from "../clues";
 import { briefFailure, briefFoot } from "../brief-failure";
 import { comparedLines, failureText, logSection, type FailureOptions } from "../failure";
 import { notStartedText, type Gap } from "./not-started";
@@ -223,7 +223,7 @@ export class TerminalReport {
   private failureOptions(result: ExplainedResult): FailureOptions {
     const { impl, paint } = this.options;
     const { smaller, contrast } = result;
-    return { impl, paint, smaller, contrast, width: this.width, ran: linesOfFailure(result) };
+    return { impl, paint, smaller, contrast, width: this.width, clues: cluesOf(result) };
   }
 
   private freeRows(): number {

@@ -1,0 +1,75 @@
+/** Collects facts about how clerks label their requests, which a server needs in order to tell a retry from a new operation. */
+import { brief } from "../../engine/trace/brief";
+import { fieldsOf } from "../../engine/trace/json-text";
+import type { Violation } from "../../laws/violation";
+import type { Fact } from "../diagnosis";
+import type { Attempt, Operation, ServiceRun } from "./service-run";
+
+/** A shorter ID could appear in a snapshot by chance. */
+const ID_LENGTH_MIN = 6;
+
+export function requestFacts(run: ServiceRun, violation: Violation): Fact[] {
+  const subject = run.subjectOf(violation);
+  const [first] = run.events;
+  if (first.kind !== "run" || first.role !== "kv" || subject?.ok === undefined || violation.law === "longest-wait")
+    return [];
+  const write = run.operations.find(({ invoke }) => invoke.n === violation.writeAt) ?? run.missedBy(subject) ?? subject;
+  if (!write.invoke.value || write.attempts.length === 0) return [];
+  const isRepeated = (subject.ok.value ?? "").split(write.invoke.value).length > 2;
+  const texts = isRepeated
+    ? { "changed-retry": changedRetry(run, write), "not-in-snapshot": notInSnapshot(run, write, subject) }
+    : { "same-label": sameLabel(run, write) };
+  return Object.entries(texts).flatMap(([kind, text]: [string, string | undefined]) =>
+    text === undefined ? [] : { kind, text },
+  );
+}
+
+/** Returns a request's fields, except for the operation's name, key and value. */
+function labelOf({ invoke: { op, key, value } }: Operation, { send }: Attempt): [string, unknown][] {
+  const isOwn = (field: unknown): boolean =>
+    typeof field === "string" && (field.toLowerCase() === op || field === key || field === value);
+  return Object.entries(fieldsOf(send.args)).filter(([, field]) => !isOwn(field));
+}
+
+function textOf(label: readonly [string, unknown][]): string {
+  return brief(label.map(([name, field]) => `${name}: ${brief(JSON.stringify(field), 14)}`).join(", "), 60);
+}
+
+function isSame(a: unknown, b: unknown): boolean {
+  return JSON.stringify(a) === JSON.stringify(b);
+}
+
+function changedRetry(run: ServiceRun, write: Operation): string | undefined {
+  const [first, last] = [write.attempts[0], write.attempts.at(-1)!].map((attempt) => labelOf(write, attempt));
+  if (isSame(first, last)) return undefined;
+  return `${run.tell(write)} was first sent with {${textOf(first)}}, and retried with {${textOf(last)}}.`;
+}
+
+function sameLabel(run: ServiceRun, write: Operation): string | undefined {
+  const label = labelOf(write, write.attempts[0]);
+  const other = run.operations.find(
+    (each) =>
+      each !== write && each.invoke.value && each.attempts.length > 0 && isSame(labelOf(each, each.attempts[0]), label),
+  );
+  if (other === undefined || label.length === 0) return undefined;
+  return `${run.tell(other)} and ${run.tell(write)} were both sent with {${textOf(label)}}.`;
+}
+
+/** Reports that snapshots hold a write but not its clerk's ID, if the server that answered the get has started from one. */
+function notInSnapshot(run: ServiceRun, write: Operation, { endedBy }: Operation): string | undefined {
+  if (endedBy === undefined || run.restoreBefore(endedBy.answer.server, endedBy.answer.n) === undefined)
+    return undefined;
+  const ids = labelOf(write, write.attempts[0]).filter(
+    ([, id]) => typeof id !== "object" && JSON.stringify(id).length >= ID_LENGTH_MIN,
+  );
+  const snapshots = run.events.flatMap((event) =>
+    event.kind === "save" && event.snapshot?.includes(write.invoke.value!) ? [event.snapshot] : [],
+  );
+  if (
+    ids.length === 0 ||
+    snapshots.length === 0 ||
+    snapshots.some((text) => ids.some(([, id]) => text.includes(String(id))))
+  )
+    return undefined;
+  return `The snapshots that hold ${run.tell(write)} don't mention its ${textOf(ids)}.`;
+}

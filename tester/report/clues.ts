@@ -1,0 +1,60 @@
+/** Collects what an inspected run adds to a failure's report: the place in the code, and the output up to the mistake. */
+import { nameOf, secondsOf, type TraceEvent } from "../engine/trace/event";
+import type { ExplainedResult } from "../explain/explain";
+import { traceOf } from "../explain/parsed-trace";
+import { IMPORTABLE } from "../submission/imports";
+import { linesOfFailure } from "./branches/failure-lines";
+import { RunLines } from "./branches/lines-that-ran";
+import { locate } from "./frame/locate";
+import type { Hit } from "./frame/search";
+import { placeAt, type Site } from "./frame/site";
+import { printedIn } from "./terminal/server-logs";
+
+export interface Clues {
+  site?: Site | undefined;
+  /** The functions that ran in the finding's events, for a language whose lines aren't recorded. */
+  functions?: { when: string; names: string[] }[];
+  /** What the server with the first mistake had printed by then, if anything. */
+  printed?: string[] | undefined;
+}
+
+type Inspection = Pick<ExplainedResult, "account" | "trace" | "states" | "code">;
+
+const NOTES = { true: "this was true", false: "this was false", both: "this was true, and also false" };
+
+export function cluesOf(result: Inspection): Clues {
+  const { account, trace, states, code } = result;
+  if (account?.failure === undefined || !trace || !states || !code) return {};
+  const { events } = traceOf(account.run, trace);
+  const printed = printedBefore(account, events);
+  if (!Object.keys(code.texts ?? {}).some((file) => IMPORTABLE.test(file)))
+    return { printed, functions: functionsIn(result) };
+  const hit = locate(account, { events, code, lines: new RunLines(events, states, code) });
+  const place = hit && placeAt(code, hit.line.file, hit.line.line);
+  if (hit === undefined || place === undefined) return { printed };
+  const when = `on ${nameOf(hit.turn.server, account.run.stats.servers)} at ${secondsOf(events[hit.n].atUs)}`;
+  return { printed, site: { ...place, when, above: hit.above, column: hit.column, note: noteOf(hit) } };
+}
+
+/** An outcome is given only if the line starts with its condition, so that it is clear what was true. */
+function noteOf({ note, line: { text, outcome } }: Hit): string {
+  return note ?? (outcome !== undefined && /^[\s}]*(else )?(if|while)\b/.test(text) ? NOTES[outcome] : "this line ran");
+}
+
+function functionsIn(result: Inspection): NonNullable<Clues["functions"]> {
+  return linesOfFailure(result).map(({ name, atUs, lines }) => ({
+    when: `on ${name} at ${secondsOf(atUs)}`,
+    names: lines.map(({ file, line, within }) => `${within.name ?? "a function"} (${file}:${line})`),
+  }));
+}
+
+function printedBefore(
+  { failure, diagnosis }: NonNullable<Inspection["account"]>,
+  all: TraceEvent[],
+): Clues["printed"] {
+  if (failure?.origin === undefined) return undefined;
+  const [{ servers, atUs }] = diagnosis!.broken;
+  const events = all.filter((event) => event.kind !== "log" || (event.server === servers[0] && event.atUs <= atUs));
+  const printed = printedIn({ events });
+  return printed.length > 0 ? printed : undefined;
+}

@@ -1,0 +1,39 @@
+import fc from "fast-check";
+import { columnsOf } from "../terminal/fitted";
+import { paintFor } from "../terminal/paint";
+import { codeFrame } from "./code-frame";
+import type { Site } from "./site";
+
+const OPTIONS = { impl: "starter", width: 60, paint: paintFor(false) };
+const SITE: Site = {
+  file: "raft.ts",
+  source: ["class A {", "\tring() {", "\t\tif (isLate(now)) return;", "", "\t\tbell();", "\t}", "}"],
+  within: { name: "ring", first: 2, last: 6 },
+  line: 3,
+  above: 0.5,
+  when: "on S0 at 1.320 s",
+  note: "this was true",
+};
+
+test("a frame has consecutive lines of one function, and marks the condition", () => {
+  expect(codeFrame(SITE, OPTIONS)).toEqual([
+    "  starter/raft.ts:3, in ring, on S0 at 1.320 s",
+    "    2 | ring() {",
+    "  > 3 |   if (isLate(now)) return;",
+    "      |       ^^^^^^^^^^^ this was true",
+    "    4 |",
+    "    5 |   bell();",
+    "    6 | }",
+  ]);
+});
+
+test("any source text stays within the rows and columns, and is escaped", () => {
+  const unit = fc.constantFrom("x", " ", "\t", "|", "^", "漢", "\x1b[2J", "##[error]", "\u202e");
+  const text = fc.string({ unit, maxLength: 60, size: "max" });
+  const property = fc.property(text, fc.nat(20), fc.option(fc.nat(90), { nil: undefined }), (code, rows, column) => {
+    const frame = codeFrame({ ...SITE, column, source: SITE.source.map(() => `${code};`) }, OPTIONS, rows);
+    expect(frame.length).toBeLessThanOrEqual(rows);
+    expect(frame.filter((row) => columnsOf(row) > 60 || /\p{C}|##\[/u.test(row))).toEqual([]);
+  });
+  fc.assert(property, { numRuns: 25 });
+});

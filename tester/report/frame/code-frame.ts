@@ -1,0 +1,97 @@
+/** Formats a code frame: consecutive lines of one function, with a marker and a note under one of them. */
+import { codeFrameColumns } from "@babel/code-frame";
+import { cutShown, line, shownLine, type Shown } from "../../base/text/shown";
+import { CODE_MAX, pathIn } from "../source-lines";
+import { columnsOf, cutTo, wrapped } from "../terminal/fitted";
+import type { Paint } from "../terminal/paint";
+import { clipped } from "../terminal/rows";
+import type { Site } from "./site";
+
+/** The maximum height of a frame, including its heading. */
+export const FRAME_ROWS = 20;
+
+interface FrameOptions {
+  /** The submission's folder, as the user typed it. */
+  impl: string;
+  width: number;
+  paint: Paint;
+}
+
+/** Returns at most `rows` rows of at most `width` columns, or none if even the marked line doesn't fit. */
+export function codeFrame(site: Site, options: FrameOptions, rows = FRAME_ROWS): Shown[] {
+  const { file, within, when } = site;
+  const name = within.name === undefined ? "" : line`, in ${shownLine(within.name)}`;
+  const headingWith = (path: Shown): Shown => line`  ${path}:${site.line}${name}, ${shownLine(when)}`;
+  const whole = headingWith(pathIn(options.impl, file));
+  const heading = clipped([columnsOf(whole) > options.width ? headingWith(shownLine(file)) : whole], 2, options.width);
+  const frames = rangesOf(site).map(([first, last]) => [...heading, ...rowsFrom(site, first, last, options)]);
+  return frames.findLast(({ length }) => length <= Math.min(rows, FRAME_ROWS)) ?? [];
+}
+
+/** Returns ever longer ranges of lines around the marked one, within its function. */
+function rangesOf({ line: marked, within, above }: Site): [first: number, last: number][] {
+  return Array.from({ length: Math.min(FRAME_ROWS, within.last - within.first + 1) }, (_, others) => {
+    const first = Math.max(within.first, Math.min(marked - Math.round(others * above), within.last - others));
+    return [first, first + others];
+  });
+}
+
+function escaped(code: string): Shown {
+  return shownLine(code.replaceAll("\t", "  "));
+}
+
+/** Returns where the marker starts and ends in an escaped line. */
+function spanIn(text: string, { source, line: marked, column, note }: Site): [start: number, end: number] {
+  if (column !== undefined) {
+    const start = Math.min(escaped(source[marked - 1].slice(0, column - 1)).length, text.length - 1);
+    return [start, start + 1];
+  }
+  const opening = /true|false/.test(note) ? /^[\s}]*(else )?(if|while) ?\((?=.)/.exec(text) : null;
+  if (opening === null) return [text.search(/\S/), text.length];
+  let end = opening[0].length;
+  for (let depth = 0; end < text.length && (depth > 0 || text[end] !== ")"); end++)
+    depth += Number(text[end] === "(") - Number(text[end] === ")");
+  return [opening[0].length, end];
+}
+
+function rowsFrom(site: Site, first: number, last: number, { width, paint }: FrameOptions): Shown[] {
+  const texts = site.source.slice(first - 1, last).map((text) => cutShown(escaped(text.trimEnd()), CODE_MAX));
+  const indent = Math.min(...texts.filter(Boolean).map((text) => text.search(/\S/)));
+  const at = site.line - first;
+  const [start, end] = spanIn(texts[at], site).map((offset) => ({ line: site.line, column: offset - indent + 1 }));
+  const code = "\n".repeat(first - 1) + texts.map((text) => text.slice(indent)).join("\n");
+  const rows = codeFrameColumns(code, { start, end }, { linesAbove: at, linesBelow: last - site.line })
+    .split("\n")
+    .map((row) => `  ${row}`);
+  const [marker] = rows.splice(at + 1, 1);
+  // Wrapping may create text that CI reads as a command. Escaping that widens the row, so cut it again.
+  const safe = (row: string): Shown => cutTo(shownLine(row), width);
+  return rows.flatMap((row, i) => {
+    const pieces = folded(row, width);
+    if (i !== at) return pieces.map(safe);
+    const under = noted(pieces.length > 1 ? markerUnder(pieces) : marker, site.note, width);
+    return [...pieces.map(safe).map(paint.strong), paint.bad(safe(under))];
+  });
+}
+
+/** Wraps a long row. Its later rows have a gutter without a number. */
+function folded(row: string, width: number): string[] {
+  const bar = row.indexOf("|");
+  const indent = Math.min(bar + 1 + row.slice(bar + 1).search(/\S|$/) + 4, Math.floor(width / 2));
+  return wrapped(row, width, indent).map((piece, i) =>
+    i === 0 ? piece : `${" ".repeat(bar)}|${piece.slice(bar + 1)}`,
+  );
+}
+
+/** Columns mean nothing in a wrapped line, so its marker spans the whole line. */
+function markerUnder(pieces: readonly string[]): string {
+  const [margin] = /^[^|]*\| */.exec(pieces[0])!;
+  return margin.replace(/[^|]/g, " ").padEnd(Math.max(...pieces.map(columnsOf)), "^");
+}
+
+/** Puts the note after the marker, which shrinks to make room. If that isn't enough, the note goes before the marker. */
+function noted(marker: string, note: string, width: number): string {
+  const [start, room] = [marker.indexOf("^"), width - note.length - 1];
+  if (start < room) return `${marker.slice(0, room)} ${note}`;
+  return `${marker.slice(0, Math.max(marker.indexOf("|") + 2, start - note.length - 1))}${note} ${marker.slice(start)}`;
+}

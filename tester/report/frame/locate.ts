@@ -1,0 +1,70 @@
+/** Chooses the one line of a submission that a failure's code frame marks. */
+import { placeIn, type NodeId } from "../../engine/trace/event";
+import type { Account } from "../../explain/account";
+import type { Broken } from "../../explain/diagnosis";
+import { protocolIn } from "../../protocols/protocols";
+import { FACT_LEADS, freshInstall, LAW_LEADS, RULE_LEADS } from "./raft-leads";
+import { Search, type Hit, type Locator, type Recording } from "./search";
+import { SERVICE_FACT_LEADS, SERVICE_LAW_LEADS, SERVICE_RULE_LEADS } from "./service-leads";
+
+const BY_RULE = new Map(Object.entries({ ...RULE_LEADS, ...SERVICE_RULE_LEADS }));
+const BY_LAW = new Map(Object.entries({ ...LAW_LEADS, ...SERVICE_LAW_LEADS }));
+
+/** An error in a function this short usually comes from its arguments. */
+const ACCESSOR_LINES = 3;
+
+/** Follows the strongest lead: a certain rule, then a stack, then facts and guesses, and last the law. */
+export function locate({ run, diagnosis, failure }: Account, recording: Recording): Hit | undefined {
+  const { law, what, servers, n, frames } = run.violation!;
+  const atEnd = new Search(recording, { text: what, nodes: servers, at: [n] });
+  const { origin } = failure!;
+  if (frames.length > 0 && !origin?.isCertain) return thrownAt(atEnd, frames);
+  if (protocolIn(recording.events).name !== "raft" || diagnosis === undefined || run.stalls) return undefined;
+  const byFact: Record<string, Locator> = origin?.isCertain
+    ? {}
+    : { ...SERVICE_FACT_LEADS, ...(!origin && FACT_LEADS) };
+  const fact = Object.keys(byFact)
+    .flatMap((kind) => diagnosis.facts?.find((each) => each.kind === kind) ?? [])
+    .at(0);
+  if (fact !== undefined)
+    return byFact[fact.kind](new Search(recording, { ...fact, nodes: nodesIn(fact.text, run.stats.servers), at: [n] }));
+  return origin === undefined ? BY_LAW.get(law)?.(atEnd) : brokenAt(diagnosis.broken[0], recording);
+}
+
+function brokenAt({ rule, what, servers, n, ranAt = [n] }: Broken, recording: Recording): Hit | undefined {
+  return BY_RULE.get(rule)?.(new Search(recording, { text: what, nodes: servers, at: ranAt }));
+}
+
+function nodesIn(text: string, servers: number): NodeId[] {
+  return [...text.matchAll(/\b([SC])(\d+)\b/g)].map(([, kind, id]) => Number(id) + (kind === "C" ? servers : 0));
+}
+
+function hitAt(search: Search, frame: string | undefined, note: string): Hit | undefined {
+  const [file, number, column] = placeIn([frame ?? ""])?.split(":") ?? [];
+  const { turn, lead } = search;
+  const line =
+    turn && search.run.lines.linesOf(turn).find((each) => each.file === file && each.line === Number(number));
+  return (
+    line && {
+      line,
+      turn,
+      n: lead.at[0],
+      above: search.event?.kind === "overrun" ? 0.3 : 0.65,
+      column: Number(column),
+      note,
+    }
+  );
+}
+
+function thrownAt(search: Search, frames: readonly string[]): Hit | undefined {
+  const inner = hitAt(search, frames[0], "the run stopped here");
+  const isAccessor = search.bodyOf(inner).split("\n").length <= ACCESSOR_LINES;
+  const hit = (isAccessor ? hitAt(search, frames[1], "the run stopped in this call") : undefined) ?? inner;
+  const hasSnapshot = search.past().some((event) => event.kind === "save" && !!event.snapshot);
+  const usesOffset = /included|base|offset|snap|\w\(.*\)[\].]/i.test(hit?.line.text ?? "");
+  if (!hasSnapshot || !usesOffset || !search.says(/of undefined/)) return hit;
+  // The line allows for a snapshot, so the wrong index may come from the code that last moved the start of the log.
+  if (!/appl/i.test(hit!.line.text + hit!.line.within.name)) return isAccessor ? hit : undefined;
+  const boot = search.back("boot");
+  return freshInstall(search) ?? (boot.lead.at[0] > search.back("apply").lead.at[0] ? boot.here("decodes") : undefined);
+}

@@ -1,0 +1,183 @@
+/** Says which deed to look for, for each rule, fact and law of Raft. A lead that isn't listed gets no frame. */
+import type { RuleName } from "../../explain/raft/rule";
+import type { DeedName } from "./deeds";
+import type { Hit, Locator, Search } from "./search";
+
+const [VOTE, APPEND, INSTALL] = [/vote/i, /append/i, /snapshot/i];
+
+const here =
+  (...deeds: DeedName[]): Locator =>
+  (search) =>
+    search.here(...deeds);
+const latest =
+  (deed: DeedName): Locator =>
+  (search) =>
+    search.latest(deed);
+
+function shifted(hit: Hit | undefined, above: number): Hit | undefined {
+  return hit && { ...hit, above };
+}
+
+const restores: Locator = (search) => search.back("boot").here("decodes");
+const stores = here("changesLog", "readsEntries");
+
+/** A change that wasn't saved points to the change, unless the saved state leaves out what changed. */
+function unsaved(search: Search, field: RegExp, ...deeds: DeedName[]): Hit | undefined {
+  const encoder = search.latest("encodes");
+  const body = search.bodyOf(encoder);
+  const hasSaved = search.effects().some(({ kind }) => kind === "save");
+  const isListed = [/term/i, /vote/i, /log|entries/i].filter((each) => each.test(body)).length > 1;
+  if (isListed && !field.test(body)) return encoder;
+  const hit = shifted(search.here(...deeds) ?? search.latest(deeds[0]), 0.4);
+  const isCut = search.effects().some(({ kind }) => kind === "crash");
+  if (hit === undefined || hasSaved || isCut || hit.turn !== search.turn || hit.line.outcome) return hit;
+  return { ...hit, note: "this ran, and the event saved nothing" };
+}
+
+function notSaved(search: Search): Hit | undefined {
+  if (search.says(/vote/)) return unsaved(search, /vote/i, "votes", "campaigns", "checksVote");
+  if (search.says(/that term|before its crash/)) return unsaved(search, /term/i, "setsTerm");
+  if (search.says(/snapshot/)) return unsaved(search, /./, "compacts");
+  return unsaved(search, /^(?![^]*slice)[^]*(log|entries)/i, "changesLog", "checksPrevious");
+}
+
+/** If the function that enters a term compares nothing, it relies on its caller to do so. */
+function decided(search: Search, hit: Hit | undefined): Hit | undefined {
+  return / [<>]=? /.test(search.bodyOf(hit)) ? hit : (search.caller(hit) ?? hit);
+}
+
+const clearedVote: Locator = (search) => decided(search, search.latest("clearsVote"));
+
+function secondVote(search: Search): Hit | undefined {
+  if (search.earlier.here("votes") === undefined) return search.earlier.here("campaigns", "checksVote");
+  const isCleared = (search.latest("clearsVote")?.n ?? 0) > search.earlier.effects().at(-1)!.n;
+  return isCleared ? clearedVote(search) : search.here("checksVote", "votes");
+}
+
+function earlyCommit(search: Search): Hit | undefined {
+  const assumed = search.latest("assumesMatch");
+  if (assumed !== undefined) return assumed;
+  if (search.says(/request from term|is a rejection/)) return search.latest("setsMatch");
+  const isKept = search.earlier.here("setsNext") && !/match/i.test(search.bodyOf(search.earlier.here("setsNext")));
+  if (isKept) return search.earlier.here("setsNext");
+  return search.says(/Others confirmed/) ? search.latest("setsMatch") : search.latest("commits");
+}
+
+/** Returns the installation of a snapshot, if the server has applied no entry since. */
+export function freshInstall(search: Search): Hit | undefined {
+  const hit = search.latest("compacts");
+  const applied = search.from(search.lead.at[0] - 1).back("apply").lead.at[0];
+  const isInstall = hit && search.from(hit.n).back("deliver", INSTALL).turn === hit.turn;
+  return isInstall && hit.n > applied
+    ? { ...hit, above: 0.2, note: "this ran when the last snapshot arrived" }
+    : undefined;
+}
+
+export const RULE_LEADS: Partial<Record<RuleName, Locator>> = {
+  "one-vote-a-term": secondVote,
+  "vote-kept-in-its-term": clearedVote,
+  "vote-survives-a-crash": (search) => search.here("decodes"),
+  "vote-for-up-to-date-logs": here("comparesLogs", "checksVote", "votes"),
+  "no-vote-unasked": latest("setsTerm"),
+  "request-vote-tells-the-own-log": here("describesLog"),
+  "majority-elects": (search) => search.here("countsVotes") ?? search.caller(search.here("leads")),
+  "higher-term-adopted": here("clearsVote", "checksTerm", "anything"),
+  "lower-term-refused": here("anything"),
+  "terms-only-grow": (search) => {
+    if (search.event?.kind === "state" && search.turn?.trigger?.kind === "boot") return restores(search);
+    return search.says(/crash/) ? notSaved(search) : decided(search, search.here("setsTerm"));
+  },
+  "timer-reset-by-the-right-things": here("resetsTimer"),
+  "leader-steps-down": here("setsTerm"),
+  "only-leaders-append": (search) => (search.turn?.trigger?.kind === "fire" ? search.here("anything") : undefined),
+  "leader-leads-on": (search) => search.caller(search.here("campaigns")),
+  "append-tells-the-own-log": (search) => (search.says(/has \{/) ? undefined : search.here("buildsAppend")),
+  "previous-entry-checked": here("checksPrevious", "readsEntries"),
+  "refusal-changes-nothing": here("checksPrevious"),
+  "conflicts-removed": stores,
+  "matching-entries-kept": latest("cutsLog"),
+  "entries-stored-as-sent": stores,
+  "one-entry-a-command": stores,
+  "commit-to-the-last-new-entry": latest("commits"),
+  "majority-commits": earlyCommit,
+  "own-term-commits": latest("commits"),
+  "applied-once-in-order": (search) => freshInstall(search) ?? search.here("applies"),
+  "start-keeps-its-word": here("changesLog"),
+  "saved-before-answered": notSaved,
+  "restored-as-saved": restores,
+  "old-snapshots-ignored": (search) => shifted(search.latest("compacts"), 1),
+  "snapshot-replaces-its-prefix": (search) => shifted(search.here("compacts"), 0.8),
+  "positions-count-the-snapshot": (search) =>
+    search.here(search.says(/sends/) ? "buildsInstall" : search.says(/delivers/) ? "applies" : "compacts"),
+  "snapshot-saved-with-its-state": (search) => shifted(search.latest("compacts"), 0.3),
+  "requests-are-answered": here("anything"),
+};
+
+function refused(search: Search): Hit | undefined {
+  const leader = search.on(1);
+  if (search.says(/No log has/)) return leader.latest("buildsAppend");
+  if (search.says(/before its restart/)) return restores(search);
+  if (search.says(/Every log matches|exactly that entry|saved snapshot/)) return search.latest("checksPrevious");
+  if (search.says(/replied with term|received a snapshot/)) return undefined;
+  const change = search.back("crash").latest("changesLog");
+  const isUnsaved =
+    change &&
+    !search
+      .from(change.n)
+      .effects()
+      .some(({ kind }) => kind === "save");
+  if (isUnsaved) return unsaved(search.from(change.n), /./, "changesLog");
+  const reply = leader.past().find((event) => event.kind === "return" && event.from === search.lead.nodes[0]);
+  return (
+    leader.latest("assumesMatch") ?? leader.from(reply?.n).here("setsNext") ?? shifted(leader.latest("setsNext"), 0.2)
+  );
+}
+
+function notCommitted(search: Search): Hit | undefined {
+  const [, applied, told] = /index (\d+), and its highest leaderCommit is (\d+)/.exec(search.lead.text) ?? [];
+  const leader = search.on(-1);
+  if (Number(told) > Number(applied)) return notApplied(leader);
+  const reply = leader.back("return", APPEND);
+  return reply.here("countsCopies") ?? shifted(reply.here("setsMatch", "setsNext"), 0.4);
+}
+
+function notApplied(search: Search): Hit | undefined {
+  const commit = search.latest("commits");
+  if (commit === undefined) return search.latest("readsCommit");
+  const apply = search.latest("setsApplied");
+  return apply !== undefined && apply.n >= commit.n ? apply : shifted(commit, 0.5);
+}
+
+function silent(search: Search): Hit | undefined {
+  if (search.says(/cleared a pending/)) return search.latest("resetsTimer");
+  if (!search.says(/no pending timer/)) return undefined;
+  return search.latest(search.says(/a candidate/) ? "campaigns" : "setsTerm");
+}
+
+/** The leads for facts, by kind. The first kind that a run has decides. */
+export const FACT_LEADS: Record<string, Locator> = {
+  "old-timer": latest("setsTimeout"),
+  "same-timeouts": latest("setsTimeout"),
+  "short-timeouts": latest("setsTimeout"),
+  "same-term": latest("campaigns"),
+  "one-by-one": (search) => search.back("send", VOTE).here("sends"),
+  "refused-vote": latest("comparesLogs"),
+  "silent-server": silent,
+  "open-call": latest("pacesHeartbeats"),
+  "no-heartbeat": latest("pacesHeartbeats"),
+  "needless-election": (search) => search.back("deliver", APPEND).here("checksTerm"),
+  "start-refuses": (search) => search.back("start").here("anything"),
+  refusals: refused,
+  "same-snapshot": (search) => shifted(search.back("return", INSTALL).here("setsNext", "setsMatch", "checksTerm"), 0.4),
+  "not-sent": latest("offersEntries"),
+  "not-committed": notCommitted,
+  "commit-not-told": latest("tellsCommit"),
+  "not-applied": notApplied,
+  "no-compaction": (search) => search.back("snapshot").here("compacts", "anything"),
+  "misplaced-log": latest("compacts"),
+};
+
+export const LAW_LEADS: Record<string, Locator> = {
+  "start-keeps-its-promise": (search) => (search.event?.kind === "started" ? search.here("anything") : undefined),
+  "committed-by-a-majority": (search) => search.on(Infinity).latest("tellsOtherCommit"),
+};

@@ -1,0 +1,55 @@
+/** Says which deed to look for, for each rule, fact and law of the key/value service. */
+import type { RuleName } from "../../explain/raft/rule";
+import type { Hit, Locator, Search } from "./search";
+
+/** Points to the duplicate check if the server both checks and records requests when it writes, and otherwise to the write. */
+function executedTwice(search: Search): Hit | undefined {
+  const write = search.on(Infinity).latest("writes");
+  const turn = search.from(write?.n);
+  return (turn.here("recordsRequest") && turn.here("checksDuplicate")) ?? write;
+}
+
+/** Points to the place where a snapshot is read, or should have been. */
+function notRestored(search: Search): Hit | undefined {
+  if (search.says(/more than once/)) return search.on(Infinity).from(Infinity).latest("decodesService");
+  return search.here("decodesService", search.event?.kind === "boot" ? "boots" : "receivesSnapshot");
+}
+
+/** A reply comes from the code that wakes a request, unless the request's handler decides after it is woken. */
+function wrongReply(search: Search): Hit | undefined {
+  if (!search.says(/ applies /)) return search.latest("starts");
+  const start = search.latest("starts");
+  return /= await [^]*\bok\b/i.test(search.bodyOf(start)) ? start : search.here("wakes");
+}
+
+export const SERVICE_RULE_LEADS: Partial<Record<RuleName, Locator>> = {
+  "operation-executed-once": (search) =>
+    search.says(/immediately/) ? search.here("checksDuplicate") : executedTwice(search),
+  "answered-when-applied": wrongReply,
+  "reads-see-all-writes": (search) => search.here("reads"),
+  "operations-mean-what-they-say": (search) => search.on(Infinity).latest("writes"),
+  "waiters-woken": (search) => search.latest("starts"),
+  "clerk-tries-on": (search) => search.latest("asks"),
+  "snapshot-holds-the-service": notRestored,
+};
+
+/** These facts say more than a guessed rule, so they come first. */
+export const SERVICE_FACT_LEADS: Record<string, Locator> = {
+  "changed-retry": (search) => search.latest("numbers"),
+  // A clerk's ID usually comes from a field initializer, which isn't in a function.
+  "same-label": (search) => (search.lead.nodes[0] === search.lead.nodes[1] ? search.latest("numbers") : undefined),
+  "not-in-snapshot": (search) => search.on(Infinity).latest("encodesService"),
+  "write-applied": (search) => search.latest("checksDuplicate"),
+  "last-snapshot": (search) => search.latest("takesSnapshot"),
+  "largest-field": (search) => search.latest("encodesService"),
+  "client-silent": (search) =>
+    search.back("return").lead.at[0] > search.back("send").lead.at[0] ? search.latest("asks") : undefined,
+};
+
+export const SERVICE_LAW_LEADS: Record<string, Locator> = {
+  linearizable: (search) => {
+    if (search.says(/more than once/)) return executedTwice(search);
+    return search.says(/nobody wrote/) ? search.on(Infinity).latest("writes") : undefined;
+  },
+  "shows-its-point": (search) => (search.says(/saved a snapshot/) ? search.latest("takesSnapshot") : undefined),
+};

@@ -1,0 +1,21 @@
+import { everyTestOf, findScenario, labNames } from "../course/registry";
+import { FAILED } from "../run/result.fixture";
+import { fileOfTest, testNote } from "./test-note";
+
+test("every public test has a file, and a reused test has its original's", () => {
+  const tests = labNames().flatMap(everyTestOf);
+  expect(tests.filter((each) => !each.isHidden && !fileOfTest(each)).map(({ lab, name }) => `${lab}/${name}`)).toEqual(
+    [],
+  );
+  expect(fileOfTest(findScenario("px-1", "re-election")!)).toBe("labs/2a/scenarios/re-election.ts");
+});
+
+test("a hidden test has no file, and a student's test has its own", () => {
+  const story = findScenario("2a", "re-election")!;
+  expect(fileOfTest({ ...story, isHidden: true })).toBeUndefined();
+  expect(fileOfTest({ ...story, script: { file: "my-tests/2a/x.ts", code: "", map: "" } })).toBe("my-tests/2a/x.ts");
+});
+
+test("a walk doesn't claim to follow the test's script", () => {
+  expect(testNote({ ...FAILED, edits: "g3.1" })).toMatch(/^This run is a walk/);
+});
