@@ -48,3 +48,8 @@ test("a goal that doesn't apply isn't missed", () => {
     { name: "c", isReached: true },
   ]);
 });
+
+test("a goal that throws is missed", () => {
+  const throws = (): boolean => run.all("apply")[0].index > 0;
+  expect(missedGoals(resultsOfGoals([goal("a", throws), goal("b", () => false, throws)], run))).toEqual(["a", "b"]);
+});

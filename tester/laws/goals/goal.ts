@@ -29,10 +29,24 @@ export function goal(name: string, isReached?: Goal["isReached"], appliesTo?: Go
   return { name, isReached: isReached ?? isMarked, ...(appliesTo && { appliesTo }) };
 }
 
+/** Returns undefined if a goal's function throws, as it may on an unusual program. A goal must never cost a grade. */
+function answerOf(ask: () => boolean | undefined): boolean | undefined {
+  try {
+    return ask();
+  } catch {
+    return undefined;
+  }
+}
+
+/** Whether a run reached a goal. A goal that throws is missed. */
+export function reaches(run: RunView, wanted: Goal): boolean {
+  return Boolean(answerOf(() => wanted.isReached(run)));
+}
+
 export function resultsOfGoals(goals: readonly Goal[], run: RunView): GoalResult[] {
   return goals.slice(0, GOALS_MAX).flatMap((each) => {
-    const isReached = Boolean(each.isReached(run));
-    return isReached || (each.appliesTo?.(run) ?? true)
+    const isReached = reaches(run, each);
+    return isReached || (answerOf(() => each.appliesTo?.(run)) ?? true)
       ? [{ name: each.name.slice(0, GOAL_CHARS_MAX), isReached }]
       : [];
   });

@@ -1,6 +1,6 @@
 import { engineOf } from "../../engine/cluster/cluster";
 import type { Cluster } from "../../engine/cluster/verbs";
-import type { Goal } from "./goal";
+import { reaches, type Goal } from "./goal";
 import { IndexedRun } from "./run-view";
 
 /**
@@ -9,5 +9,5 @@ import { IndexedRun } from "./run-view";
  */
 export function hasReached(cluster: Cluster, goal: Goal): boolean {
   const { events, marks } = engineOf(cluster);
-  return events !== undefined && goal.isReached(new IndexedRun(events, marks.all));
+  return events !== undefined && reaches(new IndexedRun(events, marks.all), goal);
 }
