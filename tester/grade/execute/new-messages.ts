@@ -10,7 +10,7 @@ function hasDiagnosis({ failure, note }: TestGrade): boolean {
 
 /** Returns a plan with only the runs that the result's messages describe. */
 export function failingRuns(result: LabGrade, plan: LabPlan): LabPlan {
-  const tests = plan.tests.flatMap((test) => {
+  const tests = plan.tests.flatMap(({ schedule, ...test }) => {
     const failed = result.tests.find((each) => each.scenario === test.name && hasDiagnosis(each));
     const run = failed && parseToken(failed.failure!.token);
     return run === undefined ? [] : [{ ...test, seeds: [run.seed] }];

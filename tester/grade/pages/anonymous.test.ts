@@ -9,8 +9,9 @@ import { writeReports } from "./reports.fixture";
 /** A string that would identify the student. */
 const SECRET = "lovelace";
 const failure = { ...FAILED_TEST.failure!, message: `console.log("${SECRET}")`, token: `2a/re-election/3141592653` };
+const warnings = [{ file: `${SECRET}.go`, line: 1, text: "a goroutine leaks", token: "2a/re-election/1" }];
 const CLASS: Grade[] = [
-  gradeWith([labWith([testWith(), { ...FAILED_TEST, failure }])], {
+  gradeWith([labWith([testWith({ warnings }), { ...FAILED_TEST, failure }])], {
     submission: SECRET,
     submissionHash: "abcdef0123456789",
     notes: [`Not taken: ${SECRET}.pdf.`],
