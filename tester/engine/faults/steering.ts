@@ -32,7 +32,7 @@ export function isUnasked({ isAnswer }: Message): boolean {
 
 /**
  * Tries to make `wanted` the leader, and returns whether that worked. If the others refuse it, it gets time to catch up on its
- * log before a second try.
+ * log before a second try. If a leader blocks its pre-votes, absent servers return just for the election.
  */
 export async function elect(cluster: Cluster, wanted: NodeId): Promise<boolean> {
   const leads = (): boolean => cluster.server(wanted).isLeader;
@@ -73,7 +73,8 @@ async function campaignWithPreVote(cluster: Cluster, wanted: NodeId): Promise<vo
   await cluster.waitUpTo(CAMPAIGN_WITHIN_MS, () => candidate.isLeader);
   const { links } = engineOf(cluster).network;
   const isInTheWay = (id: NodeId): boolean => cluster.server(id).isLeader && links.isOpen(wanted, id);
-  if (!candidate.isLeader && others.some(isInTheWay)) await askAbsentVoters(cluster, wanted);
+  const isBlocked = !candidate.isLeader && others.some(isInTheWay);
+  if (isBlocked && engineOf(cluster).reachesMajority(wanted)) await askAbsentVoters(cluster, wanted);
   requests.drop();
 }
 
@@ -83,7 +84,10 @@ async function campaignWithPreVote(cluster: Cluster, wanted: NodeId): Promise<vo
  */
 async function askAbsentVoters(cluster: Cluster, wanted: NodeId): Promise<void> {
   const { network, differences } = engineOf(cluster);
-  const crashed = cluster.except(wanted).filter((id) => !cluster.isUp(id) && differences.forgets === undefined);
+  // Before the lab part on persistence, a correct program saves nothing, so a crashed server must stay down.
+  const remembers = (id: NodeId): boolean =>
+    differences.forgets === undefined && Boolean(cluster.server(id).disk.state);
+  const crashed = cluster.except(wanted).filter((id) => !cluster.isUp(id) && remembers(id));
   const disconnected = cluster.except(wanted).filter((id) => network.links.isDisconnected(id));
   if (crashed.length + disconnected.length === 0) return;
   const rest = cluster.hold({ to: [...new Set([...crashed, ...disconnected])], where: ({ from }) => from !== wanted });
