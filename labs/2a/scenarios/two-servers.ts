@@ -9,12 +9,10 @@ import {
   type Cluster,
   type ScenarioContext,
 } from "raftlab/kit";
+import { skipTime } from "../../shared/skip-time";
 
-/** The longest time for which the servers are apart at the start, in seconds. */
-const APART_SECONDS = 60;
-
-/** A candidate isn't slowing down if it has been alone for this many times its longest wait between two requests. */
-const STEADY = 20;
+/** How long the servers are apart at the start. */
+const APART_MS = 60_000;
 
 /** A cluster of two needs both servers. Neither may become leader alone, and together they must elect a leader. */
 export default scenario(
@@ -34,15 +32,12 @@ export default scenario(
   },
 );
 
-/** Many lost elections must not slow a candidate down. Waits until it is clear whether they do. */
+/** Many lost elections must not slow a candidate down, or make it give up. */
 async function loseElections({ cluster, demands }: ScenarioContext): Promise<void> {
   const sent = cluster.servers.map((from) => cluster.capture({ from, part: "request" }));
-  for (let seconds = 1; seconds <= APART_SECONDS; seconds++) {
-    await demands.noLeader(cluster.servers, 1_000);
-    const waitMs = Math.min(...sent.map((each) => longestWaitMs(each, cluster.nowUs)));
-    if (waitMs > 2 * LEADER_WITHIN_MS) return expireTimers(cluster);
-    if (seconds * 1_000 >= Math.max(STEADY * waitMs, 2 * LEADER_WITHIN_MS)) return;
-  }
+  await demands.noLeader(cluster.servers, APART_MS);
+  for (const each of sent) each.close();
+  if (sent.every((each) => longestWaitMs(each, cluster.nowUs) > LEADER_WITHIN_MS)) await expireTimers(cluster);
 }
 
 function longestWaitMs({ seen }: Capture, nowUs: number): number {
@@ -52,8 +47,6 @@ function longestWaitMs({ seen }: Capture, nowUs: number): number {
 
 /** Makes every server begin a new wait now, so that none of them ends its wait in time by luck. */
 async function expireTimers(cluster: Cluster): Promise<void> {
-  for (const id of cluster.servers) cluster.pause(id);
-  await cluster.sleep(APART_SECONDS * 1_000);
-  for (const id of cluster.servers) cluster.resume(id);
+  await skipTime(cluster, APART_MS);
   await cluster.sleep(SAVED_MS);
 }

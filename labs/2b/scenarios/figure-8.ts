@@ -9,7 +9,8 @@ export default scenario(
   "figure 8: an older term's entry",
   { points: 4, goals: ["succession", figure8], servers: 5, network: reliable, promises: ["disconnect", "partition"] },
   async ({ cluster, demands }) => {
-    await demands.agree("set a");
+    // With several committed entries, a leader that lacks them can't reach a free index by chance.
+    for (let i = 0; i < 3; i++) await demands.agree("set a");
     // (a) An entry from the first leader reaches one other server.
     const first = await demands.leader();
     const [mate, ...others] = cluster.dice.shuffle(cluster.except(first));

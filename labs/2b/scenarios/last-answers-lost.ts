@@ -22,7 +22,7 @@ const MANY = 20;
 const LARGE = { every: 7, bytes: 5_000 };
 
 /** How long one follower's replies are dropped. A retry delay that grows without limit would be very long by the end. */
-const LONG_SILENCE_MS = 30_000;
+const LONG_SILENCE_MS = 45_000;
 
 /** The gap between two commands, so that no two share a message. */
 const APART_MS = 3;

@@ -1,4 +1,5 @@
 import { reliable, scenario, unreliable } from "raftlab/kit";
+import { anotherLeaderCommits } from "../../shared/change-of-leader";
 
 /** The network loses 10% of all messages and delays the rest, and leaders change. The cluster must still reach agreement. */
 export default scenario(
@@ -10,7 +11,8 @@ export default scenario(
     network: unreliable,
     promises: ["disconnect", "lose", "delay"],
   },
-  async ({ cluster, demands }) => {
+  async (stage) => {
+    const { cluster, demands } = stage;
     for (let round = 0; round < 4; round++) {
       await demands.agree("set a");
       const leader = await demands.leader();
@@ -20,6 +22,6 @@ export default scenario(
       cluster.reconnect(leader);
     }
     cluster.become(reliable);
-    await demands.agree("set d");
+    await anotherLeaderCommits(stage);
   },
 );
