@@ -1,7 +1,8 @@
 import { elect, goal, reliable, scenario } from "raftlab/kit";
 import { propose } from "../../shared/propose";
 import { appliedAt, elections, releasedMessages } from "../../shared/goals/history";
-import { hasProposal, proposalsIn } from "../../shared/goals/proposals";
+import { acceptedIn } from "../../shared/goals/accepted-entries";
+import { hasProposal } from "../../shared/goals/proposals";
 
 /** Time for every server that receives a proposal to reply to it. */
 const ANSWERED_MS = 10;
@@ -14,7 +15,7 @@ const oldReply = goal("a leader gets a reply from its earlier ballot, about a sl
     ({ from, to, n, sent, sender, before }) =>
       before.isLeader &&
       elections(run).filter(({ term }) => sender.term < term && term < before.term).length === 1 &&
-      proposalsIn(run).some(
+      acceptedIn(run).some(
         (proposal) =>
           proposal.server === to && proposal.index > appliedAt(run, to, n) && hasProposal(run, from, proposal, sent.n),
       ),

@@ -1,17 +1,18 @@
 import { goal, hasReached, reliable, scenario, SETTLE_MS, type RunView } from "raftlab/kit";
 import { propose } from "../../shared/propose";
 import { appliedAt, nextElection } from "../../shared/goals/history";
-import { carries, hasProposal, proposalsIn, type Proposal } from "../../shared/goals/proposals";
+import { acceptedIn, type Accepted } from "../../shared/goals/accepted-entries";
+import { carries, hasProposal } from "../../shared/goals/proposals";
 
 /** Time for a leader to close a batch, so that the next command travels alone. */
 const BATCH_MS = 20;
 
 /** Returns the pairs of consecutive proposals in which a leader made the second while the first was undecided. */
-function overlapping(run: RunView): [Proposal, Proposal][] {
-  const proposals = proposalsIn(run);
+function overlapping(run: RunView): [Accepted, Accepted][] {
+  const proposals = acceptedIn(run);
   return proposals
     .slice(1)
-    .map((second, i): [Proposal, Proposal] => [proposals[i], second])
+    .map((second, i): [Accepted, Accepted] => [proposals[i], second])
     .filter(([first, { server, term, n }]) => first.term === term && appliedAt(run, server, n) < first.index);
 }
 

@@ -1,15 +1,8 @@
 /** Reads from a trace which entries the leaders accepted, and what became of them. */
-import type { NodeId, RunView } from "raftlab/kit";
+import type { EventOf, NodeId, RunView } from "raftlab/kit";
 
-/** A command that `server` accepted as leader in event `n`. */
-export interface Accepted {
-  n: number;
-  server: NodeId;
-  index: number;
-  term: number;
-  /** The command as JSON. */
-  command: string;
-}
+/** A command that a leader accepted. `command` is its JSON text. */
+export type Accepted = EventOf<"started"> & { command: string };
 
 export function acceptedIn(run: RunView): Accepted[] {
   const commands = new Map<NodeId, string>();

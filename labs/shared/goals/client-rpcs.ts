@@ -103,9 +103,3 @@ export function outlasts(run: RunView, rpcs: readonly ClientRpc[], ms: number): 
   }
   return false;
 }
-
-/** Whether a server booted from a saved snapshot between two events. */
-export function bootsFromSnapshot(run: RunView, server: NodeId, after: number, before: number): boolean {
-  const boot = run.between("boot", server, after, before).at(-1);
-  return boot !== undefined && run.between("save", server, after, boot.n).some(({ snapshot }) => snapshot);
-}

@@ -1,5 +1,6 @@
 /** Goals about candidates and their voters. */
 import { goal, SAVED_MS, SETTLE_MS, type Delivery, type NodeId, type RunView } from "raftlab/kit";
+import { elections } from "./history";
 
 /** Returns the time in µs at which a server became a candidate in a term, or undefined if it didn't. */
 type Candidacies = (server: NodeId, term: number) => number | undefined;
@@ -133,7 +134,7 @@ export const oldMajorityArrives = goal("a majority's votes reach a candidate dur
 });
 
 export const winsTooLate = goal("a candidate gets its votes after a later term has a leader", (run) => {
-  const wins = run.all("state").filter(({ isLeader }) => isLeader);
+  const wins = elections(run);
   return answersToCandidates(run).some(
     ({ n, sender, before }) =>
       !before.isLeader && before.term === sender.term && wins.some((win) => win.n < n && win.term > before.term),

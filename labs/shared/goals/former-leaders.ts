@@ -1,5 +1,6 @@
 /** Goals about leaders that have been replaced, and their messages. */
 import { goal, type Delivery, type EventOf, type RunView } from "raftlab/kit";
+import { elections } from "./history";
 
 /** Less than the shortest timer. */
 const AT_ONCE_US = 1_000;
@@ -10,7 +11,7 @@ function isFromFormerLeader({ sent, sender, before }: Delivery): boolean {
 
 /** Returns the events in which a paused leader resumes after a later term has had a leader. */
 function lateResumes(run: RunView): EventOf<"resume">[] {
-  const wins = run.all("state").filter(({ isLeader }) => isLeader);
+  const wins = elections(run);
   return run.all("resume").filter(({ server, n }) => {
     const { isLeader, term } = run.stateAt(server, n);
     return isLeader && wins.some((win) => win.n < n && win.term > term);

@@ -33,3 +33,9 @@ export function releasedMessages(run: RunView): Delivery[] {
 export function heardFrom(run: RunView, server: NodeId, sender: NodeId, after: number, before: number): boolean {
   return run.between("deliver", server, after, before).some(({ from }) => from === sender);
 }
+
+/** Whether a server booted from a saved snapshot between two events. */
+export function bootsFromSnapshot(run: RunView, server: NodeId, after: number, before: number): boolean {
+  const boot = run.between("boot", server, after, before).at(-1);
+  return boot !== undefined && run.between("save", server, after, boot.n).some(({ snapshot }) => snapshot);
+}

@@ -1,24 +1,15 @@
 /** Queries about the commands that leaders accept, and about the messages that carry them. */
 import type { Delivery, EventOf, NodeId, RunView } from "raftlab/kit";
+import { acceptedIn, type Accepted } from "./accepted-entries";
 import { allAppliedAt, appliedAt, nextElection, releasedMessages } from "./history";
 
-/** A command that a leader accepted. `command` is its JSON text. */
-export type Proposal = EventOf<"started"> & { command: string };
-
-export function proposalsIn(run: RunView): Proposal[] {
-  return run
-    .all("started")
-    .filter(({ isLeader }) => isLeader)
-    .map((started) => ({ ...started, command: run.between("start", started.server, 0, started.n).at(-1)!.command }));
-}
-
 /** Whether a request contains a proposal's command, even in nested JSON. */
-export function carries({ args }: EventOf<"send">, { command }: Proposal): boolean {
+export function carries({ args }: EventOf<"send">, { command }: Accepted): boolean {
   return args.includes(command) || args.includes(JSON.stringify(command).slice(1, -1));
 }
 
 /** Whether a server made a proposal, or got it in a request before event `n`. */
-export function hasProposal(run: RunView, server: NodeId, proposal: Proposal, n: number): boolean {
+export function hasProposal(run: RunView, server: NodeId, proposal: Accepted, n: number): boolean {
   if (server === proposal.server) return true;
   const calls = new Set(run.between("deliver", server, proposal.n, n).map(({ call }) => call));
   return run.between("send", proposal.server, 0, n).some((sent) => calls.has(sent.call) && carries(sent, proposal));
@@ -26,7 +17,7 @@ export function hasProposal(run: RunView, server: NodeId, proposal: Proposal, n:
 
 /** Returns the held requests that delivered a proposal from its leader, each with the proposal's index. */
 export function lateProposals(run: RunView): (Delivery & { index: number })[] {
-  const proposals = proposalsIn(run);
+  const proposals = acceptedIn(run);
   return releasedMessages(run).flatMap((late) =>
     proposals
       .filter(({ server, term }) => server === late.from && term === late.sender.term)
@@ -37,14 +28,14 @@ export function lateProposals(run: RunView): (Delivery & { index: number })[] {
 
 /** Two leaders proposed commands for one index. The newer one is committed, but only its leader knows that at `election`. */
 export interface Conflict {
-  older: Proposal;
-  newer: Proposal;
+  older: Accepted;
+  newer: Accepted;
   election: EventOf<"state">;
 }
 
 export function conflictsIn(run: RunView): Conflict[] {
-  const latest = new Map<number, Proposal>();
-  return proposalsIn(run).flatMap((newer) => {
+  const latest = new Map<number, Accepted>();
+  return acceptedIn(run).flatMap((newer) => {
     const { server, index } = newer;
     const older = latest.get(index);
     latest.set(index, newer);

@@ -1,15 +1,7 @@
 /** Goals about logs that differ, and about the messages that carry entries. */
 import { goal, SAVED_MS, type Delivery, type EventOf, type NodeId, type RunView } from "raftlab/kit";
-
-type Accepted = EventOf<"started">;
-
-function acceptedIn(run: RunView): Accepted[] {
-  return run.all("started").filter(({ isLeader }) => isLeader);
-}
-
-function appliedBy(run: RunView, server: NodeId, n: number): number {
-  return run.between("apply", server, 0, n).at(-1)?.index ?? 0;
-}
+import { acceptedIn, type Accepted } from "./accepted-entries";
+import { appliedAt } from "./history";
 
 /** Returns the event in which a server applies an entry, if it does so in the entry's own term. */
 function appliedInTerm(run: RunView, server: NodeId, { n, index, term }: Accepted): EventOf<"apply"> | undefined {
@@ -77,7 +69,7 @@ export const formerLeaderAsks = goal(
   "a former leader that accepted many commands, but lacks a committed one, asks for a vote",
   (run) =>
     outdatedCandidates(run).some(({ from, to, n }) =>
-      run.between("started", from, 0, n).some(({ isLeader, index }) => isLeader && index > appliedBy(run, to, n)),
+      run.between("started", from, 0, n).some(({ isLeader, index }) => isLeader && index > appliedAt(run, to, n)),
     ),
 );
 
@@ -87,7 +79,7 @@ export const outdatedReturns = goal(
 );
 
 export const entryReplaced = goal("a former leader's entry is replaced", (run) =>
-  conflictsIn(run).some(([old]) => appliedBy(run, old.server, Infinity) >= old.index),
+  conflictsIn(run).some(([old]) => appliedAt(run, old.server, Infinity) >= old.index),
 );
 
 export const tailReplacedByOne = goal("a follower's uncommitted entries are replaced by fewer", (run) =>
@@ -126,7 +118,7 @@ export const overtakenByCommit = goal("a leader's request arrives after it has c
       before.term === sender.term &&
       run
         .between("started", from, sent.n, n)
-        .some(({ index, atUs }) => atUs > sent.atUs && index <= appliedBy(run, from, n)),
+        .some(({ index, atUs }) => atUs > sent.atUs && index <= appliedAt(run, from, n)),
   ),
 );
 

@@ -1,6 +1,6 @@
 /** Goals about the state in which a client's request finds a key/value server. */
 import { goal, type Delivery, type EventOf, type Goal, type RunView } from "raftlab/kit";
-import { allAppliedAt, appliedAt, elections, heardFrom } from "./history";
+import { allAppliedAt, appliedAt, bootsFromSnapshot, elections, heardFrom } from "./history";
 
 /** A client's request that a server handled. */
 export interface ClientRequest extends Delivery {
@@ -61,10 +61,7 @@ export const repeatsAnAppend: Condition = ({ operation, n }, run) =>
   run.all("ok").some((ok) => operation.n < ok.n && ok.n < n && ok.value?.includes(operation.value!));
 
 /** The server had a snapshot on its disk when it last booted. */
-export const afterBootFromSnapshot: Condition = ({ to, n }, run) => {
-  const boot = run.between("boot", to, 0, n).at(-1)!;
-  return run.between("save", to, 0, boot.n).some(({ snapshot }) => snapshot);
-};
+export const afterBootFromSnapshot: Condition = ({ to, n }, run) => bootsFromSnapshot(run, to, 0, n);
 
 /** The server has installed another server's snapshot, and has never crashed. */
 export const afterInstall: Condition = ({ to, n }, run) =>

@@ -1,6 +1,7 @@
 /** Goals in which a second candidate asks a server that has already helped another one win the term. For three servers. */
 import { goal, SAVED_MS, type Delivery, type Goal, type RunView } from "raftlab/kit";
 import { isWhileSaving } from "./crashes";
+import { elections } from "./history";
 
 /** The vote requests of two candidates of one term. */
 interface Rivalry {
@@ -14,8 +15,7 @@ function rivalriesIn(run: RunView): Rivalry[] {
   const requests = run.deliveries.filter(
     ({ sent, sender, from, to }) => sent.kind === "send" && !sender.isLeader && from !== to,
   );
-  const elections = run.all("state").filter(({ isLeader }) => isLeader);
-  return elections.flatMap(({ server: winner, term, n: elected }) => {
+  return elections(run).flatMap(({ server: winner, term, n: elected }) => {
     const ofTerm = requests.filter(({ sender }) => sender.term === term);
     const won = ofTerm.find(({ from, n }) => from === winner && n < elected);
     if (won === undefined) return [];

@@ -1,6 +1,7 @@
 /** The goals of the tests in which a client's request meets a change of leader, a crash or a snapshot. */
 import { goal, type Goal, type RunView } from "raftlab/kit";
-import { bootsFromSnapshot, clientsIn, groupOf, hasOwnMessages, isServed, type ClientRpc } from "./client-rpcs";
+import { clientsIn, groupOf, hasOwnMessages, isServed, type ClientRpc } from "./client-rpcs";
+import { bootsFromSnapshot } from "./history";
 
 type OnRequest = (run: RunView, rpc: ClientRpc) => boolean;
 

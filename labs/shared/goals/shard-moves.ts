@@ -3,7 +3,6 @@ import { goal, type Goal, type RunView } from "raftlab/kit";
 import { awayMs } from "../sharded/absences";
 import { METHODS, VERBS, type Verb } from "../sharded/moves";
 import {
-  bootsFromSnapshot,
   clientsIn,
   groupOf,
   hasOwnMessages,
@@ -13,6 +12,7 @@ import {
   statusOf,
   type ClientRpc,
 } from "./client-rpcs";
+import { bootsFromSnapshot } from "./history";
 
 type OnStep = (run: RunView, step: ClientRpc) => boolean;
 

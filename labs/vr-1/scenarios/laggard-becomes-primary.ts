@@ -1,6 +1,6 @@
 import { goal, reliable, scenario } from "raftlab/kit";
 import { appliedAt, elections, heardFrom } from "../../shared/goals/history";
-import { proposalsIn } from "../../shared/goals/proposals";
+import { acceptedIn } from "../../shared/goals/accepted-entries";
 
 /** The maximum number of operations that the next primary misses. */
 const MISSED_MAX = 12;
@@ -9,7 +9,7 @@ const laggardLeads = goal("a replica that has missed a committed operation becom
   elections(run).some(({ server, n }, i, all) => {
     if (i === 0 || all[i - 1].server === server) return false;
     const former = all[i - 1].server;
-    const last = proposalsIn(run).findLast(
+    const last = acceptedIn(run).findLast(
       (each) => each.server === former && each.n < n && each.index === appliedAt(run, former, n),
     );
     return last !== undefined && !heardFrom(run, server, former, last.n, n);

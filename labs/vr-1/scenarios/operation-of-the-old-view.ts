@@ -1,7 +1,8 @@
 import { goal, reliable, scenario, type Cluster, type Hold, type NodeId, type ScenarioContext } from "raftlab/kit";
 import { anotherLeaderCommits } from "../../shared/change-of-leader";
 import { heardFrom, nextElection } from "../../shared/goals/history";
-import { carries, lateProposals, proposalsIn } from "../../shared/goals/proposals";
+import { acceptedIn } from "../../shared/goals/accepted-entries";
+import { carries, lateProposals } from "../../shared/goals/proposals";
 
 /** Time for a backup that gets no messages to start a view change. */
 const ASKED_WITHIN_MS = 5_000;
@@ -24,7 +25,7 @@ const afterItsLog = goal("an operation of the old view reaches a backup that wai
 
 const lostOperation = goal("the messages with a new operation are lost", (run) => {
   const lost = new Set(run.all("lose").flatMap(({ why, call }) => (why === "lost" ? call : [])));
-  return run.all("send").some((sent) => lost.has(sent.call) && proposalsIn(run).some((each) => carries(sent, each)));
+  return run.all("send").some((sent) => lost.has(sent.call) && acceptedIn(run).some((each) => carries(sent, each)));
 });
 
 /**

@@ -1,6 +1,7 @@
 import { ARRIVAL_MS, committed, goal, reliable, scenario, type Cluster, type NodeId } from "raftlab/kit";
 import { appliedAt, heardFrom, nextElection, releasedMessages } from "../../shared/goals/history";
-import { hasProposal, proposalsIn } from "../../shared/goals/proposals";
+import { acceptedIn } from "../../shared/goals/accepted-entries";
+import { hasProposal } from "../../shared/goals/proposals";
 
 /** Time for a primary to commit an operation, even if it sends operations only with its heartbeats. */
 const COMMIT_WITHIN_MS = 1_000;
@@ -21,7 +22,7 @@ const noStateTransfer = goal(
       const next = nextElection(run, n);
       if (next === undefined || !sender.isLeader || sender.term <= before.term || heardFrom(run, from, to, n, next.n))
         return false;
-      return proposalsIn(run).some(
+      return acceptedIn(run).some(
         (each) =>
           appliedAt(run, to, n) < each.index &&
           each.index <= appliedAt(run, each.server, n) &&
