@@ -5,6 +5,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { Command, Option } from "commander";
 import { builtPath } from "./base/outputs";
+import { expandTildes } from "./base/platform/tilde";
 import { installRest } from "./build/install-rest";
 import { builtForCourse } from "./build/installed/hand-over";
 import { DEFAULT_IMPL } from "./report/run-commands";
@@ -27,6 +28,7 @@ import { LANGUAGE_NAMES } from "./submission/languages";
 /* oxlint-disable typescript/no-require-imports -- lazily, see above; import() would be asynchronous ESM */
 const load = {
   test: () => require("./cli/student/test") as typeof import("./cli/student/test"),
+  partByPart: () => require("./cli/student/part-by-part") as typeof import("./cli/student/part-by-part"),
   watch: () => require("./cli/student/watch") as typeof import("./cli/student/watch"),
   progress: () => require("./cli/student/progress") as typeof import("./cli/student/progress"),
   replay: () => require("./cli/student/failure/replay") as typeof import("./cli/student/failure/replay"),
@@ -161,6 +163,11 @@ function see(page: string): string {
 const VARIABLES = "--variables";
 const IMPL = "the submission: a folder, a copy of the handout, or a zip";
 
+interface TestModes {
+  watch?: boolean;
+  partByPart?: boolean;
+}
+
 function addTestCommand(raftlab: Command): void {
   raftlab
     .command("test")
@@ -182,6 +189,13 @@ function addTestCommand(raftlab: Command): void {
     .option("--json <file>", `write the results to a file${see("docs/reference/json.md")}`)
     .option("--keep-going", "run all seeds of a test, even after one fails")
     .option("--first", "stop at the first test that fails")
+    .addOption(
+      new Option("--part-by-part", "run the lab parts in turn, and stop after the first that doesn't pass").conflicts([
+        "json",
+        "lcov",
+        "watch",
+      ]),
+    )
     .option("--all", "show every test and every failure in full, and continue after an endless loop")
     .option("--verbose", "also show the servers' output for passing runs")
     .option("--lcov <file>", "write branch coverage in lcov format")
@@ -191,9 +205,10 @@ function addTestCommand(raftlab: Command): void {
     .option(VARIABLES, "also read options from the environment, as make does: SEED=7, TEST=election")
     .option("--in-process", "run one seed in this process, for a debugger; disables the time and memory limits")
     .addHelpText("after", EXIT_CODES)
-    .action(async (what: string[], { watch, ...options }: TestOptions & { watch?: boolean }) => {
+    .action(async (what: string[], { watch, partByPart, ...options }: TestOptions & TestModes) => {
       if (watch) await load.watch().watch(what, options);
-      process.exitCode = await load.test().test(what, options);
+      const test = partByPart ? load.partByPart().testPartByPart : load.test().test;
+      process.exitCode = await test(what, options);
     });
 }
 
@@ -559,7 +574,7 @@ export function main(): void {
   process.on("uncaughtException", (error) => process.exit(explain(error)));
 
   program()
-    .parseAsync(withVariables(process.argv))
+    .parseAsync(expandTildes(withVariables(process.argv)))
     .catch((error: unknown) => (process.exitCode = explain(error)))
     .finally(end);
 }

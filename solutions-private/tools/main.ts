@@ -19,6 +19,7 @@ import { demo } from "./demo/main";
 import { compareEngines, hashedRuns } from "./engines";
 import { bundleSuites } from "./judge/bundle";
 import { JUDGE_PARTS, mutateJudge } from "./judge/main";
+import { expandTildes } from "../../tester/base/platform/tilde";
 import { DEFAULTS, type MutateOptions } from "./mutate/options";
 import { LISTS } from "./mutate/report";
 import { askOracle } from "./oracle/main";
@@ -294,6 +295,6 @@ addWriters(tools);
 addOldNames(tools);
 const words = process.argv.slice(2);
 watchOutput(() => words[0] === "trust");
-tools.parseAsync(words.length > 0 ? words : ["--help"], { from: "user" }).catch((error: unknown) => {
+tools.parseAsync(words.length > 0 ? expandTildes(words) : ["--help"], { from: "user" }).catch((error: unknown) => {
   process.exitCode = explain(error);
 });

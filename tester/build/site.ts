@@ -21,6 +21,7 @@ import { LICENSES, Licenses } from "./licenses";
 import { kitRoot, projectRoot } from "../base/kit-root";
 import { UsageError } from "../base/usage-error";
 import { BUILT, builtPath, SITE } from "../base/outputs";
+import { expandTilde } from "../base/platform/tilde";
 import { packedFile, siteParts } from "./site-parts";
 import { withoutNode } from "./without-node";
 import { serviceFiles, services } from "../course/roles";
@@ -172,7 +173,7 @@ export async function buildSite(root: string, examplesFolder?: string, labs?: st
 }
 
 if (require.main === module)
-  buildSite(kitRoot(), process.env.EXAMPLES, process.env.LABS || undefined).then(
+  buildSite(kitRoot(), process.env.EXAMPLES && expandTilde(process.env.EXAMPLES), process.env.LABS || undefined).then(
     (folder) => process.stdout.write(`${folder}\n`),
     (error: unknown) => {
       process.stderr.write(`${(error as Error).message}\n`);

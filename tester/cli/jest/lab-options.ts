@@ -1,4 +1,5 @@
 /** Reads the options of `npm run test-2a` from environment variables. An empty variable counts as unset. */
+import { expandTilde } from "../../base/platform/tilde";
 import { DEFAULT_IMPL } from "../../report/run-commands";
 import { chooseSeed, chooseSeeds, protocolFor } from "../choose";
 import { chooseScenarios, filterScenarios, type Scenario } from "../../course/choose-tests";
@@ -26,12 +27,13 @@ export function reportChoice({ VERBOSE, ALL }: NodeJS.ProcessEnv): ReportChoice 
 /** @throws UsageError */
 export function labOptions(lab: string, environment: NodeJS.ProcessEnv): LabOptions {
   const { SEED, SEEDS, BASE, TEST, IMPL, PROTOCOL, JOBS, SHRINK } = environment;
-  chooseScope({ impl: IMPL || DEFAULT_IMPL });
+  const impl = expandTilde(IMPL || DEFAULT_IMPL);
+  chooseScope({ impl });
   const counted = chooseScenarios([lab]);
   const scenarios = isOn(environment.BEYOND) ? beyondIn(counted) : counted;
   const protocol = protocolFor(scenarios, PROTOCOL || undefined);
   return {
-    impl: checkImpl(IMPL || DEFAULT_IMPL, protocol),
+    impl: checkImpl(impl, protocol),
     protocol,
     scenarios: TEST ? filterScenarios(scenarios, TEST) : scenarios,
     seeds: chooseSeeds(SEED || undefined, SEEDS || undefined),

@@ -16,6 +16,7 @@ import {
 } from "../../course/definition";
 import { defaultLabs, labPart, protocolOfLab } from "../../course/registry";
 import { LoadedProgram } from "../../engine/realm/realm";
+import { expandTilde } from "../../base/platform/tilde";
 import { DEFAULT_IMPL } from "../../report/run-commands";
 import { debuggable } from "../../run/debugger/in-process";
 import { compile } from "../../run/gate/compile";
@@ -72,7 +73,7 @@ async function programOf(folder: string, lab: string): Promise<LoadedProgram> {
 /** Boots one server of your code. Its peers, disk and clock are fakes that your test controls. */
 export async function bootServer(options: BootOptions = {}): Promise<OneServer> {
   checkDefinition(OWNER, options, OPTIONS);
-  const { lab = defaultLabs()[0], impl = process.env.IMPL || DEFAULT_IMPL } = options;
+  const { lab = defaultLabs()[0], impl = expandTilde(process.env.IMPL || DEFAULT_IMPL) } = options;
   const { servers = 3, me = 0, seed = 1, disk = {}, maxRaftState = -1, peers = () => undefined } = options;
   checkValue(OWNER, "me", me, { wanted: `below ${servers}, the number of servers`, fits: () => me < servers });
   checkLab(lab);

@@ -52,6 +52,8 @@ export interface TestOptions extends SubmissionAsked {
   inProcess?: boolean;
   /** Look for a smaller run after a failure. */
   shrink?: boolean;
+  /** Aborts the tests. A command that runs several suites shares one signal among them. */
+  signal?: AbortSignal;
 }
 
 interface Watched {
@@ -101,7 +103,7 @@ export async function test(what: readonly string[], options: TestOptions, watche
   if (notice !== undefined) sayAside(shown(notice));
   const screen = { footer: watched?.footer, parts: new Set(scenarios.map(({ lab }) => lab)).size };
   const report = terminalReport(impl, { verbose: options.verbose === true, tellsAll: options.all }, screen);
-  const { warm = new WarmProcesses(confinement), signal = interruptSignal() } = watched ?? {};
+  const { warm = new WarmProcesses(confinement), signal = options.signal ?? interruptSignal() } = watched ?? {};
   const asked = { impl, protocol, scenarios, seeds, base, confinement, signal, ...howToRun(options) };
   const suite = options.inProcess
     ? await inProcess(impl, scenarios, options, protocol)

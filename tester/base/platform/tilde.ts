@@ -1,0 +1,19 @@
+/** Expands `~` in paths. Shells leave it alone in quotes and in `--impl=~/x`, and dash and zsh also in `make IMPL=~/x`. */
+import { existsSync } from "node:fs";
+import { homedir } from "node:os";
+
+/** The options whose values must arrive exactly as typed, because they affect a run. */
+const VERBATIM = /^--(salt|env)$/;
+
+/** Replaces a leading `~` with the home folder, unless the path exists as it is written. */
+export function expandTilde(path: string): string {
+  return /^~($|[/\\])/.test(path) && !existsSync(path) ? homedir() + path.slice(1) : path;
+}
+
+/** Expands the paths in a command line: `~/x`, `--impl=~/x` and `--write junit=~/x`. */
+export function expandTildes(words: readonly string[]): string[] {
+  return words.map((word, i) => {
+    if (VERBATIM.test(word.split("=")[0]) || VERBATIM.test(words[i - 1] ?? "")) return word;
+    return word.replace(/(?<=^(?:[\w-]+=)*)~.*/s, expandTilde);
+  });
+}
