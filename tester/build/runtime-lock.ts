@@ -19,6 +19,7 @@ export interface KitManifest {
   dependencies: Texts;
   devDependencies: Texts;
   overrides: Texts;
+  jest: { projects: string[] };
 }
 
 export function kitManifest(kit: string): KitManifest {

@@ -41,12 +41,13 @@ function importsIn(root: string, file: string, texts?: Texts): string[] {
 /**
  * Returns `files`, and all files of the kit that they import directly or indirectly.
  * @param texts replacement contents, keyed by path
+ * @param within a path prefix; files without it are neither returned nor read
  * @throws UsageError if a file outside `hidden/` imports from there, even if it imports only a type
  */
-export function closureOf(root: string, files: readonly string[], texts?: Texts): Set<string> {
+export function closureOf(root: string, files: readonly string[], texts?: Texts, within = ""): Set<string> {
   const reached = new Set<string>();
   const visit = (file: string): void => {
-    if (reached.has(file)) return;
+    if (reached.has(file) || !file.startsWith(within)) return;
     reached.add(file);
     for (const each of importsIn(root, file, texts).filter(isOwn)) {
       const imported = importedFile(root, file, each);

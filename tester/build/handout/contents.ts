@@ -76,7 +76,14 @@ function jestConfigOf(root: string): object {
   const testMatch = config.testMatch.filter((path) => !path.includes("solutions-private"));
   // Drop the setup that needs tester/dev/ or the library. A handout includes neither, and has only one of the kit's suites.
   const setupFiles = ["<rootDir>/tester/load-course.ts"];
-  return { ...config, testMatch, setupFiles, testEnvironment: undefined, globalSetup: undefined };
+  return {
+    ...config,
+    testMatch,
+    setupFiles,
+    testEnvironment: undefined,
+    globalSetup: undefined,
+    workerGracefulExitTimeout: undefined,
+  };
 }
 
 function makefileOf(root: string): string {

@@ -1,5 +1,6 @@
 import { join } from "node:path";
 import { updateFolder } from "../../base/written-folder";
+import { currentCourse, useCourse } from "../../course/course";
 import { labNames } from "../../course/registry";
 import { folderWith } from "../course/course.fixture";
 import { withEarlier } from "./earlier";
@@ -26,7 +27,15 @@ test("a flag overrides the earlier handout", () => {
 
 test("a new folder gets the defaults", () => {
   const choice = withEarlier(join(packed, "new"), { force: true });
-  expect(choice).toEqual({ before: [], asked: labNames(), packed: false, hints: true });
+  expect(choice).toEqual({ before: [], asked: labNames(), packed: true, hints: true });
+});
+
+test("a course with the defaults of 0.4 still hands out the tester's sources", () => {
+  const course = currentCourse();
+  useCourse(() => ({ ...course, defaults: "0.4" }));
+  const forms = [join(packed, "new"), packed].map((out) => withEarlier(out, {}).packed);
+  useCourse(() => course);
+  expect(forms).toEqual([false, true]);
 });
 
 test("a damaged package.json doesn't turn the hints on", () => {

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { parsedJson } from "../../base/text/json";
 import { UsageError } from "../../base/usage-error";
 import { SUMS } from "../../base/written-folder";
+import { hasDefault } from "../../course/defaults";
 import { labNames } from "../../course/registry";
 import { labsFrom } from "../course/release";
 
@@ -37,7 +38,7 @@ export function withEarlier(out: string, { labs, force, packed, hints }: Handout
   return {
     before,
     asked: labs === undefined && force && before.length > 0 ? before : labsFrom(labs),
-    packed: packed ?? / {2}raftlab-.+\.tgz$/m.test(sums),
+    packed: packed ?? (isHandout ? / {2}raftlab-.+\.tgz$/m.test(sums) : hasDefault("packed")),
     hints: hints ?? (!isHandout || hadHints(out)),
   };
 }

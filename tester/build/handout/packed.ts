@@ -4,12 +4,14 @@ import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { BUILT, builtPath, outputsOf, packagesFor } from "../../base/outputs";
 import { bundled, shippedPath } from "../bundling";
+import { LAB_LIST } from "../course/lab-list";
 import type { Release } from "../course/release";
 import { withWholeLabs } from "../lab-scripts";
 import { insideFiles } from "../inside-files";
 import { DECLARATIONS } from "../../submission/type-check/declarations";
 import { lockFor, NEVER_LOADED } from "../lock-part.cjs";
 import { kitLock, kitManifest, versionsOf, type KitManifest } from "../runtime-lock";
+import { closureOf } from "../sources";
 import { packageTarball } from "../tarball";
 import { jsonFile } from "../../base/text/json";
 import type { Contents } from "../../base/written-folder";
@@ -28,7 +30,15 @@ const NAMING_CLI = [".vscode/launch.json", "docs/students/debugging.md"];
 const FOR_JEST = ["@types/jest", "@types/node", "jest"];
 
 /** Configuration files that refer to the tester's files. */
-const NAMING_TESTER = ["labs/jest.config.json", "my-tests/jest.config.json", "my-tests/tsconfig.json"];
+const NAMING_TESTER = [
+  "labs/jest.config.json",
+  "my-tests/jest.config.json",
+  "my-tests/tsconfig.json",
+  "starter/tsconfig.json",
+];
+
+/** Lets an editor resolve the imports of the labs' tests. The jest suites import a bundle, which has no types. */
+const LABS_CONFIG = { extends: "../my-tests/tsconfig.json", include: ["**/*.ts"], exclude: ["**/*.test.ts"] };
 
 function textIn(root: string, path: string): string {
   return readFileSync(join(root, path), "utf8");
@@ -56,16 +66,32 @@ async function tarballOf(release: Release, kit: KitManifest): Promise<Buffer> {
 function scriptsOf(parts: readonly string[], kit: KitManifest): Record<string, string> {
   return {
     check: "tsc --noEmit -p starter && raftlab submit-check",
+    test: "raftlab test --part-by-part --variables",
     ...Object.fromEntries(withWholeLabs(parts).map((name) => [`test-${name}`, `raftlab test ${name} --variables`])),
     ...Object.fromEntries(parts.map((part) => [`watch-${part}`, `raftlab test ${part} --watch`])),
     "test-mine": "raftlab test mine --variables",
     "watch-mine": "raftlab test mine --watch",
     explorer: kit.scripts.explorer,
     replay: "raftlab replay",
+    fixed: "raftlab fixed",
     hint: "raftlab hint",
     live: "raftlab live",
     "submit-check": "raftlab submit-check",
   };
+}
+
+/** Makes the paths in a configuration file point to the installed tester. */
+function installed(text: string): string {
+  return text
+    .replace('"ts-jest"', `"<rootDir>/${builtPath("transformer.js")}"`)
+    .replaceAll(`"<rootDir>/${BUILT}/`, `"<rootDir>/${INSTALLED}/${BUILT}/`)
+    .replaceAll('"../tester/', `"../${INSTALLED}/tester/`);
+}
+
+/** Returns the configuration of `npx jest`, without the tester's own suites. */
+function jestConfigOf({ jest }: KitManifest): unknown {
+  const projects = jest.projects.filter((path) => !path.includes("/tester/"));
+  return JSON.parse(installed(JSON.stringify({ ...jest, projects })));
 }
 
 /** Returns package.json and its lock file. The other packages are pinned to the versions that the kit was tested with. */
@@ -96,41 +122,29 @@ function manifestsOf({ root, labs }: Release, kit: KitManifest, [tarball, bytes]
       scripts: scriptsOf(labs, kit),
       ...rest,
       overrides,
-      // Without an empty transform, jest looks for Babel.
-      jest: { projects: ["<rootDir>/labs/jest.config.json"], transform: {} },
+      jest: jestConfigOf(kit),
     },
     lock: { name, version: ownVersion, lockfileVersion: whole.lockfileVersion, requires: true, packages },
   };
 }
 
-function starterConfig(root: string): object {
-  const config = JSON.parse(textIn(root, "starter/tsconfig.json")) as { compilerOptions: object; exclude: string[] };
-  const paths = { raftlab: [`../${INSTALLED}/tester/api.ts`] };
-  return {
-    compilerOptions: { ...config.compilerOptions, paths },
-    // Use `files`, because `include` never looks inside node_modules.
-    files: [`../${INSTALLED}/tester/realm/globals.d.ts`],
-    include: ["**/*.ts"],
-    exclude: config.exclude,
-  };
-}
-
-function jestFiles({ root, labs }: Release): Record<string, string> {
-  const installed = (text: string): string =>
-    text
-      .replace('"ts-jest"', `"<rootDir>/${builtPath("transformer.js")}"`)
-      .replaceAll(`"<rootDir>/${BUILT}/`, `"<rootDir>/${INSTALLED}/${BUILT}/`)
-      .replaceAll('"../tester/', `"../${INSTALLED}/tester/`);
+function configFiles({ root, labs }: Release): Record<string, string> {
   return Object.fromEntries([
     ...NAMING_TESTER.map((path) => [path, installed(textIn(root, path))] as const),
     ...labs.map((lab) => suiteOf(lab, `${INSTALLED}/${builtPath("lab.js")}`)),
   ]);
 }
 
+/** Returns the paths of the public tests and laws, and of the files in labs/ that they import. */
+function labSources({ root, texts }: Release): string[] {
+  return [...closureOf(root, [LAB_LIST], texts, "labs/")].filter((path) => path !== LAB_LIST);
+}
+
 /** Returns every file of a handout that has the tester as one tarball. @throws UsageError if the starter contains a solution */
 export async function packedHandoutOf(release: Release, { hints }: { hints: boolean }): Promise<Contents> {
   const contents = commonFilesOf(release);
   const { root } = release;
+  for (const path of labSources(release)) contents.set(path, readFileSync(join(root, path)));
   const kit = kitManifest(root);
   const tarball: [string, Buffer] = [`raftlab-${kit.version}.tgz`, await tarballOf(release, kit)];
   const { manifest, lock } = manifestsOf(release, kit, tarball);
@@ -139,8 +153,8 @@ export async function packedHandoutOf(release: Release, { hints }: { hints: bool
     Makefile: textIn(root, `${TEMPLATES}/Makefile`),
     "package.json": jsonFile({ ...manifest, ...settingsOf(hints) }),
     "package-lock.json": jsonFile(lock),
-    "starter/tsconfig.json": jsonFile(starterConfig(root)),
-    ...jestFiles(release),
+    "labs/tsconfig.json": jsonFile(LABS_CONFIG),
+    ...configFiles(release),
   };
   for (const [path, text] of Object.entries(texts)) contents.set(path, Buffer.from(text));
   for (const path of NAMING_CLI) {

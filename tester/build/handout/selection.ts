@@ -3,6 +3,7 @@
 /** Files and folders that are copied unchanged. The labs and the starter aren't listed, because they depend on the release. */
 export const TAKEN = [
   "LICENSE",
+  ".devcontainer",
   ".gitattributes",
   ".gitignore",
   ".npmrc",
@@ -41,11 +42,13 @@ export const TOOLS = ["jest", "ts-jest", "ts-node", "typescript", "p-limit", "@t
 
 /** Matches the scripts of package.json that a handout keeps. The others are for maintainers. */
 export const SCRIPTS =
-  /^((pre)?lab|(pre)?explorer|watch|build:.*|jest:.*|(pretest|test|watch)-.*|replay|hint|live|submit-check)$/;
+  /^((pre)?lab|(pre)?explorer|watch|build:.*|jest:.*|(pretest|test|watch)-.*|replay|fixed|hint|live|submit-check)$/;
 
 export const OWN_SCRIPTS = {
   build: "ts-node --transpile-only tester/build/build.ts handout",
   prepare: "npm run --silent build",
+  pretest: "npm run --silent build",
+  test: "node .raftlab/cli.js test --part-by-part --variables",
   types: "tsc --noEmit -p starter",
   precheck: "npm run --silent build",
   check: "npm run --silent types && npm run --silent jest:kit -- tester/smoke",
@@ -55,7 +58,10 @@ export const OWN_SCRIPTS = {
 export const KIT_TARGETS = "include tester/kit.mk\n";
 export const OWN_TARGETS = `$(BUILT): $(INSTALLED)
 
-.PHONY: check
+.PHONY: test check
+
+test: build ## test the lab parts in order, until one fails
+	@$(RAFTLAB) test --part-by-part --variables
 
 check: build ## type-check starter/, and run the tester once
 	@node $(BIN)/typescript/bin/tsc --noEmit -p starter

@@ -28,7 +28,7 @@ const out = join(scratch, "out");
 let stdout: string;
 let paths: string[];
 beforeAll(async () => {
-  const printed = await raftlab(["handout", out]);
+  const printed = await raftlab(["handout", out, "--no-packed"]);
   if (printed.code !== 0) throw new Error(printed.stderr);
   ({ stdout } = printed);
   const all = readdirSync(out, { recursive: true, encoding: "utf8" });
@@ -37,6 +37,13 @@ beforeAll(async () => {
 
 function textOf(path: string): string {
   return readFileSync(join(out, path), "utf8");
+}
+
+/** Checks that `npx jest` finds the labs' tests and the student's own, and doesn't warn. */
+async function expectPlainJest(cwd: string): Promise<void> {
+  const { stdout, stderr } = await runNode(["node_modules/jest/bin/jest.js", "--listTests"], { cwd });
+  expect(stdout).toMatch(/2a\.test\.ts[^]*2b\.test\.ts[^]*scenarios\.test\.ts/);
+  expect(stderr).toBe("");
 }
 
 test("the command prints the file count and one combined hash", () => {
@@ -74,7 +81,8 @@ longTest("the handout doesn't depend on the kit's path, and isn't built if start
   mkdirSync(join(kit, BUILT));
   for (const file of ["cli.js", "instructors.js", "settings.js"] as const)
     cpSync(join(kitRoot(), builtPath(file)), join(kit, builtPath(file)));
-  const make = (folder: string) => runNode([join(kit, builtPath("cli.js")), "handout", join(scratch, folder)]);
+  const make = (folder: string) =>
+    runNode([join(kit, builtPath("cli.js")), "handout", join(scratch, folder), "--no-packed"]);
   expect((await make("again")).stdout.split("\n")[1]).toBe(stdout.split("\n")[1]);
 
   const raft = join(kit, "starter/raft.ts");
@@ -153,11 +161,11 @@ test("the handout installs under half of the original 443 packages, and no devel
 /** Uses the kit's packages instead of fetching them with npm. */
 test("the packed tester is one file that runs from node_modules, and writes its output elsewhere", async () => {
   const packed = join(scratch, "packed");
-  expect(await raftlab(["handout", packed, "--packed", "--no-hints"])).toMatchObject({ code: 0 });
+  expect(await raftlab(["handout", packed, "--no-hints"])).toMatchObject({ code: 0 });
   expect(JSON.parse(readFileSync(join(packed, "package.json"), "utf8"))).toMatchObject({ raftlab: { hints: false } });
   expect(textOf("package.json")).not.toContain("hints");
   const files = readdirSync(packed, { recursive: true, encoding: "utf8" });
-  expect(files.filter((path) => /(?<!\.test)\.ts$/.test(path) && !path.startsWith("starter"))).toEqual([]);
+  expect(files.filter((path) => path.endsWith(".ts") && !/^(starter|labs|my-tests)/.test(path))).toEqual([]);
   for (const path of ["docs/students/debugging.md", ".vscode/launch.json"]) {
     const programs = readFileSync(join(packed, path), "utf8").match(/[\w./]*\.raftlab\/cli\.js/g);
     expect(programs?.filter((each) => !each.includes("node_modules/raftlab/"))).toEqual([]);
@@ -184,16 +192,20 @@ test("the packed tester is one file that runs from node_modules, and writes its 
     mkdirSync(dirname(join(packed, path)), { recursive: true });
     symlinkSync(join(kitRoot(), path), join(packed, path), "junction");
   }
-  const env = { ...process.env, TEST: "initial", SEED: "3" };
-  const command = [join(installed, builtPath("cli.js")), "test", "2a", "--variables"];
+  const env = { ...process.env, TEST: "election", SEED: "3", HOME: packed, USERPROFILE: packed, IMPL: "~/starter" };
+  const command = [join(installed, builtPath("cli.js")), "test", "--part-by-part", "--variables"];
   const { stdout } = spawnSync(process.execPath, command, { cwd: packed, env, encoding: "utf8" });
   expect(stdout).toContain("Not started: you still have to write the constructor of Raft for Lab 2A.");
   expect(stdout).toContain(" not run (not selected)");
+  expect(stdout.match(/Not started: you/g)).toHaveLength(1);
   expect(existsSync(join(packed, BUILT, "latest.json"))).toBe(true);
   const compiler = join(kitRoot(), "node_modules", "typescript", "bin", "tsc");
   expect(spawnSync(process.execPath, [compiler, "--noEmit", "-p", "starter"], { cwd: packed })).toMatchObject({
     status: 0,
   });
+  const native = join(kitRoot(), "node_modules/typescript-native/bin/tsc");
+  expect(await runNode([native, "-p", "labs"], { cwd: packed })).toMatchObject({ stdout: "", code: 0 });
+  await expectPlainJest(packed);
   expectOwnTests(packed, command[0]);
 });
 
@@ -214,10 +226,6 @@ test("in another folder, the handout builds, passes its own check, and tests Lab
   const lab = npm("--ignore-scripts", "test-2a");
   expect(lab.stdout).toContain("Not started: you still have to write the constructor of Raft for Lab 2A.");
   expect(lab.status).toBe(1);
-  const listed = spawnSync(process.execPath, ["node_modules/jest/bin/jest.js", "--listTests"], {
-    cwd: out,
-    encoding: "utf8",
-  });
-  expect(listed.stdout).toContain("2a.test.ts");
+  await expectPlainJest(out);
   expectOwnTests(out, builtPath("cli.js"));
 });

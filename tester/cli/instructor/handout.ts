@@ -7,7 +7,6 @@ import { releaseOf } from "../../build/course/release";
 import { handoutOf } from "../../build/handout/contents";
 import { withEarlier, type HandoutOptions } from "../../build/handout/earlier";
 import { packedHandoutOf } from "../../build/handout/packed";
-import { firstLab } from "../../build/handout/readings";
 import { isStudents, withDependencies } from "../../build/handout/starter";
 import { labNames, scenariosOf } from "../../course/registry";
 import { EXIT } from "../../run/outcome";
@@ -47,8 +46,7 @@ export async function handout(out: string, options: HandoutOptions): Promise<num
   const contents = await (choice.packed ? packedHandoutOf : handoutOf)(release, choice);
   const { hash, kept } = updateFolder(out, contents, { force: options.force || isNextStep, isGivenOnce: isStudents });
   const size = Math.round([...contents.values()].reduce((sum, { length }) => sum + length, 0) / 1_024);
-  const first = shownLine(firstLab(release));
-  say(line`${shownLine(out)}: ${contents.size} files, ${size} KiB. Try it there: make check, make test-${first}.`);
+  say(line`${shownLine(out)}: ${contents.size} files, ${size} KiB. Try it there: make check, make test.`);
   for (const each of [...releaseLines(release.labs, asked), ...keptLines(kept)]) say(each);
   say(line`handout     ${shownLine(hash)}`);
   return EXIT.pass;

@@ -1,7 +1,7 @@
 /** Adds a hidden test, a public test and a lab part to a copy of the kit, releases handouts in steps, and grades a class. */
 import { execFileSync } from "node:child_process";
 import { cpSync, existsSync, readFileSync, symlinkSync } from "node:fs";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { parseTar } from "nanotar";
 import { kitRoot } from "../../base/kit-root";
@@ -62,6 +62,11 @@ function leaksIn(folder: string, paths = ["."]): string[] {
   return files.filter((file) => CANARY.test(file + unpacked(join(folder, file))));
 }
 
+function deadLinks(page: string): string[] {
+  const links = readFileSync(page, "utf8").match(/(?<=\]\()(?!https?:)[^)#\s]+/g) ?? [];
+  return links.map((link) => join(dirname(page), link)).filter((path) => !existsSync(path));
+}
+
 function git(cwd: string, ...args: string[]): void {
   const who = ["user.name=A", "user.email=a@example.com", "commit.gpgsign=false"].flatMap((each) => ["-c", each]);
   execFileSync("git", [...who, ...args], { cwd, stdio: "pipe" });
@@ -74,7 +79,7 @@ function commit(folder: string): void {
 
 test("a later handout merges into a student's clone, and neither step has the hidden test", async () => {
   const [out, clone] = [folderWith({}), folderWith({})];
-  const first = await raftlab("handout", out, "--labs", "2A");
+  const first = await raftlab("handout", out, "--labs", "2A", "--no-packed");
   expect(first.stdout).toContain("Lab parts: 2a.\nLeft out: 1 hidden test.\n");
   expect(leaksIn(out, [".", ".vscode"])).toEqual([]);
   expect(filesAt(out, "starter")).toEqual(["starter/raft.ts", "starter/tsconfig.json"]);
@@ -101,7 +106,12 @@ test("a later handout merges into a student's clone, and neither step has the hi
 
 test("a packed handout has only the released parts, with the same points as in grading", async () => {
   const out = folderWith({});
-  await raftlab("handout", out, "--packed", "--labs", "2a");
+  await raftlab("handout", out, "--labs", "2a");
+  const paths = readFileSync(join(out, "SHA256SUMS"), "utf8").match(/(?<= {2}).+/g)!;
+  expect(paths.length).toBeLessThan(100);
+  const readable = ["labs/2a/scenarios/re-election.ts", "labs/2a/scenarios/our-own.ts"];
+  expect(paths).toEqual(expect.arrayContaining([...readable, ".devcontainer/devcontainer.json"]));
+  expect(paths.filter((path) => path.endsWith(".md")).flatMap((page) => deadLinks(join(out, page)))).toEqual([]);
   expect(await raftlab("handout", out, "--labs", "2a,9z")).toMatchObject({ code: 0 });
   expect(leaksIn(out)).toEqual([]);
   const tarball = filesAt(out, ".").find((path) => path.endsWith(".tgz"))!;

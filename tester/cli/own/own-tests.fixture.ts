@@ -42,11 +42,12 @@ export function expectOwnTests(handout: string, cli: string): void {
     scripts: { explorer: string };
   };
   const words = [...scripts.explorer.split(" ").slice(1), "--json", "-t", "my-follower|^lab 2a initial election$"];
-  const { stdout: json } = node(
+  const { stdout: json, stderr } = node(
     "node_modules/jest/bin/jest.js",
     ...words,
     "--testPathPatterns",
     "scenarios.test|2a.test",
   );
+  expect(stderr).not.toContain("Warning");
   expect(JSON.parse(json)).toMatchObject({ numPassedTests: 2, success: true });
 }

@@ -22,12 +22,13 @@ GO_ENV :=
 
 RAFTLAB := node --require=./node_modules/raftlab/.raftlab/cached-start.js node_modules/raftlab/.raftlab/cli.js
 IMPL_OPTION = $(if $(IMPL),--impl "$(IMPL)")
+PROTOCOL_OPTION = $(if $(PROTOCOL),--protocol "$(PROTOCOL)")
 INSTALLED := node_modules/.raftlab-installed
 NPM_CI := npm ci --ignore-scripts --no-audit --no-fund
 # The lab parts in labs/, plus their labs: 2a, 2b and 2.
 PARTS := $(shell ls labs/*/README.md | sed -E 's|labs/(.*)/.*|\1|; p; s/([0-9])[a-z]$$|-[0-9]$$/\1/' | sort -u)
 
-.PHONY: help test-mine watch-mine check live progress replay fixed hint list submit-check clean
+.PHONY: help test test-mine watch-mine check live progress replay fixed hint list submit-check clean
 
 help: ## show this list
 	@awk 'FNR == 1 { split(FILENAME, path, "/"); sub("# ", ""); print "  make test-" path[2] "\t" $$0 }' \
@@ -46,6 +47,9 @@ $(addprefix test-,$(sort $(PARTS) 3 3a 3b 3c 3d 4 4a 4b)): test-%: $(INSTALLED)
 $(PARTS:%=watch-%): watch-%: $(INSTALLED)
 	@$(RAFTLAB) test $* --watch
 
+test: $(INSTALLED) ## test the lab parts in order, until one fails
+	@$(RAFTLAB) test --part-by-part --variables
+
 test-mine: $(INSTALLED) ## run your own tests in my-tests/
 	@$(RAFTLAB) test mine --variables
 
@@ -62,16 +66,16 @@ hint: $(INSTALLED) ## give one more hint about a failure: TOKEN=2a/x/7
 	@$(RAFTLAB) hint "$(TOKEN)" $(IMPL_OPTION)
 
 progress: $(INSTALLED) ## show your points in all labs so far
-	@$(RAFTLAB) progress $(IMPL_OPTION)
+	@$(RAFTLAB) progress $(IMPL_OPTION) $(PROTOCOL_OPTION)
 
 list: $(INSTALLED) ## list all tests, with points and seeds
-	@$(RAFTLAB) list
+	@$(RAFTLAB) list $(IMPL_OPTION)
 
 live: $(INSTALLED) ## run your servers as real processes, and use them with curl
-	@$(RAFTLAB) live $(IMPL_OPTION)
+	@$(RAFTLAB) live $(IMPL_OPTION) $(PROTOCOL_OPTION)
 
 submit-check: $(INSTALLED) ## check that the grader will accept your files
-	@$(RAFTLAB) submit-check $(IMPL_OPTION)
+	@$(RAFTLAB) submit-check $(IMPL_OPTION) $(PROTOCOL_OPTION)
 
 check: $(INSTALLED) ## type-check starter/, and check that the grader accepts it
 	@node node_modules/typescript/bin/tsc --noEmit -p starter
