@@ -1,29 +1,47 @@
 /** Generates the types of raftlab/kit and raftlab/testing, for editors in a handout that lacks the tester's sources. */
-import { readFileSync } from "node:fs";
 import { join, posix } from "node:path";
 import ts from "typescript";
 import { OUTPUTS } from "../../base/outputs";
 import { DECLARATIONS } from "../../submission/type-check/declarations";
 import type { Release } from "../course/release";
-import { importsOf } from "../sources";
+import { closureOf, importsOf } from "../sources";
 
 const ENTRIES = ["tester/kit.ts", OUTPUTS["testing.js"].entry];
 
 /** Matches side-effect imports, which contribute no types and would pull in the course's labs. */
 const FOR_EFFECTS = new RegExp('^import ".*";\\n', "gm");
 
-/** Returns a `.d.ts` for each tester file that these types need, keyed by path. Each file is processed in isolation. */
+/** With `noResolve`, the program has only the listed files, so no inferred type can reveal the course's labs or settings. */
+const OPTIONS: ts.CompilerOptions = {
+  declaration: true,
+  emitDeclarationOnly: true,
+  noCheck: true,
+  noResolve: true,
+  strict: true,
+  target: ts.ScriptTarget.ES2022,
+  module: ts.ModuleKind.Preserve,
+  lib: ["lib.es2023.d.ts"],
+  types: [],
+  newLine: ts.NewLineKind.LineFeed,
+};
+
+function declarationOf(program: ts.Program, path: string): string {
+  const texts: string[] = [];
+  program.emit(program.getSourceFile(path), (_, text) => texts.push(text));
+  if (texts.length !== 1) throw new Error(`TypeScript can't write the declarations of ${path}`);
+  return texts[0].replace(FOR_EFFECTS, "");
+}
+
+/** Returns a `.d.ts` for each tester file that these types need, keyed by path. */
 export function declarationsOf({ root }: Release): Map<string, string> {
+  // One file at a time would be faster, but would lose inferred types, such as those of a trace's events.
+  const sources = [...closureOf(root, ENTRIES, undefined, "tester/")].map((file) => join(root, file));
+  const program = ts.createProgram(sources, OPTIONS);
   const declarations = new Map<string, string>();
   const files = new Set(ENTRIES);
   // Files that are added to the set during the loop are visited too.
   for (const file of files) {
-    const source = readFileSync(join(root, file), "utf8");
-    const { outputText } = ts.transpileDeclaration(source, {
-      fileName: file,
-      compilerOptions: { strict: true, newLine: ts.NewLineKind.LineFeed },
-    });
-    const text = outputText.replace(FOR_EFFECTS, "");
+    const text = declarationOf(program, join(root, file));
     declarations.set(file.replace(/\.ts$/, ".d.ts"), text);
     for (const imported of importsOf(text).filter((name) => name.startsWith("."))) {
       const path = `${posix.join(posix.dirname(file), imported)}.ts`;
