@@ -46,7 +46,8 @@ export default scenario(
     await demands.agree("set e");
     cluster.heal();
     await demands.agree("set f");
-    await conflictFarAhead(stage);
+    // Where a repair starts depends on the program and on who wins the elections.
+    for (let round = 0; round < 2; round++) await conflictFarAhead(stage);
   },
 );
 

@@ -86,7 +86,8 @@ export default scenario(
     // The voter may time out before it hears from the old leader.
     for (let round = 0; round < 3 && !hasReached(cluster, readAfterHearing); round++)
       await readAtOldLeader(stage, writer, [reader, second], afterHearing);
-    await readAtOldLeader(stage, writer, [reader, second], afterRestart);
+    // The writer may find the new leader only after a lease has run out anyway.
+    for (let round = 0; round < 3; round++) await readAtOldLeader(stage, writer, [reader, second], afterRestart);
   },
 );
 
