@@ -41,7 +41,7 @@ export const REFERENCE: Variant = { name: "reference", way: "The reference itsel
 const others: Readonly<Record<string, Bank & { service: Changed }>> = { vr, px };
 
 /** The protocols other than Raft that have their own programs. */
-export const otherProtocols: readonly string[] = Object.keys(others);
+const otherProtocols: readonly string[] = Object.keys(others);
 
 /** The banks of Raft's dialects. Their programs are also small changes to the reference. */
 const ofDialects: Readonly<Record<string, Bank>> = dialectBanks;

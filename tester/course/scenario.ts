@@ -162,15 +162,15 @@ export function canBeReal({
 const isPoint = (value: unknown): value is Point => typeof value === "string" && Object.hasOwn(POINTS, value);
 const isGoal = (value: unknown): boolean => isObject(value) && TITLE.fits(value.name) && FUNCTION.fits(value.isReached);
 
+const GOALS = listOf(
+  `goals made with goal(), or values from ${Object.keys(POINTS).join(", ")}`,
+  (each) => isPoint(each) || isGoal(each),
+);
+
 const FIELDS: Readonly<Partial<Record<keyof ScenarioData, Rule>>> = {
   points: { wanted: "a number of at least 0", fits: (value) => Number.isFinite(value) && (value as number) >= 0 },
   summary: optional(TITLE),
-  goals: optional(
-    listOf(
-      `goals made with goal(), or values from ${Object.keys(POINTS).join(", ")}`,
-      (each) => isPoint(each) || isGoal(each),
-    ),
-  ),
+  goals: optional(GOALS),
   shows: listOf(`values from ${Object.keys(POINTS).join(", ")}`, isPoint),
   servers: COUNT,
   groups: optional(
@@ -200,7 +200,7 @@ export function scenario(
 ): ScenarioDefinition {
   const data = withShows(settings);
   checkValue("a scenario", "the title", title, TITLE);
-  checkFields(`the scenario "${title}"`, data, FIELDS);
+  checkFields(`the scenario "${title}"`, data, data?.shows === undefined ? { ...FIELDS, goals: GOALS } : FIELDS);
   checkValue(`the scenario "${title}"`, "the third argument", body, FUNCTION);
   checkGroups(title, data);
   return { ...data, title, body };

@@ -4,7 +4,7 @@
 export type Tier = "quick" | "grade";
 
 /** The default number of seeds in each tier, for a test without goals. */
-export const DEFAULT_SEEDS: Readonly<Record<Tier, number>> = { quick: 5, grade: 20 };
+const DEFAULT_SEEDS: Readonly<Record<Tier, number>> = { quick: 5, grade: 20 };
 
 /** The default number of quick seeds in an audited lab part. It is lower, because audits add runs. */
 export const AUDITED_QUICK_SEEDS = 3;

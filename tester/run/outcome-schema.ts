@@ -23,7 +23,10 @@ export const statsSchema = z.object({
   events: count,
 });
 
-const goalsSchema = list(z.object({ name: text(GOAL_CHARS_MAX), isReached: z.boolean() }), GOALS_MAX).optional();
+const goalsSchema = list(
+  z.object({ name: text(GOAL_CHARS_MAX), isReached: z.boolean(), error: text(GOAL_CHARS_MAX).optional() }),
+  GOALS_MAX,
+).optional();
 
 export const outcomeSchema = z.object({
   /** The replay token, `<lab>/<scenario>/<seed>`, followed by `+<edits>` if the schedule was edited. */

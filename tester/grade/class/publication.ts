@@ -103,9 +103,16 @@ export class Publication {
       this.listener.note(line`The old gradebook was removed, because this command has no --gradebook.`);
   }
 
-  /** Reports where the optional outputs are. */
+  /** Reports missed goals, and where the optional outputs are. */
   tell(): void {
     const { out, anonymous, format: formats = [] } = this.wanted;
+    const missed = this.graded.grades.filter(({ labs }) =>
+      labs.some(({ tests }) => tests.some((each) => each.notExercised)),
+    );
+    if (missed.length > 0)
+      this.listener.note(
+        line`Some situations weren't exercised in ${counted(missed.length, "submission")}. See the report.`,
+      );
     if (anonymous)
       this.listener.result(line`The report without names: ${shownLine(join(out, ANONYMOUS, "report.html"))}`);
     for (const name of formats) this.listener.result(line`${name}: ${shownLine(join(out, name))}`);

@@ -14,6 +14,8 @@ export interface Goal {
 export interface GoalResult {
   name: string;
   isReached: boolean;
+  /** What the goal threw, if it did. */
+  error?: string | undefined;
 }
 
 export const GOALS_MAX = 1_000;
@@ -29,27 +31,23 @@ export function goal(name: string, isReached?: Goal["isReached"], appliesTo?: Go
   return { name, isReached: isReached ?? isMarked, ...(appliesTo && { appliesTo }) };
 }
 
-/** Returns undefined if a goal's function throws, as it may on an unusual program. A goal must never cost a grade. */
-function answerOf(ask: () => boolean | undefined): boolean | undefined {
+/** Returns undefined if the goal doesn't apply. One that throws is missed, so that a strange program still gets its grade. */
+function resultOf(wanted: Goal, run: RunView): GoalResult | undefined {
+  const name = wanted.name.slice(0, GOAL_CHARS_MAX);
   try {
-    return ask();
-  } catch {
-    return undefined;
+    const isReached = Boolean(wanted.isReached(run));
+    return isReached || (wanted.appliesTo?.(run) ?? true) ? { name, isReached } : undefined;
+  } catch (error) {
+    return { name, isReached: false, error: String(error).slice(0, GOAL_CHARS_MAX) };
   }
 }
 
-/** Whether a run reached a goal. A goal that throws is missed. */
 export function reaches(run: RunView, wanted: Goal): boolean {
-  return Boolean(answerOf(() => wanted.isReached(run)));
+  return resultOf(wanted, run)?.isReached === true;
 }
 
 export function resultsOfGoals(goals: readonly Goal[], run: RunView): GoalResult[] {
-  return goals.slice(0, GOALS_MAX).flatMap((each) => {
-    const isReached = reaches(run, each);
-    return isReached || (answerOf(() => each.appliesTo?.(run)) ?? true)
-      ? [{ name: each.name.slice(0, GOAL_CHARS_MAX), isReached }]
-      : [];
-  });
+  return goals.slice(0, GOALS_MAX).flatMap((each) => resultOf(each, run) ?? []);
 }
 
 /** Returns each goal once. It counts as reached if any of the results says so. */

@@ -31,8 +31,8 @@ export function notExercisedLines(
 
 function goalsAndSteps({ goals = [], auditGoals = [], marks = [] }: RunOutcome): { marks: Mark[] } {
   // An audit has too many goals to list those that it reached.
-  const listed = [...goals, ...auditGoals.filter(({ isReached }) => !isReached)].map(({ name, isReached }) => ({
-    name: `goal: ${name}`,
+  const listed = [...goals, ...auditGoals.filter(({ isReached }) => !isReached)].map(({ name, isReached, error }) => ({
+    name: `goal: ${name}${error === undefined ? "" : ` (it threw ${error})`}`,
     reached: Number(isReached),
     missed: Number(!isReached),
   }));

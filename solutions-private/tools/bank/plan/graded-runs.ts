@@ -32,7 +32,7 @@ export interface Entry {
   tests: readonly Scenario[];
 }
 
-export interface TestRuns {
+interface TestRuns {
   runs: RunOutcome[];
   /** Describes the run that didn't pass, if any. */
   problem?: string | undefined;
