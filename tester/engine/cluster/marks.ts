@@ -3,6 +3,7 @@
 export const MARKS_MAX = 200;
 export const MARK_CHARS_MAX = 200;
 
+/** How often a step of a scenario worked. */
 export interface Mark {
   name: string;
   reached: number;
