@@ -54,6 +54,11 @@ class Clients {
     this.trace.record(this.now, { kind: "return", server: CLERK, from: 0, call });
   }
 
+  sends(args: object): void {
+    const request = { call: this.calls++, method: "KV.write", args: JSON.stringify(args) };
+    this.trace.record(this.now, { kind: "send", server: CLERK, to: 0, ...request });
+  }
+
   save(value: string): void {
     this.trace.record(this.now, { kind: "save", server: 0, state: JSON.stringify({ log: [value] }), sizeBytes: 1 });
   }
@@ -377,4 +382,14 @@ describe("a write that no server has applied is reported as done", () => {
     expect(clients.found(LAW)).toEqual(["clerk-tries-on"]);
     expect(clients.said(LAW)).toBe('C0 stops retrying after S0 replies with {"code":2}');
   });
+});
+
+test.each([
+  [1, [`C0's append of "a" and C0's append of "b" were both sent with {n: 1}.`]],
+  [2, []],
+])("a lost write with the label %i is compared with earlier writes", (n, facts) => {
+  const clients = new Clients();
+  clients.write("append", "a", () => clients.sends({ value: "a", n: 1 }));
+  clients.write("append", "b", () => clients.sends({ value: "b", n }));
+  expect(clients.facts()).toEqual(facts);
 });

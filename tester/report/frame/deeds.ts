@@ -37,7 +37,7 @@ const CUTS = String.raw`\b(?:${LOG})(?:\.splice\(|\.length${SET}|\.pop\(|${SET})
 const CALLS_CUT = String.raw`\.(?:truncate|cut|drop)\w*\(`;
 const APPENDS = String.raw`\b(?:${LOG})(?:\.(?:push|append\w*|add)\(|\[.*\]${SET})`;
 const MAJORITY = String.raw`majority|quorum|/ 2|\* 2|2 \*|>> 1`;
-const SEQUENCE = "seq|serial|(?:req(?:uest)?|op|command|cmd)_?(?:id|n[ou])|counter|nextId";
+const SEQUENCE = "seq|serial|request\\b|(?:req(?:uest)?|op|command|cmd)_?(?:id|n[ou])|counter|nextId";
 const TABLE = "seq|serial|session|dup|seen|last(?!Applied\\b|Included)\\w+|clients";
 
 export const DEEDS = {
@@ -47,7 +47,7 @@ export const DEEDS = {
   checksVote: deed(0.55, compares(`\\.[#_]?(?:${VOTE})\\b`, "[=!]=="), `[!(][\\w.]*\\.[#_]?(?:${VOTE})\\b(?!\\(| = )`),
   votes: deed(0.6, `\\.[#_]?(?:${VOTE}) = (?!${NOBODY})`),
   clearsVote: deed(0.6, `\\.[#_]?(?:${VOTE}) = ${NOBODY}`),
-  comparesLogs: deed(0.4, compares("last\\w*(?:term|index|idx)")),
+  comparesLogs: deed(0.4, compares("last\\w*(?:term|index|idx)"), compares("last\\w*term", "[=!]==")),
   describesLog: deed(0.5, "last\\w*Term ?[:=] ", "lastLogTerm"),
   campaigns: deed(0.2, `\\.[#_]?(?:role|state|status) = \\S*candidate`, "term(?:\\+\\+| \\+= 1| \\+ 1)"),
   countsVotes: deed(0.8, `(?:vote|grant|count|tally|yes).*(?:${MAJORITY})`, MAJORITY),
@@ -65,7 +65,13 @@ export const DEEDS = {
   offersEntries: deed(0.5, "entries ?[:=] .*(?:slice|from)\\w*\\("),
   tellsCommit: deed(0.7, "leaderCommit: "),
   tellsOtherCommit: deed(0.7, "leaderCommit: (?!.*commit|number)"),
-  checksPrevious: deed(0.4, compares("prev\\w*Term", "[=!]=="), compares("prev\\w*(?:Index|Idx)"), "if .*prev"),
+  checksPrevious: deed(
+    0.4,
+    compares("prev\\w*Term", "[=!]=="),
+    "return .*term.* === term",
+    compares("prev\\w*(?:Index|Idx)"),
+    "if .*prev",
+  ),
   cutsLog: deed(0.6, CALLS_CUT, CUTS),
   changesLog: deed(0.5, APPENDS, CALLS_CUT, CUTS),
   readsEntries: deed(0.1, "(?:for|if) .*entries|entries\\.(?:forEach|find)"),
@@ -75,6 +81,8 @@ export const DEEDS = {
     `^(?!.*\\bme\\])(?:.*?)(?:${sets(MATCH)})[^;]*(?:this\\.(?:log\\.)?last|log\\.length|\\.next)`,
   ),
   setsNext: deed(0.65, sets("next\\w*")),
+  backsUp: deed(0.6, `(?:${sets("next\\w*")}).*(?:reply|conflict|hint|- 1)|next.*--`),
+  copiesCommit: deed(0.5, "commit\\w* = [\\w.]*leaderCommit;"),
   commits: deed(0.75, sets("commit\\w*")),
   countsCopies: deed(0.5, `(?:${MATCH}).*(?:>=|sort)`, MAJORITY),
   readsCommit: deed(0.3, compares("leaderCommit"), "min\\(.*commit"),

@@ -18,7 +18,7 @@ export function locate({ run, diagnosis, failure }: Account, recording: Recordin
   const { law, what, servers, n, frames } = run.violation!;
   const atEnd = new Search(recording, { text: what, nodes: servers, at: [n] });
   const { origin } = failure!;
-  if (frames.length > 0 && !origin?.isCertain) return thrownAt(atEnd, frames);
+  if (frames.length > 0 && !origin?.isCertain && !isRetryStorm(diagnosis)) return thrownAt(atEnd, frames);
   if (protocolIn(recording.events).name !== "raft" || diagnosis === undefined || run.stalls) return undefined;
   const byFact: Record<string, Locator> = origin?.isCertain
     ? {}
@@ -29,6 +29,11 @@ export function locate({ run, diagnosis, failure }: Account, recording: Recordin
   if (fact !== undefined)
     return byFact[fact.kind](new Search(recording, { ...fact, nodes: nodesIn(fact.text, run.stats.servers), at: [n] }));
   return origin === undefined ? BY_LAW.get(law)?.(atEnd) : brokenAt(diagnosis.broken[0], recording);
+}
+
+/** In a storm of rejected requests, the line that exceeded the budget says little. */
+function isRetryStorm(diagnosis: Account["diagnosis"]): boolean {
+  return diagnosis?.facts?.some(({ kind }) => kind === "refusals") === true;
 }
 
 function brokenAt({ rule, what, servers, n, ranAt = [n] }: Broken, recording: Recording): Hit | undefined {
@@ -60,11 +65,17 @@ function thrownAt(search: Search, frames: readonly string[]): Hit | undefined {
   const inner = hitAt(search, frames[0], "the run stopped here");
   const isAccessor = search.bodyOf(inner).split("\n").length <= ACCESSOR_LINES;
   const hit = (isAccessor ? hitAt(search, frames[1], "the run stopped in this call") : undefined) ?? inner;
+  return hit !== undefined && search.says(/of undefined/) ? missingEntry(search, hit, isAccessor) : hit;
+}
+
+/** A missing log entry may be the fault of the code that last moved the commit index, or the start of the log. */
+function missingEntry(search: Search, hit: Hit, isAccessor: boolean): Hit | undefined {
+  const isApplying = /appl/i.test(hit.line.text + hit.line.within.name);
   const hasSnapshot = search.past().some((event) => event.kind === "save" && !!event.snapshot);
-  const usesOffset = /included|base|offset|snap|\w\(.*\)[\].]/i.test(hit?.line.text ?? "");
-  if (!hasSnapshot || !usesOffset || !search.says(/of undefined/)) return hit;
-  // The line allows for a snapshot, so the wrong index may come from the code that last moved the start of the log.
-  if (!/appl/i.test(hit!.line.text + hit!.line.within.name)) return isAccessor ? hit : undefined;
+  if (!hasSnapshot) return (isApplying ? search.latest("copiesCommit") : undefined) ?? hit;
+  const usesOffset = /included|base|offset|snap|\w\(.*\)[\].]/i.test(hit.line.text);
+  if (!usesOffset) return hit;
+  if (!isApplying) return isAccessor ? hit : undefined;
   const boot = search.back("boot");
   return freshInstall(search) ?? (boot.lead.at[0] > search.back("apply").lead.at[0] ? boot.here("decodes") : undefined);
 }

@@ -57,10 +57,10 @@ function secondVote(search: Search): Hit | undefined {
 function earlyCommit(search: Search): Hit | undefined {
   const assumed = search.latest("assumesMatch");
   if (assumed !== undefined) return assumed;
-  if (search.says(/request from term|is a rejection/)) return search.latest("setsMatch");
+  if (search.says(/request from term|is a rejection/)) return shifted(search.latest("setsMatch"), 1);
   const isKept = search.earlier.here("setsNext") && !/match/i.test(search.bodyOf(search.earlier.here("setsNext")));
   if (isKept) return search.earlier.here("setsNext");
-  return search.says(/Others confirmed/) ? search.latest("setsMatch") : search.latest("commits");
+  return search.says(/Others confirmed/) ? shifted(search.latest("setsMatch"), 1) : search.latest("commits");
 }
 
 /** Returns the installation of a snapshot, if the server has applied no entry since. */
@@ -90,7 +90,7 @@ export const RULE_LEADS: Partial<Record<RuleName, Locator>> = {
   "timer-reset-by-the-right-things": here("resetsTimer"),
   "leader-steps-down": here("setsTerm"),
   "only-leaders-append": (search) => (search.turn?.trigger?.kind === "fire" ? search.here("anything") : undefined),
-  "leader-leads-on": (search) => search.caller(search.here("campaigns")),
+  "leader-leads-on": timedOutLeader,
   "append-tells-the-own-log": (search) => (search.says(/has \{/) ? undefined : search.here("buildsAppend")),
   "previous-entry-checked": here("checksPrevious", "readsEntries"),
   "refusal-changes-nothing": here("checksPrevious"),
@@ -129,7 +129,9 @@ function refused(search: Search): Hit | undefined {
   if (isUnsaved) return unsaved(search.from(change.n), /./, "changesLog");
   const reply = leader.past().find((event) => event.kind === "return" && event.from === search.lead.nodes[0]);
   return (
-    leader.latest("assumesMatch") ?? leader.from(reply?.n).here("setsNext") ?? shifted(leader.latest("setsNext"), 0.2)
+    leader.latest("assumesMatch") ??
+    leader.from(reply?.n).here("backsUp", "setsNext") ??
+    shifted(leader.latest("setsNext"), 0.2)
   );
 }
 
@@ -151,12 +153,28 @@ function notApplied(search: Search): Hit | undefined {
 function silent(search: Search): Hit | undefined {
   if (search.says(/cleared a pending/)) return search.latest("resetsTimer");
   if (!search.says(/no pending timer/)) return undefined;
+  const boot = search.back("boot");
+  if (search.back("arm").lead.at[0] < boot.lead.at[0]) return boot.here("anything");
   return search.latest(search.says(/a candidate/) ? "campaigns" : "setsTerm");
+}
+
+const heardLeader: Locator = (search) => search.back("deliver", APPEND).here("checksTerm");
+
+/** If the function that sets the timer also clears it, then the handler didn't call that function. */
+function oldTimer(search: Search): Hit | undefined {
+  const hit = search.latest("setsTimeout");
+  return search.bodyOf(hit).includes("clearTimeout") ? heardLeader(search) : hit;
+}
+
+/** A ticker must check the role before an election. A timer is usually cleared when the server becomes leader. */
+function timedOutLeader(search: Search): Hit | undefined {
+  const caller = search.caller(search.here("campaigns"));
+  return caller === undefined || search.bodyOf(caller).includes("setTimeout") ? search.latest("leads") : caller;
 }
 
 /** The leads for facts, by kind. The first kind that a run has decides. */
 export const FACT_LEADS: Record<string, Locator> = {
-  "old-timer": latest("setsTimeout"),
+  "old-timer": oldTimer,
   "same-timeouts": latest("setsTimeout"),
   "short-timeouts": latest("setsTimeout"),
   "same-term": latest("campaigns"),
@@ -165,7 +183,7 @@ export const FACT_LEADS: Record<string, Locator> = {
   "silent-server": silent,
   "open-call": latest("pacesHeartbeats"),
   "no-heartbeat": latest("pacesHeartbeats"),
-  "needless-election": (search) => search.back("deliver", APPEND).here("checksTerm"),
+  "needless-election": heardLeader,
   "start-refuses": (search) => search.back("start").here("anything"),
   refusals: refused,
   "same-snapshot": (search) => shifted(search.back("return", INSTALL).here("setsNext", "setsMatch", "checksTerm"), 0.4),
