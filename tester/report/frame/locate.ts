@@ -10,7 +10,7 @@ import { SERVICE_FACT_LEADS, SERVICE_LAW_LEADS, SERVICE_RULE_LEADS } from "./ser
 const BY_RULE = new Map(Object.entries({ ...RULE_LEADS, ...SERVICE_RULE_LEADS }));
 const BY_LAW = new Map(Object.entries({ ...LAW_LEADS, ...SERVICE_LAW_LEADS }));
 
-/** An error in a function this short usually comes from its arguments. */
+/** A missing value in a function this short usually comes from its arguments. */
 const ACCESSOR_LINES = 3;
 
 /** Follows the strongest lead: a certain rule, then a stack, then facts and guesses, and last the law. */
@@ -63,7 +63,7 @@ function hitAt(search: Search, frame: string | undefined, note: string): Hit | u
 
 function thrownAt(search: Search, frames: readonly string[]): Hit | undefined {
   const inner = hitAt(search, frames[0], "the run stopped here");
-  const isAccessor = search.bodyOf(inner).split("\n").length <= ACCESSOR_LINES;
+  const isAccessor = search.says(/of undefined/) && search.bodyOf(inner).split("\n").length <= ACCESSOR_LINES;
   const hit = (isAccessor ? hitAt(search, frames[1], "the run stopped in this call") : undefined) ?? inner;
   return hit !== undefined && search.says(/of undefined/) ? missingEntry(search, hit, isAccessor) : hit;
 }
