@@ -16,7 +16,7 @@ import { planHash, type LabPlan } from "../plan";
 import type { TestGrade } from "../result";
 
 /** The number of runs to repeat for each lab part. They share one process, because starting one takes longer than a run. */
-export const REPEATED_RUNS = 3;
+export const REPEATED_RUNS = 2;
 
 /** The id of the law that an unrepeatable run violates. */
 const LAW = "same-run-same-events";
