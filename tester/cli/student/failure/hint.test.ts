@@ -1,41 +1,39 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { RULES } from "../../../explain/raft/rule";
-import { TraceBuilder } from "../../../explain/raft/trace-builder.fixture";
-import { FAILED, VIOLATION } from "../../../run/result.fixture";
-import { hintsFor } from "./hint";
+import { withAccount } from "../../../explain/explain";
+import { FORGETFUL, inspected } from "../../../report/branches/lines.fixture";
+import { FAILED } from "../../../run/result.fixture";
+import { hintsFor } from "./hints";
 import { HINTS_FILE, takeHint } from "./taken-hints";
 
 const folder = mkdtempSync(join(tmpdir(), "hints-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-test("hints name the field and then its lines, without repeating the failure or showing code", () => {
-  const stage = new TraceBuilder();
-  stage.state(0, 3);
-  stage.fire(0);
-  stage.state(0, 2);
-  const violation = { ...VIOLATION, ...stage.violation("terms-only-grow", [0]) };
-  const trace = stage.events.map((event) => JSON.stringify(event)).join("\n");
-  const run = { ...FAILED, violation };
-  const code = [
-    "this.currentTerm = args.term;",
-    "if (this.currentTerm === 1) f(); // this.currentTerm = 2",
-    "++this.currentTerm;",
-  ];
-  const { rule, known, hints } = hintsFor(run, trace, [{ name: "raft.ts", text: code.join("\n") }])!;
+const MEMBERS = FORGETFUL.replaceAll("this.term", "this.currentTerm");
+
+test("a hint lists the changes that ran before the mistake, and doesn't name a field that the report shows", async () => {
+  const result = await inspected(MEMBERS.replace("< 0) return", "< 0) this.currentTerm = 7"));
+  const { rule, hints } = hintsFor(result)!;
   expect(rule).toBe("terms-only-grow");
-  expect(known[0]).toContain(RULES["terms-only-grow"].words);
-  expect(hints).toEqual([
-    expect.stringMatching(/: currentTerm\.$/),
-    expect.stringMatching(/: raft.ts:1, raft.ts:3\.$/),
+  expect(hints).toHaveLength(1);
+  expect(hints[0].slice(1)).toEqual([
+    expect.stringMatching(/^ {2}0\.2\d+ s, event \d+: raft.ts:25, in tick$/),
+    "      this.currentTerm = 1;",
+    expect.stringMatching(/^ {2}0\.3\d+ s, event \d+: raft.ts:22, in tick$/),
+    "      this.currentTerm = 0;",
   ]);
-  expect(hintsFor(run, trace, [])!.hints).toHaveLength(1);
-  expect(hints.join()).not.toMatch(/[;{}=]/);
+  const lent = { ...result, code: { ...result.code, texts: {} } };
+  expect(hintsFor(lent)!.hints.join()).not.toContain("raft.ts");
+});
+
+test("there is no hint if the only change is the line that the report marks", async () => {
+  const members = MEMBERS.replace(/if \(this.ticks === 3[^]*= 1;\s*}/, "this.currentTerm = this.ticks % 3;");
+  expect(hintsFor(await inspected(members))!.hints).toEqual([]);
 });
 
 test("there is no hint if the diagnosis is uncertain", () => {
-  expect(hintsFor(FAILED, undefined, [])).toBeUndefined();
+  expect(hintsFor(withAccount({ shown: FAILED, trace: undefined }))).toBeUndefined();
 });
 
 test("a file tracks how many hints each failure has used, up to the last hint", () => {

@@ -1,6 +1,5 @@
-/** Maps each rule to the Figure 2 fields that it concerns, and finds the lines of a submission that change them. */
+/** Maps each rule to the Figure 2 fields that it concerns, and recognizes the lines that change them. */
 import type { RuleName } from "../../../explain/raft/rule";
-import type { SubmittedFile } from "../../../submission/take";
 
 const FIELDS: Readonly<Partial<Record<RuleName, readonly string[]>>> = {
   "one-vote-a-term": ["votedFor"],
@@ -40,16 +39,10 @@ export function fieldsOf(rule: string): readonly string[] {
   return (FIELDS as Readonly<Record<string, readonly string[]>>)[rule] ?? [];
 }
 
-/** Returns the lines that assign one of these fields or modify its array, such as `raft.ts:40`. */
-export function changesOf(fields: readonly string[], files: readonly SubmittedFile[]): string[] {
-  if (fields.length === 0) return [];
+/** Returns a pattern for code that assigns one of these fields or modifies its array. */
+export function changeOf(fields: readonly string[]): RegExp {
   const field = String.raw`\.#?(${fields.join("|")})\b(\[.*\]|\.length)?`;
-  const change = new RegExp(
+  return new RegExp(
     String.raw`${field}(\s*([-+]|\?\?)?=(?![=>])|\+\+|--|\.(push|pop|splice|fill)\()|(\+\+|--)\w+${field}`,
-  );
-  return files.flatMap(({ name, text }) =>
-    text
-      .split(/\r\n?|\n/)
-      .flatMap((code, i) => (change.test(code.replace(/\/\/.*|^\s*\/?\*.*/, "")) ? [`${name}:${i + 1}`] : [])),
   );
 }
