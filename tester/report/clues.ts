@@ -5,13 +5,15 @@ import { traceOf } from "../explain/parsed-trace";
 import { IMPORTABLE } from "../submission/imports";
 import { linesOfFailure } from "./branches/failure-lines";
 import { RunLines } from "./branches/lines-that-ran";
+import { conditionNote } from "./branches/ran-line";
 import { locate } from "./frame/locate";
 import type { Hit } from "./frame/search";
 import { placeAt, type Site } from "./frame/site";
 import { printedIn } from "./terminal/server-logs";
 
 export interface Clues {
-  site?: Site | undefined;
+  /** `n` is the number of the event in which the marked line ran. */
+  site?: (Site & { n: number }) | undefined;
   /** The functions that ran in the finding's events, for a language whose lines aren't recorded. */
   functions?: { when: string; names: string[] }[];
   /** What the server with the first mistake had printed by then, if anything. */
@@ -19,8 +21,6 @@ export interface Clues {
 }
 
 type Inspection = Pick<ExplainedResult, "account" | "trace" | "states" | "code">;
-
-const NOTES = { true: "this was true", false: "this was false", both: "this was true, and also false" };
 
 export function cluesOf(result: Inspection): Clues {
   const { account, trace, states, code } = result;
@@ -33,12 +33,11 @@ export function cluesOf(result: Inspection): Clues {
   const place = hit && placeAt(code, hit.line.file, hit.line.line);
   if (hit === undefined || place === undefined) return { printed };
   const when = `on ${nameOf(hit.turn.server, account.run.stats.servers)} at ${secondsOf(events[hit.n].atUs)}`;
-  return { printed, site: { ...place, when, above: hit.above, column: hit.column, note: noteOf(hit) } };
+  return { printed, site: { ...place, n: hit.n, when, above: hit.above, column: hit.column, note: noteOf(hit) } };
 }
 
-/** An outcome is given only if the line starts with its condition, so that it is clear what was true. */
-function noteOf({ note, line: { text, outcome } }: Hit): string {
-  return note ?? (outcome !== undefined && /^[\s}]*(else )?(if|while)\b/.test(text) ? NOTES[outcome] : "this line ran");
+function noteOf({ note, line }: Hit): string {
+  return note ?? conditionNote(line) ?? "this line ran";
 }
 
 function functionsIn(result: Inspection): NonNullable<Clues["functions"]> {

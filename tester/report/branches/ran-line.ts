@@ -19,19 +19,11 @@ export function isSameFunction(a: ListedLine, b: ListedLine | undefined): boolea
   return a.file === b?.file && a.within.line === b.within.line;
 }
 
-export function functionsOf<Line extends ListedLine>(lines: readonly Line[]): Line[][] {
-  const starts = lines.filter((each, i) => !isSameFunction(each, lines[i - 1]));
-  return starts.map((first) => lines.filter((each) => isSameFunction(each, first)));
-}
+const NOTES = { true: "this was true", false: "this was false", both: "this was true, and also false" };
 
-export function indentOf({ text }: ListedLine): number {
-  return text.length - text.trimStart().length;
-}
-
-/** Returns the nesting depth of each line: the number of distinct smaller indentations among the lines. */
-export function depthsOf(lines: readonly ListedLine[]): number[] {
-  const indents = lines.map(indentOf);
-  return indents.map((indent) => new Set(indents.filter((other) => other < indent)).size);
+/** Gives an outcome only if the line starts with its condition, so that it is clear what was true. */
+export function conditionNote({ text, outcome }: ListedLine): string | undefined {
+  return outcome !== undefined && /^[\s}]*(else )?(if|while)\b/.test(text) ? NOTES[outcome] : undefined;
 }
 
 /** Whether only the first line of each function is known, which is the case for languages other than TypeScript. */

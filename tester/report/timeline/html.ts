@@ -8,6 +8,7 @@ import type { TimelineReport } from "./timeline-data";
 const KEYS: readonly [keys: string, what: string][] = [
   ["n, p", "next or previous key event"],
   ["c, v", "go to the cause or the violation"],
+  ["f", "open your code (Esc returns to the timeline)"],
   ["s", "play the key events"],
   ["Space", "play or pause"],
   [". ,", "step forward or back"],
@@ -43,13 +44,16 @@ function list(pairs: readonly (readonly [string, string])[], isText: boolean): s
   return pairs.map(([a, b]) => `<dt>${isText ? `<kbd>${escape(a)}</kbd>` : a}</dt><dd>${escape(b)}</dd>`).join("\n");
 }
 
-function header({ token, headline, law, isFailure, facts, replay, data }: TimelineReport): string {
+function header({ token, headline, law, test, isFailure, facts, replay, data }: TimelineReport): string {
   const rest = [...facts, `Replay: ${replay}`].map((text) => `<p>${escape(text)}</p>`);
   const omitted =
     data.omitted === 0 ? "" : `<p>This run is long, so the page omits its first ${data.omitted} events.</p>`;
+  const site = data.listings?.site;
+  const link = site === undefined ? "" : `<button id="site">Show ${escape(site.file)}:${site.line}</button>`;
   return `<header>
 <h1>${isFailure ? '<span class="bad">✕</span>' : "✓"} ${escape(headline)}</h1>
-${law === "" ? "" : `<p class="faint">Broken law: ${escape(law)}</p>`}${omitted}
+${test === "" ? "" : `<p id="test">${escape(test)}</p>`}
+${law === "" ? "" : `<p class="faint">Broken law: ${escape(law)}</p>`}${link}${omitted}
 <details><summary class="faint">${escape(token)}, ${data.events.length} events</summary>
 ${rest.join("\n")}
 </details>
@@ -75,7 +79,12 @@ function controls({ term }: Numbers): string {
 </div>`;
 }
 
-function main(numbers: Numbers, isFailure: boolean): string {
+const CODE_PANEL = `<section id="code" aria-label="Your code" hidden>
+<div id="places"><select id="files" aria-label="File"></select><span id="functions"></span></div>
+<div id="source" tabindex="0" role="group" aria-label="The file, with the lines that ran in the selected event"></div>
+</section>`;
+
+function main(numbers: Numbers, { isFailure, data: { listings } }: TimelineReport): string {
   return `<main>
 <section id="cluster" aria-label="The cluster at the selected event"></section>
 <aside>
@@ -83,11 +92,13 @@ function main(numbers: Numbers, isFailure: boolean): string {
 <button aria-controls="story" aria-pressed="true">${isFailure ? "What led to this" : "Key events"}</button>
 <button aria-controls="detail" aria-pressed="false">This event</button>
 <button aria-controls="servers" aria-pressed="false">Servers</button>
+${listings === undefined ? "" : '<button aria-controls="code" aria-pressed="false">Your code</button>'}
 </div>
 <div id="panel" tabindex="0">
 <ol id="story"></ol>
 <section id="detail" aria-label="The selected event" hidden></section>
 <div id="servers" hidden></div>
+${CODE_PANEL}
 </div>
 </aside>
 <section id="lines" aria-label="A lane for each server and client, with time running downward">
@@ -115,7 +126,7 @@ function help(numbers: Numbers): string {
 /** Returns a run's timeline page, as one self-contained HTML file. */
 export function timelinePage(report: TimelineReport, parts: PageParts): string {
   const { numbers = RAFT_NUMBERS } = pictureOf(report.data.protocol);
-  const body = [header(report), main(numbers, report.isFailure), help(numbers)].join("\n");
+  const body = [header(report), main(numbers, report), help(numbers)].join("\n");
   const data = deflated(packed(report.data));
   const title = `${report.isFailure ? "✕" : "✓"} ${report.token}`;
   const packedData = `<script type="application/octet-stream" id="data">${data}</script>`;

@@ -2,35 +2,43 @@
 import type { Code } from "../../engine/realm/program";
 import type { TraceEvent } from "../../engine/trace/event";
 import type { Inspected } from "../../engine/trace/inspected";
-import { RunLines, type RanLine } from "../branches/lines-that-ran";
-import type { Listings } from "./timeline-data";
+import { LINE_BREAK, RunLines, type RanLine } from "../branches/lines-that-ran";
+import { conditionNote, isOfFunctions, isSameFunction } from "../branches/ran-line";
+import type { Listings, MarkedLine } from "./timeline-data";
 
-const TEXT_MAX = 300;
+function marked(ran: RanLine, index: number, all: readonly RanLine[]): MarkedLine {
+  const { file, line, within, rare } = ran;
+  const note = isOfFunctions(all) ? "this function ran" : conditionNote(ran);
+  const starts = isSameFunction(ran, all[index - 1]) ? undefined : (within.name ?? `line ${within.line}`);
+  return { file, line, starts, note: note && rare && ran.outcome !== "both" ? `${note}, but usually isn't` : note };
+}
 
-/** Returns the listings for all events except the first `omitted`. */
+/** Returns the listings for all events except the first `omitted`, or undefined if no line may be shown. */
 export function listingsOf(
   events: readonly TraceEvent[],
   states: readonly Inspected[],
   code: Code,
   omitted: number,
-): Listings {
+  site: Listings["site"],
+): Listings | undefined {
   const run = new RunLines(events, states, code);
-  const all: Listings = { lines: [], lists: [[]], ofEvents: [] };
+  const all: Listings = { files: {}, lines: [], lists: [[]], ofEvents: [] };
   const lineNumbers = new Map<string, number>();
   const listNumbers = new Map<readonly RanLine[], number>();
-  const numberOfLine = ({ file, line, text, outcome, rare, within }: RanLine): number => {
-    const listed = { file, line, text: text.slice(0, TEXT_MAX), outcome, rare, within };
+  const numberOfLine = (listed: MarkedLine): number => {
     const key = JSON.stringify(listed);
     if (!lineNumbers.has(key)) lineNumbers.set(key, all.lines.push(listed) - 1);
     return lineNumbers.get(key)!;
   };
   const numberOfList = (lines: readonly RanLine[]): number => {
-    if (!listNumbers.has(lines)) listNumbers.set(lines, all.lists.push(lines.map(numberOfLine)) - 1);
+    if (!listNumbers.has(lines)) listNumbers.set(lines, all.lists.push(lines.map(marked).map(numberOfLine)) - 1);
     return listNumbers.get(lines)!;
   };
   for (const { n } of events.slice(omitted)) {
     const turn = run.turnAt(n);
     all.ofEvents.push(turn === undefined ? 0 : numberOfList(run.linesOf(turn)));
   }
-  return all;
+  for (const { file } of all.lines) all.files[file] ??= code.texts![file].split(LINE_BREAK);
+  if (site !== undefined && site.n >= omitted) all.site = { file: site.file, line: site.line, n: site.n };
+  return all.lines.length === 0 ? undefined : all;
 }

@@ -4,6 +4,8 @@ import { RULES } from "../../explain/raft/rule";
 import { FAILED, VIOLATION } from "../../run/result.fixture";
 import { fileNameOf } from "../../cli/failure-files";
 import { accountOf } from "../../explain/account";
+import { HUNT_FILE } from "../../engine/realm/entries";
+import { FORGETFUL, inspected } from "../branches/lines.fixture";
 import { timelinePage } from "./html";
 import { unpacked } from "./packing";
 import { timelineReport } from "./page-content";
@@ -58,6 +60,15 @@ test("the page embeds the whole run and escapes its text", () => {
   expect(page).toContain("default-src 'none'");
   const [, base64] = /id="data">([^<]*)</.exec(page)!;
   expect(unpacked(inflateRawSync(Buffer.from(base64, "base64")).toString())).toEqual(report.data);
+});
+
+test("the page names the test and holds the whole file, but no code of a bug hunt", async () => {
+  const [own, hunt] = [await inspected(FORGETFUL), await inspected(FORGETFUL, { [HUNT_FILE]: "" })].map((result) =>
+    timelineReport({ ...result, account: result.account!, impl: "starter" }),
+  );
+  expect(timelinePage(own, { script: "", style: "" })).toContain("labs/2a/scenarios/initial-election.ts");
+  expect(own.data.listings!.files["raft.ts"].join("\n")).toContain(FORGETFUL);
+  expect(hunt.data.listings).toBeUndefined();
 });
 
 test("only the end of a run is kept if it is too long for a page", () => {

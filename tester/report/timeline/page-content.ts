@@ -10,12 +10,13 @@ import type { Inspected } from "../../engine/trace/inspected";
 import type { Account, Failure } from "../../explain/account";
 import { auditNote } from "../audit-note";
 import { replayCommand } from "../run-commands";
+import { testNote } from "../test-note";
 import { withParting } from "../contrast";
 import { ClientKinds } from "../cluster-view/client-kinds";
 import { listingsOf } from "./listings";
 import { marksOf } from "./marks";
 import { sourcesOf } from "./sources";
-import { STORY_MAX, type Mark, type TimelineReport } from "./timeline-data";
+import { STORY_MAX, type Listings, type Mark, type TimelineReport } from "./timeline-data";
 
 /** The maximum number of events on a page. In a longer run, the earliest events are dropped. */
 const EVENTS_MAX = 200_000;
@@ -30,6 +31,7 @@ export interface Drawn {
   states?: readonly Inspected[] | undefined;
   /** The source code whose lines the page may show. */
   code?: Code | undefined;
+  site?: Listings["site"];
   contrast?: Contrast | undefined;
   /** The submission's folder, as the user typed it. */
   impl: string;
@@ -63,7 +65,7 @@ function withDisk(mark: Mark, events: readonly TraceEvent[], { diagnosis }: Acco
 }
 
 export function timelineReport(
-  { account, events, states = [], code, contrast, impl }: Drawn,
+  { account, events, states = [], code, site, contrast, impl }: Drawn,
   eventsMax = EVENTS_MAX,
 ): TimelineReport {
   const { token, verdict, reason, stats } = account.run;
@@ -82,6 +84,7 @@ export function timelineReport(
     token,
     headline: failure === undefined ? ending : kinds.named(cutShown(failure.violation.what, HEADLINE_MAX)),
     law: failure === undefined ? "" : line`${failure.title}, ${failure.place}`,
+    test: (failure && testNote(account.run)) ?? "",
     isFailure: verdict === "fail",
     facts: failure === undefined ? [] : factsOf(failure, auditNote(account.run)),
     replay: replayCommand(token, impl),
@@ -91,7 +94,7 @@ export function timelineReport(
       events: events.slice(omitted),
       states: known.filter(({ n, fields }) => n >= omitted && fields !== "{}"),
       sources: sourcesOf(events.slice(omitted), states),
-      listings: code && listingsOf(events, states, code, omitted),
+      listings: code && listingsOf(events, states, code, omitted, site),
       marks: marks.filter(({ n }) => n >= omitted),
       omitted,
     },

@@ -185,14 +185,23 @@ if (!hasChromium) {
     await page.close();
   });
 
-  test("the chosen event shows the lines that ran, as text", async () => {
-    const result = await inspected(FORGETFUL.replace("this.forgot = true", 'this.forgot = "<b>"'));
+  test("the whole file is shown as text, with the lines that ran in the chosen event", async () => {
+    const result = await inspected(FORGETFUL.replace("// A comment.", `// <b>${"\n".repeat(80)}`));
     const file = join(folder, "lines.html");
     writeFileSync(file, pageOfRun(result, "starter", pageParts("timeline-page"))!);
     const page = await open(file);
-    await page.getByRole("button", { name: "This event" }).click();
-    expect(await page.locator(".ran .rare td").allTextContents()).toEqual(["21", "true*", "if (this.ticks === 3) {"]);
-    expect(await page.locator(".ran").textContent()).toContain('this.forgot = "<b>"');
+    await page.getByRole("button", { name: "Show raft.ts:" }).press("Enter");
+    const notes = () => page.locator("#source em").allTextContents();
+    expect(await notes()).toEqual(["this was false", "this was true, but usually isn't"]);
+    expect(await page.locator("#source > :not(.ran) code").allTextContents()).toEqual(
+      expect.arrayContaining(["  // <b>", "    this.term = 1;"]),
+    );
+    expect(await page.evaluate("document.activeElement.scrollTop")).toBeGreaterThan(1_000);
+    expect(await graveFaults(page)).toEqual([]);
+    await page.keyboard.press("Home");
+    expect(await notes()).toHaveLength(2);
+    for (const key of ["Escape", "Home"]) await page.keyboard.press(key);
+    expect(await notes()).toEqual([]);
     await page.close();
   });
 

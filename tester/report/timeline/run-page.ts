@@ -1,5 +1,6 @@
 import type { ExplainedResult } from "../../explain/explain";
 import { traceOf } from "../../explain/parsed-trace";
+import { cluesOf } from "../clues";
 import type { PageParts } from "../markup";
 import { timelinePage } from "./html";
 import { timelineReport } from "./page-content";
@@ -18,5 +19,6 @@ export function pageOfRun(
 ): string | undefined {
   if (account === undefined || trace === undefined) return undefined;
   const { events } = traceOf(account.run, trace);
-  return timelinePage(timelineReport({ account, events, states, code, contrast, impl }), parts);
+  const { site } = cluesOf({ account, trace, states, code });
+  return timelinePage(timelineReport({ account, events, states, code, site, contrast, impl }), parts);
 }

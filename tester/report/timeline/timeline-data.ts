@@ -1,7 +1,6 @@
 /** The types of the data in a timeline page. */
 import type { Step } from "../cluster-view/player";
 import type { Inspected } from "../../engine/trace/inspected";
-import type { ListedLine } from "../branches/ran-line";
 import type { TraceEvent } from "../../engine/trace/event";
 
 export interface Mark extends Omit<Step, "place" | "kind"> {
@@ -19,9 +18,27 @@ export function isBad({ kind }: Mark): boolean {
   return kind !== "event" && kind !== "turning point";
 }
 
+export interface FileLine {
+  file: string;
+  /** Counts from 1. */
+  line: number;
+}
+
+/** A line that ran in an event. */
+export interface MarkedLine extends FileLine {
+  /** A fact about the line, such as "this was true". */
+  note?: string | undefined;
+  /** The name of the line's function, if this is the first of its lines that ran. */
+  starts?: string | undefined;
+}
+
 /** The lines that ran in each event. Many events run the same lines, so each line and each list is stored once. */
 export interface Listings {
-  lines: ListedLine[];
+  /** All lines of each file in which something ran. */
+  files: Record<string, string[]>;
+  /** The line that the terminal's code frame marks, and the number of the event in which it ran. */
+  site?: (FileLine & { n: number }) | undefined;
+  lines: MarkedLine[];
   /** Lists of indexes into `lines`. The first list is empty. */
   lists: number[][];
   /** An index into `lists` for each event of the page. */
@@ -51,6 +68,8 @@ export interface TimelineReport {
   headline: string;
   /** The law that was broken, with the time and the servers, or "". */
   law: string;
+  /** What the failed test did, and where to read it, or "". */
+  test: string;
   isFailure: boolean;
   /** The lines that the terminal also prints for the failure, such as the expected result and the first mistake. */
   facts: string[];

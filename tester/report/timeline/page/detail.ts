@@ -6,7 +6,6 @@ import { ALL, nodeOf } from "../../../engine/trace/turns";
 import type { Message } from "../../cluster-view/messages";
 import { element } from "../../element";
 import { isBad } from "../timeline-data";
-import { listing } from "./listing";
 import type { Choice, Run } from "./run";
 
 /** The limits of the panel: events per turn, characters per message, and messages per turn. */
@@ -34,18 +33,21 @@ export class Detail {
     const event = run.events[place];
     const node = nodeOf(event);
     const { first, last } = run.turns[run.turnOf[place]];
-    const who = node === ALL ? "the tester" : run.name(node);
-    const parts: HTMLElement[] = [element("h3", "", `${secondsOf(event.atUs)} · ${who} · event ${event.n}`)];
+    const parts: HTMLElement[] = [element("h3", "", this.heading(place))];
     for (const mark of run.marks) {
       if (mark.n >= run.events[first].n && mark.n <= run.events[last].n)
         parts.push(element("p", isBad(mark) ? "mark bad" : "mark", mark.text));
     }
     parts.push(this.list(first, last, place));
     if (node !== ALL && node < run.servers) parts.push(...this.changes(node, first, last));
-    const [lines, messages] = [listing(run.linesAt(place)), this.messages(first, last, message)];
-    // A reader who clicked on a message wants to see it first.
-    parts.push(...(message === undefined ? [...lines, ...messages] : [...messages, ...lines]));
+    parts.push(...this.messages(first, last, message));
     this.panel.replaceChildren(...parts);
+  }
+
+  heading(place: number): string {
+    const event = this.run.events[place];
+    const node = nodeOf(event);
+    return `${secondsOf(event.atUs)} · ${node === ALL ? "the tester" : this.run.name(node)} · event ${event.n}`;
   }
 
   spoken(place: number): string {

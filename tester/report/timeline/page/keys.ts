@@ -17,6 +17,7 @@ interface Timeline {
   step(direction: 1 | -1): void;
   zoom(factor: number): void;
   setAxis(): void;
+  openCode(): void;
 }
 
 /** Returns the event index of the selected node's next or previous visible turn. */
@@ -74,6 +75,7 @@ export function keysOf(timeline: Timeline): (event: KeyboardEvent) => void {
     " ": () => cluster.toggle(cluster.player.mode === "story" ? "story" : "run"),
     ".": () => cluster.stepTurn(1),
     ",": () => cluster.stepTurn(-1),
+    f: () => timeline.openCode(),
     m: () => go(otherEnd(timeline)),
     "+": () => timeline.zoom(1.5),
     "=": () => timeline.zoom(1.5),
@@ -90,17 +92,17 @@ export function keysOf(timeline: Timeline): (event: KeyboardEvent) => void {
   };
   return (event) => {
     if (event.ctrlKey || event.metaKey || event.altKey || find<HTMLDialogElement>("help").open) return;
-    if (event.key === "Escape" && isTyping(event)) {
+    const target = event.target as Element;
+    if (event.key === "Escape" && (isTyping(event) || target.id === "source")) {
       // On Escape, the browser would clear the search field without an `input` event, so the filter would silently stay on.
       event.preventDefault();
       find("frame").focus();
     }
-    const target = event.target as Element;
-    const isSlider = target.matches("[type=range]");
+    const usesArrows = target.matches("[type=range], #source");
     // Don't treat Space as a shortcut here, because it activates the focused control.
     if (event.key === " " && target.matches("button, summary, [type=checkbox]")) return;
     const action = actions[event.key];
-    if (action === undefined || isTyping(event) || (isSlider && /^(Arrow|Home|End)/.test(event.key))) return;
+    if (action === undefined || isTyping(event) || (usesArrows && /^(Arrow|Home|End)/.test(event.key))) return;
     event.preventDefault();
     action();
   };

@@ -11,6 +11,7 @@ import type { Action } from "../../cluster-view/page/menu";
 import type { Target } from "../../cluster-view/sprite";
 import { openingOf } from "../steps";
 import { serverTable } from "./server-table";
+import { CodeView } from "./code-view";
 import { Detail } from "./detail";
 import { keysOf } from "./keys";
 import { nearest } from "./nearest";
@@ -33,7 +34,7 @@ async function read(): Promise<Run> {
 const FOLLOW_MS = 200;
 const DARK_SCHEME = matchMedia("(prefers-color-scheme: dark)");
 
-type Panel = "story" | "detail" | "servers";
+type Panel = "story" | "detail" | "servers" | "code";
 
 class Timeline {
   readonly view: View;
@@ -44,6 +45,7 @@ class Timeline {
   private readonly painter: Painter;
   private readonly overview: Overview;
   private readonly detail: Detail;
+  private readonly code: CodeView | undefined;
   private readonly story: MarkList;
   private readonly heads: LaneHeads;
   private panel: Panel = "story";
@@ -57,6 +59,7 @@ class Timeline {
     this.overview = new Overview(run, this.view, find<HTMLCanvasElement>("overview"), (part) => this.goTo(part));
     this.heads = new LaneHeads(run, this.view, (node) => this.toggleLane(node));
     this.detail = new Detail(run, find("detail"));
+    this.code = run.listings && new CodeView(run.listings);
     this.story = new MarkList(run, find("story"), (mark) => this.goToMark(mark));
     this.cluster = new ClusterView(find("cluster"), run.film, {
       onMove: (place) => this.followSoon(place),
@@ -122,7 +125,7 @@ class Timeline {
   /** Selects a clicked event. Inside the playground, it also tells the editor which line printed or threw in that turn. */
   private click(choice: Choice): void {
     this.choose(choice);
-    this.open("detail");
+    if (this.panel !== "code" || choice.message !== undefined) this.open("detail");
     const { run } = this;
     const { first, last } = run.turns[run.turnOf[choice.place]];
     let source = run.sourceAt(choice.place);
@@ -135,6 +138,7 @@ class Timeline {
     if (this.cluster.player.mode === "paused") find("said").textContent = this.detail.spoken(choice.place);
     if (this.panel === "story") this.story.show(run.events[choice.place].n, mark);
     else if (this.panel === "detail") this.detail.show(choice);
+    else if (this.panel === "code") this.code?.show(choice.place, this.detail.heading(choice.place));
     else find("servers").replaceChildren(serverTable(run, run.history.at(run.film.turnEnd(choice.place))));
   }
 
@@ -146,6 +150,14 @@ class Timeline {
       find(id).hidden = id !== panel;
     }
     this.tell();
+  }
+
+  /** Opens the code with the keyboard's focus in it, at event number `n` or else at the selected event. */
+  openCode(n?: number): void {
+    if (this.code === undefined) return;
+    if (n !== undefined) this.choose({ place: this.run.placeOf(n) }, "centre");
+    this.open("code");
+    find("source").focus();
   }
 
   /** The mark whose caption the cluster view shows, or else the mark at the selected event. */
@@ -238,6 +250,8 @@ class Timeline {
     for (const tab of find("tabs").children) {
       tab.addEventListener("click", () => this.open(tab.getAttribute("aria-controls") as Panel));
     }
+    const site = this.run.listings?.site;
+    if (site !== undefined) find("site").addEventListener("click", () => this.openCode(site.n));
     find("ask").addEventListener("click", () => find<HTMLDialogElement>("help").showModal());
     find("all").addEventListener("click", () => this.setFilter({ hidden: new Set() }));
   }

@@ -4,7 +4,6 @@ import { methodName, nameOf, type NodeId, type TraceEvent } from "../../../engin
 import { EventDescriber } from "../../../engine/trace/event-describer";
 import { stallsIn } from "../../../engine/trace/stalls";
 import { spansOf, type Span } from "../../../engine/trace/turns";
-import type { ListedLine } from "../../branches/ran-line";
 import type { Message } from "../../cluster-view/messages";
 import { Film } from "../../cluster-view/film";
 import type { StatesOverTime } from "../../cluster-view/states";
@@ -73,9 +72,8 @@ export class Run {
     return this.data.sources?.[this.events[place].n];
   }
 
-  linesAt(place: number): ListedLine[] {
-    const { listings } = this.data;
-    return listings?.lists[listings.ofEvents[place]].map((position) => listings.lines[position]) ?? [];
+  get listings(): TimelineData["listings"] {
+    return this.data.listings;
   }
 
   /** Returns the index of event number `n`, or the nearest index if that event was omitted. */
