@@ -13,12 +13,13 @@ afterAll(() => rmSync(folder, { recursive: true }));
 const MEMBERS = FORGETFUL.replaceAll("this.term", "this.currentTerm");
 
 test("a hint lists the changes that ran before the mistake, and doesn't name a field that the report shows", async () => {
-  const result = await inspected(MEMBERS.replace("< 0) return", "< 0) this.currentTerm = 7"));
+  const members = MEMBERS.replace("< 0) return", "< 0) this.currentTerm = 7").replace("currentTerm = 1", "raise()");
+  const result = await inspected(`${members}\nraise() {\n  this.currentTerm = 1;\n}`);
   const { rule, hints } = hintsFor(result)!;
   expect(rule).toBe("terms-only-grow");
   expect(hints).toHaveLength(1);
   expect(hints[0].slice(1)).toEqual([
-    expect.stringMatching(/^ {2}0\.2\d+ s, event \d+: raft.ts:25, in tick$/),
+    expect.stringMatching(/^ {2}0\.2\d+ s, event \d+: raft.ts:32, in raise$/),
     "      this.currentTerm = 1;",
     expect.stringMatching(/^ {2}0\.3\d+ s, event \d+: raft.ts:22, in tick$/),
     "      this.currentTerm = 0;",
@@ -27,9 +28,8 @@ test("a hint lists the changes that ran before the mistake, and doesn't name a f
   expect(hintsFor(lent)!.hints.join()).not.toContain("raft.ts");
 });
 
-test("there is no hint if the only change is the line that the report marks", async () => {
-  const members = MEMBERS.replace(/if \(this.ticks === 3[^]*= 1;\s*}/, "this.currentTerm = this.ticks % 3;");
-  expect(hintsFor(await inspected(members))!.hints).toEqual([]);
+test("there is no hint if the report's frame already shows every change", async () => {
+  expect(hintsFor(await inspected(MEMBERS))!.hints).toEqual([]);
 });
 
 test("there is no hint if the diagnosis is uncertain", () => {

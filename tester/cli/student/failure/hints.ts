@@ -41,7 +41,8 @@ export function hintsFor(result: Inspection): Hints | undefined {
   if (!fields.some((field) => new RegExp(`\\b${field}\\b`).test(report)))
     hints.push([line`Find every place in your code that reads or changes ${names}.`]);
   const changes = lastChanges(result, broken);
-  if (changes.some((each) => each.file !== clues.site?.file || each.line !== clues.site.line)) {
+  const isFramed = (each: Change): boolean => each.file === clues.site?.file && report.includes(` ${each.line} | `);
+  if (!changes.every(isFramed)) {
     const server = shownLine(nameOf(servers[0], account.run.stats.servers));
     const heading = line`These lines change ${names}. The mistake shows at event ${event}. Until then, ${server} last ran them at these times:`;
     hints.push([heading, ...changes.flatMap(changeLines)]);
