@@ -18,6 +18,8 @@ const overtaken = goal("a held snapshot reaches a server that has installed anot
 export default scenario(
   "a stale snapshot arrives late, several times",
   {
+    summary:
+      "The test set out to hold a snapshot on its way to a lagging server, and deliver it after that server had moved on.",
     points: 5,
     goals: ["compaction", overtaken],
     servers: 3,

@@ -18,8 +18,8 @@ export interface ScenarioData extends ClusterSetting {
   /** The points that the test is worth. The tests of a built-in lab part add up to 100. */
   points: number;
   /**
-   * One sentence in the past tense that says what the test does: `The tester cut off the leader, and reconnected it after a new
-   * election.` A failure report starts with it. Without it, the report shows only the title.
+   * One sentence that says what the test does: `The test set out to cut off the leader and bring it back.` A failure report starts
+   * with it, so it should be true even if the run ends early. Without it, the report shows only the title and the file.
    */
   summary?: string;
   /**

@@ -10,6 +10,12 @@ test("every public test has a file, and a reused test has its original's", () =>
   expect(fileOfTest(findScenario("px-1", "re-election")!)).toBe("labs/2a/scenarios/re-election.ts");
 });
 
+test("every built-in test has a summary of one short sentence", () => {
+  const tests = labNames().flatMap(everyTestOf);
+  const lacking = tests.filter(({ summary = "", isAdded }) => !isAdded && !/^(?!.*\. )[A-Z].{20,128}\.$/.test(summary));
+  expect(lacking.map(({ lab, name }) => `${lab}/${name}`)).toEqual([]);
+});
+
 test("a hidden test has no file, and a student's test has its own", () => {
   const story = findScenario("2a", "re-election")!;
   expect(fileOfTest({ ...story, isHidden: true })).toBeUndefined();

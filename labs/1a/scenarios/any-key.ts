@@ -4,7 +4,13 @@ import { ODD_TEXTS, readBack, writeOddTexts } from "../../shared/versioned/traff
 /** One clerk writes unusual strings as keys and values, and a second clerk reads them back. */
 export default scenario(
   "arbitrary keys and values",
-  { points: 8, goals: ["service"], servers: 1, network: reliable },
+  {
+    summary: "The test set out to write unusual strings as keys and values, and read them back with a second clerk.",
+    points: 8,
+    goals: ["service"],
+    servers: 1,
+    network: reliable,
+  },
   async (stage) => {
     const { clients } = stage;
     const [writer, reader] = await clients.several(2);

@@ -4,7 +4,14 @@ import { put, read, readBack, write } from "../../shared/versioned/traffic";
 /** One clerk tries every case of get and put, on two keys. Corresponds to MIT's TestReliablePut. */
 export default scenario(
   "one clerk tries every case of get and put",
-  { points: 10, goals: ["service"], servers: 1, network: reliable, classic: true },
+  {
+    summary: "The test set out to get and put missing and existing keys, with right and wrong versions.",
+    points: 10,
+    goals: ["service"],
+    servers: 1,
+    network: reliable,
+    classic: true,
+  },
   async (stage) => {
     const { clients } = stage;
     const clerk = await clients.clerk();

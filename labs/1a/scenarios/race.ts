@@ -5,7 +5,14 @@ import { readBack, withTraffic } from "../../shared/versioned/traffic";
 /** When several puts specify the same version, exactly one succeeds. Corresponds to MIT's TestPutConcurrentReliable. */
 export default scenario(
   "ten clerks race for one key",
-  { points: 12, goals: ["service", putsRace], servers: 1, network: reliable, classic: true },
+  {
+    summary: "The test set out to let ten clerks read and write one key at the same time.",
+    points: 12,
+    goals: ["service", putsRace],
+    servers: 1,
+    network: reliable,
+    classic: true,
+  },
   async (stage) => {
     const [clerk, keys] = await withTraffic(stage, { clerks: 10, rounds: 8, keys: 1, thinkMs: 5 });
     await readBack(stage, clerk, keys);

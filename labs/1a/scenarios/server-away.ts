@@ -5,7 +5,14 @@ import { beginPut, put, read, readBack } from "../../shared/versioned/traffic";
 /** A get and a put can't reach the server for 30 seconds. A clerk must never give up. */
 export default scenario(
   "the server is unreachable",
-  { points: 8, goals: ["service", clerksWait(29_000)], servers: 1, network: reliable, promises: ["disconnect"] },
+  {
+    summary: "The test set out to keep a get and a put from reaching the server for 30 s, and then heal the network.",
+    points: 8,
+    goals: ["service", clerksWait(29_000)],
+    servers: 1,
+    network: reliable,
+    promises: ["disconnect"],
+  },
   async (stage) => {
     const { cluster, clients } = stage;
     const [reader, writer] = await clients.several(2);

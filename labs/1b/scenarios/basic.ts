@@ -4,7 +4,14 @@ import { keepsOthersOut, lockUsers } from "../../shared/lock/stories";
 /** Two clients acquire the lock, and each must wait for the other once. Corresponds to MIT's TestReliableBasic. */
 export default scenario(
   "a second client waits",
-  { points: 8, goals: ["service"], servers: 1, network: reliable, classic: true },
+  {
+    summary: "The test set out to let each of two clients ask for the lock while the other held it.",
+    points: 8,
+    goals: ["service"],
+    servers: 1,
+    network: reliable,
+    classic: true,
+  },
   async (stage) => {
     const [first, second] = await lockUsers(stage, 2);
     await keepsOthersOut(stage, [first, second]);

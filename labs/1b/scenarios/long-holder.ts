@@ -4,7 +4,13 @@ import { keepsOthersOut, lockUsers } from "../../shared/lock/stories";
 /** Locks don't expire. A client that waits for 15 seconds must neither give up nor steal the lock. */
 export default scenario(
   "a client holds the lock for a long time",
-  { points: 8, goals: ["service"], servers: 1, network: reliable },
+  {
+    summary: "The test set out to let one client hold the lock for 15 s while another waited for it.",
+    points: 8,
+    goals: ["service"],
+    servers: 1,
+    network: reliable,
+  },
   async (stage) => {
     await keepsOthersOut(stage, await lockUsers(stage, 2), 15_000);
   },

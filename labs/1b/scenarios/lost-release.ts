@@ -10,6 +10,8 @@ import { holdReply, holdRequest, untilIdle } from "../../shared/versioned/held-p
 export default scenario(
   "a release is retried after another client has the lock",
   {
+    summary:
+      "The test set out to lose a reply during one client's release and a request during the next, while others wanted the lock.",
     points: 14,
     goals: ["service", rivalWritesFirst("release", "reply"), requestIsLost("release")],
     servers: 1,

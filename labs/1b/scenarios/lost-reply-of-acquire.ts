@@ -9,7 +9,15 @@ import { holdReply } from "../../shared/versioned/held-put";
  */
 export default scenario(
   "a client has the lock and doesn't know it",
-  { points: 12, goals: ["service", replyIsLost("acquire")], servers: 1, network: reliable, promises: ["hold", "lose"] },
+  {
+    summary:
+      "The test set out to lose the reply to a client's first put in acquire, while a second client wanted the lock.",
+    points: 12,
+    goals: ["service", replyIsLost("acquire")],
+    servers: 1,
+    network: reliable,
+    promises: ["hold", "lose"],
+  },
   async (stage) => {
     const { cluster } = stage;
     const [winner, other] = await lockUsers(stage, 2);

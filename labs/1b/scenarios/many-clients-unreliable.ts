@@ -6,6 +6,7 @@ import { takeTurns } from "../../shared/lock/stories";
 export default scenario(
   "ten clients on an unreliable network",
   {
+    summary: "The test set out to let ten clients take the lock twice each while the network lost messages.",
     points: 12,
     goals: ["service", rivalWritesFirst("acquire", "request")],
     servers: 1,

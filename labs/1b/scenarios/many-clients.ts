@@ -4,7 +4,14 @@ import { takeTurns } from "../../shared/lock/stories";
 /** Each of ten clients must get the lock twice. Corresponds to MIT's TestManyClientsReliable. */
 export default scenario(
   "ten clients take turns",
-  { points: 10, goals: ["service"], servers: 1, network: reliable, classic: true },
+  {
+    summary: "The test set out to let ten clients compete for the lock until each had held it twice.",
+    points: 10,
+    goals: ["service"],
+    servers: 1,
+    network: reliable,
+    classic: true,
+  },
   async (stage) => {
     await takeTurns(stage, 10, 2);
   },

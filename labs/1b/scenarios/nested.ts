@@ -8,7 +8,15 @@ import { ODD_TEXTS } from "../../shared/versioned/traffic";
  */
 export default scenario(
   "locks with different names",
-  { points: 10, goals: ["service"], servers: 1, network: reliable, classic: true },
+  {
+    summary:
+      "The test set out to let two clients hold many locks with unusual names at once, release them, and swap them.",
+    points: 10,
+    goals: ["service"],
+    servers: 1,
+    network: reliable,
+    classic: true,
+  },
   async (stage) => {
     const { cluster, clients } = stage;
     const users = await lockUsers(stage, 2);

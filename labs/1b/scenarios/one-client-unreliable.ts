@@ -6,6 +6,8 @@ import { takeTurns } from "../../shared/lock/stories";
 export default scenario(
   "one client on an unreliable network",
   {
+    summary:
+      "The test set out to let one client acquire and release the lock 40 times while the network lost messages.",
     points: 8,
     goals: ["service", replyIsLost("acquire"), replyIsLost("release")],
     servers: 1,

@@ -4,7 +4,14 @@ import { takeTurns } from "../../shared/lock/stories";
 /** One client acquires and releases the lock many times. Corresponds to MIT's TestOneClientReliable. */
 export default scenario(
   "one client acquires the lock repeatedly",
-  { points: 6, goals: ["service"], servers: 1, network: reliable, classic: true },
+  {
+    summary: "The test set out to let one client acquire and release the lock ten times.",
+    points: 6,
+    goals: ["service"],
+    servers: 1,
+    network: reliable,
+    classic: true,
+  },
   async (stage) => {
     await takeTurns(stage, 1, 10);
   },

@@ -10,7 +10,14 @@ const AWAY_MS = 7_500;
  */
 export default scenario(
   "a healthy majority keeps its leader",
-  { points: 4, goals: ["re-election"], servers: 5, network: reliable, promises: ["disconnect", "pause"] },
+  {
+    summary: "The test set out to take a minority of the servers away, and check that the rest kept their leader.",
+    points: 4,
+    goals: ["re-election"],
+    servers: 5,
+    network: reliable,
+    promises: ["disconnect", "pause"],
+  },
   async ({ cluster, demands }) => {
     const leader = await demands.calm(0);
     const [paused, ...others] = cluster.dice.sample(cluster.except(leader), cluster.size - cluster.majority);

@@ -9,6 +9,7 @@ import { askedByTwo } from "../../shared/goals/elections";
 export default scenario(
   "dueling candidates",
   {
+    summary: "The test set out to hold the requests of several candidates, and then deliver them all at once.",
     points: 5,
     goals: ["re-election", askedByTwo],
     servers: 5,

@@ -7,7 +7,14 @@ import { quietSeconds } from "../../shared/message-rates";
  */
 export default scenario(
   "heartbeats at a reasonable rate",
-  { points: 4, goals: ["re-election"], servers: 3, network: reliable, promises: ["disconnect"] },
+  {
+    summary: "The test set out to count an idle leader's messages for 3 s, and then make another server take over.",
+    points: 4,
+    goals: ["re-election"],
+    servers: 3,
+    network: reliable,
+    promises: ["disconnect"],
+  },
   async (stage) => {
     const { cluster, demands } = stage;
     const leader = await demands.calm(SETTLE_MS);

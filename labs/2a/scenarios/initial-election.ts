@@ -3,7 +3,14 @@ import { ELECTION_GRACE_MS, reliable, scenario } from "raftlab/kit";
 /** A cluster elects a leader, and keeps it as long as nothing fails (Raft §5.2). */
 export default scenario(
   "initial election",
-  { points: 2, goals: ["election"], servers: 3, network: reliable, classic: true },
+  {
+    summary: "The test set out to wait for a leader, and check that it stayed leader.",
+    points: 2,
+    goals: ["election"],
+    servers: 3,
+    network: reliable,
+    classic: true,
+  },
   async ({ demands }) => {
     await demands.calm(ELECTION_GRACE_MS);
   },

@@ -4,6 +4,7 @@ import { reliable, scenario, SETTLE_MS, unreliable } from "raftlab/kit";
 export default scenario(
   "elections with lost messages",
   {
+    summary: "The test set out to cut off and reconnect three leaders in turn while the network lost messages.",
     points: 6,
     goals: ["re-election"],
     servers: 5,

@@ -5,6 +5,8 @@ import { anotherLeads } from "../../shared/change-of-leader";
 export default scenario(
   "multiple elections",
   {
+    summary:
+      "The test set out to cut off three random servers out of seven, nine times, and wait for a leader each time.",
     points: 4,
     goals: ["re-election"],
     servers: 7,

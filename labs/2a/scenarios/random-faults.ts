@@ -4,7 +4,14 @@ import { anotherLeads } from "../../shared/change-of-leader";
 /** Injects random faults. Each run picks the fault types and their rates. Then a majority is healed, and must elect a leader. */
 export default scenario(
   "random faults, then a leader",
-  { points: 6, goals: ["re-election"], servers: 5, network: reliable, promises: [...SWARM_FAULTS] },
+  {
+    summary: "The test set out to inject random faults, and then heal the network and wait for a leader.",
+    points: 6,
+    goals: ["re-election"],
+    servers: 5,
+    network: reliable,
+    promises: [...SWARM_FAULTS],
+  },
   async (stage) => {
     const { cluster, demands } = stage;
     await swarm(cluster, { steps: 20, commands: false });

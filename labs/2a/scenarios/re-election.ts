@@ -7,6 +7,8 @@ import { ELECTION_GRACE_MS, reliable, scenario } from "raftlab/kit";
 export default scenario(
   "election after network failure",
   {
+    summary:
+      "The test set out to cut off the leader and bring it back, and then do the same with two of the three servers.",
     points: 5,
     goals: ["re-election"],
     servers: 3,

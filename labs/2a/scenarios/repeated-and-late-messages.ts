@@ -4,6 +4,8 @@ import { duplicating, reliable, reordering, scenario, SETTLE_MS } from "raftlab/
 export default scenario(
   "elections with duplicated and reordered messages",
   {
+    summary:
+      "The test set out to cut off and reconnect four leaders in turn while messages arrived twice and out of order.",
     points: 5,
     goals: ["re-election"],
     servers: 5,

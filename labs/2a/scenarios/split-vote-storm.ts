@@ -13,6 +13,8 @@ const APART_MS = [700, 1_500] as const;
 export default scenario(
   "split votes",
   {
+    summary:
+      "The test set out to isolate all servers and reconnect them at once, split a vote, and bring back a long-absent voter.",
     points: 5,
     goals: ["re-election", askedByTwo, termsApart],
     servers: 5,

@@ -15,6 +15,8 @@ const APART_MS = 5;
 export default scenario(
   "messages from former leaders",
   {
+    summary:
+      "The test set out to pause the leader, and keep redelivering former leaders' messages while the rest needed a new one.",
     points: 6,
     goals: ["re-election", formerLeaderRepeats],
     servers: 5,

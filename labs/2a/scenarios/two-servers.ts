@@ -17,7 +17,14 @@ const APART_MS = 60_000;
 /** A cluster of two needs both servers. Neither may become leader alone, and together they must elect a leader. */
 export default scenario(
   "a cluster of two",
-  { points: 3, goals: ["election"], servers: 2, network: reliable, promises: ["disconnect"] },
+  {
+    summary: "The test set out to keep two servers apart and then connect them, twice.",
+    points: 3,
+    goals: ["election"],
+    servers: 2,
+    network: reliable,
+    promises: ["disconnect"],
+  },
   async (stage) => {
     const { cluster, demands } = stage;
     cluster.disconnect(0);

@@ -20,6 +20,8 @@ const EXCHANGE_MS = 6;
 export default scenario(
   "an isolated server remembers its vote",
   {
+    summary:
+      "The test set out to hold a candidate's requests until a rival had won and the other servers had been isolated for a while.",
     points: 4,
     goals: ["re-election", askedLongAfter],
     servers: 3,

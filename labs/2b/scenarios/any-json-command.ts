@@ -4,7 +4,14 @@ import { anotherLeaderCommits } from "../../shared/change-of-leader";
 /** A command can be any JSON value, including null, false, 0 and the empty string (docs/students/interface.md#data). */
 export default scenario(
   "commands of every JSON type",
-  { points: 2, goals: ["succession"], servers: 3, network: reliable, promises: ["disconnect"] },
+  {
+    summary: "The test set out to commit commands of every JSON type, including null, false, 0 and the empty string.",
+    points: 2,
+    goals: ["succession"],
+    servers: 3,
+    network: reliable,
+    promises: ["disconnect"],
+  },
   async (stage) => {
     const { demands } = stage;
     const commands = [

@@ -7,6 +7,8 @@ import { reliable, scenario } from "raftlab/kit";
 export default scenario(
   "leader backs up over incorrect follower logs",
   {
+    summary:
+      "The test set out to give 50 commands each to leaders with and without a majority, and then bring all servers together.",
     points: 4,
     goals: ["succession"],
     servers: 5,

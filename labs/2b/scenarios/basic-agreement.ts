@@ -7,6 +7,7 @@ import { anotherLeaderCommits } from "../../shared/change-of-leader";
 export default scenario(
   "basic agreement",
   {
+    summary: "The test set out to commit three commands one by one, and then another under a new leader.",
     points: 2,
     goals: ["succession"],
     servers: 3,

@@ -5,7 +5,15 @@ import { reversedBurst } from "../../shared/goals/replication";
 /** All messages between two servers pile up for a while, and then arrive at once, oldest first or newest first. */
 export default scenario(
   "delayed messages arrive in a burst",
-  { points: 3, goals: ["succession", reversedBurst], servers: 3, network: reliable, promises: ["disconnect", "hold"] },
+  {
+    summary:
+      "The test set out to hold the messages between the leader and one server, and deliver them at once, in order or reversed.",
+    points: 3,
+    goals: ["succession", reversedBurst],
+    servers: 3,
+    network: reliable,
+    promises: ["disconnect", "hold"],
+  },
   async (stage) => {
     const { cluster, demands } = stage;
     await demands.agree("set a");

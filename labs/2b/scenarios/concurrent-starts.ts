@@ -5,6 +5,7 @@ import { anotherLeaderCommits } from "../../shared/change-of-leader";
 export default scenario(
   "concurrent start()s",
   {
+    summary: "The test set out to give the leader six commands at once, and then commit another under a new leader.",
     points: 3,
     goals: ["succession"],
     servers: 3,

@@ -9,6 +9,8 @@ import { formerLeaderAsks } from "../../shared/goals/replication";
 export default scenario(
   "a server with a truncated log asks for votes",
   {
+    summary:
+      "The test set out to have a former leader's entries replaced by fewer, leave it behind again, and let it run for leader.",
     points: 2,
     goals: ["succession", formerLeaderAsks],
     servers: 3,

@@ -8,6 +8,7 @@ import { anotherLeaderCommits } from "../../shared/change-of-leader";
 export default scenario(
   "agreement despite a disconnected follower",
   {
+    summary: "The test set out to commit commands while one server was cut off, and more after it returned.",
     points: 3,
     goals: ["succession"],
     servers: 3,

@@ -5,7 +5,15 @@ import { ELECTION_GRACE_MS, reliable, scenario } from "raftlab/kit";
  */
 export default scenario(
   "an even-sized cluster split in half",
-  { points: 3, goals: ["succession"], servers: 4, network: reliable, promises: ["disconnect", "partition"] },
+  {
+    summary:
+      "The test set out to split four servers into two pairs, give the leader a command, and commit more after healing.",
+    points: 3,
+    goals: ["succession"],
+    servers: 4,
+    network: reliable,
+    promises: ["disconnect", "partition"],
+  },
   async ({ cluster, demands }) => {
     await demands.agree("set a");
     const leader = await demands.leader();

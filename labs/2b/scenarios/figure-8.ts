@@ -7,7 +7,15 @@ import { figure8 } from "../../shared/goals/replication";
  */
 export default scenario(
   "figure 8: an older term's entry",
-  { points: 4, goals: ["succession", figure8], servers: 5, network: reliable, promises: ["disconnect", "partition"] },
+  {
+    summary:
+      "The test set out to give two leaders different commands for one index, and then let each side lead again, as in Figure 8.",
+    points: 4,
+    goals: ["succession", figure8],
+    servers: 5,
+    network: reliable,
+    promises: ["disconnect", "partition"],
+  },
   async ({ cluster, demands }) => {
     // With several committed entries, a leader that lacks them can't reach a free index by chance.
     for (let i = 0; i < 3; i++) await demands.agree("set a");

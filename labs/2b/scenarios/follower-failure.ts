@@ -7,6 +7,8 @@ import { anotherLeaderCommits } from "../../shared/change-of-leader";
 export default scenario(
   "progressive failure of followers",
   {
+    summary:
+      "The test set out to cut off the leader's two peers one after the other, and submit commands at each step.",
     points: 3,
     goals: ["succession"],
     servers: 3,

@@ -8,6 +8,7 @@ import { anotherLeaderCommits } from "../../shared/change-of-leader";
 export default scenario(
   "killed servers are silent",
   {
+    summary: "The test set out to commit commands, call kill() on every server, and watch for any further activity.",
     points: 2,
     goals: ["succession"],
     servers: 3,

@@ -50,6 +50,8 @@ const ROUNDS: readonly Round[] = [
 export default scenario(
   "the last replies are lost",
   {
+    summary:
+      "The test set out to lose the latest entries or their replies, and then heal the network without submitting another command.",
     points: 2,
     goals: ["succession", lastRepliesLost, lastEntryLost],
     servers: 3,

@@ -7,6 +7,7 @@ import { ELECTION_GRACE_MS, reliable, scenario, SETTLE_MS } from "raftlab/kit";
 export default scenario(
   "failure of leaders",
   {
+    summary: "The test set out to cut off two leaders in a row, and submit commands at each step.",
     points: 2,
     goals: ["succession"],
     servers: 3,

@@ -5,6 +5,7 @@ import { anotherLeaderCommits } from "../../shared/change-of-leader";
 export default scenario(
   "agreement with lost messages",
   {
+    summary: "The test set out to commit commands and cut off four leaders in turn while the network lost messages.",
     points: 3,
     goals: ["succession"],
     servers: 5,

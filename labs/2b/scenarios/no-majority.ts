@@ -8,6 +8,8 @@ import { anotherLeaderCommits } from "../../shared/change-of-leader";
 export default scenario(
   "no agreement without a majority",
   {
+    summary:
+      "The test set out to give the leader a command while three of five servers were cut off, and then bring them back.",
     points: 2,
     goals: ["succession"],
     servers: 5,

@@ -8,6 +8,8 @@ import { anotherLeaderCommits } from "../../shared/change-of-leader";
 export default scenario(
   "one-way link failures",
   {
+    summary:
+      "The test set out to submit commands while random links worked in only one direction, and commit more after healing.",
     points: 3,
     goals: ["succession"],
     servers: 5,

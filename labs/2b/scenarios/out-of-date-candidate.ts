@@ -32,6 +32,8 @@ import { ANNOUNCED_WITHIN_MS } from "../../shared/messages";
 export default scenario(
   "a candidate with an older log",
   {
+    summary:
+      "The test set out to hold elections between servers whose logs differed, with the lagging one asking again and again.",
     points: 3,
     goals: ["succession", outdatedAsks, followerIsAsked],
     servers: 3,

@@ -7,6 +7,14 @@ import { swarmThenAgreement } from "../../shared/swarm-then-agreement";
  */
 export default scenario(
   "random faults, then agreement",
-  { points: 5, goals: ["succession"], servers: 5, network: reliable, promises: [...SWARM_FAULTS] },
+  {
+    summary:
+      "The test set out to submit commands during random faults, and then commit more with a majority and with all servers.",
+    points: 5,
+    goals: ["succession"],
+    servers: 5,
+    network: reliable,
+    promises: [...SWARM_FAULTS],
+  },
   (stage) => swarmThenAgreement(stage, { crashes: false }),
 );

@@ -7,6 +7,8 @@ import { reliable, scenario } from "raftlab/kit";
 export default scenario(
   "a partitioned leader rejoins",
   {
+    summary:
+      "The test set out to give commands to a cut-off leader, commit without it, and bring it back in place of its successor.",
     points: 3,
     goals: ["succession"],
     servers: 3,

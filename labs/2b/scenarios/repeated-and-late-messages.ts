@@ -6,6 +6,7 @@ import { storm } from "../../shared/changing-leaders";
 export default scenario(
   "agreement with duplicated and reordered messages",
   {
+    summary: "The test set out to submit commands and change leaders while messages arrived twice and out of order.",
     points: 4,
     goals: ["succession"],
     servers: 5,

@@ -5,6 +5,8 @@ import { anotherLeaderCommits } from "../../shared/change-of-leader";
 export default scenario(
   "seven servers, three disconnected",
   {
+    summary:
+      "The test set out to cut off three random servers out of seven with a command in flight, and commit with and without them.",
     points: 3,
     goals: ["succession"],
     servers: 7,

@@ -18,6 +18,8 @@ const COUNTED_MS = 60;
 export default scenario(
   "replies from a leader's earlier term",
   {
+    summary:
+      "The test set out to hold a reply to a leader until that server had been replaced and had become leader again.",
     points: 4,
     goals: ["succession", oldReplyToNewLeader],
     servers: 5,

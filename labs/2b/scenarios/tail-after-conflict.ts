@@ -12,6 +12,8 @@ const MANY = 70;
 export default scenario(
   "entries after a conflicting entry are removed too",
   {
+    summary:
+      "The test set out to leave uncommitted entries on some servers, commit others at those indices, and then regroup the servers.",
     points: 4,
     goals: ["succession", tailReplacedByOne],
     servers: 5,

@@ -3,7 +3,14 @@ import { reliable, scenario } from "raftlab/kit";
 /** All servers repeatedly crash at once, with commands in flight. Committed entries must stay committed (Raft §5.4.3). */
 export default scenario(
   "all servers crash at once, repeatedly",
-  { points: 5, goals: ["recovery"], servers: 3, network: reliable, promises: ["crash", "restart"] },
+  {
+    summary: "The test set out to crash and restart the servers in six rounds, with commands in flight.",
+    points: 5,
+    goals: ["recovery"],
+    servers: 3,
+    network: reliable,
+    promises: ["crash", "restart"],
+  },
   async ({ cluster, demands }) => {
     for (let round = 0; round < 6; round++) {
       const command = cluster.command("set a");

@@ -16,6 +16,8 @@ const longReordering: NetworkProfile = {
 export default scenario(
   "figure 8, on an unreliable network",
   {
+    summary:
+      "The test set out to keep cutting off leaders soon after they took a command, while messages were lost or seconds late.",
     points: 2,
     goals: ["succession"],
     servers: 5,

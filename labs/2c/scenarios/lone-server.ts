@@ -3,7 +3,14 @@ import { reliable, scenario } from "raftlab/kit";
 /** A single server can't recover its log from a peer, so it must have saved everything that it committed (Raft §5, Figure 2). */
 export default scenario(
   "a cluster of one restarts",
-  { points: 4, goals: ["recovery"], servers: 1, network: reliable, promises: ["crash", "restart"] },
+  {
+    summary: "The test set out to crash and restart a single server five times, and commit commands in between.",
+    points: 4,
+    goals: ["recovery"],
+    servers: 1,
+    network: reliable,
+    promises: ["crash", "restart"],
+  },
   async ({ cluster, demands }) => {
     const committed = new Map<number, string>();
     for (let round = 0; round < 5; round++) {

@@ -7,6 +7,7 @@ import { reliable, scenario } from "raftlab/kit";
 export default scenario(
   "the majority keeps changing",
   {
+    summary: "The test set out to crash and restart servers so that changing majorities had to commit the commands.",
     points: 3,
     goals: ["recovery"],
     servers: 5,

@@ -12,6 +12,8 @@ const LOST_MS = 3;
 export default scenario(
   "a candidate's own vote survives its crash",
   {
+    summary:
+      "The test set out to restart the winner of an election at once, and let its rival from that term ask for its vote.",
     points: 7,
     goals: ["recovery", winnerIsAsked],
     servers: 3,

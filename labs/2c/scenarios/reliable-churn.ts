@@ -8,6 +8,8 @@ import { churn } from "../../shared/churn";
 export default scenario(
   "churn",
   {
+    summary:
+      "The test set out to submit commands while servers crashed, restarted, lost their connections and came back.",
     points: 3,
     goals: ["recovery"],
     servers: 5,

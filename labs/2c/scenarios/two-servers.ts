@@ -6,6 +6,7 @@ import { ELECTION_GRACE_MS, reliable, scenario, SETTLE_MS, type ScenarioContext 
 export default scenario(
   "two servers crash in turn",
   {
+    summary: "The test set out to crash and restart two servers, in turn and together, and submit commands in between.",
     points: 3,
     goals: ["recovery"],
     servers: 2,

@@ -21,6 +21,8 @@ const SAVED_WITHIN_MS = 700;
 export default scenario(
   "a leader restarts with an uncommitted tail",
   {
+    summary:
+      "The test set out to restart servers that held uncommitted entries, while a new leader took other commands.",
     points: 3,
     goals: ["recovery", restartsWithOldTail, followerCrashesWhileSaving],
     servers: 5,

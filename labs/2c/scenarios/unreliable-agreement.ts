@@ -5,6 +5,7 @@ import { anotherLeaderCommits } from "../../shared/change-of-leader";
 export default scenario(
   "agreement on an unreliable network",
   {
+    summary: "The test set out to submit ten batches of commands while the network lost messages.",
     points: 2,
     goals: ["succession"],
     servers: 5,

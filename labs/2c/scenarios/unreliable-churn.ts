@@ -5,6 +5,8 @@ import { churn } from "../../shared/churn";
 export default scenario(
   "churn on an unreliable network",
   {
+    summary:
+      "The test set out to submit commands while servers crashed, restarted and were cut off, and the network lost messages.",
     points: 3,
     goals: ["recovery"],
     servers: 5,

@@ -11,6 +11,8 @@ import { afterItsReply } from "../../shared/saved-by-two";
 export default scenario(
   "one vote per term, even after a crash",
   {
+    summary:
+      "The test set out to restart a server right after its vote, and let a second candidate from the same term ask it.",
     points: 8,
     goals: ["recovery", voteInNewTerm, voteInKnownTerm],
     servers: 3,

@@ -10,6 +10,8 @@ import { snapshotIsPassedOn, snapshotEndsInOldTail } from "../../shared/goals/co
 export default scenario(
   "a snapshot replaces conflicting entries",
   {
+    summary:
+      "The test set out to bring back servers with uncommitted entries at indices that the others' snapshots covered.",
     points: 5,
     goals: ["compaction", snapshotIsPassedOn, snapshotEndsInOldTail],
     servers: 5,

@@ -10,6 +10,7 @@ import { snapshotOfStoredEntries } from "../../shared/goals/snapshots-in-flight"
 export default scenario(
   "entries after a late snapshot are kept",
   {
+    summary: "The test set out to deliver a snapshot after its receiver had acknowledged later entries.",
     points: 5,
     goals: ["compaction", snapshotOfStoredEntries],
     servers: 3,

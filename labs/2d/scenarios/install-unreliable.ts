@@ -6,6 +6,8 @@ import { SNAPSHOT_EVERY } from "../../shared/compaction";
 export default scenario(
   "snapshots on an unreliable network",
   {
+    summary:
+      "The test set out to cut off a server while the others took snapshots, and let it catch up over a lossy network.",
     points: 4,
     goals: ["compaction"],
     servers: 5,

@@ -33,6 +33,8 @@ const HEARTBEATS_MS = 1_000;
 export default scenario(
   "an installed snapshot survives a crash",
   {
+    summary:
+      "The test set out to crash a lagging server while it installed a snapshot or just afterward, and restart it.",
     points: 6,
     goals: ["compaction", crashesAfterSnapshot, snapshotEndsInOldTail, leaderIsSoleHolder],
     servers: 3,

@@ -9,6 +9,7 @@ import { coveredEntryArrivesAgain } from "../../shared/goals/compacted-logs";
 export default scenario(
   "late AppendEntries around a snapshot",
   {
+    summary: "The test set out to deliver old AppendEntries requests again after snapshots covered their entries.",
     points: 5,
     goals: ["compaction", coveredEntryArrivesAgain],
     servers: 3,

@@ -15,6 +15,7 @@ const RETRY_MS = 500;
 export default scenario(
   "a log that ends with its snapshot",
   {
+    summary: "The test set out to hold elections and restart servers when a snapshot covered the whole log.",
     points: 4,
     goals: ["compaction", emptyLogIsAsked, emptyLogLeads],
     servers: 3,

@@ -5,6 +5,8 @@ import { burst, smallAtRest, SNAPSHOT_EVERY, twoSnapshots } from "../../shared/c
 export default scenario(
   "a cluster of one with snapshots",
   {
+    summary:
+      "The test set out to restart a single server between bursts of commands, and give it two snapshots in reverse order.",
     points: 3,
     goals: ["compaction"],
     servers: 1,

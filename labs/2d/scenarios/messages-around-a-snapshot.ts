@@ -48,6 +48,8 @@ type Trouble = (stage: ScenarioContext, leader: NodeId, receiver: NodeId) => Pro
 export default scenario(
   "old messages arrive along with a snapshot",
   {
+    summary:
+      "The test set out to repeat, delay and lose messages, and restart the receiver, while a server caught up from a large snapshot.",
     points: 10,
     goals: ["compaction", answerAfterNextSnapshot, crashesAfterSnapshot, pieceOfAnOlderSnapshot],
     servers: 3,

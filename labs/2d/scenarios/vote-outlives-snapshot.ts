@@ -13,6 +13,8 @@ const ANNOUNCED_WITHIN_MS = 1_000;
 export default scenario(
   "one vote per term, with a snapshot in between",
   {
+    summary:
+      "The test set out to let a voter restart from a snapshot or install one, before a second candidate of that term asked it.",
     points: 4,
     goals: ["recovery", voteBeforeOwnSnapshot, voteBeforeInstalledSnapshot],
     servers: 3,

@@ -6,6 +6,7 @@ import { anotherServes } from "../../shared/change-of-leader";
 export default scenario(
   "any string works as a key or a value",
   {
+    summary: "The test set out to write unusual strings as keys and values, and read them back under a new leader.",
     points: 4,
     goals: ["failover"],
     servers: 3,

@@ -36,6 +36,8 @@ const leadsAfterRestart = goal("a leader restarts, and leads again", (run) =>
 export default scenario(
   "a crash between commit and reply",
   {
+    summary:
+      "The test set out to crash the leader after it committed an append but before it replied, and let the client retry.",
     points: 4,
     goals: ["failover", retryAfterCrash, leadsAfterRestart],
     servers: 3,

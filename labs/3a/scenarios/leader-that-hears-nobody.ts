@@ -22,6 +22,8 @@ function askedWhileCut(lost: Direction): Goal {
 export default scenario(
   "a leader that can only send, or only receive",
   {
+    summary:
+      "The test set out to send a get and an append to a leader whose links to its peers worked in only one direction.",
     points: 4,
     goals: ["failover", askedWhileCut("to"), askedWhileCut("from")],
     servers: 3,

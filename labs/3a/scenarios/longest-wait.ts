@@ -14,6 +14,8 @@ const LIMIT_MS = AWAY_MS + LEADER_WITHIN_MS + AGREE_WITHIN_MS;
 export default scenario(
   "no client waits too long",
   {
+    summary:
+      "The test set out to partition two servers away twice, for 1.5 s each, and measure how long four clients waited.",
     points: 3,
     goals: ["failover"],
     servers: 5,

@@ -5,6 +5,7 @@ import { workload } from "../../shared/workload";
 export default scenario(
   "restarts, many clients",
   {
+    summary: "The test set out to crash and restart all servers twice while five clients worked.",
     points: 4,
     goals: ["failover"],
     servers: 5,

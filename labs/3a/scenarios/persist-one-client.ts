@@ -5,6 +5,7 @@ import { workload } from "../../shared/workload";
 export default scenario(
   "restarts, one client",
   {
+    summary: "The test set out to crash and restart all servers twice while one client worked.",
     points: 3,
     goals: ["failover"],
     servers: 5,

@@ -5,6 +5,7 @@ import { workloadUnderFaults } from "../../shared/partitions-and-blackouts";
 export default scenario(
   "restarts, partitions, many clients",
   {
+    summary: "The test set out to run several clients through partitions and restarts of all servers.",
     points: 3,
     goals: ["failover"],
     servers: 5,

@@ -50,6 +50,8 @@ const writeAtDeposed = requestGoal(
 );
 
 const DATA = {
+  summary:
+    "The test set out to replace a leader while clients waited for it, and then let it hear from the other servers again.",
   points: 6,
   goals: ["failover", replacedWhileWaiting, retryInLaterTerm, writeAtDeposed],
   servers: 3,

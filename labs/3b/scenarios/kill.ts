@@ -5,6 +5,8 @@ import { MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
 export default scenario(
   "killed servers are silent, with snapshots",
   {
+    summary:
+      "The test set out to append enough for snapshots, call kill() on every server, and watch for any further activity.",
     points: 4,
     goals: ["compaction"],
     servers: 3,

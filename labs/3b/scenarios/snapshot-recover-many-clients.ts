@@ -6,6 +6,7 @@ import { workload } from "../../shared/workload";
 export default scenario(
   "restarts, snapshots, many clients",
   {
+    summary: "The test set out to crash and restart all servers twice while twenty clients worked, with snapshots on.",
     points: 5,
     goals: ["compaction"],
     servers: 5,

@@ -6,6 +6,7 @@ import { workload } from "../../shared/workload";
 export default scenario(
   "restarts, snapshots, one client",
   {
+    summary: "The test set out to crash and restart all servers twice while one client worked, with snapshots on.",
     points: 5,
     goals: ["compaction"],
     servers: 5,

@@ -11,6 +11,8 @@ const installed = goal("the lagging server installs a snapshot", (run) => run.al
 export default scenario(
   "a snapshot for a server that fell far behind",
   {
+    summary:
+      "The test set out to cut off a server while the others took snapshots, and then make it part of a bare majority.",
     points: 4,
     goals: ["compaction", installed],
     servers: 3,

@@ -12,6 +12,8 @@ const SNAPSHOT_MAX_BYTES = 1_000;
 export default scenario(
   "the log stays short",
   {
+    summary:
+      "The test set out to run 200 operations on one small value, and then measure the saved state and the snapshot.",
     points: 4,
     goals: ["compaction", "failover"],
     servers: 3,

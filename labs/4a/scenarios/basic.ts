@@ -4,7 +4,14 @@ import { allServersCount, increment } from "../../shared/counter/stories";
 /** Each increment returns the next count, and all servers execute it. Corresponds to MIT's TestBasic4A. */
 export default scenario(
   "sequential increments",
-  { points: 8, goals: ["service"], servers: 3, network: reliable, classic: true },
+  {
+    summary: "The test set out to increment the counter ten times in a row, and check the count on every server.",
+    points: 8,
+    goals: ["service"],
+    servers: 3,
+    network: reliable,
+    classic: true,
+  },
   async (stage) => {
     const { clients } = stage;
     const clerk = await clients.clerk();

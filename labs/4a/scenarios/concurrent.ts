@@ -5,7 +5,14 @@ import { allServersCount, increment, submitAt } from "../../shared/counter/stori
 /** The leader gets fifty concurrent submits, and each must return its own result. Corresponds to MIT's TestConcurrent4A. */
 export default scenario(
   "fifty submits at once",
-  { points: 8, goals: ["service"], servers: 3, network: reliable, classic: true },
+  {
+    summary: "The test set out to send the leader fifty submits at once.",
+    points: 8,
+    goals: ["service"],
+    servers: 3,
+    network: reliable,
+    classic: true,
+  },
   async (stage) => {
     const { cluster, demands, clients } = stage;
     const clerk = await clients.clerk();

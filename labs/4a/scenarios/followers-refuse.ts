@@ -5,7 +5,14 @@ import { nonLeaderIsAsked } from "../../shared/goals/service-leaders";
 /** Sends submits to a follower, and to a partitioned server that has become a candidate. */
 export default scenario(
   "followers and candidates reject submits",
-  { points: 6, goals: ["service", nonLeaderIsAsked], servers: 3, network: reliable, promises: ["partition"] },
+  {
+    summary: "The test set out to send submits to a follower and to a server that was partitioned from its peers.",
+    points: 6,
+    goals: ["service", nonLeaderIsAsked],
+    servers: 3,
+    network: reliable,
+    promises: ["partition"],
+  },
   async (stage) => {
     const { cluster, demands, clients } = stage;
     const [clerk, other] = await clients.several(2);

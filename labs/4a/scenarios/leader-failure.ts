@@ -7,6 +7,7 @@ import { allServersCount, increment } from "../../shared/counter/stories";
 export default scenario(
   "the leader is cut off",
   {
+    summary: "The test set out to cut off the leader and bring it back, and check the servers' counts each time.",
     points: 8,
     goals: ["failover"],
     servers: 3,

@@ -5,7 +5,14 @@ import { restartAll } from "../../shared/versioned/restart";
 /** In a cluster of one, Raft may commit an entry before `start` has returned. */
 export default scenario(
   "a single server",
-  { points: 4, goals: ["service"], servers: 1, network: reliable, promises: ["crash", "restart"] },
+  {
+    summary: "The test set out to send submits to a single server, one by one and then five at once, and restart it.",
+    points: 4,
+    goals: ["service"],
+    servers: 1,
+    network: reliable,
+    promises: ["crash", "restart"],
+  },
   async (stage) => {
     const { cluster, clients } = stage;
     const clerk = await clients.clerk();

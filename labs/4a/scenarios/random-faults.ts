@@ -5,6 +5,7 @@ import { allServersCount, submitAt } from "../../shared/counter/stories";
 export default scenario(
   "random faults while clients increment",
   {
+    summary: "The test set out to let four clients increment the counter during random faults and crashes.",
     points: 10,
     goals: ["service"],
     servers: 3,

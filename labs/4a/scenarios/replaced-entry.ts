@@ -27,6 +27,7 @@ async function reelect(stage: ScenarioContext, stranded: Clerk, free: Clerk): Pr
 export default scenario(
   "another entry is committed at a submit's index",
   {
+    summary: "The test set out to send submits to a replaced leader just before it heard of its successor's entries.",
     points: 12,
     goals: ["failover", oldLeaderIsAsked, leaderIsReelected],
     servers: 3,

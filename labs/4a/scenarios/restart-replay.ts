@@ -6,6 +6,7 @@ import { restartAll } from "../../shared/versioned/restart";
 export default scenario(
   "all servers restart",
   {
+    summary: "The test set out to increment the counter twenty times, restart all servers, and check their counts.",
     points: 8,
     goals: ["recovery"],
     servers: 3,

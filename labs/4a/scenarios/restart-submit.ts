@@ -10,6 +10,7 @@ import { restartAll } from "../../shared/versioned/restart";
 export default scenario(
   "new submits wait while old entries are replayed",
   {
+    summary: "The test set out to restart all servers with submits in flight, and send new submits to the next leader.",
     points: 10,
     goals: ["recovery", leaderCrashes],
     servers: 3,

@@ -4,7 +4,14 @@ import { allServersCount } from "../../shared/counter/stories";
 /** Three clients increment while messages are lost. */
 export default scenario(
   "increments on an unreliable network",
-  { points: 8, goals: ["service"], servers: 3, network: unreliable, promises: ["lose", "delay"] },
+  {
+    summary: "The test set out to let three clients increment the counter while the network lost messages.",
+    points: 8,
+    goals: ["service"],
+    servers: 3,
+    network: unreliable,
+    promises: ["lose", "delay"],
+  },
   async (stage) => {
     const { cluster, clients } = stage;
     const clerks = await clients.several(3);

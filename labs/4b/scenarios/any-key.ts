@@ -5,7 +5,14 @@ import { ODD_TEXTS, writeOddTexts } from "../../shared/versioned/traffic";
 /** Writes unusual strings as keys and values. The next leader must return them unchanged. */
 export default scenario(
   "arbitrary keys and values",
-  { points: 3, goals: ["failover"], servers: 3, network: reliable, promises: ["disconnect"] },
+  {
+    summary: "The test set out to write unusual strings as keys and values, and read them back under a new leader.",
+    points: 3,
+    goals: ["failover"],
+    servers: 3,
+    network: reliable,
+    promises: ["disconnect"],
+  },
   async (stage) => {
     const { clients } = stage;
     const clerk = await clients.clerk();

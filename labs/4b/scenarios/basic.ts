@@ -6,6 +6,7 @@ import { withTraffic } from "../../shared/versioned/traffic";
 export default scenario(
   "one clerk",
   {
+    summary: "The test set out to let one clerk read and write a key, and read it back under a new leader.",
     points: 4,
     goals: ["failover"],
     servers: 5,

@@ -7,6 +7,7 @@ import { withTraffic } from "../../shared/versioned/traffic";
 export default scenario(
   "many clerks",
   {
+    summary: "The test set out to let five clerks race for one key, and read it back under a new leader.",
     points: 4,
     goals: ["failover", putsRace],
     servers: 5,

@@ -11,6 +11,8 @@ import { beginPut, put } from "../../shared/versioned/traffic";
 export default scenario(
   "a leader is deposed with a write in its log",
   {
+    summary:
+      "The test set out to replace a leader after its followers had stored a put, but before it heard back from them.",
     points: 7,
     goals: ["failover", putOutlivesLeader],
     servers: 3,

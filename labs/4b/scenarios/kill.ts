@@ -7,6 +7,7 @@ import { beginPut, read } from "../../shared/versioned/traffic";
 export default scenario(
   "killed servers are silent",
   {
+    summary: "The test set out to call kill() on every server while a put waited at a partitioned leader.",
     points: 3,
     goals: ["failover", leaderIsKilled],
     servers: 3,

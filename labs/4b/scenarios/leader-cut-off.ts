@@ -10,6 +10,8 @@ import { put, read } from "../../shared/versioned/traffic";
 export default scenario(
   "the clerks still reach a deposed leader",
   {
+    summary:
+      "The test set out to partition the leader from its peers but not from the clerks, and then write and read.",
     points: 5,
     goals: ["failover", oldLeaderIsAsked],
     servers: 3,

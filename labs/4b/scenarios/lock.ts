@@ -6,6 +6,8 @@ import { anotherServes } from "../../shared/replicated/stories";
 export default scenario(
   "the lock on the replicated store",
   {
+    summary:
+      "The test set out to let three clients take turns with the lock while two leaders in a row were partitioned away.",
     points: 4,
     goals: ["failover"],
     servers: 3,

@@ -7,6 +7,8 @@ import { beginPut, read, readBack } from "../../shared/versioned/traffic";
 export default scenario(
   "the reply to a put is lost",
   {
+    summary:
+      "The test set out to lose the reply to a put, once with and once without a change of leader before the retry.",
     points: 6,
     goals: ["failover", retryMeetsNewLeader],
     servers: 3,

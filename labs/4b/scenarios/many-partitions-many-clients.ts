@@ -9,6 +9,7 @@ import { withTraffic } from "../../shared/versioned/traffic";
 export default scenario(
   "partitions, many clerks",
   {
+    summary: "The test set out to let five clerks race for one key while the partitions kept changing.",
     points: 5,
     goals: ["failover", retryMeetsNewLeader],
     servers: 5,

@@ -7,6 +7,7 @@ import { withTraffic } from "../../shared/versioned/traffic";
 export default scenario(
   "partitions, one clerk",
   {
+    summary: "The test set out to let one clerk read and write while the partitions kept changing.",
     points: 4,
     goals: ["failover", retryMeetsNewLeader],
     servers: 5,

@@ -10,6 +10,7 @@ import { withTraffic } from "../../shared/versioned/traffic";
 export default scenario(
   "restarts, many clerks",
   {
+    summary: "The test set out to crash and restart all servers while five clerks raced for one key.",
     points: 4,
     goals: ["failover", retryMeetsRestart],
     servers: 5,

@@ -10,6 +10,7 @@ import { withTraffic } from "../../shared/versioned/traffic";
 export default scenario(
   "restarts, one clerk",
   {
+    summary: "The test set out to crash and restart all servers while one clerk read and wrote.",
     points: 4,
     goals: ["failover", retryMeetsRestart],
     servers: 5,

@@ -10,6 +10,7 @@ import { withTraffic } from "../../shared/versioned/traffic";
 export default scenario(
   "seven servers, fifteen clerks and all faults",
   {
+    summary: "The test set out to run fifteen clerks through partitions, lost messages and restarts of all servers.",
     points: 6,
     goals: ["failover", retryMeetsRestart],
     servers: 7,

@@ -10,6 +10,7 @@ import { withTraffic } from "../../shared/versioned/traffic";
 export default scenario(
   "restarts and partitions",
   {
+    summary: "The test set out to run five clerks through partitions and restarts of all servers.",
     points: 5,
     goals: ["failover", retryMeetsRestart],
     servers: 5,

@@ -6,6 +6,7 @@ import { withTraffic } from "../../shared/versioned/traffic";
 export default scenario(
   "random faults while clerks work",
   {
+    summary: "The test set out to let four clerks race for one key during random faults and crashes.",
     points: 7,
     goals: ["failover"],
     servers: 3,

@@ -5,6 +5,7 @@ import { anotherServes, putsInARow } from "../../shared/replicated/stories";
 export default scenario(
   "puts are fast",
   {
+    summary: "The test set out to time 60 puts that one clerk sent one after another.",
     points: 4,
     goals: ["failover"],
     servers: 3,

@@ -8,6 +8,7 @@ import { withTraffic } from "../../shared/versioned/traffic";
 export default scenario(
   "many clerks on an unreliable network",
   {
+    summary: "The test set out to let five clerks race for one key while the network lost messages.",
     points: 5,
     goals: ["failover", rivalWritesFirst("put", "reply")],
     servers: 5,

@@ -8,6 +8,8 @@ import { withTraffic } from "../../shared/versioned/traffic";
 export default scenario(
   "crashes around every save",
   {
+    summary:
+      "The test set out to crash servers just before or after a save while four clerks worked, with snapshots on.",
     points: 8,
     goals: ["compaction", crashSplitsEvent],
     servers: 3,

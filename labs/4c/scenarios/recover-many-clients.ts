@@ -11,6 +11,7 @@ import { withTraffic } from "../../shared/versioned/traffic";
 export default scenario(
   "restarts with snapshots, many clerks",
   {
+    summary: "The test set out to crash and restart all servers while twenty clerks worked, with snapshots on.",
     points: 7,
     goals: ["compaction", retryMeetsRestart],
     servers: 5,

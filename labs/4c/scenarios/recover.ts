@@ -11,6 +11,7 @@ import { withTraffic } from "../../shared/versioned/traffic";
 export default scenario(
   "restarts with snapshots, one clerk",
   {
+    summary: "The test set out to crash and restart all servers while one clerk worked, with snapshots on.",
     points: 6,
     goals: ["compaction", retryMeetsRestart],
     servers: 5,

@@ -6,6 +6,7 @@ import { MAX_RAFT_STATE } from "../../shared/small-state";
 export default scenario(
   "puts are fast with snapshots",
   {
+    summary: "The test set out to time 60 puts that one clerk sent one after another, with snapshots on.",
     points: 4,
     goals: ["compaction"],
     servers: 3,

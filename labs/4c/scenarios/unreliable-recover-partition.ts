@@ -11,6 +11,8 @@ import { withTraffic } from "../../shared/versioned/traffic";
 export default scenario(
   "snapshots, restarts and partitions",
   {
+    summary:
+      "The test set out to run five clerks through partitions, lost messages and restarts of all servers, with snapshots on.",
     points: 8,
     goals: ["compaction", retryMeetsRestart],
     servers: 5,

@@ -11,6 +11,8 @@ import { withTraffic } from "../../shared/versioned/traffic";
 export default scenario(
   "snapshots and restarts on an unreliable network",
   {
+    summary:
+      "The test set out to run five clerks through lost messages and restarts of all servers, with snapshots on.",
     points: 7,
     goals: ["compaction", retryMeetsRestart],
     servers: 5,

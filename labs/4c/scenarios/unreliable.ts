@@ -9,6 +9,7 @@ import { withTraffic } from "../../shared/versioned/traffic";
 export default scenario(
   "snapshots on an unreliable network",
   {
+    summary: "The test set out to let five clerks race for one key while the network lost messages, with snapshots on.",
     points: 6,
     goals: ["compaction", rivalWritesFirst("put", "reply")],
     servers: 5,

@@ -14,6 +14,8 @@ import { STEER_MS } from "../../shared/sharded/stories";
 export default scenario(
   "a shard moves away and back",
   {
+    summary:
+      "The test set out to move a shard away and back during a clerk's get, and then make the configuration store unreachable.",
     points: 4,
     goals: ["service", shardComesBack, waitsForStore("changeConfigTo"), waitsForStore("query")],
     ...withGroups(2),

@@ -8,6 +8,8 @@ import { Deployment, withGroups } from "../../shared/sharded/deployment";
 export default scenario(
   "the first configuration",
   {
+    summary:
+      "The test set out to publish the first configuration while its group was down, query it, and then use the group.",
     points: 2,
     goals: ["service"],
     classic: true,

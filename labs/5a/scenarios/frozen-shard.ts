@@ -14,6 +14,8 @@ import { STEER_MS, toAllServers, untilSnapshots } from "../../shared/sharded/sto
 export default scenario(
   "a shard in transit between two groups",
   {
+    summary:
+      "The test set out to hold up a shard's move halfway, send a get and a put for it, and restart the old owner.",
     points: 5,
     goals: ["service", clerksMeetFrozenShard, laggardServes],
     ...withGroups(2),

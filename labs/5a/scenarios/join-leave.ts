@@ -10,6 +10,8 @@ import { outage, SOME_SHARDS } from "../../shared/sharded/stories";
 export default scenario(
   "a group leaves and comes back",
   {
+    summary:
+      "The test set out to let a group leave, shut down and join again, and read with a clerk that had missed the changes.",
     points: 4,
     goals: ["service"],
     classic: true,

@@ -9,6 +9,7 @@ import { outage } from "../../shared/sharded/stories";
 export default scenario(
   "a group joins",
   {
+    summary: "The test set out to let a second group join, and then take each group down in turn.",
     points: 4,
     goals: ["service"],
     classic: true,

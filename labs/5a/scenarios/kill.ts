@@ -4,7 +4,14 @@ import { Deployment, withGroups } from "../../shared/sharded/deployment";
 /** A group leaves, and its servers are killed. They must stop. */
 export default scenario(
   "a killed group is silent",
-  { points: 2, goals: ["service"], ...withGroups(2), network: reliable, promises: ["kill"] },
+  {
+    summary: "The test set out to let a group leave, call kill() on its servers, and watch for any further activity.",
+    points: 2,
+    goals: ["service"],
+    ...withGroups(2),
+    network: reliable,
+    promises: ["kill"],
+  },
   async (stage) => {
     const { cluster } = stage;
     const store = await Deployment.start(stage, [0]);

@@ -7,6 +7,8 @@ import { lateSteps } from "../../shared/sharded/stories";
 export default scenario(
   "a late delete",
   {
+    summary:
+      "The test set out to move a shard back and forth, and deliver the delete requests again after their moves.",
     points: 4,
     goals: ["service", stepsComeLate("delete")],
     ...withGroups(2),

@@ -7,6 +7,8 @@ import { lateSteps } from "../../shared/sharded/stories";
 export default scenario(
   "a late freeze",
   {
+    summary:
+      "The test set out to move a shard back and forth, and deliver the freeze requests again after their moves.",
     points: 4,
     goals: ["service", stepsComeLate("freeze")],
     ...withGroups(2),

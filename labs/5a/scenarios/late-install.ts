@@ -7,6 +7,8 @@ import { lateSteps } from "../../shared/sharded/stories";
 export default scenario(
   "a late install",
   {
+    summary:
+      "The test set out to move a shard back and forth, and deliver the install requests again after their moves.",
     points: 4,
     goals: ["service", stepsComeLate("install")],
     ...withGroups(2),

@@ -11,6 +11,7 @@ import { lateSteps, restartFromSnapshots } from "../../shared/sharded/stories";
 export default scenario(
   "late move requests after a restart from snapshots",
   {
+    summary: "The test set out to deliver late and retried move requests to groups that had restarted from snapshots.",
     points: 5,
     goals: ["service", "compaction", lateStepsMeetSnapshots, retryMeetsSnapshot],
     ...withGroups(2),

@@ -14,6 +14,8 @@ import { VERBS } from "../../shared/sharded/moves";
 export default scenario(
   "a leader that only the clerks can reach",
   {
+    summary:
+      "The test set out to move a shard while a leader was partitioned from its group, but not from the clients.",
     points: 5,
     goals: ["service", oldLeaderIsAsked, leaderChangesAtEachStep, movesWithoutFirstServer],
     ...withGroups(2),

@@ -39,6 +39,7 @@ async function ownerLeaves(store: Deployment, key: string, writer: Clerk): Promi
 export default scenario(
   "a reply is lost, and then the shard moves",
   {
+    summary: "The test set out to lose the reply to a put, and move its shard before the clerk's retry got through.",
     points: 5,
     goals: ["service", retryMeetsNewOwner, clerksOutliveGroup, replyIsLost("initConfig")],
     ...withGroups(2),

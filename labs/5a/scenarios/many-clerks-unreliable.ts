@@ -7,6 +7,8 @@ import { clerksDuringMoves } from "../../shared/sharded/stories";
 export default scenario(
   "many clerks during moves, unreliable",
   {
+    summary:
+      "The test set out to let five clerks race for keys whose shards kept moving, while the network lost messages.",
     points: 4,
     goals: ["service", clerkMeetsMove],
     classic: true,

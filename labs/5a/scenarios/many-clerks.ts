@@ -7,6 +7,13 @@ import { clerksDuringMoves } from "../../shared/sharded/stories";
 /** Five clerks race on three keys whose shards keep moving. Corresponds to MIT's TestManyConcurrentClerkReliable5A. */
 export default scenario(
   "many clerks during moves",
-  { points: 3, goals: ["service", clerkMeetsMove, putsRace], classic: true, ...withGroups(3), network: reliable },
+  {
+    summary: "The test set out to let five clerks race for keys whose shards kept moving.",
+    points: 3,
+    goals: ["service", clerkMeetsMove, putsRace],
+    classic: true,
+    ...withGroups(3),
+    network: reliable,
+  },
   (stage) => clerksDuringMoves(stage, 5, 5),
 );

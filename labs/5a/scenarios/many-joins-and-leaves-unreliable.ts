@@ -9,6 +9,7 @@ import { joinsAndLeaves, SOME_SHARDS } from "../../shared/sharded/stories";
 export default scenario(
   "joins and leaves, unreliable",
   {
+    summary: "The test set out to let groups join and leave while the network lost messages.",
     points: 3,
     goals: ["service", stepReplyIsLost],
     classic: true,

@@ -6,6 +6,8 @@ import { joinsAndLeaves } from "../../shared/sharded/stories";
 export default scenario(
   "eight groups join and leave",
   {
+    summary:
+      "The test set out to let eight groups join one by one, take one down for a while, and let them leave again.",
     points: 3,
     goals: ["service"],
     classic: true,

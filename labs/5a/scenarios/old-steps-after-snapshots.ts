@@ -7,6 +7,8 @@ import { lateSteps, restartFromSnapshots } from "../../shared/sharded/stories";
 export default scenario(
   "move requests from older configurations after a restart from snapshots",
   {
+    summary:
+      "The test set out to deliver the requests of a shard's earlier moves to groups that had restarted from snapshots.",
     points: 5,
     goals: ["service", "compaction", lateStepsMeetSnapshots],
     ...withGroups(2),

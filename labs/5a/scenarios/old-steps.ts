@@ -8,6 +8,8 @@ import { lateSteps } from "../../shared/sharded/stories";
 export default scenario(
   "move requests from older configurations",
   {
+    summary:
+      "The test set out to move a shard several times, and deliver the requests of its earlier moves again after each.",
     points: 10,
     goals: ["service", stepsComeLate(...VERBS)],
     ...withGroups(2),

@@ -7,6 +7,7 @@ import { clerksDuringMoves } from "../../shared/sharded/stories";
 export default scenario(
   "one clerk during moves, unreliable",
   {
+    summary: "The test set out to let one clerk use keys whose shards kept moving, while the network lost messages.",
     points: 3,
     goals: ["service", clerkMeetsMove],
     classic: true,

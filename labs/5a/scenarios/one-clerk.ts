@@ -6,6 +6,13 @@ import { clerksDuringMoves } from "../../shared/sharded/stories";
 /** One clerk works on three keys whose shards keep moving. Corresponds to MIT's TestOneConcurrentClerkReliable5A. */
 export default scenario(
   "one clerk during moves",
-  { points: 2, goals: ["service", clerkMeetsMove], classic: true, ...withGroups(3), network: reliable },
+  {
+    summary: "The test set out to let one clerk use keys whose shards kept moving.",
+    points: 2,
+    goals: ["service", clerkMeetsMove],
+    classic: true,
+    ...withGroups(3),
+    network: reliable,
+  },
   (stage) => clerksDuringMoves(stage, 1, 5),
 );

@@ -9,6 +9,8 @@ import { Deployment, withGroups } from "../../shared/sharded/deployment";
 export default scenario(
   "one group",
   {
+    summary:
+      "The test set out to send one group gets and puts with right and wrong versions, and then crash its leader.",
     points: 2,
     goals: ["service", "failover"],
     classic: true,

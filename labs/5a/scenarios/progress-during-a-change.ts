@@ -10,6 +10,7 @@ import { hangingChange } from "../../shared/sharded/stories";
 export default scenario(
   "shards that don't move are served during a change",
   {
+    summary: "The test set out to use the shards that stayed in place while a change waited for a group that was down.",
     points: 4,
     goals: ["service"],
     classic: true,

@@ -9,6 +9,7 @@ import { Deployment, withGroups } from "../../shared/sharded/deployment";
 export default scenario(
   "groups that are down don't block the others",
   {
+    summary: "The test set out to shut down two of four groups, and read and write the keys of the other two.",
     points: 2,
     goals: ["service"],
     classic: true,

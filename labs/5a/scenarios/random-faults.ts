@@ -10,6 +10,8 @@ import { withTraffic } from "../../shared/sharded/traffic";
 export default scenario(
   "random faults",
   {
+    summary:
+      "The test set out to move shards during random partitions, crashes and lost messages, while three clerks worked.",
     points: 5,
     goals: ["service", clerkMeetsMove],
     ...withGroups(3),

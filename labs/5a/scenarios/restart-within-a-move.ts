@@ -12,6 +12,8 @@ import { METHODS, VERBS } from "../../shared/sharded/moves";
 export default scenario(
   "a group restarts during a move",
   {
+    summary:
+      "The test set out to restart a whole group at each step of a move, and then keep one down for a long time at each step.",
     points: 3,
     goals: ["service", "recovery", groupRestartsAtEachStep, waitsForGroup("changeConfigTo")],
     ...withGroups(2),

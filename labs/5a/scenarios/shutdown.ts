@@ -10,6 +10,8 @@ import { outage } from "../../shared/sharded/stories";
 export default scenario(
   "all groups restart",
   {
+    summary:
+      "The test set out to spread the shards over three groups, restart them all, and read with a clerk that had missed the changes.",
     points: 3,
     goals: ["service", "recovery"],
     classic: true,

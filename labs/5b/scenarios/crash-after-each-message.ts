@@ -11,6 +11,8 @@ import { crashAfterMessage, MESSAGES_MAX } from "../../shared/sharded/stories";
 export default scenario(
   "the controller crashes after each message",
   {
+    summary:
+      "The test set out to crash a controller after each message of a change in turn, and start a new controller each time.",
     points: 24,
     goals: ["service", controllerCrashesAtEachStep],
     ...withGroups(3),

@@ -13,6 +13,8 @@ import { crashAfterMessage, MESSAGES_MAX } from "../../shared/sharded/stories";
 export default scenario(
   "the new controller crashes, too",
   {
+    summary:
+      "The test set out to interrupt a change, and then crash one new controller after another as they tried to finish it.",
     points: 16,
     goals: ["service", recoveryCrashes, waitsForGroup("initController")],
     ...withGroups(2),

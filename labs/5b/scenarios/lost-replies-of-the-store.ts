@@ -13,6 +13,8 @@ import { losingWrites } from "../../shared/sharded/stories";
 export default scenario(
   "the store's replies to the controller are lost",
   {
+    summary:
+      "The test set out to lose the replies to the controllers' writes to the store, and then make the store unreachable.",
     points: 16,
     goals: ["service", replyIsLost("changeConfigTo"), replyIsLost("initController"), waitsForStore("initController")],
     ...withGroups(2),

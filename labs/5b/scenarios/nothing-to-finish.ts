@@ -8,7 +8,15 @@ import { Deployment, withGroups } from "../../shared/sharded/deployment";
  */
 export default scenario(
   "a new controller with nothing to finish",
-  { points: 8, goals: ["service"], ...withGroups(2), network: reliable, promises: ["crash"] },
+  {
+    summary:
+      "The test set out to start new controllers while no change was in progress, and let them make their own changes.",
+    points: 8,
+    goals: ["service"],
+    ...withGroups(2),
+    network: reliable,
+    promises: ["crash"],
+  },
   async (stage) => {
     const { cluster } = stage;
     const shard = cluster.dice.pick(ALL_SHARDS);

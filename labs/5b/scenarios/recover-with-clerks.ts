@@ -7,6 +7,8 @@ import { interruptedChanges } from "../../shared/sharded/stories";
 export default scenario(
   "recovery while clerks work, unreliable",
   {
+    summary:
+      "The test set out to replace controllers in the middle of their changes while two clerks worked over a lossy network.",
     points: 12,
     goals: ["service", changeIsRecovered],
     ...withGroups(2),

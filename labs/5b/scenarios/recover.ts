@@ -10,6 +10,7 @@ import { interruptedChanges } from "../../shared/sharded/stories";
 export default scenario(
   "a new controller finishes a change",
   {
+    summary: "The test set out to cut off a controller for good in the middle of a change, and start a new one.",
     points: 14,
     goals: ["service", changeIsRecovered],
     classic: true,

@@ -10,6 +10,8 @@ import { interruptedChanges } from "../../shared/sharded/stories";
 export default scenario(
   "controllers come back, unreliable",
   {
+    summary:
+      "The test set out to replace a controller during a change and bring it back later, while the network lost messages.",
     points: 6,
     goals: ["service", controllerComesBack],
     classic: true,

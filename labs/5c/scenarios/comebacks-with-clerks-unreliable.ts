@@ -10,6 +10,8 @@ import { interruptedChanges } from "../../shared/sharded/stories";
 export default scenario(
   "controllers come back while clerks work, unreliable",
   {
+    summary:
+      "The test set out to replace a controller during a change and bring it back later, while clerks worked over a lossy network.",
     points: 6,
     goals: ["service", controllerComesBack],
     classic: true,

@@ -10,6 +10,8 @@ import { interruptedChanges } from "../../shared/sharded/stories";
 export default scenario(
   "controllers come back",
   {
+    summary:
+      "The test set out to replace a controller during a change, and bring it back after its successor had made another.",
     points: 6,
     goals: ["service", controllerComesBack],
     classic: true,

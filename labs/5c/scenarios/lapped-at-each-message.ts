@@ -8,6 +8,8 @@ import { pausedAtEachMessage } from "../../shared/sharded/stories";
 export default scenario(
   "a controller stalls at each message while more changes happen",
   {
+    summary:
+      "The test set out to stall a controller at each message in turn, while a rival finished its change and made more.",
     points: 14,
     goals: ["service", overtakenAtSteps("changeConfigTo")],
     ...withGroups(2),

@@ -8,7 +8,13 @@ import { Deployment, withGroups } from "../../shared/sharded/deployment";
  */
 export default scenario(
   "a proposal that comes too late",
-  { points: 6, goals: ["service"], ...withGroups(3), network: reliable },
+  {
+    summary: "The test set out to let a controller propose a configuration whose number a rival had already used.",
+    points: 6,
+    goals: ["service"],
+    ...withGroups(3),
+    network: reliable,
+  },
   async (stage) => {
     const { cluster } = stage;
     const shard = cluster.dice.pick(ALL_SHARDS);

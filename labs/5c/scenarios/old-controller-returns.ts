@@ -13,6 +13,8 @@ import { overtakenJoin, SOME_SHARDS, untilArrived } from "../../shared/sharded/s
 export default scenario(
   "the old controller comes back",
   {
+    summary:
+      "The test set out to cut off a controller during a change, and reconnect it after a group in that change had shut down.",
     points: 8,
     goals: ["service", overtakenAtSteps("changeConfigTo")],
     classic: true,

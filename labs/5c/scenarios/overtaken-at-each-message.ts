@@ -12,6 +12,7 @@ import { pausedAtEachMessage } from "../../shared/sharded/stories";
 export default scenario(
   "a controller stalls at each message while a rival finishes its change",
   {
+    summary: "The test set out to stall a controller at each message in turn, while a rival finished its change.",
     points: 14,
     goals: ["service", overtakenAtSteps("changeConfigTo"), overtakenAtSteps("initController")],
     ...withGroups(2),

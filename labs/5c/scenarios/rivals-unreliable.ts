@@ -10,6 +10,8 @@ import { rivals } from "../../shared/sharded/stories";
 export default scenario(
   "rival controllers, unreliable",
   {
+    summary:
+      "The test set out to let three controllers propose different changes at once while clerks wrote over a lossy network.",
     points: 10,
     goals: ["service", proposalsRace],
     classic: true,

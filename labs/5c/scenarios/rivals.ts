@@ -8,6 +8,13 @@ import { rivals } from "../../shared/sharded/stories";
  */
 export default scenario(
   "rival controllers",
-  { points: 10, goals: ["service", proposalsRace], classic: true, ...withGroups(3), network: reliable },
+  {
+    summary: "The test set out to let four controllers propose different changes at once while clerks wrote.",
+    points: 10,
+    goals: ["service", proposalsRace],
+    classic: true,
+    ...withGroups(3),
+    network: reliable,
+  },
   (stage) => rivals(stage, 4, 4),
 );

@@ -9,6 +9,8 @@ import { changeOnceMore, IN_FLIGHT_MS, STEER_MS } from "../../shared/sharded/sto
 export default scenario(
   "two controllers claim the same configuration number",
   {
+    summary:
+      "The test set out to deliver two controllers' competing writes to the store together, with and without losing the replies.",
     points: 14,
     goals: ["service", proposalsRace, replyIsLost("changeConfigTo")],
     ...withGroups(3),

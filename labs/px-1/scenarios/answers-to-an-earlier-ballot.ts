@@ -31,6 +31,8 @@ const oldReply = goal("a leader gets a reply from its earlier ballot, about a sl
 export default scenario(
   "replies to proposals from an earlier ballot",
   {
+    summary:
+      "The test set out to hold an acceptor's reply until its leader had been replaced and had won again with a higher ballot.",
     points: 4,
     goals: ["succession", oldReply],
     servers: 5,

@@ -40,7 +40,14 @@ const hole = goal(
  */
 export default scenario(
   "a hole in the log after a leader change",
-  { points: 6, goals: ["succession", hole], servers: 3, network: reliable, promises: ["disconnect", "hold"] },
+  {
+    summary: "The test set out to hold a leader's proposal, let its next one through, and then cut that leader off.",
+    points: 6,
+    goals: ["succession", hole],
+    servers: 3,
+    network: reliable,
+    promises: ["disconnect", "hold"],
+  },
   async (stage) => {
     const { cluster, demands } = stage;
     await demands.agree("set a");

@@ -26,6 +26,8 @@ const overtaken = goal(
 export default scenario(
   "a proposal overtakes its prepare request",
   {
+    summary:
+      "The test set out to give an acceptor a new leader's proposal without its prepare request, and then the old leader's.",
     points: 4,
     goals: ["succession", overtaken],
     servers: 5,

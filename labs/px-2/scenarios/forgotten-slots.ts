@@ -24,6 +24,8 @@ function asksForForgotten(role: "leader" | "follower"): Goal {
 export default scenario(
   "a candidate lacks slots that others have discarded",
   {
+    summary:
+      "The test set out to cut off a server while the others took snapshots, and let it run for leader on its return.",
     points: 6,
     goals: ["succession", asksForForgotten("leader"), asksForForgotten("follower")],
     servers: 3,

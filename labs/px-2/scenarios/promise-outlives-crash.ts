@@ -37,6 +37,8 @@ const leadsAfterCrash = goal("a leader crashes while it proposes a command, and 
 export default scenario(
   "a promise survives a crash",
   {
+    summary:
+      "The test set out to deliver an old proposal to an acceptor that restarted after a promise, and then restart a leader.",
     points: 4,
     goals: ["recovery", "succession", proposalAfterRestart, leadsAfterCrash],
     servers: 3,

@@ -23,7 +23,15 @@ const laggardLeads = goal("a replica that has missed a committed operation becom
  */
 export default scenario(
   "a lagging replica becomes primary",
-  { points: 6, goals: ["succession", laggardLeads], servers: 3, network: reliable, promises: ["disconnect"] },
+  {
+    summary:
+      "The test set out to commit operations without the next primary in line, and then bring it back and cut off the primary.",
+    points: 6,
+    goals: ["succession", laggardLeads],
+    servers: 3,
+    network: reliable,
+    promises: ["disconnect"],
+  },
   async ({ cluster, demands }) => {
     for (let round = 0; round < 3; round++) {
       await demands.agree("set a");

@@ -13,7 +13,15 @@ const skipsTwo = goal("the replicas skip two views in a row", (run) =>
  */
 export default scenario(
   "the next primaries are down, too",
-  { points: 6, goals: ["succession", skipsTwo], servers: 7, network: reliable, promises: ["disconnect"] },
+  {
+    summary:
+      "The test set out to cut off the primary together with the next one or two in line, and commit without them.",
+    points: 6,
+    goals: ["succession", skipsTwo],
+    servers: 7,
+    network: reliable,
+    promises: ["disconnect"],
+  },
   async (stage) => {
     const { cluster, demands } = stage;
     await demands.agree("set a");

@@ -35,6 +35,8 @@ const lostOperation = goal("the messages with a new operation are lost", (run) =
 export default scenario(
   "an operation arrives in the middle of a view change",
   {
+    summary:
+      "The test set out to hold the primary's messages, and deliver them while the backups were changing the view.",
     points: 4,
     goals: ["succession", afterItsLog, lostOperation],
     servers: 3,

@@ -18,6 +18,8 @@ const OPERATIONS_SENT_MAX = 4 * 2 * SNAPSHOT_EVERY;
 export default scenario(
   "a checkpoint is sent instead of the log",
   {
+    summary:
+      "The test set out to restart a backup after many large operations and checkpoints, and count the bytes of its recovery.",
     points: 6,
     goals: ["compaction", "recovery"],
     servers: 3,

@@ -40,6 +40,8 @@ const noStateTransfer = goal(
 export default scenario(
   "a replica keeps its log until the new one arrives",
   {
+    summary:
+      "The test set out to block a lagging replica's state transfer, and then group it with two replicas that lacked an operation.",
     points: 8,
     goals: ["succession", noStateTransfer],
     servers: 5,

@@ -18,6 +18,8 @@ const MOMENT_MS = 6;
 export default scenario(
   "the majority keeps changing at random",
   {
+    summary:
+      "The test set out to keep changing which two of three replicas were connected, and crash some during view changes.",
     points: 4,
     goals: ["recovery", "succession"],
     servers: 3,

@@ -24,6 +24,8 @@ const fromFormerLife = goal("a backup's view change message arrives after the ba
 export default scenario(
   "a crash after starting a view change",
   {
+    summary:
+      "The test set out to restart both backups after they began a view change, and deliver their earlier messages late.",
     points: 8,
     goals: ["recovery", "succession", fromFormerLife],
     servers: 3,
