@@ -150,7 +150,7 @@ test.each([
 test("a failure's page says that the run is an audit", () => {
   const account = accountOf({ ...FAILED, violation: { ...VIOLATION, n: 0 }, edits: "a20.0-1", auditedAtUs: 1_000 });
   const events = [{ n: 0, atUs: 2_000, kind: "state", server: 0, term: 1, isLeader: true }] as const;
-  expect(timelineReport({ account, events, impl: "starter" }).facts[0]).toMatch(/^This run is an audit/);
+  expect(timelineReport({ account, events, impl: "starter" }).test).toMatch(/^This run is an audit/);
 });
 
 test("color doesn't change the text", () => {

@@ -38,11 +38,10 @@ export interface Drawn {
 }
 
 /** Returns the lines that describe a failure, except for the story and the servers' output, which the page draws itself. */
-function factsOf(failure: Failure, audit: Shown | undefined): Shown[] {
+function factsOf(failure: Failure): Shown[] {
   const { violation, rule, often, waiting, hidden, readAgain, storm } = failure;
   const { what, expected, got, frames, evidence = [] } = violation;
   const facts = [...(what.length > HEADLINE_MAX ? [what] : []), ...frames];
-  if (audit !== undefined) facts.unshift(audit);
   if (expected.length > 0) facts.push(line`expected  ${expected}`);
   if (got.length > 0) facts.push(line`got       ${got}`);
   facts.push(...evidence);
@@ -84,9 +83,9 @@ export function timelineReport(
     token,
     headline: failure === undefined ? ending : kinds.named(cutShown(failure.violation.what, HEADLINE_MAX)),
     law: failure === undefined ? "" : line`${failure.title}, ${failure.place}`,
-    test: (failure && testNote(account.run)) ?? "",
+    test: failure === undefined ? "" : [auditNote(account.run), testNote(account.run)].filter(Boolean).join(" "),
     isFailure: verdict === "fail",
-    facts: failure === undefined ? [] : factsOf(failure, auditNote(account.run)),
+    facts: failure === undefined ? [] : factsOf(failure),
     replay: replayCommand(token, impl),
     data: {
       protocol,

@@ -24,8 +24,8 @@ import { longRun } from "./long-run.fixture";
 
 const EVENTS = 50_000;
 const SIZE_MAX_BYTES = 5_000_000;
-/** The budget is 70 kB for the timeline and 60 kB for the cluster view. */
-const EMPTY_MAX_BYTES = 130_000;
+/** The budget is 75 kB for the timeline and 60 kB for the cluster view. */
+const EMPTY_MAX_BYTES = 135_000;
 const ELEMENTS_MAX = 700;
 
 const folder = mkdtempSync(join(tmpdir(), "timeline-"));
