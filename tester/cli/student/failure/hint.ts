@@ -1,3 +1,4 @@
+/** `raftlab hint` reruns a failure, and prints its next hint. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { notStartedText } from "../../../report/terminal/not-started";
