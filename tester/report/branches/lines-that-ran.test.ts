@@ -106,15 +106,16 @@ test.each([
   const result = await inspected(FORGETFUL, files);
   expect(result.code.texts).toEqual({});
   expect(linesOfFailure(result)).toEqual([]);
-  expect(listingsOf(result.events, result.states, result.code, 0).lines).toEqual([]);
+  expect(listingsOf(result.events, result.states, result.code, 0)).toBeUndefined();
 });
 
-test("a page stores each list of lines once and omits lines that never ran", async () => {
+test("a page stores each list of lines once and marks no line that never ran", async () => {
   const { events, states, code } = await inspected(FORGETFUL);
-  const { lines, lists, ofEvents } = listingsOf(events, states, code, 1);
+  const { files, lines, lists, ofEvents } = listingsOf(events, states, code, 1)!;
+  const texts = lines.map(({ file, line }) => files[file][line - 1].trim());
   expect([lists.length, ofEvents.length]).toEqual([4, events.length - 1]);
-  expect(lists[ofEvents.at(-1)!].map((position) => lines[position].text.trim())).toContain("this.forgot = true;");
-  expect(lines.filter(({ text }) => /comment|kill/.test(text))).toEqual([]);
+  expect(lists[ofEvents.at(-1)!].map((position) => texts[position])).toContain("this.forgot = true;");
+  expect(texts.filter((text) => /comment|kill/.test(text))).toEqual([]);
 });
 
 test("messages queued during a pause and turns interrupted by a crash remain separate turns", () => {

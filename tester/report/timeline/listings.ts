@@ -19,7 +19,7 @@ export function listingsOf(
   states: readonly Inspected[],
   code: Code,
   omitted: number,
-  site: Listings["site"],
+  site?: Listings["site"],
 ): Listings | undefined {
   const run = new RunLines(events, states, code);
   const all: Listings = { files: {}, lines: [], lists: [[]], ofEvents: [] };

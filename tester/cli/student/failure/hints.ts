@@ -36,15 +36,15 @@ export function hintsFor(result: Inspection): Hints | undefined {
   if (fields.length === 0) return { rule, event, hints: [] };
   const clues = cluesOf(result);
   const report = failureText(account, { impl: "", paint: paintFor(false), clues });
-  const names = joined(fields.map(shownLine), " or ");
+  const names = joined(fields.map(shownLine), ", ");
   const hints: Shown[][] = [];
   if (!fields.some((field) => new RegExp(`\\b${field}\\b`).test(report)))
-    hints.push([line`Find every place in your code that reads or changes ${names}.`]);
+    hints.push([line`Find every place in your code that reads or changes: ${names}.`]);
   const changes = lastChanges(result, broken);
   const isFramed = (each: Change): boolean => each.file === clues.site?.file && report.includes(` ${each.line} | `);
   if (!changes.every(isFramed)) {
     const server = shownLine(nameOf(servers[0], account.run.stats.servers));
-    const heading = line`These lines change ${names}. The mistake shows at event ${event}. Until then, ${server} last ran them at these times:`;
+    const heading = line`These lines change a field that matters here (${names}). The mistake shows at event ${event}. Until then, ${server} last ran them at these times:`;
     hints.push([heading, ...changes.flatMap(changeLines)]);
   }
   return { rule, event, hints };
