@@ -86,6 +86,13 @@ test("there is no k/v server in lab 2", async () => {
   );
 });
 
+test("a student's own test that omits the class is told the method's full name", async () => {
+  const server = await serverWith("");
+  expect(throwsIn(await server.request("requestVote"))[0]?.text).toBe(
+    'called "requestVote", but the name must start with its class, as in "Raft.requestVote"',
+  );
+});
+
 test.each(["'requestVote'", "'Raft.a\\tb'", "'Raft.a\\nb'", "5", "undefined", "'Clerk.get'"])(
   "call(%s) is reported as a misuse and has no other effect",
   async (method) => {

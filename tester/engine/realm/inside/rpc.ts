@@ -134,12 +134,22 @@ function handlerOf(target: object, name: string): ((args: unknown) => unknown) |
     : undefined;
 }
 
+/** Returns the class that has this handler, or else the replica's class. */
+function ownerOf(name: string): string {
+  for (const owner in targets) if (handlerOf(targets[owner]!, name) !== undefined) return owner;
+  return className;
+}
+
 /**
  * Dispatches an incoming request. The error message for an unknown method omits the caller's name, which only the host knows and
  * prepends later.
  */
 export function serve(id: number, method: string, args: string): void {
   const dot = indexOf(method, ".");
+  if (dot < 0)
+    return reportNoHandler(
+      `called "${method}", but the name must start with its class, as in "${ownerOf(method)}.${method}"`,
+    );
   const className = slice(method, 0, dot);
   const name = slice(method, dot + 1);
   const target = targets[className];
