@@ -7,7 +7,8 @@ type Name = string | symbol;
 
 /** The bundler replaces the call to `require` with the package's code. */
 declare const require: (name: "events/events.js") => { new (): Emitter; defaultMaxListeners: number };
-const EventEmitter = require("events/events.js");
+/** If this were named `EventEmitter`, the bundler would rename the class, and stacks would show that name. */
+const emitterClass = require("events/events.js");
 
 /** Passes each event to `take`, and an error or an abort to `fail`. Returns a function that removes all its listeners. */
 function subscribe(
@@ -93,8 +94,8 @@ function on(source: Source, name: Name, options: Abortable = {}): EventQueue {
 
 /** A realm's signals have no limit to set. */
 function setMaxListeners(count: number, ...sources: Source[]): void {
-  if (sources.length === 0) EventEmitter.defaultMaxListeners = count;
+  if (sources.length === 0) emitterClass.defaultMaxListeners = count;
   for (const source of sources) if ("on" in source) source.setMaxListeners(count);
 }
 
-export const events = Object.assign(EventEmitter, { once, on, setMaxListeners });
+export const events = Object.assign(emitterClass, { once, on, setMaxListeners });

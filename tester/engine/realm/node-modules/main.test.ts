@@ -2,7 +2,7 @@ import { Randomness } from "../../sim/random";
 import { ofKind, programOf, raftWith, serverWith, throwsIn } from "../lone-server.fixture";
 import { NODE_BUNDLE } from "./names";
 
-const IMPORTS = `import assert from "assert"; import Emitter from "events"; import { randomInt, randomUUID } from "crypto";`;
+const IMPORTS = `import assert from "assert"; import Emitter from "events"; import { randomInt, randomUUID } from "crypto"; import { scheduler } from "timers/promises";`;
 
 /** Returns the effects of a handler whose body starts on line 14. */
 async function effectsOf(body: string, seed = 1) {
@@ -19,6 +19,21 @@ test.each([
   expect(throwsIn(await effectsOf(code))).toMatchObject([
     { text: `AssertionError: ${message}`, frames: [expect.stringContaining("Raft.run (raft.ts:14:")] },
   ]);
+});
+
+test.each(["Emitter.once(new Emitter(), 'a', stop)", "scheduler.wait(9, stop)"])(
+  "an abort of %s fails at the line that waits",
+  async (wait) => {
+    const code = `const stop = new AbortController(); const waiting = ${wait};\nstop.abort(); return waiting;`;
+    expect(throwsIn(await effectsOf(code))).toMatchObject([
+      { text: "AbortError: The operation was aborted", frames: [expect.stringContaining("raft.ts:14:")] },
+    ]);
+  },
+);
+
+test("a stack calls an emitter by its usual name", async () => {
+  const [{ frames }] = throwsIn(await effectsOf("new Emitter().on('a', function f() { assert(0); }).emit('a')"));
+  expect(frames[0]).toContain("EventEmitter.f ");
 });
 
 test("a module's frames don't crowd the student's out of a stack", async () => {
