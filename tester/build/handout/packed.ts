@@ -65,7 +65,7 @@ async function tarballOf(release: Release, kit: KitManifest): Promise<Buffer> {
 
 function scriptsOf(parts: readonly string[], kit: KitManifest): Record<string, string> {
   return {
-    check: "tsc --noEmit -p starter && raftlab submit-check",
+    check: "raftlab submit-check && tsc --noEmit -p starter",
     test: "raftlab test --part-by-part --variables",
     ...Object.fromEntries(withWholeLabs(parts).map((name) => [`test-${name}`, `raftlab test ${name} --variables`])),
     ...Object.fromEntries(parts.map((part) => [`watch-${part}`, `raftlab test ${part} --watch`])),

@@ -78,8 +78,8 @@ submit-check: $(INSTALLED) ## check that the grader will accept your files
 	@$(RAFTLAB) submit-check $(IMPL_OPTION) $(PROTOCOL_OPTION)
 
 check: $(INSTALLED) ## type-check starter/, and check that the grader accepts it
-	@node node_modules/typescript/bin/tsc --noEmit -p starter
 	@$(RAFTLAB) submit-check
+	@node node_modules/typescript/bin/tsc --noEmit -p starter
 
 clean: ## delete the pages and logs of failed runs
 	@rm -rf .raftlab/failures
