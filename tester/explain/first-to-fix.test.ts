@@ -52,3 +52,10 @@ test("a todo in a more basic test takes priority over any failure", () => {
   const gap = withAccount(resultWith([{ ...FAILED, verdict: "not-started" }], { verdict: "not-started" }));
   expect(firstToFix([gap, failure({ certain: "a" })], false)).toBe(gap);
 });
+
+test("a failed audit yields to a test's own failure, unless only the audit shows the cause", () => {
+  const [certain, unclear] = [failure({ certain: "a" }), failure({})];
+  const audit = { ...certain, shown: { ...certain.shown!, followUps: 1 } };
+  expect(firstToFix([audit, PASSED, certain])).toBe(certain);
+  expect(firstToFix([audit, unclear, { ...audit }])).toBe(audit);
+});

@@ -1,4 +1,5 @@
 /** Chooses the failure that a student reads first. Tests are listed in the order in which students implement the features. */
+import { isFailedFollowUp } from "../run/points";
 import type { ExplainedResult } from "./explain";
 
 /** How many later tests to search for proof of a suspected cause. Unlike a time limit, a count is deterministic. */
@@ -6,15 +7,27 @@ const LOOK_AHEAD = 10;
 
 /**
  * Returns the first test that fails or reaches a `todo`. If its cause is uncertain, prefers a later test that proves the cause.
+ * If only its audit fails, prefers a later test that fails by itself.
  * @param results the results of one lab part, in order
  * @param isAll whether all results are in. If not, returns undefined while later results could change the choice.
  */
 export function firstToFix(results: readonly ExplainedResult[], isAll = true): ExplainedResult | undefined {
   const index = results.findIndex(({ verdict }) => verdict === "fail" || verdict === "not-started");
   const first = results[index] as ExplainedResult | undefined;
-  if (first === undefined || !isInDoubt(first)) return first;
+  if (first === undefined || !(isInDoubt(first) || isFollowUp(first))) return first;
   const later = results.slice(index + 1, index + 1 + LOOK_AHEAD);
-  return later.find((each) => explains(each, first)) ?? (isAll || later.length === LOOK_AHEAD ? first : undefined);
+  const isClearer = (each: ExplainedResult): boolean =>
+    (isInDoubt(first) && explains(each, first)) || (isFollowUp(first) && isPlainer(each, first));
+  return later.find(isClearer) ?? (isAll || later.length === LOOK_AHEAD ? first : undefined);
+}
+
+function isFollowUp({ shown }: ExplainedResult): boolean {
+  return shown !== undefined && isFailedFollowUp(shown);
+}
+
+/** A test's own run is easier to follow than an audit, unless only the audit shows the cause. */
+function isPlainer(result: ExplainedResult, audit: ExplainedResult): boolean {
+  return result.verdict === "fail" && !isFollowUp(result) && (hasKnownCause(result) || !hasKnownCause(audit));
 }
 
 /** Whether a failure's cause is unproven, but a later failure with the same suspected rule or safety law could prove it. */

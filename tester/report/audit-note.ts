@@ -1,7 +1,7 @@
 /** Tells a student that a failed run was an audit (a passing run that the tester extended with faults), and lists the faults. */
 import { line, listed, shown, type Shown } from "../base/text/shown";
 import { findScenario } from "../course/registry";
-import { parseEdits } from "../engine/trace/edit";
+import { parseEdits, type Sequel } from "../engine/trace/edit";
 import { Edits } from "../engine/trace/edits";
 import { nameOf, secondsOf } from "../engine/trace/event";
 import { CONTINUATIONS } from "../run/continuation/continuations";
@@ -17,16 +17,22 @@ export function auditNote({ lab, scenario, edits, auditedAtUs, stats }: RunOutco
   const audit = edited.last("isolation", "sequel") ?? powerCut;
   if (audit === undefined) return undefined;
   const hasGroups = findScenario(lab, scenario)?.groups !== undefined;
-  if (audit.kind === "sequel") {
-    const deeds = [
-      ...audit.names.map((name) => (hasGroups && name === "loss" ? LOSS_OF_A_GROUP : CONTINUATIONS[name].summary)),
-      ...(powerCut ? ["cut the power"] : []),
-    ];
-    return line`This run is an audit. At ${secondsOf(auditedAtUs)} the tester left the test's script. It ${shown(deeds.join(". Then it "))}.`;
-  }
+  const opening = line`This run is an audit: from ${secondsOf(auditedAtUs)}, the tester`;
+  if (audit.kind === "sequel") return line`${opening} ${lastDeeds(audit, hasGroups, powerCut !== undefined)}.`;
   const who = listed(audit.members.map((id) => nameOf(id, stats.servers)));
-  const deed = deedOf(edited, who, hasGroups);
-  return line`This run is an audit. At ${secondsOf(auditedAtUs)} the tester left the test's script. It ${deed}.`;
+  return line`${opening} ${deedOf(edited, who, hasGroups)}.`;
+}
+
+/** Describes the last two steps of a sequel, to fit one sentence. A silence adds no fault, so it is mentioned only alone. */
+function lastDeeds({ names }: Sequel, hasGroups: boolean, hasPowerCut: boolean): Shown {
+  const faults = names.filter((name) => name !== "silence");
+  const deeds = [
+    ...(faults.length > 0 ? faults : names).map((name) =>
+      hasGroups && name === "loss" ? LOSS_OF_A_GROUP : CONTINUATIONS[name].summary,
+    ),
+    ...(hasPowerCut ? ["cut the power"] : []),
+  ];
+  return shown(`${deeds.slice(-2).join(", and later ")}${deeds.length > 2 ? ", among other faults" : ""}`);
 }
 
 function deedOf(edited: Edits, who: Shown, hasGroups: boolean): Shown {

@@ -29,9 +29,7 @@ test("an audit fails a passing run, and its token replays and is diagnosed", asy
   const again = await runOnce(program, findScenario("2c", "servers-restart")!, 1, outcome.edits);
   expect(again.outcome.traceHash).toBe(outcome.traceHash);
   expect(diagnose(again.trace.events, outcome.violation!).broken[0].rule).toBe("saved-before-answered");
-  expect(auditNote(outcome)).toMatch(
-    /At \d\.\d+ s the tester left the test's script\. It cut power to .* S\d and S\d first/,
-  );
+  expect(auditNote(outcome)).toMatch(/from \d\.\d+ s, the tester cut power to .* S\d and S\d first/);
 });
 
 test("the bug is also found when the saved state can't be parsed", async () => {

@@ -43,7 +43,7 @@ interface Continuation {
 function stale(occasion: string, changed: change.Change, needs?: Continuation["needs"]): Continuation {
   return {
     title: `old messages arrive after ${occasion}`,
-    summary: `delivered old messages late or again, after ${occasion}`,
+    summary: `delivered old messages after ${occasion}`,
     play: staleAfter(changed),
     needs,
   };
