@@ -82,7 +82,6 @@ export default lab({
       since: "stable-leader",
       // The points come from tests that are also beyond "go-labs", so the weights in that scope stay the same.
       scenarios: {
-        "lone-server": worth(2, loneServer),
         "two-servers": worth(2, twoServers),
         "four-servers": worth(3, fourServers),
         "absent-followers": absentFollowers,

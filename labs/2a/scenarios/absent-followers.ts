@@ -12,7 +12,7 @@ export default scenario(
   "a healthy majority keeps its leader",
   {
     summary: "The test set out to take a minority of the servers away, and check that the rest kept their leader.",
-    points: 4,
+    points: 3,
     goals: ["re-election"],
     servers: 5,
     network: reliable,

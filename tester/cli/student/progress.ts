@@ -81,7 +81,7 @@ function rowLine({ lab, earned, points, failed, notStarted, isRun, isPartial, is
   const bar = shown(`[${"=".repeat(done)}${" ".repeat(BAR - done)}]`);
   const states = [
     ...(isRun ? [] : [line`not run`]),
-    ...(isPartial ? [line`at least ${earned}, only partly run`] : []),
+    ...(isPartial ? [line`at least ${earned}`] : []),
     ...(failed > 0 ? [line`${counted(failed, "test")} failed`] : []),
     ...(notStarted > 0 ? [line`${counted(notStarted, "test")} not started`] : []),
     ...(isOld ? [line`older code`] : []),

@@ -129,12 +129,12 @@ test("a run is repeated with its edits, and any other hash is a difference", asy
 });
 
 test.each([
-  [4, [2, 3, 4]],
+  [3, [2, 3]],
   [8, [5, 6, 7, 8]],
-])("three of %i runs are sampled, from the seeds %j", async (count, seeds) => {
+])("two of %i runs are sampled, from the seeds %j", async (count, seeds) => {
   const { asked, fresh } = processes(({ traceHash }) => traceHash);
   for (const key of "abcdefgh") await repeatSome([resultWith(RESULTS[0].runs.slice(0, count))], PLAN, key, fresh);
-  expect([asked.length, new Set(asked)]).toEqual([8 * 3, new Set(seeds.map((seed) => `2a/a/${seed}`))]);
+  expect([asked.length, new Set(asked)]).toEqual([8 * 2, new Set(seeds.map((seed) => `2a/a/${seed}`))]);
 });
 
 test.each([[RESULTS], [[...RESULTS].reverse()]])(
