@@ -1,6 +1,9 @@
+import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { everyTestOf, findScenario, labNames } from "../course/registry";
 import { FAILED } from "../run/result.fixture";
-import { fileOfTest, testNote } from "./test-note";
+import { fileOfTest, pathInProject, testNote } from "./test-note";
 
 test("every public test has a file, and a reused test has its original's", () => {
   const tests = labNames().flatMap(everyTestOf);
@@ -24,4 +27,13 @@ test("a hidden test has no file, and a student's test has its own", () => {
 
 test("a walk doesn't claim to follow the test's script", () => {
   expect(testNote({ ...FAILED, edits: "g3.1" })).toMatch(/^This run is a walk/);
+});
+
+test("in a course, a built-in test's path leads into the installed kit, unless the course replaces the test", () => {
+  const course = mkdtempSync(join(tmpdir(), "raftlab-note-"));
+  for (const path of ["labs/a", "node_modules/raftlab/labs/a", "node_modules/raftlab/labs/b"])
+    mkdirSync(join(course, path), { recursive: true });
+  const paths = ["labs/a", "labs/b"].map((file) => pathInProject(file, course));
+  rmSync(course, { recursive: true });
+  expect(paths).toEqual(["labs/a", "node_modules/raftlab/labs/b"]);
 });

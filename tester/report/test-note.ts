@@ -1,4 +1,7 @@
 /** Says what a failed test did, and where to read it. */
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { projectRoot } from "../base/kit-root";
 import { line, shownLine, type Shown } from "../base/text/shown";
 import { findScenario, labPart } from "../course/registry";
 import { isScenario, type Scenario } from "../course/scenario";
@@ -19,14 +22,22 @@ export function fileOfTest({ lab, title, body, script, isHidden }: Scenario): st
   return (origins.find((each) => title.startsWith(each.title)) ?? origins.at(0))?.file;
 }
 
-/** The summary describes the whole script, so it is left out if a walk or an audit replaced some of that script. */
+/** A course folder holds only its own tests. The built-in ones are in the installed kit. */
+export function pathInProject(file: string, project = projectRoot()): string {
+  return [file, `node_modules/raftlab/${file}`].find((path) => existsSync(join(project, path))) ?? file;
+}
+
+/** The summary describes the whole script, so it is left out if a walk, an audit or a user's moves replaced some of it. */
 export function testNote({ lab, scenario, edits, auditedAtUs }: RunOutcome): Shown | undefined {
-  if (parseEdits(edits).some(({ kind }) => kind === "walk"))
+  const kinds = parseEdits(edits).map(({ kind }) => kind);
+  if (kinds.includes("moves")) return undefined;
+  if (kinds.includes("walk"))
     return line`This run is a walk: the tester replaced the test's script with random faults.`;
   const test = findScenario(lab, scenario);
   if (test === undefined || test.isHidden) return undefined;
   const file = fileOfTest(test);
   const summary = auditedAtUs === undefined ? test.summary : undefined;
   if (file === undefined) return summary === undefined ? undefined : shownLine(summary);
-  return summary === undefined ? line`Test: ${shownLine(file)}` : line`${shownLine(summary)} (${shownLine(file)})`;
+  const path = shownLine(pathInProject(file));
+  return summary === undefined ? line`Test: ${path}` : line`${shownLine(summary)} (${path})`;
 }

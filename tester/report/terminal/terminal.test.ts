@@ -136,3 +136,11 @@ test("a repeat failure that is reported early remains the only one shown in full
     "2 tests fail",
   ]);
 });
+
+test("a full report says what its test does", () => {
+  const run = { ...FAILED, lab: "2a", scenario: "re-election" };
+  const result = { ...resultWith([run], { verdict: "fail" }), account: accountOf(run) };
+  expect(printed((report) => report.result(result), { tellsAll: true })).toContain(
+    "(labs/2a/scenarios/re-election.ts)",
+  );
+});

@@ -8,6 +8,7 @@ import { traceOf } from "../../explain/parsed-trace";
 import { cluesOf } from "../clues";
 import { briefFailure, briefFoot } from "../brief-failure";
 import { comparedLines, failureText, logSection, type FailureOptions } from "../failure";
+import { testNote } from "../test-note";
 import { notStartedText, type Gap } from "./not-started";
 import { paintFor } from "./paint";
 import { printedIn } from "./server-logs";
@@ -197,6 +198,8 @@ export class TerminalReport {
     const isOnline = !isOwnResult(result) && (this.options.isOnline?.(result.lab) ?? false);
     const timeline = this.options.draw?.(result);
     this.head(result);
+    const note = testNote(result.shown!);
+    if (note !== undefined) this.print(fitted(line`  ${note}`, this.width));
     this.print(failureText(result.account!, { ...this.failureOptions(result), timeline, isOnline }));
   }
 
