@@ -13,6 +13,29 @@ export function rule(source: string, words: string): Rule {
   return { words, source };
 }
 
+/** Tells apart the cases of one rule or one kind of fact, where they point to different code. */
+export type Variant =
+  | `unsaved-${"term" | "vote" | "snapshot"}`
+  // A leader sends the wrong thing, or miscounts confirmations.
+  | "wrong-term"
+  | "unfit-reply"
+  | "earlier-term"
+  // A follower rejects AppendEntries.
+  | "other-term"
+  | "impossible-entry"
+  | "has-entry"
+  | "had-entry-at-boot"
+  | "lost-snapshot"
+  // A server makes no progress.
+  | "commit-announced"
+  | "timer-cleared"
+  | "no-timer"
+  | "candidate-without-timer"
+  // A service mishandles an operation.
+  | "repeated"
+  | "bypasses-log"
+  | "on-apply";
+
 /** A rule that a server broke, and the event that shows the mistake. */
 export interface Broken extends Rule {
   /** The rule's key in its protocol's table. */
@@ -27,6 +50,7 @@ export interface Broken extends Rule {
   isHint?: true | undefined;
   /** The events whose source lines the report shows, most relevant first. Defaults to event `n`. */
   ranAt?: number[] | undefined;
+  variant?: Variant | undefined;
 }
 
 /** An observation from the trace. It names no cause, so it is true whatever the bug is. */
@@ -34,7 +58,13 @@ export interface Fact {
   kind: string;
   /** A whole sentence: `No server ever asked for a vote.` */
   text: string;
+  /** The nodes whose code a frame may show. The first is the one that acted. */
+  nodes?: NodeId[] | undefined;
+  variant?: Variant | undefined;
 }
+
+/** A fact without its kind, or a clause of a finding. */
+export type Observation = Omit<Fact, "kind">;
 
 export interface StoryLine {
   n: number;

@@ -17,9 +17,19 @@ export interface Finding<Rule extends string = string> extends Omit<Broken, "wor
 
 export function brokenFrom<Rule extends string>(
   rules: Readonly<Record<Rule, RuleWords>>,
-  { rule, servers, n, atUs, what, isHint, ranAt }: Finding<Rule>,
+  { rule, servers, n, atUs, what, isHint, ranAt, variant }: Finding<Rule>,
 ): Broken {
-  return { rule, ...rules[rule], servers, n, atUs, what, ...(isHint && { isHint }), ...(ranAt && { ranAt }) };
+  return {
+    rule,
+    ...rules[rule],
+    servers,
+    n,
+    atUs,
+    what,
+    ...(isHint && { isHint }),
+    ...(ranAt && { ranAt }),
+    ...(variant && { variant }),
+  };
 }
 
 /** A server may break a rule many times, often harmlessly, so we keep only its first and last findings for each rule. */
@@ -47,7 +57,7 @@ export class Findings<Rule extends string = string> {
     { n, atUs }: Pick<TraceEvent, "n" | "atUs">,
     servers: NodeId[],
     what: string,
-    more: Pick<Finding, "index" | "term" | "isHint" | "provenBy" | "isMissed" | "earlier" | "ranAt"> = {},
+    more: Pick<Finding, "index" | "term" | "isHint" | "provenBy" | "isMissed" | "earlier" | "ranAt" | "variant"> = {},
   ): void {
     const key = `${rule} ${servers[0]}`;
     const own = this.byRuleAndServer.get(key) ?? [];

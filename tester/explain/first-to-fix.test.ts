@@ -1,22 +1,23 @@
 import { FAILED, PASSED_RESULT, resultWith, VIOLATION } from "../run/result.fixture";
 import { accountOf } from "./account";
 import { withAccount, type ExplainedResult } from "./explain";
-import { firstToFix } from "./first-to-fix";
+import { firstToFix, hasSameCause } from "./first-to-fix";
 
 interface Kind {
   certain?: string;
   perhaps?: string;
   fact?: string;
   safety?: string;
+  variant?: "unsaved-vote";
 }
 
-function failure({ certain, perhaps, fact, safety }: Kind): ExplainedResult {
+function failure({ certain, perhaps, fact, safety, variant }: Kind): ExplainedResult {
   const violation = { ...VIOLATION, law: safety ?? "elects-in-time" };
   const shown = { ...FAILED, violation, ...(safety !== undefined && { breaksSafety: true as const }) };
   const rule = certain ?? perhaps;
   const event = { source: "", servers: [0], n: 1, atUs: 0, what: "S0 errs" };
   const isHint = certain === undefined || undefined;
-  const broken = rule === undefined ? [] : [{ ...event, rule, words: rule, isHint }];
+  const broken = rule === undefined ? [] : [{ ...event, rule, words: rule, isHint, variant }];
   const facts = fact === undefined ? [] : [{ kind: "count", text: fact }];
   const account = accountOf(shown, { broken, facts, story: [], waiting: [], hidden: [], readAgain: "" });
   return { ...resultWith([shown], { verdict: "fail" }), account };
@@ -58,4 +59,10 @@ test("a failed audit yields to a test's own failure, unless only the audit shows
   const audit = { ...certain, shown: { ...certain.shown!, followUps: 1 } };
   expect(firstToFix([audit, PASSED, certain])).toBe(certain);
   expect(firstToFix([audit, unclear, { ...audit }])).toBe(audit);
+});
+
+test("an unsaved vote and an unsaved entry don't count as one mistake", () => {
+  const certain = "saved-before-answered";
+  const [vote, entry] = [failure({ certain, variant: "unsaved-vote" }), failure({ certain })];
+  expect([hasSameCause(vote, vote), hasSameCause(vote, entry)]).toEqual([true, false]);
 });

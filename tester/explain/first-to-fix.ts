@@ -53,9 +53,16 @@ export function hasKnownCause({ account }: ExplainedResult): boolean {
   return account?.failure?.origin?.isCertain === true || (account?.failure?.violation.frames.length ?? 0) > 0;
 }
 
+/** One rule covers every missing save, but a missing save of a vote and one of an entry are usually two mistakes. */
+function unsavedIn({ account }: ExplainedResult): string | undefined {
+  const broken = account?.diagnosis?.broken[0];
+  return broken?.rule === "saved-before-answered" ? broken.variant : undefined;
+}
+
 /** Whether two failures break the same rule or law at the same line, or the cause of the first explains the second. */
 export function hasSameCause(first: ExplainedResult, other: ExplainedResult): boolean {
   const [a, b] = [first, other].map(({ account }) => account?.failure);
-  if (a?.cause === b?.cause) return a?.violation.frames[0] === b?.violation.frames[0];
+  if (a?.cause === b?.cause)
+    return a?.violation.frames[0] === b?.violation.frames[0] && unsavedIn(first) === unsavedIn(other);
   return !hasKnownCause(other) && explains(first, other);
 }

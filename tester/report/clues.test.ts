@@ -1,4 +1,5 @@
 import { FORGETFUL, inspected } from "./branches/lines.fixture";
+import { conditionNote } from "./branches/ran-line";
 import { briefFailure } from "./brief-failure";
 import { cluesOf } from "./clues";
 import { paintFor } from "./terminal/paint";
@@ -24,4 +25,16 @@ test("an error in a one-line accessor is framed at its caller", async () => {
     line: 17,
     within: { name: "ring", first: 16, last: 18 },
   });
+});
+
+test("the frame doesn't depend on a finding's wording", async () => {
+  const result = await inspected(FORGETFUL);
+  const { site } = cluesOf(result);
+  result.account!.diagnosis!.broken[0].what = "a crash, a vote and a snapshot";
+  expect(cluesOf(result).site).toEqual({ ...site, line: 22 });
+});
+
+test("an outcome isn't attributed to the first line of a longer condition", () => {
+  const ran = { file: "raft.ts", line: 2, within: { line: 1, name: "ring" }, outcome: "true" } as const;
+  expect(conditionNote({ ...ran, text: "if (isLate(now)" })).toBe("the whole condition was true");
 });

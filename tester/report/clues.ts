@@ -33,11 +33,13 @@ export function cluesOf(result: Inspection): Clues {
   const place = hit && placeAt(code, hit.line.file, hit.line.line);
   if (hit === undefined || place === undefined) return { printed };
   const when = `on ${nameOf(hit.turn.server, account.run.stats.servers)} at ${secondsOf(events[hit.n].atUs)}`;
-  return { printed, site: { ...place, n: hit.n, when, above: hit.above, column: hit.column, note: noteOf(hit) } };
+  return { printed, site: { ...place, n: hit.n, when, above: hit.above, column: hit.column, ...noteOf(hit) } };
 }
 
-function noteOf({ note, line }: Hit): string {
-  return note ?? conditionNote(line) ?? "this line ran";
+function noteOf({ note, line }: Hit): Pick<Site, "note" | "isOfCondition"> {
+  if (note !== undefined) return { note };
+  const outcome = conditionNote(line);
+  return outcome === undefined ? { note: "this line ran" } : { note: outcome, isOfCondition: true };
 }
 
 function functionsIn(result: Inspection): NonNullable<Clues["functions"]> {

@@ -30,10 +30,21 @@ function ranOf(result: ExplainedResult): Run["ran"] {
   return events.length === 0 ? undefined : events;
 }
 
+/** Leaves out the fields that only guide the code frame. */
+function diagnosisOf({ account }: ExplainedResult): Run["diagnosis"] {
+  if (account?.diagnosis === undefined) return undefined;
+  const { broken, facts } = account.diagnosis;
+  return {
+    ...account.diagnosis,
+    broken: broken.map(({ variant: _, ...rest }) => rest),
+    facts: facts?.map(({ kind, text }) => ({ kind, text })),
+  };
+}
+
 function scenarioOf(result: ExplainedResult): Results["scenarios"][number] {
   const { lab, scenario, title, points, earned, verdict, isComplete, seedsPlanned, wallMs, shown } = result;
   const runs = result.runs.map((run) =>
-    run === shown ? { ...runOf(run), diagnosis: result.account?.diagnosis, ran: ranOf(result) } : runOf(run),
+    run === shown ? { ...runOf(run), diagnosis: diagnosisOf(result), ran: ranOf(result) } : runOf(run),
   );
   return { lab, scenario, title, points, earned, verdict, isComplete, seedsPlanned, wallMs, runs };
 }

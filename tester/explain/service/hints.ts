@@ -41,8 +41,8 @@ export function serviceHints<Rule extends string>(
   return hint !== undefined && hint.rule in rules ? [hint as Finding<Rule>] : [];
 }
 
-function hint(rule: ServiceRule, at: TraceEvent & { server: NodeId }, what: string): Hint {
-  return { rule, n: at.n, atUs: at.atUs, servers: [at.server], what, isHint: true };
+function hint(rule: ServiceRule, at: TraceEvent & { server: NodeId }, what: string, variant?: Hint["variant"]): Hint {
+  return { rule, n: at.n, atUs: at.atUs, servers: [at.server], what, isHint: true, variant };
 }
 
 /** The trace shows that a service had a snapshot to load, but not whether it loaded it. */
@@ -114,12 +114,14 @@ class Guesses {
     if (applied === undefined && this.bypassesLog(write, endedBy))
       return (
         this.misread(write) ??
-        hint("operation-executed-once", answer, `${told} immediately, and never saves or replicates it`)
+        hint("operation-executed-once", answer, `${told} immediately, and never saves or replicates it`, "bypasses-log")
       );
     const otherwise = run.leadsAfter(answer) ? "before any server has applied it" : "while it isn't the leader";
-    const when =
-      applied === undefined ? otherwise : `when it applies index ${applied.index}, which doesn't contain that value`;
-    return this.misread(write) ?? hint("answered-when-applied", answer, `${told} ${when}`);
+    const [when, variant]: [string, Hint["variant"]?] =
+      applied === undefined
+        ? [otherwise]
+        : [`when it applies index ${applied.index}, which doesn't contain that value`, "on-apply"];
+    return this.misread(write) ?? hint("answered-when-applied", answer, `${told} ${when}`, variant);
   }
 
   /** Whether a server replies to a write at once and never saves or sends the value, although other writes' values do appear. */
@@ -165,7 +167,12 @@ class Guesses {
     const indices = listed(entries.map(({ index }) => String(index)));
     const stands = entries.length > 1 ? ` is in the log at indices ${indices} and` : "";
     const rule = isRestored ? "snapshot-holds-the-service" : "operation-executed-once";
-    return hint(rule, entries.at(-1) ?? ok!, `${this.run.tell(write)}${stands} takes effect more than once`);
+    return hint(
+      rule,
+      entries.at(-1) ?? ok!,
+      `${this.run.tell(write)}${stands} takes effect more than once`,
+      "repeated",
+    );
   }
 
   private putBehind(put: Operation, { ok }: Operation): Hint | undefined {
@@ -209,7 +216,12 @@ class Guesses {
       if (reason === undefined || isStopped || end.atUs - reason.atUs < PATIENCE_US) return undefined;
       const [at, server] = [{ ...reason, server: arrival.server }, run.name(arrival.server)];
       if (reason.kind === "apply")
-        return hint("answered-when-applied", at, `${server} applies ${run.tell(operation)}, but doesn't reply`);
+        return hint(
+          "answered-when-applied",
+          at,
+          `${server} applies ${run.tell(operation)}, but doesn't reply`,
+          "on-apply",
+        );
       return hint("waiters-woken", at, `${server} loses leadership, but leaves ${run.tell(operation)} waiting`);
     });
   }

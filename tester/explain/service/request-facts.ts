@@ -2,7 +2,8 @@
 import { brief } from "../../engine/trace/brief";
 import { fieldsOf } from "../../engine/trace/json-text";
 import type { Violation } from "../../laws/violation";
-import type { Fact } from "../diagnosis";
+import type { Fact, Observation } from "../diagnosis";
+import { factsFrom } from "./facts";
 import type { Attempt, Operation, ServiceRun } from "./service-run";
 
 /** A shorter ID could appear in a snapshot by chance. */
@@ -16,11 +17,10 @@ export function requestFacts(run: ServiceRun, violation: Violation): Fact[] {
   const write = run.operations.find(({ invoke }) => invoke.n === violation.writeAt) ?? run.missedBy(subject) ?? subject;
   if (!write.invoke.value || write.attempts.length === 0) return [];
   const isRepeated = (subject.ok.value ?? "").split(write.invoke.value).length > 2;
-  const texts = isRepeated
-    ? { "changed-retry": changedRetry(run, write), "not-in-snapshot": notInSnapshot(run, write, subject) }
-    : { "same-label": sameLabel(run, write) };
-  return Object.entries(texts).flatMap(([kind, text]: [string, string | undefined]) =>
-    text === undefined ? [] : { kind, text },
+  return factsFrom(
+    isRepeated
+      ? { "changed-retry": changedRetry(run, write), "not-in-snapshot": notInSnapshot(run, write, subject) }
+      : { "same-label": sameLabel(run, write) },
   );
 }
 
@@ -39,24 +39,30 @@ function isSame(a: unknown, b: unknown): boolean {
   return JSON.stringify(a) === JSON.stringify(b);
 }
 
-function changedRetry(run: ServiceRun, write: Operation): string | undefined {
+function changedRetry(run: ServiceRun, write: Operation): Observation | undefined {
   const [first, last] = [write.attempts[0], write.attempts.at(-1)!].map((attempt) => labelOf(write, attempt));
   if (isSame(first, last)) return undefined;
-  return `${run.tell(write)} was first sent with {${textOf(first)}}, and retried with {${textOf(last)}}.`;
+  return {
+    text: `${run.tell(write)} was first sent with {${textOf(first)}}, and retried with {${textOf(last)}}.`,
+    nodes: [write.invoke.server],
+  };
 }
 
-function sameLabel(run: ServiceRun, write: Operation): string | undefined {
+function sameLabel(run: ServiceRun, write: Operation): Observation | undefined {
   const label = labelOf(write, write.attempts[0]);
   const other = run.operations.find(
     (each) =>
       each !== write && each.invoke.value && each.attempts.length > 0 && isSame(labelOf(each, each.attempts[0]), label),
   );
   if (other === undefined || label.length === 0) return undefined;
-  return `${run.tell(other)} and ${run.tell(write)} were both sent with {${textOf(label)}}.`;
+  return {
+    text: `${run.tell(other)} and ${run.tell(write)} were both sent with {${textOf(label)}}.`,
+    nodes: [other.invoke.server, write.invoke.server],
+  };
 }
 
 /** Reports that snapshots hold a write but not its clerk's ID, if the server that answered the get has started from one. */
-function notInSnapshot(run: ServiceRun, write: Operation, { endedBy }: Operation): string | undefined {
+function notInSnapshot(run: ServiceRun, write: Operation, { endedBy }: Operation): Observation | undefined {
   if (endedBy === undefined || run.restoreBefore(endedBy.answer.server, endedBy.answer.n) === undefined)
     return undefined;
   const ids = labelOf(write, write.attempts[0]).filter(
@@ -71,5 +77,5 @@ function notInSnapshot(run: ServiceRun, write: Operation, { endedBy }: Operation
     snapshots.some((text) => ids.some(([, id]) => text.includes(String(id))))
   )
     return undefined;
-  return `The snapshots that hold ${run.tell(write)} don't mention its ${textOf(ids)}.`;
+  return { text: `The snapshots that hold ${run.tell(write)} don't mention its ${textOf(ids)}.` };
 }

@@ -19,11 +19,14 @@ export function isSameFunction(a: ListedLine, b: ListedLine | undefined): boolea
   return a.file === b?.file && a.within.line === b.within.line;
 }
 
-const NOTES = { true: "this was true", false: "this was false", both: "this was true, and also false" };
+const OUTCOMES = { true: "true", false: "false", both: "true, and also false" };
 
 /** Gives an outcome only if the line starts with its condition, so that it is clear what was true. */
 export function conditionNote({ text, outcome }: ListedLine): string | undefined {
-  return outcome !== undefined && /^[\s}]*(else )?(if|while)\b/.test(text) ? NOTES[outcome] : undefined;
+  if (outcome === undefined || !/^[\s}]*(else )?(if|while)\b/.test(text)) return undefined;
+  // If the condition continues below, the part on this line may have had the other outcome.
+  const isOpen = text.split("(").length > text.split(")").length;
+  return `${isOpen ? "the whole condition" : "this"} was ${OUTCOMES[outcome]}`;
 }
 
 /** Whether only the first line of each function is known, which is the case for languages other than TypeScript. */

@@ -13,6 +13,7 @@ const SITE: Site = {
   above: 0.5,
   when: "on S0 at 1.320 s",
   note: "this was true",
+  isOfCondition: true,
 };
 
 test("a frame has consecutive lines of one function, and marks the condition", () => {

@@ -41,12 +41,12 @@ function escaped(code: string): Shown {
 }
 
 /** Returns where the marker starts and ends in an escaped line. */
-function spanIn(text: string, { source, line: marked, column, note }: Site): [start: number, end: number] {
+function spanIn(text: string, { source, line: marked, column, isOfCondition }: Site): [start: number, end: number] {
   if (column !== undefined) {
     const start = Math.min(escaped(source[marked - 1].slice(0, column - 1)).length, text.length - 1);
     return [start, start + 1];
   }
-  const opening = /true|false/.test(note) ? /^[\s}]*(else )?(if|while) ?\((?=.)/.exec(text) : null;
+  const opening = isOfCondition ? /^[\s}]*(else )?(if|while) ?\((?=.)/.exec(text) : null;
   if (opening === null) return [text.search(/\S/), text.length];
   let end = opening[0].length;
   for (let depth = 0; end < text.length && (depth > 0 || text[end] !== ")"); end++)

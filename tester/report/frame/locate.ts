@@ -1,5 +1,5 @@
 /** Chooses the one line of a submission that a failure's code frame marks. */
-import { placeIn, type NodeId } from "../../engine/trace/event";
+import { placeIn } from "../../engine/trace/event";
 import type { Account } from "../../explain/account";
 import type { Broken } from "../../explain/diagnosis";
 import { protocolIn } from "../../protocols/protocols";
@@ -16,9 +16,9 @@ const ACCESSOR_LINES = 3;
 /** Follows the strongest lead: a certain rule, then a stack, then facts and guesses, and last the law. */
 export function locate({ run, diagnosis, failure }: Account, recording: Recording): Hit | undefined {
   const { law, what, servers, n, frames } = run.violation!;
-  const atEnd = new Search(recording, { text: what, nodes: servers, at: [n] });
+  const atEnd = new Search(recording, { nodes: servers, at: [n] });
   const { origin } = failure!;
-  if (frames.length > 0 && !origin?.isCertain && !isRetryStorm(diagnosis)) return thrownAt(atEnd, frames);
+  if (frames.length > 0 && !origin?.isCertain && !isRetryStorm(diagnosis)) return thrownAt(atEnd, frames, what);
   if (protocolIn(recording.events).name !== "raft" || diagnosis === undefined || run.stalls) return undefined;
   const byFact: Record<string, Locator> = origin?.isCertain
     ? {}
@@ -27,8 +27,8 @@ export function locate({ run, diagnosis, failure }: Account, recording: Recordin
     .flatMap((kind) => diagnosis.facts?.find((each) => each.kind === kind) ?? [])
     .at(0);
   if (fact !== undefined)
-    return byFact[fact.kind](new Search(recording, { ...fact, nodes: nodesIn(fact.text, run.stats.servers), at: [n] }));
-  return origin === undefined ? BY_LAW.get(law)?.(atEnd) : brokenAt(diagnosis.broken[0], recording);
+    return byFact[fact.kind](new Search(recording, { variant: fact.variant, nodes: fact.nodes ?? [], at: [n] }));
+  return origin === undefined ? BY_LAW.get(law)?.(atEnd, run.violation!) : brokenAt(diagnosis.broken[0], recording);
 }
 
 /** In a storm of rejected requests, the line that exceeded the budget says little. */
@@ -36,12 +36,8 @@ function isRetryStorm(diagnosis: Account["diagnosis"]): boolean {
   return diagnosis?.facts?.some(({ kind }) => kind === "refusals") === true;
 }
 
-function brokenAt({ rule, what, servers, n, ranAt = [n] }: Broken, recording: Recording): Hit | undefined {
-  return BY_RULE.get(rule)?.(new Search(recording, { text: what, nodes: servers, at: ranAt }));
-}
-
-function nodesIn(text: string, servers: number): NodeId[] {
-  return [...text.matchAll(/\b([SC])(\d+)\b/g)].map(([, kind, id]) => Number(id) + (kind === "C" ? servers : 0));
+function brokenAt({ rule, variant, servers, n, ranAt = [n] }: Broken, recording: Recording): Hit | undefined {
+  return BY_RULE.get(rule)?.(new Search(recording, { variant, nodes: servers, at: ranAt }));
 }
 
 function hitAt(search: Search, frame: string | undefined, note: string): Hit | undefined {
@@ -61,11 +57,13 @@ function hitAt(search: Search, frame: string | undefined, note: string): Hit | u
   );
 }
 
-function thrownAt(search: Search, frames: readonly string[]): Hit | undefined {
+function thrownAt(search: Search, frames: readonly string[], message: string): Hit | undefined {
+  // These are V8's words for reading a property of a missing value.
+  const isMissing = message.includes("of undefined");
   const inner = hitAt(search, frames[0], "the run stopped here");
-  const isAccessor = search.says(/of undefined/) && search.bodyOf(inner).split("\n").length <= ACCESSOR_LINES;
+  const isAccessor = isMissing && search.bodyOf(inner).split("\n").length <= ACCESSOR_LINES;
   const hit = (isAccessor ? hitAt(search, frames[1], "the run stopped in this call") : undefined) ?? inner;
-  return hit !== undefined && search.says(/of undefined/) ? missingEntry(search, hit, isAccessor) : hit;
+  return hit !== undefined && isMissing ? missingEntry(search, hit, isAccessor) : hit;
 }
 
 /** A missing log entry may be the fault of the code that last moved the commit index, or the start of the log. */

@@ -1,7 +1,7 @@
 /** Says which deed to look for, for each rule, fact and law of Raft. A lead that isn't listed gets no frame. */
 import type { RuleName } from "../../explain/raft/rule";
 import type { DeedName } from "./deeds";
-import type { Hit, Locator, Search } from "./search";
+import type { Hit, LawLocator, Locator, Search } from "./search";
 
 const [VOTE, APPEND, INSTALL] = [/vote/i, /append/i, /snapshot/i];
 
@@ -35,9 +35,9 @@ function unsaved(search: Search, field: RegExp, ...deeds: DeedName[]): Hit | und
 }
 
 function notSaved(search: Search): Hit | undefined {
-  if (search.says(/vote/)) return unsaved(search, /vote/i, "votes", "campaigns", "checksVote");
-  if (search.says(/that term|before its crash/)) return unsaved(search, /term/i, "setsTerm");
-  if (search.says(/snapshot/)) return unsaved(search, /./, "compacts");
+  if (search.is("unsaved-vote")) return unsaved(search, /vote/i, "votes", "campaigns", "checksVote");
+  if (search.is("unsaved-term")) return unsaved(search, /term/i, "setsTerm");
+  if (search.is("unsaved-snapshot")) return unsaved(search, /./, "compacts");
   return unsaved(search, /^(?![^]*slice)[^]*(log|entries)/i, "changesLog", "checksPrevious");
 }
 
@@ -57,10 +57,10 @@ function secondVote(search: Search): Hit | undefined {
 function earlyCommit(search: Search): Hit | undefined {
   const assumed = search.latest("assumesMatch");
   if (assumed !== undefined) return assumed;
-  if (search.says(/request from term|is a rejection/)) return shifted(search.latest("setsMatch"), 1);
+  if (search.is("unfit-reply")) return shifted(search.latest("setsMatch"), 1);
   const isKept = search.earlier.here("setsNext") && !/match/i.test(search.bodyOf(search.earlier.here("setsNext")));
   if (isKept) return search.earlier.here("setsNext");
-  return search.says(/Others confirmed/) ? shifted(search.latest("setsMatch"), 1) : search.latest("commits");
+  return search.is("earlier-term") ? shifted(search.latest("setsMatch"), 1) : search.latest("commits");
 }
 
 /** Returns the installation of a snapshot, if the server has applied no entry since. */
@@ -68,9 +68,7 @@ export function freshInstall(search: Search): Hit | undefined {
   const hit = search.latest("compacts");
   const applied = search.from(search.lead.at[0] - 1).back("apply").lead.at[0];
   const isInstall = hit && search.from(hit.n).back("deliver", INSTALL).turn === hit.turn;
-  return isInstall && hit.n > applied
-    ? { ...hit, above: 0.2, note: "this ran when the last snapshot arrived" }
-    : undefined;
+  return isInstall && hit.n > applied ? { ...hit, above: 0.2, note: "this ran when a snapshot arrived" } : undefined;
 }
 
 export const RULE_LEADS: Partial<Record<RuleName, Locator>> = {
@@ -85,13 +83,13 @@ export const RULE_LEADS: Partial<Record<RuleName, Locator>> = {
   "lower-term-refused": here("anything"),
   "terms-only-grow": (search) => {
     if (search.event?.kind === "state" && search.turn?.trigger?.kind === "boot") return restores(search);
-    return search.says(/crash/) ? notSaved(search) : decided(search, search.here("setsTerm"));
+    return search.is("unsaved-term") ? notSaved(search) : decided(search, search.here("setsTerm"));
   },
   "timer-reset-by-the-right-things": here("resetsTimer"),
   "leader-steps-down": here("setsTerm"),
   "only-leaders-append": (search) => (search.turn?.trigger?.kind === "fire" ? search.here("anything") : undefined),
   "leader-leads-on": timedOutLeader,
-  "append-tells-the-own-log": (search) => (search.says(/has \{/) ? undefined : search.here("buildsAppend")),
+  "append-tells-the-own-log": (search) => (search.is("wrong-term") ? search.here("buildsAppend") : undefined),
   "previous-entry-checked": here("checksPrevious", "readsEntries"),
   "refusal-changes-nothing": here("checksPrevious"),
   "conflicts-removed": stores,
@@ -108,17 +106,19 @@ export const RULE_LEADS: Partial<Record<RuleName, Locator>> = {
   "old-snapshots-ignored": (search) => shifted(search.latest("compacts"), 1),
   "snapshot-replaces-its-prefix": (search) => shifted(search.here("compacts"), 0.8),
   "positions-count-the-snapshot": (search) =>
-    search.here(search.says(/sends/) ? "buildsInstall" : search.says(/delivers/) ? "applies" : "compacts"),
+    search.here(
+      search.event?.kind === "send" ? "buildsInstall" : search.event?.kind !== "save" ? "applies" : "compacts",
+    ),
   "snapshot-saved-with-its-state": (search) => shifted(search.latest("compacts"), 0.3),
   "requests-are-answered": here("anything"),
 };
 
 function refused(search: Search): Hit | undefined {
   const leader = search.on(1);
-  if (search.says(/No log has/)) return leader.latest("buildsAppend");
-  if (search.says(/before its restart/)) return restores(search);
-  if (search.says(/Every log matches|exactly that entry|saved snapshot/)) return search.latest("checksPrevious");
-  if (search.says(/replied with term|received a snapshot/)) return undefined;
+  if (search.is("impossible-entry")) return leader.latest("buildsAppend");
+  if (search.is("had-entry-at-boot")) return restores(search);
+  if (search.is("has-entry")) return search.latest("checksPrevious");
+  if (search.is("other-term", "lost-snapshot")) return undefined;
   const change = search.back("crash").latest("changesLog");
   const isUnsaved =
     change &&
@@ -135,10 +135,8 @@ function refused(search: Search): Hit | undefined {
   );
 }
 
-function notCommitted(search: Search): Hit | undefined {
-  const [, applied, told] = /index (\d+), and its highest leaderCommit is (\d+)/.exec(search.lead.text) ?? [];
-  const leader = search.on(-1);
-  if (Number(told) > Number(applied)) return notApplied(leader);
+function notCommitted(leader: Search): Hit | undefined {
+  if (leader.is("commit-announced")) return notApplied(leader);
   const reply = leader.back("return", APPEND);
   return reply.here("countsCopies") ?? shifted(reply.here("setsMatch", "setsNext"), 0.4);
 }
@@ -151,11 +149,11 @@ function notApplied(search: Search): Hit | undefined {
 }
 
 function silent(search: Search): Hit | undefined {
-  if (search.says(/cleared a pending/)) return search.latest("resetsTimer");
-  if (!search.says(/no pending timer/)) return undefined;
+  if (search.is("timer-cleared")) return search.latest("resetsTimer");
+  if (!search.is("no-timer", "candidate-without-timer")) return undefined;
   const boot = search.back("boot");
   if (search.back("arm").lead.at[0] < boot.lead.at[0]) return boot.here("anything");
-  return search.latest(search.says(/a candidate/) ? "campaigns" : "setsTerm");
+  return search.latest(search.is("candidate-without-timer") ? "campaigns" : "setsTerm");
 }
 
 const heardLeader: Locator = (search) => search.back("deliver", APPEND).here("checksTerm");
@@ -195,7 +193,7 @@ export const FACT_LEADS: Record<string, Locator> = {
   "misplaced-log": latest("compacts"),
 };
 
-export const LAW_LEADS: Record<string, Locator> = {
+export const LAW_LEADS: Record<string, LawLocator> = {
   "start-keeps-its-promise": (search) => (search.event?.kind === "started" ? search.here("anything") : undefined),
   "committed-by-a-majority": (search) => search.on(Infinity).latest("tellsOtherCommit"),
 };

@@ -1,6 +1,8 @@
 /** Searches the lines that ran around a finding for the line that did a given deed. */
 import type { Code } from "../../engine/realm/program";
 import type { NodeId, TraceEvent } from "../../engine/trace/event";
+import type { Variant } from "../../explain/diagnosis";
+import type { Violation } from "../../laws/violation";
 import type { RanLine, RunLines } from "../branches/lines-that-ran";
 import type { LoggedTurn } from "../branches/logged-turns";
 import { DEEDS, type Deed, type DeedName } from "./deeds";
@@ -19,7 +21,7 @@ export interface Hit {
 
 /** A broken rule, a fact or a violation. */
 export interface Lead {
-  text: string;
+  variant?: Variant | undefined;
   /** The first node is the one that acted. */
   nodes: readonly NodeId[];
   /** The events, most relevant first. */
@@ -67,8 +69,8 @@ export class Search {
     return this.run.lines.turnAt(this.lead.at[0]);
   }
 
-  says(pattern: RegExp): boolean {
-    return pattern.test(this.lead.text);
+  is(...variants: Variant[]): boolean {
+    return variants.some((variant) => variant === this.lead.variant);
   }
 
   /** Moves the search to an event. Without one, the search finds nothing. */
@@ -163,3 +165,5 @@ export class Search {
 
 /** Finds the line to mark for one kind of lead. */
 export type Locator = (search: Search) => Hit | undefined;
+
+export type LawLocator = (search: Search, violation: Violation) => Hit | undefined;

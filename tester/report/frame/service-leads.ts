@@ -1,6 +1,8 @@
 /** Says which deed to look for, for each rule, fact and law of the key/value service. */
+import type { TraceEvent } from "../../engine/trace/event";
 import type { RuleName } from "../../explain/raft/rule";
-import type { Hit, Locator, Search } from "./search";
+import type { Violation } from "../../laws/violation";
+import type { Hit, LawLocator, Locator, Search } from "./search";
 
 /** Points to the duplicate check if the server both checks and records requests when it writes, and otherwise to the write. */
 function executedTwice(search: Search): Hit | undefined {
@@ -11,20 +13,20 @@ function executedTwice(search: Search): Hit | undefined {
 
 /** Points to the place where a snapshot is read, or should have been. */
 function notRestored(search: Search): Hit | undefined {
-  if (search.says(/more than once/)) return search.on(Infinity).from(Infinity).latest("decodesService");
+  if (search.is("repeated")) return search.on(Infinity).from(Infinity).latest("decodesService");
   return search.here("decodesService", search.event?.kind === "boot" ? "boots" : "receivesSnapshot");
 }
 
 /** A reply comes from the code that wakes a request, unless the request's handler decides after it is woken. */
 function wrongReply(search: Search): Hit | undefined {
-  if (!search.says(/ applies /)) return search.latest("starts");
+  if (!search.is("on-apply")) return search.latest("starts");
   const start = search.latest("starts");
   return /= await [^]*\bok\b/i.test(search.bodyOf(start)) ? start : search.here("wakes");
 }
 
 export const SERVICE_RULE_LEADS: Partial<Record<RuleName, Locator>> = {
   "operation-executed-once": (search) =>
-    search.says(/immediately/) ? search.here("checksDuplicate") : executedTwice(search),
+    search.is("bypasses-log") ? search.here("checksDuplicate") : executedTwice(search),
   "answered-when-applied": wrongReply,
   "reads-see-all-writes": (search) => search.here("reads"),
   "operations-mean-what-they-say": (search) => search.on(Infinity).latest("writes"),
@@ -46,10 +48,16 @@ export const SERVICE_FACT_LEADS: Record<string, Locator> = {
     search.back("return").lead.at[0] > search.back("send").lead.at[0] ? search.latest("asks") : undefined,
 };
 
-export const SERVICE_LAW_LEADS: Record<string, Locator> = {
-  linearizable: (search) => {
-    if (search.says(/more than once/)) return executedTwice(search);
-    return search.says(/nobody wrote/) ? search.on(Infinity).latest("writes") : undefined;
-  },
-  "shows-its-point": (search) => (search.says(/saved a snapshot/) ? search.latest("takesSnapshot") : undefined),
+/** Points to the write if a get saw it twice. A get that is wrong all by itself saw a value that nobody wrote. */
+function wrongValue(search: Search, { writeAt = -1, evidence = [] }: Violation): Hit | undefined {
+  const seen = search.event?.kind === "ok" ? search.event.value : undefined;
+  if (seen === undefined) return undefined;
+  const write: TraceEvent | undefined = search.run.events[writeAt];
+  if (write?.kind !== "invoke") return evidence.length === 1 ? search.on(Infinity).latest("writes") : undefined;
+  return write.value && seen.split(write.value).length > 2 ? executedTwice(search) : undefined;
+}
+
+export const SERVICE_LAW_LEADS: Record<string, LawLocator> = {
+  linearizable: wrongValue,
+  "shows-its-point": (search, { point }) => (point === "compaction" ? search.latest("takesSnapshot") : undefined),
 };

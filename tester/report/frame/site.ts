@@ -9,7 +9,7 @@ export interface Site {
   source: readonly string[];
   /** The enclosing function. Lines count from 1. */
   within: { name: string | undefined; first: number; last: number };
-  /** The marked line. Without a column, the marker covers the line's condition, or else the whole line. */
+  /** The marked line. Without a column, the marker covers the whole line, or its condition if the note is about that. */
   line: number;
   column?: number | undefined;
   /** The fraction of the frame that should be above the marked line. */
@@ -18,6 +18,7 @@ export interface Site {
   when: string;
   /** A fact about the marked line, such as "this was true". */
   note: string;
+  isOfCondition?: boolean;
 }
 
 export type Place = Pick<Site, "file" | "source" | "within" | "line">;

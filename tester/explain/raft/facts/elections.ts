@@ -97,6 +97,7 @@ function sameTerm(end: Ending, lately: readonly SeenCall[]): Fact[] {
     return fact(
       "same-term",
       `${end.name(id)} asked for votes ${rounds} times ${LATELY}, always in term ${own[0].request!.term}`,
+      [id],
     );
   }
   return [];
@@ -112,7 +113,7 @@ function oneByOne(end: Ending, lately: readonly SeenCall[]): Fact[] {
   if (delayed.length < REPEATS_MIN) return [];
   const [{ send, trigger }] = delayed;
   const text = `${end.name(send.server)} asked ${end.name(send.to)} for its vote only after its RPC to ${end.name(trigger.to)} had failed without a reply`;
-  return fact("one-by-one", `${text}. ${delayed.length} requests were delayed like this ${LATELY}`);
+  return fact("one-by-one", `${text}. ${delayed.length} requests were delayed like this ${LATELY}`, [send.server]);
 }
 
 /** Finds a server whose election timeout should have expired long ago, but that hasn't started an election. */
@@ -127,14 +128,17 @@ function silence(end: Ending, server: Seen): Fact[] {
   });
   const since = reasons.reduce((a, b) => (b.n > a.n ? b : a), end.last(id, "boot", "resume")!);
   if (end.isLate(since)) return [];
-  const was =
-    led.size > 0 && Math.max(...led) >= Math.max(...stood)
-      ? `, which led term ${Math.max(...led)},`
-      : stood.has(term)
-        ? `, a candidate in term ${term},`
-        : "";
+  const hasLed = led.size > 0 && Math.max(...led) >= Math.max(...stood);
+  const was = hasLed
+    ? `, which led term ${Math.max(...led)},`
+    : stood.has(term)
+      ? `, a candidate in term ${term},`
+      : "";
   const text = `${end.name(id)}${was} has neither heard from a current leader nor asked for votes since ${secondsOf(since.atUs)}`;
-  return fact("silent-server", `${text}. ${timersSince(end, server, since)}`);
+  const timers = timersSince(end, server, since);
+  const variant =
+    timers.variant === "no-timer" && !hasLed && stood.has(term) ? "candidate-without-timer" : timers.variant;
+  return fact("silent-server", `${text}. ${timers.text}`, [id], variant);
 }
 
 function votes(end: Ending, lately: readonly SeenCall[]): Fact[] {
@@ -149,7 +153,7 @@ function votes(end: Ending, lately: readonly SeenCall[]): Fact[] {
   if (refused === undefined) return fact("votes", count);
   const { send, request, delivery } = refused;
   const example = `${end.name(send.to)} was in term ${delivery!.before.term} and refused to vote for ${end.name(send.server)} in term ${request!.term}`;
-  return [...fact("votes", count), ...fact("refused-vote", `${example}, although its own log wasn't ahead`)];
+  return [...fact("votes", count), ...fact("refused-vote", `${example}, although its own log wasn't ahead`, [send.to])];
 }
 
 /** Whether a server refuses to vote for an up-to-date candidate in a term that is new to the server. */

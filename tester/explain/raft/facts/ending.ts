@@ -1,7 +1,7 @@
 /** A view of the end of a failed run, shared by the functions that collect facts. */
 import { nameOf, type EventOf, type NodeId, type TraceEvent } from "../../../engine/trace/event";
 import type { Violation } from "../../../laws/violation";
-import type { Fact } from "../../diagnosis";
+import type { Fact, Variant } from "../../diagnosis";
 import type { Seen, SeenCall } from "../seen";
 import type { World } from "../world";
 import { RECENT_US } from "../../run-view";
@@ -51,8 +51,8 @@ export class Ending {
   }
 }
 
-export function fact(kind: string, text: string): Fact[] {
-  return [{ kind, text: `${text}.` }];
+export function fact(kind: string, text: string, nodes?: NodeId[], variant?: Variant): Fact[] {
+  return [{ kind, text: `${text}.`, nodes, variant }];
 }
 
 export function ms(us: number): string {

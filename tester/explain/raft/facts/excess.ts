@@ -45,10 +45,11 @@ export function compactionFacts(end: Ending): Fact[] {
   if (given.length === 0 || id >= end.world.servers) return [];
   const { disk, snapshot, savesNothing } = end.world.server(id);
   const got = `${end.name(id)} received ${counted(given.length, "snapshot")} from its service, most recently up to index ${given.at(-1)!.index}`;
-  if (!snapshot) return fact("no-compaction", `${got}. It never passed a snapshot to the persister`);
+  if (!snapshot) return fact("no-compaction", `${got}. It never passed a snapshot to the persister`, [id]);
   if (disk === undefined || savesNothing) return [];
   return fact(
     "no-compaction",
     `${got}. Its saved log holds the entries from index ${disk.base + 1} to ${lastIndex(disk)}`,
+    [id],
   );
 }

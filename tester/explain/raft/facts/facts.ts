@@ -106,5 +106,6 @@ function misplacedLog(end: Ending): Fact[] {
   return fact(
     "misplaced-log",
     `${end.name(server)} saved a log that starts with the command for index ${first}, but its snapshot ends at index ${base}`,
+    [server],
   );
 }

@@ -68,13 +68,13 @@ function challenged(end: Ending, won: State, lost: State, { trigger }: Turn): Fa
         ? `nothing to ${follower}`
         : `${counted(sent.length, "message")} to ${follower} and then nothing`;
     const text = `${leader}, sent ${what} for ${ms(gapUs)}. Then ${follower} started an election`;
-    return [...fact("no-heartbeat", text), ...openCall(end, won.server, lost)];
+    return [...fact("no-heartbeat", text, [won.server]), ...openCall(end, won.server, lost)];
   }
   const heard = sent.findLast(({ delivery }) => delivery !== undefined && delivery.at.n < lost.n);
   if (heard === undefined) return [];
   const refused = heard.reply?.yes === false ? "rejected" : "received";
   const text = `${follower} started an election ${ms(lost.atUs - heard.delivery!.at.atUs)} after it ${refused} a message from ${leader}`;
-  return [...fact("needless-election", text), ...oldTimer(end, trigger, heard)];
+  return [...fact("needless-election", text, [lost.server]), ...oldTimer(end, trigger, heard)];
 }
 
 /** Reports a leader that seems blocked on an unanswered RPC to a server other than the follower that timed out. */
@@ -86,6 +86,7 @@ function openCall(end: Ending, leader: NodeId, lost: State): Fact[] {
   return fact(
     "open-call",
     `${end.name(leader)} had sent nothing since an RPC to ${end.name(send.to)} that got no reply`,
+    [leader],
   );
 }
 
@@ -102,5 +103,6 @@ function oldTimer(end: Ending, fire: EventOf<"fire">, { delivery }: SeenCall): F
   return fact(
     "old-timer",
     `Its ${ms(timer.delayUs)} timer was set before that message arrived, and was never cleared${more}`,
+    [fire.server],
   );
 }

@@ -1,5 +1,5 @@
 /** Counts the AppendEntries that a follower rejected, and quotes what it has saved or confirmed at prevLogIndex. */
-import type { Fact } from "../../diagnosis";
+import type { Fact, Observation } from "../../diagnosis";
 import { endOf, type AppendRequest } from "../message";
 import { lastIndex, termOfEntry } from "../saved-state";
 import type { Seen, SeenCall } from "../seen";
@@ -16,42 +16,59 @@ export function refusals(end: Ending, link: { follower: Seen; lately: readonly S
   if (refused.length < REPEATS_MIN) return [];
   const { send, request, reply } = refused.at(-1)!;
   const { prevLogIndex: prev, prevLogTerm } = request;
+  const nodes = [follower.id, send.server];
   const count = `${end.name(follower.id)} rejected ${refused.length} AppendEntries from ${end.name(send.server)} ${LATELY}`;
   if (reply!.term !== undefined && reply!.term !== request.term)
-    return fact("refusals", `${count}. The requests had term ${request.term}, and it replied with term ${reply!.term}`);
+    return fact(
+      "refusals",
+      `${count}. The requests had term ${request.term}, and it replied with term ${reply!.term}`,
+      nodes,
+      "other-term",
+    );
   const same = refused.filter((call) => call.request.prevLogIndex === prev).length;
   if (same < REPEATS_MIN)
-    return fact("refusals", `${count}, while prevLogIndex went from ${refused[0].request.prevLogIndex} to ${prev}`);
+    return fact(
+      "refusals",
+      `${count}, while prevLogIndex went from ${refused[0].request.prevLogIndex} to ${prev}`,
+      nodes,
+    );
   const where = `${same === refused.length ? "all" : `${same} of them`} with prevLogIndex ${prev} (term ${prevLogTerm})`;
-  return fact("refusals", `${count}, ${where}${ownEntry(end, follower, request)}`);
+  const { text, variant } = ownEntry(end, follower, request);
+  return fact("refusals", `${count}, ${where}${text}`, nodes, variant);
 }
 
-function ownEntry(end: Ending, follower: Seen, { prevLogIndex: prev, prevLogTerm, term }: AppendRequest): string {
+function ownEntry(end: Ending, follower: Seen, { prevLogIndex: prev, prevLogTerm, term }: AppendRequest): Observation {
   const { id, disk, savesNothing, incarnation, hasSaved } = follower;
   if (prev === 0 && (disk?.base ?? 0) === 0)
-    return prevLogTerm === 0 ? ". Every log matches at that index" : ". No log has an entry at that index";
+    return prevLogTerm === 0
+      ? { text: ". Every log matches at that index", variant: "has-entry" }
+      : { text: ". No log has an entry at that index", variant: "impossible-entry" };
   if (disk === undefined || savesNothing) {
     const confirmed = end.calls.filter(
       ({ send, request, reply }) => send.to === id && request?.term === term && reply?.yes === true,
     );
     const upTo = confirmed.reduce((most, { request }) => Math.max(most, endOf(request) ?? 0), 0);
-    return upTo >= prev ? ". It had confirmed that index before" : ". It has never confirmed that index to this leader";
+    return upTo >= prev
+      ? { text: ". It had confirmed that index before" }
+      : { text: ". It has never confirmed that index to this leader" };
   }
   const own = termOfEntry(disk, prev);
-  if (prev < disk.base) return `. Its saved snapshot covers up to index ${disk.base}`;
-  if (own === undefined) return `. Its saved log ends at index ${lastIndex(disk)}${lostSnapshot(end, follower)}`;
-  if (own !== prevLogTerm) return `. Its saved entry at that index has term ${own}`;
-  if (prev === disk.base) return ". That is the last entry of its saved snapshot";
+  if (prev < disk.base) return { text: `. Its saved snapshot covers up to index ${disk.base}`, variant: "has-entry" };
+  if (own === undefined) return shortLog(end, follower);
+  if (own !== prevLogTerm) return { text: `. Its saved entry at that index has term ${own}` };
+  if (prev === disk.base) return { text: ". That is the last entry of its saved snapshot", variant: "has-entry" };
   return incarnation > 1 && !hasSaved
-    ? ". It saved exactly that entry before its restart"
-    : ". It has saved exactly that entry";
+    ? { text: ". It saved exactly that entry before its restart", variant: "had-entry-at-boot" }
+    : { text: ". It has saved exactly that entry", variant: "has-entry" };
 }
 
-/** Mentions the last snapshot that a follower received, if its saved log ends before that snapshot. */
-function lostSnapshot(end: Ending, { id, disk }: Seen): string {
+/** Says where a follower's saved log ends, and mentions the last snapshot that it received if that goes further. */
+function shortLog(end: Ending, { id, disk }: Seen): Observation {
   const got = end.calls.filter(
     ({ send, request, delivery }) => send.to === id && request?.kind === "install" && delivery,
   );
   const index = endOf(got.at(-1)?.request) ?? 0;
-  return index > lastIndex(disk!) ? `, although it received a snapshot up to index ${index}` : "";
+  const text = `. Its saved log ends at index ${lastIndex(disk!)}`;
+  if (index <= lastIndex(disk!)) return { text };
+  return { text: `${text}, although it received a snapshot up to index ${index}`, variant: "lost-snapshot" };
 }

@@ -51,6 +51,7 @@ function notTaken(end: Ending, { id, term }: Seen): Fact[] {
   return fact(
     "start-refuses",
     `getState says that ${end.name(id)} leads term ${term}, but its start returned isLeader: false`,
+    [id],
   );
 }
 
@@ -60,6 +61,7 @@ function noMessages(end: Ending, { leader, follower, sent, lately }: Link): Fact
     return fact(
       "no-heartbeat",
       `${from} leads term ${leader.term}, but sent ${to} nothing ${sent.length === 0 ? "in that term" : LATELY}`,
+      [leader.id],
     );
   if (lately.length < REPEATS_MIN || end.world.isOneWay || lately.some(({ answer }) => answer !== undefined)) return [];
   return fact("no-reply", `${to} received ${lately.length} requests from ${from} ${LATELY} and replied to none`);
@@ -73,6 +75,7 @@ function sameSnapshot(end: Ending, { leader, follower, lately }: Link): Fact[] {
   return fact(
     "same-snapshot",
     `${end.name(leader.id)} sent ${to} the same snapshot (up to index ${index}) ${same.length} times ${LATELY}. ${to} has applied up to index ${appliedBy(follower)}`,
+    [leader.id],
   );
 }
 
@@ -97,6 +100,7 @@ function notSent(end: Ending, { id, term }: Seen, links: readonly Link[]): Fact[
   return fact(
     "not-sent",
     `start returned index ${started.index} for ${brief(start.command, 30)}, but that command is in none of the ${since.length} AppendEntries that ${end.name(id)} has sent since${form}`,
+    [id],
   );
 }
 
@@ -128,6 +132,8 @@ function notApplied(end: Ending, leader: Seen, links: readonly Link[]): Fact[] {
   return fact(
     "not-committed",
     `${who.join(" and ")} confirmed index ${index} to ${name}, leader of term ${leader.term}. ${name} has applied up to index ${applied}${commit}`,
+    [leader.id],
+    told > applied ? "commit-announced" : undefined,
   );
 }
 
@@ -150,7 +156,9 @@ function notOffered(end: Ending, { leader, follower, sent, lately }: Link): Fact
       `${has} its ${lately.length} requests to ${to} ${LATELY} ${offered === 0 ? "had no entries" : `went only up to index ${offered}`}`,
     );
   const told = highest(lately, commitIn);
-  return told < due ? fact("commit-not-told", `${has} ${LATELY} it never sent ${to} a leaderCommit above ${told}`) : [];
+  return told < due
+    ? fact("commit-not-told", `${has} ${LATELY} it never sent ${to} a leaderCommit above ${told}`, [leader.id])
+    : [];
 }
 
 function followerBehind(end: Ending, { follower, lately }: Link): Fact[] {
@@ -162,6 +170,7 @@ function followerBehind(end: Ending, { follower, lately }: Link): Fact[] {
   return fact(
     "not-applied",
     `${end.name(follower.id)} confirmed index ${confirmed} and received leaderCommit ${told}, but has applied only up to index ${appliedBy(follower)}`,
+    [follower.id],
   );
 }
 

@@ -1,5 +1,6 @@
 import { counted } from "../../../base/text/counted";
 import type { EventOf, NodeId, TraceEvent } from "../../../engine/trace/event";
+import type { Observation } from "../../diagnosis";
 import type { Seen } from "../seen";
 import { ms, type Ending } from "./ending";
 
@@ -15,13 +16,14 @@ export function pendingTimers({ world }: Ending, id: NodeId, n = Infinity): Even
   return [...pending.values()];
 }
 
-export function timersSince(end: Ending, { id }: Seen, { n }: TraceEvent): string {
+export function timersSince(end: Ending, { id }: Seen, { n }: TraceEvent): Observation {
   const [fired, cleared] = (["fire", "disarm"] as const).map(
     (kind) => end.eventsOf(kind, id).filter((each) => each.n > n).length,
   );
   const pending = pendingTimers(end, id);
-  if (pending.length === 0) return "It has no pending timer";
-  if (cleared > fired) return `Since then it has cleared a pending timer ${counted(cleared, "time")}`;
-  if (fired > 0) return `Since then its timers have fired ${counted(fired, "time")}`;
-  return `Its shortest pending timer is set for ${ms(Math.min(...pending.map(({ delayUs }) => delayUs)))}`;
+  if (pending.length === 0) return { text: "It has no pending timer", variant: "no-timer" };
+  if (cleared > fired)
+    return { text: `Since then it has cleared a pending timer ${counted(cleared, "time")}`, variant: "timer-cleared" };
+  if (fired > 0) return { text: `Since then its timers have fired ${counted(fired, "time")}` };
+  return { text: `Its shortest pending timer is set for ${ms(Math.min(...pending.map(({ delayUs }) => delayUs)))}` };
 }

@@ -4,6 +4,7 @@
  */
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import { claimsIn, isBelieved, type Claim } from "../../claimed-match";
+import type { Observation } from "../../../diagnosis";
 import { endOf } from "../../message";
 import { lastIndex, termOfEntry } from "../../saved-state";
 import type { Seen } from "../../seen";
@@ -118,20 +119,23 @@ export class LeaderCommits extends Detector {
         : `only ${holders.length} of its ${world.servers - 1} followers (${names}) ${holders.length === 1 ? "has" : "have"}`;
     const earlier = this.acknowledgements.confirmed.earlierHolders(server, term, index).filter((id) => id !== server);
     const isFromEarlierTerm = world.majority.isMadeBy(new Set([server, ...holders, ...earlier]));
-    const more = isFromEarlierTerm ? ". Others confirmed it in an earlier term" : this.lastReply(apply, term, scene);
+    const { text: more, variant }: Observation = isFromEarlierTerm
+      ? { text: ". Others confirmed it in an earlier term", variant: "earlier-term" }
+      : this.lastReply(apply, term, scene);
     const what = `${commits}, but ${who} confirmed that index in this term${more}`;
     const ranAt = isFromEarlierTerm ? [n, this.electedAt.get(server) ?? n] : [n];
     const proof = isFromEarlierTerm ? {} : proofOf(world, server, index);
-    this.report("majority-commits", apply, [server], what, { index, term, ranAt, ...proof });
+    this.report("majority-commits", apply, [server], what, { index, term, ranAt, variant, ...proof });
   }
 
   /** Describes the reply that started the turn, if it doesn't confirm the index. */
-  private lastReply({ index }: EventOf<"apply">, term: number, { turn: { trigger }, call }: Scene): string {
+  private lastReply({ index }: EventOf<"apply">, term: number, { turn: { trigger }, call }: Scene): Observation {
     const sent = endOf(call?.request);
-    if (trigger.kind !== "return" || sent === undefined) return "";
+    if (trigger.kind !== "return" || sent === undefined) return { text: "" };
     const reply = `. The reply it just received from ${this.name(trigger.from)}`;
-    if (call!.request!.term !== term) return `${reply} is for a request from term ${call!.request!.term}`;
-    if (call!.reply?.yes === false) return `${reply} is a rejection`;
-    return sent < index ? `${reply} is for entries up to index ${sent}` : "";
+    if (call!.request!.term !== term)
+      return { text: `${reply} is for a request from term ${call!.request!.term}`, variant: "unfit-reply" };
+    if (call!.reply?.yes === false) return { text: `${reply} is a rejection`, variant: "unfit-reply" };
+    return { text: sent < index ? `${reply} is for entries up to index ${sent}` : "" };
   }
 }

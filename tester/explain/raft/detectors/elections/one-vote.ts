@@ -69,7 +69,7 @@ export class OneVote extends Detector {
     const { id, booted } = now;
     const other = this.name(candidate);
     const more = { term, earlier: first.n, ranAt: [answer.n, first.n] };
-    const unsaved = { ...more, ranAt: [first.n], isMissed: true as const };
+    const unsaved = { ...more, ranAt: [first.n], isMissed: true as const, variant: "unsaved-vote" as const };
     const unread = { ...more, ranAt: [now.bootAt, answer.n] };
     const isSelf = first.candidate === id;
     const voted = `${this.name(id)} ${isSelf ? "ran for election" : `voted for ${this.name(first.candidate)}`} in term ${term}`;

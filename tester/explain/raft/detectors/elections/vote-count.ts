@@ -94,6 +94,7 @@ export class VoteCount extends Detector {
     const what = `${this.name(id)} needs its own vote to lead term ${state.term}, but hasn't saved that vote`;
     this.report("saved-before-answered", state, [id], what, {
       term: state.term,
+      variant: "unsaved-vote",
       ranAt: [this.stoodAt.get(id) ?? state.n],
     });
   }

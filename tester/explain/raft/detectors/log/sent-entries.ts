@@ -25,12 +25,14 @@ export class SentEntries extends Detector {
     const { prevLogIndex: prev, prevLogTerm, entries, term } = request;
     for (const [i, sent] of [{ term: prevLogTerm }, ...entries].entries()) {
       const index = prev + i;
+      const own = saved && savedEntry(saved, index);
       const but =
-        differenceOf(sent, saved && savedEntry(saved, index), this.applied.get(`${id} ${index}`)) ??
+        differenceOf(sent, own, this.applied.get(`${id} ${index}`)) ??
         this.otherIndex(`${id} ${term}`, sent, index, world);
       if (but === undefined) continue;
       const what = `${this.name(id)} tells ${this.name(send.to)} that index ${index} has ${but}`;
-      return this.report("append-tells-the-own-log", send, [id], what, { term, index });
+      const variant = own !== undefined && own.term !== sent.term ? "wrong-term" : undefined;
+      return this.report("append-tells-the-own-log", send, [id], what, { term, index, variant });
     }
   }
 

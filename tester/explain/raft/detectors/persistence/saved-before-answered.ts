@@ -24,12 +24,16 @@ export class SavedBeforeAnswered extends Detector {
       const what = `${this.name(id)} replies to ${this.name(send.server)} in term ${term}, but hasn't saved that term`;
       this.report("saved-before-answered", answer, [id, send.server], what, {
         term,
+        variant: "unsaved-term",
         ranAt: [this.enteredAt.get(`${id} ${term}`) ?? answer.n],
       });
     }
     if (request.kind === "vote" && yes === true && disk.term === request.term && disk.votedFor === null) {
       const what = `${this.name(id)} grants ${this.name(send.server)} its vote in term ${request.term}, but hasn't saved the vote`;
-      this.report("saved-before-answered", answer, [id, send.server], what, { term: request.term });
+      this.report("saved-before-answered", answer, [id, send.server], what, {
+        term: request.term,
+        variant: "unsaved-vote",
+      });
     }
     if (request.kind === "install") this.checkSnapshot(answer, call, request, now);
   }
@@ -39,6 +43,9 @@ export class SavedBeforeAnswered extends Detector {
     const isOld = (call.delivery?.before.term ?? 0) > request.term;
     if (isOld || lastIndex(disk) >= index || now.applied < index) return;
     const what = `${this.name(now.id)} acknowledges ${this.name(call.send.server)}'s snapshot up to index ${index}, but its saved snapshot ends at index ${disk.base}`;
-    this.report("saved-before-answered", answer, [now.id, call.send.server], what, { index });
+    this.report("saved-before-answered", answer, [now.id, call.send.server], what, {
+      index,
+      variant: "unsaved-snapshot",
+    });
   }
 }

@@ -22,7 +22,8 @@ export class TermsGrow extends Detector {
       if (had === undefined || had.term <= term || !hasSpokenSince(had, world)) return;
       const what = `${this.name(now.id)} was in term ${had.term} before its crash, but is in term ${term} after its restart`;
       const isSaved = now.booted === undefined ? (now.save?.n ?? 0) > 0 : now.booted.term >= had.term;
-      this.report("terms-only-grow", state, [now.id], what, { term, ranAt: isSaved ? [state.n, had.n] : [had.n] });
+      const more = isSaved ? { ranAt: [state.n, had.n] } : { ranAt: [had.n], variant: "unsaved-term" as const };
+      this.report("terms-only-grow", state, [now.id], what, { term, ...more });
     } else if (term < now.term) {
       const what = `${this.name(now.id)} goes back from term ${before.term} to term ${term}`;
       this.report("terms-only-grow", state, [now.id], what, { term });
