@@ -101,6 +101,13 @@ test.each([
   expect(await outcomeOf(fileWith(story))).toMatchObject({ verdict: "unknown", reason });
 });
 
+test("a failed assert without a message gets a plain one", async () => {
+  const { reason } = await outcomeOf(
+    fileWith("strict.equal(1, 1); strict.ok(0);", "", `import { strict } from "node:assert";`),
+  );
+  expect(reason).toBe("my-tests/2b/x.ts:4: The asserted condition is false.");
+});
+
 test("an error in a helper or a law is reported at its own line", async () => {
   const helper = { "shared/help.ts": "\nexport const help = (): never => {\n  throw new Error('no');\n};" };
   const helped = await outcomeOf(fileWith("help();", "", `import { help } from "../shared/help";`), helper);

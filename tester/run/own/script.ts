@@ -56,10 +56,28 @@ function checkedKit(): object {
   });
 }
 
+type Assert = (value: unknown, message: unknown) => void;
+
+/** Node builds the default message from V8's call sites, which it can't get in a child (base/platform/stack-writer.ts). */
+function withDefaultMessage(assert: Assert): Assert {
+  return new Proxy(assert, {
+    apply: (_, __, [value, message]: unknown[]) => assert(value, message ?? "The asserted condition is false"),
+    get(_, name) {
+      const member: unknown = Reflect.get(assert, name);
+      return name === "ok" || name === "strict" ? withDefaultMessage(member as Assert) : member;
+    },
+  });
+}
+
+function builtin(name: string): unknown {
+  const module: unknown = createRequire(process.execPath)(name);
+  return /^(node:)?assert\b/.test(name) ? withDefaultMessage(module as Assert) : module;
+}
+
 function imported(name: string): unknown {
   if (name === "raftlab/kit") return checkedKit();
   if (name === "raftlab") return { ...api, sleep: REFUSED.setTimeout };
-  if (isBuiltin(name)) return createRequire(process.execPath)(name);
+  if (isBuiltin(name)) return builtin(name);
   const advice = /jest|raftlab\/testing/.test(name) ? JEST_FILE : `It may import "raftlab/kit" and your own files.`;
   throw new Error(`A scenario can't import "${name}". ${advice}`);
 }
