@@ -92,7 +92,10 @@ async function depose(stage: ScenarioContext, { isTimed }: { isTimed: boolean })
   if (!hasReached(cluster, retryInLaterTerm)) await replacedAndLeadsAgain(stage, writer, other, { isWriterAway: true });
   // Play it twice, because a server's periodic check for a new term may come between the two pieces of news.
   const hasLed = await replacedAtOnce(stage, writer, other, { isPaused: false });
-  await replacedAtOnce(stage, writer, other, { isPaused: !hasLed });
+  // These two clients are in step, so a request is replaced by another client's request with the same number.
+  const [one, twin] = await clients.several(2);
+  await clients.append(twin, "x", `(${cluster.command("w")})`);
+  await replacedAtOnce(stage, one, twin, { isPaused: !hasLed });
   await replacedAndElectedAtOnce(stage, writer, other);
   await clients.get(other, "x");
 }
