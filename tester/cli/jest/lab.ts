@@ -1,5 +1,7 @@
 /** Runs a lab part as a jest suite, for `npm run test-2a` and for editors. */
 import "../../load-course";
+import { cluesOf } from "../../report/clues";
+import { testNote } from "../../report/test-note";
 import { failureText } from "../../report/failure";
 import { notStartedText } from "../../report/terminal/not-started";
 import { paintFor } from "../../report/terminal/paint";
@@ -11,7 +13,7 @@ import { abortRequests, NAME_PATTERN, SKIP_REST, messages, REPORTED_PREFIX, type
 import { runForStudent } from "../order/student-suite";
 import { keepLatest } from "../latest-results";
 import { UsageError } from "../../base/usage-error";
-import { explain } from "../../explain/explain";
+import { withAccount, type ExplainedResult } from "../../explain/explain";
 import { failing, NEVER_MS } from "./failing";
 
 /** A test's result, or the reason why there is none. */
@@ -72,6 +74,11 @@ class LabRun {
   }
 }
 
+function reportOf(result: ExplainedResult, impl: string): string {
+  const text = failureText(result.account!, { impl, paint: paintFor(false), clues: cluesOf(result) });
+  return [testNote(result.shown!) ?? [], text].flat().join("\n");
+}
+
 /** Throws unless the test passed. Only jest's default reporter shows the message; ours has already printed the failure. */
 function expectPass(answer: Answer, impl: string): void {
   const paint = paintFor(false);
@@ -87,7 +94,7 @@ function expectPass(answer: Answer, impl: string): void {
     verdict === "not-started" && violation !== undefined
       ? notStartedText(violation, impl, paint)
       : run !== undefined
-        ? failureText(explain({ shown: run, trace: answer.trace }), { impl, paint })
+        ? reportOf(withAccount(answer), impl)
         : "";
   // Reword lines that start with "at": jest would take them for stack frames, and print the named file's lines unescaped.
   throw failing(`${REPORTED_PREFIX} ${lab}/${scenario}: ${verdict}\n${text.replace(/^(\s+)at /gm, "$1in ")}`);

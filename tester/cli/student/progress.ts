@@ -38,6 +38,7 @@ interface Row {
   failed: number;
   /** The number of tests that reached unwritten code. */
   notStarted: number;
+  isCapped: boolean;
   isRun: boolean;
   /** Whether only some of its tests have a result. */
   isPartial: boolean;
@@ -63,7 +64,8 @@ async function rowOf(lab: string, folder: string, protocol: string, programs: Cu
     points,
     earned: isPartial ? leastScoreOf(scored, points, courseSafetyCap()) : earned,
     isPartial,
-    failed: run.filter((each) => each.latest.verdict === "fail").length,
+    failed: run.filter((each) => each.latest.verdict === "fail" && !each.latest.keepsPoints).length,
+    isCapped: earned < scoreOf(scored, undefined).earned,
     notStarted,
     isRun: run.length > 0,
     isOld: !(await programs.haveRun(
@@ -75,7 +77,10 @@ async function rowOf(lab: string, folder: string, protocol: string, programs: Cu
   };
 }
 
-function rowLine({ lab, earned, points, failed, notStarted, isRun, isPartial, isOld }: Row, paint: Paint): Shown {
+function rowLine(
+  { lab, earned, points, failed, notStarted, isCapped, isRun, isPartial, isOld }: Row,
+  paint: Paint,
+): Shown {
   const { title } = labPart(lab);
   const done = points === 0 ? 0 : Math.floor((earned * BAR) / points);
   const bar = shown(`[${"=".repeat(done)}${" ".repeat(BAR - done)}]`);
@@ -83,6 +88,7 @@ function rowLine({ lab, earned, points, failed, notStarted, isRun, isPartial, is
     ...(isRun ? [] : [line`not run`]),
     ...(isPartial ? [line`at least ${earned}`] : []),
     ...(failed > 0 ? [line`${counted(failed, "test")} failed`] : []),
+    ...(isCapped ? [line`capped`] : []),
     ...(notStarted > 0 ? [line`${counted(notStarted, "test")} not started`] : []),
     ...(isOld ? [line`older code`] : []),
   ];
