@@ -5,7 +5,7 @@ import { kitRoot } from "../base/kit-root";
 import { findScenario } from "../course/registry";
 
 /** Matches a test of the course, but not a student's own, which is in my-tests/ or starts with `my-`. */
-const NAMED = /(?<!my-tests\/)\b([23][a-d]|(?:vr|px)-\d)\/(?!my-)([a-z][a-z0-9-]*[a-z0-9])/g;
+const NAMED = /(?<!my-tests\/)\b([23][a-d]|(?:vr|px)-\d)\/(?!my-|scenarios\/)([a-z][a-z0-9-]*[a-z0-9])/g;
 
 test("student pages mention only tests that exist", () => {
   const pages = ["labs", "docs/students"].flatMap((folder) =>

@@ -57,7 +57,7 @@ test("a failed test that keeps its points labels them as points and explains why
 });
 
 test("a timeline is linked where there is one", () => {
-  const [{ scenario }] = failedTests(GRADE);
+  const { scenario } = failedTests(GRADE).find((each) => !failedOnHiddenSeed(each))!;
   const timelineOf = (test: TestGrade) => (test.scenario === scenario ? "timelines/a&b.html" : undefined);
   const page = studentPage(GRADE, { ...OPTIONS, timelineOf });
   expect(page).toContain(`<a href="timelines/a&#38;b.html">Timeline of this run</a>`);

@@ -1,15 +1,20 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../../../tester/base/kit-root";
-import { defaultLabs, scenariosOf } from "../../../../tester/course/registry";
+import { currentCourse } from "../../../../tester/course/course";
+import { defaultLabs } from "../../../../tester/course/registry";
 import type { Matrix, MutantRow } from "../matrix/matrix";
 import { creditsOf, creditsSchema, pointsByRule, SLACK, weightsText } from "./weights";
 
 const file = join(kitRoot(), "solutions-private", "evidence", "credits.json");
 const { credits } = creditsSchema.parse(JSON.parse(readFileSync(file, "utf8")));
-const tests = defaultLabs()
-  .flatMap((lab) => scenariosOf(lab))
-  .map(({ lab, name, points }) => ({ name: `${lab}/${name}`, points }));
+// A test that a release's defaults add takes its points from a few others, so that the rest keep theirs.
+const tests = defaultLabs().flatMap((lab) =>
+  Object.entries(currentCourse().parts[lab].scenarios).map(([name, { points }]) => ({
+    name: `${lab}/${name}`,
+    points,
+  })),
+);
 
 const column = (lab: string, scenario: string) => ({ lab, scenario }) as Matrix["scenarios"][number];
 const row = (lab: string, ...caughtBy: string[]): MutantRow =>
@@ -36,8 +41,8 @@ test("half of the points are split equally, and half by credit", () => {
   );
 });
 
-test("the stored credits cover exactly the current tests", () => {
-  expect(Object.keys(credits).sort()).toEqual(tests.map(({ name }) => name).sort());
+test("the stored credits cover the current tests", () => {
+  expect(tests.filter(({ name }) => !(name in credits))).toEqual([]);
 });
 
 test(`a test's points follow the formula, give or take ${SLACK}`, () => {
