@@ -13,6 +13,8 @@ import { nameOfCell } from "../bank/matrix/cell";
 import { isOwed } from "../bank/matrix/matrix";
 import { partsOfLabs, partsOfMutant, partsOfVariant, type Field, type PlannedRun } from "../bank/matrix/part";
 import { playParts } from "../bank/matrix/play-parts";
+import { keyOf } from "../bank/plan/graded-runs";
+import { storedCatchers } from "../bank/plan/margins";
 import { tracedRun } from "../bank/traced-run";
 import { compare } from "../oracle/comparison";
 import type { Evidence, Finding, Findings } from "./evidence";
@@ -72,7 +74,9 @@ function askOracle({ outcome, trace }: RunReply, text: string): Finding {
 
 /** Tests a mutant until a run fails. If the mutant's protocol is Raft, the oracle then checks the failed run. */
 export async function sampleWrong(mutant: Mutant, { kit, signal }: Means): Promise<Findings | undefined> {
-  const played = await playParts(mutant, partsOfMutant(mutant, gradeTierOf(mutant)), { until: "first", kit, signal });
+  const likely = new Map([[mutant.name, storedCatchers()[keyOf(mutant)] ?? []]]);
+  const parts = partsOfMutant(mutant, { ...gradeTierOf(mutant), likely });
+  const played = await playParts(mutant, parts, { until: "first", kit, signal });
   if (played === undefined) return undefined;
   const missed = once(played.first === undefined, nameOf(mutant));
   if (played.first === undefined || mutant.protocol !== undefined) return { missed };

@@ -42,8 +42,13 @@ interface TestRuns {
 
 export type RunTest = (test: Scenario, salt: string, followsUp: boolean) => Promise<TestRuns>;
 
+/** Programs of different protocols may share a name. */
+export function keyOf({ name, protocol }: Changed): string {
+  return protocol === undefined ? name : `${protocol}:${name}`;
+}
+
 export function entryOf(source: Changed, tests: readonly Scenario[]): Entry {
-  return { name: source.protocol === undefined ? source.name : `${source.protocol}:${source.name}`, source, tests };
+  return { name: keyOf(source), source, tests };
 }
 
 /** Returns the named programs, or the whole bank, with only the tests in `labs`. */
