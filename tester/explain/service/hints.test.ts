@@ -293,6 +293,14 @@ test.each([
   );
 });
 
+test("many copies of a write are counted, not listed", () => {
+  const clients = new Clients();
+  clients.append(1, "(one)");
+  for (const index of [2, 3, 4, 5]) clients.apply(index, "(one)");
+  clients.get(0, "(one)(one)");
+  expect(clients.said()).toContain("at 5 indices from 1 to 5 and");
+});
+
 test("detects a re-executed put that overwrites later writes", () => {
   const clients = new Clients();
   clients.write("put", "(one)", () => clients.apply(1, "(one)"));
@@ -371,6 +379,15 @@ describe("a write that no server has applied is reported as done", () => {
     clients.write("append", "(one)", () => clients.asked(reply, () => undefined));
     expect(clients.found(LAW)).toEqual([rule]);
     expect(clients.said(LAW)).toContain(JSON.stringify(reply));
+  });
+
+  test("by a deposed leader whose unusual reply claims success", () => {
+    const clients = new Clients();
+    clients.lead(0, true);
+    for (const value of ["(one)", "(two)"])
+      clients.write("append", value, () => clients.asked({ ok: true, value: "" }, () => undefined));
+    clients.write("append", "(three)", () => clients.asked({ ok: true, value: "x" }, () => clients.lead(0, false)));
+    expect(clients.found(LAW)).toEqual(["answered-when-applied"]);
   });
 
   test("by its clerk, which misreads the reply of a deposed leader", () => {

@@ -30,6 +30,11 @@ const PATIENCE_US = 1_000_000;
 export const REFUSAL =
   /"(?:err(?:or)?.?)?(?:timed?.?out|(?:wrong|not|lost).?leader(?:ship)?|fail(?:ed|ure)?|retry|try.?again)"(?::true|(?!:))|"(?:ok|success)":false/i;
 
+const SUCCESS = /"(?:ok|success)"(?::true|(?!:))/i;
+
+/** The most log indices to list for one operation. */
+const INDICES_MAX = 4;
+
 /** Returns at most one guess, and only if the guessed rule is among the protocol's `rules`. */
 export function serviceHints<Rule extends string>(
   view: RunView,
@@ -80,7 +85,7 @@ class Guesses {
 
   /**
    * Detects a clerk that treats a rejection as success. A reply counts as a rejection if it says so, or if it came from a
-   * follower and differs from the replies that leaders give to such operations.
+   * follower, doesn't claim success, and differs from the replies that leaders give to such operations.
    */
   private misread(operation: Operation): Hint | undefined {
     const { run } = this;
@@ -91,7 +96,8 @@ class Guesses {
     const alike = run.operations.filter((each) => (each.invoke.op === "get") === (invoke.op === "get") && each.ok);
     const usual = alike.filter((each) => each !== operation && each.endedBy?.isAtLeader).map(frameOf);
     const isUnusual = new Set(usual).size < usual.length && !usual.includes(frameOf(operation));
-    if (!REFUSAL.test(frameOf(operation)) && (!isUnusual || run.leadsAfter(endedBy.answer))) return undefined;
+    const isSuspect = isUnusual && !SUCCESS.test(frameOf(operation)) && !run.leadsAfter(endedBy.answer);
+    if (!REFUSAL.test(frameOf(operation)) && !isSuspect) return undefined;
     const { server, reply } = endedBy.answer;
     const what = `${run.name(invoke.server)} stops retrying after ${run.name(server)} replies with ${brief(reply)}`;
     return hint("clerk-tries-on", ok!, what);
@@ -164,8 +170,12 @@ class Guesses {
     if (!isTwice || !this.isDistinct(write)) return undefined;
     const restore = endedBy && this.run.restoreBefore(endedBy.answer.server, ok!.n);
     const isRestored = restore !== undefined && restore.n > (entries[0]?.n ?? begun);
-    const indices = listed(entries.map(({ index }) => String(index)));
-    const stands = entries.length > 1 ? ` is in the log at indices ${indices} and` : "";
+    const indices = entries.map(({ index }) => String(index));
+    const places =
+      indices.length > INDICES_MAX
+        ? `${indices.length} indices from ${indices[0]} to ${indices.at(-1)}`
+        : `indices ${listed(indices)}`;
+    const stands = entries.length > 1 ? ` is in the log at ${places} and` : "";
     const rule = isRestored ? "snapshot-holds-the-service" : "operation-executed-once";
     return hint(
       rule,

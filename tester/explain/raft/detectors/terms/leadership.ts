@@ -31,7 +31,8 @@ export class Leadership extends Detector {
     const sinceUs = trigger.atUs - PATIENCE_US;
     const near = [...world.seen.keys()].filter((id) => (this.answeredUs.get(`${now.id} ${id}`) ?? -Infinity) > sinceUs);
     if (near.length + 1 < world.majority.size) return;
-    const what = `${this.name(now.id)}, leader of term ${now.term}, steps down when one of its timers fires, although a majority is replying to it`;
+    const support = near.length === 0 ? "it is a majority by itself" : "a majority is replying to it";
+    const what = `${this.name(now.id)}, leader of term ${now.term}, steps down when one of its timers fires, although ${support}`;
     this.report("leader-leads-on", trigger, [now.id], what, { term: now.term });
   }
 
