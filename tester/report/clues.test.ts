@@ -38,3 +38,11 @@ test("an outcome isn't attributed to the first line of a longer condition", () =
   const ran = { file: "raft.ts", line: 2, within: { line: 1, name: "ring" }, outcome: "true" } as const;
   expect(conditionNote({ ...ran, text: "if (isLate(now)" })).toBe("the whole condition was true");
 });
+
+test("what servers print after the violation is left out", async () => {
+  const result = await inspected(
+    'begin() {\nconsole.log("early");\nsetTimeout(() => { console.log("late"); this.missing(); }, 500);\n}',
+  );
+  result.account!.run.violation!.atUs = 400_000;
+  expect(cluesOf(result).printed!.at(-1)).toContain("early");
+});

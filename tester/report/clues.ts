@@ -1,5 +1,5 @@
 /** Collects what an inspected run adds to a failure's report: the place in the code, and the output up to the mistake. */
-import { nameOf, secondsOf, type TraceEvent } from "../engine/trace/event";
+import { nameOf, secondsOf, type EventOf, type TraceEvent } from "../engine/trace/event";
 import type { ExplainedResult } from "../explain/explain";
 import { traceOf } from "../explain/parsed-trace";
 import { IMPORTABLE } from "../submission/imports";
@@ -16,7 +16,7 @@ export interface Clues {
   site?: (Site & { n: number }) | undefined;
   /** The functions that ran in the finding's events, for a language whose lines aren't recorded. */
   functions?: { when: string; names: string[] }[];
-  /** What the server with the first mistake had printed by then, if anything. */
+  /** What the server with the first mistake had printed by then, or else all output up to the violation if more follows. */
   printed?: string[] | undefined;
 }
 
@@ -50,12 +50,16 @@ function functionsIn(result: Inspection): NonNullable<Clues["functions"]> {
 }
 
 function printedBefore(
-  { failure, diagnosis }: NonNullable<Inspection["account"]>,
+  { run, failure, diagnosis }: NonNullable<Inspection["account"]>,
   all: TraceEvent[],
 ): Clues["printed"] {
-  if (failure?.origin === undefined) return undefined;
-  const [{ servers, atUs }] = diagnosis!.broken;
-  const events = all.filter((event) => event.kind !== "log" || (event.server === servers[0] && event.atUs <= atUs));
-  const printed = printedIn({ events });
-  return printed.length > 0 ? printed : undefined;
+  const printedIf = (isKept: (log: EventOf<"log">) => boolean): string[] =>
+    printedIn({ events: all.filter((event) => event.kind !== "log" || isKept(event)) });
+  const first = failure?.origin && diagnosis!.broken[0];
+  const own = first ? printedIf(({ server, atUs }) => server === first.servers[0] && atUs <= first.atUs) : [];
+  if (own.length > 0) return own;
+  // A history is checked when the run ends, which may be long after the violation.
+  const endUs = run.violation!.atUs;
+  const hasLater = all.some(({ kind, atUs }) => kind === "log" && atUs > endUs);
+  return hasLater ? printedIf(({ atUs }) => atUs <= endUs) : undefined;
 }

@@ -8,7 +8,7 @@ import { clipped } from "../terminal/rows";
 import type { Site } from "./site";
 
 /** The maximum height of a frame, including its heading. */
-export const FRAME_ROWS = 20;
+const FRAME_ROWS = 20;
 
 interface FrameOptions {
   /** The submission's folder, as the user typed it. */

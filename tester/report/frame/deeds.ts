@@ -29,6 +29,7 @@ function serviceDeed(above: number, ...patterns: string[]): Deed {
 }
 
 const VOTE = "voted\\w*|vote|myVote";
+const ROLE = "role|state|status|mode|phase";
 const MATCH = "match\\w*|acked\\w*";
 const LOG = "log|logs|entries";
 const NOBODY = "(?:null|undefined|-1|no\\w*)\\b";
@@ -36,9 +37,13 @@ const BASE = "\\w*(?:included|snap\\w*)(?:index|idx)|\\w*(?:base|offset)(?:index
 const CUTS = String.raw`\b(?:${LOG})(?:\.splice\(|\.length${SET}|\.pop\(|${SET})`;
 const CALLS_CUT = String.raw`\.(?:truncate|cut|drop)\w*\(`;
 const APPENDS = String.raw`\b(?:${LOG})(?:\.(?:push|append\w*|add)\(|\[.*\]${SET})`;
-const MAJORITY = String.raw`majority|quorum|/ 2|\* 2|2 \*|>> 1`;
+const HALF = String.raw`/ 2|\* 2|2 \*|>> 1`;
+const MAJORITY = `majority|quorum|${HALF}`;
 const SEQUENCE = "seq|serial|request\\b|(?:req(?:uest)?|op|command|cmd)_?(?:id|n[ou])|counter|nextId";
 const TABLE = "seq|serial|session|dup|seen|last(?!Applied\\b|Included)\\w+|clients";
+
+/** Matches code that consults the duplicate table. */
+export const DUPLICATE_TABLE = new RegExp(TABLE, "i");
 
 export const DEEDS = {
   anything: deed(0, "."),
@@ -48,11 +53,13 @@ export const DEEDS = {
   votes: deed(0.6, `\\.[#_]?(?:${VOTE}) = (?!${NOBODY})`),
   clearsVote: deed(0.6, `\\.[#_]?(?:${VOTE}) = ${NOBODY}`),
   comparesLogs: deed(0.4, compares("last\\w*(?:term|index|idx)"), compares("last\\w*term", "[=!]==")),
+  passesLog: deed(0.4, "\\w\\([^()]*\\.last\\w*term"),
   describesLog: deed(0.5, "last\\w*Term ?[:=] ", "lastLogTerm"),
-  campaigns: deed(0.2, `\\.[#_]?(?:role|state|status) = \\S*candidate`, "term(?:\\+\\+| \\+= 1| \\+ 1)"),
+  campaigns: deed(0.2, `\\.[#_]?(?:${ROLE}) = \\S*candidate`, "term(?:\\+\\+| \\+= 1| \\+ 1)"),
   countsVotes: deed(0.8, `(?:vote|grant|count|tally|yes).*(?:${MAJORITY})`, MAJORITY),
-  leads: deed(0.2, `\\.[#_]?(?:role|state|status) = \\S*leader`),
-  follows: deed(0.4, `\\.[#_]?(?:role|state|status) = \\S*follower`),
+  halves: deed(0.6, `^(?=.*(?:length|size|count|peers|\\bn\\b)).*(?:${HALF})(?!\\d)`),
+  leads: deed(0.2, `\\.[#_]?(?:${ROLE}) = \\S*leader`),
+  follows: deed(0.4, `\\.[#_]?(?:${ROLE}) = \\S*follower`),
   resetsTimer: deed(0.5, "(?:reset|restart|arm|schedule)\\w*(?:time|election|deadline)\\w*\\(.*\\)(?!:| \\{)"),
   setsTimeout: deed(0.6, "(?:election|deadline).* = .*(?:setTimeout|now\\()", "Math\\.random"),
   pacesHeartbeats: deed(
@@ -85,6 +92,7 @@ export const DEEDS = {
   copiesCommit: deed(0.5, "commit\\w* = [\\w.]*leaderCommit;"),
   commits: deed(0.75, sets("commit\\w*")),
   countsCopies: deed(0.5, `(?:${MATCH}).*(?:>=|sort)`, MAJORITY),
+  readsMatches: deed(0.3, `(?:${MATCH}).*(?:>=|sort)|(?:map|filter)\\(.*(?:${MATCH})|\\.sort\\(`),
   readsCommit: deed(0.3, compares("leaderCommit"), "min\\(.*commit"),
   applies: deed(0.6, "apply\\w*\\.send\\("),
   setsApplied: deed(0.5, sets("\\w*applied\\w*")),

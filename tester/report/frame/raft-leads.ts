@@ -1,5 +1,6 @@
 /** Says which deed to look for, for each rule, fact and law of Raft. A lead that isn't listed gets no frame. */
 import type { RuleName } from "../../explain/raft/rule";
+import { callbackOf, predicateOf, saverOf, sourceOfValue } from "./decisions";
 import type { DeedName } from "./deeds";
 import type { Hit, LawLocator, Locator, Search } from "./search";
 
@@ -18,6 +19,15 @@ function shifted(hit: Hit | undefined, above: number): Hit | undefined {
   return hit && { ...hit, above };
 }
 
+/** Moves a check into the predicate that it calls, if there is one. */
+function checked(search: Search, hit: Hit | undefined, subject: RegExp): Hit | undefined {
+  return predicateOf(search, hit, subject) ?? hit;
+}
+
+const commits: Locator = (search) => sourceOfValue(search, search.latest("commits"));
+const setsMatch: Locator = (search) => shifted(sourceOfValue(search, search.latest("setsMatch")), 1);
+const comparesLogs: Locator = (search) =>
+  predicateOf(search, search.here("passesLog"), /last/i) ?? search.here("comparesLogs");
 const restores: Locator = (search) => search.back("boot").here("decodes");
 const stores = here("changesLog", "readsEntries");
 
@@ -28,7 +38,7 @@ function unsaved(search: Search, field: RegExp, ...deeds: DeedName[]): Hit | und
   const hasSaved = search.effects().some(({ kind }) => kind === "save");
   const isListed = [/term/i, /vote/i, /log|entries/i].filter((each) => each.test(body)).length > 1;
   if (isListed && !field.test(body)) return encoder;
-  const hit = shifted(search.here(...deeds) ?? search.latest(deeds[0]), 0.4);
+  const hit = shifted(saverOf(search, search.here(...deeds) ?? search.latest(deeds[0])), 0.4);
   const isCut = search.effects().some(({ kind }) => kind === "crash");
   if (hit === undefined || hasSaved || isCut || hit.turn !== search.turn || hit.line.outcome) return hit;
   return { ...hit, note: "this ran, and the event saved nothing" };
@@ -41,7 +51,7 @@ function notSaved(search: Search): Hit | undefined {
   return unsaved(search, /^(?![^]*slice)[^]*(log|entries)/i, "changesLog", "checksPrevious");
 }
 
-/** If the function that enters a term compares nothing, it relies on its caller to do so. */
+/** If the function that changes the term or role compares nothing, it relies on its caller to do so. */
 function decided(search: Search, hit: Hit | undefined): Hit | undefined {
   return / [<>]=? /.test(search.bodyOf(hit)) ? hit : (search.caller(hit) ?? hit);
 }
@@ -54,13 +64,33 @@ function secondVote(search: Search): Hit | undefined {
   return isCleared ? clearedVote(search) : search.here("checksVote", "votes");
 }
 
+/** Most tests have an odd number of servers. If a majority fails with an even number, the threshold is the likely cause. */
+function evenThreshold(search: Search): Hit | undefined {
+  const [run] = search.run.events;
+  return run.kind === "run" && run.servers % 2 === 0 ? search.latest("halves") : undefined;
+}
+
+/** The function that moves the commit index may leave the counting to another. */
+function miscounted(search: Search): Hit | undefined {
+  const commit = commits(search);
+  const count = search.from(commit?.n).here("readsMatches");
+  return evenThreshold(search) ?? (count && !/match/i.test(search.bodyOf(commit)) ? count : commit);
+}
+
+/** If one function counts the votes and another judges the count, either may be wrong. */
+function earlyLeader(search: Search): Hit | undefined {
+  const count = search.here("countsVotes");
+  const isSplit = /^\s*return /.test(count?.line.text ?? "");
+  return evenThreshold(search) ?? (isSplit ? undefined : (count ?? search.caller(search.here("leads"))));
+}
+
 function earlyCommit(search: Search): Hit | undefined {
   const assumed = search.latest("assumesMatch");
   if (assumed !== undefined) return assumed;
-  if (search.is("unfit-reply")) return shifted(search.latest("setsMatch"), 1);
+  if (search.is("unfit-reply")) return setsMatch(search);
   const isKept = search.earlier.here("setsNext") && !/match/i.test(search.bodyOf(search.earlier.here("setsNext")));
   if (isKept) return search.earlier.here("setsNext");
-  return search.is("earlier-term") ? shifted(search.latest("setsMatch"), 1) : search.latest("commits");
+  return search.is("earlier-term") ? setsMatch(search) : miscounted(search);
 }
 
 /** Returns the installation of a snapshot, if the server has applied no entry since. */
@@ -75,30 +105,31 @@ export const RULE_LEADS: Partial<Record<RuleName, Locator>> = {
   "one-vote-a-term": secondVote,
   "vote-kept-in-its-term": clearedVote,
   "vote-survives-a-crash": (search) => search.here("decodes"),
-  "vote-for-up-to-date-logs": here("comparesLogs", "checksVote", "votes"),
+  "vote-for-up-to-date-logs": (search) => comparesLogs(search) ?? search.here("checksVote", "votes"),
   "no-vote-unasked": latest("setsTerm"),
   "request-vote-tells-the-own-log": here("describesLog"),
-  "majority-elects": (search) => search.here("countsVotes") ?? search.caller(search.here("leads")),
+  "majority-elects": earlyLeader,
   "higher-term-adopted": here("clearsVote", "checksTerm", "anything"),
-  "lower-term-refused": here("anything"),
+  "lower-term-refused": (search) => checked(search, search.here("anything"), /term/i),
   "terms-only-grow": (search) => {
     if (search.event?.kind === "state" && search.turn?.trigger?.kind === "boot") return restores(search);
     return search.is("unsaved-term") ? notSaved(search) : decided(search, search.here("setsTerm"));
   },
   "timer-reset-by-the-right-things": here("resetsTimer"),
   "leader-steps-down": here("setsTerm"),
-  "only-leaders-append": (search) => (search.turn?.trigger?.kind === "fire" ? search.here("anything") : undefined),
+  "only-leaders-append": (search) =>
+    search.turn?.trigger?.kind === "fire" ? callbackOf(search, search.here("anything")) : undefined,
   "leader-leads-on": timedOutLeader,
   "append-tells-the-own-log": (search) => (search.is("wrong-term") ? search.here("buildsAppend") : undefined),
-  "previous-entry-checked": here("checksPrevious", "readsEntries"),
+  "previous-entry-checked": (search) => checked(search, search.here("checksPrevious", "readsEntries"), /prev/i),
   "refusal-changes-nothing": here("checksPrevious"),
   "conflicts-removed": stores,
   "matching-entries-kept": latest("cutsLog"),
   "entries-stored-as-sent": stores,
   "one-entry-a-command": stores,
-  "commit-to-the-last-new-entry": latest("commits"),
+  "commit-to-the-last-new-entry": commits,
   "majority-commits": earlyCommit,
-  "own-term-commits": latest("commits"),
+  "own-term-commits": commits,
   "applied-once-in-order": (search) => freshInstall(search) ?? search.here("applies"),
   "start-keeps-its-word": here("changesLog"),
   "saved-before-answered": notSaved,
@@ -117,7 +148,7 @@ function refused(search: Search): Hit | undefined {
   const leader = search.on(1);
   if (search.is("impossible-entry")) return leader.latest("buildsAppend");
   if (search.is("had-entry-at-boot")) return restores(search);
-  if (search.is("has-entry")) return search.latest("checksPrevious");
+  if (search.is("has-entry")) return checked(search, search.latest("checksPrevious"), /prev/i);
   if (search.is("other-term", "lost-snapshot")) return undefined;
   const change = search.back("crash").latest("changesLog");
   const isUnsaved =
@@ -166,6 +197,7 @@ function oldTimer(search: Search): Hit | undefined {
 
 /** A ticker must check the role before an election. A timer is usually cleared when the server becomes leader. */
 function timedOutLeader(search: Search): Hit | undefined {
+  if (search.here("campaigns") === undefined) return shifted(decided(search, search.here("follows")), 0.8);
   const caller = search.caller(search.here("campaigns"));
   return caller === undefined || search.bodyOf(caller).includes("setTimeout") ? search.latest("leads") : caller;
 }
@@ -177,7 +209,7 @@ export const FACT_LEADS: Record<string, Locator> = {
   "short-timeouts": latest("setsTimeout"),
   "same-term": latest("campaigns"),
   "one-by-one": (search) => search.back("send", VOTE).here("sends"),
-  "refused-vote": latest("comparesLogs"),
+  "refused-vote": (search) => predicateOf(search, search.latest("passesLog"), /last/i) ?? search.latest("comparesLogs"),
   "silent-server": silent,
   "open-call": latest("pacesHeartbeats"),
   "no-heartbeat": latest("pacesHeartbeats"),

@@ -39,13 +39,18 @@ const PRINTS = /^\s*(if \([\w.]*debug\w*\) )?(console\.\w+|(this\.)?(debug\w*|tr
 /** Longer lines are cut, which bounds the time that a pattern can take. */
 const LINE_MAX = 240;
 
-function codeOf(text: string): string {
+/** Returns a line without its comment. A line that only prints counts as empty. */
+export function codeOf(text: string): string {
   return PRINTS.test(text) ? "" : text.slice(0, LINE_MAX).replace(/\/\/.*/, "");
 }
 
-/** Leaves out the statement that follows a false condition on the same line. */
+/** Leaves out the statement that follows a condition on the same line. */
+export function conditionOf(text: string): string {
+  return codeOf(text).replace(/(\bif \(.*?\)) (?=[\w{]).*/, "$1");
+}
+
 function executedPart({ text, outcome }: RanLine): string {
-  return outcome === "false" ? codeOf(text).replace(/(\bif \(.*?\)) (?=[\w{]).*/, "$1") : codeOf(text);
+  return outcome === "false" ? conditionOf(text) : codeOf(text);
 }
 
 function lineWith({ patterns, isOfService }: Deed, lines: readonly RanLine[]): RanLine | undefined {
@@ -125,6 +130,11 @@ export class Search {
     const calls = this.run.lines.linesOf(hit.turn).filter(isCall);
     const line = calls.find(({ outcome }) => outcome !== "false") ?? calls.at(0);
     return line && { line, turn: hit.turn, n: hit.n, above: 0.5 };
+  }
+
+  /** Returns the lines of a hit's file. */
+  sourceOf({ line }: Hit): readonly string[] {
+    return placeAt(this.run.code, line.file, line.line)?.source ?? [];
   }
 
   /** Returns the code of a hit's function, or `""` if there is no hit. */

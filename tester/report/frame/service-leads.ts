@@ -2,19 +2,27 @@
 import type { TraceEvent } from "../../engine/trace/event";
 import type { RuleName } from "../../explain/raft/rule";
 import type { Violation } from "../../laws/violation";
+import { guardOf } from "./decisions";
+import { DUPLICATE_TABLE } from "./deeds";
 import type { Hit, LawLocator, Locator, Search } from "./search";
+
+function duplicateCheck(turn: Search): Hit | undefined {
+  return guardOf(turn, turn.here("writes"), DUPLICATE_TABLE) ?? turn.here("checksDuplicate");
+}
 
 /** Points to the duplicate check if the server both checks and records requests when it writes, and otherwise to the write. */
 function executedTwice(search: Search): Hit | undefined {
   const write = search.on(Infinity).latest("writes");
   const turn = search.from(write?.n);
-  return (turn.here("recordsRequest") && turn.here("checksDuplicate")) ?? write;
+  return (turn.here("recordsRequest") && duplicateCheck(turn)) ?? write;
 }
 
 /** Points to the place where a snapshot is read, or should have been. */
 function notRestored(search: Search): Hit | undefined {
   if (search.is("repeated")) return search.on(Infinity).from(Infinity).latest("decodesService");
-  return search.here("decodesService", search.event?.kind === "boot" ? "boots" : "receivesSnapshot");
+  // If the service did read it, the snapshot may just as well have been written wrongly, or at the wrong moment.
+  if (search.here("decodesService") !== undefined) return undefined;
+  return search.here(search.event?.kind === "boot" ? "boots" : "receivesSnapshot");
 }
 
 /** A reply comes from the code that wakes a request, unless the request's handler decides after it is woken. */
