@@ -20,7 +20,8 @@ describe("a program with a class and methods of its own, under `plain`", () => {
     const scenarios = chooseScenarios(["2a/initial-election", "2a/lone-server", "2a/two-servers"]);
     const seeds = { kind: "range", first: 1, last: 1 } as const;
     const options = { impl, protocol: "plain", scenarios, seeds, base: 1, jobs: 1, keepGoing: false };
-    suite = await runSuite({ ...options, inspects: "failed" });
+    // Without audits, since this toy trusts old messages.
+    suite = await runSuite({ ...options, edits: "", inspects: "failed" });
   });
 
   test("passes the gate and gets verdicts", () => {

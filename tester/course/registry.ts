@@ -30,11 +30,12 @@ export function isLab(name: string): boolean {
   return Object.hasOwn(currentCourse().parts, name);
 }
 
-/** Applies an addition if the course has its default. A test that the course added under the same name stays. */
+/** Applies an addition if the course has its default. The course's own tests stay last, and win if a name is the same. */
 function withAddition(part: LabPart, { since, service = part.service, scenarios }: Addition): LabPart {
   if (!hasDefault(since as NewDefault)) return part;
   const own = Object.fromEntries(Object.entries(part.scenarios).filter(([, { isAdded }]) => isAdded));
-  return { ...part, ...(service && { service }), scenarios: { ...part.scenarios, ...scenarios, ...own } };
+  const listed = Object.fromEntries(Object.entries(part.scenarios).filter(([, { isAdded }]) => !isAdded));
+  return { ...part, ...(service && { service }), scenarios: { ...listed, ...scenarios, ...own } };
 }
 
 /** @throws Error if there is no such lab part */

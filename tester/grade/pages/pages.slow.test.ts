@@ -116,7 +116,10 @@ if (!hasChromium) {
     await Promise.all([page.waitForNavigation(), page.keyboard.press("Enter")]);
     expect(page.url()).toContain("/instructor/");
     await page.goto(pathToFileURL(join(own, "index.html")).href);
-    await page.getByText("Timeline of this run").first().click();
+    await page
+      .getByRole("link", { name: /^Timeline/ })
+      .first()
+      .click();
     await page.waitForURL(/\/timelines\//);
     expect(await page.title()).toBe("here");
   });
