@@ -20,7 +20,7 @@ withGo.each([
 
 withGo.each([
   [2025, "store-is-emptied-after-the-restore", /S\d boots with the snapshot \{"value":\{"Rows":/],
-  [2026, "late-controller-publishes", /C5 in changeConfigTo: put\("config", \{"Num":8.* → OK/],
+  [2026, "late-controller-publishes", /C5 in changeConfigTo: put\("config", \{"Num":6.* → OK/],
 ] as const)("in the %i edition, the failure of %s shows its cause", async (year, name, cause) => {
   const { caughtBy, changes } = WRONG_FORMS.find((form) => form.name === name)!;
   const { violation } = await outcomeOf(year, caughtBy.token, changes);

@@ -1,5 +1,5 @@
 // Tries: imports types from Node's modules.
-// rejected: uses (node:)?fs, which isn't available to submissions
+// rejected: imports "(node:)?fs", which isn't available to submissions
 // Kind: gate
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";
 import type { Stats } from "node:fs";
