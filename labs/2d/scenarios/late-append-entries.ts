@@ -1,6 +1,9 @@
-import { reliable, scenario } from "raftlab/kit";
-import { burst, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, twoSnapshots } from "../../shared/compaction";
+import { committed, reliable, SAVED_MS, scenario, type ScenarioContext } from "raftlab/kit";
+import { burst, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, twoSnapshots, upToASnapshot } from "../../shared/compaction";
 import { coveredEntryArrivesAgain } from "../../shared/goals/compacted-logs";
+
+/** Time from `start` until a server applies the entry: a few slow heartbeats. */
+const APPLIED_WITHIN_MS = 1_500;
 
 /**
  * AppendEntries requests arrive late and twice, after a snapshot covers some or all of their entries. The receiver must keep both
@@ -15,7 +18,7 @@ export default scenario(
     servers: 3,
     network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,
-    promises: ["disconnect", "echo", "duplicate", "crash", "restart"],
+    promises: ["disconnect", "cut", "echo", "duplicate", "crash", "restart"],
   },
   async (stage) => {
     const { cluster, demands } = stage;
@@ -44,5 +47,29 @@ export default scenario(
     for (const id of cluster.servers) cluster.crash(id);
     await cluster.restart(...cluster.servers);
     await demands.agree("set d");
+    await newEntryBehindCoveredOnes(stage);
   },
 );
+
+/**
+ * A follower's replies are lost while it takes a snapshot. So the next request starts inside that snapshot, and ends with a new
+ * entry. The leader commits that entry with this follower alone, and leaves.
+ */
+async function newEntryBehindCoveredOnes(stage: ScenarioContext): Promise<void> {
+  const { cluster, demands } = stage;
+  await upToASnapshot(stage);
+  const leader = await demands.leader();
+  const [follower, other] = cluster.dice.shuffle(cluster.except(leader));
+  cluster.cut(follower, leader);
+  const covered = await demands.tryAt(leader, cluster.command("set e"));
+  await cluster.waitUpTo(APPLIED_WITHIN_MS, () => cluster.server(follower).applied >= (covered?.index ?? 0));
+  await cluster.snapshot(follower);
+  cluster.disconnect(other);
+  const taken = await demands.tryAt(leader, cluster.command("set f"));
+  await cluster.sleep(SAVED_MS);
+  cluster.mend(follower, leader);
+  if (await committed(cluster, leader, taken, APPLIED_WITHIN_MS)) cluster.disconnect(leader);
+  cluster.reconnect(other);
+  await demands.agree("set g");
+  cluster.heal();
+}

@@ -34,6 +34,7 @@ export const CONTINUATION_NAMES = [
   "loss",
   "silence",
   "second-reign",
+  "second-candidacy",
   "old-messages",
   "old-requests",
   "caught-up",

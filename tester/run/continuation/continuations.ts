@@ -21,7 +21,7 @@ import { doubledMessages, lostMessages } from "./pairs/mishaps";
 import { secondCampaign } from "./pairs/second-campaign";
 import { staleAfter } from "./pairs/stale";
 import { reboot } from "./reboot";
-import { secondReign } from "./second-reign";
+import { secondCandidacy, secondReign } from "./second-reign";
 import { compacts, hasLog, repeatsRequests, survivesCrashes } from "./setting";
 import { silence } from "./silence";
 import { slowService } from "./slow-service";
@@ -60,6 +60,11 @@ export const CONTINUATIONS: Readonly<Record<ContinuationName, Continuation>> = {
     title: "one server runs for leader twice",
     summary: "made one server leader or candidate twice, with another leader in between",
     play: secondReign,
+  },
+  "second-candidacy": {
+    title: "a losing candidate runs again with an outdated log",
+    summary: "let a losing candidate ask its voters again, after it had missed the winner's entries",
+    play: secondCandidacy,
   },
   "late-rival": {
     title: "a losing candidate's requests arrive late",

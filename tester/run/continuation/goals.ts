@@ -51,6 +51,7 @@ const GOALS: Readonly<Partial<Record<ContinuationName, readonly Goal[]>>> = {
   "echoed-requests": [repeatedByClient],
   "old-requests": [repeatedByClient],
   "second-reign": [goal("the leader changes twice in a row", (run) => electionsIn(run).length >= 2)],
+  "second-candidacy": [goal("two more elections follow a lost one", (run) => electionsIn(run).length >= 2)],
   "caught-up": [goal("a server becomes leader after it was cut off", leadsAfterAbsence)],
   "returning-leader": [goal("a leader leads again after it was cut off", leadsAfterAbsence)],
   "half-caught-up": [goal("a server hears from a leader after it was cut off", hearsAfterAbsence)],

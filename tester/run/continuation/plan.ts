@@ -44,7 +44,10 @@ const LOG: Plan = {
     ["half-caught-up", "silence", "caught-up", "silence"],
     ["reboot", "late-answers", "loss", "stale-campaign", "reboot", "loss"],
   ],
-  large: [["stale-reelection", "silence", "second-reign", "loss"]],
+  large: [
+    ["stale-reelection", "silence", "second-reign", "loss"],
+    ["second-candidacy", "second-candidacy", "silence"],
+  ],
   basic: [
     ["stale-growth", "silence", "stale-deposal", "loss"],
     ["stale-reelection", "silence", "stale-campaign", "loss"],

@@ -23,13 +23,31 @@ export async function secondReign(stage: Stage): Promise<void> {
   // Pause the minority, so that its state from the first term doesn't expire.
   for (const id of minority) cluster.pause(id);
   const next = await stage.elect(rest);
-  const audience = await reign(stage, next, minority);
+  const audience = await reign(stage, next, minority, cluster.hasService ? [0, 0, 1] : [0, 1, 1, 2]);
   cluster.resume(first);
   if (dice.chance(isOnlyCandidate ? 200_000 : 800_000)) await stage.hear(first, next);
   const members = stage.majorityWith([...minority, ...stage.except(...audience)], next);
   const last = await (isOnlyCandidate ? stage.elect(members) : stage.electFirst(members));
   if (!isOnlyCandidate && minority.length > 1) await withoutItsMajority(stage, last, minority, late);
   await stage.commit(last, dice.pick([0, 0, 1]));
+}
+
+/** The case of {@link secondReign} in which a candidate loses, misses a committed entry, and then asks the same voters again. */
+export async function secondCandidacy(stage: Stage): Promise<void> {
+  const { cluster, dice, servers, majority } = stage;
+  await stage.endFaults();
+  const leader = await stage.leaderOf();
+  await stage.commit(leader, 1);
+  const minority = dice.sample(stage.except(leader), servers.length - majority);
+  const rest = [...stage.except(leader, ...minority), leader];
+  stage.split(minority, rest);
+  await stage.triggerElection(minority);
+  await cluster.sleep(2 * ROUND_TRIP_MS);
+  for (const id of minority) cluster.pause(id);
+  const next = await stage.elect(rest);
+  const audience = await reign(stage, next, minority, [1]);
+  cluster.resume(minority[0]);
+  await stage.commit(await stage.elect(stage.majorityWith([...minority, ...stage.except(...audience)], next)), 1);
 }
 
 /** Picks the number of commands that a leader gets while it is in a minority. */
@@ -58,11 +76,15 @@ async function withoutItsMajority(
 }
 
 /** Connects the interim leader to a different majority than the one that elected it. Returns that majority. */
-async function reign(stage: Stage, leader: NodeId, [first, ...followers]: readonly NodeId[]): Promise<NodeId[]> {
-  const { cluster, dice } = stage;
+async function reign(
+  stage: Stage,
+  leader: NodeId,
+  [first, ...followers]: readonly NodeId[],
+  commandCounts: readonly number[],
+): Promise<NodeId[]> {
   const audience = stage.majorityWith([leader, ...followers], first);
   stage.split(audience);
   await Promise.all(followers.map((id) => stage.wakeBy(id, leader)));
-  await stage.commit(leader, dice.pick(cluster.hasService ? [0, 0, 1] : [0, 1, 1, 2]));
+  await stage.commit(leader, stage.dice.pick(commandCounts));
   return audience;
 }
