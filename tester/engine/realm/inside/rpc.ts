@@ -136,7 +136,8 @@ function handlerOf(target: object, name: string): ((args: unknown) => unknown) |
 
 /** Returns the class that has this handler, or else the replica's class. */
 function ownerOf(name: string): string {
-  for (const owner in targets) if (handlerOf(targets[owner]!, name) !== undefined) return owner;
+  const owners = getOwnPropertyNames(targets);
+  for (let i = 0; i < owners.length; i++) if (handlerOf(targets[owners[i]]!, name) !== undefined) return owners[i];
   return className;
 }
 
