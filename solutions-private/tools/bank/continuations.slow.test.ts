@@ -221,7 +221,7 @@ test("a failure says what the tester did, and its token replays and shrinks", as
   const { program, play } = await passing(DEAF_TO_HEARTBEATS, "2b/basic-agreement");
   const { outcome } = await firstFailure(() => play(["half-caught-up", "silence"]));
   expect(outcome.token).toMatch(/^2b\/basic-agreement\/1\+q\d+\.\d+\.half-caught-up\.silence$/);
-  expect(auditNote(outcome)).toMatch(/It cut one server off .*\. Then it ended all faults and waited/);
+  expect(auditNote(outcome)).toMatch(/the tester cut one server off and then briefly connected it/);
   const again = await perform(program, { ...parseToken(outcome.token)!, trace: "never" });
   expect(again.outcome.traceHash).toBe(outcome.traceHash);
   const budgets = [new Budget(9, { costOf: () => 1 })];
