@@ -31,9 +31,9 @@ if (!hasChromium) {
   const own = join(folder, "students", failing.submission);
 
   beforeAll(async () => {
-    const [{ token }] = failuresOf(failing);
     mkdirSync(join(own, "timelines"), { recursive: true });
-    writeFileSync(join(own, "timelines", `${token.replaceAll("/", "-")}.html`), "<title>here</title>");
+    for (const { token } of failuresOf(failing))
+      writeFileSync(join(own, "timelines", `${token.replaceAll("/", "-")}.html`), "<title>here</title>");
     writeReports(CLASS, folder, { showHidden: true });
     const thoroughness = { runs: 9, situations: 8, once: 7, unseen: 0.1 };
     const passing = gradeWith([labWith([testWith()], { points: 100, earned: 100, thoroughness })]);
@@ -116,10 +116,7 @@ if (!hasChromium) {
     await Promise.all([page.waitForNavigation(), page.keyboard.press("Enter")]);
     expect(page.url()).toContain("/instructor/");
     await page.goto(pathToFileURL(join(own, "index.html")).href);
-    await page
-      .getByRole("link", { name: /^Timeline/ })
-      .first()
-      .click();
+    await page.getByText("Timeline of this run").first().click();
     await page.waitForURL(/\/timelines\//);
     expect(await page.title()).toBe("here");
   });
