@@ -8,8 +8,7 @@ export async function secondReign(stage: Stage): Promise<void> {
   const { cluster, dice, servers, majority, workload } = stage;
   await stage.endFaults();
   const leader = await stage.leaderOf();
-  // In a small cluster the candidate would be alone in its minority and get no votes, so mostly use the leader instead.
-  const isOnlyCandidate = dice.chance(servers.length > 3 && !cluster.hasService ? 550_000 : 200_000);
+  const isOnlyCandidate = startsAsCandidate(stage);
   const first = isOnlyCandidate ? dice.pick(stage.except(leader)) : leader;
   const minority = [first, ...dice.sample(stage.except(first, leader), servers.length - majority - 1)];
   const rest = dice.shuffle(stage.except(...minority)).sort((a, b) => Number(a === leader) - Number(b === leader));
@@ -48,6 +47,11 @@ export async function secondCandidacy(stage: Stage): Promise<void> {
   const audience = await reign(stage, next, minority, [1]);
   cluster.resume(minority[0]);
   await stage.commit(await stage.elect(stage.majorityWith([...minority, ...stage.except(...audience)], next)), 1);
+}
+
+/** In a small cluster a candidate would be alone in its minority and get no votes, so this mostly picks the leader there. */
+function startsAsCandidate({ cluster, dice, servers }: Stage): boolean {
+  return dice.chance(servers.length > 3 && !cluster.hasService ? 550_000 : 200_000);
 }
 
 /** Picks the number of commands that a leader gets while it is in a minority. */
