@@ -87,8 +87,14 @@ describe("at the end of a run", () => {
   const elects = [...tell(2, 1), state(1, 4, true), ...byClock(5), END];
 
   test("a voter may occasionally increment its term without campaigning", () => {
-    expect(breach(...byClock(4), END)).toBeUndefined();
+    expect(breach(...byClock(1), END)).toBeUndefined();
+    expect(breach(state(1, 0, false), ...byClock(4), END)).toBeUndefined();
     expect(breach(...byVote(2), ...byVote(3), ...byClock(4), ...byClock(5), END)).toBeUndefined();
+  });
+
+  test("reports a single term without an election if the servers start in it", () => {
+    expect(breach(...byClock(2), ...byVote(3), END)).toMatchObject({ what: expect.stringContaining("led term 2") });
+    expect(breach(...byVote(2), ...byClock(3), END)).toBeUndefined();
   });
 
   test("reports a leader whose voters usually enter terms on their own without requesting votes", () => {
@@ -165,7 +171,7 @@ test.each<[string, TimedHappening[]]>([
     ...heard(1, 2),
     state(1, term, true),
   ];
-  expect(breach(...reign(3, []), ...reign(4, learns), END)).toBeUndefined();
+  expect(breach(...reign(1, []), ...reign(4, learns), END)).toBeUndefined();
 });
 
 test("elections aren't judged after a stall, which may hide when a server entered its term", () => {

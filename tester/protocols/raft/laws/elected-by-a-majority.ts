@@ -29,6 +29,11 @@ class TermArrivals {
 
   constructor(private readonly before: HappenedBefore) {}
 
+  /** The first term that any server reported. */
+  get firstTerm(): number {
+    return [...this.byTerm.keys()].at(0) ?? 0;
+  }
+
   restart(server: NodeId): void {
     this.restarted.add(server);
   }
@@ -74,7 +79,8 @@ class TermArrivals {
  * A server normally enters a term by learning of it or by requesting votes. If a majority does neither (for example, because it
  * derives the term from the clock), there was no election. But a correct server may occasionally increase its term without
  * starting an election, and then vote in that term. So this second check fails a run only at the end, and only if several terms,
- * and most of the terms that had a leader, had no election.
+ * and most of the terms that had a leader, had no election. One such term is enough if it is the run's first and is above 1,
+ * because no occasional increase leads there.
  */
 export const electedByAMajority: Law = {
   name: "elected-by-a-majority",
@@ -92,7 +98,7 @@ export const electedByAMajority: Law = {
     const unelected = new Map<number, Finding>();
     return (event) => {
       if (event.kind === "send") return void arrivals.ask(event.server);
-      if (event.kind === "end") return isTheRule(unelected.size, elected.size) ? [...unelected.values()][0] : undefined;
+      if (event.kind === "end") return missingElection(unelected, elected, arrivals.firstTerm);
       if (event.kind === "boot" && event.incarnation > 1) arrivals.restart(event.server);
       if (event.kind === "crash" && event.cut > 0) {
         cut.set(event.server, before.epochOf(event.server));
@@ -115,8 +121,13 @@ export const electedByAMajority: Law = {
   },
 };
 
-function isTheRule(times: number, exceptions: number): boolean {
-  return times > 1 && times > exceptions;
+function missingElection(
+  unelected: ReadonlyMap<number, Finding>,
+  elected: ReadonlySet<number>,
+  firstTerm: number,
+): Finding | undefined {
+  if (unelected.size > 1 && unelected.size > elected.size) return [...unelected.values()][0];
+  return firstTerm > 1 ? unelected.get(firstTerm) : undefined;
 }
 
 function termEnteredWithoutElection({ server, term }: EventOf<"state">, majority: Majority, servers: number): Finding {
