@@ -112,6 +112,11 @@ export function isSettled({ pending, taken, savesNothing }: Seen, but?: number):
   );
 }
 
+/** Whether the saved log matched the log in memory both before and after a request. Only then do the saves show its effect. */
+export function isSettledAround(server: Seen, { delivery, send }: SeenCall): boolean {
+  return delivery?.isSettled === true && isSettled(server, send.call);
+}
+
 /** Returns a lower bound on the end of a server's log, from its saved state or else from its own messages. */
 export function ownEnd(server: Seen): (LogEnd & { how: "saved" | "sent or confirmed" }) | undefined {
   const { disk, savesNothing, told } = server;

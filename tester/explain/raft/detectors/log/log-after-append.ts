@@ -1,7 +1,7 @@
 /** Checks that a rejected AppendEntries changes nothing, and that a successful one removes only conflicts (Raft §5.3). */
 import type { Findings } from "../../findings";
 import { savedEntry, lastIndex, termOfEntry, type Saved } from "../../saved-state";
-import { isSettled } from "../../seen";
+import { isSettledAround } from "../../seen";
 import type { Scene } from "../../world";
 import { firstIn } from "../detector";
 import { AppendDetector, type AnsweredAppend } from "./append-detector";
@@ -18,7 +18,7 @@ export class LogAfterAppend extends AppendDetector {
   override end(scene: Scene): void {
     const { turn, now, before, world } = scene;
     const append = answeredAppendIn(scene);
-    if (append === undefined || this.successes.lagging.has(now.id) || !isSettled(now, append.answer.call)) return;
+    if (append === undefined || this.successes.lagging.has(now.id) || !isSettledAround(now, append.call)) return;
     const [had, has] = [before.disk, now.disk];
     if (had === undefined || has === undefined) return;
     const { yes } = world.replyOf(append.answer);

@@ -4,7 +4,7 @@ import { parseJson } from "../../../../engine/trace/json-text";
 import type { InstallRequest } from "../../message";
 import { listsIn } from "../../reading/json";
 import { lastIndex, termOfEntry, type Saved } from "../../saved-state";
-import { isSettled, type Seen } from "../../seen";
+import { isSettledAround, type Seen } from "../../seen";
 import type { Scene } from "../../world";
 import { Detector, firstIn } from "../detector";
 import { discardedEntriesText } from "./log-cuts";
@@ -15,7 +15,7 @@ export class InstalledSnapshots extends Detector {
     const [had, has, save] = [before.disk, now.disk, firstIn(turn, "save")];
     if (had === undefined || has === undefined || save === undefined || before.term > call.request.term) return;
     if (hasEntries(call.send)) return;
-    this.check({ save, had, has }, call.request, now, isSettled(now, turn.trigger.call));
+    this.check({ save, had, has }, call.request, now, isSettledAround(now, call));
   }
 
   private check(change: DiskChange, request: InstallRequest, { id, applied }: Seen, isLogOnDisk: boolean): void {
