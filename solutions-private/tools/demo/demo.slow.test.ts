@@ -8,7 +8,7 @@ import { isShown, shellBlocksOf } from "../../../tester/dev/docs/shell-block";
 import { newSalt } from "../../../tester/grade/salt";
 import { kitRoot } from "../../../tester/base/kit-root";
 
-test("the README's first command prints the documented output, despite leftover files or a course salt", async () => {
+test("the README shows the real output of the demo and of its failure, despite leftover files or a course salt", async () => {
   const grades = join(kitRoot(), ".raftlab", "demo", "grades");
   mkdirSync(grades, { recursive: true });
   writeFileSync(join(grades, "grades.json"), "left by an older kit");
@@ -16,7 +16,8 @@ test("the README's first command prints the documented output, despite leftover 
 
   const { code, stdout, stderr } = await runNode([builtPath("tools.js"), "demo"], { env: { RAFTLAB_SALT: newSalt() } });
   expect({ code, stderr }).toMatchObject({ code: 0 });
-  const [first] = shellBlocksOf(readFileSync(join(kitRoot(), "README.md"), "utf8"));
+  const readme = readFileSync(join(kitRoot(), "README.md"), "utf8");
+  const [first] = shellBlocksOf(readme);
   expect(first.commands).toEqual(["make demo"]);
   if (!isShown(first.output!, stdout)) expect(stdout).toBe(first.output);
 
@@ -24,4 +25,8 @@ test("the README's first command prints the documented output, despite leftover 
   expect(pages.map((page) => existsSync(page))).toEqual([true, true]);
   const unfinished = gradesFileIn(grades).grades.find(({ submission }) => submission === "unfinished")!;
   expect(unfinished.labs[0].tests.map(({ verdict }) => verdict)).toContain("not-started");
+
+  const [, failure] = /^```text\n(FAILED[^]*?)^```/m.exec(readme)!;
+  const student = await runNode([builtPath("cli.js"), "test", "2a", "--impl", ".raftlab/demo/class/wrong"]);
+  if (!isShown(failure, student.stdout)) expect(student.stdout).toBe(failure);
 });
