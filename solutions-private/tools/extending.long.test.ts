@@ -55,7 +55,7 @@ test("the extension examples type-check", () => {
   });
 });
 
-test("the reference passes the hidden test under the added laws", () => {
+test("the reference passes the hidden test under the added law", () => {
   const impl = folderWith({ "raft.ts": reference("raft.ts") });
   expect(tested("2a/leaders-cut-off-in-turn", impl)).toMatchObject({ status: 0 });
 });

@@ -71,7 +71,7 @@ const ONE_TEST = "--labs 2a/lone-server --seeds 1 --sandbox none".split(" ");
 /** Commands, each with the output that it prints if the example works. */
 const USES: [title: string, args: string[], printed: RegExp][] = [
   [
-    "the reference passes the test and both laws",
+    "the reference passes the test and the law",
     ["replay", "2a/leaders-cut-off-in-turn/1", "--impl", REFERENCE],
     /^Passed/m,
   ],
