@@ -49,10 +49,17 @@ export interface FailureFiles {
   refused?: (error: unknown) => void;
 }
 
-/**
- * Writes a failed run into the folder, as a page and as plain text.
- * @returns the page's path with slashes, relative to the user's working directory, or undefined if there is no trace
- */
+function stemOf({ run }: Account, impl: string): string {
+  return `${filePrefixOf(impl)}${fileNameOf(run.token)}`;
+}
+
+/** Returns the page's path with slashes, relative to the user's working directory, or undefined if there is no trace. */
+export function timelinePath({ account, trace }: ExplainedResult, impl: string, folder: string): string | undefined {
+  if (account === undefined || trace === undefined) return undefined;
+  return relative(process.cwd(), join(folder, `${stemOf(account, impl)}.html`)).replaceAll("\\", "/");
+}
+
+/** Writes a failed run into the folder, as a page and as plain text. Returns the page's path, if it was written. */
 export function writeTimeline(
   result: ExplainedResult,
   impl: string,
@@ -61,7 +68,7 @@ export function writeTimeline(
   const { account, trace } = result;
   const page = pageOfRun(result, impl, parts());
   if (account === undefined || trace === undefined || page === undefined) return undefined;
-  const name = `${filePrefixOf(impl)}${fileNameOf(account.run.token)}`;
+  const name = stemOf(account, impl);
   try {
     keepToken(account.run.token, folder);
     writeTexts(folder, { [`${name}.log`]: logOf(account, trace, impl, width), [`${name}.html`]: page });
@@ -70,7 +77,7 @@ export function writeTimeline(
     refused(error);
     return undefined;
   }
-  return relative(process.cwd(), join(folder, `${name}.html`)).replaceAll("\\", "/");
+  return timelinePath(result, impl, folder);
 }
 
 function logOf(account: Account, trace: string, impl: string, width: number | undefined): string {

@@ -3,7 +3,7 @@ import { withAccount } from "../explain/explain";
 import { TerminalReport, type TerminalOptions } from "../report/terminal/terminal";
 import { WIDTH } from "../report/terminal/width";
 import type { ScenarioResult, SuiteResult } from "../run/result";
-import { writeTimeline, type FailureFiles } from "./failure-files";
+import { timelinePath, writeTimeline, type FailureFiles } from "./failure-files";
 import { keepCoverage } from "./kept-coverage";
 import { forgetFixed } from "./kept-failure";
 
@@ -15,7 +15,11 @@ export class SuiteOutput extends TerminalReport {
   private hasFailed = false;
 
   constructor(private readonly settings: SuiteOutputOptions) {
-    super({ ...settings, draw: (failure) => writeTimeline(failure, settings.impl, settings.failures) });
+    super({
+      ...settings,
+      draw: (failure) => writeTimeline(failure, settings.impl, settings.failures),
+      timelineOf: (failure) => timelinePath(failure, settings.impl, settings.failures.folder),
+    });
   }
 
   override early(failure: ScenarioResult): void {

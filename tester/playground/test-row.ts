@@ -30,6 +30,6 @@ export function rowOf(result: ExplainedResult, width: number): TestRow {
   }
   if (verdict === "unknown") return { name, verdict, note: run.reason ?? "", report: run.token };
   const options = { impl: DEFAULT_IMPL, paint, width, clues: cluesOf(result) };
-  const report = paragraph([...briefFailure(account!, options, Infinity), ...briefFoot(run.token, options)]);
+  const report = paragraph([...briefFailure(account!, options, Infinity), ...briefFoot(run.token, options).replay]);
   return { name, verdict, note: run.violation?.title ?? "", report };
 }

@@ -135,9 +135,12 @@ export function briefFailure({ run, failure }: Account, options: FailureOptions,
 const COPIED_ROWS = 4;
 
 /** Returns the replay command and the timeline's path. Both show the full failure. */
-export function briefFoot(token: string, { impl, timeline, width = WIDTH }: FailureOptions): Shown[] {
+export function briefFoot(
+  token: string,
+  { impl, timeline, width = WIDTH }: FailureOptions,
+): Record<"replay" | "page", Shown[]> {
   const fits = (text: Shown): boolean => rowsOf([text], width) <= COPIED_ROWS;
   const [replay, shortReplay] = [impl, "FOLDER"].map((folder) => line`  Replay:    ${replayCommand(token, folder)}`);
   const page = timeline === undefined ? [] : [line`  Timeline:  ${shownLine(timeline)}`];
-  return [EMPTY, fits(replay) ? replay : shortReplay, ...page.filter(fits)];
+  return { replay: [EMPTY, fits(replay) ? replay : shortReplay], page: page.filter(fits) };
 }

@@ -41,7 +41,7 @@ export function runSuite(
         quick === undefined || endsAtGoals(test, "quick") ? test : { ...test, quick },
       ),
       checker: warm?.checker,
-      prepare: (runs) => warm?.children.fill(Math.min(jobs, runs)),
+      prepare: (runs) => warm?.children.fill(runs),
       newRunner: (program, confinement) => new Pool(program, jobs, confinement, undefined, warm?.children),
     },
     listener,

@@ -5,6 +5,7 @@ import type { Inspected } from "../engine/trace/inspected";
 import type { RunOutcome } from "./outcome";
 import { compileIn } from "./gate/compile-in-child";
 import { languageOf } from "../submission/languages";
+import { deferred } from "../base/deferred";
 import { GivenUp, KitFault, KitGap } from "../base/fault";
 import { machineSentence } from "../base/machine-error";
 import type { RunReply, RunRequest } from "./child/child-messages";
@@ -83,7 +84,7 @@ export interface SuiteOptions {
 
 /** A suite's options, plus the functions that execute its runs. */
 interface Job extends SuiteOptions, Pick<TypecheckOptions, "checker"> {
-  /** Called before the submission is compiled, with the number of planned runs. */
+  /** Called before the submission is compiled, with the number of runs that can start at once. */
   prepare?: (runs: number) => void;
   /** Creates a program's runner. The suite closes it. */
   newRunner: (program: Program, confinement: Confinement) => Runner;
@@ -95,6 +96,8 @@ export interface SuiteListener {
   problems?(problems: Problem[]): void;
   /** Called before any result, if the type check finds likely mistakes. */
   warnings?(warnings: Problem[]): void;
+  /** Called ahead of `early`, to prepare its report. It must show nothing, because the type check may still fail. */
+  prepareEarly?(failure: ScenarioResult): void;
   /** Called with the first early run that fails. */
   early?(failure: ScenarioResult, program: Program): void;
   scenario?(result: ScenarioResult, program: Program): void;
@@ -109,7 +112,7 @@ interface Step {
   tally: Tally;
   position: number;
   seed: number;
-  early?: EarlyStep;
+  early?: EarlyStep | undefined;
 }
 
 /** One submission in one role: compiled and type-checked once, and run by one runner. */
@@ -121,6 +124,7 @@ class RoleSuite {
   /** Set once an early run's result will stop the suite, so that further early runs would be wasted. */
   private isEarlyCut = false;
   private earlyFailure: ScenarioResult | undefined;
+  private readonly earlyReported = deferred<void>();
   private readonly sparesTests: boolean;
   private done = 0;
   /** The servers' states by token. An early failure is reported twice, and shouldn't be rerun twice. */
@@ -145,7 +149,7 @@ class RoleSuite {
   /** Runs the scenarios. Returns the submission's compile errors, in which case there are no results. */
   async run(): Promise<Problem[]> {
     const { gated, impl, protocol, checker, confinement = UNCONFINED } = this.options;
-    this.options.prepare?.(this.total);
+    this.options.prepare?.(Math.min(this.total, this.workersAtFirst));
     const typecheck =
       gated === undefined ? new Typecheck(impl, this.role, confinement.sandbox, { protocol, checker }) : undefined;
     const stop = () => {
@@ -178,20 +182,21 @@ class RoleSuite {
     this.hash = compiled.program.hash;
     if (this.options.signal?.aborted) return [];
     this.runner = this.options.runner ?? this.options.newRunner(compiled.program, confinement);
-    const work = this.work();
-    // Avoid an unhandled rejection if this fails before it is awaited below.
-    work.catch(() => undefined);
+    const work = this.work(typecheck);
+    const early = this.findEarlyFailure(work);
+    // Avoid unhandled rejections if these fail before they are awaited below.
+    void Promise.allSettled([work, early]);
     const problems = (await typecheck?.problems) ?? [];
     if (problems.length > 0) return problems;
     const warnings = (await typecheck?.warnings()) ?? [];
     if (warnings.length > 0) this.listener.warnings?.(warnings);
+    this.reportEarly(await early);
     await this.reportResults(work);
     return [];
   }
 
   /** Reports the results in scenario order. Rejects as soon as `work` does. */
   private async reportResults(work: Promise<void>): Promise<void> {
-    await this.reportEarly(work);
     for (const [i, tally] of this.tallies.entries()) {
       const gap = this.opensPart(i) ? gapInLab(this.program!, tally.scenario.lab) : undefined;
       if (gap !== undefined) throw new KitGap(gap);
@@ -210,13 +215,21 @@ class RoleSuite {
     return this.tallies[index - 1]?.scenario.lab !== this.tallies[index].scenario.lab;
   }
 
-  private async reportEarly(work: Promise<void>): Promise<void> {
+  private async findEarlyFailure(work: Promise<void>): Promise<ScenarioResult | undefined> {
     for (const { tally, reply } of this.early) {
       const answer = await Promise.race([reply, work]);
       if (!answer || answer.outcome.verdict !== "fail") continue;
-      this.earlyFailure = await this.inspected(tally.resultOf(answer));
-      return this.listener.early?.(this.earlyFailure, this.program!);
+      const failure = await this.inspected(tally.resultOf(answer));
+      this.listener.prepareEarly?.(failure);
+      return failure;
     }
+    return undefined;
+  }
+
+  private reportEarly(failure: ScenarioResult | undefined): void {
+    this.earlyFailure = failure;
+    if (failure !== undefined) this.listener.early?.(failure, this.program!);
+    this.earlyReported.resolve();
   }
 
   /** Explains one of a lab part's failures by comparing it with other runs. */
@@ -269,10 +282,20 @@ class RoleSuite {
     }
   }
 
+  /** An early failure can't be reported until the type check ends, so one worker leaves its core to the check. */
+  private get workersAtFirst(): number {
+    const { jobs } = this.options;
+    return this.early.length === 0 ? jobs : Math.max(1, jobs - 1);
+  }
+
   /** Executes all runs. Seeds are handed out one at a time, so even a million seeds need no memory up front. */
-  private async work(): Promise<void> {
+  private async work(typecheck: Typecheck | undefined): Promise<void> {
     const steps = this.steps();
-    await Promise.all(Array.from({ length: this.options.jobs }, () => this.runSteps(steps)));
+    const workers = Array.from({ length: this.options.jobs }, async (_, i) => {
+      if (i >= this.workersAtFirst) await typecheck?.problems;
+      await this.runSteps(steps);
+    });
+    await Promise.all(workers);
     for (const tally of this.tallies) tally.end();
   }
 
@@ -301,11 +324,15 @@ class RoleSuite {
       const { tally, position, seed, early }: Step = step;
       const reply = await this.runSeed(tally, seed);
       const needsMore = tally.put(position, reply);
-      early?.settle(reply);
+      const isRetried = needsMore && reply?.outcome.verdict === "pass";
+      if (!isRetried) early?.settle(reply);
       if (reply === undefined) return;
       if (early !== undefined && this.options.endsAfter?.(tally.resultOf(reply))) this.isEarlyCut = true;
       this.reportProgress();
-      step = needsMore ? { tally, ...tally.take()! } : steps.next().value;
+      step = needsMore ? { tally, ...tally.take()!, early: isRetried ? early : undefined } : undefined;
+      // Leave this worker's core and child process free to inspect and explain the failure.
+      if (early !== undefined && reply.outcome.verdict === "fail") await this.earlyReported.promise;
+      step ??= steps.next().value;
     }
   }
 

@@ -74,6 +74,8 @@ function listenerFor(
     problems: (problems) => output.problems(problems),
     warnings: (warnings) => output.warnings(warnings),
     progress: (done, total) => output.progress(done, total),
+    // A diagnosis is cached, so the report reuses this one.
+    prepareEarly: withAccount,
     early: keeping((result) => {
       again.push(result);
       output.early(result);

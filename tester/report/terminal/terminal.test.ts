@@ -55,7 +55,7 @@ test("a failure takes at most 36 rows, with passed tests, warnings and long path
       for (const result of results) report.result(result);
       report.end(suiteWith(results, { leftOut: 3 }));
     };
-    const screen = printed(tell, { impl, draw: () => page, testCount: () => 99 });
+    const screen = printed(tell, { impl, draw: () => page, timelineOf: () => page, testCount: () => 99 });
     expect(rowsOf(screen)).toBeLessThanOrEqual(ROWS_MAX);
     expect(screen.match(/^FAILED|^ {2}Broken law: word|^ {2}Replay: |^Lab 2A: at least 40 of 100 points$/gm)).toEqual(
       expect.arrayContaining(["FAILED", "  Broken law: word", "  Replay: ", "Lab 2A: at least 40 of 100 points"]),

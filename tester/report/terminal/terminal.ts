@@ -32,8 +32,10 @@ export interface TerminalOptions extends Omit<SummaryOptions, "first"> {
   progress?: Progress;
   /** Whether the course has a playground with this lab part. */
   isOnline?: (lab: string) => boolean;
-  /** Writes the timeline of a failure that is about to be printed. Returns the page's path, if there is one. */
+  /** Writes the timeline of a failure that is being printed. Returns the page's path, if there is one. */
   draw?: (failure: ExplainedResult) => string | undefined;
+  /** Returns the path that `draw` will write, without writing anything. */
+  timelineOf?: (failure: ExplainedResult) => string | undefined;
   /** Returns the first `todo` of a lab part that is still in the submission's source. */
   gapIn?: (lab: string) => Gap | undefined;
 }
@@ -205,11 +207,13 @@ export class TerminalReport {
 
   /** Prints a shortened failure, leaving room for the summary that follows the last test. */
   private failedBriefly(result: ExplainedResult, rowsAbove: number): void {
-    const options = { ...this.failureOptions(result), timeline: this.options.draw?.(result) };
-    const foot = briefFoot(result.shown!.token, options);
-    const rowsBelow = rowsOf(foot, this.width) + BRIEF_SUMMARY_ROWS;
+    const options = { ...this.failureOptions(result), timeline: this.options.timelineOf?.(result) };
+    const { replay, page } = briefFoot(result.shown!.token, options);
+    const rowsBelow = rowsOf([...replay, ...page], this.width) + BRIEF_SUMMARY_ROWS;
     const rows = this.freeRows() - rowsAbove - this.head(result) - rowsBelow;
-    this.print(paragraph([...briefFailure(result.account!, options, rows), ...foot]));
+    this.print(paragraph([...briefFailure(result.account!, options, rows), ...replay]));
+    // Writing the page takes longer than the rest of the report, so it comes last.
+    if (this.options.draw?.(result) !== undefined && page.length > 0) this.print(paragraph(page));
   }
 
   /** Prints a failure's heading, and returns its height in rows. */

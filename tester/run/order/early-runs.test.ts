@@ -7,16 +7,18 @@ import type { Runner } from "../runner";
 import { runSuiteWith, type SuiteOptions } from "../suite";
 
 const NAMES = ["a", "b", "c"];
+const MISSED = [{ name: "a goal", isReached: false }];
 
 /** Runs three tests with three seeds each, failing the runs in `failing`. Returns the run order and the results. */
 async function suiteOf(failing: readonly string[], more: Partial<SuiteOptions>, names = NAMES) {
   const [made, told]: string[][] = [[], []];
+  let madeBeforeReport: string[] = [];
   const runner: Runner = {
     run: ({ scenario, seed }) => {
       const token = `${scenario}${seed}`;
       made.push(token);
       return Promise.resolve({
-        outcome: outcomeWith({ token, seed, verdict: failing.includes(token) ? "fail" : "pass" }),
+        outcome: outcomeWith({ token, seed, verdict: failing.includes(token) ? "fail" : "pass", goals: MISSED }),
       });
     },
     beside: () => runner,
@@ -26,9 +28,14 @@ async function suiteOf(failing: readonly string[], more: Partial<SuiteOptions>, 
   const plan = { impl: "", scenarios, seeds: { kind: "count", count: 3 }, base: 1, jobs: 1, keepGoing: false } as const;
   const suite = await runSuiteWith(
     { ...plan, gated: {} as Program, newRunner: () => runner, ...more },
-    { early: ({ shown }) => told.push(shown!.token) },
+    {
+      early: ({ shown }) => {
+        told.push(shown!.token);
+        madeBeforeReport = [...made];
+      },
+    },
   );
-  return { made, told, results: suite.scenarios, fault: suite.fault };
+  return { made, madeBeforeReport, told, results: suite.scenarios, fault: suite.fault };
 }
 
 const early = (name: string, seed: number): EarlyRun => ({ lab: "2a", name, seed });
@@ -39,6 +46,20 @@ test("remembered runs go first, the first failure is reported, and no run is rep
   expect(made.join(" ")).toBe("c1 b3 a1 b1 b2 c2 c3");
   expect(told).toEqual(["b3"]);
 });
+
+test("a worker starts nothing else until its early failure is reported", async () => {
+  expect((await suiteOf(["b3"], { early: [early("b", 3)] })).madeBeforeReport).toEqual(["b3"]);
+});
+
+test.each([[["c3"]], [[]]])(
+  "a remembered retry goes first, after the seeds that lead to it: %j fail",
+  async (failing) => {
+    const scheduleOf = () => ({ seeds: [1], retries: [2, 3] });
+    const { made, told, results } = await suiteOf(failing, { scheduleOf, early: [early("c", 3)] });
+    expect([made.slice(0, 4).join(" "), told]).toEqual(["c1 c2 c3 a1", failing]);
+    expect(results).toEqual((await suiteOf(failing, { scheduleOf })).results);
+  },
+);
 
 test.each([
   [1, "a1 b1 c1 random-faults1"],

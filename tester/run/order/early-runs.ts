@@ -1,4 +1,5 @@
 /** Runs that are executed out of order because they failed last time. This doesn't affect any result. */
+import { deferred } from "../../base/deferred";
 import type { RunReply } from "../child/child-messages";
 import type { Tally } from "./tally";
 
@@ -23,8 +24,7 @@ export function earlySteps(runs: readonly EarlyRun[], tallies: readonly Tally[])
     const tally = tallies.find(({ scenario }) => scenario.lab === lab && scenario.name === name);
     const position = tally?.positionOf(seed) ?? -1;
     if (tally === undefined || position < 0) return [];
-    let settle!: EarlyStep["settle"];
-    const reply = new Promise<RunReply | undefined>((resolve) => (settle = resolve));
+    const { promise: reply, resolve: settle } = deferred<RunReply | undefined>();
     return [{ tally, position, reply, settle }];
   });
 }

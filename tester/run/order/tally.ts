@@ -55,9 +55,10 @@ export class Tally {
     return this.last + 1;
   }
 
-  /** Returns -1 if the seed isn't planned. */
+  /** Returns -1 if the seed isn't planned. A retry gets the position of the seed that leads to it. */
   positionOf(seed: number): number {
-    return this.seeds.indexOf(seed);
+    const { seeds, retries = [] } = this.schedule;
+    return retries.includes(seed) ? seeds.length - 1 : seeds.indexOf(seed);
   }
 
   /** Hands out the seed at a position, by default the next one. Returns undefined if it is already taken or isn't needed. */
