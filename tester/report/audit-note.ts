@@ -1,13 +1,16 @@
 /** Tells a student that a failed run was an audit (a passing run that the tester extended with faults), and lists the faults. */
 import { line, listed, shown, type Shown } from "../base/text/shown";
 import { findScenario } from "../course/registry";
-import { parseEdits, type Sequel } from "../engine/trace/edit";
+import type { Scenario } from "../course/scenario";
+import { parseEdits, type ContinuationName, type Sequel } from "../engine/trace/edit";
 import { Edits } from "../engine/trace/edits";
 import { nameOf, secondsOf } from "../engine/trace/event";
+import { THREAD } from "../engine/trace/stalls";
 import { CONTINUATIONS } from "../run/continuation/continuations";
 import type { RunOutcome } from "../run/outcome";
 
 const LOSS_OF_A_GROUP = "cut power to one group and restarted a bare majority first";
+const STALLS_OF_A_LONE_SERVER = `sent overlapping requests while it could delay ${THREAD}s`;
 
 /** Returns undefined for a run that isn't an audit, or that failed before its audit began. */
 export function auditNote({ lab, scenario, edits, auditedAtUs, stats }: RunOutcome): Shown | undefined {
@@ -16,23 +19,27 @@ export function auditNote({ lab, scenario, edits, auditedAtUs, stats }: RunOutco
   const powerCut = edited.last("powerCut");
   const audit = edited.last("isolation", "sequel") ?? powerCut;
   if (audit === undefined) return undefined;
-  const hasGroups = findScenario(lab, scenario)?.groups !== undefined;
+  const test = findScenario(lab, scenario);
   const opening = line`This run is an audit: from ${secondsOf(auditedAtUs)}, the tester`;
-  if (audit.kind === "sequel") return line`${opening} ${lastDeeds(audit, hasGroups, powerCut !== undefined)}.`;
+  if (audit.kind === "sequel") return line`${opening} ${lastDeeds(audit, test, powerCut !== undefined)}.`;
   const who = listed(audit.members.map((id) => nameOf(id, stats.servers)));
-  return line`${opening} ${deedOf(edited, who, hasGroups)}.`;
+  return line`${opening} ${deedOf(edited, who, test?.groups !== undefined)}.`;
 }
 
-/** Describes the last two steps of a sequel, to fit one sentence. A silence adds no fault, so it is mentioned only alone. */
-function lastDeeds({ names }: Sequel, hasGroups: boolean, hasPowerCut: boolean): Shown {
-  const faults = names.filter((name) => name !== "silence");
+/** Describes a sequel's last two kinds of fault, to fit one sentence. A silence adds no fault, so it is mentioned only alone. */
+function lastDeeds({ names }: Sequel, test: Scenario | undefined, hasPowerCut: boolean): Shown {
+  const faults = names.filter((name, i) => name !== "silence" && i === names.lastIndexOf(name));
   const deeds = [
-    ...(faults.length > 0 ? faults : names).map((name) =>
-      hasGroups && name === "loss" ? LOSS_OF_A_GROUP : CONTINUATIONS[name].summary,
-    ),
+    ...(faults.length > 0 ? faults : names).map((name) => summaryOf(name, test)),
     ...(hasPowerCut ? ["cut the power"] : []),
   ];
   return shown(`${deeds.slice(-2).join(", and later ")}${deeds.length > 2 ? ", among other faults" : ""}`);
+}
+
+function summaryOf(name: ContinuationName, test: Scenario | undefined): string {
+  if (name === "loss" && test?.groups !== undefined) return LOSS_OF_A_GROUP;
+  if (name === "stalls" && test?.abilities?.race !== undefined) return STALLS_OF_A_LONE_SERVER;
+  return CONTINUATIONS[name].summary;
 }
 
 function deedOf(edited: Edits, who: Shown, hasGroups: boolean): Shown {

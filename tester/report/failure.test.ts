@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import type { Diagnosis } from "../explain/diagnosis";
 import { accountOf } from "../explain/account";
+import { auditNote } from "./audit-note";
 import { briefFailure } from "./brief-failure";
 import { failureText, logSection } from "./failure";
 import { timelineReport } from "./timeline/page-content";
@@ -145,6 +146,20 @@ test.each([
   const lines = briefFailure(accountOf(audit), plain, rows);
   expect(lines.join(" ").replace(/ +/g, " ")).toContain(words);
   expect(lines.length).toBeLessThanOrEqual(rows);
+});
+
+test.each([
+  ["1a", "race", "stalls", "sent overlapping requests while it could delay goroutines"],
+  ["2c", "two-servers", "reboot.silence.reboot", "crashed and restarted servers"],
+  [
+    "2c",
+    "two-servers",
+    "reboot.loss.reboot",
+    "kept only a bare majority running, and later crashed and restarted servers",
+  ],
+])("the audit %s/%s+%s says that the tester %s", (lab, scenario, names, deeds) => {
+  const note = auditNote({ ...FAILED, lab, scenario, edits: `q9.7.${names}`, auditedAtUs: 1_000 });
+  expect(note).toBe(`This run is an audit: from 0.001 s, the tester ${deeds}.`);
 });
 
 test("a failure's page says that the run is an audit", () => {
