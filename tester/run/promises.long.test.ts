@@ -23,7 +23,7 @@ const all = labNames().flatMap((lab) => scenariosOf(lab));
 /** A fault in fewer than half of the runs may be chance, so declaring it is optional. */
 const OFTEN = 0.5;
 
-/** A random schedule uses only some kinds of fault, so the quick tier's few runs may all miss one kind. */
+/** A random schedule uses only some kinds of fault, so the quick tier may miss or include a kind by chance. */
 const MORE_SEEDS: SeedChoice = { kind: "count", count: 20 };
 
 async function loadReference(role: Role, protocol: string, isElective = false): Promise<LoadedProgram> {
@@ -40,14 +40,14 @@ async function ratesOf(
   reference: LoadedProgram,
   choice: SeedChoice = { kind: "tier", tier: "quick" },
 ): Promise<Map<FaultKind, number>> {
-  const rates = new Map<FaultKind, number>();
+  const counts = new Map<FaultKind, number>();
   const seeds = seedsFor(choice, 1, scenario);
   for (const seed of seeds) {
     const { trace, outcome } = await runOnce(reference, scenario, seed, "");
     expect(outcome.violation).toBeUndefined();
-    for (const kind of faultsIn(trace.events).keys()) rates.set(kind, (rates.get(kind) ?? 0) + 1 / seeds.length);
+    for (const kind of faultsIn(trace.events).keys()) counts.set(kind, (counts.get(kind) ?? 0) + 1);
   }
-  return rates;
+  return new Map([...counts].map(([kind, count]) => [kind, count / seeds.length]));
 }
 
 test("most scenarios declare the faults that they inject", () => {
@@ -75,10 +75,12 @@ if (!existsSync(REFERENCE)) {
       // When another protocol reuses a test, there may be no message to hold or repeat.
       const isBorrowed = all.find(({ body }) => body === scenario.body) !== scenario;
       const missing = isBorrowed ? [] : promises.filter((kind) => !rates.has(kind));
-      const later = missing.length > 0 ? await ratesOf(scenario, await referenceFor(lab), MORE_SEEDS) : rates;
+      const undeclared = [...rates.keys()].filter((kind) => rates.get(kind)! > OFTEN && !promises.includes(kind));
+      const isInDoubt = missing.length + undeclared.length > 0;
+      const later = isInDoubt ? await ratesOf(scenario, await referenceFor(lab), MORE_SEEDS) : rates;
       const broken = missing.filter((kind) => !later.has(kind));
-      const forgotten = [...rates].filter(([kind, rate]) => rate > OFTEN && !promises.includes(kind));
-      expect({ broken, forgotten: forgotten.map(([kind]) => kind) }).toEqual({ broken: [], forgotten: [] });
+      const forgotten = undeclared.filter((kind) => (later.get(kind) ?? 0) > OFTEN);
+      expect({ broken, forgotten }).toEqual({ broken: [], forgotten: [] });
     },
   );
 }

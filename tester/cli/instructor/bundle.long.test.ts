@@ -35,7 +35,9 @@ function bash(script: string): Promise<{ code: number; said: string }> {
   });
 }
 
-function results(): { tests: { name: string; status: string; visibility: string; score?: number }[] } {
+function results(): {
+  tests: { name: string; status: string; visibility: string; score: number; max_score: number }[];
+} {
   return JSON.parse(readFileSync(RESULTS, "utf8"));
 }
 
@@ -73,7 +75,7 @@ test("the bundle installs and grades when unpacked elsewhere", async () => {
   const text = readFileSync(RESULTS, "utf8");
   expect(validatorOf(schema)(text)).toEqual([]);
   expect(text).not.toContain(SALT);
-  const scored = results().tests.filter(({ score }) => score !== undefined);
+  const scored = results().tests.filter((each) => each.score !== 0 || each.max_score !== 0);
   expect(scored.length).toBeGreaterThan(3);
   expect(scored.every(({ visibility }) => visibility === "after_due_date")).toBe(true);
   // This submission never elects a leader.
