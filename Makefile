@@ -68,7 +68,7 @@ replay: build ## repeat a run exactly: TOKEN=2a/x/7
 fixed: build ## check whether a change fixed a failure: TOKEN=2a/x/7
 	@$(RAFTLAB) fixed "$(TOKEN)" $(IMPL_OPTION)
 
-hint: build ## give one more hint about a failure: TOKEN=2a/x/7
+hint: build ## give one more hint about the last failure
 	@$(RAFTLAB) hint "$(TOKEN)" $(IMPL_OPTION)
 
 $(PARTS:%=watch-%): watch-%: build

@@ -62,6 +62,7 @@ Exit codes: 0 fixed; 1 masked, unchanged or broken elsewhere, or bad usage; 2 no
 answer or interrupted; 3 an error in raftlab or the machine.`;
 
 const HINT_NOTES = `
+Without a token, the hint is about the last failure that you were shown.
 hints.json counts the hints you have used, in case your instructor asks.
 Exit codes: 0 success, even if no hint is available; 1 bad usage; 2 unknown or
 interrupted; 3 an error in raftlab or the machine.`;
@@ -222,11 +223,11 @@ function addProgressCommand(raftlab: Command): void {
 }
 
 /** Adds a command that takes the token of one run. */
-function aboutRun(raftlab: Command, name: string, description: string): Command {
+function aboutRun(raftlab: Command, name: string, description: string, token = "<token>"): Command {
   return raftlab
     .command(name)
     .description(description)
-    .argument("<token>", "the run's token, such as 2a/initial-election/7")
+    .argument(token, "the run's token, such as 2a/initial-election/7")
     .option("--impl <path>", IMPL, DEFAULT_IMPL);
 }
 
@@ -285,7 +286,7 @@ function addShrinkCommand(raftlab: Command): void {
 }
 
 function addHintCommand(raftlab: Command): void {
-  aboutRun(raftlab, "hint", "give the next hint about the cause of a failure")
+  aboutRun(raftlab, "hint", "give the next hint about the cause of a failure", "[token]")
     .addHelpText("after", HINT_NOTES)
     .action(exitsWith(() => load.hint().hint));
 }

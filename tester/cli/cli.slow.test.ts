@@ -75,6 +75,7 @@ test("list shows every scenario with its points, 100 per lab, within 80 columns"
   const points = lines.filter((line) => line.startsWith("2a/")).map((line) => Number(line.split(/\s+/)[1]));
   expect(Math.max(...lines.map(({ length }) => length))).toBeLessThanOrEqual(80);
   expect(points.reduce((sum, each) => sum + each, 0)).toBe(100);
+  expect(stdout).toContain("1+ means one seed");
 });
 
 test("replay gives the same trace for a token in a child process, in-process, and in the trace file", async () => {

@@ -31,6 +31,9 @@ import { editionAt } from "./course-numbers";
 import { SuiteOutput } from "./suite-output";
 import { withAccounts } from "../explain/explain";
 import { failuresFolder } from "./kept-failure";
+import { hintsFor } from "./student/failure/hints";
+import { keepLastShown } from "./student/failure/last-shown";
+import { areHintsAllowed } from "./student/failure/taken-hints";
 
 /** Describes the other output that must fit on the screen together with a failure message. */
 export interface Screen {
@@ -62,6 +65,8 @@ export function terminalReport(impl: string, choice: ReportChoice, screen?: Scre
     hiddenPoints: pointsElsewhere,
     beyond: (lab) => testsBeyond(lab).map(({ name }) => name),
     isOnline,
+    remember: (failure) => keepLastShown({ token: failure.shown!.token, impl }),
+    hasHint: (failure) => (hintsFor(failure)?.hints.length ?? 0) > 0 && areHintsAllowed(),
     progress: progressOn(process.stderr),
     failures: {
       folder: failuresFolder(),

@@ -38,12 +38,19 @@ interface Scored {
   cappedBy?: CappingRun | undefined;
 }
 
+type Judged = Scored & Pick<RunOutcome, "verdict">;
+
 /** The score of a lab part, or of the subset of its tests that ran. */
 export interface PartScore {
   points: number;
   earned: number;
   /** The maximum score that the part can earn. Absent if the score isn't capped. */
   cap?: number;
+}
+
+/** Returns how many of `points` a capped lab part can earn. `safetyCap` is a percentage. */
+export function capOf(points: number, safetyCap = 100): number {
+  return Math.floor((points * safetyCap) / 100);
 }
 
 /**
@@ -54,7 +61,7 @@ export function scoreOf(tests: readonly Scored[], safetyCap: number | undefined)
   const points = tests.reduce((sum, test) => sum + test.points, 0);
   const earned = tests.reduce((sum, test) => sum + test.earned, 0);
   if (safetyCap === undefined || tests.every(({ cappedBy }) => cappedBy === undefined)) return { points, earned };
-  const cap = Math.floor((points * safetyCap) / 100);
+  const cap = capOf(points, safetyCap);
   return { points, earned: Math.min(earned, cap), cap };
 }
 
@@ -63,13 +70,19 @@ export function scoreOf(tests: readonly Scored[], safetyCap: number | undefined)
  * @param total the points of all its tests
  */
 export function leastScoreOf(tests: readonly Scored[], total: number, safetyCap: number | undefined): number {
-  return Math.min(scoreOf(tests, undefined).earned, Math.floor((total * (safetyCap ?? 100)) / 100));
+  return Math.min(scoreOf(tests, undefined).earned, capOf(total, safetyCap));
 }
 
 /** Whether no further audit can change a lab part's score: it is capped already, or has lost enough to be below the cap. */
-export function isCapSettled(tests: readonly (Scored & Pick<RunOutcome, "verdict">)[], safetyCap: number): boolean {
+export function isCapSettled(tests: readonly Judged[], safetyCap: number): boolean {
   const { points, earned } = scoreOf(tests.filter(isFailure), undefined);
   return tests.some(({ cappedBy }) => cappedBy !== undefined) || points - earned >= 100 - safetyCap;
+}
+
+/** Whether a lab part's score is final. A test with points but no verdict lacks only its audits, which might cap the score. */
+export function isScoreExact(tests: readonly Judged[], safetyCap: number | undefined): boolean {
+  const isSettled = isCapSettled(tests, safetyCap ?? 100);
+  return tests.every(({ verdict, earned }) => verdict !== "unknown" || (earned > 0 && isSettled));
 }
 
 const CAPPED_BECAUSE: Readonly<Record<CappingRun["because"], string>> = {

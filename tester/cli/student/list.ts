@@ -14,6 +14,8 @@ import { checkExists } from "../submission";
 /** The maximum width of the column of names. A longer name gets its own line. */
 const NAME_MAX = 34;
 
+const LEGEND = line`Seeds: by default/when graded. 1+ means one seed, and more if the run misses the situation that the test aims for.`;
+
 function tokenOf({ lab, name }: Scenario): Shown {
   return line`${shownLine(lab)}/${shownLine(name)}`;
 }
@@ -22,7 +24,6 @@ function numbers(points: Shown | number, servers: Shown | number, seeds: Shown):
   return joined([aligned(points, 7), aligned(servers, 8), aligned(seeds, 6)], "");
 }
 
-/** `1+` stands for one seed, and more if it misses the test's goals. */
 function seedsIn(test: Scenario, tier: Tier): Shown {
   return endsAtGoals(test, tier) ? line`1+` : line`${seedCountOf(test, tier)}`;
 }
@@ -59,6 +60,7 @@ export function list(what: readonly string[], impl = DEFAULT_IMPL): number {
     const isWhole = scenariosOf(lab).every((each) => own.includes(each));
     for (const each of table([...new Set([...own, ...(isWhole ? testsBeyond(lab) : [])])], width)) say(each);
   }
+  say(fitted(line`\n${LEGEND}`, width));
   if (edition !== undefined && what.length === 0) say(fitted(line`\n${shown(edition.untaken)}`, width));
   return 0;
 }

@@ -1,7 +1,7 @@
 /** `raftlab progress`: shows the points of all lab parts, based on each test's latest result. */
 import { counted } from "../../base/text/counted";
 import { EXIT } from "../../run/outcome";
-import { leastScoreOf, scoreOf } from "../../run/points";
+import { isScoreExact, leastScoreOf, scoreOf } from "../../run/points";
 import { protocolOf } from "../../protocols/protocols";
 import {
   courseSafetyCap,
@@ -40,7 +40,7 @@ interface Row {
   notStarted: number;
   isCapped: boolean;
   isRun: boolean;
-  /** Whether only some of its tests have a result. */
+  /** Whether tests or audits without a result could still change its points. */
   isPartial: boolean;
   /** Whether any of the lab part's results come from an older version of the code. */
   isOld: boolean;
@@ -55,10 +55,10 @@ async function rowOf(lab: string, folder: string, protocol: string, programs: Cu
     points,
     earned: latest?.verdict === "pass" || latest?.keepsPoints ? points : 0,
     cappedBy: latest?.cappedBy,
+    verdict: latest?.verdict ?? "unknown",
   }));
   const { points, earned } = scoreOf(scored, courseSafetyCap());
-  const decided = run.filter((each) => each.latest.verdict !== "unknown" || each.latest.keepsPoints);
-  const isPartial = run.length > 0 && decided.length < results.length;
+  const isPartial = run.length > 0 && !isScoreExact(scored, courseSafetyCap());
   return {
     lab,
     points,

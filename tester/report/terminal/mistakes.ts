@@ -14,20 +14,20 @@ function testsFail({ length }: readonly unknown[]): Shown {
   return line`${counted(length, "test")} ${length === 1 ? "fails" : "fail"}`;
 }
 
-function ownSentence(first: ExplainedResult, same: readonly ExplainedResult[]): Shown {
-  if (same.length === 0) return line`This failure only caps your score.`;
+function ownSentence(first: ExplainedResult, same: readonly ExplainedResult[], cap: number): Shown {
+  if (same.length === 0) return line`This failure only caps your score at ${cap}.`;
   return hasKnownCause(first)
     ? line`This one mistake fails ${counted(same.length, "test")}${pointsOf(same)}.`
     : line`${testsFail(same)} in this way${pointsOf(same)}.`;
 }
 
 /** Counts the tests that lost their points: those with the cause of `first`, and the rest. Failed audits cost a test nothing. */
-export function mistakeSentences(first: ExplainedResult, results: readonly ExplainedResult[]): Shown[] {
+export function mistakeSentences(first: ExplainedResult, results: readonly ExplainedResult[], cap: number): Shown[] {
   const lost = results.filter(({ verdict, earned }) => verdict === "fail" && earned === 0);
   const own = results.find(({ lab, scenario }) => lab === first.lab && scenario === first.scenario);
   if (own?.verdict !== "fail") return lost.length === 0 ? [] : [line`${testsFail(lost)}${pointsOf(lost)}.`];
   const same = lost.filter((each) => hasSameCause(first, each));
   const rest = lost.filter((each) => !same.includes(each));
   const others = rest.length === 0 ? [] : [line`${testsFail(rest)} differently${pointsOf(rest)}.`];
-  return same.length === 0 && own.earned === 0 ? others : [ownSentence(first, same), ...others];
+  return same.length === 0 && own.earned === 0 ? others : [ownSentence(first, same, cap), ...others];
 }

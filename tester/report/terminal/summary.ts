@@ -5,7 +5,7 @@ import { isOwnResult } from "../../course/own-scenario";
 import { courseSafetyCap } from "../../course/registry";
 import type { ExplainedResult } from "../../explain/explain";
 import type { Verdict } from "../../run/outcome";
-import { leastScoreOf, scoreOf, whyCapped, type PartScore } from "../../run/points";
+import { capOf, leastScoreOf, scoreOf, whyCapped, type PartScore } from "../../run/points";
 import type { ScenarioResult, SuiteResult } from "../../run/result";
 import { fixed, joined, line, paragraph, shown, shownLine, type Shown } from "../../base/text/shown";
 import { isStuck } from "../../run/order/early-stop";
@@ -13,7 +13,7 @@ import { testCommand } from "../run-commands";
 import { fitted } from "./fitted";
 import { notExercisedLines } from "./marks";
 import { mistakeSentences } from "./mistakes";
-import { clipped } from "./rows";
+import { clipped, rowsOf } from "./rows";
 import { WIDTH } from "./width";
 import { labName, labTitle, type Numbers } from "./test-lines";
 import type { Paint } from "./paint";
@@ -31,6 +31,8 @@ export interface SummaryOptions {
   testCount?: ((lab: string) => number) | undefined;
   /** The failed or not-started test that the student should look at first. */
   first?: ExplainedResult | undefined;
+  /** Whether `raftlab hint` has something to add to this failure's report. */
+  hasHint?: ((failure: ExplainedResult) => boolean) | undefined;
   after?: ((lab: string) => string | undefined) | undefined;
   /** The lab numbers of the student's course, if it uses a different handout. */
   numbers?: Numbers | undefined;
@@ -47,9 +49,13 @@ export function labScores(scenarios: readonly ScenarioResult[]): LabScore[] {
   return labs.map((lab) => ({ lab, ...scoreOf(testsOf(lab), courseSafetyCap()) }));
 }
 
+function publicPoints(lab: string, { hiddenPoints }: SummaryOptions): number {
+  return LAB_POINTS - (hiddenPoints?.(lab) ?? 0);
+}
+
 /** Formats `Lab 2A: 70 of 100 points`. If some of its tests have no result, it says "at least". */
 function pointsLine({ lab, points }: LabScore, tests: readonly ScenarioResult[], options: SummaryOptions): Shown {
-  const total = LAB_POINTS - (options.hiddenPoints?.(lab) ?? 0);
+  const total = publicPoints(lab, options);
   const own = tests.filter((each) => each.lab === lab);
   const { earned } = scoreOf([...own, { points: total - points, earned: 0 }], courseSafetyCap());
   const isCapped = earned < scoreOf(own, undefined).earned;
@@ -175,11 +181,20 @@ function othersLines(suite: SuiteResult, results: readonly ExplainedResult[], op
   ];
   const hasMore = others.length + (suite.leftOut ?? 0) > 0;
   const sentences = [
-    ...(hasMore ? mistakeSentences(first!, results) : []),
+    ...(hasMore ? mistakeSentences(first!, results, capOf(publicPoints(first!.lab, options), courseSafetyCap())) : []),
     ...(counts.length === 0 ? [] : [line`Other tests: ${joined(counts, ", ")}.`]),
     ...(hasMore ? [line`See all with ALL=1 or --all.`] : []),
   ];
   return sentences.length === 0 ? [] : clipped([joined(sentences, " ")], OTHERS_ROWS, width);
+}
+
+const HINT_OFFER = line`For a hint: npx raftlab hint`;
+
+/** Adds the offer of a hint, if there is one and the command fits on a line. */
+function withHintOffer(lines: Shown[], { first, hasHint, width = WIDTH }: SummaryOptions): Shown[] {
+  const offered =
+    lines.length < OTHERS_ROWS ? [...lines, HINT_OFFER] : lines.with(-1, line`${lines.at(-1)!} ${HINT_OFFER}`);
+  return rowsOf(offered, width) <= OTHERS_ROWS && hasHint?.(first!) ? offered : lines;
 }
 
 /** Returns the summary that follows the first failure: what it and the other failures cost, then the points. */
@@ -193,5 +208,5 @@ export function briefSummary(suite: SuiteResult, results: readonly ExplainedResu
   // If the printed failure came from an earlier suite of the same command, this suite's summary gets only one row.
   if (scenarios.every(({ lab }) => lab !== first!.lab))
     return paragraph(clipped([joined([...scores, ...notRun(suite, options)], ", ")], 1, width));
-  return paragraph([line``, ...othersLines(suite, results, options), ...scores]);
+  return paragraph([line``, ...withHintOffer(othersLines(suite, results, options), options), ...scores]);
 }

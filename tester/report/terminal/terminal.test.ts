@@ -55,13 +55,34 @@ test("a failure takes at most 36 rows, with passed tests, warnings and long path
       for (const result of results) report.result(result);
       report.end(suiteWith(results, { leftOut: 3 }));
     };
-    const screen = printed(tell, { impl, draw: () => page, timelineOf: () => page, testCount: () => 99 });
+    const screen = printed(tell, {
+      impl,
+      draw: () => page,
+      timelineOf: () => page,
+      hasHint: () => true,
+      testCount: () => 99,
+    });
     expect(rowsOf(screen)).toBeLessThanOrEqual(ROWS_MAX);
     expect(screen.match(/^FAILED|^ {2}Broken law: word|^ {2}Replay: |^Lab 2A: at least 40 of 100 points$/gm)).toEqual(
       expect.arrayContaining(["FAILED", "  Broken law: word", "  Replay: ", "Lab 2A: at least 40 of 100 points"]),
     );
   });
   fc.assert(property, { numRuns: 60 });
+});
+
+const SHORT_FAILURE = failureOf({ a: "a", b: "b", c: "c", d: "d", lines: [], frames: [], isHint: false });
+
+function tellShortFailure(report: TerminalReport): void {
+  report.result(SHORT_FAILURE);
+  report.end(suiteWith([SHORT_FAILURE]));
+}
+
+test.each([true, false])("a hint is offered only if there is one: %s", (hasHint) => {
+  expect(printed(tellShortFailure, { hasHint: () => hasHint }).includes("npx raftlab hint")).toBe(hasHint);
+});
+
+test("a timeline that couldn't be written isn't mentioned", () => {
+  expect(printed(tellShortFailure, { timelineOf: () => "a.html", draw: () => undefined })).not.toContain("a.html");
 });
 
 function passing(lab: string, count: number): ExplainedResult[] {

@@ -36,6 +36,8 @@ export interface TerminalOptions extends Omit<SummaryOptions, "first"> {
   draw?: (failure: ExplainedResult) => string | undefined;
   /** Returns the path that `draw` will write, without writing anything. */
   timelineOf?: (failure: ExplainedResult) => string | undefined;
+  /** Receives the first failure to fix, once it has been printed. */
+  remember?: (failure: ExplainedResult) => void;
   /** Returns the first `todo` of a lab part that is still in the submission's source. */
   gapIn?: (lab: string) => Gap | undefined;
 }
@@ -185,6 +187,7 @@ export class TerminalReport {
     if (isGap) return;
     if (this.isBrief) this.failedBriefly(first, preface.length === 0 ? 0 : preface.length + 1);
     else this.failed(first);
+    this.options.remember?.(first);
   }
 
   private passed(result: ScenarioResult): void {

@@ -62,7 +62,7 @@ replay: $(INSTALLED) ## repeat a run exactly: TOKEN=2a/x/7
 fixed: $(INSTALLED) ## check whether a change fixed a failure: TOKEN=2a/x/7
 	@$(RAFTLAB) fixed "$(TOKEN)" $(IMPL_OPTION)
 
-hint: $(INSTALLED) ## give one more hint about a failure: TOKEN=2a/x/7
+hint: $(INSTALLED) ## give one more hint about the last failure
 	@$(RAFTLAB) hint "$(TOKEN)" $(IMPL_OPTION)
 
 progress: $(INSTALLED) ## show your points in all labs so far

@@ -5,6 +5,7 @@ import { withAccount } from "../../../explain/explain";
 import { FORGETFUL, inspected } from "../../../report/branches/lines.fixture";
 import { FAILED } from "../../../run/result.fixture";
 import { hintsFor } from "./hints";
+import { keepLastShown, lastShown } from "./last-shown";
 import { HINTS_FILE, takeHint } from "./taken-hints";
 
 const folder = mkdtempSync(join(tmpdir(), "hints-"));
@@ -51,4 +52,11 @@ test("a file tracks how many hints each failure has used, up to the last hint", 
   });
   writeFileSync(join(folder, HINTS_FILE), "{}");
   expect(() => takeHint("2a/x/1", "one-vote-a-term", 2, folder)).toThrow("hints.json is damaged");
+});
+
+test("the last failure shown is remembered with its folder", () => {
+  expect(() => lastShown(folder)).toThrow("There is no recent failure.");
+  const failure = { token: "vr-1/x/1+a7.2-0", impl: "starter/vr" };
+  keepLastShown(failure, folder);
+  expect(lastShown(folder)).toEqual(failure);
 });

@@ -41,6 +41,7 @@ export function takeHint(token: string, rule: string, all: number, folder = proj
 
 /** Whether the course allows hints. `raftlab handout --no-hints` disables them in package.json. */
 export function areHintsAllowed(): boolean {
-  const manifest = readFileSync(join(projectRoot(), "package.json"), "utf8");
-  return (JSON.parse(manifest) as { raftlab?: { hints?: boolean } }).raftlab?.hints !== false;
+  const file = join(projectRoot(), "package.json");
+  const manifest = existsSync(file) ? parsedJson(readFileSync(file, "utf8")) : undefined;
+  return (manifest as { raftlab?: { hints?: boolean } } | undefined)?.raftlab?.hints !== false;
 }

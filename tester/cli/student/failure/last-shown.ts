@@ -1,0 +1,34 @@
+/** Remembers the failure that the student saw last, so that `raftlab hint` needs no token. */
+import { existsSync, readFileSync } from "node:fs";
+import { join, relative, resolve } from "node:path";
+import { projectRoot } from "../../../base/kit-root";
+import { unlessRefused } from "../../../base/machine-error";
+import { BUILT } from "../../../base/outputs";
+import { parsedJson } from "../../../base/text/json";
+import { UsageError } from "../../../base/usage-error";
+import { writeWholeFile } from "../../../base/whole-file";
+import { parseToken } from "../../../course/token";
+
+interface ShownFailure {
+  token: string;
+  impl: string;
+}
+
+const FILE = `${BUILT}/cache/last-shown.json`;
+
+/** Ignores write errors, and a live run, whose token is a recording. */
+export function keepLastShown({ token, impl }: ShownFailure, project = projectRoot()): void {
+  if (parseToken(token) === undefined) return;
+  unlessRefused(() => writeWholeFile(join(project, FILE), JSON.stringify({ token, impl: resolve(impl) })));
+}
+
+/** The folder's path is relative if it is inside the working directory. @throws UsageError if no failure is remembered */
+export function lastShown(project = projectRoot()): ShownFailure {
+  const file = join(project, FILE);
+  const kept = existsSync(file) ? parsedJson(readFileSync(file, "utf8")) : undefined;
+  const { token, impl } = (kept ?? {}) as Partial<ShownFailure>;
+  if (typeof token !== "string" || typeof impl !== "string")
+    throw new UsageError("There is no recent failure. Run the tests first, or add the token of a failure.");
+  const near = relative(process.cwd(), impl).replaceAll("\\", "/") || ".";
+  return { token, impl: near.startsWith("..") ? impl : near };
+}
