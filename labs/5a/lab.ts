@@ -21,7 +21,7 @@ import frozenShard from "./scenarios/frozen-shard";
 import writeBehindTheFreeze from "./scenarios/write-behind-the-freeze";
 import lostReplyThenMove from "./scenarios/lost-reply-then-move";
 import deposedWithAWrite from "./scenarios/deposed-with-a-write";
-import awayAndBack from "./scenarios/away-and-back";
+import awayAndBack, { withAbsentStore } from "./scenarios/away-and-back";
 import lateFreeze from "./scenarios/late-freeze";
 import lateInstall from "./scenarios/late-install";
 import lateDelete from "./scenarios/late-delete";
@@ -70,6 +70,7 @@ export default lab({
     "random-faults": randomFaults,
     kill,
   },
+  additions: [{ since: "absent-store", scenarios: { "away-and-back": withAbsentStore } }],
   scopes: {
     "go-labs": {
       ...GO_LABS_SERVICE,

@@ -8,7 +8,7 @@ import recover from "./scenarios/recover";
 import recoverWithClerks from "./scenarios/recover-with-clerks";
 import crashAfterEachMessage from "./scenarios/crash-after-each-message";
 import crashesInARow from "./scenarios/crashes-in-a-row";
-import lostRepliesOfTheStore from "./scenarios/lost-replies-of-the-store";
+import lostRepliesOfTheStore, { withAbsentStore } from "./scenarios/lost-replies-of-the-store";
 
 export default lab({
   ...SHARDED,
@@ -24,5 +24,6 @@ export default lab({
     "crashes-in-a-row": crashesInARow,
     "lost-replies-of-the-store": lostRepliesOfTheStore,
   },
+  additions: [{ since: "absent-store", scenarios: { "lost-replies-of-the-store": withAbsentStore } }],
   scopes: { "go-labs": GO_LABS_SERVICE },
 });

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { kitRoot } from "../base/kit-root";
 import { currentCourse, useCourse } from "./course";
 import { NEW_DEFAULTS, RELEASES } from "./defaults";
-import { courseSafetyCap, scenariosOf } from "./registry";
+import { courseSafetyCap, findScenario, scenariosOf } from "./registry";
 
 const checkout = currentCourse();
 afterEach(() => useCourse(() => checkout));
@@ -29,6 +29,15 @@ test.each([
   const points = ["restart", "counter"].map((name) => tests.find((each) => each.name === name)?.points);
   expect(points).toEqual([restart, counter]);
   expect(Object.keys(tests[0].service!.otherServers ?? {})).toEqual(classes);
+});
+
+test.each([
+  ["0.4", false],
+  ["0.5", true],
+] as const)("under the defaults of %s, whether Lab 5 disconnects the store is %s", (defaults, isAbsent) => {
+  useCourse(() => ({ ...checkout, defaults }));
+  const tests = [findScenario("5a", "away-and-back")!, findScenario("5b", "lost-replies-of-the-store")!];
+  expect(tests.map(({ promises }) => promises?.includes("disconnect"))).toEqual([isAbsent, isAbsent]);
 });
 
 test("the manual lists every new default with its release", () => {

@@ -18,6 +18,7 @@ export const NEW_DEFAULTS = {
   continuations: "0.5",
   stalls: "0.5",
   "stable-leader": "0.5",
+  "absent-store": "0.5",
   packed: "0.5",
 } as const satisfies Record<string, DefaultsRelease>;
 

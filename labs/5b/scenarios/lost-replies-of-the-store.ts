@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { reliable, scenario, type ScenarioContext } from "raftlab/kit";
 import { waitsForStore } from "../../shared/goals/controllers";
 import { replyIsLost } from "../../shared/goals/versioned-puts";
 import { abandonChange, storeAwayAtEachRequest } from "../../shared/sharded/absences";
@@ -6,34 +6,40 @@ import { ALL_SHARDS, keyIn } from "../../shared/sharded/config";
 import { Deployment, withGroups } from "../../shared/sharded/deployment";
 import { losingWrites } from "../../shared/sharded/stories";
 
+const TITLE = "the store's replies to the controller are lost";
+const SETTINGS = { points: 16, ...withGroups(2), network: reliable };
+const GOALS = ["service", replyIsLost("changeConfigTo"), replyIsLost("initController")] as const;
+
 /**
  * Each of the controller's writes to the store succeeds, but its reply is lost, so every put returns ErrMaybe. The same happens
- * to a controller that recovers a change. The next one can't reach the store for a long time.
+ * to a controller that recovers a change.
  */
 export default scenario(
-  "the store's replies to the controller are lost",
+  TITLE,
   {
+    ...SETTINGS,
+    summary: "The test set out to lose the replies to the controllers' writes to the store.",
+    goals: GOALS,
+    promises: ["hold", "lose", "crash"],
+  },
+  async (stage) => {
+    const { store } = await loseReplies(stage);
+    await store.readAll();
+  },
+);
+
+/** Afterward, a controller that recovers a change can't reach the store for a long time. */
+export const withAbsentStore = scenario(
+  TITLE,
+  {
+    ...SETTINGS,
     summary:
       "The test set out to lose the replies to the controllers' writes to the store, and then make the store unreachable.",
-    points: 16,
-    goals: ["service", replyIsLost("changeConfigTo"), replyIsLost("initController"), waitsForStore("initController")],
-    ...withGroups(2),
-    network: reliable,
+    goals: [...GOALS, waitsForStore("initController")],
     promises: ["hold", "lose", "crash", "restart", "disconnect"],
   },
   async (stage) => {
-    const { cluster } = stage;
-    const shard = cluster.dice.pick(ALL_SHARDS);
-    const store = await Deployment.start(stage, [shard]);
-    for (let round = 0; round < 2; round++) {
-      const controller = await store.newController();
-      void store.begin(controller, "changeConfigTo", store.shuffling([shard]));
-      await losingWrites(store, [controller]);
-      await store.write(keyIn(shard));
-    }
-    await abandonChange(store, store.shuffling([shard]), "install");
-    void store.begin(store.controller, "initController");
-    await losingWrites(store, [store.controller]);
+    const { store, shard } = await loseReplies(stage);
 
     await abandonChange(store, store.shuffling([shard]), "install");
     await storeAwayAtEachRequest(store, "initController");
@@ -41,3 +47,19 @@ export default scenario(
     await store.readAll();
   },
 );
+
+async function loseReplies(stage: ScenarioContext): Promise<{ store: Deployment; shard: number }> {
+  const { cluster } = stage;
+  const shard = cluster.dice.pick(ALL_SHARDS);
+  const store = await Deployment.start(stage, [shard]);
+  for (let round = 0; round < 2; round++) {
+    const controller = await store.newController();
+    void store.begin(controller, "changeConfigTo", store.shuffling([shard]));
+    await losingWrites(store, [controller]);
+    await store.write(keyIn(shard));
+  }
+  await abandonChange(store, store.shuffling([shard]), "install");
+  void store.begin(store.controller, "initController");
+  await losingWrites(store, [store.controller]);
+  return { store, shard };
+}
