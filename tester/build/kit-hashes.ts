@@ -145,6 +145,13 @@ function seedsOf(kit: string, parts: readonly LabFiles[], tests: Judged["tests"]
     .sort();
 }
 
+/** Returns a lab part's tests that the settings give 0 points. Its other tests play their sequels. */
+function droppedIn(lab: string, tests: Judged["tests"] = {}): string[] {
+  return Object.keys(tests)
+    .filter((test) => test.startsWith(`${lab}/`) && tests[test]?.points === 0)
+    .sort();
+}
+
 /** @throws Error if a source can't be read */
 export async function hashKit(kit: string, parts: readonly LabFiles[] = findLabs(kit)): Promise<KitHashes> {
   const hasher = new KitHasher(kit);
@@ -161,7 +168,10 @@ export async function hashKit(kit: string, parts: readonly LabFiles[] = findLabs
   const labs = Object.fromEntries(
     parts.map(({ lab }, i) => [
       lab,
-      { open: hashOf(engine, lab, ofParts[i][0]), graded: hashOf(engine, lab, ...ofParts[i]) },
+      {
+        open: hashOf(engine, lab, ofParts[i][0]),
+        graded: hashOf(engine, lab, ...ofParts[i], ...droppedIn(lab, tests)),
+      },
     ]),
   );
   const [stories, explanations] = [await hasher.stories(), await hasher.explanations()];

@@ -155,13 +155,14 @@ function testsOf(lab: string, part: LabPart, scopeName: string): Tests {
   };
 }
 
-/** Returns the tests that count by a lab part's definition. It ignores a course's points, which may change without new runs. */
+/** Returns the tests that count by a lab part's definition, except those to which the settings give 0 points. */
 function definedTestsOf(lab: string): Scenario[] {
   if (!isLab(lab)) return [];
   const { scenarios, beyond = {} } = scopeIn(lab);
   const tests = new Map(everyTestOf(lab).map((test) => [test.name, test]));
   return Object.entries({ ...labPart(lab).scenarios, ...scenarios })
     .filter(([name, { points }]) => points > 0 && !Object.hasOwn(beyond, name))
+    .filter(([name]) => currentCourse().tests[`${lab}/${name}`]?.points !== 0)
     .flatMap(([name]) => tests.get(name) ?? []);
 }
 

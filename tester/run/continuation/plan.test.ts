@@ -34,11 +34,12 @@ test("clerk requests are never duplicated under the go-labs scope", () => {
   expect(repeating()).toBe(0);
 });
 
-test("a course's points don't change the deal", () => {
-  const before = sharesIn("2b");
+test("the sequels of a test with 0 points go to other tests", () => {
+  const before = namesIn("2b").sort();
   const changed = { ...course, tests: { "2b/basic-agreement": { points: 0 } } };
   useCourse(() => changed);
-  expect(sharesIn("2b")).toEqual(before);
+  expect(sequelsOf(findScenario("2b", "basic-agreement")!, 1)).toEqual([]);
+  expect(namesIn("2b").sort()).toEqual(before);
 });
 
 test("a course without continuations plays only stalls", () => {
