@@ -1,5 +1,11 @@
 /** Mutants that miscount positions in a log that starts with a snapshot. */
-import type { Mutant } from "../change";
+import type { Change, Mutant } from "../change";
+
+/** A correct follower needn't compare the term of its snapshot's last entry. A wrong term then shows only in an election. */
+const TRUSTS_ITS_SNAPSHOT: Change = {
+  find: `if (index < this.lastIncludedIndex) return true;`,
+  replace: `if (index <= this.lastIncludedIndex) return true;`,
+};
 
 export const compactedLogs: readonly Mutant[] = [
   {
@@ -78,6 +84,75 @@ export const compactedLogs: readonly Mutant[] = [
         replace: `index === this.lastIncludedIndex ? this.currentTerm : this.entryAt(index).term`,
       },
     ],
+  },
+  {
+    name: "snapshot-sent-with-the-current-term",
+    lab: "2d",
+    sin: "A leader sends its current term as lastIncludedTerm, so the follower's log looks newer than it is.",
+    rule: "positions-count-the-snapshot",
+    source: "Raft §5.4.1, §7",
+    changes: [
+      TRUSTS_ITS_SNAPSHOT,
+      { find: `lastIncludedTerm: this.lastIncludedTerm,`, replace: `lastIncludedTerm: this.currentTerm,` },
+    ],
+  },
+  {
+    name: "snapshot-installed-with-the-current-term",
+    lab: "2d",
+    sin: "A follower stores the leader's term as lastIncludedTerm, so its log looks newer than it is.",
+    rule: "positions-count-the-snapshot",
+    source: "Raft §5.4.1, §7",
+    changes: [
+      TRUSTS_ITS_SNAPSHOT,
+      { find: `this.lastIncludedTerm = snapshotTerm;`, replace: `this.lastIncludedTerm = args.term;` },
+    ],
+  },
+  {
+    name: "snapshot-taken-with-the-current-term",
+    lab: "2d",
+    sin: "A new snapshot records the current term instead of the term of the last entry that it covers.",
+    rule: "positions-count-the-snapshot",
+    source: "Raft §5.4.1, §7",
+    changes: [
+      TRUSTS_ITS_SNAPSHOT,
+      { find: `this.lastIncludedTerm = term;`, replace: `this.lastIncludedTerm = this.currentTerm;` },
+    ],
+  },
+  {
+    name: "snapshot-restored-with-the-current-term",
+    lab: "2d",
+    sin: "After a restart, the snapshot's last entry has the saved current term, so the log looks newer than it is.",
+    rule: "positions-count-the-snapshot",
+    source: "Raft §5.4.1, §7",
+    changes: [
+      TRUSTS_ITS_SNAPSHOT,
+      {
+        find: `this.lastIncludedTerm = saved.lastIncludedTerm;`,
+        replace: `this.lastIncludedTerm = saved.lastIncludedIndex > 0 ? saved.currentTerm : 0;`,
+      },
+    ],
+  },
+  {
+    name: "snapshot-taken-without-its-term",
+    lab: "2d",
+    sin: "A new snapshot leaves lastIncludedTerm as it was, so a log that ends there looks older than it is.",
+    rule: "positions-count-the-snapshot",
+    source: "Raft §5.4.1, §7",
+    changes: [
+      TRUSTS_ITS_SNAPSHOT,
+      {
+        find: `this.lastIncludedTerm = term;`,
+        replace: `this.lastIncludedTerm = Math.min(term, this.lastIncludedTerm);`,
+      },
+    ],
+  },
+  {
+    name: "snapshot-installed-without-its-term",
+    lab: "2d",
+    sin: "A follower installs a snapshot but keeps its old lastIncludedTerm, so its log looks older than it is.",
+    rule: "positions-count-the-snapshot",
+    source: "Raft §5.4.1, §7",
+    changes: [TRUSTS_ITS_SNAPSHOT, { find: `    this.lastIncludedTerm = snapshotTerm;\n`, replace: `` }],
   },
   {
     name: "last-included-term-not-saved",

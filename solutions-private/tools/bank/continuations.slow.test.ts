@@ -36,6 +36,12 @@ const TRUSTS_LATE_REPLIES = changed(REFERENCE, {
   replace: `} else if (reply.success) {
     if (this.matchIndex[peer] > prevLogIndex + args.entries.length + 1) this.matchIndex[peer] = this.lastLogIndex();`,
 });
+const RETRIES_WHEN_DEPOSED = changed(REFERENCE, {
+  find: "as AppendEntriesReply | undefined;",
+  replace: `as AppendEntriesReply | undefined;
+    if (reply === undefined && this.currentTerm > args.term)
+      void this.peers[peer].call("Raft.appendEntries", { ...args, term: this.currentTerm });`,
+});
 const REPEATS_ITS_VOTE = changed(REFERENCE, {
   find: "  requestVote(args: RequestVoteArgs): RequestVoteReply {",
   replace: `  requestVote(args: RequestVoteArgs): RequestVoteReply {
@@ -103,6 +109,8 @@ test.each<[ContinuationName[], string, Changed, string]>([
   [["second-reign"], "2b/no-majority", mutant("match-index-outlives-leadership"), "committed-by-a-majority"],
   [["old-messages", "loss"], "vr-2/servers-restart", ENTERS_WHILE_RECOVERING, "same-command-same-index"],
   [["late-answers", "loss"], "vr-2/servers-restart", RECOVERS_TWICE, "same-command-same-index"],
+  [["bare-snapshot"], "2d/snapshot-basic", mutant("snapshot-sent-with-the-current-term"), "same-command-same-index"],
+  [["lost-deposal", "silence"], "2b/basic-agreement", RETRIES_WHEN_DEPOSED, "same-command-same-index"],
   [["long-outage"], "2b/basic-agreement", mutant("deposed-leader-has-no-timer"), "agreement"],
   [
     ["caught-up", "old-requests", "silence"],
@@ -137,7 +145,7 @@ test("a test reports the goals of its sequels", async () => {
   const run = { lab: "2b", scenario: "basic-agreement", seed: 1, edits: "", trace: "never", followsUp: true } as const;
   const { auditGoals } = (await perform(program, run)).outcome;
   expect(auditGoals).toContainEqual({
-    name: "an answer arrives late, after its receiver has been deposed",
+    name: "each kind of held answer arrives late, after its receiver has been deposed",
     isReached: true,
   });
 });
@@ -153,6 +161,20 @@ test("a pair is missed if its messages arrive without its change", async () => {
     [false],
     [false],
   ]);
+});
+
+test("a pair is missed if one kind of held answer never arrives", async () => {
+  const { trace, edited } = await (await passing(REFERENCE, "2b/basic-agreement")).play(["stale-growth"]);
+  const refusals = trace.events.flatMap((each) =>
+    each.kind === "answer" && /false/.test(each.reply) ? each.call : [],
+  );
+  const without = trace.events.map((each) =>
+    each.kind === "return" && refusals.includes(each.call)
+      ? { ...each, kind: "noreply" as const, to: each.from }
+      : each,
+  );
+  const results = [trace.events, without].map((events) => goalsOfSequel(events, edited.last("sequel") as Sequel));
+  expect(results.map(([[, late]]) => late.isReached)).toEqual([true, false]);
 });
 
 test("a run with groups demands progress", async () => {

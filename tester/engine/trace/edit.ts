@@ -52,6 +52,14 @@ export const CONTINUATION_NAMES = [
   "stale-campaign",
   "stale-deposal",
   "stale-reelection",
+  "lost-growth",
+  "lost-compaction",
+  "lost-installation",
+  "lost-overtaking",
+  "lost-restart",
+  "lost-campaign",
+  "lost-deposal",
+  "lost-reelection",
   "lost-messages",
   "doubled-messages",
   "lost-requests",
@@ -61,6 +69,7 @@ export const CONTINUATION_NAMES = [
   "absent-follower",
   "absent-leader",
   "reboot",
+  "bare-snapshot",
 ] as const;
 export type ContinuationName = (typeof CONTINUATION_NAMES)[number];
 

@@ -8,6 +8,7 @@ import { reliable } from "../../engine/net/profile";
 import type { ContinuationName, Sequel } from "../../engine/trace/edit";
 import type { Group, TraceEvent } from "../../engine/trace/event";
 import { absentFollower, absentLeader } from "./absence";
+import { bareSnapshot } from "./bare-snapshot";
 import { caughtUp, halfCaughtUp } from "./caught-up";
 import { lateAnswers } from "./late-answers";
 import { lateRival } from "./late-rival";
@@ -17,12 +18,12 @@ import { oldMessages, oldRequests } from "./old-messages";
 import { Operations } from "./operations";
 import * as change from "./pairs/changes";
 import { echoedRequests, lateReplies, lostRequests, returningLeader } from "./pairs/clients";
-import { doubledMessages, lostMessages } from "./pairs/mishaps";
+import { doubledMessages, lostAfter, lostMessages } from "./pairs/mishaps";
 import { secondCampaign } from "./pairs/second-campaign";
 import { staleAfter } from "./pairs/stale";
 import { reboot } from "./reboot";
 import { secondCandidacy, secondReign } from "./second-reign";
-import { compacts, hasLog, repeatsRequests, survivesCrashes } from "./setting";
+import { compacts, hasLog, repeatsRequests, sendsBareSnapshots, survivesCrashes } from "./setting";
 import { silence } from "./silence";
 import { slowService } from "./slow-service";
 import { stalls } from "./stalls/stalls";
@@ -45,6 +46,15 @@ function stale(occasion: string, changed: change.Change, needs?: Continuation["n
     title: `old messages arrive after ${occasion}`,
     summary: `delivered old messages after ${occasion}`,
     play: staleAfter(changed),
+    needs,
+  };
+}
+
+function lost(occasion: string, changed: change.Change, needs?: Continuation["needs"]): Continuation {
+  return {
+    title: `messages are lost after ${occasion}`,
+    summary: `lost messages after ${occasion}`,
+    play: lostAfter(changed),
     needs,
   };
 }
@@ -121,6 +131,14 @@ export const CONTINUATIONS: Readonly<Record<ContinuationName, Continuation>> = {
   "stale-campaign": stale("a failed election", secondCampaign),
   "stale-deposal": stale("a change of leader", change.deposal),
   "stale-reelection": stale("a reelection", change.reelection),
+  "lost-growth": lost("further commands", change.growth, hasLog),
+  "lost-compaction": lost("a compaction", change.compaction, compacts),
+  "lost-installation": lost("a snapshot for a follower", change.installation, compacts),
+  "lost-overtaking": lost("a snapshot for a former leader", change.overtaking, compacts),
+  "lost-restart": lost("a restart", change.restart, survivesCrashes),
+  "lost-campaign": lost("a failed election", secondCampaign),
+  "lost-deposal": lost("a change of leader", change.deposal),
+  "lost-reelection": lost("a reelection", change.reelection),
   "lost-messages": {
     title: "one message of each kind is lost",
     summary: "lost one message of each kind after an election",
@@ -161,6 +179,12 @@ export const CONTINUATIONS: Readonly<Record<ContinuationName, Continuation>> = {
     title: "the leader stays away",
     summary: "kept the leader away for a long time",
     play: absentLeader,
+  },
+  "bare-snapshot": {
+    title: "a server gets only a snapshot and then starts an election",
+    summary: "let a server install a new leader's snapshot, miss the entries after it, and start an election",
+    play: bareSnapshot,
+    needs: sendsBareSnapshots,
   },
   reboot: {
     title: "servers crash and restart",

@@ -32,6 +32,14 @@ const GOALS: Readonly<Partial<Record<ContinuationName, readonly Goal[]>>> = {
   "stale-campaign": both("has entered a new term", pair.hasNewTerm),
   "stale-deposal": both("has been deposed", pair.wasDeposed),
   "stale-reelection": both("has become leader again", pair.leadsAgain),
+  "lost-growth": [pair.lostAcross("has applied more entries", pair.hasApplied)],
+  "lost-compaction": [pair.lostAcross("has compacted its log", pair.hasCompacted)],
+  "lost-installation": [pair.lostSince("has installed a snapshot", pair.hasInstalled)],
+  "lost-overtaking": [pair.lostAcross("has installed a snapshot", pair.hasInstalled)],
+  "lost-restart": [pair.lostSince("has restarted", pair.hasRestarted)],
+  "lost-campaign": [pair.lostAcross("has entered a new term", pair.hasNewTerm)],
+  "lost-deposal": [pair.lostAcross("has been deposed", pair.wasDeposed)],
+  "lost-reelection": [pair.lostAcross("has become leader again", pair.leadsAgain)],
   "lost-messages": [goal("a new leader's request is lost, and so is an answer", losesBothWays)],
   "lost-requests": [goal("a client's request is lost, and so is a reply", losesBothWays)],
   "doubled-messages": [
@@ -67,6 +75,7 @@ const GOALS: Readonly<Partial<Record<ContinuationName, readonly Goal[]>>> = {
     ),
   ],
   "long-outage": [goal("a majority stays away for long", (run) => pausesOf(run, OUTAGE_MIN_MS).length > 1)],
+  "bare-snapshot": [goal("a server installs a snapshot from an earlier term, and then campaigns", campaignsOnSnapshot)],
   reboot: [goal("servers restart", (run) => run.all("boot").some(({ incarnation }) => incarnation > 1))],
 };
 
@@ -99,6 +108,25 @@ function losesBothWays(run: RunView): boolean {
   const lost = run.all("lose").filter(({ why }) => why === "lost");
   const links = new Set(lost.map(({ from, to }) => `${from} ${to}`));
   return lost.some(({ from, to }) => links.has(`${to} ${from}`));
+}
+
+/** Whether a server installs a snapshot in a later term than its last entry's, and then asks a server that has applied more. */
+function campaignsOnSnapshot(run: RunView): boolean {
+  return run.all("applySnapshot").some(({ server, index, n }) => {
+    const last = run.all("started").find((each) => each.isLeader && each.index === index);
+    if (last === undefined || last.term >= run.stateAt(server, n).term) return false;
+    const isAhead = (id: number, at: number): boolean =>
+      run.between("apply", id, 0, at).some((each) => each.index > index);
+    return run.deliveries.some(
+      ({ from, to, sent, before }) =>
+        from === server &&
+        sent.kind === "send" &&
+        sent.n > n &&
+        !before.isLeader &&
+        isAhead(to, sent.n) &&
+        !isAhead(from, sent.n),
+    );
+  });
 }
 
 function electionsIn(run: RunView): EventOf<"state">[] {

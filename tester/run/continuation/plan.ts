@@ -1,4 +1,4 @@
-/** Lists the sequels that a lab part plays, and deals them to its tests. The deal depends only on the part's definition. */
+/** Lists the sequels that a lab part plays, and deals them to the tests that count. */
 import type { Scenario } from "../../course/scenario";
 import type { ContinuationName } from "../../engine/trace/edit";
 import { CONTINUATIONS, SERVERS_MIN } from "./continuations";
@@ -36,13 +36,15 @@ const ELECTIONS: Plan = {
 const LOG: Plan = {
   small: [
     ["stale-growth", "loss", "stale-deposal", "silence"],
-    ["stale-restart", "loss", "stale-restart", "silence"],
-    bothWays("stale-compaction"),
+    ["stale-restart", "loss", "stale-restart", "silence", "lost-restart", "silence"],
+    [...bothWays("stale-compaction"), "lost-compaction", "silence"],
     ["stale-installation", "loss", "stale-installation", "reboot", "silence"],
     ["stale-overtaking", "loss", "slow-service", "silence", "slow-service", "loss"],
     ["lost-messages", "silence", "doubled-messages", "loss"],
     ["half-caught-up", "silence", "caught-up", "silence"],
     ["reboot", "late-answers", "loss", "stale-campaign", "reboot", "loss"],
+    ["lost-installation", "silence", "lost-overtaking", "silence"],
+    ["bare-snapshot", "silence"],
   ],
   large: [
     ["stale-reelection", "silence", "second-reign", "loss"],
@@ -56,6 +58,8 @@ const LOG: Plan = {
     ["absent-follower", "silence"],
     ["absent-leader", "loss"],
     ["long-outage"],
+    ["lost-growth", "loss", "lost-deposal", "silence"],
+    ["lost-reelection", "silence", "lost-campaign", "loss"],
   ],
 };
 

@@ -1,5 +1,6 @@
 /** What a test's settings allow a continuation to do. */
 import type { Scenario } from "../../course/scenario";
+import { familyOf } from "../../protocols/family";
 
 export function hasLog({ service, abilities }: Scenario): boolean {
   return service !== undefined || abilities?.mayStart === true;
@@ -7,6 +8,11 @@ export function hasLog({ service, abilities }: Scenario): boolean {
 
 export function compacts({ snapshotEvery, maxRaftState = -1 }: Scenario): boolean {
   return snapshotEvery !== undefined || maxRaftState >= 0;
+}
+
+/** Whether a snapshot travels alone, as in Raft. Other protocols may send the rest of the log with it. */
+export function sendsBareSnapshots(test: Scenario): boolean {
+  return compacts(test) && familyOf(test.labProtocol ?? "raft") === "raft";
 }
 
 /** Whether the test itself restarts servers. */

@@ -2,10 +2,14 @@
 import { goal, type Goal } from "../../../laws/goals/goal";
 import type { Delivery, RunView, TermAndRole } from "../../../laws/goals/run-view";
 import { groupBy } from "../../../base/group-by";
+import { heldIn, type Held } from "./held";
 import { kindOf } from "./kinds";
 
-/** Whether a message's receiver went through some change between the sending and the delivery. */
-export type HasChanged = (run: RunView, delivery: Delivery) => boolean;
+/** A message's way to its receiver, which ends in event `n`. */
+type Transit = Pick<Delivery, "to" | "n" | "before"> & { sent: { n: number } };
+
+/** Whether a message's receiver went through some change while the message was in transit. */
+export type HasChanged = (run: RunView, transit: Transit) => boolean;
 
 const did =
   (kind: "apply" | "applySnapshot" | "boot"): HasChanged =>
@@ -41,11 +45,39 @@ export function lateIn(run: RunView): Delivery[] {
   return run.deliveries.filter((each) => !isCopy(each) && held.has(`${each.request.call} ${each.to}`));
 }
 
-/** The goal that some server gets a held message after the change. */
+/** The goal that some server gets held messages after the change, including every kind that was held for it. */
 export function lateAfter(change: string, hasChanged: HasChanged): Goal {
-  return goal(`an answer arrives late, after its receiver ${change}`, (run) =>
-    lateIn(run).some((each) => each.to < run.servers && hasChanged(run, each)),
+  return goal(`each kind of held answer arrives late, after its receiver ${change}`, (run) =>
+    outlastChange(run, hasChanged, "delivered"),
   );
+}
+
+/** Like {@link lateAfter}, but the held messages are lost. */
+export function lostAcross(change: string, hasChanged: HasChanged): Goal {
+  return goal(`each kind of held answer is lost, after its receiver ${change}`, (run) =>
+    outlastChange(run, hasChanged, "dropped"),
+  );
+}
+
+/** The goal that a new message to a server is lost after the change. It suits a follower, which waits for no answer. */
+export function lostSince(change: string, hasChanged: HasChanged): Goal {
+  return goal(`a message is lost, after its receiver ${change}`, (run) =>
+    heldIn(run).some((each) => each.fate === "dropped" && hasChanged(run, { ...each, sent: run.events[0] })),
+  );
+}
+
+/** Whether each kind of message that was held for some server meets this fate after the server's change. */
+function outlastChange(run: RunView, hasChanged: HasChanged, fate: Held["fate"]): boolean {
+  return [...groupBy(heldIn(run), ({ to }) => to).values()].some((held) => {
+    const stale = held.filter((each) => each.fate === fate && hasChanged(run, each));
+    if (stale.length === 0) return false;
+    const [first] = stale;
+    // The tester drops other messages to stage the change, and returns early answers to a program that waits for them.
+    const owed = held.filter(
+      (each) => each.fate !== "dropped" && each.n > first.sent.n && hasChanged(run, { ...first, sent: each.sent }),
+    );
+    return owed.every(({ kind }) => stale.some((each) => each.kind === kind));
+  });
 }
 
 /** The goal that some server gets a request again after the change, for each kind of request that its peers had sent it. */

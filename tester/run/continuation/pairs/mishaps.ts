@@ -1,22 +1,45 @@
 /** Checks that every kind of message may be lost, and that every request may arrive twice in quick succession. */
-import { HEARTBEAT_MS } from "../../../engine/faults/walk-moves";
+import { HEARTBEAT_MS, ROUND_TRIP_MS } from "../../../engine/faults/walk-moves";
 import type { Message } from "../../../engine/net/message";
 import type { Stage } from "../stage";
+import type { Change } from "./changes";
 import { KindsSeen } from "./kinds";
-import { electRepairer, openGap } from "./repair";
+import { electRepairer, openGap, spread } from "./repair";
+import { collectAnswers } from "./stale";
 
 /** The maximum number of times that requests are doubled. If a program answers with requests, each copy causes more. */
 const DOUBLINGS_MAX = 40;
 
 /** Loses the first message of each kind on each link, while a new leader repairs logs and commits a last command. */
 export async function lostMessages(stage: Stage): Promise<void> {
-  const { cluster, servers } = stage;
-  const isOfPeers = ({ from, to }: Message): boolean => servers.includes(from) && servers.includes(to);
   const { repair } = await electRepairer(stage, await openGap(stage));
-  await whileLosing(stage, isOfPeers, async () => {
+  await whileLosing(stage, isAmongPeers(stage), async () => {
     await repair();
-    await cluster.sleep(2 * HEARTBEAT_MS);
+    await stage.cluster.sleep(2 * HEARTBEAT_MS);
   });
+}
+
+/**
+ * Returns the continuation that loses messages after this change. Calls of every kind from before the change fail, so their
+ * callers may retry in a new state. Then the first new message of each kind is lost too.
+ */
+export function lostAfter(change: Change): (stage: Stage) => Promise<void> {
+  return async (stage) => {
+    const { cluster } = stage;
+    const { leader, answers } = await collectAnswers(stage);
+    const late = await change(stage, leader);
+    cluster.heal();
+    for (const hold of [...late, ...answers]) hold.drop();
+    await cluster.sleep(2 * ROUND_TRIP_MS);
+    await whileLosing(stage, isAmongPeers(stage), async () => {
+      await stage.endFaults();
+      await spread(stage, await stage.leaderOf());
+    });
+  };
+}
+
+function isAmongPeers({ servers }: Stage): (message: Message) => boolean {
+  return ({ from, to }) => servers.includes(from) && servers.includes(to);
 }
 
 /** Delivers requests between servers twice, while a new leader is elected and repairs logs. */

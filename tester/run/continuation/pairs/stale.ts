@@ -30,7 +30,7 @@ function requestsOfPeers({ past, servers }: Stage): Message[] {
 }
 
 /** Holds the first answer of each kind that a new leader gets from each follower, and lets its retries succeed. */
-async function collectAnswers(stage: Stage): Promise<{ leader: NodeId; answers: Hold[] }> {
+export async function collectAnswers(stage: Stage): Promise<{ leader: NodeId; answers: Hold[] }> {
   const { cluster, servers } = stage;
   const gap = await openGap(stage);
   const requests = cluster.capture({ from: servers, to: servers, part: "request" });

@@ -1,0 +1,70 @@
+/**
+ * Checks that a snapshot doesn't make a log look newer than it is. A server installs a snapshot from a leader of a later term,
+ * and gets nothing after it. It then asks for the votes of servers that have more committed entries, but none from that term.
+ */
+import { isUnasked, SAVED_MS } from "../../engine/faults/steering";
+import { ELECTION_MS, HEARTBEAT_MS, ROUND_TRIP_MS } from "../../engine/faults/walk-moves";
+import type { NodeId } from "../../engine/trace/event";
+import { compact, electAmong, keepOnly } from "./pairs/repair";
+import type { Stage } from "./stage";
+
+export async function bareSnapshot(stage: Stage): Promise<void> {
+  const { cluster, dice } = stage;
+  await stage.endFaults();
+  const first = await stage.leaderOf();
+  const [laggard, next] = dice.shuffle(stage.except(first));
+  keepOnly(stage, stage.except(laggard));
+  await compact(stage, first, stage.except(laggard));
+  const index = await commitTail(stage, first, next);
+  const sender = await electAmong(stage, stage.majorityWith([next, laggard], first));
+  // The sender takes this snapshot in its own term, which the snapshot's last entry isn't from.
+  await cluster.snapshot(sender, Math.min(index - 1, cluster.server(sender).applied));
+  await installOnly(stage, laggard, sender);
+  await campaignTwice(stage, stage.majorityWith([laggard, first], sender));
+}
+
+/** Commits entries that no snapshot covers, and lets the follower apply them. Returns the last index. */
+async function commitTail(stage: Stage, leader: NodeId, follower: NodeId): Promise<number> {
+  const { cluster, past } = stage;
+  const server = cluster.server(leader);
+  await stage.commit(leader, 2);
+  if (server.applied % (past.scenario.snapshotEvery ?? Infinity) === 0) await stage.commit(leader, 2);
+  await cluster.waitUpTo(2 * HEARTBEAT_MS, () => cluster.server(follower).applied >= server.applied);
+  return server.applied;
+}
+
+/** Lets the laggard hear from the sender until it has a new snapshot, and then isolates all servers. */
+async function installOnly(stage: Stage, laggard: NodeId, sender: NodeId): Promise<void> {
+  const { cluster } = stage;
+  const server = cluster.server(laggard);
+  const [{ restored }, { snapshot }] = [server, server.disk];
+  keepOnly(stage, [laggard, sender]);
+  await cluster.waitUpTo(ELECTION_MS, () => server.restored > restored || server.disk.snapshot !== snapshot);
+  stage.split();
+  await cluster.sleep(SAVED_MS);
+}
+
+/** Lets only the first member campaign, before and after a restart. If it wins, it gets a command. */
+async function campaignTwice(stage: Stage, members: readonly NodeId[]): Promise<void> {
+  const { cluster } = stage;
+  const [candidate, ...voters] = members;
+  const wins = async (): Promise<boolean> => {
+    await stage.triggerElection(members);
+    return cluster.untilOver(() => cluster.server(candidate).isLeader, 2 * SAVED_MS);
+  };
+  keepOnly(stage, members);
+  // A former leader's requests pass, because it may refuse all candidates until an answer deposes it.
+  const rivalry = cluster.hold({
+    from: voters,
+    where: (message) => isUnasked(message) && !cluster.server(message.from).isLeader,
+  });
+  for (const id of voters) cluster.resume(id);
+  await cluster.sleep(HEARTBEAT_MS + ROUND_TRIP_MS);
+  if (!cluster.server(candidate).isLeader && !(await wins()) && stage.survivesCrashes) {
+    cluster.crash(candidate);
+    await cluster.boot(candidate);
+    await wins();
+  }
+  rivalry.drop();
+  if (cluster.server(candidate).isLeader) await stage.commit(candidate, 1);
+}
