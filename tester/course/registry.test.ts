@@ -4,6 +4,7 @@ import { basename, join } from "node:path";
 import { judge } from "../laws/law";
 import { laws } from "../laws/laws";
 import type { EventOf, Happening, TraceEvent } from "../engine/trace/event";
+import { currentCourse } from "./course";
 import { findScenario, labPart, labNames, scenariosOf } from "./registry";
 
 const LABS = join(__dirname, "..", "..", "labs");
@@ -61,7 +62,11 @@ test("every scenario that has a file is in a lab part's list, under its file's n
   expect(files.length).toBeGreaterThan(100);
   const unlisted = files.filter((file) => {
     const { default: story } = jest.requireActual<{ default: { body: unknown } }>(join(LABS, file));
-    const lists = labNames().flatMap((lab) => [labPart(lab), ...Object.values(labPart(lab).scopes ?? {})]);
+    const lists = labNames().flatMap((lab) => [
+      currentCourse().parts[lab],
+      labPart(lab),
+      ...Object.values(labPart(lab).scopes ?? {}),
+    ]);
     return !lists.some(({ scenarios }) => scenarios?.[basename(file, ".ts")]?.body === story.body);
   });
   expect(unlisted).toEqual([]);

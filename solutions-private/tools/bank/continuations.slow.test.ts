@@ -132,8 +132,8 @@ test.each([
   ["4a/basic", VERSIONED],
 ])("a correct program passes every continuation of %s", async (test, source) => {
   const { play } = await passing(source, test);
-  const half = CONTINUATION_NAMES.length / 2;
-  for (const names of [CONTINUATION_NAMES.slice(0, half), CONTINUATION_NAMES.slice(half)]) {
+  const third = Math.ceil(CONTINUATION_NAMES.length / 3);
+  for (const names of [0, 1, 2].map((i) => CONTINUATION_NAMES.slice(i * third, (i + 1) * third))) {
     const { outcome, trace, edited } = await play([...names, "silence"]);
     expect(outcome.verdict).toBe("pass");
     expect(begunIn(trace.events, edited.last("sequel") as Sequel).names).toEqual([...names, "silence"]);
