@@ -155,15 +155,15 @@ function testsOf(lab: string, part: LabPart, scopeName: string): Tests {
   };
 }
 
-/** Returns the tests that count by a lab part's definition, except those to which the settings give 0 points. */
+/** Returns the tests that count by a lab part's definition, except those that have 0 points in this course. */
 function definedTestsOf(lab: string): Scenario[] {
   if (!isLab(lab)) return [];
   const { scenarios, beyond = {} } = scopeIn(lab);
   const tests = new Map(everyTestOf(lab).map((test) => [test.name, test]));
   return Object.entries({ ...labPart(lab).scenarios, ...scenarios })
     .filter(([name, { points }]) => points > 0 && !Object.hasOwn(beyond, name))
-    .filter(([name]) => currentCourse().tests[`${lab}/${name}`]?.points !== 0)
-    .flatMap(([name]) => tests.get(name) ?? []);
+    .flatMap(([name]) => tests.get(name) ?? [])
+    .filter(({ points }) => points > 0);
 }
 
 /** A cache, keyed by course and then by `scope lab`. */

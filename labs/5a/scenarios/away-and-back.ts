@@ -1,3 +1,4 @@
+/** The two forms of this test: without and with the default `absent-store`. */
 import { reliable, scenario, type Clerk, type ScenarioContext } from "raftlab/kit";
 import { waitsForStore } from "../../shared/goals/controllers";
 import { shardComesBack } from "../../shared/goals/shard-moves";
