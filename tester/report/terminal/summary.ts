@@ -183,8 +183,9 @@ function othersLines(suite: SuiteResult, results: readonly ExplainedResult[], op
   const sentences = [
     ...(hasMore ? mistakeSentences(first!, results, capOf(publicPoints(first!.lab, options), courseSafetyCap())) : []),
     ...(counts.length === 0 ? [] : [line`Other tests: ${joined(counts, ", ")}.`]),
-    ...(hasMore ? [line`See all with ALL=1 or --all.`] : []),
   ];
+  const withAdvice = clipped([joined([...sentences, line`See all with ALL=1 or --all.`], " ")], Infinity, width);
+  if (hasMore && withAdvice.length <= OTHERS_ROWS) return withAdvice;
   return sentences.length === 0 ? [] : clipped([joined(sentences, " ")], OTHERS_ROWS, width);
 }
 
