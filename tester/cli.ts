@@ -7,7 +7,7 @@ import { Command, Option } from "commander";
 import { builtPath } from "./base/outputs";
 import { expandTildes } from "./base/platform/tilde";
 import { installRest } from "./build/install-rest";
-import { builtForCourse } from "./build/installed/hand-over";
+import { builtForCourse } from "./build/installed/delegate";
 import { DEFAULT_IMPL } from "./report/run-commands";
 import { TOPIC_NAMES } from "./report/topics";
 import { kitRoot } from "./base/kit-root";

@@ -61,7 +61,7 @@ const LOADS_BUILT: Readonly<Record<string, OutputName>> = {
   "tester/old-front.ts": "cli.js",
   "tester/cli/instructor/site.ts": "site.js",
   "tester/cli/library/load-library.ts": "library.js",
-  "tester/build/installed/hand-over.ts": "course-kit.js",
+  "tester/build/installed/delegate.ts": "course-kit.js",
 };
 
 /** Files that load code from outside the kit, or load the whole kit from outside. No other file may use a computed import. */

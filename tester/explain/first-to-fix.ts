@@ -40,7 +40,7 @@ function isInDoubt({ account, shown }: ExplainedResult): boolean {
 
 /**
  * Whether the proven cause of the first argument also explains the second. The second failure must be suspected of breaking the
- * same rule, or must violate the same safety law. Liveness laws don't count, because stalls have many causes.
+ * same rule, or must violate the same safety law. Liveness laws don't count, because a lack of progress has many causes.
  */
 function explains({ account }: ExplainedResult, { account: doubtful, shown }: ExplainedResult): boolean {
   if (account?.failure?.origin?.isCertain !== true) return false;

@@ -7,7 +7,7 @@ function factsOf({ events }: TraceBuilder, law: string): string[] {
   return messageFacts(viewOf(events), { law, atUs: events.at(-1)!.atUs } as Violation).map(({ text }) => text);
 }
 
-test("a stall report counts recent requests and quotes a reply to the most frequent one", () => {
+test("the report of a stuck run counts recent requests and quotes a reply to the most frequent one", () => {
   const stage = new TraceBuilder();
   stage.call(0, 1, "Replica.commit", {});
   for (const to of [1, 2]) stage.answer(stage.call(0, to, "Replica.prepare", { view: 0 }), { view: 1 });

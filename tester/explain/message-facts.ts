@@ -1,4 +1,4 @@
-/** Counts the messages at the end of a stalled VR or Paxos run. */
+/** Counts the messages at the end of a stuck VR or Paxos run. */
 import { groupBy } from "../base/group-by";
 import { brief } from "../engine/trace/brief";
 import { methodName, nameOf, secondsOf } from "../engine/trace/event";

@@ -13,8 +13,8 @@ const BROKEN_MAX = 6;
 /** The demands that require a command or an operation to complete. */
 export const COMMAND_DEMANDS: readonly string[] = ["agreement", "operation", "longest-wait"];
 
-/** These aren't about safety, but a cluster that makes good progress breaks them as easily as one that has stalled. */
-const UNRELATED_TO_STALLS: readonly string[] = [
+/** These aren't about safety, but a cluster that makes good progress breaks them as easily as one that is stuck. */
+const UNRELATED_TO_PROGRESS: readonly string[] = [
   endlessEvent.name,
   budgets.name,
   showsItsPoint.name,
@@ -24,7 +24,7 @@ const UNRELATED_TO_STALLS: readonly string[] = [
 
 /** Whether a lack of progress can explain the violation. It never explains the violation of a safety law. */
 export function isAboutProgress(violation: Pick<Violation, "law"> & Partial<Pick<Violation, "title">>): boolean {
-  return !isSafetyLaw(violation.law, violation) && !UNRELATED_TO_STALLS.includes(violation.law);
+  return !isSafetyLaw(violation.law, violation) && !UNRELATED_TO_PROGRESS.includes(violation.law);
 }
 
 /**

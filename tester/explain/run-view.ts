@@ -21,7 +21,7 @@ export function viewOf(events: readonly TraceEvent[]): RunView {
   return { events, servers: (events[0] as EventOf<"run">).servers, items: turnsOf(events), calls };
 }
 
-/** Facts and hints look only at this final part of a stalled run. Their texts hard-code the value as "the last 2 s". */
+/** Facts and hints look only at this final part of a stuck run. Their texts hard-code the value as "the last 2 s". */
 export const RECENT_US = 2_000_000;
 
 /** Returns the last `state` event of each server that is up and claims to be leader. */

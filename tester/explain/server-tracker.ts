@@ -18,10 +18,10 @@ export class Servers<S extends ServerState = ServerState> {
   }
 
   /** Processes the next event, and then the values that the servers' fields had after it. */
-  take(event: TraceEvent, told: readonly Inspected[]): void {
+  take(event: TraceEvent, inspected: readonly Inspected[]): void {
     if (event.kind === "fault") this.fault(event);
     else if ("server" in event && event.server < this.servers) this.ofServer(event.server, event);
-    for (const { server, fields } of told) this.tell(server, fieldsOf(fields));
+    for (const { server, fields } of inspected) this.tell(server, fieldsOf(fields));
   }
 
   protected change(server: NodeId, change: Partial<S>): void {

@@ -9,14 +9,14 @@ const STALLS_MAX = 3;
 /** The story has the start and the end of the last stalls, and the latest change of their servers in between. */
 export function explainStalls(events: readonly TraceEvent[], broken: Broken[]): Explanation {
   const describer = new EventDescriber([], (events[0] as EventOf<"run">).servers);
-  const told = stallsIn(events)
+  const cited = stallsIn(events)
     .slice(-STALLS_MAX)
     .flatMap(({ stall, end }) => {
       const own = events.slice(stall.n, end?.n).filter((event) => "server" in event && event.server === stall.server);
       const changes = ["state", "apply"].flatMap((wanted) => own.filter(({ kind }) => kind === wanted).slice(-1));
       return [stall, ...changes, ...(end === undefined ? [] : [end])];
     });
-  const story = [...new Set(told)]
+  const story = [...new Set(cited)]
     .sort((a, b) => a.n - b.n)
     .map((event) => ({ n: event.n, atUs: event.atUs, text: describer.sentence(event)! }));
   return { broken, story, waiting: [], hidden: [] };

@@ -109,8 +109,8 @@ class StoryBuilder {
 
   /** Marks the faults of the network, of the given servers, and of every server that has a reply in the story. */
   addFaults(violators: readonly number[], until: number): void {
-    const told = [...this.marks.keys()].map((n) => this.run.events[n]);
-    const servers = [...violators, ...told.flatMap((event) => (event.kind === "answer" ? [event.server] : []))];
+    const marked = [...this.marks.keys()].map((n) => this.run.events[n]);
+    const servers = [...violators, ...marked.flatMap((event) => (event.kind === "answer" ? [event.server] : []))];
     for (const event of this.run.events.slice(0, until + 1)) {
       const isNetwork = event.kind === "fault" && event.verb !== "network" && !isIdle(event);
       const isServerFault = ["crash", "pause", "resume", "kill"].includes(event.kind);
@@ -125,11 +125,11 @@ class StoryBuilder {
 
   /** Returns the events with the highest priority, in trace order. The later event wins a tie. */
   lines(): StoryLine[] {
-    const told = [...this.marks].flatMap(([n, weight]) => {
+    const candidates = [...this.marks].flatMap(([n, weight]) => {
       const line = this.describer.sentence(this.run.events[n]);
       return line === undefined ? [] : [{ n, weight, line }];
     });
-    const kept = told.sort((a, b) => a.weight - b.weight || b.n - a.n).slice(0, LINES_MAX);
+    const kept = candidates.sort((a, b) => a.weight - b.weight || b.n - a.n).slice(0, LINES_MAX);
     return folded(
       kept.sort((a, b) => a.n - b.n).map(({ n, line }) => ({ n, atUs: this.run.events[n].atUs, text: line })),
     );

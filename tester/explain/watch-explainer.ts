@@ -32,7 +32,7 @@ interface Watched<Name extends string, Watch extends Watching<Name>> {
 export function watchExplainer<Name extends string, Watch extends Watching<Name>>(
   protocol: Watched<Name, Watch>,
 ): Explainer {
-  const told = (finding: Finding<Name>) => brokenFrom(protocol.rules, finding);
+  const asBroken = (finding: Finding<Name>) => brokenFrom(protocol.rules, finding);
   const watchOf = (events: readonly TraceEvent[]): Watch => {
     const watch = new protocol.Watch((events[0] as EventOf<"run">).servers, majorityIn(events).size - 1);
     for (const event of events) watch.see(event);
@@ -49,7 +49,7 @@ export function watchExplainer<Name extends string, Watch extends Watching<Name>
         return { server, sinceUs: life.change?.atUs ?? 0, text };
       });
       return {
-        broken: broken.map(told),
+        broken: broken.map(asBroken),
         facts: messageFacts(run, violation),
         story: storyOf(run, broken[0], violation, protocol.words),
         waiting,
@@ -59,7 +59,7 @@ export function watchExplainer<Name extends string, Watch extends Watching<Name>
     brokenRules: (events) =>
       watchOf(events)
         .findings.all.filter(({ isHint }) => isHint !== true)
-        .map(told),
+        .map(asBroken),
   };
 }
 

@@ -1,5 +1,5 @@
 /** Tests how a grade spends its runs on a test with goals, from the plan to the pages. */
-import { planObjection } from "./execute/plan-objection";
+import { planMismatch } from "./execute/plan-mismatch";
 import { itemsOf } from "./formats/item";
 import { gradeWith } from "./grade.fixture";
 import { failedOnHiddenSeed, forStudents } from "./hidden-run";
@@ -18,7 +18,7 @@ function graded(seeds: SeedPlan, endings: Ending[]) {
   const [plan] = planLabs([TEST], seeds, "all", 80);
   const lab = played(plan, (_, position) => endings[position]);
   const grade = gradeWith([lab], { submission: "<ada>" });
-  expect(planObjection(lab, plan)).toBeUndefined();
+  expect(planMismatch(lab, plan)).toBeUndefined();
   gradesFileSchema.parse({ format: "raftlab/grades/1", grades: [grade] });
   return { grade, result: lab.tests[0] };
 }

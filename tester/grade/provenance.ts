@@ -154,8 +154,8 @@ function differences(one: Provenance, other: Provenance): [what: string, first: 
   ];
   const ways = aspects.filter(([, of]) => of(one) !== of(other));
   // The last entry is a catch-all hash, so report it only if nothing more specific differs.
-  const told = ways.length > 1 ? ways.filter((way) => way !== aspects.at(-1)) : ways;
-  return told.map(([what, of]) => [what, of(one), of(other)]);
+  const listed = ways.length > 1 ? ways.filter((way) => way !== aspects.at(-1)) : ways;
+  return listed.map(([what, of]) => [what, of(one), of(other)]);
 }
 
 function defaultsOf({ settings }: Provenance): string | undefined {

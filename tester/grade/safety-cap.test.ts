@@ -1,7 +1,7 @@
 /** A test earns its points through its own runs. A safety violation, or a failed audit or walk, caps the lab part. */
 import fc from "fast-check";
 import { compare } from "./comparison";
-import { planObjection } from "./execute/plan-objection";
+import { planMismatch } from "./execute/plan-mismatch";
 import { formatted, type FormatContext } from "./formats/formats";
 import { gradesCsv } from "./formats/grades-csv";
 import { gradeWith } from "./grade.fixture";
@@ -69,7 +69,7 @@ test("every grade is read back from a journal, and every platform gets its total
     fc.property(anyEndings, anyPlan, (endings, plan) => {
       const result = gradeOf(endings, plan);
       expect(doneSchema.safeParse({ result, cost: { cpuMs: 0, wallMs: 0, attempts: 1 } }).error).toBeUndefined();
-      expect(planObjection(result, plan)).toBeUndefined();
+      expect(planMismatch(result, plan)).toBeUndefined();
       const later = { ...CONTEXT, gradescope: { hidden: { visibility: "hidden" } } } as const;
       const { tests } = JSON.parse(formatted("gradescope", gradeWith([result]), later));
       expect(tests.reduce((sum: number, { score = 0 }) => sum + score, 0)).toBe(result.earned);
@@ -80,7 +80,7 @@ test("every grade is read back from a journal, and every platform gets its total
 
 test("a journal line that is missing its cap is rejected", () => {
   const forged = { ...gradeOf({ 0: ["unsafe"] }), cap: undefined, earned: 96 };
-  expect(planObjection(forged, PLAN)).toBe("its cap is none, but its test results imply 80");
+  expect(planMismatch(forged, PLAN)).toBe("its cap is none, but its test results imply 80");
 });
 
 const PAGE = { style: "", showHidden: false, timelineOf: () => undefined };

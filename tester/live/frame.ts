@@ -23,7 +23,7 @@ export type ToNode =
   /** Replaces SIGSTOP and SIGCONT on systems without them. Events queue up between `pause` and `resume`. */
   | { kind: "pause" }
   | { kind: "resume" }
-  | { kind: "boot"; node: NodeId; incarnation: number; told: Omit<Boot, "state" | "snapshot"> }
+  | { kind: "boot"; node: NodeId; incarnation: number; setup: Omit<Boot, "state" | "snapshot"> }
   /** If a message caused the event, `sentAtUs` is its send time and `call` is its RPC's ID. */
   | { kind: "event"; node: NodeId; event: EventIn; sentAtUs?: number | undefined; call?: string | undefined };
 
@@ -49,7 +49,7 @@ export interface Envelope {
   json: string;
 }
 
-export function sealed({ call, sentAtUs, json }: Envelope): string {
+export function inEnvelope({ call, sentAtUs, json }: Envelope): string {
   return `${call} ${sentAtUs} ${json}`;
 }
 

@@ -62,11 +62,11 @@ export function logHandler(log: LogClient): Handler {
     const lines = log.entries.slice(1).map((command, i) => `${i + 1}  ${command}\n`);
     if (method === "GET") return { status: 200, text: lines.join("") };
     if (method !== "POST") return answer(405, "Use POST /log or GET /log.");
-    const told = (index: number | undefined): Answer =>
+    const answerFor = (index: number | undefined): Answer =>
       index === undefined
         ? answer(503, "No leader has committed the entry yet. It may still commit later, or you can retry.")
         : answer(200, `index ${index}`);
-    return inTime(log.append(body).then(told));
+    return inTime(log.append(body).then(answerFor));
   };
 }
 

@@ -2,9 +2,9 @@ import type { Happening } from "../engine/trace/event";
 import { Lateness } from "./lateness";
 
 /** Returns the worst lateness of these events in µs, on a network with up to 10 µs of delay. */
-function worstOf(...told: [atUs: number, happening: Happening][]): number {
+function worstOf(...events: [atUs: number, happening: Happening][]): number {
   const lateness = new Lateness({ maxUs: 10, longUs: 0 });
-  for (const [atUs, happening] of told) lateness.see(atUs, happening);
+  for (const [atUs, happening] of events) lateness.see(atUs, happening);
   return lateness.worstUs;
 }
 

@@ -11,8 +11,8 @@ test.each(["{", "null", '{"word":"S0/1","secret":"guessed"}'])(
   "an unauthenticated connection that sends %s is ignored",
   async (text) => {
     const heard: unknown[] = [];
-    const joining = { data, secret: "known", originUs: 0, disk: "real" } as const;
-    const launcher = new Launcher(joining, (told) => heard.push(told));
+    const joinOptions = { data, secret: "known", originUs: 0, disk: "real" } as const;
+    const launcher = new Launcher(joinOptions, (output) => heard.push(output));
     const port = await launcher.open();
     const socket = connect(port, "127.0.0.1");
     socket.on("error", () => undefined);

@@ -1,7 +1,7 @@
 /** Starts a cluster's processes, and accepts their connections. */
 import { createServer, type Server as Listener, type Socket } from "node:net";
 import type { FromNode, Hello } from "./frame";
-import { LiveProcess, type Joining } from "./live-process";
+import { LiveProcess, type JoinOptions } from "./live-process";
 import { listen, onJson } from "./sockets";
 
 export class Launcher {
@@ -14,8 +14,8 @@ export class Launcher {
   private count = 0;
 
   constructor(
-    private readonly joining: Omit<Joining, "port">,
-    private readonly hear: (told: FromNode) => void,
+    private readonly joinOptions: Omit<JoinOptions, "port">,
+    private readonly hear: (output: FromNode) => void,
   ) {
     this.listener = createServer({ noDelay: true }, (socket) => this.welcome(socket));
   }
@@ -46,7 +46,7 @@ export class Launcher {
 
   private launch(name: string): LiveProcess {
     const word = `${name}/${++this.count}`;
-    const started = new LiveProcess(name, word, { ...this.joining, port: this.port });
+    const started = new LiveProcess(name, word, { ...this.joinOptions, port: this.port });
     this.running.set(word, started);
     void started.gone.then(() => this.running.delete(word));
     return started;
@@ -59,7 +59,7 @@ export class Launcher {
       if (isKnown) return this.hear(message as FromNode);
       // Don't trust the message yet, because any program on this machine can connect.
       const hello = message as Hello | undefined;
-      if (hello?.secret !== this.joining.secret) return void socket.destroy();
+      if (hello?.secret !== this.joinOptions.secret) return void socket.destroy();
       isKnown = true;
       this.running.get(hello.word)?.join(socket);
     });

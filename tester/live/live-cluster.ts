@@ -14,15 +14,15 @@ import { recordedFault } from "../engine/trace/fault-text";
 import { Majority } from "../engine/trace/majority";
 import { Boots } from "./boots";
 import { withGaps, type FromNode, type Trap } from "./frame";
-import { Happenings } from "./happenings";
+import { EventFeed } from "./event-feed";
 import { Launcher } from "./launcher";
 import type { Watched } from "./record/law-watch";
-import { copiedUntil, FarProcess, type Far } from "./far/far-process";
+import { copiedUntil, RemoteProcess, type RemoteServer } from "./remote/remote-process";
 import type { DiskKind, ServerProcess } from "./live-process";
 import { recordsIn } from "./record/merged-record";
 import { completeRecord, lastInstantOf, RecordWriter, type LiveFacts } from "./record/record";
 import { SavedFile } from "./node/saved-file";
-import { DOWN, type ServerView } from "./sight";
+import { DOWN, type ServerView } from "./cluster-status";
 import { Switchboard } from "./switchboard";
 import { steadyUs, WallClock } from "./node/wall-clock";
 import { protocolOf } from "../protocols/protocols";
@@ -39,7 +39,7 @@ export interface LiveOptions {
   /** Keeps a spare process ready for each server, so that a restart takes only milliseconds. */
   hasSpares?: true;
   /** The servers on other machines. */
-  far?: readonly Far[];
+  remote?: readonly RemoteServer[];
   /** Called for each effect of a node, except for messages. */
   heard: (node: NodeId, effect: Effect) => void;
   /** Called when the process of a server or clerk has exited. `how` describes the exit. */
@@ -53,7 +53,7 @@ const CLERKS = "clerks";
 export class LiveCluster {
   readonly clock: WallClock;
   readonly servers: readonly ServerView[];
-  readonly happenings = new Happenings(() => this.clock.nowUs);
+  readonly feed = new EventFeed(() => this.clock.nowUs);
   private readonly switchboard: Switchboard;
   private readonly processes = new Map<string, ServerProcess>();
   /** For each process, the time up to which it has finished all its events. */
@@ -85,7 +85,7 @@ export class LiveCluster {
     const originUs = steadyUs() - lastUs - 1;
     this.clock = new WallClock(originUs);
     const secret = randomBytes(16).toString("hex");
-    this.launcher = new Launcher({ data, secret, originUs, disk }, (told) => this.hear(told));
+    this.launcher = new Launcher({ data, secret, originUs, disk }, (output) => this.hear(output));
     this.record = new RecordWriter(join(data, TESTER, "record.jsonl"));
     this.boots = new Boots(join(data, "boots.json"));
     this.randomness = new Randomness(facts.seed);
@@ -95,7 +95,7 @@ export class LiveCluster {
       network,
       unreachableMaxUs: unreachableMaxMs(program.role) * 1_000,
       lost: (happening, call) => this.note(happening, call),
-      seen: (happening) => this.happenings.addSealed(happening),
+      seen: (happening) => this.feed.addEnveloped(happening),
     });
     this.servers = Array.from({ length: facts.servers }, (_, id) => ({ id, ...DOWN }));
     // Nodes that are still listed as up were killed together with an earlier cluster.
@@ -126,12 +126,12 @@ export class LiveCluster {
   private completed(folder: string): number {
     const file = join(folder, "record.jsonl");
     // For a remote server we have only a copy of the record. `raftlab live host` finalizes the original on that machine.
-    if (this.farOf(basename(folder)) !== undefined) return existsSync(file) ? lastInstantOf(file) : 0;
+    if (this.remoteOf(basename(folder)) !== undefined) return existsSync(file) ? lastInstantOf(file) : 0;
     return completeRecord(file, new SavedFile(folder).number);
   }
 
-  private farOf(name: string): Far | undefined {
-    return this.options.far?.find((far) => far.name === name);
+  private remoteOf(name: string): RemoteServer | undefined {
+    return this.options.remote?.find((remote) => remote.name === name);
   }
 
   folderOf(id: NodeId): string {
@@ -147,7 +147,7 @@ export class LiveCluster {
     return recordsIn(this.options.data).map((file) => {
       const folder = dirname(file);
       const name = basename(folder);
-      if (this.farOf(name) !== undefined) return { file, doneUs: copiedUntil(folder) };
+      if (this.remoteOf(name) !== undefined) return { file, doneUs: copiedUntil(folder) };
       return { file, doneUs: this.processes.has(name) ? (this.doneUs.get(name) ?? 0) : undefined };
     });
   }
@@ -231,7 +231,7 @@ export class LiveCluster {
   }
 
   give(node: NodeId, event: EventIn): void {
-    this.happenings.addGiven(node, event);
+    this.feed.addGiven(node, event);
     this.switchboard.give(node, event);
   }
 
@@ -261,23 +261,25 @@ export class LiveCluster {
   }
 
   private async launch(name: string, hasSpare = false): Promise<ServerProcess> {
-    const far = this.farOf(name);
+    const remote = this.remoteOf(name);
     const { program, disk } = this.options;
     const started =
-      far === undefined
+      remote === undefined
         ? await this.launcher.start(name, hasSpare)
-        : await FarProcess.start(far, { program, disk, nowUs: () => this.clock.nowUs }, (told) => this.hear(told));
+        : await RemoteProcess.start(remote, { program, disk, nowUs: () => this.clock.nowUs }, (output) =>
+            this.hear(output),
+          );
     this.processes.set(name, started);
     void started.gone.then(() => this.processes.delete(name));
     return started;
   }
 
-  private boot(node: NodeId, process: ServerProcess, told: Pick<Boot, "role" | "me" | "maxRaftState">): void {
+  private boot(node: NodeId, process: ServerProcess, setup: Pick<Boot, "role" | "me" | "maxRaftState">): void {
     const incarnation = this.boots.begin(node);
-    if (node < this.size) this.happenings.add({ kind: "boot", server: node, incarnation });
+    if (node < this.size) this.feed.add({ kind: "boot", server: node, incarnation });
     this.switchboard.connect(node, incarnation, (message) => process.write(message));
     const dice = this.randomness.dice(node, incarnation);
-    process.write({ kind: "boot", node, incarnation, told: { ...told, servers: this.size, dice } });
+    process.write({ kind: "boot", node, incarnation, setup: { ...setup, servers: this.size, dice } });
   }
 
   private end(node: NodeId): void {
@@ -288,16 +290,16 @@ export class LiveCluster {
       this.note({ kind: "crash", server: node, incarnation, kept: 0, cut: 0 });
   }
 
-  private hear(told: FromNode): void {
-    this.clock.see(told.atUs);
-    if (told.effects.length === 0) this.doneUs.set(told.node < this.size ? `S${told.node}` : CLERKS, told.atUs);
-    this.booting.get(told.node)?.();
-    this.booting.delete(told.node);
-    const effects = this.switchboard.perform(told);
-    this.happenings.addTold(told);
+  private hear(output: FromNode): void {
+    this.clock.see(output.atUs);
+    if (output.effects.length === 0) this.doneUs.set(output.node < this.size ? `S${output.node}` : CLERKS, output.atUs);
+    this.booting.get(output.node)?.();
+    this.booting.delete(output.node);
+    const effects = this.switchboard.perform(output);
+    this.feed.addOutput(output);
     for (const effect of effects.map(withGaps)) {
-      this.track(told.node, effect);
-      this.options.heard(told.node, effect);
+      this.track(output.node, effect);
+      this.options.heard(output.node, effect);
     }
   }
 
@@ -349,7 +351,7 @@ export class LiveCluster {
   }
 
   note(happening: Happening, call?: string): void {
-    if (call === undefined) this.happenings.add(happening);
+    if (call === undefined) this.feed.add(happening);
     this.record.append({ kind: "deed", atUs: this.clock.nowUs, happening, call });
   }
 }

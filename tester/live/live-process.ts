@@ -16,7 +16,7 @@ import { sendJson } from "./sockets";
 /** The number of characters kept from the end of a process's standard error. */
 const PRINTED_MAX = 4_096;
 
-export interface Joining {
+export interface JoinOptions {
   data: string;
   port: number;
   secret: string;
@@ -52,7 +52,7 @@ export class LiveProcess implements ServerProcess {
   readonly joined = new Promise<void>((resolve) => (this.hasJoined = resolve));
   readonly gone: Promise<string>;
 
-  constructor(name: string, word: string, { data, port, secret, originUs, disk }: Joining) {
+  constructor(name: string, word: string, { data, port, secret, originUs, disk }: JoinOptions) {
     mkdirSync(join(data, name), { recursive: true });
     const args = ["serve", data, name, word, String(port), String(originUs), disk];
     const launch = childLaunch(args, MEMORY_LIMIT_MB);

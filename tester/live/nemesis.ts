@@ -5,7 +5,7 @@ import type { Stream } from "../engine/sim/random";
 import type { NodeId } from "../engine/trace/event";
 import type { LiveCluster } from "./live-cluster";
 import { loopback, NETWORKS } from "./networks";
-import type { ServerView } from "./sight";
+import type { ServerView } from "./cluster-status";
 
 /** The length of each phase of faults, and of the calm phase that follows it. */
 const TROUBLE_MS = 4_000;
@@ -28,7 +28,7 @@ const ANSWERED_MS = 60;
 const RECOVERY_MS = 10_000;
 
 /** The faults that a correct program for a lab part must tolerate. */
-export interface Bearable {
+export interface ToleratedFaults {
   /** Servers may crash, and keep their saved state when they do. */
   crashes: boolean;
   /** A restarted server recovers its state from its peers, so only one server may crash at a time. */
@@ -48,7 +48,7 @@ export class Nemesis {
   constructor(
     private readonly cluster: LiveCluster,
     private readonly dice: Stream,
-    private readonly bearable: Bearable,
+    private readonly tolerated: ToleratedFaults,
   ) {}
 
   /** Injects faults until {@link stop} is called, and leaves the cluster healthy. */
@@ -78,7 +78,7 @@ export class Nemesis {
 
   /** The faults to choose from. The most effective ones appear several times. */
   private get faults(): readonly (() => Promise<void> | void)[] {
-    const { crashes, forgets } = this.bearable;
+    const { crashes, forgets } = this.tolerated;
     const network = [() => this.pause(), () => this.partition(), () => this.cut(), () => this.disturb()];
     if (!crashes) return network;
     if (forgets) return [...network, () => this.killAndWait()];

@@ -7,7 +7,7 @@ import { pageParts } from "../report/page-parts";
 import { answer, type Handler } from "./http-service";
 import type { Session } from "./session";
 import type { Guard } from "./record/guard";
-import { conditionOf, type Moment, type Sight } from "./sight";
+import { conditionOf, type Moment, type ClusterStatus } from "./cluster-status";
 
 const EVERY_MS = 250;
 /** The number of recent status messages and state changes that a newly opened page receives. */
@@ -33,7 +33,7 @@ const BODY = `<header>
 </div>
 </main>`;
 
-function lawsOf(looked: Guard["looked"]): Sight["laws"] {
+function lawsOf(looked: Guard["looked"]): ClusterStatus["laws"] {
   if (looked === undefined)
     return { isBroken: false, text: "The run is too long to check live. Record it and replay it to check the laws." };
   const { events, breach } = looked;
@@ -108,16 +108,16 @@ export class PageHandler {
     const tell = (): void => {
       // Skip the update if the page isn't reading. Otherwise the buffer would grow without limit.
       if (response.writableNeedDrain) return;
-      const { events, isAnew, next } = this.session.cluster.happenings.since(seen);
+      const { events, isAnew, next } = this.session.cluster.feed.since(seen);
       const fresh = { events, isAnew, news: this.news.since(news), moments: this.moments.since(moments) };
-      response.write(`data: ${JSON.stringify({ ...this.sight(), ...fresh })}\n\n`);
+      response.write(`data: ${JSON.stringify({ ...this.status(), ...fresh })}\n\n`);
       [news, moments, seen] = [this.news.count, this.moments.count, next];
     };
     const timer = setInterval(tell, EVERY_MS);
     response.on("close", () => clearInterval(timer));
   }
 
-  private sight(): Omit<Sight, "news" | "moments" | "events" | "isAnew"> {
+  private status(): Omit<ClusterStatus, "news" | "moments" | "events" | "isAnew"> {
     const { guard } = this;
     const { cluster, options } = this.session;
     const laws = lawsOf(guard === undefined ? { events: 0, breach: undefined } : guard.looked);

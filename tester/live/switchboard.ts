@@ -5,7 +5,7 @@ import type { Effect, EventIn } from "../engine/realm/mailbox";
 import type { Randomness } from "../engine/sim/random";
 import { Edits } from "../engine/trace/edits";
 import type { Happening, NodeId } from "../engine/trace/event";
-import { opened, sealed, type FromNode, type ToNode } from "./frame";
+import { opened, inEnvelope, type FromNode, type ToNode } from "./frame";
 import type { WallClock } from "./node/wall-clock";
 
 /** The switchboard's connection to a node that is up. */
@@ -54,12 +54,12 @@ export class Switchboard implements Nodes {
     return effects.filter((effect) => {
       if (effect[0] === "send") {
         const [, own, to, method, json] = effect;
-        const text = sealed({ call: `${node}.${line.incarnation}.${own}`, sentAtUs: atUs, json });
+        const text = inEnvelope({ call: `${node}.${line.incarnation}.${own}`, sentAtUs: atUs, json });
         line.calls.set(this.calls.send(node, line.incarnation, to, method, text), own);
       } else if (effect[0] === "answer") {
         const [, request, json] = effect;
         if (this.calls.isHandledBy(node, request))
-          this.calls.answer(request, sealed({ call: "", sentAtUs: atUs, json }));
+          this.calls.answer(request, inEnvelope({ call: "", sentAtUs: atUs, json }));
       } else return true;
       return false;
     });

@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { Randomness, type Stream } from "../engine/sim/random";
 import type { Guard } from "./record/guard";
-import { Nemesis, type Bearable } from "./nemesis";
+import { Nemesis, type ToleratedFaults } from "./nemesis";
 import type { Session } from "./session";
 
 /** How long to wait for the last operations after the faults stop. Operations that are still open count as unanswered. */
@@ -16,16 +16,16 @@ export interface TortureOptions {
   seed: number;
   clients: number;
   forMs: number;
-  bearable: Bearable;
+  tolerated: ToleratedFaults;
   guard: Guard;
   progress: (operations: number, kills: number) => void;
 }
 
 /** Runs clients and faults until the time runs out or a law is violated. Returns true if a law was violated. */
 export async function torture(session: Session, options: TortureOptions): Promise<boolean> {
-  const { seed, clients, forMs, bearable, guard, progress } = options;
+  const { seed, clients, forMs, tolerated, guard, progress } = options;
   const randomness = new Randomness(seed);
-  const nemesis = new Nemesis(session.cluster, randomness.stream("scenario"), bearable);
+  const nemesis = new Nemesis(session.cluster, randomness.stream("scenario"), tolerated);
   let operations = 0;
   let isOver = false;
   let isBroken = false;

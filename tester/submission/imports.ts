@@ -5,12 +5,12 @@ import { folded } from "./file-name";
 export type Lookup = (path: string) => readonly string[];
 
 /** The purpose of a lookup. The compiler needs code, while the type check prefers a `.d.ts` file to the JavaScript next to it. */
-export type Wanted = "code" | "types";
+export type LookupPurpose = "code" | "types";
 
 export const IMPORTABLE = /\.(m?[jt]s|json)$/i;
 
 /** The extensions that an import may omit, in the order in which they are tried. */
-const ENDINGS: Readonly<Record<Wanted, readonly string[]>> = {
+const ENDINGS: Readonly<Record<LookupPurpose, readonly string[]>> = {
   code: [".ts", ".mts", ".js", ".mjs", ".json"],
   types: [".ts", ".mts", ".d.ts", ".js", ".mjs", ".json"],
 };
@@ -37,7 +37,7 @@ function isNameless(step: string): boolean {
 }
 
 /** Returns the files that a path may refer to, most likely first. As in TypeScript, `x.js` means `x.ts` if both exist. */
-function candidatesFor(path: string, wanted: Wanted): string[] {
+function candidatesFor(path: string, wanted: LookupPurpose): string[] {
   const withEndings = (stem: string): string[] => ENDINGS[wanted].map((ending) => stem + ending);
   if (path === "" || path.endsWith("/")) return withEndings(`${path}index`);
   const sourceEndings = wanted === "code" ? [".$1ts"] : [".$1ts", ".d.$1ts"];
@@ -46,7 +46,7 @@ function candidatesFor(path: string, wanted: Wanted): string[] {
   return [...asWritten, ...withEndings(path), ...withEndings(`${path}/index`)];
 }
 
-export interface Meant {
+export interface ResolvedImport {
   /** The matching files. There are several only if they differ just in case, and none matches the import exactly. */
   files: readonly string[];
   /** Whether the import and the file name differ in case. */
@@ -54,7 +54,7 @@ export interface Meant {
 }
 
 /** Finds the file for a path from {@link ownPath}. Without an exact match it ignores case, as Windows and macOS do. */
-export function meantBy(path: string, wanted: Wanted, lookup: Lookup): Meant {
+export function meantBy(path: string, wanted: LookupPurpose, lookup: Lookup): ResolvedImport {
   const found = candidatesFor(path.normalize("NFC"), wanted).map((name) => ({ name, files: lookup(name) }));
   const exact = found.find(({ name, files }) => files.includes(name));
   if (exact !== undefined) return { files: [exact.name], isInOtherCase: false };

@@ -5,7 +5,7 @@ import type { Branch, Program } from "../engine/realm/program";
 import type { TraceEvent } from "../engine/trace/event";
 import type { Scope } from "../settings";
 import type { Compiled, Problem } from "./compiler/problem";
-import type { Loan } from "./lent";
+import type { LentReplica } from "./lent";
 import type { Place, SubmittedFile, Taken } from "./taken";
 import type { Path, Tree } from "./tree";
 
@@ -23,7 +23,7 @@ interface Finding {
   /** Returns the folder of the whole submission, if the given folder is only its main package. */
   folderAround(folder: string): string | undefined;
   /** Reads the file or folder of `--replica`. Returns undefined if it isn't in this language. @throws UsageError */
-  loanAt(path: string): Loan | undefined;
+  lentReplicaAt(path: string): LentReplica | undefined;
 }
 
 export interface BuildRequest {

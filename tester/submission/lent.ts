@@ -17,7 +17,7 @@ export interface LentFile extends SubmittedFile {
 }
 
 /** The replica that a course lends to its students' services. */
-export interface Loan {
+export interface LentReplica {
   /** The replica's name in messages, where it follows "the course's". */
   title: string;
   /** The replica's path in a bundle, and its files there. */

@@ -1,7 +1,7 @@
 /** A submission as the compiler and the type check see it: only the files that take.ts selects. */
 import { folded } from "./file-name";
 import { FolderTree } from "./folder-tree";
-import { lookupAmong, meantBy, type Lookup, type Wanted } from "./imports";
+import { lookupAmong, meantBy, type Lookup, type LookupPurpose } from "./imports";
 import { languageOfFiles, type LANGUAGES } from "./languages";
 import { takeFiles, type SubmittedFile } from "./take";
 import type { Tree } from "./tree";
@@ -33,7 +33,7 @@ export class Sources {
   }
 
   /** Returns the name of the file that an import refers to, given the import's `ownPath`. */
-  imported(path: string, wanted: Wanted): string | undefined {
+  imported(path: string, wanted: LookupPurpose): string | undefined {
     return meantBy(path, wanted, this.lookup).files.at(0);
   }
 }

@@ -30,7 +30,7 @@ const TRUE_WORDS: Readonly<Record<Patch, readonly Answer[]>> = {
 };
 
 /** The answer that `raftlab fixed` gave for one patch. */
-export interface Said {
+export interface PatchAnswer {
   mutant: string;
   patch: Patch;
   token: string;
@@ -87,10 +87,10 @@ function patchesIn({ lab, scenario }: RunName): readonly Patch[] {
 }
 
 /** Applies each patch to a mutant and checks it. Returns an empty list if none of the first seeds fails. */
-export async function askAboutPatches(mutant: Mutant, signal: AbortSignal): Promise<Said[]> {
+export async function askAboutPatches(mutant: Mutant, signal: AbortSignal): Promise<PatchAnswer[]> {
   const before = await buildProgram(mutant, "raft");
   const run = await firstFailure(before, mutant.lab);
-  const said: Said[] = [];
+  const said: PatchAnswer[] = [];
   if (run === undefined) return said;
   for (const patch of patchesIn(run)) {
     const after = await patched(mutant, patch, run);
@@ -153,9 +153,9 @@ function programOf(files: Readonly<Record<string, string>>): Promise<Program> {
 }
 
 /** Formats the percentage of correct answers, and lists the incorrect ones. */
-export function wordsSummary(said: readonly Said[]): string {
+export function wordsSummary(said: readonly PatchAnswer[]): string {
   const wrong = said.filter(({ isRight }) => !isRight);
-  const share = (of: readonly Said[]): string => `${of.filter(({ isRight }) => isRight).length} of ${of.length}`;
+  const share = (of: readonly PatchAnswer[]): string => `${of.filter(({ isRight }) => isRight).length} of ${of.length}`;
   const each = PATCHES.map((patch) => `${patch} ${share(said.filter((one) => one.patch === patch))}`).join(", ");
   const percent = said.length === 0 ? "0" : ((100 * (said.length - wrong.length)) / said.length).toFixed(1);
   return [

@@ -34,7 +34,7 @@ const ALLOWED: readonly { path: string; excerpt: string; because: string }[] = [
     because: "a list and a constructor with a callback have the same shape in any class",
   },
   {
-    path: "tester/live/far/far-process.ts",
+    path: "tester/live/remote/remote-process.ts",
     excerpt: "private readonly hear",
     because: "a constructor with a callback has the same shape in any class",
   },

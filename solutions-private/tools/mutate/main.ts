@@ -63,11 +63,11 @@ function planOf(tests: readonly Scenario[], options: MutateOptions, signal: Abor
 async function runWithProgress(study: Study, total: number, failing: number): Promise<boolean> {
   const isByFailures = failing < total;
   const progress = progressOn(process.stderr, isByFailures ? "failing mutants" : "mutants");
-  let toldAtMs = performance.now();
+  let printedAtMs = performance.now();
   const tell = (tried: number, failed: number): void => {
     progress.update(isByFailures ? failed : tried, Math.min(failing, total));
-    if (process.stderr.isTTY || performance.now() < toldAtMs + PROGRESS_MS) return;
-    toldAtMs = performance.now();
+    if (process.stderr.isTTY || performance.now() < printedAtMs + PROGRESS_MS) return;
+    printedAtMs = performance.now();
     process.stderr.write(`${tried} of ${total} mutants, ${failed} failed\n`);
   };
   return study.run(tell).finally(() => progress.clear());

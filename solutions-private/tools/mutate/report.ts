@@ -1,11 +1,11 @@
 /** Formats a study's summary and lists. */
-import { CLASSES, type Said } from "./score";
+import { CLASSES, type ReportedFailure } from "./score";
 import { FATES, type Entry } from "./study";
 
 /** Returns the headings under which an entry is listed, or undefined to omit the entry. */
 type List = (entry: Entry) => string | string[] | undefined;
 
-function ofClass(name: Said["class"], heading: (said: Said) => string | undefined): List {
+function ofClass(name: ReportedFailure["class"], heading: (said: ReportedFailure) => string | undefined): List {
   return ({ said }) => (said?.class === name ? heading(said) : undefined);
 }
 
@@ -35,7 +35,7 @@ function share(part: number, whole: number): string {
 /** @param total the total number of mutants, including untried ones */
 export function summaryText(entries: readonly Entry[], total: number): string {
   const count = (isMeant: (entry: Entry) => unknown): number => entries.filter(isMeant).length;
-  const inClass = (name: Said["class"]): number => count(({ said }) => said?.class === name);
+  const inClass = (name: ReportedFailure["class"]): number => count(({ said }) => said?.class === name);
   const fates = FATES.map((name) => `${count(({ fate }) => fate === name)} ${name}`);
   const failed = count(({ said }) => said);
   const shown = count(({ said, isShown }) => said?.class === "certain" && isShown);
@@ -50,7 +50,7 @@ export function summaryText(entries: readonly Entry[], total: number): string {
   ].join("\n");
 }
 
-export function saidLines({ token, law, what, class: best, rule, sentence, facts, often }: Said): string[] {
+export function saidLines({ token, law, what, class: best, rule, sentence, facts, often }: ReportedFailure): string[] {
   return [
     `${token} ${law}: ${what}`,
     ...(rule === undefined ? [] : [`${best === "certain" ? "Certain" : "Possibly broken"} ${rule}: ${sentence}`]),

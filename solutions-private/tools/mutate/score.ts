@@ -14,7 +14,7 @@ export interface Place {
   line: number;
 }
 
-export interface Said {
+export interface ReportedFailure {
   token: string;
   law: string;
   /** The violation's message. */
@@ -49,10 +49,10 @@ function linesOnScreen(result: ExplainedResult): Place[] {
   return [...screen.matchAll(/^ {2}[> ] {1,3}(\d+) \|/gm)].map(([, line]) => ({ file, line: Number(line) }));
 }
 
-export async function saidOf(result: ExplainedResult, trial: Trial): Promise<Said> {
+export async function saidOf(result: ExplainedResult, trial: Trial): Promise<ReportedFailure> {
   const { run, diagnosis, failure } = result.account!;
   const { violation, origin, storm, often } = failure!;
-  const facts: Said["facts"] = [
+  const facts: ReportedFailure["facts"] = [
     ...failure!.facts.map((text, i) => ({ kind: diagnosis!.facts![i].kind, text })),
     ...(storm === undefined ? [] : [{ kind: "storm", text: storm.what }]),
   ];

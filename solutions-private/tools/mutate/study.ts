@@ -11,7 +11,7 @@ import { kitIdentity } from "../../../tester/run/kit-identity";
 import { UNCONFINED } from "../../../tester/run/sandbox/sandbox";
 import type { Mutant, Mutation } from "./mutations";
 import { cover, likeliestFirst, probesOf, reaches, type Covered } from "./reach";
-import { isShown, saidOf, type Said } from "./score";
+import { isShown, saidOf, type ReportedFailure } from "./score";
 import type { Subject } from "./subject";
 import { Trial } from "./trial";
 import { sha256 } from "../../../tester/base/platform/sha256";
@@ -29,7 +29,7 @@ export interface Entry extends Mutation {
   cpuMs?: number;
   /** The token of the failed run, if the diagnosis wasn't scored. */
   token?: string;
-  said?: Said;
+  said?: ReportedFailure;
   /** Whether the source lines that the diagnosis shows (`said.lines`) contain the mutation. */
   isShown?: boolean;
   /** A hash of the kit and the planned runs. If the hash changes, a mutant that survived is tried again. */

@@ -41,7 +41,7 @@ export const BANK_SIZE: Evidence["bank"] = {
 
 type Run = Pick<PlannedRun, "lab" | "scenario" | "seed">;
 
-interface Means {
+interface CampaignContext {
   kit: string;
   signal: AbortSignal;
 }
@@ -73,7 +73,7 @@ function askOracle({ outcome, trace }: RunReply, text: string): Finding {
 }
 
 /** Tests a mutant until a run fails. If the mutant's protocol is Raft, the oracle then checks the failed run. */
-export async function sampleWrong(mutant: Mutant, { kit, signal }: Means): Promise<Findings | undefined> {
+export async function sampleWrong(mutant: Mutant, { kit, signal }: CampaignContext): Promise<Findings | undefined> {
   const likely = new Map([[mutant.name, storedCatchers()[keyOf(mutant)] ?? []]]);
   const parts = partsOfMutant(mutant, { ...gradeTierOf(mutant), likely });
   const played = await playParts(mutant, parts, { until: "first", kit, signal });
@@ -89,7 +89,7 @@ export async function sampleWrong(mutant: Mutant, { kit, signal }: Means): Promi
 export async function sampleCorrect(
   variant: Variant,
   seed: number,
-  { kit, signal }: Means,
+  { kit, signal }: CampaignContext,
 ): Promise<Findings | undefined> {
   const all = partsOfVariant(variant, { seeds: { kind: "count", count: 1 }, base: seed, isIn: () => true });
   const runs = all.flatMap((part) => part.runs);
@@ -107,7 +107,7 @@ export async function sampleCorrect(
   return { falseAlarm, invented, disputed: askOracle(reply, text) };
 }
 
-async function sampleFake(fake: Fake, { kit, signal }: Means): Promise<Findings | undefined> {
+async function sampleFake(fake: Fake, { kit, signal }: CampaignContext): Promise<Findings | undefined> {
   const played = await playParts(fake, partsOfLabs(fake.labs, gradeTierOf(fake)), { ...FOR_POINTS, kit, signal });
   if (played === undefined) return undefined;
   const isOverpaid = earnedBy(fake, played).some(({ beyond }) => beyond > BEYOND_MAX);

@@ -6,7 +6,7 @@ import { builtPath, outputsOf, packagesFor } from "../../base/outputs";
 import { kitVersion } from "../../run/kit-identity";
 import { insideFiles } from "../inside-files";
 import { LANGUAGES, type ByLanguage } from "../../submission/languages";
-import type { Loan } from "../../submission/lent";
+import type { LentReplica } from "../../submission/lent";
 import { BUNDLED_NODE, withNode } from "./node";
 import { shippedPath } from "../bundling";
 import { LICENSES, licenseSection } from "../licenses";
@@ -24,7 +24,7 @@ export interface BundleOptions {
   args: readonly string[];
   salt?: string | undefined;
   /** The file or folder for `--replica`. */
-  replica?: Loan["bundled"] | undefined;
+  replica?: LentReplica["bundled"] | undefined;
   /** The folders of the Linux compilers to include in the bundle. */
   compilers?: ByLanguage<string>;
 }

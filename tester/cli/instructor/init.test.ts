@@ -6,7 +6,7 @@ import { kitRoot } from "../../base/kit-root";
 import { UsageError } from "../../base/usage-error";
 import { folderWith } from "../../build/course/course.fixture";
 import { manifestIn } from "../../build/installed/find-course";
-import { carriedKit } from "../../build/installed/carried-kit";
+import { vendoredKit } from "../../build/installed/vendored-kit";
 import { newCourse } from "../../build/installed/new-course";
 import { packedFiles } from "../../build/installed/packed-files";
 import { kitVersion } from "../../run/kit-identity";
@@ -37,11 +37,11 @@ test("a checkout that can't build the site's parts is rejected with a one-line e
     ".raftlab/prepare-site.js": "process.exitCode = 1;",
   });
   const refusal = new UsageError(`${checkout} can't build the site's assets: run npm ci there.`);
-  expect(() => carriedKit(checkout, ".")).toThrow(refusal);
+  expect(() => vendoredKit(checkout, ".")).toThrow(refusal);
 });
 
 test.each(["raftlab-1.tgz", "file:raftlab-1.tgz", "./raftlab-1.tgz"])("the course gets a copy of %s", (spec) => {
-  expect(carriedKit(spec, folderWith({ "raftlab-1.tgz": "bytes" }))).toEqual({
+  expect(vendoredKit(spec, folderWith({ "raftlab-1.tgz": "bytes" }))).toEqual({
     spec: "file:vendor/raftlab-1.tgz",
     files: [["vendor/raftlab-1.tgz", Buffer.from("bytes")]],
   });
@@ -56,5 +56,5 @@ test("a course lets npm 12 install from a URL only if raftlab comes from one", (
 
 test.each(["git+ssh://git@example.org/raftlab.git#v1", "https://example.org/raftlab-1.tgz", "^1.2.0"])(
   "the portable package source %s is used as is",
-  (spec) => expect(carriedKit(spec, ".")).toEqual({ spec, files: [] }),
+  (spec) => expect(vendoredKit(spec, ".")).toEqual({ spec, files: [] }),
 );

@@ -5,7 +5,7 @@ import { kitRoot, projectRoot } from "../../base/kit-root";
 import { makeFolder } from "../../base/make-folder";
 import { line, shownLine } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
-import { carriedKit } from "../../build/installed/carried-kit";
+import { vendoredKit } from "../../build/installed/vendored-kit";
 import { manifestIn, ownerOf, wantedBy } from "../../build/installed/find-course";
 import { newCourse, pathOfSpec } from "../../build/installed/new-course";
 import { quoted } from "../../report/run-commands";
@@ -37,15 +37,15 @@ function sourceOf({ kit }: InitOptions): [spec: string, from: string] {
  */
 function filesFor(folder: string, options: InitOptions): { files: Map<string, string | Buffer>; install: string } {
   const source = sourceOf(options);
-  const carried = carriedKit(...source);
-  const files = new Map<string, string | Buffer>(newCourse(kitRoot(), carried.spec, options.scope));
+  const vendored = vendoredKit(...source);
+  const files = new Map<string, string | Buffer>(newCourse(kitRoot(), vendored.spec, options.scope));
   const isInstalled = options.kit === undefined && "raftlab" in wantedBy(manifestIn(folder));
   if (isInstalled) files.delete("package.json");
   if (existsSync(join(folder, ".npmrc"))) files.delete(".npmrc");
   const isInside = pathOfSpec(...source)?.startsWith(resolve(folder) + sep) ?? true;
   if (isInstalled && isInside) return { files, install: "npm install" };
-  const install = isInstalled ? `npm install ${carried.spec}` : "npm install";
-  return { files: new Map([...files, ...carried.files]), install };
+  const install = isInstalled ? `npm install ${vendored.spec}` : "npm install";
+  return { files: new Map([...files, ...vendored.files]), install };
 }
 
 export function init(folder: string, options: InitOptions): number {

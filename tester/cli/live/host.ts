@@ -1,7 +1,7 @@
 /** `raftlab live host`: waits for a cluster on another machine, and runs servers for it. */
 import { join } from "node:path";
 import { BUILT } from "../../base/outputs";
-import { serveHost } from "../../live/far/host-agent";
+import { serveHost } from "../../live/remote/host-agent";
 import { projectRoot } from "../../base/kit-root";
 import { EXIT } from "../../run/outcome";
 import { line, shown, shownLine } from "../../base/text/shown";
@@ -23,7 +23,7 @@ export async function hostLive({ listen, data = join(projectRoot(), BUILT, "host
   const ended = new Promise<void>((resolve) => interruptSignal().addEventListener("abort", () => resolve()));
   let opened: number;
   try {
-    opened = await serveHost({ address, port: Number(port), data, secret, told: (text) => say(shown(text)) });
+    opened = await serveHost({ address, port: Number(port), data, secret, log: (text) => say(shown(text)) });
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     if (code !== "EADDRINUSE" && code !== "EADDRNOTAVAIL") throw error;

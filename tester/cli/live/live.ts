@@ -15,7 +15,7 @@ import { line, paragraph, shown, shownLine, type Shown } from "../../base/text/s
 import { nameOf, secondsOf, type NodeId, type Thrown } from "../../engine/trace/event";
 import { integerIn } from "../choose";
 import { interruptSignal } from "../interrupt";
-import { dataFolder, diskFor, factsFor, farServers, prepare, programFor, type LiveAsked } from "./options";
+import { dataFolder, diskFor, factsFor, remoteServers, prepare, programFor, type LiveAsked } from "./options";
 import { pictureHandler } from "./picture";
 import { paintOfOutput, say } from "../say";
 import { UsageError } from "../../base/usage-error";
@@ -33,7 +33,7 @@ export async function live(asked: LiveAsked): Promise<number> {
   if (program === undefined) return EXIT.fail;
   const data = dataFolder(asked.data);
   await prepare(data, asked, program, facts);
-  const far = await farServers(asked, data, program);
+  const remote = await remoteServers(asked, data, program);
   let isOver = false;
   let end!: (gap?: Thrown) => void;
   const ended = new Promise<Thrown | undefined>((resolve) => (end = resolve)).finally(() => (isOver = true));
@@ -55,7 +55,7 @@ export async function live(asked: LiveAsked): Promise<number> {
     if (asked.respawn && !isOver && node < facts.servers)
       setTimeout(() => void session.cluster.restart(node), RESPAWN_MS);
   };
-  const session = new Session({ program, facts, data, network, disk: diskFor(asked), far, heard, gone });
+  const session = new Session({ program, facts, data, network, disk: diskFor(asked), remote, heard, gone });
   const page = new PageHandler(session);
   let gap: Thrown | undefined;
   try {

@@ -2,8 +2,8 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { BUILT } from "../../base/outputs";
-import { newClusterId } from "../../live/far/far-frame";
-import { FarProcess, type Far } from "../../live/far/far-process";
+import { newClusterId } from "../../live/remote/remote-frame";
+import { RemoteProcess, type RemoteServer } from "../../live/remote/remote-process";
 import { SECRET } from "../../live/frame";
 import type { DiskKind } from "../../live/live-process";
 import { startedWith, type LiveFacts } from "../../live/record/record";
@@ -92,17 +92,17 @@ export function sharedSecret(): string {
 }
 
 /** Lists the servers on other machines, and fetches their new events. @throws UsageError if a machine is unreachable */
-export async function farServers({ hosts }: LiveAsked, data: string, program: Program): Promise<Far[]> {
-  const far: Far[] = [];
+export async function remoteServers({ hosts }: LiveAsked, data: string, program: Program): Promise<RemoteServer[]> {
+  const remote: RemoteServer[] = [];
   const file = join(data, CLUSTER_ID);
   for (const [id, address] of (hosts === undefined ? [] : addressesIn(hosts)).entries()) {
     if (address === "here") continue;
     mkdirSync(data, { recursive: true });
     if (!existsSync(file)) writeFileSync(file, newClusterId());
-    far.push({ address, secret: sharedSecret(), cluster: readFileSync(file, "utf8"), name: `S${id}`, data });
+    remote.push({ address, secret: sharedSecret(), cluster: readFileSync(file, "utf8"), name: `S${id}`, data });
   }
-  for (const each of far) await FarProcess.copyRecord(each, program);
-  return far;
+  for (const each of remote) await RemoteProcess.copyRecord(each, program);
+  return remote;
 }
 
 export function diskFor({ disk }: LiveAsked): DiskKind {

@@ -50,12 +50,12 @@ export async function tortureLive(asked: TortureAsked): Promise<number> {
     say(line`${seconds} s  ${counted(operations, "operation")}, ${counted(kills, "kill")}`);
   };
   const { forgets } = protocolOf(program.protocol).differences ?? {};
-  const bearable = { crashes: labPart(asked.lab).search?.mayCrash ?? true, forgets: forgets !== undefined };
+  const tolerated = { crashes: labPart(asked.lab).search?.mayCrash ?? true, forgets: forgets !== undefined };
   let guard: Guard | undefined;
   try {
     await session.start(0);
     guard = new Guard(session.cluster, data);
-    const options = { seed: facts.seed, clients, forMs: minutes * 60_000, bearable, guard, progress };
+    const options = { seed: facts.seed, clients, forMs: minutes * 60_000, tolerated, guard, progress };
     if (await torture(session, options)) say(line`A law was broken, so the torture test stopped early.`);
   } finally {
     guard?.end();

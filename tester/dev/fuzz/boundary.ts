@@ -23,7 +23,7 @@ export interface Boundary<Case = never> {
 
 export interface Judged {
   /** Everything that the case printed. */
-  told: string;
+  output: string;
   /** Describes the bug in the kit that the case revealed, if any. */
   finding?: string;
 }
@@ -48,14 +48,14 @@ async function printedBy(work: () => Promise<void>): Promise<string> {
 
 function judgeOnce<Case>(boundary: Boundary<Case>, input: Case): Promise<Judged> {
   return inScratchFolder(async (folder) => {
-    const { told, ...rest } = await judgeIn(folder, boundary, input);
-    return { told: told.replaceAll(basename(folder), "fuzz"), ...rest };
+    const { output, ...rest } = await judgeIn(folder, boundary, input);
+    return { output: output.replaceAll(basename(folder), "fuzz"), ...rest };
   });
 }
 
 async function judgeIn<Case>(folder: string, boundary: Boundary<Case>, input: Case): Promise<Judged> {
   let isFault = false;
-  const told = await printedBy(async () => {
+  const output = await printedBy(async () => {
     try {
       await boundary.judge(input, folder);
     } catch (error) {
@@ -63,10 +63,10 @@ async function judgeIn<Case>(folder: string, boundary: Boundary<Case>, input: Ca
       isFault = explain(error) === EXIT.testerError && (error as Error).name !== "MachineFault";
     }
   });
-  const [unfit] = obeyed(told);
-  if (isFault) return { told, finding: "it exits with code 3" };
-  if (KIT_STACK.test(told)) return { told, finding: "it prints a stack trace of the kit" };
-  return unfit === undefined ? { told } : { told, finding: `${JSON.stringify(unfit)} is printed unescaped` };
+  const [unfit] = obeyed(output);
+  if (isFault) return { output, finding: "it exits with code 3" };
+  if (KIT_STACK.test(output)) return { output, finding: "it prints a stack trace of the kit" };
+  return unfit === undefined ? { output } : { output, finding: `${JSON.stringify(unfit)} is printed unescaped` };
 }
 
 /** Runs a case twice. Different output counts as a finding. */
@@ -74,6 +74,9 @@ export async function judge<Case>(boundary: Boundary<Case>, input: Case): Promis
   const first = await judgeOnce(boundary, input);
   if (first.finding !== undefined) return first;
   const second = await judgeOnce(boundary, input);
-  if (second.told === first.told) return first;
-  return { told: `${first.told}\n--- and then ---\n${second.told}`, finding: "its output differs between two runs" };
+  if (second.output === first.output) return first;
+  return {
+    output: `${first.output}\n--- and then ---\n${second.output}`,
+    finding: "its output differs between two runs",
+  };
 }

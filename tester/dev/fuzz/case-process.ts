@@ -19,7 +19,7 @@ export interface Answer {
   hash: string;
   finding?: string;
   /** The case's output, included only with a finding. */
-  told?: string;
+  output?: string;
 }
 
 export class CaseProcess {

@@ -26,9 +26,9 @@ export function keptCases(): Kept[] {
 }
 
 /** Stores a case that revealed a bug, unless the corpus has one for the same bug. Returns its path, relative to the kit. */
-export function keep({ boundary, input }: Drawn, { finding, told = "" }: Answer): string {
+export function keep({ boundary, input }: Drawn, { finding, output = "" }: Answer): string {
   // Cases for the same bug have the same top stack frame.
-  const place = /^\s+at .*$/m.exec(told)?.[0] ?? "";
+  const place = /^\s+at .*$/m.exec(output)?.[0] ?? "";
   const name = createHash("sha256").update(`${finding}${place}`).digest("hex").slice(0, 8);
   const file = join(FOLDER, boundary.name, `${name}.json`);
   const text = jsonFile({ why: finding, input });

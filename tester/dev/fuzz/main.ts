@@ -71,15 +71,15 @@ async function campaign(seed: number, total: number, only: string): Promise<numb
 function tell(number: number, drawn: Drawn, answer: Answer): void {
   const what = line`Case ${number}, ${shownLine(drawn.boundary.name)}: ${shown(answer.finding!)}`;
   sayAside(line`${what} (${shownLine(keep(drawn, answer))})`);
-  sayAside(shown((answer.told ?? "").slice(-OUTPUT_MAX)));
+  sayAside(shown((answer.output ?? "").slice(-OUTPUT_MAX)));
 }
 
 function serveCases(draws: Draws): void {
   const parent = new Socket({ fd: CASES_FD, readable: true, writable: true });
   const hear = async (number: string): Promise<void> => {
     const { boundary, input } = draws.case(Number(number));
-    const { told, finding } = await judge(boundary, input);
-    const answer: Answer = { hash: sha256([told]), ...(finding !== undefined && { finding, told }) };
+    const { output, finding } = await judge(boundary, input);
+    const answer: Answer = { hash: sha256([output]), ...(finding !== undefined && { finding, output }) };
     parent.write(`${JSON.stringify(answer)}\n`);
   };
   createInterface(parent).on("line", (text) => void hear(text));

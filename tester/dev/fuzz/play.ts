@@ -91,7 +91,7 @@ export function read(message: string, run: RunName, folder: string): void {
 export function report(suite: SuiteResult, folder: string): void {
   if (suite.fault !== undefined) throw new Error(suite.fault);
   const failures = { folder, parts: () => pageParts("timeline-page") };
-  const told = new SuiteOutput({ write: print, paint: paintFor(false), impl: "starter", verbose: true, failures });
-  told.all({ ...suite, scenarios: suite.scenarios.map((result) => ({ ...result, wallMs: 0 })) });
-  told.end({ ...suite, wallMs: 0 });
+  const output = new SuiteOutput({ write: print, paint: paintFor(false), impl: "starter", verbose: true, failures });
+  output.all({ ...suite, scenarios: suite.scenarios.map((result) => ({ ...result, wallMs: 0 })) });
+  output.end({ ...suite, wallMs: 0 });
 }

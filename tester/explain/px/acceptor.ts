@@ -43,14 +43,14 @@ export class Acceptor {
     from: number,
     before: number,
   ): (Acceptance & { slot: number }) | undefined {
-    const told = new Map(accepted.map((each) => [each.slot, each]));
+    const reported = new Map(accepted.map((each) => [each.slot, each]));
     const isDecided = new Set(decided.map(({ slot }) => slot));
-    const isTold = (slot: number, { ballot, command }: Acceptance): boolean => {
-      const known = told.get(slot);
+    const isReported = (slot: number, { ballot, command }: Acceptance): boolean => {
+      const known = reported.get(slot);
       return isDecided.has(slot) || (known !== undefined && (known.ballot >= ballot || known.command === command));
     };
     const owed = [...this.accepted].filter(([slot]) => slot >= from && slot > snapshot).sort(([a], [b]) => a - b);
-    const found = owed.find(([slot, said]) => said.n < before && !isTold(slot, said));
+    const found = owed.find(([slot, said]) => said.n < before && !isReported(slot, said));
     return found && { slot: found[0], ...found[1] };
   }
 }

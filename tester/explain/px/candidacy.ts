@@ -5,7 +5,7 @@ import type { Promised } from "../../protocols/px/message";
 
 export class Candidacy {
   /** The promises, in order of arrival. */
-  private readonly promises: { from: NodeId; told: Promised }[] = [];
+  private readonly promises: { from: NodeId; promise: Promised }[] = [];
   private isVague = false;
 
   /** @param needed the number of promises from other servers that make a majority */
@@ -16,9 +16,9 @@ export class Candidacy {
   ) {}
 
   /** Records a promise. `isSure` is false if we know that a promise arrived, but not what it reported. */
-  hear(from: NodeId, told: Promised, isSure: boolean): void {
+  hear(from: NodeId, promise: Promised, isSure: boolean): void {
     this.isVague ||= !isSure;
-    if (!this.promises.some((each) => each.from === from)) this.promises.push({ from, told });
+    if (!this.promises.some((each) => each.from === from)) this.promises.push({ from, promise });
   }
 
   get promisers(): number {
@@ -27,11 +27,11 @@ export class Candidacy {
 
   /** Returns the commands that some majority of promises lets the leader propose for a slot. An empty list allows any command. */
   owedAt(slot: number): JsonText[] {
-    const told = this.promises.map(({ told: { decided, accepted } }) => {
+    const promise = this.promises.map(({ promise: { decided, accepted } }) => {
       const known = decided.find((each) => each.slot === slot);
       return known === undefined ? accepted.find((each) => each.slot === slot) : { ...known, ballot: Number.MAX_VALUE };
     });
-    const sorted = told.map((each) => each ?? { ballot: -1, command: "" }).sort((a, b) => a.ballot - b.ballot);
+    const sorted = promise.map((each) => each ?? { ballot: -1, command: "" }).sort((a, b) => a.ballot - b.ballot);
     const possible = sorted.slice(this.needed - 1);
     // The candidate's own acceptor may hold a newer command that no message has revealed.
     const own = Math.max(this.own.accepted.get(slot)?.ballot ?? 0, this.own.proposed.get(slot) ?? 0);
@@ -44,9 +44,9 @@ export class Candidacy {
   ownAt(slot: number): Acceptance | undefined {
     const own = this.own.accepted.get(slot);
     if (own === undefined || own.ballot >= this.ballot || this.isVague) return undefined;
-    const others = this.promises.flatMap(({ told }) => told.accepted.filter((each) => each.slot === slot));
+    const others = this.promises.flatMap(({ promise }) => promise.accepted.filter((each) => each.slot === slot));
     const isDecided = this.promises.some(
-      ({ told }) => told.snapshot >= slot || told.decided.some((each) => each.slot === slot),
+      ({ promise }) => promise.snapshot >= slot || promise.decided.some((each) => each.slot === slot),
     );
     return isDecided || others.some(({ ballot }) => ballot >= own.ballot) ? undefined : own;
   }

@@ -164,7 +164,7 @@ export class Watch {
     event: EventOf<"answer">,
     candidate: NodeId,
     { ballot, from, arrival }: PaxosRequest & { kind: "prepare"; arrival: number },
-    told: Promised,
+    promise: Promised,
   ): void {
     const { server } = event;
     const { acceptor, incarnation } = this.seen[server];
@@ -181,7 +181,7 @@ export class Watch {
       this.findings.add("ballots-are-unique", event, [candidate, other], what, { term: ballot });
     }
     acceptor.promisedTo.set(ballot, candidate);
-    const omitted = acceptor.omittedIn(told, from, arrival);
+    const omitted = acceptor.omittedIn(promise, from, arrival);
     if (omitted === undefined) return;
     const rule = omitted.incarnation === incarnation ? "promise-tells-what-was-accepted" : "saved-before-answered";
     const what = `${who} promises ballot ${ballot} to ${whom}, but doesn't report that it has ${omitted.verb} ${omitted.command} for slot ${omitted.slot} with ballot ${omitted.ballot}`;
@@ -239,8 +239,8 @@ export class Watch {
     const { server, index: slot } = event;
     const command = canonical(event.command);
     const { leads, decided } = this.seen[server];
-    const isTold = slot <= decided || leads !== undefined || this.servers === 1 || this.hasMajority(event);
-    if (!isTold && this.unread === 0) {
+    const knowsDecision = slot <= decided || leads !== undefined || this.servers === 1 || this.hasMajority(event);
+    if (!knowsDecision && this.unread === 0) {
       const what = `${this.findings.name(server)} applies slot ${slot}, but no server has told it that the slot is decided`;
       this.findings.add("only-decided-is-applied", event, [server], what, { index: slot });
     }

@@ -26,12 +26,12 @@ function proposes(
 }
 
 /** S0 leads with ballot 3, and S1 accepts its command "a". Then S2 runs for leader with ballot 5. */
-function secondLeader(told: object[], command: string): TraceBuilder {
+function secondLeader(accepted: object[], command: string): TraceBuilder {
   const stage = new TraceBuilder();
   prepares(stage, 0, 1, 3, { promised: 3, promise: promise() });
   stage.state(0, 3, "leader");
   proposes(stage, 0, 1, 3, "a");
-  prepares(stage, 2, 1, 5, { promised: 5, promise: promise(told) });
+  prepares(stage, 2, 1, 5, { promised: 5, promise: promise(accepted) });
   stage.state(2, 5, "leader");
   proposes(stage, 2, 1, 5, command);
   return stage;
@@ -87,15 +87,15 @@ test("accepting a ballot below the promised one breaks a rule, and rejecting it 
 });
 
 test("an acceptor may apply what it was told is decided, and nothing after it", () => {
-  const told = (decided: number): TraceBuilder => {
+  const withDecided = (decided: number): TraceBuilder => {
     const stage = new TraceBuilder();
     const proposals = [{ slot: 1, command: "a" }];
     stage.answer(stage.call(0, 1, "Replica.accept", { ballot: 3, proposals, decided }), { promised: 3, decided });
     stage.apply(1, 1, "a");
     return stage;
   };
-  expect(rules(told(1))).toEqual([]);
-  expect(rules(told(0))).toEqual(["only-decided-is-applied"]);
+  expect(rules(withDecided(1))).toEqual([]);
+  expect(rules(withDecided(0))).toEqual(["only-decided-is-applied"]);
 });
 
 test("a command applied at a lower slot than proposed points to a missing snapshot", () => {

@@ -1,4 +1,4 @@
-/** Guesses why a Multi-Paxos run failed or stalled. */
+/** Guesses why a Multi-Paxos run failed or got stuck. */
 import type { Violation } from "../../laws/violation";
 import type { Finding } from "../finding";
 import { COMMAND_DEMANDS, isAboutProgress } from "../ranking";
@@ -96,7 +96,7 @@ function lastLeader(events: readonly TraceEvent[], watch: Watch, untilUs: number
     .sort((a, b) => b.term - a.term)[0];
 }
 
-/** Explains a stall under a leader: its ballot was rejected, it skipped a slot, or it abandoned a proposal. */
+/** Explains a lack of progress under a leader: its ballot was rejected, it skipped a slot, or it abandoned a proposal. */
 function stuckUnder(
   leader: EventOf<"state">,
   events: readonly TraceEvent[],

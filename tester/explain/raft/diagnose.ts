@@ -33,7 +33,7 @@ export function diagnose(events: readonly TraceEvent[], violation: Violation): E
   const isOfElections = mayBeElectionTiming(events, violation);
   const likely = isOfElections ? found : found.filter(({ rule }) => rule !== ELECTION_TIMING_RULE);
   const broken = ranked(likely, world, violation);
-  // A stall may have several causes, so we report its facts even if one cause is certain.
+  // A lack of progress may have several causes, so we report its facts even if one cause is certain.
   const isCause = broken.some(({ isHint }) => isHint !== true);
   const facts = isCause && !isAboutProgress(violation) ? [] : factsOf(world, violation, isRenumbered);
   return {
@@ -78,7 +78,7 @@ function matters(finding: Finding, { events }: World, violation: Violation): boo
 
 /**
  * Whether different election timing could have prevented the violation. Timing can't prevent an exception in the submission, and
- * it doesn't explain commands that stalled under a stable leader.
+ * it doesn't explain commands that got stuck under a stable leader.
  */
 function mayBeElectionTiming(events: readonly TraceEvent[], violation: Violation): boolean {
   const { law } = violation;

@@ -42,12 +42,12 @@ export function comparable(found: readonly Finding[], isRenumbered: boolean): Fi
  * than the index that the service sees.
  */
 export function hasOwnIndices(world: World): boolean {
-  const told = toldIndices(world);
+  const reported = reportedIndices(world);
   const earliest = new Map<string, number>();
   for (const [before, entries] of logsIn(world))
     for (const [i, { command = "null" }] of entries.entries())
       earliest.set(command, Math.min(before + i + 1, earliest.get(command) ?? Infinity));
-  const found = [...earliest].map(([command, index]) => ({ index, indices: told.get(canonical(command)) }));
+  const found = [...earliest].map(([command, index]) => ({ index, indices: reported.get(canonical(command)) }));
   // In Lab 3 the tester doesn't see the calls to `start`, so any entry that wasn't applied may be a no-op.
   return (
     found.some(({ indices }) => indices === undefined) &&
@@ -56,19 +56,19 @@ export function hasOwnIndices(world: World): boolean {
 }
 
 /** Returns the indices that the service saw for each command that was started or applied. */
-function toldIndices({ events }: World): Map<string, Set<number>> {
-  const told = new Map<string, Set<number>>();
+function reportedIndices({ events }: World): Map<string, Set<number>> {
+  const reported = new Map<string, Set<number>>();
   const asked = new Map<NodeId, Set<number>>();
   const indicesOf = (command: string): Set<number> => {
     const key = canonical(command);
-    return told.get(key) ?? told.set(key, new Set()).get(key)!;
+    return reported.get(key) ?? reported.set(key, new Set()).get(key)!;
   };
   for (const event of events) {
     if (event.kind === "start") asked.set(event.server, indicesOf(event.command));
     if (event.kind === "started" && event.isLeader) asked.get(event.server)?.add(event.index);
     if (event.kind === "apply") indicesOf(event.command).add(event.index);
   }
-  return told;
+  return reported;
 }
 
 type Stretch = [before: number, entries: readonly SeenEntry[]];

@@ -87,7 +87,7 @@ export class Seen extends Volatile implements ServerSummary {
   unreadAsLeader = -1;
   /** The last term in which the server received an unreadable message while not leader. That message may have been a vote. */
   unreadCandidacy = -1;
-  readonly told = new ReportedLog();
+  readonly reportedLog = new ReportedLog();
 
   /** @param savesNothing true if no server saves in this run, as is common before Lab 2C; `disk` is then meaningless */
   constructor(
@@ -98,7 +98,7 @@ export class Seen extends Volatile implements ServerSummary {
   }
 
   boot({ incarnation, n }: EventOf<"boot">): void {
-    if (incarnation > 1) this.told.forget();
+    if (incarnation > 1) this.reportedLog.forget();
     Object.assign(this, new Volatile(this.disk), { incarnation, bootAt: n, isUp: true });
   }
 }
@@ -119,8 +119,8 @@ export function isSettledAround(server: Seen, { delivery, send }: SeenCall): boo
 
 /** Returns a lower bound on the end of a server's log, from its saved state or else from its own messages. */
 export function ownEnd(server: Seen): (LogEnd & { how: "saved" | "sent or confirmed" }) | undefined {
-  const { disk, savesNothing, told } = server;
-  if (disk === undefined || savesNothing) return told.end && { ...told.end, how: "sent or confirmed" };
+  const { disk, savesNothing, reportedLog } = server;
+  if (disk === undefined || savesNothing) return reportedLog.end && { ...reportedLog.end, how: "sent or confirmed" };
   return isSettled(server) ? { ...logEnd(disk), how: "saved" } : undefined;
 }
 

@@ -59,8 +59,8 @@ function voteIn({ votedFor }: Fields): NodeId | null {
   return (integer(votedFor) ?? -1) < 0 ? null : (votedFor as NodeId);
 }
 
-function entryOf(told: unknown): Entry {
-  const { term, command, index, ...rest } = withPaperNames(typeof told === "object" ? { ...told } : {});
+function entryOf(inspected: unknown): Entry {
+  const { term, command, index, ...rest } = withPaperNames(typeof inspected === "object" ? { ...inspected } : {});
   return { term: integer(term), command: JSON.stringify(command ?? rest), index: integer(index) };
 }
 
@@ -212,38 +212,38 @@ class RaftServers extends Servers<RaftState> {
     this.change(id, { log: log === undefined ? {} : inferred(log) });
   }
 
-  protected override tell(id: NodeId, told: Fields): void {
-    Object.assign(this.asides[id].fields, told);
-    const change: { -readonly [K in keyof RaftState]?: RaftState[K] } = { log: this.toldLog(id, told) };
-    if ("votedFor" in told) change.votedFor = { value: voteIn(told) };
-    const role = roleIn(told);
+  protected override tell(id: NodeId, inspected: Fields): void {
+    Object.assign(this.asides[id].fields, inspected);
+    const change: { -readonly [K in keyof RaftState]?: RaftState[K] } = { log: this.inspectedLog(id, inspected) };
+    if ("votedFor" in inspected) change.votedFor = { value: voteIn(inspected) };
+    const role = roleIn(inspected);
     if (role !== undefined) change.role = { value: role };
     for (const name of ["commitIndex", "lastApplied"] as const) {
-      const value = integer(told[name]);
+      const value = integer(inspected[name]);
       if (value !== undefined) change[name] = { value };
     }
-    const term = integer(told.currentTerm);
+    const term = integer(inspected.currentTerm);
     if (term !== undefined) change.term = { value: term };
     for (const name of ["nextIndex", "matchIndex"] as const) {
-      if (name in told) change[name] = { value: JSON.stringify(told[name]) };
+      if (name in inspected) change[name] = { value: JSON.stringify(inspected[name]) };
     }
     this.change(id, change);
   }
 
   /** Returns the log from the server's own fields, or else from its disk. */
-  private toldLog(id: NodeId, told: Fields): Known<Log> {
+  private inspectedLog(id: NodeId, inspected: Fields): Known<Log> {
     const aside = this.asides[id];
     let { log: own } = this.states[id];
-    if (Array.isArray(told.log)) {
-      const [kept, ...later] = told.log as [number, ...unknown[]];
+    if (Array.isArray(inspected.log)) {
+      const [kept, ...later] = inspected.log as [number, ...unknown[]];
       aside.entries = [...aside.entries.slice(0, kept), ...later.map(entryOf)];
     }
-    if ("log" in aside.fields && ["log", ...SNAPSHOT_INDEX].some((name) => name in told)) {
+    if ("log" in aside.fields && ["log", ...SNAPSHOT_INDEX].some((name) => name in inspected)) {
       const log = this.logOf(id, aside.fields, aside.entries);
       own = log === undefined ? {} : { value: log };
     }
-    if (told.savedLog !== undefined) {
-      const { base, kept, later } = told.savedLog as SavedLog;
+    if (inspected.savedLog !== undefined) {
+      const { base, kept, later } = inspected.savedLog as SavedLog;
       aside.savedLog = grown(aside.savedLog, base + 1, [...(aside.savedLog?.entries.slice(0, kept) ?? []), ...later]);
     }
     const isOwnUnknown = own.value === undefined || own.isInferred === true;

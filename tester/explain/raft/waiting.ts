@@ -9,7 +9,7 @@ import type { World } from "./world";
 import { isVoteCall } from "./detectors/elections/vote-calls";
 
 /**
- * Describes what each server was waiting for at the end of a stalled run. If a line has a semicolon, `sinceUs` tells when the
+ * Describes what each server was waiting for at the end of a stuck run. If a line has a semicolon, `sinceUs` tells when the
  * state before the semicolon began; the rest of the line is background.
  */
 export function waitingAt(world: World, violation: Violation): Waiting[] {

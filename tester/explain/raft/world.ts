@@ -187,7 +187,7 @@ export class World {
     const isUnread = isUnknown && this.readings.messages.isOfLeaders(send.call);
     if (isUnread) [now.cutAfter, now.hasUnread] = [-1, true];
     if (isUnread || request?.kind === "install") {
-      now.told.forget();
+      now.reportedLog.forget();
       now.pending.add(send.call);
     }
     if (request?.kind === "append" || request?.kind === "heartbeat") noteLeadersMessage(request, send.call, now);
@@ -201,7 +201,7 @@ export class World {
       case "answer":
         return this.takeAnswer(effect, now, turn);
       case "started":
-        if (effect.isLeader) now.told.start();
+        if (effect.isLeader) now.reportedLog.start();
         if (effect.isLeader && (now.save?.n ?? 0) < trigger.n) now.taken = { index: effect.index, saves: 0 };
         return;
       case "save":
@@ -222,7 +222,7 @@ export class World {
 
   private takeSend(effect: EventOf<"send">, now: Seen): void {
     const request = this.requestOf(effect);
-    if (request?.kind === "append") now.told.send(request, effect.n);
+    if (request?.kind === "append") now.reportedLog.send(request, effect.n);
     const isByLeader = this.readings.evidence.at(effect.n).isLeader;
     this.calls.set(effect.call, { send: effect, request, isProbe: false, isByLeader, incarnation: now.incarnation });
   }
@@ -266,24 +266,24 @@ export class World {
   private hearConfirmed(
     { request, delivery }: SeenCall,
     answer: EventOf<"answer">,
-    { told }: Seen,
+    { reportedLog }: Seen,
     isAtOnce: boolean,
   ): void {
     const { yes } = this.replyOf(answer);
     if (request?.kind !== "append") return;
-    if (yes === false) return (delivery?.before.term ?? 0) > request.term ? undefined : told.refuse(request);
+    if (yes === false) return (delivery?.before.term ?? 0) > request.term ? undefined : reportedLog.refuse(request);
     if (yes === true && isAtOnce && delivery !== undefined && delivery.before.term <= request.term)
-      told.take(request, answer.n);
-    else told.forget();
+      reportedLog.take(request, answer.n);
+    else reportedLog.forget();
   }
 
   /** Forgets the reported log if an AppendEntries got no reply in its turn, because it may still have changed the log. */
-  private forgetIfUnanswered({ trigger, waited }: Turn, { told }: Seen): void {
+  private forgetIfUnanswered({ trigger, waited }: Turn, { reportedLog }: Seen): void {
     const calls = [trigger, ...waited].map((each) => (each.kind === "deliver" ? this.calls.get(each.call) : undefined));
     const isOpen = calls.some((call) => {
       return call?.request?.kind === "append" && call.request.entries.length > 0 && call.answer === undefined;
     });
-    if (isOpen) told.forget();
+    if (isOpen) reportedLog.forget();
   }
 
   /** Marks a request as a probe, such as a pre-vote, if its sender hasn't entered its term by the end of the turn. */

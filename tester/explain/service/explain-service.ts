@@ -46,8 +46,8 @@ function storyOf(run: ServiceRun, violation: Violation): StoryLine[] {
   const subject = run.subjectOf(violation);
   // If the law lists its own evidence, that evidence already describes what the clients did.
   const clients = evidenceAt === undefined && subject !== undefined ? clientsPart(run, subject, violation) : [];
-  const told = [...(evidenceAt ?? clients.map(({ n }) => n)), ...(subject === undefined ? [] : [subject.invoke.n])];
-  const faults = faultsSince(run, told.length === 0 ? 0 : Math.min(...told), violation);
+  const cited = [...(evidenceAt ?? clients.map(({ n }) => n)), ...(subject === undefined ? [] : [subject.invoke.n])];
+  const faults = faultsSince(run, cited.length === 0 ? 0 : Math.min(...cited), violation);
   return folded([...clients, ...faults].sort((a, b) => a.n - b.n));
 }
 
@@ -108,8 +108,8 @@ function faultsSince({ events, view }: ServiceRun, from: number, { n }: Violatio
     event.kind === "fault"
       ? !isIdle(event) && !["network", "release", "mend"].includes(event.verb)
       : ["crash", "boot", "pause", "resume", "kill"].includes(event.kind);
-  const told = past.filter((event) => isFault(event) && describer.sentence(event) !== undefined);
-  const faults = atOnce(told).map((same) => {
+  const described = past.filter((event) => isFault(event) && describer.sentence(event) !== undefined);
+  const faults = atOnce(described).map((same) => {
     const names = same.flatMap((event) => ("server" in event ? [describer.name(event.server)] : [])).join(", ");
     return lineAt(same[0], new EventDescriber([], view.servers, {}, () => names).sentence(same[0])!);
   });

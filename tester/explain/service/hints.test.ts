@@ -226,7 +226,7 @@ test("the error in a long reply isn't cut off", () => {
   expect(clients.facts("operation").at(-1)).toMatch(/last replied with "ErrWrongGroup"\.$/);
 });
 
-describe("a get stalls", () => {
+describe("a get is stuck", () => {
   const GROUPS = [
     { name: "G1", servers: [0] },
     { name: "G2", servers: [1] },
@@ -265,7 +265,7 @@ describe("a get stalls", () => {
     expect(clients.facts("operation")).toContain("C0 sent no request to any server in this test after 0.004 s.");
   });
 
-  test("neither layer is blamed, because Raft can stall without breaking a rule", () => {
+  test("neither layer is blamed, because Raft can get stuck without breaking a rule", () => {
     const clients = new Clients({ tellsLayers: true });
     clients.lead(0, true);
     clients.unansweredGet(0);

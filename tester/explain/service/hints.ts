@@ -113,21 +113,26 @@ class Guesses {
     // If the program encodes its commands, no entry shows a value, so a missing value proves nothing.
     if (this.violation.n !== ok.n && run.operations.every((each) => each.entries.length === 0)) return undefined;
     const { answer } = endedBy;
-    const told = `${run.name(answer.server)} replies to ${run.tell(write)} with ${brief(answer.reply)}`;
+    const replied = `${run.name(answer.server)} replies to ${run.tell(write)} with ${brief(answer.reply)}`;
     const applied = run
       .turnOf(answer)
       ?.effects.find((each): each is EventOf<"apply"> => each.kind === "apply" && each.n < answer.n);
     if (applied === undefined && this.bypassesLog(write, endedBy))
       return (
         this.misread(write) ??
-        hint("operation-executed-once", answer, `${told} immediately, and never saves or replicates it`, "bypasses-log")
+        hint(
+          "operation-executed-once",
+          answer,
+          `${replied} immediately, and never saves or replicates it`,
+          "bypasses-log",
+        )
       );
     const otherwise = run.leadsAfter(answer) ? "before any server has applied it" : "while it isn't the leader";
     const [when, variant]: [string, Hint["variant"]?] =
       applied === undefined
         ? [otherwise]
         : [`when it applies index ${applied.index}, which doesn't contain that value`, "on-apply"];
-    return this.misread(write) ?? hint("answered-when-applied", answer, `${told} ${when}`, variant);
+    return this.misread(write) ?? hint("answered-when-applied", answer, `${replied} ${when}`, variant);
   }
 
   /** Whether a server replies to a write at once and never saves or sends the value, although other writes' values do appear. */

@@ -103,10 +103,10 @@ export function diagnoseLayers(events: readonly TraceEvent[], violation: Violati
 }
 
 /**
- * Replicas can stall without breaking a rule, so either layer may have caused a stall. A stall is recognized by the demand in the
- * last event, not by the violated law, because a lab may report a stall under a law of its own.
+ * Replicas can get stuck without breaking a rule, so either layer may be at fault. A stuck run is recognized by the demand in the
+ * last event, not by the violated law, because a lab may report it under a law of its own.
  */
 function layerWithoutFinding(last: TraceEvent | undefined, below: string): string {
-  const isStall = last?.kind === "unmet" && isAboutProgress({ law: last.demand });
-  return isStall ? `Layer: the cause may be in the service or in ${below}` : ABOUT_SERVICE;
+  const isStuck = last?.kind === "unmet" && isAboutProgress({ law: last.demand });
+  return isStuck ? `Layer: the cause may be in the service or in ${below}` : ABOUT_SERVICE;
 }

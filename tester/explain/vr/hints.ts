@@ -6,7 +6,7 @@ import type { RunView } from "../run-view";
 import { canonical } from "../../engine/trace/canonical";
 import { nameOf, type EventOf, type TraceEvent } from "../../engine/trace/event";
 import { serviceHints } from "../service/hints";
-import { StallHints } from "./progress";
+import { ProgressHints } from "./progress";
 import { RULES, type RuleName } from "./rule";
 
 type Hint = Pick<Finding<RuleName>, "rule" | "what"> & Partial<Finding<RuleName>>;
@@ -31,7 +31,7 @@ export function suspicions(run: RunView, violation: Violation): Finding<RuleName
   const hint =
     ofLaw(violation) ??
     serviceHints(run, violation, RULES).at(0) ??
-    new StallHints(events, servers, violation).hint() ??
+    new ProgressHints(events, servers, violation).hint() ??
     ofShiftedLog(events, servers, violation);
   return hint === undefined ? [] : [{ n, atUs, servers: who, ...hint, isHint: true }];
 

@@ -21,8 +21,8 @@ export function begins(replica: ReplicaSeen, view: number, opNumber: number, oth
   }
   const best = passedOver(logs, others, replica.normalAtMost, opNumber);
   if (best === undefined) return undefined;
-  const told = `had received a log from view ${best.lastNormalView} that ends at ${best.opNumber}`;
-  const what = `starts view ${view} with a log that ends at ${opNumber}, but ${told}`;
+  const received = `had received a log from view ${best.lastNormalView} that ends at ${best.opNumber}`;
+  const what = `starts view ${view} with a log that ends at ${opNumber}, but ${received}`;
   return { rule: "best-log-wins", what };
 }
 
@@ -31,8 +31,8 @@ export function executes(replica: ReplicaSeen, index: number): Mistake | undefin
   const { applied, isPrimary } = replica;
   const view = replica.forming > 0 ? replica.forming : replica.view;
   if (applied === undefined || index === applied + 1 || !(isPrimary || replica.forming > 0)) return undefined;
-  const told = [...(replica.logs.get(view)?.values() ?? [])];
-  if (!told.some((log) => log?.commitNumber === index - 1)) return undefined;
+  const received = [...(replica.logs.get(view)?.values() ?? [])];
+  if (!received.some((log) => log?.commitNumber === index - 1)) return undefined;
   if (index > applied) {
     const what = `starts view ${view} by executing operation ${index}, but has never executed operation ${applied + 1}, which it was told is committed`;
     return { rule: "new-primary-executes", what };

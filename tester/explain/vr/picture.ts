@@ -37,8 +37,8 @@ class VrServers extends Servers<VrState> {
     this.fields[id] = {};
   }
 
-  protected override tell(id: number, told: Fields): void {
-    const { log, ...others } = told;
+  protected override tell(id: number, inspected: Fields): void {
+    const { log, ...others } = inspected;
     const fields = Object.assign((this.fields[id] ??= {}), others);
     // A changed list is encoded as the number of unchanged items, followed by the new items.
     if (Array.isArray(log)) fields.length = (log[0] as number) + log.length - 1;

@@ -1,4 +1,4 @@
-/** Guesses why a Viewstamped Replication run stalled. Every guess cites an event. */
+/** Guesses why a Viewstamped Replication run got stuck. Every guess cites an event. */
 import { nameOf, secondsOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import type { Violation } from "../../laws/violation";
 import { replyOf } from "../../protocols/vr/message";
@@ -20,7 +20,7 @@ interface Life {
   isRecovering: boolean;
 }
 
-export class StallHints {
+export class ProgressHints {
   private readonly lives: readonly Life[];
 
   constructor(

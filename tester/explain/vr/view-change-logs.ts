@@ -31,6 +31,6 @@ export function passedOver(
   if (ranked.length < logs.size || ranked.length < others || others === 0) return undefined;
   const worst = ranked[ranked.length - others];
   const mayBeOwn = byRank({ ...worst, lastNormalView: normalAtMost, opNumber }, worst) <= 0;
-  const isTold = ranked.some((log) => log.opNumber === opNumber && byRank(log, worst) <= 0);
-  return mayBeOwn || isTold ? undefined : worst;
+  const wasReceived = ranked.some((log) => log.opNumber === opNumber && byRank(log, worst) <= 0);
+  return mayBeOwn || wasReceived ? undefined : worst;
 }

@@ -1,9 +1,9 @@
 /** Runs a class's tests that have no result in the journal yet, and reports progress. */
 import { join } from "node:path";
 import { counted } from "../../base/text/counted";
-import type { Again } from "../folder/regrading";
+import type { RegradeOptions } from "../folder/regrading";
 import { JOURNAL_FILE } from "../folder/unlisted-outputs";
-import { doneBefore, gradeAll, groundHashOf, type Means } from "../execute/grader";
+import { doneBefore, gradeAll, groundHashOf, type GraderContext } from "../execute/grader";
 import { type Candidate } from "../intake/candidate";
 import { graderKit } from "../execute/grader-kit";
 import { GradeJournal } from "../execute/journal";
@@ -13,28 +13,28 @@ import { sampleOf, verify } from "../execute/verification";
 import { labNames } from "../../course/registry";
 import { displayed } from "../../base/text/displayed";
 import { line } from "../../base/text/shown";
-import { executorFor, type ExecutorMeans } from "../execute/executor";
+import { executorFor, type ExecutorContext } from "../execute/executor";
 
 /** Returns the grades before late penalties and adjustments, or undefined if the command was interrupted. */
 export async function testClass(
   all: readonly Candidate[],
   plan: Plan,
-  again: Again,
-  testing: ExecutorMeans,
+  again: RegradeOptions,
+  testing: ExecutorContext,
 ): Promise<Grade[] | undefined> {
   const { signal, listener } = testing;
-  const means = meansFrom(all, plan, testing.options.out, again);
+  const context = meansFrom(all, plan, testing.options.out, again);
   const executor = await executorFor(all, testing);
   const parts = all.filter(({ open }) => open === undefined).length * plan.labs.length;
   const progress = listener.progress("lab parts");
   let count = 0;
-  const done: Means["done"] = (unit, isOld) => {
+  const done: GraderContext["done"] = (unit, isOld) => {
     progress.update(++count, parts);
     if (!isOld) listener.graded(unit, count, parts);
   };
-  const before = doneBefore(all, plan, means);
+  const before = doneBefore(all, plan, context);
   if (before > 0) listener.note(line`${before} of ${parts} lab parts were already graded. Continuing from there.`);
-  const graded = await gradeAll(all, plan, { ...means, ...executor, signal, done }).finally(() => {
+  const graded = await gradeAll(all, plan, { ...context, ...executor, signal, done }).finally(() => {
     progress.clear();
     return executor.close();
   });
@@ -48,8 +48,8 @@ function meansFrom(
   all: readonly Candidate[],
   plan: Plan,
   out: string,
-  again: Again,
-): Pick<Means, "kit" | "journal" | "counts"> {
+  again: RegradeOptions,
+): Pick<GraderContext, "kit" | "journal" | "counts"> {
   const kit = graderKit();
   const planned = all.flatMap((candidate) => plan.labs.map((lab) => ({ candidate, lab: planFor(candidate, lab) })));
   const plans = new Map(planned.map(({ candidate, lab }) => [groundHashOf(kit, lab, candidate), lab]));
@@ -61,7 +61,7 @@ function meansFrom(
 }
 
 /** --only limits --failed and --force to some submissions, and by itself implies --force. Ungraded parts are always retried. */
-function isWantedAgain(name: string, lab: LabGrade, { force = false, failed = false, only }: Again): boolean {
+function isWantedAgain(name: string, lab: LabGrade, { force = false, failed = false, only }: RegradeOptions): boolean {
   if (!isGraded({ labs: [lab] })) return true;
   if (only !== undefined && !only.includes(name)) return false;
   return force || (failed ? lab.earned < lab.points : only !== undefined);
@@ -72,7 +72,7 @@ export async function verified(
   { candidates, tested }: { candidates: readonly Candidate[]; tested: readonly Grade[] },
   plan: Plan,
   size: number,
-  testing: ExecutorMeans,
+  testing: ExecutorContext,
 ): Promise<boolean> {
   const { signal, listener } = testing;
   const { out, jobs, timeoutMs, env } = testing.options;

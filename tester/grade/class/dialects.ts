@@ -26,11 +26,11 @@ export function withDialects(
   held: readonly HandedIn[] = [],
 ): readonly Candidate[] {
   if (roster === undefined) return candidates;
-  const clues = new Map(held.map((each) => [each.name, each]));
+  const authorInfo = new Map(held.map((each) => [each.name, each]));
   const teams = new Teams(roster, held);
   return candidates.map((candidate) => {
     const name = teams
-      .ownershipOf(clues.get(candidate.name) ?? candidate)
+      .ownershipOf(authorInfo.get(candidate.name) ?? candidate)
       .owners.find(({ dialect }) => dialect !== "")?.dialect;
     if (name === undefined || (name === "raft" && defaultProtocol() === "raft")) return candidate;
     return { ...candidate, dialect: name === "raft" ? name : dialectNamed(name).name };

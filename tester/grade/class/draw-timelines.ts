@@ -3,7 +3,7 @@ import { statSync } from "node:fs";
 import { join } from "node:path";
 import { counted } from "../../base/text/counted";
 import { showName } from "../../submission/file-name";
-import { makeTimelines, missingTimelines, type TimelineMeans, type WantedTimeline } from "../pages/timelines";
+import { makeTimelines, missingTimelines, type TimelineContext, type WantedTimeline } from "../pages/timelines";
 import { fixed, line, shown, shownLine, type Shown } from "../../base/text/shown";
 import { EXIT } from "../../run/outcome";
 import { pageParts } from "../../report/page-parts";
@@ -14,15 +14,15 @@ export async function drawTimelines(
   {
     out,
     listener,
-    ...means
-  }: { out: string; listener: Listener } & Pick<TimelineMeans, "atOnce" | "confinement" | "signal">,
+    ...context
+  }: { out: string; listener: Listener } & Pick<TimelineContext, "atOnce" | "confinement" | "signal">,
 ): Promise<number> {
   const missing = missingTimelines(wanted, out);
   const progress = listener.progress("timelines");
   let count = 0;
   const done = (): void => progress.update(++count, missing.length);
   const parts = pageParts("timeline-page");
-  const missed = await makeTimelines(missing, { ...means, folder: out, parts, done });
+  const missed = await makeTimelines(missing, { ...context, folder: out, parts, done });
   progress.clear();
   const drawn = wanted.length - missingTimelines(wanted, out).length;
   if (wanted.length > 0) listener.result(summary(drawn, wanted, out));

@@ -1,5 +1,5 @@
 /** Prepares the files that `grade` and `grade-one` write for grading platforms. */
-import { fillGradebook, studentsIn, type Filled, type GradebookOptions } from "../formats/gradebook";
+import { fillGradebook, studentsIn, type FilledGradebook, type GradebookOptions } from "../formats/gradebook";
 import { classroom50Context } from "../formats/classroom50";
 import type { FormatContext } from "../formats/formats";
 import type { Choices } from "../folder/choices";
@@ -9,7 +9,7 @@ import type { Grade } from "../result";
 import { writeWholeFile } from "../../base/whole-file";
 import { DEFAULT_IMPL } from "../../report/run-commands";
 import { line, shownLine } from "../../base/text/shown";
-import { readTable, tellAccount } from "../roster/roster-options";
+import { readTable, tellSummary } from "../roster/roster-options";
 import { writeTyped } from "../../base/typed-path";
 import type { Listener } from "../listener";
 
@@ -57,15 +57,15 @@ export function writeWhole(file: string, text: string | Uint8Array): void {
 export function withGradebook(held: HandedIn[], asked: GradebookAsked, listener: Listener): HandedIn[] {
   if (asked.file === undefined) return held;
   const options = { ...asked, held };
-  const { table, account } = readTable(asked.file, "gradebook", (source) => ({
-    account: fillGradebook(source, [], options).account,
+  const { table, summary } = readTable(asked.file, "gradebook", (source) => ({
+    summary: fillGradebook(source, [], options).summary,
     students: studentsIn(source, options),
   }));
-  tellAccount(line`Gradebook ${shownLine(asked.file)}:`, account, listener);
+  tellSummary(line`Gradebook ${shownLine(asked.file)}:`, summary, listener);
   return held.map((each) => ({ ...each, inGradebook: table.students.get(each.name) }));
 }
 
 /** Fills in a gradebook that a platform exported. @throws UsageError */
-export function filledGradebook(exported: string, grades: readonly Grade[], asked: GradebookOptions): Filled {
+export function filledGradebook(exported: string, grades: readonly Grade[], asked: GradebookOptions): FilledGradebook {
   return readTable(exported, "gradebook", (source) => fillGradebook(source, grades, asked)).table;
 }

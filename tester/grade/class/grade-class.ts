@@ -4,7 +4,7 @@ import { shown } from "../../base/text/shown";
 import { protocolBuiltIn } from "../../course/registry";
 import { EXIT } from "../../run/outcome";
 import type { Confined } from "../../run/sandbox/choose-confinement";
-import type { ExecutorMeans, ExecutorOptions } from "../execute/executor";
+import type { ExecutorContext, ExecutorOptions } from "../execute/executor";
 import { adjustmentsIn, tellUnusedAdjustments } from "../folder/folder-adjustments";
 import { HeldFolder, makeOut, saveFirstOptions } from "../folder/graded-folder";
 import { gradesFileIn } from "../folder/grades-file";
@@ -61,18 +61,18 @@ export async function gradeClass(
   const { adjustments, memory } = adjustmentsIn(terms.wanted, plan.list, terms.check, listener);
   const wanted = { ...terms.wanted, memory };
   makeOut(out);
-  const means = meansFrom(options, listener, signal);
+  const context = meansFrom(options, listener, signal);
   const held = new HeldFolder(out, listener);
   try {
     const onStart = (): void => saveFirstOptions(out, memory);
     const testing = { staging: held.copies.path, lent, before: past.before, late, hunt: assignment.hunt, onStart };
-    const results = await resultsOf(plan, testing, means);
+    const results = await resultsOf(plan, testing, context);
     if (results === undefined) return { graded: undefined, exitCode: EXIT.unknown };
     const grades = gradesOf(results, { judged: assignment.judged, worth, late, adjustments });
-    const codes = await writeOutputs(grades, { wanted, timelines, past, copies: held.copies }, means);
+    const codes = await writeOutputs(grades, { wanted, timelines, past, copies: held.copies }, context);
     tellUnusedAdjustments(adjustments, grades.graded.grades, listener);
     if (compared !== undefined) tellComparison(compared, grades.graded, listener);
-    const isVerified = sample === undefined || (await verified(results, tests, sample, means));
+    const isVerified = sample === undefined || (await verified(results, tests, sample, context));
     return { graded: grades.graded, exitCode: worstOf([...codes, isVerified ? EXIT.pass : EXIT.unknown]) };
   } finally {
     held.release();
@@ -83,7 +83,7 @@ function meansFrom(
   { out, jobs, timeoutMs, queue, env, confined }: GradeOptions,
   listener: Listener,
   signal: AbortSignal,
-): ExecutorMeans {
+): ExecutorContext {
   if (confined.notice !== undefined) listener.note(shown(confined.notice));
   return { options: { out, jobs, timeoutMs, queue, env }, confinement: confined.confinement, signal, listener };
 }

@@ -17,7 +17,7 @@ import { adjustmentsOfShards, type Shard } from "../folder/shard-adjustments";
 import { HeldFolder, makeOut, pastOf } from "../folder/graded-folder";
 import { gradesFileIn, hasGrades, tellGrades } from "../folder/grades-file";
 import { isFile } from "../folder/unlisted-outputs";
-import { Publication, type Wanted } from "./publication";
+import { Publication, type WantedOutputs } from "./publication";
 import { UsageError } from "../../base/usage-error";
 import { noListener, type Listener } from "../listener";
 
@@ -86,7 +86,7 @@ function memoryOf(shards: readonly Shard[]): Memory {
 }
 
 /** The merged folder has the same outputs as its shards. */
-function wantedBy(memory: Memory, options: MergeOptions, listener: Listener): Wanted {
+function wantedBy(memory: Memory, options: MergeOptions, listener: Listener): WantedOutputs {
   const { out, showHiddenRuns = false, env = {} } = options;
   const { choices } = memory;
   const { anonymous, format, gradebook, gradebookColumn, gradebookStudent, gradebookMatch } = choices;

@@ -1,11 +1,11 @@
 /** Writes all outputs of a grades folder, and reports what it replaces. Both `grade` and `merge` use it. */
 import { join } from "node:path";
-import type { Filled, GradebookOptions } from "../formats/gradebook";
+import type { FilledGradebook, GradebookOptions } from "../formats/gradebook";
 import { counted } from "../../base/text/counted";
 import { compare, paired, type Change } from "../comparison";
 import { FILE_CHOICES, type Memory } from "../folder/choices";
 import type { Copies } from "../folder/copies";
-import { Earlier } from "../folder/earlier";
+import { Backup } from "../folder/backup";
 import { MEMORY_FILE, memoryText } from "../folder/memory-file";
 import { CANVAS_FILE, GRADEBOOK_FILE, GRADES_FILE, Outputs } from "../folder/outputs";
 import { classFiles, type FormatContext, type FormatName } from "../formats/formats";
@@ -29,7 +29,7 @@ interface Contents extends Pick<GradebookOptions, "held" | "undecided"> {
   timelines: readonly WantedTimeline[];
 }
 
-export interface Wanted {
+export interface WantedOutputs {
   out: string;
   memory: Memory;
   showHiddenRuns: boolean;
@@ -48,16 +48,16 @@ const SHOWN_MAX = 10;
 export class Publication {
   private readonly graded: GradesFile;
   private readonly timelines: readonly WantedTimeline[];
-  private readonly earlier: Earlier;
+  private readonly backup: Backup;
   private readonly outputs: Outputs;
-  private readonly gradebook: Filled | undefined;
+  private readonly gradebook: FilledGradebook | undefined;
   /** All outputs except the pages. The pages are built later, because they link only to timelines that exist by then. */
   private readonly files: ReadonlyMap<string, string>;
 
   /** Prepares the outputs without writing them. @throws UsageError if the gradebook can't be filled in */
   constructor(
     { graded, timelines, held, undecided }: Contents,
-    private readonly wanted: Wanted,
+    private readonly wanted: WantedOutputs,
     private readonly past: Past,
     private readonly listener: Listener,
   ) {
@@ -65,8 +65,8 @@ export class Publication {
     const inputs = FILE_CHOICES.flatMap((name) => memory.choices[name] ?? []);
     this.graded = graded;
     this.timelines = timelines;
-    this.earlier = new Earlier(out);
-    this.outputs = new Outputs(out, past.written, this.earlier, inputs);
+    this.backup = new Backup(out);
+    this.outputs = new Outputs(out, past.written, this.backup, inputs);
     const hasLateRoster = graded.absent !== undefined && (graded.provenance?.late?.percentADay ?? 0) > 0;
     this.gradebook =
       gradebook.file === undefined
@@ -86,11 +86,11 @@ export class Publication {
   /** Reports the changed totals, backs up the old grades, replaces every output, and removes outdated timelines. */
   write(copies: Copies): void {
     this.tellNewTotals();
-    copies.settle(this.earlier, this.past.isOfSubmission);
+    copies.settle(this.backup, this.past.isOfSubmission);
     removeOtherTimelines(this.timelines, this.wanted.out);
     const edited = this.writeOutputs();
-    if (this.earlier.path !== undefined)
-      this.listener.note(line`The previous files are saved in ${shownLine(this.earlier.path)}.`);
+    if (this.backup.path !== undefined)
+      this.listener.note(line`The previous files are saved in ${shownLine(this.backup.path)}.`);
     if (edited.length > 0)
       this.listener.note(
         line`They include files that were edited or added by hand: ${joined(few(edited.map(shownLine), SHOWN_MAX), ", ")}.`,

@@ -6,23 +6,23 @@ import { protocolOf } from "../../protocols/protocols";
 import { specifiersIn } from "../../submission/imports";
 import { FILE_BYTES_MAX } from "../../submission/source-text";
 import { languageOfFiles, LANGUAGES } from "../../submission/languages";
-import { withLent, type Loan } from "../../submission/lent";
+import { withLent, type LentReplica } from "../../submission/lent";
 import type { Plan } from "../plan";
 
 const BUNDLED = "replica.ts";
 
 /** Returns the replica that replaces each student's own, or undefined if no path was given. @throws UsageError */
-export function replicaFrom(path: string | undefined, { labs }: Plan): Loan | undefined {
+export function replicaFrom(path: string | undefined, { labs }: Plan): LentReplica | undefined {
   if (path === undefined) return undefined;
   const own = labs.find(({ lab }) => labPart(lab).role === "raft");
   if (own !== undefined)
     throw new UsageError(
       `Lab ${own.lab} tests the student's own replica, so it can't be graded with --replica. Choose other lab parts with --labs.`,
     );
-  return LANGUAGES.flatMap((language) => language.loanAt(path) ?? []).at(0) ?? inTypeScript(path, labs[0].lab);
+  return LANGUAGES.flatMap((language) => language.lentReplicaAt(path) ?? []).at(0) ?? inTypeScript(path, labs[0].lab);
 }
 
-function inTypeScript(path: string, lab: string): Loan {
+function inTypeScript(path: string, lab: string): LentReplica {
   const { file, className } = protocolOf(protocolOfLab(lab)).replica;
   const text = typedText(path, FILE_BYTES_MAX);
   if (!new RegExp(`\\bexport\\b[^;]*\\b${className}\\b`).test(text))

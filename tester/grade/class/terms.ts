@@ -1,13 +1,13 @@
 /** Works out the terms of a grading from the command's options, the folder's saved options and the course's settings. */
 import { UsageError } from "../../base/usage-error";
 import { labNames } from "../../course/registry";
-import type { Loan } from "../../submission/lent";
+import type { LentReplica } from "../../submission/lent";
 import { choicesAmong } from "../folder/choice-texts";
 import type { Choices } from "../folder/choices";
 import { pastOf, type Past } from "../folder/graded-folder";
 import { inheritedFrom } from "../folder/inheritance";
 import { AssignmentCheck, partsOf } from "../folder/one-assignment";
-import { Recall, type MemoryAsked } from "../folder/recall";
+import { SavedOptions, type MemoryAsked } from "../folder/saved-options";
 import { assignmentFrom, type Assignment } from "../hunt/assignment";
 import type { Listener } from "../listener";
 import type { Plan } from "../plan";
@@ -18,10 +18,10 @@ import { courseSettings, type Defaults } from "../settings";
 import { contextFrom } from "./format-options";
 import type { Matches } from "./match-options";
 import { planFrom } from "./plan-options";
-import type { Wanted } from "./publication";
+import type { WantedOutputs } from "./publication";
 import { replicaFrom } from "./replica-option";
 
-export interface TermsAsked extends MemoryAsked, Pick<Wanted, "canvas"> {
+export interface TermsAsked extends MemoryAsked, Pick<WantedOutputs, "canvas"> {
   env: Readonly<NodeJS.ProcessEnv>;
   compare?: string;
 }
@@ -32,33 +32,33 @@ export interface Terms {
   check: AssignmentCheck;
   assignment: Assignment;
   tests: Plan;
-  lent: Loan | undefined;
+  lent: LentReplica | undefined;
   shard: Required<Choices>["shard"];
   roster: Roster | undefined;
   matches: Matches;
   late: LateRule;
   /** The weight of each lab part in the total. */
   worth: Readonly<Record<string, number>>;
-  wanted: Wanted;
+  wanted: WantedOutputs;
   timelines: Defaults["timelines"];
 }
 
 /** Reads the options and the files that they name, and writes nothing. @throws UsageError */
 export function termsOf(typed: TermsAsked, listener: Listener): Terms {
-  const { past, recall } = recallFor(typed, listener);
-  const assignment = assignmentFrom(recall.options.hunt);
-  const tests = testsFrom(recall.options, assignment, listener);
-  recall.check(tests);
-  const { options } = recall;
+  const { past, savedOptions } = savedOptionsFor(typed, listener);
+  const assignment = assignmentFrom(savedOptions.options.hunt);
+  const tests = testsFrom(savedOptions.options, assignment, listener);
+  savedOptions.check(tests);
+  const { options } = savedOptions;
   if (typed.gradebookMatch !== undefined && options.gradebook === undefined)
     throw new UsageError("--gradebook-match needs --gradebook. For a roster, use --match.");
-  const late = lateRuleFrom(options, recall.zone);
+  const late = lateRuleFrom(options, savedOptions.zone);
   const labs = { graded: tests.labs.map(({ lab }) => lab), all: labNames() };
   const isIndividual = assignment.hunt !== undefined;
   const roster = rosterFrom(options.roster, { ...late, labs, isIndividual }, listener) ?? assignment.roster;
   const check = new AssignmentCheck(typed.out, past, partsOf(tests.labs, assignment.hunt));
-  check.checkOptions(recall.reused, roster);
-  const memory = { ...recall.memory(tests.salt, late.dueMs), firstParts: check.firstParts };
+  check.checkOptions(savedOptions.reused, roster);
+  const memory = { ...savedOptions.memory(tests.salt, late.dueMs), firstParts: check.firstParts };
   return {
     past,
     check,
@@ -77,13 +77,16 @@ export function termsOf(typed: TermsAsked, listener: Listener): Terms {
 }
 
 /** A folder that has no options of its own starts with those of the folder that it is compared with. */
-function recallFor(typed: TermsAsked, listener: Listener): { past: Past; recall: Recall<TermsAsked> } {
+function savedOptionsFor(
+  typed: TermsAsked,
+  listener: Listener,
+): { past: Past; savedOptions: SavedOptions<TermsAsked> } {
   const { out, compare, forget = [] } = typed;
   const dropped = [...forget, ...Object.keys(choicesAmong(typed))];
   const past = pastOf(out, listener, dropped);
   const inherits = past.memory === undefined && compare !== undefined;
   const saved = inherits ? inheritedFrom(compare, pastOf(compare, listener, dropped), typed, listener) : undefined;
-  return { past, recall: new Recall(typed, past, listener, saved) };
+  return { past, savedOptions: new SavedOptions(typed, past, listener, saved) };
 }
 
 function testsFrom(options: TermsAsked & Defaults, { asked }: Assignment, listener: Listener): Plan {
@@ -92,7 +95,7 @@ function testsFrom(options: TermsAsked & Defaults, { asked }: Assignment, listen
   return planFrom({ labs: asked.labs ?? labs, seeds, credit, safetyCap, runAll, salt, hiddenTests }, listener);
 }
 
-function wantedFrom(options: TermsAsked & Defaults, tests: Plan, memory: Wanted["memory"]): Wanted {
+function wantedFrom(options: TermsAsked & Defaults, tests: Plan, memory: WantedOutputs["memory"]): WantedOutputs {
   const { out, showHiddenRuns, anonymous, format, canvas, env } = options;
   const { gradebook: file, gradebookColumn, gradebookStudent, gradebookMatch } = options;
   const gradebook = { file, gradebookColumn, gradebookStudent, gradebookMatch };

@@ -1,7 +1,7 @@
 /** Chooses where lab parts run: in child processes, or on the workers of a queue. */
 import { hostname } from "node:os";
 import { resolve } from "node:path";
-import type { Means } from "./grader";
+import type { GraderContext } from "./grader";
 import type { Candidate } from "../intake/candidate";
 import { graderKit, type GraderKit } from "./grader-kit";
 import { LocalExecutor } from "./local";
@@ -21,18 +21,18 @@ export interface ExecutorOptions {
   env: Readonly<NodeJS.ProcessEnv>;
 }
 
-export interface ExecutorMeans {
+export interface ExecutorContext {
   options: ExecutorOptions;
   confinement: Confinement;
   signal: AbortSignal;
   listener: Listener;
 }
 
-export type Executor = Pick<Means, "atOnce" | "execute"> & { close(): Promise<void> };
+export type Executor = Pick<GraderContext, "atOnce" | "execute"> & { close(): Promise<void> };
 
 export async function executorFor(
   candidates: readonly Candidate[],
-  { options, confinement, signal, listener }: ExecutorMeans,
+  { options, confinement, signal, listener }: ExecutorContext,
 ): Promise<Executor> {
   if (options.queue !== undefined)
     return queueExecutor(options.queue, options, graderKit(candidates), signal, listener);
@@ -40,7 +40,7 @@ export async function executorFor(
   // In a small class, each submission gets several child processes, so that no core is idle.
   const jobs = Math.max(1, Math.floor(atOnce / candidates.length));
   const local = new LocalExecutor({ jobs, timeoutMs, confinement, signal });
-  const execute: Means["execute"] = (candidate, lab, _key, earlier) => local.execute(candidate, lab, earlier);
+  const execute: GraderContext["execute"] = (candidate, lab, _key, earlier) => local.execute(candidate, lab, earlier);
   return { atOnce, execute, close: async () => local.close() };
 }
 
@@ -56,7 +56,7 @@ async function queueExecutor(
   const queue = await QueueExecutor.open(address, kit, signal, tell, patienceFor(timeoutMs));
   // Collecting a result removes it, so two graders must not share a job. Job keys therefore include the hostname and folder.
   const grader = `${hostname()}\n${resolve(out)}`;
-  const execute: Means["execute"] = (candidate, lab, key, earlier) =>
+  const execute: GraderContext["execute"] = (candidate, lab, key, earlier) =>
     queue.execute(candidate, lab, `${grader}\n${key}`, earlier);
   // Queue all jobs at once. The workers decide how many run in parallel.
   return { atOnce: Infinity, execute, close: () => queue.close() };

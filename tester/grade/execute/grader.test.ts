@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { gradeAll, type Means } from "./grader";
+import { gradeAll, type GraderContext } from "./grader";
 import { type Candidate } from "../intake/candidate";
 import { GradeJournal } from "./journal";
 import { planLabs, type Plan } from "../plan";
@@ -19,7 +19,7 @@ const candidate = (name: string, hash = "h1"): Candidate => ({ name, hash, impl:
 const KIT = { version: "1", hash: "k1", nodeMajor: 20 };
 
 /** Returns a fake grader that runs nothing and records its calls. */
-function means(changes: Partial<Means> = {}): Means & { asked: string[] } {
+function context(changes: Partial<GraderContext> = {}): GraderContext & { asked: string[] } {
   const asked: string[] = [];
   return {
     kit: KIT,
@@ -38,23 +38,23 @@ function means(changes: Partial<Means> = {}): Means & { asked: string[] } {
 }
 
 test("grades every lab of every submission once, and regrades nothing on a second run", async () => {
-  const first = means();
+  const first = context();
   const grades = await gradeAll([candidate("ada"), candidate("bob")], PLAN, first);
   expect(first.asked.sort()).toEqual(["ada 2a", "ada 2b", "bob 2a", "bob 2b"]);
-  const second = means();
+  const second = context();
   expect(await gradeAll([candidate("ada"), candidate("bob")], PLAN, second)).toEqual(grades);
   expect(second.asked).toEqual([]);
 });
 
 test("a submission, kit or plan that changed is graded again", async () => {
-  await gradeAll([candidate("ada")], PLAN, means());
-  const changed = means();
+  await gradeAll([candidate("ada")], PLAN, context());
+  const changed = context();
   await gradeAll([candidate("ada", "h2")], PLAN, changed);
   expect(changed.asked).toEqual(["ada 2a", "ada 2b"]);
-  const newer = means({ kit: { ...KIT, hash: "k2" } });
+  const newer = context({ kit: { ...KIT, hash: "k2" } });
   await gradeAll([candidate("ada")], PLAN, newer);
   expect(newer.asked).toEqual(["ada 2a", "ada 2b"]);
-  const salted = means();
+  const salted = context();
   await gradeAll(
     [candidate("ada")],
     { ...PLAN, labs: planLabs([scenario("2a")], { key: Buffer.from("x") }, "all") },
@@ -65,14 +65,14 @@ test("a submission, kit or plan that changed is graded again", async () => {
 
 test("a different Go version regrades only the Go submissions", async () => {
   const classWith = (go: string) => [candidate("ada"), { ...candidate("gopher"), go }];
-  await gradeAll(classWith("go1.25.1"), PLAN, means());
-  const newer = means();
+  await gradeAll(classWith("go1.25.1"), PLAN, context());
+  const newer = context();
   await gradeAll(classWith("go1.26.3"), PLAN, newer);
   expect(newer.asked).toEqual(["gopher 2a", "gopher 2b"]);
 });
 
 test("a lab whose prerequisite failed is skipped, with the reason", async () => {
-  const failing = means({
+  const failing = context({
     execute: async (_, { lab }) => ({
       result: labWith([LOST_TEST], { lab }),
       cost: { cpuMs: 1, wallMs: 1, attempts: 1 },
@@ -88,20 +88,20 @@ test("a lab whose prerequisite failed is skipped, with the reason", async () => 
 
 test("aborted work gets no grade, and finished work is kept", async () => {
   const controller = new AbortController();
-  const once = means({ signal: controller.signal });
+  const once = context({ signal: controller.signal });
   const { execute } = once;
   const stopping = {
     ...once,
     execute: (...args: Parameters<typeof execute>) => (controller.abort(), execute(...args)),
   };
   expect(await gradeAll([candidate("ada")], PLAN, stopping)).toEqual([undefined]);
-  const again = means();
+  const again = context();
   await gradeAll([candidate("ada")], PLAN, again);
   expect(again.asked).toEqual(["ada 2b"]);
 });
 
 test("a grader fault doesn't count as a grade", async () => {
-  const faulty = means({
+  const faulty = context({
     execute: async (_, { lab }) => ({
       result: labWith([], { lab, status: "fault", because: "its process ended twice" }),
       cost: { cpuMs: 0, wallMs: 0, attempts: 3 },
@@ -112,7 +112,7 @@ test("a grader fault doesn't count as a grade", async () => {
 });
 
 test("a lab whose prerequisite has a grader fault also gets a fault, and no points", async () => {
-  const faulty = means({
+  const faulty = context({
     execute: async (_, { lab }) => ({
       result: labWith([], { lab, status: "fault", points: 20, because: "the disk is full" }),
       cost: { cpuMs: 0, wallMs: 0, attempts: 3 },
@@ -127,7 +127,7 @@ test("a lab whose prerequisite has a grader fault also gets a fault, and no poin
 });
 
 test("a lab part that depends on an unsupported one is unsupported too, so nobody is told to retry", async () => {
-  const unsupported = means({
+  const unsupported = context({
     execute: async (_, lab) => ({
       result: unsupportedGrade(lab, "the kit can't link this code"),
       cost: { cpuMs: 0, wallMs: 0, attempts: 1 },
@@ -138,33 +138,33 @@ test("a lab part that depends on an unsupported one is unsupported too, so nobod
 });
 
 test("a grade stays valid if only the copy of its files is missing", async () => {
-  const [before] = await gradeAll([candidate("ada")], PLAN, means());
-  const [after] = await gradeAll([{ ...candidate("ada"), fault: "The disk is full." }], PLAN, means());
+  const [before] = await gradeAll([candidate("ada")], PLAN, context());
+  const [after] = await gradeAll([{ ...candidate("ada"), fault: "The disk is full." }], PLAN, context());
   expect(after).toEqual(before);
 });
 
 test("a read error on the machine is journaled as a fault and retried, regardless of earlier grades", async () => {
   const nothing = { ...candidate("ada", "empty"), problem: "There is no raft.ts in it." };
-  const rejecting = means({
+  const rejecting = context({
     execute: async (_, { lab }) => ({
       result: labWith([], { lab, status: "rejected", points: 20, because: "There is no raft.ts in it." }),
       cost: { cpuMs: 0, wallMs: 0, attempts: 1 },
     }),
   });
   await gradeAll([nothing], PLAN, rejecting);
-  const sick = means();
+  const sick = context();
   const [grade] = await gradeAll([{ ...nothing, fault: "Its disk reports an error." }], PLAN, sick);
   expect(sick.asked).toEqual([]);
   expect(grade!.labs[0]).toMatchObject({ status: "fault", because: "Its disk reports an error." });
   expect(new GradeJournal(join(folder, "journal.jsonl")).all()[0].result.status).toBe("fault");
-  const well = means({ counts: (_, lab) => isGraded({ labs: [lab] }) });
+  const well = context({ counts: (_, lab) => isGraded({ labs: [lab] }) });
   await gradeAll([nothing], PLAN, well);
   expect(well.asked).toEqual(["ada 2a", "ada 2b"]);
 });
 
 test("a kit in which one lab part has changed grades only that part again", async () => {
-  await gradeAll([candidate("ada")], PLAN, means({ kit: { ...KIT, labs: { "2a": "a1", "2b": "b1" } } }));
-  const changed = means({ kit: { ...KIT, hash: "k2", labs: { "2a": "a1", "2b": "b2" } } });
+  await gradeAll([candidate("ada")], PLAN, context({ kit: { ...KIT, labs: { "2a": "a1", "2b": "b1" } } }));
+  const changed = context({ kit: { ...KIT, hash: "k2", labs: { "2a": "a1", "2b": "b2" } } });
   await gradeAll([candidate("ada")], PLAN, changed);
   expect(changed.asked).toEqual(["ada 2b"]);
 });
@@ -182,12 +182,12 @@ test("a kit with changed hints reruns only the failing runs, once, and updates o
   };
   const asked: string[] = [];
   const gradeWith = (words: string) => {
-    const execute: Means["execute"] = async (_, { tests }) => {
+    const execute: GraderContext["execute"] = async (_, { tests }) => {
       asked.push(tests.map(({ name, seeds }) => `${name} ${seeds.length === 1 ? seeds[0] : "all"}`).join());
       const results = tests.map(({ name }) => (name === "two" ? failed(words) : testWith({ scenario: name })));
       return { result: labWith(results, { lab: "2a" }), cost: { cpuMs: 1, wallMs: 1, attempts: 1 } };
     };
-    return gradeAll([candidate("ada")], plan, means({ kit: { ...KIT, explanations: words }, execute }));
+    return gradeAll([candidate("ada")], plan, context({ kit: { ...KIT, explanations: words }, execute }));
   };
   const before = await gradeWith("old words");
   const after = await gradeWith("new words");
@@ -197,9 +197,9 @@ test("a kit with changed hints reruns only the failing runs, once, and updates o
 });
 
 test("an executor gets earlier results with the same seeds, and with --force only those of this command", async () => {
-  const offered = async (names: string[], hash: string, plan: Plan, changes: Partial<Means> = {}) => {
+  const offered = async (names: string[], hash: string, plan: Plan, changes: Partial<GraderContext> = {}) => {
     const heard: boolean[][] = [];
-    const execute: Means["execute"] = async (_, { lab }, _key, earlier) => {
+    const execute: GraderContext["execute"] = async (_, { lab }, _key, earlier) => {
       heard.push(earlier.map(({ isOwn }) => isOwn));
       const program = { compiled: "c1", sources: "s1" };
       return { result: labWith([testWith()], { lab }), cost: { cpuMs: 1, wallMs: 1, attempts: 1 }, program };
@@ -207,7 +207,7 @@ test("an executor gets earlier results with the same seeds, and with --force onl
     await gradeAll(
       names.map((name) => candidate(name, name + hash)),
       plan,
-      means({ execute, atOnce: 1, ...changes }),
+      context({ execute, atOnce: 1, ...changes }),
     );
     return heard;
   };

@@ -9,13 +9,13 @@ import type { ByLanguage } from "../../submission/languages";
 import type { Candidate } from "../intake/candidate";
 import { groundOf, versionsIn, type GraderKit } from "./grader-kit";
 import { failingRuns, withMessages } from "./new-messages";
-import type { Earlier } from "./reuse";
+import type { EarlierResult } from "./reuse";
 import { listed } from "../../base/text/shown";
 import { labName } from "../../report/terminal/test-lines";
 
 export type Done = Pick<Unit, "result" | "cost" | "program">;
 
-export interface Means {
+export interface GraderContext {
   kit: GraderKit;
   journal: GradeJournal;
   /** The number of submissions to grade in parallel. */
@@ -27,7 +27,12 @@ export interface Means {
    * @param key identifies all inputs of the result
    * @param earlier results for the same plan, newest first; a result for the same program is reused instead of running the tests
    */
-  execute(candidate: Candidate, lab: LabPlan, key: string, earlier: readonly Earlier[]): Promise<Done | undefined>;
+  execute(
+    candidate: Candidate,
+    lab: LabPlan,
+    key: string,
+    earlier: readonly EarlierResult[],
+  ): Promise<Done | undefined>;
   signal: AbortSignal;
   /** Called when a lab part is done. `isOld` means that the result came from the journal. */
   done(unit: Unit, isOld: boolean): void;
@@ -40,18 +45,18 @@ export interface Means {
 export function gradeAll(
   candidates: readonly Candidate[],
   plan: Plan,
-  means: Means,
+  context: GraderContext,
 ): Promise<readonly (Grade | undefined)[]> {
-  const limit = pLimit(means.atOnce);
+  const limit = pLimit(context.atOnce);
   const fresh = new Set<Unit>();
-  return Promise.all(candidates.map((candidate) => limit(() => new Grading(candidate, plan, means, fresh).run())));
+  return Promise.all(candidates.map((candidate) => limit(() => new Grading(candidate, plan, context, fresh).run())));
 }
 
 /** Counts the lab parts whose results can be reused from the journal. */
 export function doneBefore(
   candidates: readonly Candidate[],
   { labs }: Plan,
-  { kit, journal, counts }: Pick<Means, "kit" | "journal" | "counts">,
+  { kit, journal, counts }: Pick<GraderContext, "kit" | "journal" | "counts">,
 ): number {
   const known = candidates.flatMap((candidate) => {
     if (candidate.open !== undefined) return [];
@@ -74,7 +79,7 @@ class Grading {
   constructor(
     private readonly candidate: Candidate,
     private readonly plan: Plan,
-    private readonly means: Means,
+    private readonly context: GraderContext,
     private readonly fresh: Set<Unit>,
   ) {}
 
@@ -92,7 +97,7 @@ class Grading {
   }
 
   private async lab(lab: LabPlan): Promise<LabGrade | undefined> {
-    const { journal, counts, signal, done, kit } = this.means;
+    const { journal, counts, signal, done, kit } = this.context;
     const { open } = this.candidate;
     if (open !== undefined) return { ...ungraded(lab, "fault", open), isOpen: true };
     const needs = failedNeeds(lab.lab, this.plan, this.earned);
@@ -119,7 +124,7 @@ class Grading {
     const key = `${submission}\n${submissionHash}\n${groundHash}`;
     const graded =
       fault === undefined
-        ? await this.means.execute(this.candidate, lab, key, this.earlier(groundHash))
+        ? await this.context.execute(this.candidate, lab, key, this.earlier(groundHash))
         : withoutGrade(lab, fault);
     if (graded === undefined) return undefined;
     const unit = journal.add({ submission, submissionHash, groundHash, explanations: kit.explanations, ...graded });
@@ -129,8 +134,8 @@ class Grading {
   }
 
   /** Returns the earlier results to reuse if the submission turns out to compile to the same program, newest first. */
-  private earlier(groundHash: string): Earlier[] {
-    const { journal, counts, kit } = this.means;
+  private earlier(groundHash: string): EarlierResult[] {
+    const { journal, counts, kit } = this.context;
     const { name, hash } = this.candidate;
     const ofPlan = journal.all().filter((unit) => unit.groundHash === groundHash && unit.program !== undefined);
     return ofPlan
@@ -144,13 +149,13 @@ class Grading {
 
   /** Updates a stored result's messages to this kit's wording, and keeps its points. Returns undefined if canceled. */
   private async explained(known: Unit, lab: LabPlan): Promise<Unit | undefined> {
-    const { journal, kit, signal } = this.means;
+    const { journal, kit, signal } = this.context;
     const failing = failingRuns(known.result, lab);
     const isCurrent = known.explanations === kit.explanations || failing.tests.length === 0;
     if (isCurrent || this.candidate.fault !== undefined) return known;
     if (signal.aborted) return undefined;
     const key = `${known.submission}\n${known.submissionHash}\n${groundHashOf(kit, failing, this.candidate)}`;
-    const again = await this.means.execute(this.candidate, failing, key, []);
+    const again = await this.context.execute(this.candidate, failing, key, []);
     if (again === undefined) return undefined;
     // If the rerun has no verdict, keep the old messages. The next command will retry.
     if (!isGraded({ labs: [again.result] })) return known;

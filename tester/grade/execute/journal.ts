@@ -2,7 +2,7 @@
 import { MachineFault } from "../../base/fault";
 import { parseStored } from "../../base/text/stored";
 import type { LabPlan } from "../plan";
-import { planObjection } from "./plan-objection";
+import { planMismatch } from "./plan-mismatch";
 import { objectionIn, unitSchema, type Unit } from "../result";
 import { Journal } from "../../base/journal";
 
@@ -62,5 +62,5 @@ function unitIn(value: unknown, place: string, ground: Ground | undefined): Unit
 function objectionTo({ groundHash, result }: Unit, { labs, plans }: Ground): string | undefined {
   if (!labs.includes(result.lab)) return `there is no lab ${result.lab}`;
   const plan = plans.get(groundHash);
-  return plan && planObjection(result, plan);
+  return plan && planMismatch(result, plan);
 }

@@ -10,12 +10,12 @@ import type { Done } from "./grader";
 import type { Candidate } from "../intake/candidate";
 import type { LabPlan } from "../plan";
 import type { LabGrade } from "../result";
-import { programOf, reuseFor, withRest, type Earlier } from "./reuse";
+import { programOf, reuseFor, withRest, type EarlierResult } from "./reuse";
 import { faultGrade, NO_COST, runUnit, ungraded, unsupportedGrade, type UnitConditions } from "./unit";
 import { WaitingPools } from "./waiting-pools";
 import type { Language } from "../../submission/language";
 import { languageIn } from "../../submission/sources";
-import { doubtAboutProblems, Witness } from "./witness";
+import { controlReasonForProblems, ControlRuns } from "./control-runs";
 
 type LabPart = ReturnType<typeof labPart>;
 
@@ -26,7 +26,7 @@ const GATES_KEPT = 64;
 export class LocalExecutor {
   private readonly gates = new Map<string, Promise<Gated>>();
   private readonly pools: WaitingPools;
-  private readonly witnesses = new Map<Language | undefined, Witness>();
+  private readonly controlsByLanguage = new Map<Language | undefined, ControlRuns>();
 
   /** Call {@link close} at the end, because child processes stay alive between lab parts. */
   constructor(private readonly conditions: UnitConditions) {
@@ -38,7 +38,7 @@ export class LocalExecutor {
    * @throws MachineFault
    */
   check(staging = tmpdir()): Promise<void> {
-    return this.witnessFor(undefined).check(staging);
+    return this.controlsFor(undefined).check(staging);
   }
 
   close(): void {
@@ -50,7 +50,7 @@ export class LocalExecutor {
    * @returns undefined if it was canceled
    * @throws MachineFault if any control run fails
    */
-  async execute(candidate: Candidate, lab: LabPlan, earlier: readonly Earlier[] = []): Promise<Done | undefined> {
+  async execute(candidate: Candidate, lab: LabPlan, earlier: readonly EarlierResult[] = []): Promise<Done | undefined> {
     await this.check(dirname(candidate.impl));
     const done = await this.grade(candidate, lab, earlier);
     // A control run for another lab part may have failed in the meantime.
@@ -58,7 +58,11 @@ export class LocalExecutor {
     return done;
   }
 
-  private async grade(candidate: Candidate, lab: LabPlan, earlier: readonly Earlier[]): Promise<Done | undefined> {
+  private async grade(
+    candidate: Candidate,
+    lab: LabPlan,
+    earlier: readonly EarlierResult[],
+  ): Promise<Done | undefined> {
     const gated = await this.passed(candidate, lab);
     if (this.conditions.signal.aborted) return undefined;
     if (!("program" in gated)) return { result: gated, cost: NO_COST };
@@ -72,7 +76,8 @@ export class LocalExecutor {
 
   private async run({ impl }: Candidate, program: Program, lab: LabPlan): Promise<Done | undefined> {
     const done = await runUnit(impl, program, lab, this.conditions, this.pools);
-    if (done?.doubt !== undefined) await this.witnessFor(languageIn(impl)).vouch(done.doubt, dirname(impl));
+    if (done?.controlReason !== undefined)
+      await this.controlsFor(languageIn(impl)).recheck(done.controlReason, dirname(impl));
     // After a cancellation, the control run may not have finished, so the result can't be trusted.
     if (done === undefined || this.conditions.signal.aborted) return undefined;
     return { result: done.result, cost: done.cost, program: programOf(done, program) };
@@ -95,7 +100,7 @@ export class LocalExecutor {
   /** Compiles and checks a submission, and caches the result. Errors aren't cached, because the machine may recover. */
   private gate(candidate: Candidate, { role }: LabPart, protocol: string): Promise<Gated> {
     const key = `${role} ${protocol} ${candidate.hash}`;
-    const known = this.gates.get(key) ?? this.witnessed(candidate, role, protocol);
+    const known = this.gates.get(key) ?? this.gateWithControl(candidate, role, protocol);
     this.gates.set(key, known);
     known.catch(() => this.gates.delete(key));
     for (const oldest of this.gates.keys()) if (this.gates.size > GATES_KEPT) this.gates.delete(oldest);
@@ -103,17 +108,17 @@ export class LocalExecutor {
   }
 
   /** Each language has its own control runs, so that one broken compiler doesn't block the other languages. */
-  private witnessFor(language: Language | undefined): Witness {
-    const witness = this.witnesses.get(language) ?? new Witness({ ...this.conditions, language });
-    this.witnesses.set(language, witness);
-    return witness;
+  private controlsFor(language: Language | undefined): ControlRuns {
+    const controls = this.controlsByLanguage.get(language) ?? new ControlRuns({ ...this.conditions, language });
+    this.controlsByLanguage.set(language, controls);
+    return controls;
   }
 
-  private async witnessed({ impl, hash }: Candidate, role: LabPart["role"], protocol: string): Promise<Gated> {
+  private async gateWithControl({ impl, hash }: Candidate, role: LabPart["role"], protocol: string): Promise<Gated> {
     const { confinement, signal } = this.conditions;
     const gated = await gate(impl, role, confinement, { protocol, seal: hash, signal });
     if ("problems" in gated)
-      await this.witnessFor(languageIn(impl)).vouch(doubtAboutProblems(gated.problems), dirname(impl));
+      await this.controlsFor(languageIn(impl)).recheck(controlReasonForProblems(gated.problems), dirname(impl));
     return gated;
   }
 }

@@ -1,7 +1,7 @@
 import type { GoProgram } from "../../engine/realm/go/program";
 import { FAILED_TEST, labWith, testWith } from "../grade.fixture";
 import { planLabs } from "../plan";
-import { programOf, reuseFor, withRest, type Earlier } from "./reuse";
+import { programOf, reuseFor, withRest, type EarlierResult } from "./reuse";
 import { faultGrade, type UnitRun } from "./unit";
 
 const PROGRAM = { role: "raft", protocol: "raft", script: "one", hash: "sources" } as GoProgram;
@@ -14,13 +14,18 @@ const RUN: UnitRun = {
   result: labWith([testWith({ scenario: "good" }), { ...FAILED_TEST, scenario: "bad" }]),
   cost: { cpuMs: 1, wallMs: 1, attempts: 1 },
 };
-const EARLIER: Earlier = { result: RUN.result, program: programOf(RUN, PROGRAM), isOwn: true, hasThisKitsWords: true };
+const EARLIER: EarlierResult = {
+  result: RUN.result,
+  program: programOf(RUN, PROGRAM),
+  isOwn: true,
+  hasThisKitsWords: true,
+};
 const LOGGING = { program: programOf({ ...RUN, logsLines: true }, PROGRAM) };
 const IN_GO = { go: { version: "go1.26", loops: {} } };
 const IN_OLDER_GO = { ...PROGRAM, go: { ...IN_GO.go, version: "go1.25" } };
 const ALL = undefined;
 
-test.each<[string, Partial<GoProgram>, Partial<Earlier>, string[] | undefined]>([
+test.each<[string, Partial<GoProgram>, Partial<EarlierResult>, string[] | undefined]>([
   ["the same sources", {}, {}, []],
   ["other comments", { hash: "other" }, {}, ["bad"]],
   ["another student's result", {}, { isOwn: false }, ["bad"]],
@@ -37,8 +42,8 @@ test.each<[string, Partial<GoProgram>, Partial<Earlier>, string[] | undefined]>(
 });
 
 test.each<[string, Partial<UnitRun>]>([
-  ["a time limit", { doubt: "time" }],
-  ["a run that differed, or too much memory", { doubt: "other" }],
+  ["a time limit", { controlReason: "time" }],
+  ["a run that differed, or too much memory", { controlReason: "other" }],
   ["an unknown test", { result: labWith([testWith({ verdict: "unknown", earned: 0 })]) }],
   ["a fault", { result: faultGrade(LAB, "The disk is full.") }],
 ])("a result with %s isn't reusable, and neither is a merged result that includes it", (_, changes) => {

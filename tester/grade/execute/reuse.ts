@@ -8,7 +8,7 @@ import { faultGrade, gradeSoFar, type UnitRun } from "./unit";
 type Kept = Pick<Unit, "result" | "program">;
 
 /** An earlier result for the same plan. It can be reused only if it is also for the same program. */
-export interface Earlier extends Kept {
+export interface EarlierResult extends Kept {
   /** Whether the result is for this submission or identical files. If not, its failures must never be shown to this student. */
   isOwn: boolean;
   /** True if the stored failure messages are the ones that this kit would write. */
@@ -16,8 +16,8 @@ export interface Earlier extends Kept {
 }
 
 /** Returns the program's identity, for reusing its result. Undefined if the machine or a timeout may have affected the result. */
-export function programOf({ result, doubt, logsLines }: UnitRun, program: Program): Unit["program"] {
-  const isFinal = doubt === undefined && isGraded({ labs: [result] });
+export function programOf({ result, controlReason, logsLines }: UnitRun, program: Program): Unit["program"] {
+  const isFinal = controlReason === undefined && isGraded({ labs: [result] });
   return isFinal ? { compiled: compiledHash(program), sources: program.hash, logsLines } : undefined;
 }
 
@@ -28,7 +28,7 @@ export function programOf({ result, doubt, logsLines }: UnitRun, program: Progra
 export function reuseFor(
   program: Program,
   lab: LabPlan,
-  earlier: readonly Earlier[],
+  earlier: readonly EarlierResult[],
 ): { kept: Kept; rest: LabPlan } | undefined {
   const compiled = compiledHash(program);
   const hasSameSources = (each: Kept): boolean => each.program!.sources === program.hash;

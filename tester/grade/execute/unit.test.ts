@@ -38,7 +38,7 @@ test.each<[Partial<LabPlan>, Partial<SuiteOptions>]>([
   expect(await grade({ ...PLAN, ...changes })).toMatchObject({
     result: { status: "graded", earned: 20 },
     cost: { cpuMs: 11, attempts: 1 },
-    doubt: undefined,
+    controlReason: undefined,
     logsLines: true,
   });
   const [[options]] = runSuite.mock.calls;
@@ -63,7 +63,7 @@ test("three faults in repeated runs leave the lab part without a grade", async (
 test("a run that differs when repeated loses its points, and asks for a control run", async () => {
   fresh.mockResolvedValue([{ ...RUN, traceHash: "other" }]);
   const run = await grade();
-  expect(run).toMatchObject({ result: { earned: 0 }, doubt: "other" });
+  expect(run).toMatchObject({ result: { earned: 0 }, controlReason: "other" });
   expect(run!.result).not.toHaveProperty("thoroughness");
 });
 

@@ -16,7 +16,7 @@ import { afterRepetition, repeatSome, type Repetition } from "./repetition";
 import { rounded, type LabGrade, type TestGrade } from "../result";
 import { outOfTime, testGrade } from "./test-grade";
 import type { WaitingPools } from "./waiting-pools";
-import { doubtAboutTests, type Doubt } from "./witness";
+import { controlReasonForTests, type ControlReason } from "./control-runs";
 
 /** The maximum number of attempts at a lab part before a machine or kit error is reported as a fault. */
 const ATTEMPTS_MAX = 3;
@@ -37,7 +37,7 @@ export interface UnitRun {
   result: LabGrade;
   cost: { cpuMs: number; wallMs: number; attempts: number };
   /** Set if the machine may have caused lost points. The result then counts only after a control run has passed. */
-  doubt?: Doubt | undefined;
+  controlReason?: ControlReason | undefined;
   /** True if a passing run printed a file name and line number, so that its trace depends on the source's layout. */
   logsLines?: true | undefined;
 }
@@ -64,9 +64,10 @@ export async function runUnit(
     cpuMs += sumBy(runs, (run) => run.cpuMs) + repetition.cpuMs;
     if (suite.fault !== undefined && attempts < ATTEMPTS_MAX) continue;
     const result = await labGrade(suite, lab, repetition);
-    const doubt = doubtAboutTests(suite.scenarios) ?? (repetition.otherwise.size > 0 ? "other" : undefined);
+    const controlReason =
+      controlReasonForTests(suite.scenarios) ?? (repetition.otherwise.size > 0 ? "other" : undefined);
     const logsLines = runs.find((run) => run.verdict === "pass" && run.logsLines)?.logsLines;
-    return { result, cost: { cpuMs, wallMs: performance.now() - beganAtMs, attempts }, doubt, logsLines };
+    return { result, cost: { cpuMs, wallMs: performance.now() - beganAtMs, attempts }, controlReason, logsLines };
   }
 }
 
@@ -93,7 +94,7 @@ async function runOnce(
     };
     return await runSuite(options, {
       scenario: (result) => {
-        if (doubtAboutTests([result]) !== undefined) return;
+        if (controlReasonForTests([result]) !== undefined) return;
         conditions.heard?.(lab.lab, testGrade(result, lab, failureOf(result, options.impl)));
       },
     });

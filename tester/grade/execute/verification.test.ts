@@ -29,7 +29,7 @@ test("only the outcome of a machine-dependent test is compared", async () => {
   const after = asUnrepeatable(testWith({ hash: "cd34", seedsPassed: 99 }), second);
   expect(await differences(labWith([before]), labWith([after]))).toEqual([]);
   const lost = { ...FAILED_TEST, note: NOTE };
-  const told = { ...FAILED_TEST.failure!, message: "depth 7840" };
-  expect(await differences(labWith([lost]), labWith([{ ...lost, failure: told }]))).toEqual([]);
+  const reworded = { ...FAILED_TEST.failure!, message: "depth 7840" };
+  expect(await differences(labWith([lost]), labWith([{ ...lost, failure: reworded }]))).toEqual([]);
   expect(await differences(labWith([before]), labWith([testWith()]))).toHaveLength(1);
 });

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
-import type { Means } from "./grader";
+import type { GraderContext } from "./grader";
 import { type Candidate } from "../intake/candidate";
 import { planFor, type Plan } from "../plan";
 import type { Grade, LabGrade, TestGrade } from "../result";
@@ -22,7 +22,7 @@ export async function verify(
   sample: readonly Candidate[],
   grades: readonly Grade[],
   plan: Plan,
-  { execute }: Pick<Means, "execute">,
+  { execute }: Pick<GraderContext, "execute">,
   signal: AbortSignal,
 ): Promise<Difference[]> {
   const known = new Map(grades.map((grade) => [grade.submission, grade]));

@@ -82,7 +82,7 @@ test("an adjustment may have two decimals, and keeps the grade's other notes", (
 
 test("a submission that is named after one member adjusts the whole team, with a warning", () => {
   const list = new ClassList([{ submission: "2", students: [student("Bob", "2"), student("Cyd", "3")] }]);
-  expect(new AdjustmentsTable("student,add,reason\n2,1,x", list).account).toContain(
+  expect(new AdjustmentsTable("student,add,reason\n2,1,x", list).summary).toContain(
     '"2" selects the submission of a whole team: Bob (2) and Cyd (3).',
   );
 });
@@ -92,12 +92,12 @@ test("a missing column is named", () => {
   expect(() => read("student,add\naq1,5")).toThrow('it has no column "reason"');
 });
 
-test("the account lists the columns, and a login that is also another student's name", () => {
+test("the summary lists the columns, and a login that is also another student's name", () => {
   const entries = [
     { submission: "a", students: [student("Lin Ing", "1", "li")] },
     { submission: "b", students: [student("Li", "2", "l11")] },
   ];
-  expect(new AdjustmentsTable("student,add,reason,by\nLi,1,x,me", new ClassList(entries, [])).account).toEqual([
+  expect(new AdjustmentsTable("student,add,reason,by\nLi,1,x,me", new ClassList(entries, [])).summary).toEqual([
     'Columns used: "student", "add", "reason".',
     'Columns ignored: "by".',
     '"Li" selects the submission of Lin Ing (li), not that of Li (l11).',

@@ -4,7 +4,7 @@ import type { Grade } from "../result";
 import { keyOf } from "../roster/table/columns";
 import { inQuotes, lettersOf, RowError, TableError, type Row } from "../roster/table/sheet";
 import { listOf, Table, type Column, type Source } from "../roster/table/table";
-import type { ClassList, Meant } from "./class-list";
+import type { ClassList, NameLookup } from "./class-list";
 
 export const ADJUSTMENTS_FILES = ["adjustments.csv", "adjustments.xlsx"];
 
@@ -18,7 +18,7 @@ const POINTS = /^'?([+\-−–]?) ?(\d{1,6}(?:[.,]\d\d?)?)$/;
 export class AdjustmentsTable {
   readonly adjustments = new Map<string, Adjustment[]>();
   /** Messages that report which parts of the file were used and which were ignored. */
-  readonly account: readonly string[];
+  readonly summary: readonly string[];
   private readonly table: Table;
   private readonly who: readonly Column[];
   private readonly amounts: readonly Column[];
@@ -37,7 +37,7 @@ export class AdjustmentsTable {
     for (const row of this.table.rows) this.enter(row);
     const names = new Set(this.table.rows.flatMap((row) => this.who.map((column) => this.table.text(row, column))));
     const cautions = [...names].flatMap((name) => list.cautionFor(name));
-    this.account = [...this.table.account([...this.who, ...this.amounts, this.reason]), ...cautions];
+    this.summary = [...this.table.summary([...this.who, ...this.amounts, this.reason]), ...cautions];
   }
 
   private named(key: string): Column[] {
@@ -96,7 +96,7 @@ export class AdjustmentsTable {
     return names[0];
   }
 
-  private submissionAt(row: Row, column: Column, meant: Meant): string {
+  private submissionAt(row: Row, column: Column, meant: NameLookup): string {
     const refused = (clause: string): RowError => this.table.errorAt(row, column, clause);
     if ("objection" in meant) throw refused(meant.objection);
     const names = meant.entries.map(({ submission }) => submission);

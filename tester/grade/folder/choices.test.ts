@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, realpathSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { recalled, saltObjection, SOME_SALT, type Memory } from "./choices";
+import { reusedChoices, saltObjection, SOME_SALT, type Memory } from "./choices";
 import { textsOf, withValues } from "./choice-texts";
 import { MEMORY_FILE, memoryIn, memoryText } from "./memory-file";
 
@@ -29,15 +29,15 @@ test.each([{ dateOrder: "us" }, { seeds: "0" }, { shard: "3/2" }, { latePenalty:
 );
 
 test("a command reuses the saved choices that it doesn't override or clear", () => {
-  expect(recalled(MEMORY, {}, [])).toEqual(MEMORY.choices);
-  expect(recalled(MEMORY, { seeds: 9 }, ["due"])).toEqual({ labs: ["2a"], anonymous: true });
+  expect(reusedChoices(MEMORY, {}, [])).toEqual(MEMORY.choices);
+  expect(reusedChoices(MEMORY, { seeds: 9 }, ["due"])).toEqual({ labs: ["2a"], anonymous: true });
 });
 
 test("changing the labs drops a deadline from the settings, but keeps one from the command line", () => {
   const set: Memory = { ...MEMORY, fromSettings: ["due", "latePenalty"] };
-  expect(recalled(set, { labs: ["2a"] }, []).due).toBe(MEMORY.choices.due);
-  expect(recalled(set, { labs: ["2b"] }, []).due).toBeUndefined();
-  expect(recalled(MEMORY, { labs: ["2b"] }, []).due).toBe(MEMORY.choices.due);
+  expect(reusedChoices(set, { labs: ["2a"] }, []).due).toBe(MEMORY.choices.due);
+  expect(reusedChoices(set, { labs: ["2b"] }, []).due).toBeUndefined();
+  expect(reusedChoices(MEMORY, { labs: ["2b"] }, []).due).toBe(MEMORY.choices.due);
 });
 
 test.each([

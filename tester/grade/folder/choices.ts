@@ -90,7 +90,11 @@ export function namesIn(choices: Choices): Choice[] {
 }
 
 /** Returns the remembered choices that still apply: those that the command neither sets nor forgets. */
-export function recalled({ choices, fromSettings }: Memory, typed: Choices, forgotten: readonly Choice[]): Choices {
+export function reusedChoices(
+  { choices, fromSettings }: Memory,
+  typed: Choices,
+  forgotten: readonly Choice[],
+): Choices {
   const replaced = namesIn(typed).filter((name) => !LIST_CHOICES.some((each) => each === name));
   const dropped = [...replaced, ...forgotten, ...forgotten.flatMap((name) => DEPENDENT[name] ?? [])];
   // The settings give each lab part its own deadline, so drop a deadline saved from them if the lab parts have changed.

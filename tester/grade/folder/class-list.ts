@@ -10,7 +10,7 @@ export interface Entry {
 }
 
 /** The result of looking up a name. `objection` is a clause that follows the name in an error message. */
-export type Meant =
+export type NameLookup =
   | { entries: readonly Entry[]; isByStudent: boolean }
   | {
       objection: string;
@@ -67,7 +67,7 @@ export class ClassList {
   }
 
   /** Looks for an exact submission name, then for a student, then for a submission name ignoring case. It never guesses. */
-  meantBy(text: string): Meant {
+  meantBy(text: string): NameLookup {
     const alike = this.bySubmission.get(handleOf(text)) ?? [];
     const exact = alike.filter(({ submission }) => submission === text);
     if (exact.length > 0) return { entries: exact, isByStudent: false };

@@ -3,7 +3,7 @@ import { existsSync, lstatSync, readdirSync, readFileSync, renameSync, rmSync } 
 import { join } from "node:path";
 import { withFile } from "../../base/machine-error";
 import { makeFolder } from "../../base/make-folder";
-import type { Earlier } from "./earlier";
+import type { Backup } from "./backup";
 import type { IsOfSubmission } from "./unlisted-outputs";
 
 const COPIES = "submissions";
@@ -28,14 +28,14 @@ export class Copies {
     renameSync(this.aside, this.path);
   }
 
-  /** Moves the old copies that have changed to `earlier`. Files that belong to no submission are put back where they were. */
-  settle(earlier: Earlier, isOfSubmission: IsOfSubmission): void {
+  /** Moves the old copies that have changed to `backup`. Files that belong to no submission are put back where they were. */
+  settle(backup: Backup, isOfSubmission: IsOfSubmission): void {
     if (!existsSync(this.aside)) return;
     makeFolder(this.path);
     for (const name of readdirSync(this.aside)) {
       const [old, now] = [join(this.aside, name), join(this.path, name)];
       if (isContainedIn(old, now)) continue;
-      if (existsSync(now) || isOfSubmission(name)) earlier.move(old, `${COPIES}/${name}`);
+      if (existsSync(now) || isOfSubmission(name)) backup.move(old, `${COPIES}/${name}`);
       else renameSync(old, now);
     }
     rmSync(this.aside, { recursive: true });

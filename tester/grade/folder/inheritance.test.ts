@@ -8,7 +8,7 @@ import { noListener } from "../listener";
 import type { Choices } from "./choices";
 import type { Past } from "./graded-folder";
 import { inheritedFrom } from "./inheritance";
-import type { MemoryAsked } from "./recall";
+import type { MemoryAsked } from "./saved-options";
 
 const adjustments = [{ kind: "add" as const, points: 5, reason: "Bonus" }];
 const LATE = { due: "07/12/2026", latePenalty: 10, timeZone: "Asia/Tokyo", dateOrder: "day-first" } as const;

@@ -12,7 +12,7 @@ import { ClassList } from "./class-list";
 import { areSame } from "./folder-adjustments";
 import type { Past } from "./graded-folder";
 import { partsIn, partsInWords, partsOf } from "./one-assignment";
-import type { MemoryAsked, Saved } from "./recall";
+import type { MemoryAsked, Saved } from "./saved-options";
 import { adjustmentsFileIn, adjustmentsFrom } from "./tables";
 
 const INHERITED: readonly Choice[] = ["labs", "roster", "match", "due", "latePenalty", "timeZone", "dateOrder"];

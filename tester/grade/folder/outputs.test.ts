@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { Copies } from "./copies";
-import { Earlier } from "./earlier";
+import { Backup } from "./backup";
 import { filesIn, folderWith, put } from "./files.fixture";
 import { listedOutputs, Outputs } from "./outputs";
 
@@ -16,7 +16,7 @@ const NEW = { "grades.json": "74", "grades.csv": "74", "autolab/ada.txt": "74" }
 
 /** Replaces the folder's outputs, as a grading command does. */
 function replace(folder: string, files: Record<string, string>, inputs: string[] = []): string[] {
-  const outputs = new Outputs(folder, listedOutputs(folder) ?? new Map(), new Earlier(folder), inputs);
+  const outputs = new Outputs(folder, listedOutputs(folder) ?? new Map(), new Backup(folder), inputs);
   return outputs.replace(new Map(Object.entries(files)));
 }
 
@@ -92,7 +92,7 @@ describe("the copies of the submissions", () => {
     const folder = folderWith(before);
     const copies = new Copies(folder);
     put(folder, staged);
-    copies.settle(new Earlier(folder), (name) => name !== "notes.txt");
+    copies.settle(new Backup(folder), (name) => name !== "notes.txt");
     copies.restore();
     expect(filesIn(folder)).toEqual({
       ...staged,

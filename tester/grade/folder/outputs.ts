@@ -9,7 +9,7 @@ import { sha256 } from "../../base/platform/sha256";
 import { withFile } from "../../base/machine-error";
 import { jsonFile, parsedJson } from "../../base/text/json";
 import { writeWholeFile } from "../../base/whole-file";
-import type { Earlier } from "./earlier";
+import type { Backup } from "./backup";
 import { MEMORY_FILE } from "./memory-file";
 
 /** File contents by relative path, with forward slashes. */
@@ -50,7 +50,7 @@ export class Outputs {
   constructor(
     private readonly folder: string,
     private written: Written,
-    private readonly earlier: Earlier,
+    private readonly backup: Backup,
     private readonly inputs: readonly string[] = [],
   ) {}
 
@@ -69,7 +69,7 @@ export class Outputs {
     const edited = outdated.filter((path) => path !== MEMORY_FILE && !this.isAsWritten(path, there.get(path)!));
     const hasOldGrades = outdated.some((path) => TABLES.includes(path));
     const tables = hasOldGrades ? [...TABLES, MEMORY_FILE].filter((path) => there.has(path)) : [];
-    for (const path of [...tables, ...edited]) this.earlier.copy(path);
+    for (const path of [...tables, ...edited]) this.backup.copy(path);
     // An interrupted grading needs these two files to resume, so they are overwritten but never removed.
     for (const path of outdated) if (path !== GRADES_FILE && path !== MEMORY_FILE) this.remove(path);
     for (const path of this.written.keys()) if (!next.has(path)) this.tidy(path);

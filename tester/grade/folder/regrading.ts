@@ -4,7 +4,7 @@ import { waysChanged, type Provenance } from "../provenance";
 import type { GradesFile } from "../result";
 import { groundOf } from "../execute/grader-kit";
 
-export interface Again {
+export interface RegradeOptions {
   force?: boolean | undefined;
   failed?: boolean | undefined;
   /** The names of the submissions to regrade. Absent means all. */
@@ -18,7 +18,7 @@ function listed(heading: string, names: readonly string[]): string[] {
 }
 
 /** Returns the reasons as sentences. The list is empty if the command grades the same class in the same way. */
-export function reasonsToRegrade(before: GradesFile, now: Provenance, again: Again): string[] {
+export function reasonsToRegrade(before: GradesFile, now: Provenance, again: RegradeOptions): string[] {
   const { provenance } = before;
   const ways = provenance === undefined ? ["a different version of raftlab"] : waysChanged(provenance, now);
   const isSpared = again.only === undefined || (provenance !== undefined && hasSameGround(provenance, now));
@@ -59,7 +59,7 @@ function changesOfClass({ grades, provenance }: GradesFile, now: Provenance): st
   ];
 }
 
-function asked({ force = false, failed = false, only }: Again): string[] {
+function asked({ force = false, failed = false, only }: RegradeOptions): string[] {
   if (only !== undefined) return listed("Named by --only", only);
   if (force) return ["--force grades everything again."];
   return failed ? ["--failed regrades every lab part that lost points."] : [];

@@ -7,7 +7,7 @@ import { line, shownLine } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
 import { LEDGER_FILE } from "../intake/ledger";
 import type { Listener } from "../listener";
-import { readTable, tellAccount } from "../roster/roster-options";
+import { readTable, tellSummary } from "../roster/roster-options";
 import { spreadsheetIn } from "../roster/spreadsheet";
 import { keyOf } from "../roster/table/columns";
 import { listOf, Table } from "../roster/table/table";
@@ -50,8 +50,8 @@ export function adjustmentsFileIn(folder: string, choices: Choices, listener: Li
 /** Reads a table of adjustments, if there is one. @throws UsageError */
 export function adjustmentsFrom(file: string | undefined, list: ClassList, listener: Listener): Adjustments {
   if (file === undefined || (isFile(file) && statSync(file).size === 0)) return new Map();
-  const { table, account } = readTable(file, "table of adjustments", (source) => new AdjustmentsTable(source, list));
-  tellAccount(line`Adjustments ${shownLine(file)}: ${counted(table.adjustments.size, "grade")}.`, account, listener);
+  const { table, summary } = readTable(file, "table of adjustments", (source) => new AdjustmentsTable(source, list));
+  tellSummary(line`Adjustments ${shownLine(file)}: ${counted(table.adjustments.size, "grade")}.`, summary, listener);
   return table.adjustments;
 }
 

@@ -153,9 +153,9 @@ describe("matching a roster student to the gradebook", () => {
 
 test("title rows and Excel's separator line are removed, and mixed line endings are normalized", () => {
   const book = "sep=;\r\nGrades, autumn\r\n\r\nstudent;id;RAFT (17)\r\nAda;1;\nAlan;2\r\n";
-  const { csv, account } = fillGradebook(book, [worth("1", 70), worth("2", 20)], { gradebookColumn: "Raft" });
+  const { csv, summary } = fillGradebook(book, [worth("1", 70), worth("2", 20)], { gradebookColumn: "Raft" });
   expect(csv).toBe("student;id;RAFT (17)\r\nAda;1;70\r\nAlan;2;20\r\n");
-  expect(account).toEqual(['Columns used: "student", "id", "RAFT (17)".', 'Rows skipped: "Grades, autumn".']);
+  expect(summary).toEqual(['Columns used: "student", "id", "RAFT (17)".', 'Rows skipped: "Grades, autumn".']);
 });
 
 test.each([

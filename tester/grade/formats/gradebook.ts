@@ -1,5 +1,5 @@
 /** Fills in one column of a gradebook that a platform exported, so that it can be imported again. */
-import { sharedStart, type Clues, type Submitter } from "../intake/clues";
+import { sharedStart, type AuthorInfo, type Submitter } from "../intake/author-info";
 import { TOGETHER } from "../intake/gradescope-export";
 import { Confirmed } from "../roster/match/confirmed";
 import { Directory, participantNumberOf } from "../roster/match/directory";
@@ -33,17 +33,17 @@ export interface GradebookOptions {
   /** The values of `--gradebook-match`. */
   gradebookMatch?: readonly string[] | undefined;
   /** The class's submissions, with information about their authors from the download and from `--match`. */
-  held?: readonly (Clues & { name: string; submittedAtMs?: number | undefined })[] | undefined;
+  held?: readonly (AuthorInfo & { name: string; submittedAtMs?: number | undefined })[] | undefined;
   /** True if there is a late penalty and the roster determines who was late. */
   hasLateRoster?: boolean | undefined;
   /** The submissions for which a `--match` was already suggested, so that the gradebook doesn't repeat the advice. */
   undecided?: readonly string[] | undefined;
 }
 
-export interface Filled {
+export interface FilledGradebook {
   csv: string;
   /** Messages that report which parts of the file were used and which were ignored. */
-  account: string[];
+  summary: string[];
   /** Sentences for the instructor, such as who wasn't found and which cells weren't changed. */
   notes: string[];
   guesses: string[];
@@ -69,7 +69,11 @@ interface Entry extends Person {
  * platform imports them.
  * @throws TableError
  */
-export function fillGradebook(exported: Source, grades: readonly Grade[], options: GradebookOptions = {}): Filled {
+export function fillGradebook(
+  exported: Source,
+  grades: readonly Grade[],
+  options: GradebookOptions = {},
+): FilledGradebook {
   const { table, student, entries } = opened(exported, options);
   const column = columnToFill(table, options.gradebookColumn);
   if (column === student || IDENTITY.some((meaning) => meaning === column.meaning))
@@ -92,7 +96,7 @@ export function fillGradebook(exported: Source, grades: readonly Grade[], option
     : [...IDENTITY, "team" as const, "submission" as const].flatMap((each) => table.columnsOf(each));
   return {
     csv: csvText(rows, table.sheet.layout),
-    account: table.account([...identity, column, ...table.columnsOf("most")]),
+    summary: table.summary([...identity, column, ...table.columnsOf("most")]),
     notes: [
       ...scaleNotes(possible, column, grades),
       ...entries.flatMap((entry) => whyLeft(table, column, entry) ?? teamNotes(entry)),
@@ -192,11 +196,11 @@ function assign(
   const names = [...held.map(({ name }) => name), ...grades.map(({ submission }) => submission)];
   confirmed.checkStudents(names, directory, "gradebook");
   const start = sharedStart([...new Set(names)]);
-  const clues = new Map(held.map((each) => [each.name, each]));
+  const authorInfo = new Map(held.map((each) => [each.name, each]));
   const strays: Grade[] = [];
   const guesses = grades.flatMap((grade) => {
     const { submission, students = [] } = grade;
-    const known = { ...clues.get(submission), start, inGradebook: undefined };
+    const known = { ...authorInfo.get(submission), start, inGradebook: undefined };
     const who = confirmed.of(submission);
     const match = matchIn(directory, grade, known, who);
     const isUntimed =
@@ -224,35 +228,40 @@ function countSubmissions(directory: Directory<Entry>, students: readonly Studen
 }
 
 /** Returns the student whose Canvas or Moodle number is at the end of the submission's name, if there is exactly one. */
-function holdersOf(directory: Directory<Entry>, submission: string, clues: Clues): Entry[] {
-  const own = matchOf(directory, submission, { ...clues, confirmed: undefined });
+function holdersOf(directory: Directory<Entry>, submission: string, authorInfo: AuthorInfo): Entry[] {
+  const own = matchOf(directory, submission, { ...authorInfo, confirmed: undefined });
   const isHolder = (entry: Entry): boolean => submission.endsWith(`_${entry.canvasId || participantNumberOf(entry)}`);
   return isExact(own) && own.owners.length === 1 ? own.owners.filter(isHolder) : [];
 }
 
 /**
  * Finds a grade's students in the gradebook.
- * @param clues `clues.confirmed` is the student from --match
+ * @param authorInfo `authorInfo.confirmed` is the student from --match
  * @param confirmed the student from --gradebook-match
  */
-function matchIn(directory: Directory<Entry>, grade: Grade, clues: Clues, confirmed: string | undefined): Match<Entry> {
+function matchIn(
+  directory: Directory<Entry>,
+  grade: Grade,
+  authorInfo: AuthorInfo,
+  confirmed: string | undefined,
+): Match<Entry> {
   const { submission, students = [] } = grade;
-  if (confirmed === undefined && clues.confirmed === "") return NOBODY;
-  const own = matchOf(directory, submission, { ...clues, confirmed });
+  if (confirmed === undefined && authorInfo.confirmed === "") return NOBODY;
+  const own = matchOf(directory, submission, { ...authorInfo, confirmed });
   if (confirmed !== undefined || students.length === 0) return own;
   // The roster has already identified the students. The submission's name only helps to find their rows.
   const identified = own.reasons.length === 0 ? own.owners : [];
   const isNamed = (student: Student, { name }: Entry): boolean =>
     isSameName(student.name, name) ||
-    (students.length === 1 && clues.confirmed === undefined && (student.name === "" || name === ""));
+    (students.length === 1 && authorInfo.confirmed === undefined && (student.name === "" || name === ""));
   const listed = students.map((student) => {
     const match = sameStudent(directory, student);
     const named = identified.filter((entry) => isNamed(student, entry));
     return (match.reasons.length > 0 || match === NOBODY) && named.length === 1 ? exact(named)! : match;
   });
   const all = together(listed);
-  const holder = holdersOf(directory, submission, clues).find((entry) => !all.owners.includes(entry));
-  if (holder !== undefined && students.length === 1 && all.owners.length === 1 && clues.confirmed === undefined) {
+  const holder = holdersOf(directory, submission, authorInfo).find((entry) => !all.owners.includes(entry));
+  if (holder !== undefined && students.length === 1 && all.owners.length === 1 && authorInfo.confirmed === undefined) {
     const reason = `its id belongs to ${fullLabelOf(holder)}, but the roster assigns it to ${fullLabelOf(students[0])}`;
     return doubt([holder, ...all.owners], reason)!;
   }

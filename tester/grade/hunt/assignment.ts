@@ -38,10 +38,10 @@ export function assignmentFrom(file: string | undefined): Assignment {
   const key = huntKeyIn(file);
   const roster = rosterOf(key);
   const judged: Assignment["judged"] = (tested, candidates, held) => {
-    const clues = new Map(held.map((each) => [each.name, each]));
+    const authorInfo = new Map(held.map((each) => [each.name, each]));
     const folders = new Map(candidates.map(({ name, impl }) => [name, impl]));
     return tested.map((grade) => {
-      const exercise = exerciseOf(grade.submission, key, roster, clues.get(grade.submission));
+      const exercise = exerciseOf(grade.submission, key, roster, authorInfo.get(grade.submission));
       return huntGrade(grade, exercise, folders.get(grade.submission)!);
     });
   };

@@ -90,9 +90,9 @@ function test(name: keyof typeof HUNT_POINTS, title: string, rest: Pick<TestGrad
 
 function gradeOfRule(answer: string, { rules, sin }: Exercise): TestGrade {
   const named = ruleIn(answer);
-  const told = named === undefined ? `${HUNT_FILE} doesn't name a rule.` : `You named ${named}.`;
+  const opening = named === undefined ? `${HUNT_FILE} doesn't name a rule.` : `You named ${named}.`;
   const verdict = named !== undefined && rules.includes(named) ? "pass" : "fail";
-  const note = verdict === "pass" ? told : `${told} The program broke ${rules[0]}: ${sin}`;
+  const note = verdict === "pass" ? opening : `${opening} The program broke ${rules[0]}: ${sin}`;
   return test("rule", "the rule that the program broke", { verdict, note, hash: sha256([named ?? ""]) });
 }
 

@@ -2,7 +2,7 @@
 import { sha256 } from "../../base/platform/sha256";
 import { stringify } from "csv-stringify/sync";
 import * as z from "zod";
-import type { Clues } from "../intake/clues";
+import type { AuthorInfo } from "../intake/author-info";
 import { Roster } from "../roster/roster";
 import { studentSchema, type Student } from "../roster/student";
 
@@ -53,9 +53,9 @@ export function exerciseOf(
   submission: string,
   { exercises }: HuntKey,
   roster: Roster,
-  clues?: Clues,
+  authorInfo?: AuthorInfo,
 ): Exercise | undefined {
-  const [owner, ...others] = roster.ownersOf(submission, clues);
+  const [owner, ...others] = roster.ownersOf(submission, authorInfo);
   if (owner === undefined || others.length > 0) return undefined;
   const isOwner = ({ name, id, login }: Student): boolean =>
     name === owner.name && id === owner.id && login === owner.login;

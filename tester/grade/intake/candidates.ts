@@ -4,7 +4,7 @@ import { few } from "../../base/text/few";
 import { machineSentence, systemCode } from "../../base/machine-error";
 import { brokenSeal, checkSeal, sealedNames } from "../../run/gate/seal";
 import { languageOfFiles } from "../../submission/languages";
-import { asOwn, type Loan } from "../../submission/lent";
+import { asOwn, type LentReplica } from "../../submission/lent";
 import { folderName } from "./folder-name";
 import type { Candidate } from "./candidate";
 import type { HandedIn } from "./handed-in";
@@ -16,7 +16,7 @@ export function candidatesOf(
   submissions: readonly Pick<HandedIn, "name" | "path" | "open">[],
   staging: string,
   protocol?: string,
-  lent?: Loan,
+  lent?: LentReplica,
 ): Candidate[] {
   rmSync(staging, { recursive: true, force: true });
   return submissions.map(({ name, path, open }) => ({
@@ -36,10 +36,13 @@ export function candidateOf(
   path: HandedIn["path"],
   impl: string,
   protocol?: string,
-  lent?: Loan,
+  lent?: LentReplica,
 ): Candidate {
   const { files: own, ignored, notes, problem, fault } = collectSubmission(path, protocol);
-  const { files, lending, keepsOwnReplica } = onLoan(languageOfFiles(own)?.hasThreads ? own.map(asOwn) : own, lent);
+  const { files, lending, keepsOwnReplica } = withLentReplica(
+    languageOfFiles(own)?.hasThreads ? own.map(asOwn) : own,
+    lent,
+  );
   const unstaged = stagingFault(files, impl);
   const left = ignored.length === 0 ? [] : [`Ignored: ${few(ignored, IGNORED_MAX).join(", ")}.`];
   return {
@@ -53,9 +56,9 @@ export function candidateOf(
   };
 }
 
-function onLoan(
+function withLentReplica(
   own: SubmittedFile[],
-  lent: Loan | undefined,
+  lent: LentReplica | undefined,
 ): { files: SubmittedFile[]; lending: string[]; keepsOwnReplica?: boolean } {
   if (lent === undefined || own.length === 0) return { files: own, lending: [] };
   const files = lent.into(own);

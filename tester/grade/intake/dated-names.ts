@@ -1,6 +1,6 @@
 /** Parses the names in downloads from Blackboard and Brightspace, which date each attempt. The dates have no time zone. */
 import { DateTime } from "luxon";
-import { sharedStart } from "./clues";
+import { sharedStart } from "./author-info";
 import type { PlatformName } from "./platform-name";
 
 /** Matches `Lab 2_ada_attempt_2026-12-07-21-12-05_raft.ts`. The attempt's receipt has `.txt` in place of a file's name. */

@@ -6,7 +6,7 @@ import * as z from "zod";
 import { FileError, readTextFile } from "../../base/platform/text-file";
 import { withPlainLineEnds } from "../../base/text/decode";
 import { momentFrom } from "../roster/parse-date";
-import type { Submitter } from "./clues";
+import type { Submitter } from "./author-info";
 
 export const METADATA_FILE = "submission_metadata.yml";
 

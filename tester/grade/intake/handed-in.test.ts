@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { listDownload } from "./download";
-import { handedIn, isUnlisted, type Holdings } from "./handed-in";
+import { handedIn, isUnlisted, type Inventory } from "./handed-in";
 import { collectSubmission } from "./submission";
 
 let folder: string;
@@ -15,7 +15,7 @@ function put(...names: string[]): void {
     writeFileSync(join(folder, name), `// ${name}`);
   }
 }
-const held = (): Holdings => handedIn(listDownload(folder));
+const held = (): Inventory => handedIn(listDownload(folder));
 const entriesThatAre = (wanted: string): string[] =>
   held()
     .rows.filter(({ state }) => state === wanted)

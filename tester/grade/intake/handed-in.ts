@@ -4,12 +4,12 @@ import { withoutArchiveEnding } from "../../submission/file-name";
 import { byName } from "../../submission/tree";
 import type { Directory, Known } from "../roster/match/directory";
 import { isLooseDocument, type Attempt } from "./attempts";
-import { sharedStart, type Clues } from "./clues";
+import { sharedStart, type AuthorInfo } from "./author-info";
 import { entriesOf, type Download } from "./download";
 import { byEntry, type LedgerRow } from "./ledger";
 import { chooseAttempt, type Choice } from "./newest-attempt";
 
-export interface HandedIn extends Clues {
+export interface HandedIn extends AuthorInfo {
   /** The submission's name, without an archive's extension. */
   name: string;
   path: Attempt["path"];
@@ -21,7 +21,7 @@ export interface HandedIn extends Clues {
   submittedAtMs?: number | undefined;
 }
 
-export interface Holdings {
+export interface Inventory {
   /** Sorted by code unit, so that the order doesn't depend on the locale. */
   submissions: HandedIn[];
   /** Sorted by entry. */
@@ -34,7 +34,7 @@ interface IntakeOptions {
   protocol?: string | undefined;
 }
 
-export function handedIn(download: Download, { roster, protocol }: IntakeOptions = {}): Holdings {
+export function handedIn(download: Download, { roster, protocol }: IntakeOptions = {}): Inventory {
   const entries = entriesOf(download, roster);
   const rows = entries.flatMap(({ name, dismissal }): LedgerRow[] =>
     dismissal === undefined ? [] : [{ entry: name, state: "not a submission", submission: "", reason: dismissal }],

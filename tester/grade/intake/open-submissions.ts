@@ -4,7 +4,7 @@ import { archiveEnding, showName } from "../../submission/file-name";
 import { METADATA_FILE } from "./gradescope-export";
 import { isHousekeeping, listDownload, type Download } from "./download";
 import type { LedgerRow } from "./ledger";
-import { handedIn, isUnlisted, type Holdings } from "./handed-in";
+import { handedIn, isUnlisted, type Inventory } from "./handed-in";
 import { realPath } from "../../base/real-path";
 import { few } from "../../base/text/few";
 import { joined, line, shownLine, type Shown } from "../../base/text/shown";
@@ -27,7 +27,7 @@ export function openDownload(folder: string): Download {
 }
 
 /** Reports the entries that aren't graded although nothing is wrong, and those without a known author. */
-export function tellLeftOut({ rows, submissions }: Holdings, listener: Listener): void {
+export function tellLeftOut({ rows, submissions }: Inventory, listener: Listener): void {
   const entries = (wanted: LedgerRow["state"]): string[] =>
     rows.filter(({ entry, state }) => state === wanted && !isHousekeeping(entry)).map(({ entry }) => entry);
   const tell = (what: Shown, names: readonly string[]): void => {
@@ -42,7 +42,7 @@ export function tellLeftOut({ rows, submissions }: Holdings, listener: Listener)
 }
 
 /** Lists a folder of submissions without a roster. @throws UsageError */
-export function submissionsIn(folder: string, listener: Listener): Holdings {
+export function submissionsIn(folder: string, listener: Listener): Inventory {
   const held = handedIn(openDownload(folder));
   tellLeftOut(held, listener);
   return held;

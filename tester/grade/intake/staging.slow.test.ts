@@ -13,12 +13,12 @@ import { LocalExecutor } from "../execute/local";
 import { planLabs } from "../plan";
 import type { LabGrade } from "../result";
 import { candidateOf, candidatesOf } from "./candidates";
-import { Witness } from "../execute/witness";
+import { ControlRuns } from "../execute/control-runs";
 import { onUnix } from "../../base/platform/systems.fixture";
 
 jest.setTimeout(240_000);
 // Each case has its own executor, so skip the control runs, which would take most of the time.
-jest.spyOn(Witness.prototype, "vouch").mockResolvedValue();
+jest.spyOn(ControlRuns.prototype, "recheck").mockResolvedValue();
 
 const found = findStrict();
 const SANDBOXES: Sandbox[] = [{ kind: "none" }, { kind: "process" }, ...("sandbox" in found ? [found.sandbox] : [])];

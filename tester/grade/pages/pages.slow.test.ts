@@ -50,7 +50,7 @@ if (!hasChromium) {
   afterAll(() => browser.close());
 
   const shown = () => page.locator("#submissions-table tbody tr:visible").count();
-  const told = () => page.locator("#heat-cell").textContent();
+  const cellText = () => page.locator("#heat-cell").textContent();
 
   test("the page has a bounded number of elements", async () => {
     expect(await page.locator("*").count()).toBeLessThan(ELEMENTS_MAX);
@@ -90,16 +90,16 @@ if (!hasChromium) {
     await page.locator("#heat-frame").focus();
     await page.keyboard.press("ArrowDown");
     await page.keyboard.press("End");
-    const before = await told();
+    const before = await cellText();
     expect(before).toMatch(/^\S.* \(.* points\), 3b\/.*(passed|failed|unknown|not started|not run|rejected|no grade)/);
     await page.keyboard.press("PageDown");
-    expect(await told()).not.toBe(before);
+    expect(await cellText()).not.toBe(before);
   });
 
   test("the heat map describes the cell under the pointer", async () => {
     const box = (await page.locator("#heat-frame").boundingBox())!;
     await page.mouse.move(box.x + box.width / 2, box.y + box.height / 2);
-    await expect(told()).resolves.toMatch(/2c|2d/);
+    await expect(cellText()).resolves.toMatch(/2c|2d/);
   });
 
   test("all submissions affected by a cause are listed on request", async () => {

@@ -44,7 +44,7 @@ export interface WantedTimeline {
   key: string;
 }
 
-export interface TimelineMeans {
+export interface TimelineContext {
   /** The folder with the grades and the copies of the submissions. */
   folder: string;
   atOnce: number;
@@ -138,26 +138,29 @@ export interface MissedTimeline {
  * Draws timelines. Each run is repeated under the same conditions, and must fail in the same way.
  * @returns the timelines that couldn't be drawn, not counting canceled ones
  */
-export async function makeTimelines(all: readonly WantedTimeline[], means: TimelineMeans): Promise<MissedTimeline[]> {
-  const limit = pLimit(means.atOnce);
+export async function makeTimelines(
+  all: readonly WantedTimeline[],
+  context: TimelineContext,
+): Promise<MissedTimeline[]> {
+  const limit = pLimit(context.atOnce);
   const missed = await Promise.all(
     all.map((wanted) =>
       limit(async () => {
-        if (means.signal.aborted) return [];
-        const made = await makeTimeline(wanted, means);
-        means.done();
-        return made === "made" || means.signal.aborted ? [] : [{ wanted, ...made }];
+        if (context.signal.aborted) return [];
+        const made = await makeTimeline(wanted, context);
+        context.done();
+        return made === "made" || context.signal.aborted ? [] : [{ wanted, ...made }];
       }),
     ),
   );
   return missed.flat();
 }
 
-async function makeTimeline(wanted: WantedTimeline, means: TimelineMeans): Promise<"made" | { fault?: string }> {
+async function makeTimeline(wanted: WantedTimeline, context: TimelineContext): Promise<"made" | { fault?: string }> {
   try {
-    const page = await pageOf(wanted, means);
+    const page = await pageOf(wanted, context);
     if (page === undefined) return {};
-    writeWholeFile(join(means.folder, wanted.file), `${page}${lastLine(wanted.key)}`);
+    writeWholeFile(join(context.folder, wanted.file), `${page}${lastLine(wanted.key)}`);
     return "made";
   } catch (error) {
     const fault = error instanceof KitFault ? error.message : machineSentence(error);
@@ -166,8 +169,8 @@ async function makeTimeline(wanted: WantedTimeline, means: TimelineMeans): Promi
   }
 }
 
-async function pageOf(wanted: WantedTimeline, means: TimelineMeans): Promise<string | undefined> {
-  const { folder, confinement, signal, parts } = means;
+async function pageOf(wanted: WantedTimeline, context: TimelineContext): Promise<string | undefined> {
+  const { folder, confinement, signal, parts } = context;
   const run = parseToken(wanted.token)!;
   const { title, points, failure } = wanted.test;
   const planned: Planned = { lab: wanted.lab, name: run.scenario, title, points };

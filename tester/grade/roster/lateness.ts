@@ -1,6 +1,6 @@
 /** How late a submission is, and what that costs. */
 import * as z from "zod";
-import type { TimeHabits } from "./parse-date";
+import type { DateLocale } from "./parse-date";
 
 export const latenessSchema = z.object({
   /** The days after the student's individual deadline, rounded up. Absent if the time is unknown. */
@@ -11,7 +11,7 @@ export const latenessSchema = z.object({
 
 export type Lateness = z.infer<typeof latenessSchema>;
 
-export interface LateRule extends TimeHabits {
+export interface LateRule extends DateLocale {
   dueMs?: number | undefined;
   /** The penalty for each day or part of a day, as a percentage of the points earned. */
   percentADay: number;

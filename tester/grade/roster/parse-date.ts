@@ -4,7 +4,7 @@ import type { DateOrder } from "./time/day";
 import { deadlineOf, readingsOf, TimeError, type Reading } from "./time/readings";
 
 /** A class's conventions for dates and times. */
-export interface TimeHabits {
+export interface DateLocale {
   /** The time zone for times that don't name a zone, and for counting days. The default is the machine's zone. */
   zone?: Zone | undefined;
   /** How to read an ambiguous date such as `12/9/2026` if there is no other clue. */
@@ -12,7 +12,7 @@ export interface TimeHabits {
 }
 
 /** Returns undefined if the text isn't a time or is ambiguous. */
-function readingOf(text: string, { zone, dateOrder }: TimeHabits): Reading | undefined {
+function readingOf(text: string, { zone, dateOrder }: DateLocale): Reading | undefined {
   try {
     const all = readingsOf(text, zone).filter(({ isShort }) => !isShort);
     const readings = all.length > 1 ? all.filter((reading) => reading.order === dateOrder) : all;
@@ -24,14 +24,14 @@ function readingOf(text: string, { zone, dateOrder }: TimeHabits): Reading | und
 }
 
 /** Returns milliseconds since 1970, or undefined if the text isn't a time. A date alone means the end of that day. */
-export function momentFrom(text: string, habits: TimeHabits = {}): number | undefined {
-  const reading = readingOf(text, habits);
+export function momentFrom(text: string, locale: DateLocale = {}): number | undefined {
+  const reading = readingOf(text, locale);
   return reading && deadlineOf({ ...reading, hasSeconds: true }).toMillis();
 }
 
 /** Like {@link momentFrom}, but a time without seconds means the end of that minute. */
-export function deadlineFrom(text: string, habits: TimeHabits = {}): number | undefined {
-  const reading = readingOf(text, habits);
+export function deadlineFrom(text: string, locale: DateLocale = {}): number | undefined {
+  const reading = readingOf(text, locale);
   return reading && deadlineOf(reading).toMillis();
 }
 

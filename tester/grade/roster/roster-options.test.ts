@@ -115,7 +115,7 @@ test.each<[Partial<Attributed>, string[]]>([
 
 test("a table in UTF-8 gets no warning, and isn't blamed for an error in the kit", () => {
   writeFileSync(file, "login\nada\n");
-  expect(readTable(file, "roster", () => ({ account: [] })).account).toEqual([]);
+  expect(readTable(file, "roster", () => ({ summary: [] })).summary).toEqual([]);
   const broken = (): never => {
     throw new TypeError("a bug");
   };

@@ -33,21 +33,21 @@ export function lateRuleFrom({ due, latePenalty = 0, dateOrder }: Choices, zone?
 }
 
 /**
- * Reads a table from a file. The returned `account` also warns if the encoding was guessed.
+ * Reads a table from a file. The returned `summary` also warns if the encoding was guessed.
  * @param kind the kind of table, for error messages
  * @throws UsageError
  */
-export function readTable<T extends { account: readonly string[] }>(
+export function readTable<T extends { summary: readonly string[] }>(
   file: string,
   kind: string,
   read: (source: Source) => T,
-): { table: T; account: string[] } {
+): { table: T; summary: string[] } {
   try {
     const { source, isLegacy } = spreadsheetIn(file);
     const table = read(source);
     const guess =
       "The file isn't in UTF-8, so it was read as Windows-1252. If names look wrong, save it as “CSV UTF-8”.";
-    return { table, account: [...(isLegacy ? [guess] : []), ...table.account] };
+    return { table, summary: [...(isLegacy ? [guess] : []), ...table.summary] };
   } catch (error) {
     if (error instanceof RowError) throw new UsageError(`${file}, ${error.message}.`);
     if (error instanceof TableError) throw new UsageError(`${file} can't be used as a ${kind}: ${error.message}.`);
@@ -55,9 +55,9 @@ export function readTable<T extends { account: readonly string[] }>(
   }
 }
 
-export function tellAccount(heading: Shown, account: readonly string[], listener: Listener): void {
+export function tellSummary(heading: Shown, summary: readonly string[], listener: Listener): void {
   listener.note(heading);
-  for (const sentence of account) listener.note(line`  ${shownLine(sentence)}`);
+  for (const sentence of summary) listener.note(line`  ${shownLine(sentence)}`);
 }
 
 /** Reads the roster, if a file is given. @throws UsageError if the file isn't a valid roster */
@@ -65,8 +65,8 @@ export function rosterFrom(file: string | undefined, options: RosterOptions, lis
   if (file === undefined) return undefined;
   // oxlint-disable-next-line raftlab/deterministic -- the clock is used only to warn about submission times in the future
   const nowMs = Date.now();
-  const { table: roster, account } = readTable(file, "roster", (source) => new Roster(source, { nowMs, ...options }));
-  tellAccount(line`Roster ${shownLine(file)}: ${counted(roster.students.length, "student")}.`, account, listener);
+  const { table: roster, summary } = readTable(file, "roster", (source) => new Roster(source, { nowMs, ...options }));
+  tellSummary(line`Roster ${shownLine(file)}: ${counted(roster.students.length, "student")}.`, summary, listener);
   return roster;
 }
 

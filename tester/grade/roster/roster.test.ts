@@ -133,7 +133,7 @@ test("a Canvas id takes priority over a name, which a former student may share",
 test("a student listed twice counts once, and staff are excluded", () => {
   const roster = new Roster("name,id,section,role,shoe\nAda,7,A,Hörer,38\nAda,7,B,,38\nAlan,1,,Teacher,\n");
   expect(roster.students).toMatchObject([{ name: "Ada", section: "A, B" }]);
-  expect(roster.account).toEqual([
+  expect(roster.summary).toEqual([
     'Columns used: "name", "id", "section", "role".',
     'Columns ignored: "shoe".',
     'Left out as staff: "Alan".',

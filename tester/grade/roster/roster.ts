@@ -1,5 +1,5 @@
 /** Reads the roster of a class. */
-import type { Clues } from "../intake/clues";
+import type { AuthorInfo } from "../intake/author-info";
 import { Directory } from "./match/directory";
 import { matchOf } from "./match/owners";
 import { handleOf } from "./match/spellings";
@@ -31,7 +31,7 @@ export interface RosterOptions extends TimeOptions {
 export class Roster {
   readonly students: readonly Enrolled[];
   /** Messages that report which parts of the file were used and which were ignored. */
-  readonly account: readonly string[];
+  readonly summary: readonly string[];
   readonly directory: Directory<Enrolled>;
   /** The time columns that weren't parsed. Each has one cell per student, in the order of `students`. */
   readonly unreadTimes: readonly UnreadColumn[];
@@ -55,8 +55,8 @@ export class Roster {
     this.directory = new Directory(this.students);
     const used = [...PERSONAL, "role" as const, "dialect" as const].flatMap((meaning) => table.columnsOf(meaning));
     const staff = table.rows.filter(isStaff).flatMap((row) => personIn(table, row) ?? []);
-    this.account = [
-      ...table.account([...used, ...times.columns]),
+    this.summary = [
+      ...table.summary([...used, ...times.columns]),
       ...(staff.length === 0 ? [] : [`Left out as staff: ${listOf(staff.map((each) => each.name || each.login))}.`]),
       ...ownerlessCells(table),
       ...times.end(),
@@ -64,8 +64,8 @@ export class Roster {
   }
 
   /** Returns the authors of the submission with this name: one student, a team, or no one. `Teams` adds teammates. */
-  ownersOf(submission: string, clues?: Clues): readonly Enrolled[] {
-    return matchOf(this.directory, submission, clues).owners;
+  ownersOf(submission: string, authorInfo?: AuthorInfo): readonly Enrolled[] {
+    return matchOf(this.directory, submission, authorInfo).owners;
   }
 }
 

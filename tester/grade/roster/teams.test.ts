@@ -146,7 +146,7 @@ test("overridden cells, cells without a student and other sheets are reported", 
     rows: rows.map((row, i) => ({ number: i + 1, cells: cellsOf(row) })),
   });
   const students = sheet("Class", "login,extension,due,team", `a,1,${on(9)},`, `b,,${on(6)},`, ",,,owls");
-  expect(new Roster([students, sheet("Late", "a,3 days"), sheet("Empty")], RULE).account).toEqual(
+  expect(new Roster([students, sheet("Late", "a,3 days"), sheet("Empty")], RULE).summary).toEqual(
     expect.arrayContaining([
       'Sheets ignored, because they have no column "name", "id" or "login": "Late".',
       'Cells ignored, because their rows have no student: "owls".',

@@ -1,12 +1,12 @@
 /** Decides who shares a submission. This is the only place where a roster's teams are resolved. */
 import { groupBy } from "../../base/group-by";
-import type { Clues } from "../intake/clues";
+import type { AuthorInfo } from "../intake/author-info";
 import { NOBODY } from "./match/match";
 import { matchOf } from "./match/owners";
 import type { Enrolled, Roster } from "./roster";
 import { isNoTeam, teamKey } from "./table/person";
 
-type Named = Clues & { name: string };
+type Named = AuthorInfo & { name: string };
 
 /** A "group" with more members is a tutorial, however few of them have submitted. */
 const TEAM_SIZE_MAX = 6;

@@ -1,7 +1,7 @@
 /** The last stage of grading a class: writes the tables, pages and timelines, and reports them. */
 import { drawTimelines } from "../class/draw-timelines";
-import { Publication, type Wanted } from "../class/publication";
-import type { ExecutorMeans } from "../execute/executor";
+import { Publication, type WantedOutputs } from "../class/publication";
+import type { ExecutorContext } from "../execute/executor";
 import { graderKit } from "../execute/grader-kit";
 import type { Copies } from "../folder/copies";
 import type { Past } from "../folder/graded-folder";
@@ -13,7 +13,7 @@ import type { Defaults } from "../settings";
 import type { ClassGrades } from "./grades";
 
 interface OutputsOptions {
-  wanted: Wanted;
+  wanted: WantedOutputs;
   timelines: Defaults["timelines"];
   past: Past;
   copies: Copies;
@@ -23,7 +23,7 @@ interface OutputsOptions {
 export async function writeOutputs(
   { ledger, graded, attributed }: ClassGrades,
   { wanted, timelines: choice, past, copies }: OutputsOptions,
-  { options, confinement, signal, listener }: ExecutorMeans,
+  { options, confinement, signal, listener }: ExecutorContext,
 ): Promise<number[]> {
   const { out, showHiddenRuns: showHidden } = wanted;
   const timelines = wantedTimelines(graded.grades, graderKit(), { choice, showHidden });

@@ -1,6 +1,6 @@
 /** Tests which submissions are graded again. */
 import { planFrom } from "../class/plan-options";
-import type { Again } from "../folder/regrading";
+import type { RegradeOptions } from "../folder/regrading";
 import { noListener } from "../listener";
 import { Roster } from "../roster/roster";
 import { planOf } from "./plan";
@@ -10,7 +10,7 @@ const TESTS = planFrom({ labs: ["2a"], seeds: 1 }, noListener);
 const submissions = ["ada", "bob", "cy"].map((name) => ({ name, path: name, isLate: false }));
 
 /** Plans the shard that has Ada's and Cy's submissions. */
-function planned(again: Again, roster?: Roster, listener = noListener): Again {
+function planned(again: RegradeOptions, roster?: Roster, listener = noListener): RegradeOptions {
   const ledger = { submissions, rows: [], waiting: new Map(), roster };
   return planOf(ledger, { tests: TESTS, shard: { number: 1, of: 2 }, again }, listener).again;
 }

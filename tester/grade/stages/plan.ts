@@ -3,7 +3,7 @@ import { shownLine } from "../../base/text/shown";
 import { nearest, UsageError } from "../../base/usage-error";
 import type { Choices } from "../folder/choices";
 import { ClassList } from "../folder/class-list";
-import type { Again } from "../folder/regrading";
+import type { RegradeOptions } from "../folder/regrading";
 import type { HandedIn } from "../intake/handed-in";
 import type { Listener } from "../listener";
 import { shardOf } from "../merge";
@@ -14,7 +14,7 @@ import type { Ledger } from "./ledger";
 interface PlanOptions {
   tests: Plan;
   shard: Required<Choices>["shard"];
-  again: Again;
+  again: RegradeOptions;
 }
 
 /** In a plan, `again.only` has the names of submissions, even if the instructor named students. */

@@ -1,11 +1,11 @@
 /** The fourth stage of grading a class: copies the submissions and tests them. */
 import { line, shownLine } from "../../base/text/shown";
 import { protocolBuiltIn } from "../../course/registry";
-import type { Loan } from "../../submission/lent";
+import type { LentReplica } from "../../submission/lent";
 import { testClass } from "../class/class-tests";
 import { withDialects } from "../class/dialects";
 import { noteEditions, noteOpenScope, noteOwnReplicas } from "../class/language-notes";
-import type { ExecutorMeans } from "../execute/executor";
+import type { ExecutorContext } from "../execute/executor";
 import { graderKit } from "../execute/grader-kit";
 import { withVersions } from "../execute/language-versions";
 import { reasonsToRegrade } from "../folder/regrading";
@@ -31,7 +31,7 @@ export interface Results {
 interface ResultsOptions {
   /** The folder for the copies of the submissions. */
   staging: string;
-  lent: Loan | undefined;
+  lent: LentReplica | undefined;
   /** The grades that the results will replace. */
   before: GradesFile | undefined;
   /** The late rule and the hunt are only recorded. */
@@ -45,7 +45,7 @@ interface ResultsOptions {
 export async function resultsOf(
   { ledger, tests, shard, again }: ClassPlan,
   { staging, lent, before, late, hunt, onStart }: ResultsOptions,
-  means: ExecutorMeans,
+  context: ExecutorContext,
 ): Promise<Results | undefined> {
   const { submissions, roster } = ledger;
   const labs = tests.labs.map(({ lab }) => lab);
@@ -54,16 +54,16 @@ export async function resultsOf(
   const part = shard.of === 1 ? undefined : `${shard.number}/${shard.of}`;
   const circumstances = { late, shard: part, settings: courseSettings(), hunt };
   const provenance = provenanceOf(all, tests, graderKit(candidates), circumstances);
-  if (before !== undefined) tellReasons(reasonsToRegrade(before, provenance, again), means);
-  noteEditions(all, labs, means.listener);
-  noteOwnReplicas(all, means.listener);
-  noteOpenScope(all, means.listener);
+  if (before !== undefined) tellReasons(reasonsToRegrade(before, provenance, again), context);
+  noteEditions(all, labs, context.listener);
+  noteOwnReplicas(all, context.listener);
+  noteOpenScope(all, context.listener);
   onStart();
-  const tested = await testClass(candidates, tests, again, means);
+  const tested = await testClass(candidates, tests, again, context);
   return tested && { ledger, candidates, tested, provenance };
 }
 
-function tellReasons(reasons: readonly string[], { options, listener }: ExecutorMeans): void {
+function tellReasons(reasons: readonly string[], { options, listener }: ExecutorContext): void {
   if (reasons.length > 0)
     listener.note(line`Replacing grades in ${shownLine(options.out)}, with a backup of the old ones. Reasons:`);
   for (const reason of reasons) listener.note(line`  ${shownLine(reason)}`);

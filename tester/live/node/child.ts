@@ -51,15 +51,15 @@ class NodeProcess {
     this.soon(node, withGaps(event), { call });
   }
 
-  private boot({ node, incarnation, told }: ToNode & { kind: "boot" }): void {
+  private boot({ node, incarnation, setup }: ToNode & { kind: "boot" }): void {
     // Open the files only now, because a spare process starts while its predecessor is still writing them.
-    const disk = told.role === "clerk" ? undefined : new SavedFile(this.folder, this.store);
+    const disk = setup.role === "clerk" ? undefined : new SavedFile(this.folder, this.store);
     const { clock } = this;
     const record = (this.record ??= new RecordWriter(join(this.folder, "record.jsonl")));
-    const tell = (told: FromNode): void => sendJson(this.socket, told);
+    const tell = (output: FromNode): void => sendJson(this.socket, output);
     const later = (work: () => Promise<void>): void => this.queue(work);
     this.nodes.set(node, new LiveNode(node, new Realm(this.program), { clock, record, disk, tell, later }));
-    const boot = { ...told, state: disk?.state, snapshot: disk?.snapshot };
+    const boot = { ...setup, state: disk?.state, snapshot: disk?.snapshot };
     this.soon(node, ["boot", JSON.stringify(boot)], { incarnation });
   }
 

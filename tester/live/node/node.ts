@@ -17,7 +17,7 @@ export interface NodeServices {
   /** Undefined for a clerk. */
   disk: SavedFile | undefined;
   /** Sends effects to the switchboard immediately, without queuing them. */
-  tell: (told: FromNode) => void;
+  tell: (output: FromNode) => void;
   /** Queues work behind the events that are waiting. */
   later: (work: () => Promise<void>) => void;
 }

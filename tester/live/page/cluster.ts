@@ -5,7 +5,7 @@ import { Film } from "../../report/cluster-view/film";
 import { ClusterView } from "../../report/cluster-view/page/cluster-view";
 import type { Action } from "../../report/cluster-view/page/menu";
 import type { Target } from "../../report/cluster-view/sprite";
-import type { Sight } from "../sight";
+import type { ClusterStatus } from "../cluster-status";
 
 /** When the view holds more than `most` events, it keeps the last `kept` and drops nearly all older ones. */
 const EVENTS = { most: 40_000, mostWhilePaused: 200_000, kept: 10_000 };
@@ -16,25 +16,25 @@ export class LiveView {
 
   constructor(
     host: HTMLElement,
-    private sight: Sight,
+    private status: ClusterStatus,
     private readonly command: (...words: string[]) => void,
   ) {
-    this.film = new Film(sight.protocol, sight.servers.length);
+    this.film = new Film(status.protocol, status.servers.length);
     this.view = new ClusterView(host, this.film, { isLive: true, actionsOf: (target) => this.actionsOf(target) });
   }
 
-  show(sight: Sight): void {
+  show(status: ClusterStatus): void {
     const { film, view } = this;
-    this.sight = sight;
+    this.status = status;
     const most = view.player.mode === "paused" ? EVENTS.mostWhilePaused : EVENTS.most;
-    if (sight.isAnew || film.last < 0) this.begin(sight.events);
-    else if (film.last > most) this.begin(condensed([...film.events, ...sight.events], EVENTS.kept));
-    else film.append(sight.events);
+    if (status.isAnew || film.last < 0) this.begin(status.events);
+    else if (film.last > most) this.begin(condensed([...film.events, ...status.events], EVENTS.kept));
+    else film.append(status.events);
     view.redraw();
   }
 
   private begin(events: readonly TraceEvent[]): void {
-    this.film = new Film(this.sight.protocol, this.sight.servers.length).append(events);
+    this.film = new Film(this.status.protocol, this.status.servers.length).append(events);
     if (events.length === 0) return;
     this.view.load(this.film);
     this.view.goTo(this.film.last);
@@ -43,7 +43,7 @@ export class LiveView {
 
   /** Returns the menu for a server or link, based on the cluster's current state even if the view shows an earlier time. */
   private actionsOf(target: Target): Action[] {
-    const { servers, cut } = this.sight;
+    const { servers, cut } = this.status;
     const action = (label: string, ...words: string[]): Action => ({ label, run: () => this.command(...words) });
     const heal = cut.length === 0 ? [] : [action("Heal all links", "heal")];
     if (target.kind === "server") {

@@ -3,7 +3,7 @@ import { button, element, find } from "../../report/element";
 import { shownLines } from "../../base/text/shown";
 import { roleWord } from "../../explain/picture";
 import { pictureOf } from "../../explain/pictures";
-import { conditionOf, type Sight } from "../sight";
+import { conditionOf, type ClusterStatus } from "../cluster-status";
 import { fillClientForm } from "./client-form";
 import { LiveView } from "./cluster";
 import { Strip } from "./strip";
@@ -29,7 +29,7 @@ function commandButton(text: string, words: () => string[]): HTMLButtonElement {
   return button(text, () => void command(...words()));
 }
 
-type Server = Sight["servers"][number];
+type Server = ClusterStatus["servers"][number];
 
 /** One server's row: its role, a strip of its last minute, and its buttons. */
 class Lane {
@@ -52,7 +52,7 @@ class Lane {
     find("lanes").append(this.lane);
   }
 
-  show(server: Server, { atUs, protocol, servers, cut }: Sight): void {
+  show(server: Server, { atUs, protocol, servers, cut }: ClusterStatus): void {
     this.now = server;
     const condition = conditionOf(server);
     this.lane.dataset["is"] = condition;
@@ -73,17 +73,17 @@ class Lane {
 }
 
 const lanes: Lane[] = [];
-let before: Sight | undefined;
+let before: ClusterStatus | undefined;
 let view: LiveView | undefined;
 
-function show(sight: Sight): void {
-  const { atUs, requests, servers, laws, moments, cut, news } = sight;
-  if (view === undefined) fillClientForm(find("client"), sight.role);
-  view ??= new LiveView(find("cluster"), sight, (...words) => void command(...words));
-  view.show(sight);
+function show(status: ClusterStatus): void {
+  const { atUs, requests, servers, laws, moments, cut, news } = status;
+  if (view === undefined) fillClientForm(find("client"), status.role);
+  view ??= new LiveView(find("cluster"), status, (...words) => void command(...words));
+  view.show(status);
   for (const server of servers) lanes[server.id] ??= new Lane(server);
   for (const moment of moments) lanes.forEach(({ strip }, i) => strip.add(moment.atUs, moment.conditions[i]));
-  for (const server of servers) lanes[server.id].show(server, sight);
+  for (const server of servers) lanes[server.id].show(server, status);
   const seconds = (atUs - (before?.atUs ?? 0)) / 1_000_000;
   const pace = Math.round((requests - (before?.requests ?? 0)) / seconds);
   find("pace").textContent = `${(atUs / 1_000_000).toFixed(0)} s, ${pace} requests per second`;
@@ -91,7 +91,7 @@ function show(sight: Sight): void {
   find("laws").textContent = shownLines(laws.text);
   find("laws").classList.toggle("broken", laws.isBroken);
   for (const text of news) tell(text);
-  before = sight;
+  before = status;
 }
 
 find("network").append(
@@ -107,5 +107,5 @@ picture.href = `/run?secret=${encodeURIComponent(secret)}`;
 picture.target = "_blank";
 find("tools").append(size, picture);
 const source = new EventSource(`/sight?secret=${encodeURIComponent(secret)}`);
-source.addEventListener("message", ({ data }) => show(JSON.parse(data as string) as Sight));
+source.addEventListener("message", ({ data }) => show(JSON.parse(data as string) as ClusterStatus));
 source.addEventListener("error", () => (find("pace").textContent = GONE));

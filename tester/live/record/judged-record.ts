@@ -70,10 +70,10 @@ export function turnsOfRecord(file: string): Delivery[] {
   const turns: Delivery[] = [];
   let n = 0;
   for (const line of readRecord(file)) {
-    const told = line.kind === "head" ? 1 : [...converter.tell(line)].length;
+    const eventCount = line.kind === "head" ? 1 : [...converter.tell(line)].length;
     if (line.kind === "turn")
       turns.push({ number: turns.length + 1, node: line.node, atUs: line.atUs, cause: n, from: n + 1 });
-    n += told;
+    n += eventCount;
   }
   return turns;
 }

@@ -1,7 +1,7 @@
 /** Merges the records of a cluster's processes into one file that can be replayed on any machine. */
 import { existsSync, readdirSync, rmSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { copiedUntil } from "../far/far-process";
+import { copiedUntil } from "../remote/remote-process";
 import { lastInstantOf, readRecord, RecordWriter, startedWith, type Recorded, type RecordedHead } from "./record";
 
 interface Source {

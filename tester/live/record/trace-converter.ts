@@ -34,8 +34,8 @@ export class TraceConverter {
 
   *tell(line: Recorded): Iterable<Happening> {
     if (line.kind === "deed") {
-      const told = this.deed(line);
-      if (told !== undefined) yield told;
+      const converted = this.action(line);
+      if (converted !== undefined) yield converted;
       return;
     }
     const { node, effects, kept = effects.length } = line;
@@ -46,7 +46,7 @@ export class TraceConverter {
     known.cut = effects.length - kept;
   }
 
-  private deed({ happening, call: key }: RecordedAction): Happening | undefined {
+  private action({ happening, call: key }: RecordedAction): Happening | undefined {
     if (happening.kind === "lose") {
       const call = this.calls.get(key!);
       return call && { ...happening, call: call.number };

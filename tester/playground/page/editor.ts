@@ -61,7 +61,7 @@ export class Editor {
   }
 
   private newState(name: string, doc: string): EditorState {
-    const told = EditorView.updateListener.of((update) => {
+    const listener = EditorView.updateListener.of((update) => {
       if (update.docChanged) this.changed(name, update.state.doc.toString());
     });
     const label = EditorView.contentAttributes.of({ "aria-label": `Code in ${name}`, tabindex: "0" });
@@ -77,7 +77,7 @@ export class Editor {
         keys,
         language,
         label,
-        told,
+        listener,
         isDark,
         languageHelp(name, this.ask),
       ],

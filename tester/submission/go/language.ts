@@ -9,7 +9,7 @@ import { GO_CONTROL_FILES } from "./control";
 import { courseEditionOf } from "./course-edition";
 import { findGo, moduleAround, RAFT_FILE } from "./find";
 import { gapInLab } from "./gaps";
-import { loanAt } from "./loan";
+import { lentReplicaAt } from "./lent-replica";
 import { isCourseFile } from "./packages";
 import { placeOfGo } from "./place";
 import { GO_PROGRAMS, releaseAt } from "./release";
@@ -30,7 +30,7 @@ export const go: Language<"go"> = {
   },
   isCourseFile,
   folderAround: moduleAround,
-  loanAt,
+  lentReplicaAt,
 
   version: async () => (await toolchain()).version,
   build: buildGo,

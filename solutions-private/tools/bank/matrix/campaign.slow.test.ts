@@ -68,9 +68,9 @@ test("with --until third, one test can kill a mutant more than once", async () =
 test("an audit counts as a kill, except when scoring a fake's points", async () => {
   const late = allMutants.find(({ name }) => name === "own-entry-saved-after-it-is-applied")!;
   const parts = [partOf(...[1, 2, 3].map((seed) => ({ lab: "2c", scenario: "servers-restart", seed, number: seed })))];
-  const means = { kit: frozenKit(), signal: new AbortController().signal };
-  expect(await playParts(late, parts, { until: "cell", ...means })).toMatchObject({ kills: 1 });
-  expect(await playParts(late, parts, { ...FOR_POINTS, ...means })).toMatchObject({ kills: 0, runs: 3 });
+  const context = { kit: frozenKit(), signal: new AbortController().signal };
+  expect(await playParts(late, parts, { until: "cell", ...context })).toMatchObject({ kills: 1 });
+  expect(await playParts(late, parts, { ...FOR_POINTS, ...context })).toMatchObject({ kills: 0, runs: 3 });
 });
 
 describe("a shared child process", () => {

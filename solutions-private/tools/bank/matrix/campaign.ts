@@ -24,7 +24,7 @@ export function rowOfMutant(mutant: Mutant, field: Field): Row<Mutant> {
   return { changed: mutant, parts: partsOfMutant(mutant, field), isInOrder: true };
 }
 
-export interface Means {
+export interface CampaignContext {
   journal: MatrixJournal;
   jobs: number;
   /** Called when a row is complete, even if its results came from the journal. */
@@ -38,7 +38,7 @@ type PlayPart = (number: number, settled: readonly Played[]) => Promise<Played |
 export async function playRows(
   rows: readonly Row[],
   settings: RunSettings,
-  { journal, jobs, done }: Means,
+  { journal, jobs, done }: CampaignContext,
 ): Promise<(Played | undefined)[]> {
   const limit = pLimit(jobs);
   return Promise.all(

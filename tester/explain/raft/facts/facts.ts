@@ -14,15 +14,15 @@ import { replicationFacts } from "./replication";
 
 type Counter = (end: Ending) => Fact[];
 
-const STALL_COUNTERS: readonly Counter[] = [unsettled, replicationFacts];
+const PROGRESS_COUNTERS: readonly Counter[] = [unsettled, replicationFacts];
 
 const COUNTERS: Readonly<Partial<Record<string, readonly Counter[]>>> = {
   leader: [shortTimeouts, lostLeaderFacts, electionFacts],
   calm: [shortTimeouts, lostLeaderFacts],
   "same-term": [shortTimeouts, lostLeaderFacts],
-  agreement: STALL_COUNTERS,
-  operation: STALL_COUNTERS,
-  "longest-wait": STALL_COUNTERS,
+  agreement: PROGRESS_COUNTERS,
+  operation: PROGRESS_COUNTERS,
+  "longest-wait": PROGRESS_COUNTERS,
   traffic: [trafficFacts],
   budget: [overrunFacts],
   "state-size": [compactionFacts],

@@ -127,13 +127,13 @@ function notApplied(end: Ending, leader: Seen, links: readonly Link[]): Fact[] {
   // Replicating an entry from an earlier term doesn't commit it (Raft §5.4.2).
   if (!sent.some(isOwn)) return [];
   const who = links.filter((_, i) => heard[i] >= index).map(({ follower }) => end.name(follower.id));
-  const told = highest(sent, commitIn);
-  const commit = Number.isNaN(told) ? "" : `, and its highest leaderCommit is ${told}`;
+  const sentCommit = highest(sent, commitIn);
+  const commit = Number.isNaN(sentCommit) ? "" : `, and its highest leaderCommit is ${sentCommit}`;
   return fact(
     "not-committed",
     `${who.join(" and ")} confirmed index ${index} to ${name}, leader of term ${leader.term}. ${name} has applied up to index ${applied}${commit}`,
     [leader.id],
-    told > applied ? "commit-announced" : undefined,
+    sentCommit > applied ? "commit-announced" : undefined,
   );
 }
 
@@ -155,9 +155,9 @@ function notOffered(end: Ending, { leader, follower, sent, lately }: Link): Fact
       "not-offered",
       `${has} its ${lately.length} requests to ${to} ${LATELY} ${offered === 0 ? "had no entries" : `went only up to index ${offered}`}`,
     );
-  const told = highest(lately, commitIn);
-  return told < due
-    ? fact("commit-not-told", `${has} ${LATELY} it never sent ${to} a leaderCommit above ${told}`, [leader.id])
+  const sentCommit = highest(lately, commitIn);
+  return sentCommit < due
+    ? fact("commit-not-told", `${has} ${LATELY} it never sent ${to} a leaderCommit above ${sentCommit}`, [leader.id])
     : [];
 }
 
@@ -165,11 +165,11 @@ function followerBehind(end: Ending, { follower, lately }: Link): Fact[] {
   const accepted = lately.filter(
     ({ reply, delivery }) => reply?.yes === true && delivery!.incarnation === follower.incarnation,
   );
-  const [confirmed, told] = [highest(accepted, confirmedBy), highest(accepted, commitIn)];
-  if (accepted.length < REPEATS_MIN || !(Math.min(confirmed, told) > appliedBy(follower))) return [];
+  const [confirmed, sentCommit] = [highest(accepted, confirmedBy), highest(accepted, commitIn)];
+  if (accepted.length < REPEATS_MIN || !(Math.min(confirmed, sentCommit) > appliedBy(follower))) return [];
   return fact(
     "not-applied",
-    `${end.name(follower.id)} confirmed index ${confirmed} and received leaderCommit ${told}, but has applied only up to index ${appliedBy(follower)}`,
+    `${end.name(follower.id)} confirmed index ${confirmed} and received leaderCommit ${sentCommit}, but has applied only up to index ${appliedBy(follower)}`,
     [follower.id],
   );
 }

@@ -50,11 +50,11 @@ export function entryShapeOf(lists: readonly List[], evidence: Evidence): EntryS
 /** Chooses the field that holds an entry's term, from the fields that don't hold its command. */
 function termFieldOf(others: readonly string[], proven: readonly Proven[], evidence: Evidence): string | undefined {
   const isTerm = (name: string): boolean => {
-    const told = proven.flatMap(({ item, command: value, index }) => {
+    const matches = proven.flatMap(({ item, command: value, index }) => {
       const term = index === undefined ? undefined : evidence.termOf(value, index);
       return term === undefined ? [] : [valueAt(item, name) === term];
     });
-    return told.length === 0 ? TERM.test(name) : told.filter(Boolean).length >= MOST * told.length;
+    return matches.length === 0 ? TERM.test(name) : matches.filter(Boolean).length >= MOST * matches.length;
   };
   const sole = others.length === 1 && proven.length === 0 ? others[0] : undefined;
   // A field called `term` is the term even if the program puts wrong values into it.

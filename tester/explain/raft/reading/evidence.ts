@@ -93,9 +93,9 @@ export class Evidence {
     const applied = new Map<NodeId, number>();
     for (const { server, trigger, waited, effects } of turns) {
       const before = states.get(server)?.term ?? 0;
-      const told = effects.findLast((each): each is EventOf<"state"> => each.kind === "state");
-      const after = told ?? states.get(server);
-      if (told !== undefined) states.set(server, told);
+      const reported = effects.findLast((each): each is EventOf<"state"> => each.kind === "state");
+      const after = reported ?? states.get(server);
+      if (reported !== undefined) states.set(server, reported);
       const indices = effects.flatMap((each) =>
         each.kind === "apply" || each.kind === "applySnapshot" ? each.index : [],
       );

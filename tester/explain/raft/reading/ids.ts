@@ -10,11 +10,11 @@ export class Ids {
   private readonly nodes = new Map<string, NodeId>();
   private readonly areNumbers: boolean;
 
-  /** @param told an (ID, node) pair for each time that a server identified itself */
-  constructor(told: readonly (readonly [id: unknown, node: NodeId])[]) {
-    for (const [key, uses] of groupBy(told, ([id]) => JSON.stringify(id)))
+  /** @param claims an (ID, node) pair for each time that a server identified itself */
+  constructor(claims: readonly (readonly [id: unknown, node: NodeId])[]) {
+    for (const [key, uses] of groupBy(claims, ([id]) => JSON.stringify(id)))
       this.nodes.set(key, commonest(uses.map(([, node]) => node))!.value);
-    this.areNumbers = told.length > 0 && told.every(([id]) => typeof id === "number");
+    this.areNumbers = claims.length > 0 && claims.every(([id]) => typeof id === "number");
   }
 
   /** Returns the node with this ID, null for "no server", or undefined for an ID that no server has used. */

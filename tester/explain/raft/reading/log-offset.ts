@@ -51,8 +51,8 @@ function isBlank(item: unknown, entry: EntryShape): boolean {
 /** Returns the number to add to a position to get its log index. */
 export function shiftIn(root: unknown, list: List, place: Place): number {
   const { path, add, whole } = place;
-  const told = path === undefined ? undefined : numberAt(root, list, path);
-  return told === undefined || isBeforeFirstCut(root, list, place) ? whole : add + told;
+  const savedOffset = path === undefined ? undefined : numberAt(root, list, path);
+  return savedOffset === undefined || isBeforeFirstCut(root, list, place) ? whole : add + savedOffset;
 }
 
 /** Whether the program's numbering changes at the first compaction, and this log hasn't been compacted yet. */
@@ -154,22 +154,24 @@ export class IndexMapper {
 
   /** Whether the field is named like an index, and is always 0 or the last index of some snapshot. */
   private isCovered(path: string): boolean {
-    const told = this.known.flatMap(({ sample, list }) => numberAt(sample.root, list, path) || []);
+    const savedEnds = this.known.flatMap(({ sample, list }) => numberAt(sample.root, list, path) || []);
     return (
-      /index|idx|base|snap|incl/i.test(path) && told.length > 0 && told.every((end) => this.evidence.snapshots.has(end))
+      /index|idx|base|snap|incl/i.test(path) &&
+      savedEnds.length > 0 &&
+      savedEnds.every((end) => this.evidence.snapshots.has(end))
     );
   }
 
   /** Returns the field in which entries store their own index, if there is one. */
   private ownIndex(): string | undefined {
-    const told = this.known.flatMap(({ list }) => {
+    const indexed = this.known.flatMap(({ list }) => {
       return list.items.flatMap(([, item]) => {
         const index = isObject(item) ? this.evidence.indexOf(commandOf(item, this.entry)) : undefined;
         return index === undefined ? [] : [{ index, item: item as Fields }];
       });
     });
-    if (new Set(told.map(({ index }) => index)).size < 2) return undefined;
-    return Object.keys(told[0].item).find((name) => told.every(({ index, item }) => item[name] === index));
+    if (new Set(indexed.map(({ index }) => index)).size < 2) return undefined;
+    return Object.keys(indexed[0].item).find((name) => indexed.every(({ index, item }) => item[name] === index));
   }
 
   /** Tests whether the number at `path` tracks the log's start. It must match two different starts, to rule out a constant. */

@@ -70,9 +70,9 @@ export class Messages {
     const leading = known.filter(({ shape }) => shape.kind !== "vote");
     // Prefer the evidence from empty logs, which end at index 0 even if a buggy program misnumbers its entries.
     const ofEmptyLogs = (leading.length > 0 ? leading : known).map(({ end }) => end!);
-    const told = ofEmptyLogs.length > 0 ? 0 - Math.min(...ofEmptyLogs) : (proven[0] ?? 0);
+    const impliedShift = ofEmptyLogs.length > 0 ? 0 - Math.min(...ofEmptyLogs) : (proven[0] ?? 0);
     // Indices often start at 0. Accept a first index above 1 only if all messages agree on it.
-    const shift = told < 0 && known.some(({ end }) => end! + told !== 0) ? 0 : told;
+    const shift = impliedShift < 0 && known.some(({ end }) => end! + impliedShift !== 0) ? 0 : impliedShift;
     // If candidates count differently from leaders, we can't tell whether that is a bug, so we don't read their log positions.
     for (const { shape, end } of known) if (shape.kind === "vote" && end! + shift !== 0) shape.index = undefined;
     for (const { reader, shape } of own) shape.commitShift = reader.commitShift(shape.commit, shift);
@@ -160,8 +160,8 @@ export class Messages {
   private commitIn(root: unknown, { commit, commitShift = 0 }: Shape): number | null | undefined {
     // This form has no commit index. Unless another form has one, assume that we just failed to find the field.
     if (commit === null) return this.tellsCommits ? null : undefined;
-    const told = integerAt(root, commit);
-    return told === undefined ? undefined : Math.max(0, told + commitShift);
+    const sentCommit = integerAt(root, commit);
+    return sentCommit === undefined ? undefined : Math.max(0, sentCommit + commitShift);
   }
 }
 

@@ -22,11 +22,11 @@ function ask(stage: TraceBuilder, candidate: number, isYes: boolean): void {
 test.each([
   [false, []],
   [true, ["S0 voted for S1 in term 1, but now votes for S2 in the same term"]],
-])("replies sent as separate messages are read as replies: a second yes is %s", (isYes, told) => {
+])("replies sent as separate messages are read as replies: a second yes is %s", (isYes, expected) => {
   const stage = new TraceBuilder();
   ask(stage, 1, true);
   ask(stage, 2, isYes);
-  expect(brokenRules(stage.events).map(({ what }) => what)).toEqual(told);
+  expect(brokenRules(stage.events).map(({ what }) => what)).toEqual(expected);
 });
 
 test("after a pause, a one-way reply is matched to the right kind of request", () => {

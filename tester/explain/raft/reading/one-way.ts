@@ -96,8 +96,10 @@ function paired(
   const echo = echoIn(alone.map(({ send, asked }) => [roots.get(send.call), roots.get(asked[0].call)] as const));
   const pairs = new Map<number, number>();
   for (const { send, asked } of answers) {
-    const told = echo && valueAt(roots.get(send.call), echo.answer);
-    const repeated = asked.filter(({ call }) => told !== undefined && valueAt(roots.get(call), echo!.request) === told);
+    const echoed = echo && valueAt(roots.get(send.call), echo.answer);
+    const repeated = asked.filter(
+      ({ call }) => echoed !== undefined && valueAt(roots.get(call), echo!.request) === echoed,
+    );
     const fitting = asked.filter(({ call }) => asked.length === 1 || known.has(`${formOf(send.call)} ${formOf(call)}`));
     const calls = new Set((repeated.length > 0 ? repeated : fitting).map(({ call }) => call));
     if (calls.size === 1) pairs.set(send.call, [...calls][0]);

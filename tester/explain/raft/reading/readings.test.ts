@@ -346,12 +346,12 @@ test("a term isn't mistaken for a follower's last index, even if the values matc
 
 test("a number that means rejection still does in a reply from a later term", () => {
   const stage = new TraceBuilder();
-  const ask = (term: number, to: number, given: number, told = term): void => {
+  const ask = (term: number, to: number, given: number, replyTerm = term): void => {
     stage.fire(0);
     const call = stage.requestVote(0, to, term);
     stage.state(0, term);
-    stage.answer(call, { term: told, given });
-    stage.state(to, told);
+    stage.answer(call, { term: replyTerm, given });
+    stage.state(to, replyTerm);
     stage.return(call);
     if (given === 1) stage.state(0, term, "leader");
   };

@@ -67,7 +67,7 @@ export class Replies {
     for (const event of events) {
       const form = event.kind === "answer" ? requests.formOf(event.call) : undefined;
       if (event.kind !== "answer" || form === undefined || requests.requestOf(event.call) === undefined) continue;
-      const told = {
+      const observed = {
         server: event.server,
         scalars: this.scalarsOf(event.reply),
         isYes: verdicts.get(event.call),
@@ -76,18 +76,18 @@ export class Replies {
         candidate: candidateOf(requests.requestOf(event.call)),
       };
       byForm.set(form, byForm.get(form) ?? []);
-      byForm.get(form)!.push(told);
+      byForm.get(form)!.push(observed);
     }
-    const shapes = [...byForm].map(([form, told]) => ({ form, told, shape: shapeOf(told) }));
-    for (const { form, told, shape } of shapes) {
+    const shapes = [...byForm].map(([form, observed]) => ({ form, observed, shape: shapeOf(observed) }));
+    for (const { form, observed, shape } of shapes) {
       // Replies to another form of request may have revealed the meaning of the same field.
-      const verdict = shape.verdict ?? shapes.find((other) => fits(other.shape, told))?.shape.verdict;
-      this.shapes.set(form, { ...shape, verdict, upTo: upToIn(told, { ...shape, verdict }) });
+      const verdict = shape.verdict ?? shapes.find((other) => fits(other.shape, observed))?.shape.verdict;
+      this.shapes.set(form, { ...shape, verdict, upTo: upToIn(observed, { ...shape, verdict }) });
     }
     // A reply to a heartbeat may also report the last matching index, under the same name.
     const upTo = [...this.shapes.values()].find((shape) => shape.upTo !== undefined)?.upTo;
-    for (const { form, told } of shapes) {
-      if (told.every(({ end }) => end === undefined)) this.shapes.set(form, { ...this.shapes.get(form), upTo });
+    for (const { form, observed } of shapes) {
+      if (observed.every(({ end }) => end === undefined)) this.shapes.set(form, { ...this.shapes.get(form), upTo });
     }
   }
 
@@ -168,10 +168,10 @@ function hasAll(scalars: Scalars, shape: Shape, request: RaftRequest | undefined
 
 /** Finds the field that holds the request's last index when the reply is a yes, and usually something else when it is a no. */
 function upToIn(all: readonly ReadReply[], shape: Shape): Shape["upTo"] {
-  const told = all
+  const observed = all
     .filter(({ end }) => end !== undefined)
     .map((each) => ({ ...each, isYes: verdictOf(each.scalars, shape) ?? each.isYes }));
-  const yesses = told.filter(({ isYes }) => isYes !== false);
+  const yesses = observed.filter(({ isYes }) => isYes !== false);
   const paths = new Set(yesses.flatMap(({ scalars }) => [...scalars.keys()]));
   for (const path of paths) {
     if (isTermAt(path, shape.term)) continue;
@@ -182,7 +182,7 @@ function upToIn(all: readonly ReadReply[], shape: Shape): Shape["upTo"] {
     if (best === undefined || !(best.value === 0 || best.value === 1) || best.share < MOST) continue;
     const isSame = ({ scalars, end }: ReadReply): boolean => scalars.get(path) === end! + best.value;
     const isSeveral = new Set(yesses.filter(isSame).map(({ end }) => end)).size > 1;
-    const noes = told.filter(({ isYes }) => isYes === false);
+    const noes = observed.filter(({ isYes }) => isYes === false);
     if (isSeveral && noes.filter(isSame).length <= noes.length / 2) return { path, above: best.value };
   }
   return undefined;

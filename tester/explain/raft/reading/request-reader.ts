@@ -137,8 +137,8 @@ export class RequestReader {
 
   /** Returns the fraction of samples that pass a test, or 0 if there are none. A result of undefined skips the sample. */
   private shareOf(test: (sample: Sample) => boolean | undefined): number {
-    const told = this.samples.flatMap((sample) => test(sample) ?? []);
-    return told.length === 0 ? 0 : told.filter(Boolean).length / told.length;
+    const outcomes = this.samples.flatMap((sample) => test(sample) ?? []);
+    return outcomes.length === 0 ? 0 : outcomes.filter(Boolean).length / outcomes.length;
   }
 
   /** Returns the path whose number passes the test in most samples. A number that never changes proves nothing. */

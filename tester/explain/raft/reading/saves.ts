@@ -166,12 +166,12 @@ function isTermBefore(
   place: Place,
   evidence: Evidence,
 ): boolean {
-  const told = samples.flatMap(({ root }) => {
+  const matches = samples.flatMap(({ root }) => {
     const list = listOf(root, log);
     const first = list && (list.items[0]?.[0] ?? 0) + shiftIn(root, list, place);
     return first === undefined || first < 2 ? [] : (evidence.hasTerm(first - 1, valueAt(root, path)) ?? []);
   });
-  return told.length > 0 && told.every((isRight) => isRight);
+  return matches.length > 0 && matches.every((isRight) => isRight);
 }
 
 /**

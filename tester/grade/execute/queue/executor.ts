@@ -10,8 +10,8 @@ import { stagedFiles } from "../../intake/candidates";
 import type { Done } from "../grader";
 import type { Candidate } from "../../intake/candidate";
 import type { LabPlan } from "../../plan";
-import { planObjection } from "../plan-objection";
-import type { Earlier } from "../reuse";
+import { planMismatch } from "../plan-mismatch";
+import type { EarlierResult } from "../reuse";
 import { doneSchema } from "../../result";
 import { faultGrade, withoutGrade } from "../unit";
 import type { QueueAddress } from "./address";
@@ -77,8 +77,8 @@ export class QueueExecutor {
     this.refused = refusalReporter(address, tell);
     // The connection already reports its errors.
     queue.on("error", () => undefined);
-    const stalled = `The queue at ${address.shown} made no progress for ${inMinutes(patienceMs)}. Check Redis and the workers, and run the same command again.`;
-    this.watchdog = setTimeout(() => this.failAll(stalled), patienceMs);
+    const noProgress = `The queue at ${address.shown} made no progress for ${inMinutes(patienceMs)}. Check Redis and the workers, and run the same command again.`;
+    this.watchdog = setTimeout(() => this.failAll(noProgress), patienceMs);
     this.timers = [
       this.watchdog,
       setInterval(() => void this.poll(), POLL_EVERY_MS),
@@ -114,7 +114,7 @@ export class QueueExecutor {
     candidate: Candidate,
     lab: LabPlan,
     key: string,
-    earlier: readonly Earlier[] = [],
+    earlier: readonly EarlierResult[] = [],
   ): Promise<Done | undefined> {
     const { name: submission, hash, problem } = candidate;
     if (this.signal.aborted) return undefined;
@@ -224,8 +224,8 @@ function readStaged(candidate: Candidate): Pick<GradingJob, "files"> | { fault: 
 /** Returns a worker's result after validating it against the plan. */
 function resultOf(job: Job<GradingJob, Done>, lab: LabPlan): Done {
   const done = doneSchema.safeParse(job.returnvalue);
-  const objection = done.success ? planObjection(done.data.result, lab) : undefined;
-  if (done.success && objection === undefined) return done.data;
-  const fault = job.failedReason ?? `a worker's result is invalid (${objection ?? "it has the wrong format"})`;
+  const mismatch = done.success ? planMismatch(done.data.result, lab) : undefined;
+  if (done.success && mismatch === undefined) return done.data;
+  const fault = job.failedReason ?? `a worker's result is invalid (${mismatch ?? "it has the wrong format"})`;
   return { result: faultGrade(lab, fault), cost: { cpuMs: 0, wallMs: 0, attempts: job.attemptsMade } };
 }

@@ -2,7 +2,7 @@
 import { LANGUAGES } from "../../../submission/languages";
 import type { LabPlan } from "../../plan";
 import { versionsIn, type GraderKit } from "../grader-kit";
-import type { Earlier } from "../reuse";
+import type { EarlierResult } from "../reuse";
 
 export interface GradingJob {
   submission: string;
@@ -11,7 +11,7 @@ export interface GradingJob {
   problem?: string | undefined;
   lab: LabPlan;
   /** This submission's earlier results, which the worker reuses if the compiled program hasn't changed. */
-  earlier?: Earlier[] | undefined;
+  earlier?: EarlierResult[] | undefined;
 }
 
 /** The name includes the kit, Node and compiler versions, because other versions would give different traces or messages. */

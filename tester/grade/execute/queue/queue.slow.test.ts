@@ -10,7 +10,7 @@ import { candidateOf } from "../../intake/candidates";
 import type { Done } from "../grader";
 import type { Candidate } from "../../intake/candidate";
 import type { LabPlan } from "../../plan";
-import type { Earlier } from "../reuse";
+import type { EarlierResult } from "../reuse";
 import { ungraded } from "../unit";
 import { queueAddress, type QueueAddress } from "./address";
 import { QueueExecutor } from "./executor";
@@ -26,11 +26,11 @@ const folder = mkdtempSync(join(tmpdir(), "queue-"));
 let candidate: Candidate;
 let port: number;
 let server: ChildProcess;
-let told: string[];
+let printed: string[];
 let cleanups: (() => unknown)[];
 
 const address = (password = PASSWORD): QueueAddress => queueAddress(`redis://:${password}@127.0.0.1:${port}`);
-const tell = (sentence: string): void => void told.push(sentence);
+const tell = (sentence: string): void => void printed.push(sentence);
 const doneFor = (name: string): Done => ({
   result: ungraded(LAB, "rejected", `This is the result of ${name}.`),
   cost: { cpuMs: 0, wallMs: 0, attempts: 1 },
@@ -38,7 +38,7 @@ const doneFor = (name: string): Done => ({
 
 interface Grader {
   grade(name: string): Promise<Done | undefined>;
-  gradeAfter(earlier: Earlier[]): Promise<Done | undefined>;
+  gradeAfter(earlier: EarlierResult[]): Promise<Done | undefined>;
   stop(): void;
 }
 
@@ -53,7 +53,7 @@ async function startGrader(go?: string, patienceMs?: number): Promise<Grader> {
   };
 }
 
-type Grade = (name: string, signal: AbortSignal, earlier?: readonly Earlier[]) => Promise<Done | undefined>;
+type Grade = (name: string, signal: AbortSignal, earlier?: readonly EarlierResult[]) => Promise<Done | undefined>;
 
 function startWorker(
   grade: Grade = async (name) => doneFor(name),
@@ -66,7 +66,7 @@ function startWorker(
 ): { end: Promise<void>; stop(): void } {
   const stopped = new AbortController();
   const executorFor = (signal: AbortSignal) => ({
-    execute: ({ name }: Candidate, _lab: LabPlan, earlier?: readonly Earlier[]) => grade(name, signal, earlier),
+    execute: ({ name }: Candidate, _lab: LabPlan, earlier?: readonly EarlierResult[]) => grade(name, signal, earlier),
     check,
     close: () => undefined,
   });
@@ -95,13 +95,13 @@ beforeAll(() => {
   candidate = candidateOf("ada", folder, join(folder, "staged"));
 });
 beforeEach(async () => {
-  [told, cleanups, port] = [[], [], await freePort()];
+  [printed, cleanups, port] = [[], [], await freePort()];
   if (HAS_REDIS) server = await startRedis(port, undefined, PASSWORD);
 });
 afterEach(async () => {
   await Promise.all(cleanups.map((cleanup) => cleanup()));
   if (HAS_REDIS) await ended(server, "SIGKILL");
-  expect(told.filter((sentence) => sentence.includes(PASSWORD))).toEqual([]);
+  expect(printed.filter((sentence) => sentence.includes(PASSWORD))).toEqual([]);
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 
@@ -123,13 +123,13 @@ withRedis("every result arrives even if Redis loses its data three times with jo
   const grader = await startGrader();
   expect(await Promise.all(names.map(grader.grade))).toEqual(names.map(doneFor));
   expect(deadly.size).toBe(0);
-  expect(told).toContain(`Redis at redis://127.0.0.1:${port} is unreachable. Waiting for it to come back.`);
-  expect(told).toContain(`Redis at redis://127.0.0.1:${port} is back.`);
+  expect(printed).toContain(`Redis at redis://127.0.0.1:${port} is unreachable. Waiting for it to come back.`);
+  expect(printed).toContain(`Redis at redis://127.0.0.1:${port} is back.`);
 });
 
 withRedis("a worker gets the submission's earlier results and reports which program it graded", async () => {
   const program = { compiled: "c1", sources: "s1" };
-  const own: Earlier = { result: doneFor("ada").result, program, isOwn: true, hasThisKitsWords: true };
+  const own: EarlierResult = { result: doneFor("ada").result, program, isOwn: true, hasThisKitsWords: true };
   let got: unknown;
   startWorker(async (name, _signal, earlier) => ((got = earlier), { ...doneFor(name), program }));
   const grader = await startGrader();
@@ -212,11 +212,11 @@ withRedis("Redis running out of memory is reported once, and grading resumes whe
   const grader = await startGrader();
   await ask("config", "set", "maxmemory", "1");
   const graded = grader.grade("ada");
-  await until(() => told.some((sentence) => sentence.includes("reported an error: OOM")));
+  await until(() => printed.some((sentence) => sentence.includes("reported an error: OOM")));
   await ask("config", "set", "maxmemory", "0");
   startWorker();
   expect(await graded).toEqual(doneFor("ada"));
-  expect(told.filter((sentence) => sentence.includes("OOM"))).toHaveLength(1);
+  expect(printed.filter((sentence) => sentence.includes("OOM"))).toHaveLength(1);
 });
 
 withRedis("a wrong password, a missing password and an unreachable Redis each give a short error message", async () => {
@@ -233,7 +233,7 @@ withRedis("a class that uses Go waits for a worker with that Go version, which a
   startWorker(async () => doneFor("the older Go"), { go: "go1.25.1" });
   const inGo = (await startGrader("go1.26.3")).grade("gopher");
   expect(await (await startGrader()).grade("ada")).toEqual(doneFor("the older Go"));
-  expect(told).toContainEqual(
+  expect(printed).toContainEqual(
     expect.stringContaining("No worker with this kit, this major version of Node and go1.26.3 is connected."),
   );
   startWorker(async () => doneFor("the same Go"), { go: "go1.26.3" });

@@ -63,13 +63,13 @@ export function inMinutes(ms: number): string {
 
 /** Returns a listener that reports each kind of Redis error once, such as running out of memory. */
 export function refusalReporter(address: QueueAddress, tell: Tell): (error: unknown) => void {
-  const told = new Set<string>();
+  const reported = new Set<string>();
   return (error) => {
     if (!isRefusal(error)) return;
     // The first word gives the kind of error. The rest can vary, for example by naming a line of a Redis script.
     const [kind] = error.message.split(" ");
-    if (!told.has(kind)) tell(`${refusalSentence(error, address)} Retrying.`);
-    told.add(kind);
+    if (!reported.has(kind)) tell(`${refusalSentence(error, address)} Retrying.`);
+    reported.add(kind);
   };
 }
 

@@ -20,7 +20,7 @@ const STALLED_MAX = 20;
 
 type Executor = Pick<LocalExecutor, "check" | "execute" | "close">;
 
-export interface WorkerMeans {
+export interface WorkerContext {
   kit: GraderKit;
   atOnce: number;
   /** Creates the local executor, which stops when `signal` aborts. */
@@ -36,27 +36,27 @@ export interface WorkerMeans {
  * @throws UsageError if it can't connect to Redis
  * @throws MachineFault if a control run fails or Redis stays away, or a system error; its jobs return to the queue
  */
-export async function work(address: QueueAddress, means: WorkerMeans): Promise<void> {
-  const redis = await connect(address, means.tell);
-  const runner = new JobRunner(means);
-  const { patienceMs = PATIENCE_MS } = means;
+export async function work(address: QueueAddress, context: WorkerContext): Promise<void> {
+  const redis = await connect(address, context.tell);
+  const runner = new JobRunner(context);
+  const { patienceMs = PATIENCE_MS } = context;
   const outage = `Redis at ${address.shown} has been unreachable for ${inMinutes(patienceMs)}. Start the worker again when it is back.`;
   limitOutages(redis, patienceMs, () => runner.broken.abort(new MachineFault(outage)));
   try {
     await runner.executor.check();
     const options = {
       connection: redis,
-      concurrency: means.atOnce,
+      concurrency: context.atOnce,
       lockDuration: LOCK_MS,
       stalledInterval: LOCK_MS / 2,
       maxStalledCount: STALLED_MAX,
     };
-    const workers = queuesOf(means.kit).map(
+    const workers = queuesOf(context.kit).map(
       (name) => new (packages().bull.Worker)<GradingJob, Done>(name, (job, token) => runner.take(job, token), options),
     );
-    const refused = refusalReporter(address, means.tell);
+    const refused = refusalReporter(address, context.tell);
     for (const worker of workers) worker.on("error", refused);
-    means.tell(`Waiting for lab parts from ${address.shown}, ${means.atOnce} at a time. Press Ctrl-C to stop.`);
+    context.tell(`Waiting for lab parts from ${address.shown}, ${context.atOnce} at a time. Press Ctrl-C to stop.`);
     if (!runner.signal.aborted) await once(runner.signal, "abort");
     // A job that isn't released in time goes back to the queue when its lock expires.
     const isAway = redis.status !== "ready";
@@ -78,10 +78,10 @@ class JobRunner {
   /** One concurrency limit for all queues. */
   private readonly limit: pLimit.Limit;
 
-  constructor(private readonly means: WorkerMeans) {
-    this.limit = pLimit(means.atOnce);
-    this.signal = AbortSignal.any([means.signal, this.broken.signal]);
-    this.executor = means.executorFor(this.signal);
+  constructor(private readonly context: WorkerContext) {
+    this.limit = pLimit(context.atOnce);
+    this.signal = AbortSignal.any([context.signal, this.broken.signal]);
+    this.executor = context.executorFor(this.signal);
   }
 
   /** @throws Error if the job fails; the grader receives the message after the job's last attempt */
@@ -118,7 +118,7 @@ class JobRunner {
     if (done === undefined) return undefined;
     if (done.result.isUnsupported) return done;
     if (done.result.status === "fault") throw new Error(done.result.because);
-    this.means.tell(`${submission} ${lab.lab}: ${done.result.earned} of ${done.result.points} points`);
+    this.context.tell(`${submission} ${lab.lab}: ${done.result.earned} of ${done.result.points} points`);
     return done;
   }
 }

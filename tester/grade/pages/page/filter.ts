@@ -2,7 +2,7 @@
 export function filterSubmissions(): void {
   const name = document.getElementById("filter-name") as HTMLInputElement;
   const status = document.getElementById("filter-status") as HTMLSelectElement;
-  const told = document.getElementById("filter-count")!;
+  const counter = document.getElementById("filter-count")!;
   const rows = [...(document.getElementById("submissions-table") as HTMLTableElement).tBodies[0].rows];
   const show = (): void => {
     const wanted = name.value.trim().toLowerCase();
@@ -15,7 +15,7 @@ export function filterSubmissions(): void {
       row.hidden = !isShown;
       if (isShown) shown++;
     }
-    told.textContent = shown === rows.length ? "" : `${shown} of ${rows.length} shown`;
+    counter.textContent = shown === rows.length ? "" : `${shown} of ${rows.length} shown`;
   };
   name.addEventListener("input", show);
   status.addEventListener("change", show);

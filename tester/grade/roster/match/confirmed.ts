@@ -1,7 +1,7 @@
 /** The matches that an instructor has confirmed with `--match` or `--gradebook-match`, such as `mary-ann=mstone`. */
 import { shownLine } from "../../../base/text/shown";
 import { nearest, UsageError } from "../../../base/usage-error";
-import type { Clues } from "../../intake/clues";
+import type { AuthorInfo } from "../../intake/author-info";
 import type { Directory, Known } from "./directory";
 import { confirmedOwners } from "./owners";
 
@@ -41,8 +41,8 @@ export class Confirmed {
     return text === undefined ? undefined : partsOf(text)[1];
   }
 
-  /** Returns the submissions, each with the instructor's match added to its clues. */
-  addedTo<T extends { name: string }>(submissions: readonly T[]): (T & Clues)[] {
+  /** Returns the submissions, each with the instructor's match added to its author information. */
+  addedTo<T extends { name: string }>(submissions: readonly T[]): (T & AuthorInfo)[] {
     return submissions.map((each) => ({ ...each, confirmed: this.of(each.name) }));
   }
 

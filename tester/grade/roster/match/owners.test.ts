@@ -1,4 +1,4 @@
-import { sharedStart, type Clues } from "../../intake/clues";
+import { sharedStart, type AuthorInfo } from "../../intake/author-info";
 import { Roster } from "../roster";
 import { Confirmed } from "./confirmed";
 import { matchInWords } from "./match";
@@ -13,15 +13,15 @@ Jo Wu,4,jw4,,
 `);
 
 /** Returns the logins of the owners, with a `?` if the match is a guess, and those of the candidates in brackets. */
-function found(submission: string, clues?: Clues): string {
-  const { owners, candidates, reasons } = matchOf(directory, submission, clues);
+function found(submission: string, authorInfo?: AuthorInfo): string {
+  const { owners, candidates, reasons } = matchOf(directory, submission, authorInfo);
   const mark = reasons.length > 0 ? "?" : "";
   return [...owners.map(({ login }) => login + mark), ...candidates.map(({ login }) => `(${login})`)].join(" ");
 }
 
-const gradescope = (name: string, id: string, login = ""): Clues => ({ submitters: [{ name, id, login }] });
+const gradescope = (name: string, id: string, login = ""): AuthorInfo => ({ submitters: [{ name, id, login }] });
 
-const CASES: [submission: string, expected: string, clues?: Clues][] = [
+const CASES: [submission: string, expected: string, authorInfo?: AuthorInfo][] = [
   ["ann", "ann"],
   ["0206", "mstone"],
   ["Kites", "mstone kl4"],
@@ -57,9 +57,9 @@ const CASES: [submission: string, expected: string, clues?: Clues][] = [
   ["ann", "", { confirmed: "" }],
 ];
 
-test.each(CASES.map(([name, expected, clues = {}]) => [name, expected, clues] as const))(
+test.each(CASES.map(([name, expected, authorInfo = {}]) => [name, expected, authorInfo] as const))(
   "the submission %j is matched to %j given %j",
-  (submission, expected, clues) => expect(found(submission, clues)).toBe(expected),
+  (submission, expected, authorInfo) => expect(found(submission, authorInfo)).toBe(expected),
 );
 
 test("a prefix shared by most submission names is treated as the assignment name", () => {

@@ -1,6 +1,6 @@
 /** Matches a submission's name to students. Only an id or a login is certain. Anything else is a guess or a suggestion. */
 import { TOGETHER } from "../../intake/gradescope-export";
-import type { Clues } from "../../intake/clues";
+import type { AuthorInfo } from "../../intake/author-info";
 import { participantNumberOf, type Directory, type Known } from "./directory";
 import { doubt, exact, fullLabelOf, guess, guessByName, isExact, labelOf, NOBODY, together, type Match } from "./match";
 import { sameStudent } from "./same-student";
@@ -16,12 +16,18 @@ export function isAssignmentName(text: string): boolean {
 /** Matches what GitHub Classroom, a browser or a person appends to the name of a second copy. */
 const COPY = /( ?\(\d+\)|[-_ ]+(v?\d\d?|copy|new|final|late|main|master))$/i;
 
-/** @param clues additional information from the download and from the instructor */
-export function matchOf<T extends Known>(directory: Directory<T>, submission: string, clues: Clues = {}): Match<T> {
-  if (clues.confirmed !== undefined) return exact(confirmedOwners(directory, clues.confirmed)) ?? NOBODY;
-  const own = matchOfName(directory, submission, clues);
+/** @param authorInfo additional information from the download and from the instructor */
+export function matchOf<T extends Known>(
+  directory: Directory<T>,
+  submission: string,
+  authorInfo: AuthorInfo = {},
+): Match<T> {
+  if (authorInfo.confirmed !== undefined) return exact(confirmedOwners(directory, authorInfo.confirmed)) ?? NOBODY;
+  const own = matchOfName(directory, submission, authorInfo);
   const isDecided = isExact(own) || directory.byHandle(submission).length === 1;
-  return isDecided || clues.inGradebook === undefined ? own : throughGradebook(directory, clues.inGradebook, own);
+  return isDecided || authorInfo.inGradebook === undefined
+    ? own
+    : throughGradebook(directory, authorInfo.inGradebook, own);
 }
 
 /** Matches through the gradebook, which maps a platform's user number to an id and login. These outrank the folder's name. */
@@ -33,9 +39,9 @@ function throughGradebook<T extends Known>(directory: Directory<T>, student: Kno
   return { ...linked, reasons: [`the gradebook lists it under ${fullLabelOf(student)}`, ...linked.reasons] };
 }
 
-function matchOfName<T extends Known>(directory: Directory<T>, submission: string, clues: Clues): Match<T> {
-  const search = new OwnerFinder(directory, clues);
-  const { submitters = [], author } = clues;
+function matchOfName<T extends Known>(directory: Directory<T>, submission: string, authorInfo: AuthorInfo): Match<T> {
+  const search = new OwnerFinder(directory, authorInfo);
+  const { submitters = [], author } = authorInfo;
   if (author !== undefined) return search.one(author);
   const parts = submission.split(TOGETHER);
   if (submitters.length > 0) return together(submitters.map((each, i) => search.submitter(each, parts[i] ?? "")));
@@ -53,7 +59,7 @@ export function confirmedOwners<T extends Known>(directory: Directory<T>, who: s
 class OwnerFinder<T extends Known> {
   constructor(
     private readonly directory: Directory<T>,
-    private readonly clues: Clues,
+    private readonly authorInfo: AuthorInfo,
   ) {}
 
   /** Tries a name that contains `+` without splitting it, because it may be the name of one student or one team. */
@@ -137,13 +143,13 @@ class OwnerFinder<T extends Known> {
 
   /** Whether the submission comes from Canvas. If the platform is unknown, as for merged grades, guesses from the name. */
   private looksLikeCanvas(submission: string): boolean {
-    const { platform } = this.clues;
+    const { platform } = this.authorInfo;
     return platform === undefined ? /^[^\s\p{Lu}]+_\d+$/u.test(submission) : platform === "Canvas";
   }
 
   /** Whether the number in the submission's name rules this person out, as it looks like someone else's id or Moodle number. */
   private hasOtherNumber(person: T, number: string, looksLikeCanvas: boolean): boolean {
-    const { platform } = this.clues;
+    const { platform } = this.authorInfo;
     if (participantNumberOf(person) !== "")
       return platform === "Moodle" || (platform === undefined && !looksLikeCanvas);
     return platform === undefined && (person.ids ?? []).some((id) => handleOf(id).length === handleOf(number).length);
@@ -151,7 +157,7 @@ class OwnerFinder<T extends Known> {
 
   /** Guesses by id if the name doesn't contradict it. A platform's or a team's number may equal a student's id by chance. */
   private byNumberAlone(name: string, numbered: readonly T[]): Match<T> | undefined {
-    const isTeam = /^(team|group|gruppe)$/i.test(name) || this.clues.platform === "Moodle";
+    const isTeam = /^(team|group|gruppe)$/i.test(name) || this.authorInfo.platform === "Moodle";
     const fits = (person: T): boolean =>
       person.name === "" ? !isTeam && participantNumberOf(person) === "" : mayBeOne(name, person.name);
     return guess(numbered.filter(fits), "it ends with this student's id");
@@ -162,7 +168,7 @@ class OwnerFinder<T extends Known> {
    * must look like an assignment's name, so that `mary-ann` doesn't match the login `ann`.
    */
   private afterAssignment(name: string): Match<T> | undefined {
-    const { start = "" } = this.clues;
+    const { start = "" } = this.authorInfo;
     // A prefix that the submissions share is the assignment's name, unless it is a student's name.
     const isShared = (text: string): boolean =>
       text !== "" &&
@@ -191,7 +197,7 @@ class OwnerFinder<T extends Known> {
 
   /** Suggests the owners of `raft-labs-ada` for `raft-labs-ada-1`. That is no proof, because `ada-1` may be another login. */
   private copied(name: string): Match<T> | undefined {
-    if (!COPY.test(name) || this.clues.platform !== undefined) return undefined;
+    if (!COPY.test(name) || this.authorInfo.platform !== undefined) return undefined;
     return doubt(this.one(name.replace(COPY, "")).owners, ONLY_PART);
   }
 
@@ -202,7 +208,7 @@ class OwnerFinder<T extends Known> {
     const pieces = [...cutsOf(name).flatMap(([before, after]) => [after, before]), ...longWordsOf(name)];
     // A number from Canvas or Moodle may equal a student's id by chance, so it doesn't count.
     const isClue = (piece: string, person: T): boolean =>
-      /\D/.test(piece) || (this.clues.platform === undefined && participantNumberOf(person) === "");
+      /\D/.test(piece) || (this.authorInfo.platform === undefined && participantNumberOf(person) === "");
     const withHandle = pieces.flatMap((piece) =>
       this.directory
         .byHandle(piece)

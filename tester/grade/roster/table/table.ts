@@ -168,7 +168,7 @@ export class Table {
   }
 
   /** Returns sentences that report which columns were used, and which columns and rows were ignored. */
-  account(used: readonly Column[]): string[] {
+  summary(used: readonly Column[]): string[] {
     const nameOf = ({ name, index }: Column): string => name || `column ${lettersOf(index)}`;
     const isThere = (column: Column): boolean => column.name !== "" || this.rows.some((row) => this.peek(row, column));
     const isUsed = new Set(used);

@@ -1,6 +1,6 @@
 /** Reads the times in one column. All cells use the same order of day and month, and the header may give their zone. */
 import type { Zone } from "luxon";
-import type { TimeHabits } from "../parse-date";
+import type { DateLocale } from "../parse-date";
 import type { DateOrder } from "../time/day";
 import { readingsOf, TimeError, type Reading } from "../time/readings";
 import { isAmbiguousZone, zoneFrom } from "../time/zone";
@@ -12,7 +12,7 @@ import type { Column, Table } from "./table";
 /** The furthest that a plausible date is from the deadline. A date further away has the wrong year, or year and day swapped. */
 export const NEAR_MS = 300 * 86_400_000;
 
-export interface TimeOptions extends TimeHabits {
+export interface TimeOptions extends DateLocale {
   dueMs?: number | undefined;
   labs?: Labs;
   /** The current time. A submission time in the future gets a warning. */

@@ -100,9 +100,9 @@ describe("columns for single lab parts", () => {
   });
 
   test("uses the lab part's submission time and reports the other column as ignored", () => {
-    const { students, account } = rosterFor(["2a"], "submitted (2A);submitted (2B)", ";2026-12-20 10:00");
+    const { students, summary } = rosterFor(["2a"], "submitted (2A);submitted (2B)", ";2026-12-20 10:00");
     expect(students[0].submittedAtMs).toBeUndefined();
-    expect(account).toContain('Columns ignored: "submitted (2B)".');
+    expect(summary).toContain('Columns ignored: "submitted (2B)".');
   });
 
   test.each([
@@ -131,8 +131,8 @@ test("all rows with a wrong year are reported together", () => {
 test("an unusual but plausible date is accepted and reported", () => {
   const rows = ["a,2026-12-01,", "b,,2026-07-12 10:00", "c,,2026-12-30 10:00", "d,90,", "e,3,2026-12-09 10:00"];
   const text = ["login,extension,submitted", ...rows].join("\n");
-  const { account } = new Roster(text, { ...RULE, nowMs: new Date(2026, 11, 20).getTime() });
-  expect(account.filter((sentence) => sentence.startsWith("Check"))).toEqual([
+  const { summary } = new Roster(text, { ...RULE, nowMs: new Date(2026, 11, 20).getTime() });
+  expect(summary.filter((sentence) => sentence.startsWith("Check"))).toEqual([
     'Check cell B2 ("extension"): "2026-12-01" is before the deadline, so it has no effect.',
     'Check cell C3 ("submitted"): "2026-07-12 10:00" is 149 days before the deadline.',
     'Check cell C4 ("submitted"): "2026-12-30 10:00" is in the future.',
@@ -141,7 +141,7 @@ test("an unusual but plausible date is accepted and reported", () => {
 });
 
 test("without a deadline, submission times are ignored, with a notice", () => {
-  expect(new Roster("login,submitted\na,last night").account).toContain('Columns ignored: "submitted".');
+  expect(new Roster("login,submitted\na,last night").summary).toContain('Columns ignored: "submitted".');
 });
 
 describe("an extension in the status of Moodle's worksheet", () => {

@@ -72,7 +72,7 @@ export class AppliedEntries extends Detector {
     const more = { index, term: now.term };
     // A restarted server may know what is committed, if the program saves its commit index.
     if (now.incarnation > 1 && now.save !== undefined && world.savedStates.mayTellCommit(now.save.state, index)) return;
-    if (!known.isTold && now.incarnation > 1) {
+    if (!known.hasHeardCommit && now.incarnation > 1) {
       const what = `After its restart, ${this.name(now.id)} applies index ${index} before any leader has told it what is committed`;
       return this.report("commit-to-the-last-new-entry", apply, [now.id], what, {
         ...more,
@@ -81,11 +81,11 @@ export class AppliedEntries extends Detector {
     }
     if (turn.trigger.kind === "deliver" && call?.request?.kind === "append" && call.request.term < now.term) return;
     if (known.lacking !== undefined) return this.reportMismatch(apply, known.lacking, scene);
-    const told =
-      known.told < index
-        ? `the highest leaderCommit it has received is ${known.told}`
+    const reason =
+      known.leaderCommit < index
+        ? `the highest leaderCommit it has received is ${known.leaderCommit}`
         : `its leader has sent it entries only up to index ${known.matched}`;
-    const what = `${this.name(now.id)} applies index ${index}, but in term ${known.term} ${told}`;
+    const what = `${this.name(now.id)} applies index ${index}, but in term ${known.term} ${reason}`;
     this.report("commit-to-the-last-new-entry", apply, [now.id], what, more);
   }
 

@@ -6,12 +6,12 @@ import { isSettled, type Seen, type SeenCall } from "../../seen";
 
 export class CommitKnowledge {
   /** Whether any message has reported a commit to the server. */
-  isTold = false;
+  hasHeardCommit = false;
   /** The latest term in which the server has followed a leader. */
   term = 0;
-  /** `matched` is the last index known to match that leader's log, and `told` is the highest leaderCommit from that leader. */
+  /** `matched` is the last index known to match that leader's log, and `leaderCommit` is the highest leaderCommit from that leader. */
   matched = 0;
-  told = 0;
+  leaderCommit = 0;
   /** Set if the log lacks the entry at the newest AppendEntries' prevLogIndex. */
   lacking: { index: number; from: NodeId } | undefined;
 
@@ -31,10 +31,10 @@ export class CommitKnowledge {
   hear({ request, send }: SeenCall, now: Seen, isMerged: boolean): void {
     if (request === undefined || request.kind === "vote" || request.term < (isMerged ? 0 : now.term)) return;
     if (request.kind === "install") {
-      this.isTold = true;
+      this.hasHeardCommit = true;
       return this.raise(request.lastIncludedIndex);
     }
-    if (request.term > this.term) [this.term, this.matched, this.told] = [request.term, 0, 0];
+    if (request.term > this.term) [this.term, this.matched, this.leaderCommit] = [request.term, 0, 0];
     this.lacking = undefined;
     if (request.kind === "heartbeat") return this.hearCommit(request.leaderCommit);
     if (!isMerged && isSettled(now, send.call) && this.lacksPrevious(now.disk, request)) {
@@ -47,10 +47,10 @@ export class CommitKnowledge {
 
   private hearCommit(leaderCommit: number | null = 0): void {
     if (leaderCommit !== null) {
-      this.isTold ||= leaderCommit > 0;
-      this.told = Math.max(this.told, leaderCommit);
+      this.hasHeardCommit ||= leaderCommit > 0;
+      this.leaderCommit = Math.max(this.leaderCommit, leaderCommit);
     }
-    this.raise(Math.min(this.told, this.matched));
+    this.raise(Math.min(this.leaderCommit, this.matched));
   }
 
   /** Whether the log lacks the entry at prevLogIndex. Entries received earlier in this term count as present, even if unsaved. */

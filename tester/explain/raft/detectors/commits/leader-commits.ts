@@ -34,9 +34,9 @@ export class LeaderCommits extends Detector {
   }
 
   /** Returns the highest index that a server may commit, given the acknowledgments that it has received, or 0. */
-  committable({ id, term, disk, savesNothing, told }: Seen, world: World): number {
+  committable({ id, term, disk, savesNothing, reportedLog }: Seen, world: World): number {
     const index = world.reachedWith(this.acknowledgements.confirmed.indices(id, term));
-    if (disk === undefined || savesNothing) return (told.reportedTermAt(index) ?? term) < term - 1 ? 0 : index;
+    if (disk === undefined || savesNothing) return (reportedLog.reportedTermAt(index) ?? term) < term - 1 ? 0 : index;
     return lastIndex(disk) < index || (termOfEntry(disk, index) ?? 0) < term - 1 ? 0 : index;
   }
 
@@ -81,9 +81,10 @@ export class LeaderCommits extends Detector {
    * because no other leader came in between.
    */
   private checkTerm(apply: EventOf<"apply">, now: Seen, counted: number, term: number): void {
-    const { id, disk, savesNothing, told } = now;
+    const { id, disk, savesNothing, reportedLog } = now;
     // If the entry isn't on disk yet, its term is unknown and may be the leader's, so report nothing.
-    const newest = disk === undefined || savesNothing ? told.reportedTermAt(counted) : termOfEntry(disk, counted);
+    const newest =
+      disk === undefined || savesNothing ? reportedLog.reportedTermAt(counted) : termOfEntry(disk, counted);
     if (newest === undefined || newest >= term - 1) return;
     const what = `${this.name(id)}, leader of term ${term}, applies index ${apply.index}, but the newest entry that a majority has confirmed is from term ${newest}`;
     this.report("own-term-commits", apply, [id], what, { index: apply.index, term });

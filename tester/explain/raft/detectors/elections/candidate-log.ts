@@ -34,9 +34,9 @@ export class CandidateLog extends Detector {
     if (isSaved && isLostInRestart(now, end)) {
       const ranAt = [now.bootAt, send.n];
       this.report("restored-as-saved", send, [now.id], `After its restart, ${what}`, { term, ranAt });
-    } else if (isBehind(end, own)) blame(what, [send.n, (isSaved ? now.save?.n : now.told.witness) ?? send.n]);
+    } else if (isBehind(end, own)) blame(what, [send.n, (isSaved ? now.save?.n : now.reportedLog.witness) ?? send.n]);
     else if (isInvented(now, end, world)) blame(`${what}, and no server has sent it that entry`);
-    if (!isSaved) now.told.forget();
+    if (!isSaved) now.reportedLog.forget();
   }
 }
 

@@ -31,8 +31,8 @@ function saves(world: World, event: TraceEvent, index: number, term: number): bo
 function confirms(world: World, answer: EventOf<"answer">, index: number, term: number): boolean | undefined {
   const request = world.requestOf(answer);
   if (request?.kind !== "append" || request.prevLogIndex !== index || request.prevLogTerm !== term) return undefined;
-  const { yes, term: told } = world.replyOf(answer);
-  return yes === true || told === request.term ? yes : undefined;
+  const { yes, term: replyTerm } = world.replyOf(answer);
+  return yes === true || replyTerm === request.term ? yes : undefined;
 }
 
 /** Whether a message may replace the entry at `index` with one from a different term. */

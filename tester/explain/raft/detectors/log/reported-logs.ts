@@ -16,22 +16,24 @@ export class ReportedLogs extends AppendDetector {
     if (yes === false && term === call.request.term) this.checkRefusal(append, now);
   }
 
-  private checkSuccess(append: AnsweredAppend, { told }: Seen): void {
+  private checkSuccess(append: AnsweredAppend, { reportedLog }: Seen): void {
     const { call, request } = append;
     const { prevLogIndex: prev, prevLogTerm } = request;
-    const own = told.reportedTermAt(prev);
-    if (told.end === undefined || own === prevLogTerm || (own === undefined && !told.isWhole)) return;
+    const own = reportedLog.reportedTermAt(prev);
+    if (reportedLog.end === undefined || own === prevLogTerm || (own === undefined && !reportedLog.isWhole)) return;
     const has =
-      own === undefined ? `entries only up to index ${told.end.index}` : `an entry with term ${own} at that index`;
+      own === undefined
+        ? `entries only up to index ${reportedLog.end.index}`
+        : `an entry with term ${own} at that index`;
     const did = `replies with success to ${this.name(call.send.server)} for entries after index ${prev} (term ${prevLogTerm}), but has sent or confirmed ${has}`;
     this.blame("previous-entry-checked", append, did, prev);
   }
 
   /** Detects a server that dropped a confirmed entry when it accepted a shorter AppendEntries that didn't conflict with it. */
-  private checkRefusal(append: AnsweredAppend, { told }: Seen): void {
+  private checkRefusal(append: AnsweredAppend, { reportedLog }: Seen): void {
     const { prevLogIndex: prev, prevLogTerm } = append.request;
-    const { short } = told;
-    if (told.reportedTermAt(prev) !== prevLogTerm || short === undefined || short.end >= prev) return;
+    const { short } = reportedLog;
+    if (reportedLog.reportedTermAt(prev) !== prevLogTerm || short === undefined || short.end >= prev) return;
     const did = `confirmed index ${prev}, then accepted a message that ends at index ${short.end}, and now rejects ${this.name(append.call.send.server)}'s AppendEntries after index ${prev}`;
     this.blame("matching-entries-kept", append, did, prev);
   }

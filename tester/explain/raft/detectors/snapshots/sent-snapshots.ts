@@ -26,22 +26,22 @@ export class SentSnapshots extends SnapshotDetector {
   }
 
   private checkTerm(send: EventOf<"send">, request: InstallRequest, { id, disk }: Seen): void {
-    const { lastIncludedIndex: index, lastIncludedTerm: told } = request;
-    if (disk === undefined || disk.base !== index || disk.baseTerm === told) return;
-    const what = `${this.name(id)} sends a snapshot up to index ${index} with lastIncludedTerm ${told}, but has saved term ${disk.baseTerm} for it`;
+    const { lastIncludedIndex: index, lastIncludedTerm: sentTerm } = request;
+    if (disk === undefined || disk.base !== index || disk.baseTerm === sentTerm) return;
+    const what = `${this.name(id)} sends a snapshot up to index ${index} with lastIncludedTerm ${sentTerm}, but has saved term ${disk.baseTerm} for it`;
     this.report("positions-count-the-snapshot", send, [id], what, { index });
   }
 
-  private checkIndex(send: EventOf<"send">, { texts, lastIncludedIndex: told }: InstallRequest): void {
+  private checkIndex(send: EventOf<"send">, { texts, lastIncludedIndex: sentIndex }: InstallRequest): void {
     const own = this.saved.get(send.server)!;
     const same = own.filter(({ text }) => texts.includes(text));
-    if (same.length === 0 || same.some(({ index }) => index === told)) return;
+    if (same.length === 0 || same.some(({ index }) => index === sentIndex)) return;
     // The saved log's start may be out of date, because some programs save the new snapshot first and trim the log later.
-    if (same.some(({ text }) => this.snapshots.indexOf(text) === told)) return;
+    if (same.some(({ text }) => this.snapshots.indexOf(text) === sentIndex)) return;
     const [{ index }] = same;
     // If we don't know the snapshot's index, the saved log may simply start before the snapshot's end.
-    if (told > index && texts.every((text) => this.snapshots.indexOf(text) === undefined)) return;
-    const what = `${this.name(send.server)} sends a snapshot that ends at index ${index}, but labels it index ${told}`;
+    if (sentIndex > index && texts.every((text) => this.snapshots.indexOf(text) === undefined)) return;
+    const what = `${this.name(send.server)} sends a snapshot that ends at index ${index}, but labels it index ${sentIndex}`;
     this.report("positions-count-the-snapshot", send, [send.server], what, { index });
   }
 }

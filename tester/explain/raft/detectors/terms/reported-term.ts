@@ -51,9 +51,10 @@ export class ReportedTerm extends Detector {
   private checkOrigin({ turn, now, before, world, call }: Scene): void {
     const heard = this.heard.get(now.id) ?? 0;
     const [answer, state] = [firstIn(turn, "answer"), firstIn(turn, "state")];
-    const told = answer === undefined || world.calls.get(answer.call)?.isProbe ? 0 : (world.replyOf(answer).term ?? 0);
-    if (told > Math.max(now.term, heard))
-      this.blame(answer!, `replies with term ${told}, while getState says that it is in term ${now.term}`);
+    const replyTerm =
+      answer === undefined || world.calls.get(answer.call)?.isProbe ? 0 : (world.replyOf(answer).term ?? 0);
+    if (replyTerm > Math.max(now.term, heard))
+      this.blame(answer!, `replies with term ${replyTerm}, while getState says that it is in term ${now.term}`);
     const got = termOfTrigger(turn.trigger, call);
     // A timeout may legitimately raise the term right after the message, but then the disk has the same term as `getState`.
     const isAhead = now.term > heard && now.disk?.term !== now.term;

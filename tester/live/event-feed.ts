@@ -11,7 +11,7 @@ const WHOLE = 2_000;
 const MESSAGE_MAX = 20_000;
 const VALUE_MAX = 200;
 
-export class Happenings {
+export class EventFeed {
   private events: TraceEvent[] = [];
   /** The number of the next event. No event from number `wholeFrom` onward has been dropped. */
   private count = 0;
@@ -35,7 +35,7 @@ export class Happenings {
     this.wholeFrom = this.count - WHOLE;
   }
 
-  addSealed(happening: Happening): void {
+  addEnveloped(happening: Happening): void {
     const content = (text: string): string => (text.length > MESSAGE_MAX ? "{}" : opened(text).json);
     if (happening.kind === "send") this.add({ ...happening, args: content(happening.args) });
     else if (happening.kind === "answer") this.add({ ...happening, reply: content(happening.reply) });
@@ -57,7 +57,7 @@ export class Happenings {
   }
 
   /** Adds the effects that a node reported, and the changes to its pending timers. */
-  addTold({ node: server, effects, timers }: FromNode): void {
+  addOutput({ node: server, effects, timers }: FromNode): void {
     for (const effect of effects) {
       const happening = happeningOf(server, effect);
       if (happening !== undefined) this.add(happening);

@@ -4,7 +4,7 @@ import { posix } from "node:path";
 import { typedText } from "../../base/typed-path";
 import { UsageError } from "../../base/usage-error";
 import { FolderTree } from "../folder-tree";
-import { asLent, type Loan } from "../lent";
+import { asLent, type LentReplica } from "../lent";
 import { MemoryTree } from "../memory-tree";
 import { FILE_BYTES_MAX } from "../source-text";
 import type { SubmittedFile } from "../taken";
@@ -19,7 +19,7 @@ import { takeGo } from "./take";
 const [PACKAGE, BUNDLED] = ["raft", "replica"];
 
 /** Reads the Raft at `path`, which is a .go file or the package's folder. @throws UsageError */
-export function loanAt(path: string): Loan | undefined {
+export function lentReplicaAt(path: string): LentReplica | undefined {
   const isFolder = statSync(path, { throwIfNoEntry: false })?.isDirectory() ?? false;
   if (!isFolder && !path.endsWith(".go")) return undefined;
   const tree = isFolder ? new FolderTree(path) : new MemoryTree({ [RAFT_FILE]: typedText(path, FILE_BYTES_MAX) });

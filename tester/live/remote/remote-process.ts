@@ -6,14 +6,14 @@ import { UsageError } from "../../base/usage-error";
 import type { Program } from "../../engine/realm/program";
 import { kitIdentity } from "../../run/kit-identity";
 import { onJson, sendJson } from "../sockets";
-import type { FromHost, ToHost } from "./far-frame";
+import type { FromHost, ToHost } from "./remote-frame";
 import type { FromNode, ToNode } from "../frame";
 import type { DiskKind, ServerProcess } from "../live-process";
 
 const ANSWER_MS = 5_000;
 const PORT = 7110;
 
-export interface Far {
+export interface RemoteServer {
   /** The host and port: `alice:7110`. */
   address: string;
   secret: string;
@@ -30,7 +30,7 @@ export function copiedUntil(folder: string): number | undefined {
   return existsSync(file) ? Number(readFileSync(file, "utf8")) : undefined;
 }
 
-export class FarProcess implements ServerProcess {
+export class RemoteProcess implements ServerProcess {
   pid: number | undefined;
   readonly gone: Promise<string>;
   private readonly folder: string;
@@ -39,35 +39,35 @@ export class FarProcess implements ServerProcess {
   private end!: (how: string) => void;
 
   constructor(
-    private readonly far: Far,
-    private readonly hear: (told: FromNode) => void,
+    private readonly remote: RemoteServer,
+    private readonly hear: (output: FromNode) => void,
   ) {
-    this.folder = join(far.data, far.name);
+    this.folder = join(remote.data, remote.name);
     mkdirSync(this.folder, { recursive: true });
     this.gone = new Promise((resolve) => (this.end = resolve));
-    const { hostname, port } = new URL(`tcp://${far.address}`);
+    const { hostname, port } = new URL(`tcp://${remote.address}`);
     this.socket = connect({ host: hostname, port: Number(port) || PORT, noDelay: true });
     onJson(this.socket, (message: FromHost | undefined) => this.take(message));
     this.socket.on("close", () => {
-      this.waiting?.(`${far.address} doesn't respond. Run raftlab live host on that machine first.`);
-      this.end(`${far.address} can't be reached`);
+      this.waiting?.(`${remote.address} doesn't respond. Run raftlab live host on that machine first.`);
+      this.end(`${remote.address} can't be reached`);
     });
   }
 
   /** Copies the missing part of the server's record, and disconnects. @throws UsageError if the host refuses or is down */
-  static async copyRecord(far: Far, program: Program): Promise<void> {
-    const process = new FarProcess(far, () => undefined);
+  static async copyRecord(remote: RemoteServer, program: Program): Promise<void> {
+    const process = new RemoteProcess(remote, () => undefined);
     await process.greet(program);
     process.socket.destroy();
   }
 
   /** Starts the server on the other machine. @throws UsageError if the host refuses or doesn't respond */
   static async start(
-    far: Far,
+    remote: RemoteServer,
     { program, disk, nowUs }: { program: Program; disk: DiskKind; nowUs: () => number },
-    hear: (told: FromNode) => void,
-  ): Promise<FarProcess> {
-    const process = new FarProcess(far, hear);
+    hear: (output: FromNode) => void,
+  ): Promise<RemoteProcess> {
+    const process = new RemoteProcess(remote, hear);
     await process.greet(program);
     const atUs = nowUs();
     process.noteCopied(atUs);
@@ -94,7 +94,7 @@ export class FarProcess implements ServerProcess {
   }
 
   private async greet(program: Program): Promise<void> {
-    const { secret, cluster, name } = this.far;
+    const { secret, cluster, name } = this.remote;
     const record = join(this.folder, "record.jsonl");
     const knownBytes = existsSync(record) ? statSync(record).size : 0;
     this.send({ kind: "hello", secret, kit: kitIdentity().hash });
@@ -125,7 +125,7 @@ export class FarProcess implements ServerProcess {
         // The reply isn't JSON, so some other service is listening on this port.
         return void this.socket.destroy();
       case "refused":
-        this.waiting?.(`${this.far.address}: ${message.why}`);
+        this.waiting?.(`${this.remote.address}: ${message.why}`);
         return void this.socket.destroy();
       case "record":
         return appendFileSync(join(this.folder, "record.jsonl"), message.text);
@@ -134,10 +134,10 @@ export class FarProcess implements ServerProcess {
       case "up":
         this.pid = message.pid;
         return this.waiting?.();
-      case "told":
+      case "output":
         // A message without effects is a progress marker: all record lines before its time have already arrived.
-        if (message.told.effects.length === 0) this.noteCopied(message.told.atUs);
-        return this.hear(message.told);
+        if (message.output.effects.length === 0) this.noteCopied(message.output.atUs);
+        return this.hear(message.output);
       case "gone":
         rmSync(join(this.folder, "copied-until"), { force: true });
         this.end(message.how);

@@ -5,7 +5,7 @@ import type { PlatformName } from "./platform-name";
 /** A field is empty if the platform doesn't provide it. */
 export type Submitter = Pick<Student, "name" | "id" | "login">;
 
-export interface Clues {
+export interface AuthorInfo {
   /** The platform that named the submission. */
   platform?: PlatformName["platform"] | undefined;
   /** The login, name or team that Blackboard or Brightspace gives. */

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { readPart } from "../../base/read-part";
 import { kitIdentity } from "../../run/kit-identity";
 import { listen, onJson, sendJson } from "../sockets";
-import { isClusterId, type FromHost, type ToHost } from "./far-frame";
+import { isClusterId, type FromHost, type ToHost } from "./remote-frame";
 import { Launcher } from "../launcher";
 import type { LiveProcess } from "../live-process";
 import { completeRecord } from "../record/record";
@@ -23,7 +23,7 @@ interface HostOptions {
   data: string;
   secret: string;
   /** Called with a status line when a server starts or exits. */
-  told: (text: string) => void;
+  log: (text: string) => void;
 }
 
 /** Listens for clusters, and returns the port. @throws Error if the system refuses the address or port */
@@ -116,11 +116,11 @@ class Connection {
 
   private async begin({ atUs, disk }: ToHost & { kind: "begin" }): Promise<void> {
     const { name, folder, data } = this;
-    const joining = { data, secret: randomBytes(16).toString("hex"), originUs: steadyUs() - atUs, disk };
-    const launcher = new Launcher(joining, (told) => {
+    const joinOptions = { data, secret: randomBytes(16).toString("hex"), originUs: steadyUs() - atUs, disk };
+    const launcher = new Launcher(joinOptions, (output) => {
       // A progress marker (a message without effects) implies that the record is complete so far, so send the record first.
-      if (told.effects.length === 0) this.copy();
-      this.send({ kind: "told", told });
+      if (output.effects.length === 0) this.copy();
+      this.send({ kind: "output", output });
     });
     await launcher.open();
     const process = await launcher.start(name, false);
@@ -131,13 +131,13 @@ class Connection {
       completeRecord(this.record, new SavedFile(folder).number);
       this.copy();
       this.send({ kind: "gone", how });
-      this.options.told(`${name} exited (${how})`);
+      this.options.log(`${name} exited (${how})`);
       await launcher.close();
       this.busy.delete(folder);
     });
     this.busy.set(folder, ended);
     if (this.socket.destroyed) return process.kill();
-    this.options.told(`${name} is running (process ${process.pid ?? 0})`);
+    this.options.log(`${name} is running (process ${process.pid ?? 0})`);
     this.send({ kind: "up", pid: process.pid });
   }
 

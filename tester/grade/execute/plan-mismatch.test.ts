@@ -1,7 +1,7 @@
 import { labWith, testWith } from "../grade.fixture";
 import type { LabPlan } from "../plan";
 import type { LabGrade, TestGrade } from "../result";
-import { planObjection } from "./plan-objection";
+import { planMismatch } from "./plan-mismatch";
 
 const A = { lab: "2b", name: "a", title: "a", points: 20, seeds: [1, 2] };
 const PLAN: LabPlan = { lab: "2b", credit: "all", safetyCap: 80, tests: [A, { ...A, name: "b", isHidden: true }] };
@@ -21,8 +21,8 @@ test("a result that follows from the plan is accepted", () => {
     changed({ note: "It depends on the machine.", earned: 0 }),
     changed({ seedsRun: 1, seedsPassed: 0, earned: 0 }),
   ];
-  for (const result of results) expect(planObjection(result, PLAN)).toBeUndefined();
-  expect(planObjection(changed({ seedsPassed: 1, earned: 10 }), { ...PLAN, credit: "fraction" })).toBeUndefined();
+  for (const result of results) expect(planMismatch(result, PLAN)).toBeUndefined();
+  expect(planMismatch(changed({ seedsPassed: 1, earned: 10 }), { ...PLAN, credit: "fraction" })).toBeUndefined();
 });
 
 test.each<[string, Partial<LabGrade>]>([
@@ -43,6 +43,6 @@ test.each<[string, Partial<LabGrade>]>([
   ["its 10 points don't match", changed({ seedsPassed: 1, earned: 10 })],
   ["its cap is none, but its test results imply 32", CAPPED],
   ["its cap is 0, but its test results imply none", { cap: 0 }],
-])("a result is refused: %s (%#)", (objection, changes) => {
-  expect(planObjection({ ...GRADE, ...changes }, PLAN)).toContain(objection);
+])("a result is refused: %s (%#)", (mismatch, changes) => {
+  expect(planMismatch({ ...GRADE, ...changes }, PLAN)).toContain(mismatch);
 });

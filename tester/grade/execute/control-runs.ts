@@ -6,25 +6,25 @@ import { runControl, type ControlConditions } from "./control";
 import { MachineFault } from "../../base/fault";
 
 /** The reason for a control run: a timeout, another failure that the machine may have caused, or `none` for the first check. */
-export type Doubt = "time" | "other" | "none";
+export type ControlReason = "time" | "other" | "none";
 
 /** Every compile error needs a control run, because a broken compiler would also report errors in the student's code. */
-export function doubtAboutProblems(problems: readonly Problem[]): Doubt {
+export function controlReasonForProblems(problems: readonly Problem[]): ControlReason {
   return problems.some(({ isOutOfTime }) => isOutOfTime) ? "time" : "other";
 }
 
 /** Returns why these results need a control run, if they do. The machine can be to blame only if a run was killed. */
-export function doubtAboutTests(results: readonly ScenarioResult[]): Doubt | undefined {
+export function controlReasonForTests(results: readonly ScenarioResult[]): ControlReason | undefined {
   const ended = results.flatMap(({ runs }) => runs).filter(isEndedFromOutside);
   if (ended.length === 0) return undefined;
   return ended.some(isTimedOut) ? "time" : "other";
 }
 
 /** The control runs of one grader or worker. Once one has failed, every later call throws the same error. */
-export class Witness {
+export class ControlRuns {
   private readonly oneAtATime = pLimit(1);
   /** The control runs that haven't started yet. Callers that arrive before a run starts share that run. */
-  private readonly waiting = new Map<Doubt, Promise<void>>();
+  private readonly waiting = new Map<ControlReason, Promise<void>>();
   private first: Promise<void> | undefined;
   private fault: Error | undefined;
 
@@ -35,22 +35,22 @@ export class Witness {
 
   /** Resolves once the first control run has passed. @throws MachineFault if any control run has failed */
   async check(staging: string): Promise<void> {
-    await (this.first ??= this.vouch("none", staging));
+    await (this.first ??= this.recheck("none", staging));
     if (this.fault !== undefined) throw this.fault;
   }
 
   /** Resolves once the machine has passed a control run that started after this call. @throws MachineFault */
-  vouch(doubt: Doubt, staging: string): Promise<void> {
-    const next = this.waiting.get(doubt) ?? this.oneAtATime(() => this.run(doubt, staging));
-    this.waiting.set(doubt, next);
+  recheck(reason: ControlReason, staging: string): Promise<void> {
+    const next = this.waiting.get(reason) ?? this.oneAtATime(() => this.run(reason, staging));
+    this.waiting.set(reason, next);
     return next;
   }
 
-  private async run(doubt: Doubt, staging: string): Promise<void> {
-    this.waiting.delete(doubt);
+  private async run(reason: ControlReason, staging: string): Promise<void> {
+    this.waiting.delete(reason);
     if (this.fault !== undefined) throw this.fault;
     const { confinement, signal, language } = this.conditions;
-    const failure = await this.control({ confinement, signal, staging, language, isAboutTime: doubt === "time" });
+    const failure = await this.control({ confinement, signal, staging, language, isAboutTime: reason === "time" });
     if (failure === undefined) return;
     const advice = "run npx raftlab doctor, and then run the same command again";
     this.fault = new MachineFault(`No grades were given, because a correct control program ${failure}: ${advice}.`);

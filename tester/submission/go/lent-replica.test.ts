@@ -20,7 +20,7 @@ const SERVICE = { "src/kvraft1/server.go": "package kvraft" };
 const OLDER = { "raft/raft.go": "package raft\ntype ApplyMsg struct{ SnapshotValid bool }" };
 
 let root: string;
-beforeEach(() => (root = mkdtempSync(join(tmpdir(), "loan-"))));
+beforeEach(() => (root = mkdtempSync(join(tmpdir(), "lent-"))));
 afterEach(() => rmSync(root, { recursive: true }));
 
 function written(files: Record<string, string>): string {
@@ -32,10 +32,10 @@ function written(files: Record<string, string>): string {
   return folder;
 }
 
-const loanOf = (path: string) => replicaFrom(path, { labs: [{ lab: "4b" }] } as unknown as Plan);
+const lentReplicaOf = (path: string) => replicaFrom(path, { labs: [{ lab: "4b" }] } as unknown as Plan);
 
 function candidate(files: Record<string, string>, lender = written(LENDER)) {
-  return candidateOf("ada", written(files), mkdtempSync(join(root, "out-")), undefined, loanOf(lender));
+  return candidateOf("ada", written(files), mkdtempSync(join(root, "out-")), undefined, lentReplicaOf(lender));
 }
 
 test.each([
@@ -83,5 +83,5 @@ test.each([
   [{ "raft.go": "package raft" }, "no Make function"],
   [{ "raft.go": RAFT.replace("tester1", "debug") }, 'imports "6.5840/debug"'],
 ])("--replica rejects %j", (files, words) => {
-  expect(() => loanOf(written(files))).toThrow(words);
+  expect(() => lentReplicaOf(written(files))).toThrow(words);
 });

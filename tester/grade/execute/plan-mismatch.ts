@@ -5,7 +5,7 @@ import type { LabGrade, TestGrade } from "../result";
 import { earnedBySeeds } from "./test-grade";
 
 /** Returns why a result from a file or from another machine doesn't match this plan, or undefined if it matches. */
-export function planObjection(result: LabGrade, plan: LabPlan): string | undefined {
+export function planMismatch(result: LabGrade, plan: LabPlan): string | undefined {
   if (result.lab !== plan.lab) return `it is for lab ${result.lab} instead of ${plan.lab}`;
   const points = sumBy(plan.tests, (test) => test.points);
   if (result.points !== points) return `its maximum is ${result.points} points instead of ${points}`;
@@ -15,8 +15,8 @@ export function planObjection(result: LabGrade, plan: LabPlan): string | undefin
   if (strange !== undefined) return `there is no test ${plan.lab}/${strange.scenario}`;
   if (result.tests.length !== plan.tests.length) return "tests are missing";
   for (const test of result.tests) {
-    const objection = testObjection(test, planned.get(test.scenario)!, plan);
-    if (objection !== undefined) return `${plan.lab}/${test.scenario}: ${objection}`;
+    const mismatch = testMismatch(test, planned.get(test.scenario)!, plan);
+    if (mismatch !== undefined) return `${plan.lab}/${test.scenario}: ${mismatch}`;
   }
   const { cap } = scoreOf(result.tests, plan.safetyCap);
   return result.cap === cap
@@ -24,7 +24,7 @@ export function planObjection(result: LabGrade, plan: LabPlan): string | undefin
     : `its cap is ${result.cap ?? "none"}, but its test results imply ${cap ?? "none"}`;
 }
 
-function testObjection(
+function testMismatch(
   test: TestGrade,
   { points, seeds, schedule, isHidden }: PlannedTest,
   { credit }: LabPlan,

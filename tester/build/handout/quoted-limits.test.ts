@@ -4,9 +4,9 @@ import { join } from "node:path";
 import { bounds } from "../../../raftlab.config";
 import { kitRoot } from "../../base/kit-root";
 import type { Bounds } from "../../settings";
-import { PROMISES, withBounds } from "./promises";
+import { QUOTED_LIMITS, withBounds } from "./quoted-limits";
 
-const FILES = [...new Set(PROMISES.map(({ file }) => file))];
+const FILES = [...new Set(QUOTED_LIMITS.map(({ file }) => file))];
 const textOf = (file: string): string => readFileSync(join(kitRoot(), file), "utf8");
 
 test.each(FILES)("%s states the limits that the tests use", (file) => {

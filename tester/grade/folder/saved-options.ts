@@ -9,7 +9,7 @@ import {
   LIST_CHOICES,
   namesIn,
   optionOf,
-  recalled,
+  reusedChoices,
   saltObjection,
   SOME_SALT,
   type Choice,
@@ -49,7 +49,7 @@ const SALT = "salt";
 const COLUMNS = 80;
 
 /** Resolves a command's options. Command-line options override remembered ones, which override the course's settings. */
-export class Recall<T extends MemoryAsked> {
+export class SavedOptions<T extends MemoryAsked> {
   options: T & Defaults;
   /** The class's time zone: from the command line, or else the remembered one, or else the machine's. */
   readonly zone: Zone;
@@ -67,7 +67,7 @@ export class Recall<T extends MemoryAsked> {
     this.forgotten = typed.forget ?? [];
     const dropped = CHOICES.filter((name) => this.forgotten.includes(name));
     this.remembered =
-      saved.memory === undefined ? {} : withShortPaths(recalled(saved.memory, choicesAmong(typed), dropped));
+      saved.memory === undefined ? {} : withShortPaths(reusedChoices(saved.memory, choicesAmong(typed), dropped));
     this.checkFiles();
     this.tell();
     this.zoneName = typed.timeZone ?? this.remembered.timeZone ?? machineZoneName();

@@ -30,7 +30,7 @@ export interface Moment {
 }
 
 /** The update that the live page receives several times a second. */
-export interface Sight {
+export interface ClusterStatus {
   /** The protocol's name. `role` is `raft` for a plain log, or else the name of a service. */
   protocol: string;
   role: string;

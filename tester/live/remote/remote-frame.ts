@@ -21,7 +21,7 @@ export type FromHost =
   /** The whole record has been sent. */
   | { kind: "ready" }
   | { kind: "up"; pid: number | undefined }
-  | { kind: "told"; told: FromNode }
+  | { kind: "output"; output: FromNode }
   /** The process has exited, and its record is complete. */
   | { kind: "gone"; how: string };
 

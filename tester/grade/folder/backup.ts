@@ -7,7 +7,7 @@ import { makeFolder } from "../../base/make-folder";
 const EARLIER = "earlier";
 
 /** One command's backup folder. It is created with the next free number when the first file is backed up. */
-export class Earlier {
+export class Backup {
   /** The backup folder, or undefined if nothing has been backed up. */
   path: string | undefined;
 

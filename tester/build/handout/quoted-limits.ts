@@ -8,7 +8,7 @@ interface Limit {
   bound: keyof Bounds;
 }
 
-export const PROMISES: readonly Limit[] = [
+export const QUOTED_LIMITS: readonly Limit[] = [
   { file: "labs/2a/README.md", after: /\*\*There is a leader within/, bound: "leaderWithinMs" },
   { file: "labs/2a/README.md", after: /If messages are lost, you have/, bound: "leaderUnderLossWithinMs" },
   { file: "labs/2a/README.md", after: /between 1 and/, bound: "quietMessagesASecond" },
@@ -31,12 +31,12 @@ export const PROMISES: readonly Limit[] = [
   },
 ];
 
-/** Writes these limits into a page. @throws Error if the page no longer quotes a limit where PROMISES expects one */
+/** Writes these limits into a page. @throws Error if the page no longer quotes a limit where `QUOTED_LIMITS` expects one */
 export function withBounds(file: string, text: string, bounds: Bounds): string {
-  return PROMISES.filter((promise) => promise.file === file).reduce((now, { after, bound }) => {
+  return QUOTED_LIMITS.filter((promise) => promise.file === file).reduce((now, { after, bound }) => {
     const place = new RegExp(`(${after.source.replaceAll(" ", "\\s+")}\\s+)[\\d.,]+(\\s+)(s|ms|a|messages)\\b`);
     if (!place.test(now))
-      throw new Error(`${file} has no number after ${after}: tester/build/handout/promises.ts expects one there`);
+      throw new Error(`${file} has no number after ${after}: tester/build/handout/quoted-limits.ts expects one there`);
     return now.replace(place, (_, before: string, blank: string, unit: string) => {
       const number = unit === "s" ? bounds[bound].is / 1_000 : bounds[bound].is;
       return `${before}${number.toLocaleString("en-US")}${blank}${unit}`;
