@@ -16,7 +16,7 @@ export const afterItsReply: CrashPlan = (effects) => {
 };
 
 /** The servers' roles: the leader, the one follower that it can reach, and the server that never gets the entries. */
-export interface Cast {
+export interface Roles {
   leader: NodeId;
   holder: NodeId;
   absent: NodeId;
@@ -37,7 +37,7 @@ export interface Entries {
  */
 export async function savedByTwo(
   { cluster, demands }: ScenarioContext,
-  { leader, holder, absent }: Cast,
+  { leader, holder, absent }: Roles,
   { commands: count, comesBack }: Entries,
   meanwhile?: (commands: readonly string[]) => Promise<void>,
 ): Promise<void> {
@@ -67,7 +67,7 @@ export async function savedByTwo(
  * disconnected.
  * @param missed the number of entries that the other two commit meanwhile
  */
-export async function withAnOldTail({ cluster, demands }: ScenarioContext, length: number, missed = 1): Promise<Cast> {
+export async function withAnOldTail({ cluster, demands }: ScenarioContext, length: number, missed = 1): Promise<Roles> {
   const holder = await demands.leader();
   cluster.disconnect(holder);
   for (let i = 0; i < length; i++) await demands.tryAt(holder, cluster.command("set s"));

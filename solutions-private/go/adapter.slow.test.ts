@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { kitRoot } from "../../tester/base/kit-root";
 import { inScratchFolder } from "../../tester/base/platform/scratch-folder";
 import { interfaceOf } from "../../tester/run/gate/compile";
-import { GateWorkshop } from "../../tester/run/gate/workshop";
+import { SandboxedToolRunner } from "../../tester/run/gate/tool-runner";
 import { outlinesOf, rewrite, type Rewritten } from "../../tester/submission/go/build/adapter";
 import { buildGo } from "../../tester/submission/go/build/build";
 import { mayBeNewer } from "../../tester/submission/go/build/newer-names";
@@ -23,7 +23,7 @@ if (!HAS_GO) process.stdout.write("skipped: no Go\n");
 type Texts = Record<string, string>;
 
 const filesOf = (texts: Texts) => Object.entries(texts).map(([name, text]) => ({ name, text }));
-const newWorkshop = () => new GateWorkshop("The build", { kind: "none" }, {});
+const newWorkshop = () => new SandboxedToolRunner("The build", { kind: "none" }, {});
 const build = (texts: Texts) => buildGo(filesOf(texts), { role: "raft", protocol: interfaceOf("raft") }, newWorkshop());
 
 function onSite<T>(work: (site: Site) => Promise<T>): Promise<T> {

@@ -1,7 +1,7 @@
 /** Tests the laws that check a controller only through queries, because its messages are the student's own design. */
 import { ALL_SHARDS, keyIn, type Config } from "../../labs/shared/sharded/config";
 import { changesAreFinished, numbersCountUp } from "../../labs/shared/sharded/laws-of-controllers";
-import { METHODS, whereabouts } from "../../labs/shared/sharded/moves";
+import { METHODS, locateKey } from "../../labs/shared/sharded/moves";
 import { versionsAreLinearizable } from "../../labs/shared/versioned/laws";
 import type { Json } from "../../tester/api";
 import { C0, C1, C2, G1, Script, STORE } from "./script.fixture";
@@ -47,7 +47,7 @@ describe("configuration numbers in query results", () => {
     ["with the groups in another order", proposed().query({ ...SECOND, groups: { G2: ["S2"], G1: ["S1"] } })],
     ["with anything under the handout's key", proposed().call(C0, STORE, "Store.put", { key: "config" }, OK)],
   ])("results are accepted %s", (_, story) => {
-    expect(story.breachOf(numbersCountUp)).toBeUndefined();
+    expect(story.findViolation(numbersCountUp)).toBeUndefined();
   });
 
   test.each([
@@ -60,13 +60,13 @@ describe("configuration numbers in query results", () => {
     ],
     ["configuration 1, but an earlier query returned 2.", proposed().query(SECOND).query(FIRST)],
   ])("it is a violation if a query returns %s", (what, story) => {
-    expect(story.breachOf(numbersCountUp)?.what).toBe(`C2's query returned ${what}`);
+    expect(story.findViolation(numbersCountUp)?.what).toBe(`C2's query returned ${what}`);
   });
 
   test("a failure shows both queries, and the write between them", () => {
     const write = { key: "mine", value: "old", version: 2 };
     const story = proposed().query(SECOND).call(C0, STORE, "Store.put", write, OK).query(FIRST);
-    expect(story.breachOf(numbersCountUp)?.evidence?.map((line) => line.replace(/^\S+ s +/, ""))).toEqual([
+    expect(story.findViolation(numbersCountUp)?.evidence?.map((line) => line.replace(/^\S+ s +/, ""))).toEqual([
       "C0's initConfig with configuration 1 returns",
       "C0's changeConfigTo with configuration 2 starts",
       "C2's query returns configuration 2",
@@ -98,7 +98,7 @@ describe("queries reflect configuration changes", () => {
       proposed().freeze(C0).begin(C1, "initController").freeze(C0).end(C1).query(FIRST),
     ],
   ])("a controller isn't at fault if %s", (_, story) => {
-    expect(story.breachOf(changesAreFinished)).toBeUndefined();
+    expect(story.findViolation(changesAreFinished)).toBeUndefined();
   });
 
   test.each([
@@ -107,7 +107,7 @@ describe("queries reflect configuration changes", () => {
     ["C1's changeConfigTo", proposed().recover(C1).propose(C1, RIVAL).end(C1)],
     ["C1's initController", proposed().freeze(C0).recover(C1)],
   ])("%s must publish", (who, story) => {
-    expect(story.query(FIRST).breachOf(changesAreFinished)).toMatchObject({
+    expect(story.query(FIRST).findViolation(changesAreFinished)).toMatchObject({
       what: `${who} returned, but configuration 2 isn't published.`,
       got: "configuration 1",
     });
@@ -117,7 +117,7 @@ describe("queries reflect configuration changes", () => {
 test("a failure names the key's shard and group in the last queried configuration", () => {
   const story = proposed().end(C0).query(FIRST).query(SECOND);
   story.begin(C1, "get", keyIn(4)).end(C1, { status: "OK", value: "made up", version: 1 });
-  expect(story.breachOf(versionsAreLinearizable(whereabouts))?.what).toMatch(
+  expect(story.findViolation(versionsAreLinearizable(locateKey))?.what).toMatch(
     / The key is in shard 4, which the last queried configuration 2 gives to G2\.$/,
   );
 });
@@ -127,7 +127,7 @@ test.each([
   ["came before the rival's last step", proposed().recover(C1).freeze(C0).propose(C1, RIVAL)],
   ["was only another change", proposed().propose(C1, RIVAL).end(C1).propose(C1, RIVAL)],
 ])("a controller may lose to a rival if the recovery %s", (_, story) => {
-  expect(story.end(C1).query(FIRST).breachOf(changesAreFinished)).toBeUndefined();
+  expect(story.end(C1).query(FIRST).findViolation(changesAreFinished)).toBeUndefined();
 });
 
 test("a controller that boots after another has recovered is the newer one, and a query is no rival", () => {
@@ -138,7 +138,7 @@ test("a controller that boots after another has recovered is the newer one, and 
     .query(FIRST)
     .end(C0)
     .query(FIRST);
-  expect(story.breachOf(changesAreFinished)).toMatchObject({
+  expect(story.findViolation(changesAreFinished)).toMatchObject({
     servers: [C0],
     expected: "a later query returns configuration 2",
   });
@@ -153,6 +153,6 @@ test("a failure shows a recovery and an empty result, but no steps", () => {
 
 test("a put without the handout's fields doesn't disturb the laws", () => {
   expect(
-    proposed().call(C2, G1, "ShardServer.put", {}, OK).recover(C1).query(FIRST).breachOf(changesAreFinished),
+    proposed().call(C2, G1, "ShardServer.put", {}, OK).recover(C1).query(FIRST).findViolation(changesAreFinished),
   ).toBeUndefined();
 });

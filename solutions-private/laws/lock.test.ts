@@ -7,7 +7,7 @@ const held = (): Script => new Script().begin(C0, "acquire", "a").end(C0);
 test("a client holds a lock from the return of acquire to the call of release", () => {
   const waiting = (): Script => held().begin(C1, "acquire", "a");
   expect(waiting().begin(C0, "release", "a").end(C1).end(C0).wordsOf(oneHolder)).toBeUndefined();
-  expect(waiting().end(C1).breachOf(oneHolder)).toMatchObject({
+  expect(waiting().end(C1).findViolation(oneHolder)).toMatchObject({
     what: `C1's acquire("a") returned while C0 held that lock.`,
     servers: [C0, C1],
     expected: "acquire waits until C0 calls release",

@@ -51,13 +51,15 @@ test.each([
   { law: oneConfigPerNumber, script: sends(G1, METHODS.freeze, MOVE, FROZEN) },
   { law: stepsComeInOrder, script: sends(G1, METHODS.delete, MOVE, OK) },
 ])("applies only to programs that use the handout's messages: $law.title", ({ law, script }) => {
-  expect(script.breachOf(law, "handout")?.title).toBe(law.title);
-  expect(script.breachOf(law, "own")).toBeUndefined();
+  expect(script.findViolation(law, "handout")?.title).toBe(law.title);
+  expect(script.findViolation(law, "own")).toBeUndefined();
 });
 
 test("a single store that accepts a version twice is caught only if its puts can be parsed", () => {
-  expect(twice(STORE, "Store.put", PUT).breachOf(oneOkPerVersion("Store"))?.what).toMatch(/^S0 accepted a second put/);
-  expect(twice(STORE, "Store.put", { Request: PUT }).breachOf(oneOkPerVersion("Store"))).toBeUndefined();
+  expect(twice(STORE, "Store.put", PUT).findViolation(oneOkPerVersion("Store"))?.what).toMatch(
+    /^S0 accepted a second put/,
+  );
+  expect(twice(STORE, "Store.put", { Request: PUT }).findViolation(oneOkPerVersion("Store"))).toBeUndefined();
 });
 
 describe("a clerk with custom messages", () => {
@@ -75,12 +77,12 @@ describe("a clerk with custom messages", () => {
     ["doubt after silence", attempt().end(C0, "ErrMaybe")],
     ["doubt after an error of its own", attempt({ status: "ErrTimeout" }).end(C0, "ErrMaybe")],
   ])("may %s", (_, script) => {
-    expect(script.breachOf(law, "handout")).toBeDefined();
-    expect(script.breachOf(law, "own")).toBeUndefined();
+    expect(script.findViolation(law, "handout")).toBeDefined();
+    expect(script.findViolation(law, "own")).toBeUndefined();
   });
 
   test("may return ErrMaybe after a retry", () => {
-    expect(attempt(REFUSED, attempt()).end(C0, "ErrMaybe").breachOf(law)).toBeUndefined();
+    expect(attempt(REFUSED, attempt()).end(C0, "ErrMaybe").findViolation(law)).toBeUndefined();
   });
 
   test.each([
@@ -92,6 +94,6 @@ describe("a clerk with custom messages", () => {
     ["a clerk must never return that result", attempt().end(C0, "ErrWrongLeader")],
     ["a clerk must never return that result", new Script().begin(C0, "get", KEY).end(C0, { status: "ErrMaybe" })],
   ])("breaks the law if %s", (why, script) => {
-    expect(script.breachOf(law)?.what).toContain(`, but ${why}`);
+    expect(script.findViolation(law)?.what).toContain(`, but ${why}`);
   });
 });

@@ -11,11 +11,11 @@ describe("an operation that times out", () => {
   test.each([operationsEnd, shardedOperationsEnd])(
     "is reported with its limit, and other demands aren't: %#",
     (law) => {
-      expect(getting().timeOut(C0, { withinMs: 17_000 }).breachOf(law)).toMatchObject({
+      expect(getting().timeOut(C0, { withinMs: 17_000 }).findViolation(law)).toMatchObject({
         servers: [C0],
         expected: "a result within 17000 ms",
       });
-      expect(getting().timeOut(C0, { demand: "own" }).end(C0).timeOut(C0).breachOf(law)).toBeUndefined();
+      expect(getting().timeOut(C0, { demand: "own" }).end(C0).timeOut(C0).findViolation(law)).toBeUndefined();
     },
   );
 
@@ -79,11 +79,11 @@ describe("a server that isn't the leader has 1 s to reply, and 100 ms for a late
   const at = (atMs: number, event: TimedHappening): TimedHappening => ({ ...event, atMs });
   const DELIVER = { kind: "deliver", server: G1, from: C0, call: 0, copy: 0, atMs: 10_000 } as const;
   const LEADS = state(G1, 3, true);
-  const breach = (told: TimedHappening[], method = "S.put") =>
+  const violationIn = (events: TimedHappening[], method = "S.put") =>
     new Script()
       .send(C0, G1, method, {})
-      .add(...told)
-      .breachOf(nonLeadersReplyPromptly("S.put"), "handout");
+      .add(...events)
+      .findViolation(nonLeadersReplyPromptly("S.put"), "handout");
 
   test.each<[string, number, TimedHappening[]]>([
     ["got a request as a non-leader", 10, [DELIVER, { kind: "kill", server: G1, atMs: 10_500 }]],
@@ -101,10 +101,10 @@ describe("a server that isn't the leader has 1 s to reply, and 100 ms for a late
         { kind: "resume", server: G1, atMs: 20_000 },
       ],
     ],
-  ])("after it %s at %i s", (why, since, told) => {
-    expect(breach([...told, at(since * 1_000 + 1_100, fire(G1))])).toBeUndefined();
+  ])("after it %s at %i s", (why, since, events) => {
+    expect(violationIn([...events, at(since * 1_000 + 1_100, fire(G1))])).toBeUndefined();
     for (const last of [fire(G1), { ...DELIVER, call: 9 }, { kind: "end" } as const])
-      expect(breach([...told, at(since * 1_000 + 1_101, last), crash(G1)])).toMatchObject({
+      expect(violationIn([...events, at(since * 1_000 + 1_101, last), crash(G1)])).toMatchObject({
         what: `S1 ${why} at ${since}.000 s, but C0's S.put({}) is still waiting there.`,
         servers: [G1],
         expected: "ErrWrongLeader or a result within 1000 ms",
@@ -119,7 +119,7 @@ describe("a server that isn't the leader has 1 s to reply, and 100 ms for a late
     ["it has restarted", [DELIVER, boot(G1)], "S.put"],
     ["the request is a duplicate", [{ ...DELIVER, copy: 1 }], "S.put"],
     ["the method is another", [DELIVER], "S.look"],
-  ])("there is no limit if %s", (_, told, method) => {
-    expect(breach([...told, at(60_000, fire(C0))], method)).toBeUndefined();
+  ])("there is no limit if %s", (_, events, method) => {
+    expect(violationIn([...events, at(60_000, fire(C0))], method)).toBeUndefined();
   });
 });

@@ -98,22 +98,22 @@ export class Script {
 
   /** Returns `what | expected | got` for a program that uses the handout's messages. Empty fields are left out. */
   wordsOf(law: Law): string | undefined {
-    const breach = this.breachOf(law, "handout");
-    return breach && [breach.what, breach.expected, breach.got].filter((text) => text !== "").join(" | ");
+    const violation = this.findViolation(law, "handout");
+    return violation && [violation.what, violation.expected, violation.got].filter((text) => text !== "").join(" | ");
   }
 
   /** Returns the lines of evidence without their times. */
   evidenceOf(law: Law, messages: "own" | "handout" = "handout"): string[] | undefined {
-    return this.breachOf(law, messages)?.evidence?.map((line) => line.replace(/^\S+ s +/, ""));
+    return this.findViolation(law, messages)?.evidence?.map((line) => line.replace(/^\S+ s +/, ""));
   }
 
   /** Returns a law's first violation, for a program that uses either its own messages or the handout's. */
-  breachOf(law: Law, messages: "own" | "handout" = "own"): ReturnType<ReturnType<typeof judge>> {
+  findViolation(law: Law, messages: "own" | "handout" = "own"): ReturnType<ReturnType<typeof judge>> {
     const [run, ...events] = this.view(messages).events;
     const judged = judge([OTHER_LAW, law], run as EventOf<"run">);
     for (const event of events) {
-      const breach = judged(event);
-      if (breach !== undefined) return breach;
+      const violation = judged(event);
+      if (violation !== undefined) return violation;
     }
     return undefined;
   }

@@ -42,7 +42,7 @@ describe("message formats", () => {
 describe("a clerk's result", () => {
   const UNHEARD = "no server had returned that result. | a server's OK";
   const words = (script: Script) => script.wordsOf(clerksReportTheReply("Store"));
-  const own = (script: Script) => script.breachOf(clerksReportTheReply("Store"), "own");
+  const own = (script: Script) => script.findViolation(clerksReportTheReply("Store"), "own");
 
   /** Makes one attempt for each status. The reply is lost if the status is in parentheses. */
   function put(statuses: string[], result: string, args = PUT): Script {

@@ -11,7 +11,7 @@ import { accountOf } from "../../tester/explain/account";
 import { readHistory } from "../../tester/history/read/history";
 import { plainTexts } from "../../tester/history/read/key-value";
 import { check } from "../../tester/laws/linearizability/check";
-import { keyValue, keyValueInsight } from "../../tester/laws/linearizability/key-value";
+import { keyValue, keyValueHints } from "../../tester/laws/linearizability/key-value";
 import { hasChromium, launchChromium } from "../../tester/report/chromium";
 import { pageParts } from "../../tester/report/page-parts";
 import { pageOfRun } from "../../tester/report/timeline/run-page";
@@ -91,7 +91,7 @@ function judgingOf(history: string): object {
   const file = join(kitRoot(), "tester/history/read/samples", `${history}.txt`);
   const { operations } = readHistory(readFileSync(file, "utf8"));
   const plain = plainTexts(operations as Parameters<typeof plainTexts>[0])!;
-  const judge = () => check(keyValue, plain, undefined, keyValueInsight).kind;
+  const judge = () => check(keyValue, plain, undefined, keyValueHints).kind;
   const wallMs = spreadOf(Array.from({ length: 15 }), () => {
     const beganAtMs = performance.now();
     judge();

@@ -33,8 +33,8 @@ describe.each(labNames())("lab %s", (lab) => {
     const boots = Array.from({ length: servers }, (_, server): Happening => ({ kind: "boot", server, incarnation: 1 }));
     const events = [run, ...boots, { kind: "end" } as const].map((event, n): TraceEvent => ({ n, atUs: n, ...event }));
     const judged = judge(laws, events[0] as EventOf<"run">);
-    const breaches = events.slice(1).map((event) => judged(event));
-    expect(breaches.at(-1)).toMatchObject({ law: "shows-its-point", n: events.length - 1 });
+    const violations = events.slice(1).map((event) => judged(event));
+    expect(violations.at(-1)).toMatchObject({ law: "shows-its-point", n: events.length - 1 });
   });
 
   test("has unique titles, and names that fit into a token", () => {

@@ -4,7 +4,7 @@ import { kitRoot } from "../base/kit-root";
 import { DEMANDING, raftWith } from "../engine/realm/lone-server.fixture";
 import { LoadedProgram } from "../engine/realm/realm";
 import { Trace } from "../engine/trace/trace";
-import { breach, type TimedHappening } from "../laws/made-trace.fixture";
+import { violationIn, type TimedHappening } from "../laws/made-trace.fixture";
 import { runOnce } from "../run/run";
 import { compile } from "../submission/compiler/compile";
 import { MemoryTree } from "../submission/memory-tree";
@@ -146,7 +146,7 @@ describe("a store with versions", () => {
     ["ErrMaybe", "x", 2, "linearizable"],
   ])("the first put of x returns %s, then %s has version %d; law broken: %s", (said, key, version, broken) => {
     const history = [...asked(1, "put", ["x", 0], said), ...asked(2, "get", [key], version)];
-    expect(breach([...history, { kind: "end" }], [law], "versioned")?.law).toBe(broken);
+    expect(violationIn([...history, { kind: "end" }], [law], "versioned")?.law).toBe(broken);
   });
 });
 

@@ -90,7 +90,7 @@ async function withCommands(
   const demand = async (): Promise<unknown> => {
     const leader = await demands.leader();
     if (!mayStart) return cluster.sleep(HEARTBEAT_MS);
-    // Check the leader's last command first. A new command would commit it too, and hide that the leader had stalled on it.
+    // Check the leader's last command first. A new command would commit it too, and hide that the leader made no progress on it.
     if (dice.chance(500_000)) await demands.appliedWhileLeading(leader, lastTaken.get(leader));
     return demands.agree("set after_faults");
   };

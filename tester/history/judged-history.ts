@@ -58,9 +58,9 @@ function conclusionOfViolation(
   bad: readonly JudgedPart[],
   parts: readonly JudgedPart[],
 ): Conclusion {
-  const [told] = bad;
-  const { name, operations, order, anomaly } = told;
-  const others = parts.filter((part) => part !== told && bad.includes(part)).map((part) => part.name);
+  const [firstBad] = bad;
+  const { name, operations, order, anomaly } = firstBad;
+  const others = parts.filter((part) => part !== firstBad && bad.includes(part)).map((part) => part.name);
   const holds = holdsAfter(history, order).at(-1) ?? holdsAtFirst(history);
   return {
     verdict: "not",
@@ -103,7 +103,7 @@ export function judgedHistory(file: string, history: ParsedHistory, budget: Budg
   const parts = judge(history, budget);
   const operations = parts.flatMap((part, i) => bars(history, part, i)).sort((a, b) => a.from - b.from);
   const said = conclusionOf(history, parts);
-  const [told] =
+  const [firstBad] =
     said.verdict === "not" ? violated(parts) : parts.filter(({ verdict }) => verdict.kind === said.verdict);
   return {
     file,
@@ -116,7 +116,7 @@ export function judgedHistory(file: string, history: ParsedHistory, budget: Budg
         verdict: verdict.kind,
         operations: length,
       })),
-      first: parts.indexOf(told),
+      first: parts.indexOf(firstBad),
       operations,
     },
   };

@@ -60,7 +60,7 @@ function judgePart(
     const why = `no verdict after ${steps.toLocaleString("en-US")} search steps across all keys`;
     return { name, operations, verdict: { kind: "unknown", part, why }, order: [] };
   }
-  const verdict = check(history.model, operations, budget, history.insight, spent);
+  const verdict = check(history.model, operations, budget, history.hints, spent);
   const order = verdict.kind === "linearizable" ? verdict.parts[0].order : verdict.kind === "not" ? verdict.prefix : [];
   return {
     name,

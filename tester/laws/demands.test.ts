@@ -1,10 +1,10 @@
 import { DEMAND_NAMES, type Thrown } from "../engine/trace/event";
 import { DEMANDS } from "./demands";
-import { breach, END, wordsOf, type TimedHappening } from "./made-trace.fixture";
+import { violationIn, END, wordsOf, type TimedHappening } from "./made-trace.fixture";
 
 test.each(DEMAND_NAMES)("an unmet demand is reported with its own message: %s", (demand) => {
   const unmet: TimedHappening = { kind: "unmet", demand, servers: [1], expected: "this", got: "that" };
-  const violation = breach([unmet]);
+  const violation = violationIn([unmet]);
   expect(violation).toMatchObject({
     law: demand,
     servers: [1],
@@ -20,7 +20,7 @@ test.each(DEMAND_NAMES)("an unmet demand is reported with its own message: %s", 
 });
 
 test("a run that ends normally has no violation", () => {
-  expect(breach([END])).toBeUndefined();
+  expect(violationIn([END])).toBeUndefined();
 });
 
 test("reports an exceeded budget", () => {
@@ -32,14 +32,14 @@ test("reports an exceeded budget", () => {
     unit: "calls sent within one second of virtual time",
     hint: "a retry",
   };
-  expect(wordsOf(breach([overrun]))).toEqual({
+  expect(wordsOf(violationIn([overrun]))).toEqual({
     law: "budget",
     servers: [2],
     what: "S2 exceeded a limit: more than 20,000 calls sent within one second of virtual time.",
     expected: "at most 20,000",
     got: "more",
   });
-  expect(breach([overrun])?.often).toBe("a retry.");
+  expect(violationIn([overrun])?.often).toBe("a retry.");
 });
 
 const thrown = (how: Thrown["how"], text: string, code?: Thrown["code"]): TimedHappening => ({
@@ -55,7 +55,7 @@ test.each<[Thrown["how"], string, string]>([
   ["misuse", "calls must have a name", "S1: calls must have a name"],
   ["contract", "class Raft has no method kill", "S1: class Raft has no method kill"],
 ])("reports an error in the submission: %s", (how, text, what) => {
-  expect(breach([thrown(how, text)])).toMatchObject({
+  expect(violationIn([thrown(how, text)])).toMatchObject({
     law: "submission",
     servers: [1],
     what,
@@ -69,7 +69,7 @@ test("a call to a missing method is reported as the caller's error", () => {
   const send: TimedHappening = { kind: "send", server: 2, to: 1, call: 7, method: "Raft.x", args: "1" };
   const deliver: TimedHappening = { kind: "deliver", server: 1, from: 2, call: 7, copy: 0 };
   const misuse = thrown("misuse", 'called "Raft.x", but class Raft has no public method x', "no-handler");
-  expect(breach([send, deliver, misuse])?.what).toBe('S2 called "Raft.x", but class Raft has no public method x');
+  expect(violationIn([send, deliver, misuse])?.what).toBe('S2 called "Raft.x", but class Raft has no public method x');
 });
 
 test("the violation for an unimplemented stub keeps its todo marker", () => {
@@ -79,7 +79,7 @@ test("the violation for an unimplemented stub keeps its todo marker", () => {
     frames: [],
     todo: { lab: "2a", what: "x" },
   };
-  expect(breach([{ kind: "throw", server: 0, error }])?.todo).toEqual({ lab: "2a", what: "x" });
+  expect(violationIn([{ kind: "throw", server: 0, error }])?.todo).toEqual({ lab: "2a", what: "x" });
 });
 
 test("every demand has a title, and cites a paper unless it is the kit's own", () => {

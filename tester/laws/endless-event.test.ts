@@ -1,8 +1,8 @@
 import type { Thrown } from "../engine/trace/event";
-import { breach } from "./made-trace.fixture";
+import { violationIn } from "./made-trace.fixture";
 
 const thrown = (error: Partial<Thrown>) =>
-  breach([{ kind: "throw", server: 1, error: { how: "endless", text: "", frames: [], ...error } }]);
+  violationIn([{ kind: "throw", server: 1, error: { how: "endless", text: "", frames: [], ...error } }]);
 
 test("an infinite loop is reported with its line", () => {
   const found = thrown({ text: "while (votes < 2)", frames: ["at Raft.elect (raft.ts:31:5)", "at raft.ts:8:3"] });

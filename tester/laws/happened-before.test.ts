@@ -16,10 +16,10 @@ import {
 
 const run = { servers: 3, role: "kv" } as EventOf<"run">;
 
-function after(...told: readonly TimedHappening[]): HappenedBefore {
+function after(...events: readonly TimedHappening[]): HappenedBefore {
   const before = new HappenedBefore(run);
   const boots = [0, 1, 2].map((server) => boot(server, 1));
-  for (const [n, happening] of [...boots, ...told].entries()) before.see({ n, atUs: n, ...happening } as TraceEvent);
+  for (const [n, happening] of [...boots, ...events].entries()) before.see({ n, atUs: n, ...happening } as TraceEvent);
   return before;
 }
 

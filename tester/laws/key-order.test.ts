@@ -1,6 +1,6 @@
 /** The laws compare commands as values. No command here has sorted keys, so a law must sort them on both sides. */
 import { committedByAMajority } from "./committed-by-a-majority";
-import { apply, breach, END, heard, start, started, state } from "./made-trace.fixture";
+import { apply, violationIn, END, heard, start, started, state } from "./made-trace.fixture";
 import { onlyStartedCommands } from "./only-started-commands";
 import { sameCommandSameIndex } from "./same-command-same-index";
 import { startKeepsItsPromise } from "./start-keeps-its-promise";
@@ -11,10 +11,10 @@ const APPLIED = [apply(0, 1, '{"b":2,"a":1,"c":3}'), apply(1, 1, '{"a":1,"c":3,"
 test.each([committedByAMajority, onlyStartedCommands, sameCommandSameIndex, startKeepsItsPromise])(
   "$name accepts a command whose keys are reordered",
   (law) => {
-    expect(breach([...STARTED, ...heard(0, 1), ...APPLIED, END], [law])).toBeUndefined();
+    expect(violationIn([...STARTED, ...heard(0, 1), ...APPLIED, END], [law])).toBeUndefined();
   },
 );
 
 test("reordered keys don't hide a commit without a majority", () => {
-  expect(breach([...STARTED, ...APPLIED], [committedByAMajority])).toMatchObject({ servers: [0], got: "S0" });
+  expect(violationIn([...STARTED, ...APPLIED], [committedByAMajority])).toMatchObject({ servers: [0], got: "S0" });
 });

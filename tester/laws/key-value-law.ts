@@ -1,6 +1,6 @@
 import type { Law } from "./law";
 import { anomalyOf } from "./linearizability/anomalies";
-import { keyValue, keyValueInsight } from "./linearizability/key-value";
+import { keyValue, keyValueHints } from "./linearizability/key-value";
 import { type KeyValueInput } from "./linearizability/model-operations";
 import { linearizabilityLaw } from "./linearizable";
 
@@ -10,7 +10,7 @@ import { linearizabilityLaw } from "./linearizable";
  */
 export const keyValueLaw: Law & { often: string } = linearizabilityLaw({
   model: keyValue,
-  insight: keyValueInsight,
+  hints: keyValueHints,
   // This allows about a second of search for each key.
   budget: { steps: 20_000_000, memoryBytes: 256 * 1024 * 1024 },
   inputOf: ({ op, key, value = "" }) => ({ op: op as KeyValueInput["op"], key: JSON.stringify(key), value }),
@@ -20,7 +20,7 @@ export const keyValueLaw: Law & { often: string } = linearizabilityLaw({
     const write = anomaly?.operations.find(({ input }) => input.op !== "get");
     return anomaly && { ...anomaly, n: anomaly.get.returnedAt, writeAt: write?.invokedAt };
   },
-  toldOf: ({ smallest }) => smallest,
+  evidenceOf: ({ smallest }) => smallest,
   earlier: "earlier operations on the same key",
   wordsOf({ part, smallest, stuck }, tell) {
     const gets = smallest.filter(({ input }) => input.op === "get").length;

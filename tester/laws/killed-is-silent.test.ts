@@ -1,4 +1,4 @@
-import { apply, boot, breach, start, wordsOf, type TimedHappening } from "./made-trace.fixture";
+import { apply, boot, violationIn, start, wordsOf, type TimedHappening } from "./made-trace.fixture";
 
 const KILL: TimedHappening = { kind: "kill", server: 1, atMs: 1_000 };
 const send = (atMs: number, server = 1): TimedHappening => ({
@@ -16,8 +16,8 @@ test.each<[string, TimedHappening]>([
   ["sent a message", send(2_001)],
   ["saved", save(2_001)],
   ["applied an entry", { ...apply(1, 1, "1"), atMs: 2_001 }],
-])("reports a killed server that %s", (did, told) => {
-  expect(wordsOf(breach([start(0, "1"), KILL, told]))).toEqual({
+])("reports a killed server that %s", (did, event) => {
+  expect(wordsOf(violationIn([start(0, "1"), KILL, event]))).toEqual({
     law: "killed-is-silent",
     servers: [1],
     what: "S1 was killed, but it keeps running.",
@@ -28,15 +28,15 @@ test.each<[string, TimedHappening]>([
 
 test("allows activity within a second of the kill, idle timers, and activity on other servers", () => {
   const fire: TimedHappening = { kind: "fire", server: 1, timer: 1, atMs: 3_000 };
-  expect(breach([KILL, send(1_500), save(2_000), fire, send(3_000, 0)])).toBeUndefined();
+  expect(violationIn([KILL, send(1_500), save(2_000), fire, send(3_000, 0)])).toBeUndefined();
 });
 
 test("a killed server may be active again after a restart", () => {
   expect(
-    breach([KILL, { kind: "crash", server: 1, incarnation: 1, kept: 0, cut: 0 }, boot(1), send(5_000)]),
+    violationIn([KILL, { kind: "crash", server: 1, incarnation: 1, kept: 0, cut: 0 }, boot(1), send(5_000)]),
   ).toBeUndefined();
 });
 
 test("another server's restart doesn't revive a killed server", () => {
-  expect(breach([KILL, boot(0), send(5_000)])?.law).toBe("killed-is-silent");
+  expect(violationIn([KILL, boot(0), send(5_000)])?.law).toBe("killed-is-silent");
 });

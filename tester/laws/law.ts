@@ -1,10 +1,10 @@
 import type { EventOf, TraceEvent } from "../engine/trace/event";
 import { Majority, type Voting } from "../engine/trace/majority";
 import { HappenedBefore } from "./happened-before";
-import type { Breach } from "./violation";
+import type { LawResult } from "./violation";
 
 /** The details that a law reports about an event that violates it. */
-export type Finding = Pick<Breach, "servers" | "what" | "expected" | "got"> & Partial<Breach>;
+export type Finding = Pick<LawResult, "servers" | "what" | "expected" | "got"> & Partial<LawResult>;
 
 /** A property that holds at every event of every run of a correct program. */
 export interface Law {
@@ -40,7 +40,7 @@ export function judge(
   run: EventOf<"run">,
   without?: string,
   voting?: Voting,
-): (event: TraceEvent) => Breach | undefined {
+): (event: TraceEvent) => LawResult | undefined {
   const before = new HappenedBefore(run);
   const majority = new Majority(run.servers, voting);
   let folds = laws

@@ -1,6 +1,6 @@
 import { runEvent } from "../engine/trace/run-event.fixture";
 import { readdirSync } from "node:fs";
-import { apply, breach, END, firstBreach, stall, start, state } from "./made-trace.fixture";
+import { apply, violationIn, END, firstViolation, stall, start, state } from "./made-trace.fixture";
 import type { EventOf, TraceEvent } from "../engine/trace/event";
 import { committedByAMajority } from "./committed-by-a-majority";
 import { judge, type Law } from "./law";
@@ -49,13 +49,13 @@ test("a law receives only the event kinds that it lists, or all events if it lis
     kinds,
     fold: () => (event) => void heard.push(`${name} ${event.kind}`),
   });
-  breach([state(0, 1, true), END], [spy("some", ["end"]), spy("all")]);
+  violationIn([state(0, 1, true), END], [spy("some", ["end"]), spy("all")]);
   expect(heard.slice(-3)).toEqual(["all state", "some end", "all end"]);
   expect(heard.filter((each) => each.startsWith("some"))).toEqual(["some end"]);
 });
 
 test("a violation records the first broken law, its source, the event and the time", () => {
-  const violation = breach([state(0, 5, true), state(1, 6, false), state(1, 5, true)]);
+  const violation = violationIn([state(0, 5, true), state(1, 6, false), state(1, 5, true)]);
   expect(violation).toMatchObject({
     law: "one-leader-a-term",
     title: "At most one leader per term",
@@ -66,11 +66,11 @@ test("a violation records the first broken law, its source, the event and the ti
 });
 
 test("a stall ends only the laws that say so, even for a kind of event that they have already received", () => {
-  const told = [state(0, 1, true), stall(2), state(1, 1, true)];
-  expect(breach(told)?.law).toBe("one-leader-a-term");
+  const events = [state(0, 1, true), stall(2), state(1, 1, true)];
+  expect(violationIn(events)?.law).toBe("one-leader-a-term");
   expect(
-    breach(
-      told,
+    violationIn(
+      events,
       laws.map((law) => ({ ...law, endsAtStall: true })),
     ),
   ).toBeUndefined();
@@ -81,7 +81,7 @@ test("the laws count a majority by the protocol's votes", () => {
     const judged = judge([committedByAMajority], { n: 0, atUs: 0, ...runEvent({ servers: 2 }) }, undefined, {
       votes: (id) => (id === 0 ? 2 : 1),
     });
-    return firstBreach(judged, [start(server, "1"), apply(server, 1, "1")])?.law;
+    return firstViolation(judged, [start(server, "1"), apply(server, 1, "1")])?.law;
   };
   expect([0, 1].map(appliesAlone)).toEqual([undefined, "committed-by-a-majority"]);
 });

@@ -1,7 +1,7 @@
 import { keyValue } from "./linearizability/key-value";
 import { linearizabilityLaw } from "./linearizable";
 import { keyValueLaw as linearizable } from "./key-value-law";
-import { breach, END, type TimedHappening } from "./made-trace.fixture";
+import { violationIn, END, type TimedHappening } from "./made-trace.fixture";
 
 /** Clerk C0 is node 3, after three servers. */
 const invoke = (clerk: number, operation: number, op: string, value?: string, key = "k"): TimedHappening => ({
@@ -19,7 +19,7 @@ const ok = (clerk: number, operation: number, value?: string): TimedHappening =>
   ...(value === undefined ? {} : { value }),
 });
 const UNMET: TimedHappening = { kind: "unmet", demand: "leader", servers: [], expected: "", got: "" };
-const judged = (...told: TimedHappening[]) => breach(told, [linearizable]);
+const judged = (...events: TimedHappening[]) => violationIn(events, [linearizable]);
 
 const APPENDED = [invoke(0, 1, "append", "a"), ok(0, 1), invoke(1, 2, "append", "b"), ok(1, 2)];
 
@@ -59,11 +59,11 @@ test("a violation that only the search finds is reported with a few operations",
 });
 
 test("a long list of evidence keeps only the last operations", () => {
-  const told: TimedHappening[] = [];
+  const events: TimedHappening[] = [];
   const letters = [..."abcdefghijklmnop"];
-  letters.forEach((letter, i) => told.push(invoke(0, i, "append", letter), ok(0, i)));
+  letters.forEach((letter, i) => events.push(invoke(0, i, "append", letter), ok(0, i)));
   const swapped = `ba${letters.slice(2).join("")}`;
-  const { evidence } = judged(...told, invoke(1, 99, "get"), ok(1, 99, swapped), END)!;
+  const { evidence } = judged(...events, invoke(1, 99, "get"), ok(1, 99, swapped), END)!;
   expect(evidence![0]).toBe("5 earlier operations on the same key, then:");
   expect(evidence).toHaveLength(13);
   expect(evidence!.at(-1)).toBe(`3.300 s to 3.400 s      C1  get("k") → "${swapped}"`);
@@ -88,18 +88,18 @@ test("the verdict is unknown if the search gives up, but an unmet demand still f
     budget: { steps: 1, memoryBytes: 1e6 },
     inputOf: ({ key }) => ({ op: "put" as const, key, value: "" }),
     outputOf: () => "",
-    toldOf: () => [],
+    evidenceOf: () => [],
     earlier: "",
     wordsOf: () => ({ what: "", expected: "", got: "" }),
   });
   const unknown =
     "The tester can't tell whether the operations on k are linearizable: no verdict after 1 step of the search.";
-  expect(breach([...APPENDED, END], [law])).toMatchObject({ unknown, servers: [], expected: "", got: "" });
-  expect(breach([...APPENDED, UNMET], [law])).toBeUndefined();
+  expect(violationIn([...APPENDED, END], [law])).toMatchObject({ unknown, servers: [], expected: "", got: "" });
+  expect(violationIn([...APPENDED, UNMET], [law])).toBeUndefined();
 });
 
 test("a failure is dated at the last result that it lists, and names each clerk once, in order", () => {
-  const told = [
+  const events = [
     invoke(2, 1, "append", "a"),
     ok(2, 1),
     invoke(0, 2, "append", "b"),
@@ -107,7 +107,7 @@ test("a failure is dated at the last result that it lists, and names each clerk 
     invoke(2, 3, "get"),
     ok(2, 3, "ba"),
   ];
-  expect(judged(...told, END)).toMatchObject({
+  expect(judged(...events, END)).toMatchObject({
     what: `No order of the operations on "k" explains what a get saw.`,
     atUs: 600_000,
     servers: [3, 5],

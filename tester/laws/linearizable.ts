@@ -3,7 +3,7 @@ import { nameOf, secondsOf, type EventOf, type NodeId } from "../engine/trace/ev
 import type { Finding, Law } from "./law";
 import type { Budget } from "./linearizability/budget";
 import { check, type Verdict } from "./linearizability/check";
-import type { Insight } from "./linearizability/insight";
+import type { SearchHints } from "./linearizability/search-hints";
 import type { Model } from "./linearizability/model";
 import type { Operation } from "./linearizability/operation";
 
@@ -18,7 +18,7 @@ type Anomaly<Input> = Words &
 /** Defines how one service's operations are read from a trace, checked and described. */
 interface Judging<Input> {
   model: Model<Input, string, string>;
-  insight?: Insight<Input, string, string>;
+  hints?: SearchHints<Input, string, string>;
   budget: Budget;
   inputOf(invoke: EventOf<"invoke">): Input;
   /** Returns undefined if the result doesn't say whether the operation took effect. */
@@ -26,7 +26,7 @@ interface Judging<Input> {
   /** Looks for a simple reason why the operations on one part of the service, such as a key, aren't linearizable. */
   anomalyOf?(operations: ClerkOperation<Input>[], instantOf: (event: number) => string): Anomaly<Input> | undefined;
   /** Returns the operations to list in a failure, sorted by invocation. `earlier` labels those omitted for lack of space. */
-  toldOf(verdict: NotLinearizable<Input>): readonly ClerkOperation<Input>[];
+  evidenceOf(verdict: NotLinearizable<Input>): readonly ClerkOperation<Input>[];
   earlier: string;
   /** Describes a violation that isn't a known anomaly. */
   wordsOf(verdict: NotLinearizable<Input>, tell: (operation: ClerkOperation<Input>) => string): Words;
@@ -99,8 +99,8 @@ class OperationLog<Input> {
   }
 
   judge(): Finding | undefined {
-    const { model, budget, insight } = this.judging;
-    const verdict = check(model, [...this.operations.values()], budget, insight);
+    const { model, budget, hints } = this.judging;
+    const verdict = check(model, [...this.operations.values()], budget, hints);
     if (verdict.kind === "linearizable") return undefined;
     if (verdict.kind === "not") return this.findingOf(verdict);
     const unknown = `The tester can't tell whether the operations on ${verdict.part} are linearizable: ${verdict.why}.`;
@@ -111,18 +111,18 @@ class OperationLog<Input> {
     const { judging } = this;
     const ofPart = [...this.operations.values()].filter(({ input }) => judging.model.partOf(input) === verdict.part);
     const anomaly = judging.anomalyOf?.(ofPart, (event) => this.instantOf(event));
-    const told = anomaly?.operations ?? judging.toldOf(verdict);
+    const involved = anomaly?.operations ?? judging.evidenceOf(verdict);
     // Report the time of the wrong result, which may be long before the end of the run.
-    const n = anomaly?.n ?? Math.max(...told.map(({ invokedAt, returnedAt }) => returnedAt ?? invokedAt));
+    const n = anomaly?.n ?? Math.max(...involved.map(({ invokedAt, returnedAt }) => returnedAt ?? invokedAt));
     const { what, expected, got } =
       anomaly ?? judging.wordsOf(verdict, (each) => `${each.client}'s ${this.tell(each)}`);
-    const servers = [...new Set(told.map((each) => this.nodes.get(each)!))].sort((a, b) => a - b);
+    const servers = [...new Set(involved.map((each) => this.nodes.get(each)!))].sort((a, b) => a - b);
     return {
       servers,
       what,
       expected,
       got,
-      evidence: this.evidenceOf(told),
+      evidence: this.evidenceOf(involved),
       writeAt: anomaly?.writeAt,
       n,
       atUs: this.instantsUs.get(n)!,
@@ -133,10 +133,10 @@ class OperationLog<Input> {
     return brief(this.judging.model.tell(input, output));
   }
 
-  private evidenceOf(told: readonly ClerkOperation<Input>[]): string[] {
-    const shown = told.slice(-EVIDENCE_LINES);
+  private evidenceOf(involved: readonly ClerkOperation<Input>[]): string[] {
+    const shown = involved.slice(-EVIDENCE_LINES);
     const lines = shown.map((each) => `${this.spanOf(each)}  ${each.client}  ${this.tell(each)}`);
-    const earlier = told.length - shown.length;
+    const earlier = involved.length - shown.length;
     return earlier === 0 ? lines : [`${earlier} ${this.judging.earlier}, then:`, ...lines];
   }
 

@@ -6,7 +6,7 @@ import { answeredByTheService } from "./answered-by-the-service";
 import { committedByAMajority } from "./committed-by-a-majority";
 import { judge, type Law } from "./law";
 import { laws as allLaws } from "./laws";
-import type { Breach } from "./violation";
+import type { LawResult } from "./violation";
 
 /** An event of a test's trace. By default it happens 100 ms after the previous one. */
 export type TimedHappening = Happening & { atMs?: number };
@@ -15,16 +15,16 @@ export type TimedHappening = Happening & { atMs?: number };
 const MESSAGE_LAWS: readonly Law[] = [committedByAMajority, answeredByTheService];
 
 /** Returns the first violation in a trace of three booted servers. By default it skips the laws that need messages. */
-export function breach(
-  told: readonly TimedHappening[],
+export function violationIn(
+  events: readonly TimedHappening[],
   laws: readonly Law[] = allLaws.filter((law) => !MESSAGE_LAWS.includes(law)),
   role: Role = "raft",
-): Breach | undefined {
+): LawResult | undefined {
   const trace = new Trace();
   const judged = judge(laws, trace.record(0, runEvent({ role })) as EventOf<"run">);
   const boots = [0, 1, 2].map((server): TimedHappening => ({ kind: "boot", server, incarnation: 1, atMs: 0 }));
   let nowMs = 0;
-  for (const { atMs = nowMs + 100, ...happening } of [...boots, ...told]) {
+  for (const { atMs = nowMs + 100, ...happening } of [...boots, ...events]) {
     nowMs = atMs;
     const violation = judged(trace.record(atMs * 1_000, happening));
     if (violation !== undefined) return violation;
@@ -33,7 +33,7 @@ export function breach(
 }
 
 /** Returns the fields of a violation that its law fills in. */
-export function wordsOf(violation: Breach | undefined): object | undefined {
+export function wordsOf(violation: LawResult | undefined): object | undefined {
   if (violation === undefined) return undefined;
   const { law, servers, what, expected, got } = violation;
   return { law, servers, what, expected, got };
@@ -136,10 +136,17 @@ export const crashMidTurn = (server: number): TimedHappening => ({
 });
 
 /** Returns the first violation of a law in a cluster of five, where a majority is three. */
-export function breachAmongFive(law: Law, told: readonly TimedHappening[], role: Role = "raft"): Breach | undefined {
-  return firstBreach(judge([law], { n: 0, atUs: 0, ...runEvent({ servers: 5, role }) }), told);
+export function violationAmongFive(
+  law: Law,
+  events: readonly TimedHappening[],
+  role: Role = "raft",
+): LawResult | undefined {
+  return firstViolation(judge([law], { n: 0, atUs: 0, ...runEvent({ servers: 5, role }) }), events);
 }
 
-export function firstBreach(judged: ReturnType<typeof judge>, told: readonly TimedHappening[]): Breach | undefined {
-  return told.map((happening, i) => judged({ n: i + 1, atUs: i, ...happening })).find((each) => each !== undefined);
+export function firstViolation(
+  judged: ReturnType<typeof judge>,
+  events: readonly TimedHappening[],
+): LawResult | undefined {
+  return events.map((happening, i) => judged({ n: i + 1, atUs: i, ...happening })).find((each) => each !== undefined);
 }

@@ -1,7 +1,7 @@
-import { breach, state, wordsOf } from "./made-trace.fixture";
+import { violationIn, state, wordsOf } from "./made-trace.fixture";
 
 test("reports two leaders in the same term", () => {
-  expect(wordsOf(breach([state(1, 2, true), state(1, 2, false), state(0, 2, true)]))).toEqual({
+  expect(wordsOf(violationIn([state(1, 2, true), state(1, 2, false), state(0, 2, true)]))).toEqual({
     law: "one-leader-a-term",
     servers: [1, 0],
     what: "S1 and S0 are both leaders of term 2.",
@@ -12,6 +12,6 @@ test("reports two leaders in the same term", () => {
 
 test("allows concurrent leaders in different terms, and one server leading a term twice", () => {
   expect(
-    breach([state(0, 1, true), state(1, 2, true), state(2, 2, false), state(1, 2, false), state(1, 2, true)]),
+    violationIn([state(0, 1, true), state(1, 2, true), state(2, 2, false), state(1, 2, false), state(1, 2, true)]),
   ).toBeUndefined();
 });

@@ -1,16 +1,18 @@
-import { apply, breach, start, wordsOf } from "./made-trace.fixture";
+import { apply, violationIn, start, wordsOf } from "./made-trace.fixture";
 
 test("reports a command that was never passed to start", () => {
-  expect(wordsOf(breach([start(0, '{"a":1}'), apply(1, 1, '{"a":2}')]))).toEqual({
+  expect(wordsOf(violationIn([start(0, '{"a":1}'), apply(1, 1, '{"a":2}')]))).toEqual({
     law: "only-started-commands",
     servers: [1],
     what: "At index 1, S1 applies a command that was never passed to start().",
     expected: "a command that was passed to start",
     got: '{"a":2}',
   });
-  expect(breach([start(0, "1"), apply(1, 1, "null")])).toMatchObject({ law: "only-started-commands" });
+  expect(violationIn([start(0, "1"), apply(1, 1, "null")])).toMatchObject({ law: "only-started-commands" });
 });
 
 test("accepts a command that was started on another server, regardless of key order", () => {
-  expect(breach([start(0, '{"a":1,"b":[{"d":1,"c":2}]}'), apply(1, 1, '{"b":[{"c":2,"d":1}],"a":1}')])).toBeUndefined();
+  expect(
+    violationIn([start(0, '{"a":1,"b":[{"d":1,"c":2}]}'), apply(1, 1, '{"b":[{"c":2,"d":1}],"a":1}')]),
+  ).toBeUndefined();
 });

@@ -4,9 +4,9 @@ import { apply, boot, crash, invoke, ok, save, start, started, state, type Timed
 import { POINTS, type Point } from "./points";
 
 /** Whether a run of three servers shows the given behavior. */
-function shows(point: Point, ...told: readonly TimedHappening[]): boolean {
+function shows(point: Point, ...events: readonly TimedHappening[]): boolean {
   const isShown = POINTS[point].fold(new Majority(3, undefined));
-  return told.map((happening, n) => isShown({ n, atUs: n, ...happening } as TraceEvent)).includes(true);
+  return events.map((happening, n) => isShown({ n, atUs: n, ...happening } as TraceEvent)).includes(true);
 }
 
 const saved = (server: number, sizeBytes: number, snapshot?: string): TimedHappening => ({

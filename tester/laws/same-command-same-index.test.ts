@@ -1,4 +1,4 @@
-import { apply, boot, breach, start, wordsOf } from "./made-trace.fixture";
+import { apply, boot, violationIn, start, wordsOf } from "./made-trace.fixture";
 
 const STARTS = [start(0, '{"a":1,"b":2}'), start(1, '"x"')];
 
@@ -10,19 +10,19 @@ test("reports a different command at the same index, on another server or after 
     got: '"x"',
   };
   const first = apply(0, 1, '{"b":2,"a":1}');
-  expect(wordsOf(breach([...STARTS, first, apply(2, 1, '"x"')]))).toEqual({ ...expected, servers: [0, 2] });
+  expect(wordsOf(violationIn([...STARTS, first, apply(2, 1, '"x"')]))).toEqual({ ...expected, servers: [0, 2] });
   const what = "At index 1, S0 applies a different command than it did at 0.300 s.";
-  expect(breach([...STARTS, first, boot(0), apply(0, 1, '"x"')])).toMatchObject({ what, servers: [0, 0] });
+  expect(violationIn([...STARTS, first, boot(0), apply(0, 1, '"x"')])).toMatchObject({ what, servers: [0, 0] });
 });
 
 test("key order is ignored when commands are compared", () => {
   expect(
-    breach([...STARTS, apply(0, 1, '{"a":1,"b":2}'), apply(2, 1, '{"b":2,"a":1}'), apply(2, 2, '"x"')]),
+    violationIn([...STARTS, apply(0, 1, '{"a":1,"b":2}'), apply(2, 1, '{"b":2,"a":1}'), apply(2, 2, '"x"')]),
   ).toBeUndefined();
 });
 
 test("a long command is truncated in the error message", () => {
   const long = JSON.stringify("y".repeat(100));
-  const violation = breach([start(0, long), start(0, "1"), apply(0, 1, long), apply(1, 1, "1")]);
+  const violation = violationIn([start(0, long), start(0, "1"), apply(0, 1, long), apply(1, 1, "1")]);
   expect(violation?.expected).toBe(`"${"y".repeat(56)}…`);
 });

@@ -1,6 +1,6 @@
 /** Searches until the laws' budgets run out. That takes about a second, so `make mutate-judge` leaves this suite out. */
 import { keyValueLaw } from "./key-value-law";
-import { breach, END, invoke, ok, type TimedHappening } from "./made-trace.fixture";
+import { violationIn, END, invoke, ok, type TimedHappening } from "./made-trace.fixture";
 import { linearizableAs } from "./service-model";
 
 /** 26 concurrent appends, and a get that sees 24 of them. All 2^26 subsets are dead ends. */
@@ -16,12 +16,12 @@ function hardHistory(): TimedHappening[] {
 }
 
 test("the search on a key gives up after 20 million steps", () => {
-  expect(breach(hardHistory(), [keyValueLaw])?.unknown).toBe(
+  expect(violationIn(hardHistory(), [keyValueLaw])?.unknown).toBe(
     `The tester can't tell whether the operations on "k" are linearizable: no verdict after 20,000,000 steps of the search.`,
   );
 });
 
 test("the search with a lab's model gives up after half a million steps", () => {
   const law = linearizableAs({ initial: 0, step: (state) => ({ state }) });
-  expect(breach(hardHistory(), [law])?.unknown).toContain("no verdict after 500,000 steps");
+  expect(violationIn(hardHistory(), [law])?.unknown).toContain("no verdict after 500,000 steps");
 });

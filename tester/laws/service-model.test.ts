@@ -1,5 +1,5 @@
 import type { Json } from "../engine/trace/json-value";
-import { breach, END, invoke, type TimedHappening } from "./made-trace.fixture";
+import { violationIn, END, invoke, type TimedHappening } from "./made-trace.fixture";
 import { linearizableAs, type ServiceModel } from "./service-model";
 
 /** `next` counts from 1, and `reset` returns nothing. */
@@ -16,8 +16,8 @@ const end = (clerk: number, result: Json): TimedHappening => ({
   operation: clerk,
   reply: JSON.stringify(result),
 });
-const judged = (told: TimedHappening[], more: Partial<ServiceModel<number>> = {}) =>
-  breach([...told, END], [linearizableAs({ ...COUNTER, ...more })]);
+const judged = (events: TimedHappening[], more: Partial<ServiceModel<number>> = {}) =>
+  violationIn([...events, END], [linearizableAs({ ...COUNTER, ...more })]);
 
 test("only operations that overlap may take effect out of order", () => {
   expect(judged([begin(0), begin(1), end(0, 2), end(1, 1)])).toBeUndefined();

@@ -72,7 +72,7 @@ export function linearizableAs<State>(model: ServiceModel<State>): Law {
       return model.isUncertain?.(result, op) ? undefined : canonical(JSON.stringify(result));
     },
     // Without search hints, the checker can't shrink the history, so list the longest valid order and what couldn't follow it.
-    toldOf: ({ prefix, stuck }) => [...prefix, ...stuck].sort((a, b) => a.invokedAt - b.invokedAt),
+    evidenceOf: ({ prefix, stuck }) => [...prefix, ...stuck].sort((a, b) => a.invokedAt - b.invokedAt),
     earlier: "earlier operations",
     wordsOf({ part, prefix, stuck }, tell) {
       const state = prefix.reduce((before, { input }) => stepOf(model, before, input).state, initial);

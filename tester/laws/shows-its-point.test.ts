@@ -6,10 +6,10 @@ import { showsItsPoint } from "./shows-its-point";
 
 const RUN: EventOf<"run"> = { n: 0, atUs: 0, ...runEvent() };
 
-function verdict(run: Partial<EventOf<"run">>, ...told: readonly TimedHappening[]): object | undefined {
+function verdict(run: Partial<EventOf<"run">>, ...events: readonly TimedHappening[]): object | undefined {
   const judged = judge([showsItsPoint], { ...RUN, ...run });
-  const breaches = told.map((happening, n) => judged({ n: n + 1, atUs: n, ...happening } as TraceEvent));
-  return wordsOf(breaches.find((each) => each !== undefined));
+  const violations = events.map((happening, n) => judged({ n: n + 1, atUs: n, ...happening } as TraceEvent));
+  return wordsOf(violations.find((each) => each !== undefined));
 }
 
 test("a run doesn't pass if it ends without showing the required behavior", () => {
@@ -23,11 +23,11 @@ test("a run doesn't pass if it ends without showing the required behavior", () =
 });
 
 test("a run with two required behaviors must show both", () => {
-  const told = [state(0, 1, true), END];
-  expect(verdict({ shows: ["election", "re-election"] }, ...told)).toMatchObject({
+  const events = [state(0, 1, true), END];
+  expect(verdict({ shows: ["election", "re-election"] }, ...events)).toMatchObject({
     what: "No second leader was elected in this run.",
   });
-  expect(verdict({ shows: ["election", "re-election"] }, state(1, 2, true), ...told)).toBeUndefined();
+  expect(verdict({ shows: ["election", "re-election"] }, state(1, 2, true), ...events)).toBeUndefined();
 });
 
 test("a run passes if it shows the required behavior, requires none, or was edited", () => {
@@ -59,8 +59,8 @@ test("the verdict is unknown if the scenario ends early without showing the requ
 test("the words of a step don't change the verdict", () => {
   const judged = judge([showsItsPoint], { ...RUN, shows: ["election"] });
   judged({ n: 1, atUs: 1, kind: "step", text: "the test ends early if S0 is down" });
-  const breach = judged({ n: 2, atUs: 1, kind: "end" })!;
-  expect([breach.point, breach.unknown]).toEqual(["election", undefined]);
+  const violation = judged({ n: 2, atUs: 1, kind: "end" })!;
+  expect([violation.point, violation.unknown]).toEqual(["election", undefined]);
 });
 
 test("the law receives the events of every behavior", () => {
@@ -70,7 +70,7 @@ test("the law receives the events of every behavior", () => {
     apply(0, term, "1"),
     apply(1, term, "1"),
   ];
-  const told = [...agreed(1), boot(0), ...agreed(2), { ...save(0), sizeBytes: 9 }, save(0, "s"), END];
-  expect(verdict({ shows: ["succession", "recovery", "compaction"] }, ...told)).toBeUndefined();
+  const events = [...agreed(1), boot(0), ...agreed(2), { ...save(0), sizeBytes: 9 }, save(0, "s"), END];
+  expect(verdict({ shows: ["succession", "recovery", "compaction"] }, ...events)).toBeUndefined();
   expect(verdict({ role: "kv" }, END)).toBeUndefined();
 });

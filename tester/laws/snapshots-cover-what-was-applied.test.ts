@@ -1,9 +1,9 @@
-import { apply, applySnapshot, breach, save, snapshot, start, wordsOf } from "./made-trace.fixture";
+import { apply, applySnapshot, violationIn, save, snapshot, start, wordsOf } from "./made-trace.fixture";
 
 const begun = [start(0, "1"), start(0, "2"), apply(0, 1, "1"), apply(0, 2, "2"), snapshot(0, 1), snapshot(0, 2)];
 
 test("reports a snapshot with the wrong index", () => {
-  expect(wordsOf(breach([...begun, applySnapshot(1, 2, "state at 1")]))).toEqual({
+  expect(wordsOf(violationIn([...begun, applySnapshot(1, 2, "state at 1")]))).toEqual({
     law: "snapshots-cover-what-was-applied",
     servers: [1],
     what: "S1 delivers a snapshot with the wrong index.",
@@ -14,21 +14,24 @@ test("reports a snapshot with the wrong index", () => {
 
 test("reports a snapshot that the service never created", () => {
   const expected = { law: "snapshots-cover-what-was-applied", expected: "a string that was passed to snapshot()" };
-  expect(breach([...begun, applySnapshot(1, 2, "state of 2")])).toMatchObject({ ...expected, got: '"state of 2"' });
-  expect(breach([...begun, save(1, "")])).toMatchObject({ ...expected, got: '""' });
+  expect(violationIn([...begun, applySnapshot(1, 2, "state of 2")])).toMatchObject({
+    ...expected,
+    got: '"state of 2"',
+  });
+  expect(violationIn([...begun, save(1, "")])).toMatchObject({ ...expected, got: '""' });
 });
 
 test("accepts the service's own snapshots, and any snapshot in lab 3", () => {
-  expect(breach([...begun, save(0, "state at 2"), save(0), applySnapshot(1, 2)])).toBeUndefined();
-  expect(breach([...begun, save(0, "{}"), applySnapshot(1, 2, "{}")], undefined, "kv")).toBeUndefined();
+  expect(violationIn([...begun, save(0, "state at 2"), save(0), applySnapshot(1, 2)])).toBeUndefined();
+  expect(violationIn([...begun, save(0, "{}"), applySnapshot(1, 2, "{}")], undefined, "kv")).toBeUndefined();
 });
 
 test("a failure says whether the unknown snapshot was saved or delivered", () => {
-  expect(breach([save(1, "x")])?.what).toBe("S1 saves a snapshot that the service never made.");
-  expect(breach([applySnapshot(1, 9)])?.what).toBe("S1 delivers a snapshot that the service never made.");
+  expect(violationIn([save(1, "x")])?.what).toBe("S1 saves a snapshot that the service never made.");
+  expect(violationIn([applySnapshot(1, 9)])?.what).toBe("S1 delivers a snapshot that the service never made.");
 });
 
 test("a snapshot's index may not be too low either", () => {
-  const found = breach([...begun, applySnapshot(1, 1, "state at 2")]);
+  const found = violationIn([...begun, applySnapshot(1, 1, "state at 2")]);
   expect(found).toMatchObject({ expected: "snapshotIndex 2", got: "snapshotIndex 1" });
 });

@@ -16,8 +16,8 @@ export const snapshotsCoverWhatWasApplied: Law = {
     if (role !== "raft") return () => undefined;
     return (event) => {
       if (event.kind === "snapshot") indices.set(event.snapshot, event.index);
-      const isTold = event.kind === "applySnapshot" || (event.kind === "save" && event.snapshot !== undefined);
-      if (!isTold) return undefined;
+      const hasSnapshot = event.kind === "applySnapshot" || (event.kind === "save" && event.snapshot !== undefined);
+      if (!hasSnapshot) return undefined;
       const { server } = event;
       const index = indices.get(event.snapshot!);
       const isDelivered = event.kind === "applySnapshot";

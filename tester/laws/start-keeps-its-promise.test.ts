@@ -1,7 +1,7 @@
 import {
   apply,
   boot,
-  breach,
+  violationIn,
   crashMidTurn,
   END,
   fire,
@@ -18,7 +18,8 @@ import { startKeepsItsPromise } from "./start-keeps-its-promise";
 const TAKEN = [state(0, 3, true), start(0, '"a"'), started(0, 5, 3), start(1, '"b"'), started(1, 0, 0, false)];
 const law = "start-keeps-its-promise";
 /** Checks only this law, because these traces start in the middle of a log. */
-const broken = (...told: TimedHappening[]): object | undefined => wordsOf(breach(told, [startKeepsItsPromise]));
+const broken = (...events: TimedHappening[]): object | undefined =>
+  wordsOf(violationIn(events, [startKeepsItsPromise]));
 
 test("reports start claiming leadership when getState doesn't", () => {
   expect(broken(state(0, 3, false), start(0, '"a"'), started(0, 1, 3))).toEqual({
@@ -101,16 +102,16 @@ describe("a leader applies a different command than start accepted", () => {
 });
 
 test("an applied command matches the accepted one regardless of key order", () => {
-  const told = [state(0, 3, true), start(0, '{"a":1,"b":2}'), started(0, 1, 3), apply(0, 1, '{"b":2,"a":1}'), END];
-  expect(broken(...told)).toBeUndefined();
+  const events = [state(0, 3, true), start(0, '{"a":1,"b":2}'), started(0, 1, 3), apply(0, 1, '{"b":2,"a":1}'), END];
+  expect(broken(...events)).toBeUndefined();
 });
 
 test.each(["send", "answer", "arm", "disarm", "apply", "applySnapshot", "started", "log"])(
   "the turn in which a leader steps down may include %s",
   (kind) => {
-    const told = [...TAKEN, apply(0, 5, '"b"'), { ...apply(0, 6, "1"), kind, call: 1 } as TimedHappening];
-    expect(broken(...told, state(0, 4, false), END)).toBeUndefined();
-    expect(broken(...told, END)).toMatchObject({ got: '"b"' });
+    const events = [...TAKEN, apply(0, 5, '"b"'), { ...apply(0, 6, "1"), kind, call: 1 } as TimedHappening];
+    expect(broken(...events, state(0, 4, false), END)).toBeUndefined();
+    expect(broken(...events, END)).toMatchObject({ got: '"b"' });
   },
 );
 
@@ -149,9 +150,9 @@ test("after a stall, start may be ahead of getState, but can't claim another lea
 });
 
 test("after a stall, the leader may accept a command, and a follower must refuse it", () => {
-  const told = [stall(0), state(1, 3, true), state(2, 3, false)];
-  expect(broken(...told, start(1, "1"), started(1, 1, 3), start(2, "2"), started(2, 1, 3, false))).toBeUndefined();
-  expect(broken(...told, start(2, "2"), started(2, 1, 3))).toMatchObject({
+  const events = [stall(0), state(1, 3, true), state(2, 3, false)];
+  expect(broken(...events, start(1, "1"), started(1, 1, 3), start(2, "2"), started(2, 1, 3, false))).toBeUndefined();
+  expect(broken(...events, start(2, "2"), started(2, 1, 3))).toMatchObject({
     servers: [2, 1],
     expected: "isLeader: false",
     got: "isLeader: true, index 1, term 3",
@@ -171,8 +172,8 @@ test("a promise is broken by a command that sorts earlier too", () => {
 });
 
 test.each([0, 2])("the state of S%i excuses no broken promise of S1", (other) => {
-  const told = [state(1, 3, true), start(1, "1"), started(1, 1, 3), apply(1, 1, "2")];
-  expect(broken(...told, state(other, 4, false), END)).toMatchObject({ servers: [1] });
+  const events = [state(1, 3, true), start(1, "1"), started(1, 1, 3), apply(1, 1, "2")];
+  expect(broken(...events, state(other, 4, false), END)).toMatchObject({ servers: [1] });
 });
 
 test("a promise ends with a restart", () => {

@@ -1,5 +1,5 @@
 import type { Thrown } from "../engine/trace/event";
-import { breach, tell, type TimedHappening } from "./made-trace.fixture";
+import { violationIn, tell, type TimedHappening } from "./made-trace.fixture";
 
 const NO_REPLY: TimedHappening = { kind: "noreply", server: 0, to: 1, call: 1, atMs: 40 };
 
@@ -14,7 +14,7 @@ test.each([
   ["an entry that the log lacks", [reads("term")], /^the log has no entry at that position/],
   ["anything else", [reads("length")], /^$/],
 ])("chooses the hint for an error caused by %s", (_, trace, often) => {
-  expect(breach(trace)?.often).toMatch(often);
+  expect(violationIn(trace)?.often).toMatch(often);
 });
 
 const throws = (error: Partial<Thrown>): TimedHappening => ({
@@ -26,14 +26,14 @@ const throws = (error: Partial<Thrown>): TimedHappening => ({
 
 test("a stack overflow gets a hint, and its repeated frames are folded", () => {
   const error = { text: "RangeError: Maximum call stack size exceeded", frames: ["a", "b", "b", "b", "c"] };
-  expect(breach([NO_REPLY, throws(error)])).toMatchObject({
+  expect(violationIn([NO_REPLY, throws(error)])).toMatchObject({
     often: "a function calls itself endlessly.",
     frames: ["a", "b, repeatedly", "c"],
   });
 });
 
 test("an earlier failed call doesn't explain a missing entry", () => {
-  expect(breach([{ ...NO_REPLY, atMs: 39 }, reads("command")])?.often).toMatch(/^the log has no entry/);
+  expect(violationIn([{ ...NO_REPLY, atMs: 39 }, reads("command")])?.often).toMatch(/^the log has no entry/);
 });
 
 test.each<[Partial<Thrown>, string]>([
@@ -41,5 +41,5 @@ test.each<[Partial<Thrown>, string]>([
   [{ how: "misuse", code: "no-such-method", text: "called x" }, "S0 called x"],
   [{ how: "todo", text: "Todo: write x", todo: { lab: "2a", what: "x" } }, "write x"],
 ])("a handler's own error %j isn't the caller's", (error, what) => {
-  expect(breach([...tell(1, 0), throws(error)])?.what).toBe(what);
+  expect(violationIn([...tell(1, 0), throws(error)])?.what).toBe(what);
 });

@@ -41,7 +41,7 @@ export const violationSchema = z.object({
 export type Violation = z.infer<typeof violationSchema>;
 
 /** A violation as a law reports it. Unlike a stored {@link Violation}, it may be inconclusive. */
-export interface Breach extends Violation {
+export interface LawResult extends Violation {
   /** One sentence that says why the law can't be decided. If it is set, the outcome is "unknown". */
   unknown?: string;
 }

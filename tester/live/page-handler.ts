@@ -1,6 +1,6 @@
 /** Serves the page of a live cluster, and streams updates to it. */
 import type { ServerResponse } from "node:http";
-import type { Breach } from "../laws/violation";
+import type { LawResult } from "../laws/violation";
 import { secondsOf } from "../engine/trace/event";
 import { documentOf } from "../report/markup";
 import { pageParts } from "../report/page-parts";
@@ -43,7 +43,7 @@ function lawsOf(looked: Guard["looked"]): ClusterStatus["laws"] {
 }
 
 /** Describes a violation: `At 1.204 s: S0 and S2 are both leaders of term 1. This breaks a law: At most one leader per term …` */
-export function breachText({ atUs, what, title, source, unknown }: Breach): string {
+export function breachText({ atUs, what, title, source, unknown }: LawResult): string {
   if (unknown !== undefined) return `The laws can't be checked after ${secondsOf(atUs)}. ${unknown}`;
   const where = source === "" ? "" : ` (${source})`;
   return `At ${secondsOf(atUs)}: ${what} This breaks a law: ${title}${where}.`;

@@ -5,7 +5,7 @@ import {
   apply,
   boot,
   END,
-  firstBreach,
+  firstViolation,
   heard,
   invoke,
   ok,
@@ -22,11 +22,11 @@ const STORE: Group = { name: "store", servers: [0], isPlain: true };
 const GROUPS: Group[] = [STORE, { name: "G1", servers: [1] }, { name: "G2", servers: [2, 3] }];
 const C0 = 4;
 
-function judged(told: TimedHappening[], fields: Partial<EventOf<"run">> = {}, without?: string) {
+function judged(events: TimedHappening[], fields: Partial<EventOf<"run">> = {}, without?: string) {
   const run = { n: 0, atUs: 0, ...runEvent({ servers: 4, role: "kv", facts: { groups: GROUPS }, ...fields }) };
-  return firstBreach(judgeRun(protocolOf(run.protocol), [keyValueLaw], run, without), [
+  return firstViolation(judgeRun(protocolOf(run.protocol), [keyValueLaw], run, without), [
     ...[0, 1, 2, 3].map((id) => boot(id, 1)),
-    ...told,
+    ...events,
   ]);
 }
 
@@ -76,7 +76,7 @@ test("the lab's laws and the laws of any code apply outside the groups too", () 
 });
 
 test("one group must show the whole behavior, and gets credit only for operations that called it", () => {
-  const missing = (...told: TimedHappening[]) => judged([...told, END], { shows: ["service"] })?.what;
+  const missing = (...events: TimedHappening[]) => judged([...events, END], { shows: ["service"] })?.what;
   const agrees = [apply(2, 1, "1"), apply(3, 1, "1")];
   expect(missing(...tell(C0, 1), ...agrees, ...writeTo(2))).toBeUndefined();
   expect(missing(...agrees, ...writeTo(1))).toBe("The servers didn't agree on any entry in this run.");
@@ -90,8 +90,8 @@ test("a run without replicas needs only a write", () => {
 });
 
 test("at the end, a violation in any group comes before a missing behavior", () => {
-  const told = [...elected(2, 3), start(2, "1"), started(2, 1, 1), apply(2, 1, "2"), END];
-  for (const shows of [[], ["service"]]) expect(judged(told, { shows })?.law).toBe("start-keeps-its-promise");
+  const events = [...elected(2, 3), start(2, "1"), started(2, 1, 1), apply(2, 1, "2"), END];
+  for (const shows of [[], ["service"]]) expect(judged(events, { shows })?.law).toBe("start-keeps-its-promise");
 });
 
 test.each([

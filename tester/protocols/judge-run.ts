@@ -5,12 +5,12 @@ import { answeredByTheService } from "../laws/answered-by-the-service";
 import { judge, type Law } from "../laws/law";
 import { LAWS_OF_ANY_CODE } from "../laws/laws";
 import { showsItsPoint } from "../laws/shows-its-point";
-import type { Breach } from "../laws/violation";
+import type { LawResult } from "../laws/violation";
 import type { Protocol } from "./protocol";
 import { lawsOf } from "./protocols";
 
 /** Receives each event of a run in order, and returns a violation if the event shows one. */
-type Judge = (event: TraceEvent) => Breach | undefined;
+type Judge = (event: TraceEvent) => LawResult | undefined;
 
 /** Whether a law is about agreement among replicas, rather than about a service, a scenario or code in general. */
 export function isLawOfReplicas(protocol: Protocol, name: string): boolean {
@@ -62,14 +62,14 @@ function inGroups(views: readonly GroupView[], judgeOf: (view: GroupView) => Jud
 }
 
 /** Picks the violation to report. `showsItsPoint` counts only if every group violates it, and other laws if any group does. */
-function atTheEnd(breaches: readonly (Breach | undefined)[]): Breach | undefined {
-  const other = breaches.find((breach) => breach !== undefined && breach.law !== showsItsPoint.name);
-  return other ?? (breaches.includes(undefined) ? undefined : breaches[0]);
+function atTheEnd(violations: readonly (LawResult | undefined)[]): LawResult | undefined {
+  const other = violations.find((violation) => violation !== undefined && violation.law !== showsItsPoint.name);
+  return other ?? (violations.includes(undefined) ? undefined : violations[0]);
 }
 
-function inWhole(breach: Breach | undefined, view: GroupView): Breach | undefined {
-  if (breach === undefined || breach.law === showsItsPoint.name) return breach;
-  const [what, expected, got] = [breach.what, breach.expected, breach.got].map((text) => view.renamed(text));
-  const servers = breach.servers.map((id) => view.nodeOf(id));
-  return { ...breach, servers, what: `In group ${view.group.name}: ${what}`, expected, got };
+function inWhole(violation: LawResult | undefined, view: GroupView): LawResult | undefined {
+  if (violation === undefined || violation.law === showsItsPoint.name) return violation;
+  const [what, expected, got] = [violation.what, violation.expected, violation.got].map((text) => view.renamed(text));
+  const servers = violation.servers.map((id) => view.nodeOf(id));
+  return { ...violation, servers, what: `In group ${view.group.name}: ${what}`, expected, got };
 }

@@ -1,7 +1,7 @@
 import { runEvent } from "../engine/trace/run-event.fixture";
 import { demands } from "../laws/demands";
 import { keyValueLaw } from "../laws/key-value-law";
-import { apply, breach, save, state, type TimedHappening } from "../laws/made-trace.fixture";
+import { apply, violationIn, save, state, type TimedHappening } from "../laws/made-trace.fixture";
 import { POINTS, type Point } from "../laws/points";
 import { breaksSafety } from "../laws/safety";
 import { lawsOf, majorityIn, protocolIn, protocolOf, protocols } from "./protocols";
@@ -68,25 +68,25 @@ test("every law has a title, and a law of Raft cites the paper unless it is the 
 
 test("only Multi-Paxos and one dialect may apply no-ops", () => {
   const allowing = (command: string) =>
-    protocols.filter((each) => breach([apply(0, 1, command)], lawsOf(each)) === undefined).map(({ name }) => name);
+    protocols.filter((each) => violationIn([apply(0, 1, command)], lawsOf(each)) === undefined).map(({ name }) => name);
   expect([allowing("null"), allowing("1")]).toEqual([["px", "raft-no-ops"], []]);
 });
 
 test("Raft must keep a term across a restart, but Viewstamped Replication needn't", () => {
-  const told: TimedHappening[] = [
+  const events: TimedHappening[] = [
     state(0, 5, false),
     { kind: "send", server: 0, to: 1, call: 1, method: "x", args: "1", atMs: 2_000 },
     { kind: "boot", server: 0, incarnation: 2 },
     state(0, 0, false),
   ];
-  expect(["raft", "vr"].map((name) => breach(told, lawsOf(protocolOf(name)))?.law)).toEqual([
+  expect(["raft", "vr"].map((name) => violationIn(events, lawsOf(protocolOf(name)))?.law)).toEqual([
     "terms-never-go-back",
     undefined,
   ]);
 });
 
 test("a failure uses the protocol's words, except where it quotes the submission", () => {
-  const inPaxos = (...told: TimedHappening[]) => breach(told, lawsOf(protocolOf("px")));
+  const inPaxos = (...events: TimedHappening[]) => violationIn(events, lawsOf(protocolOf("px")));
   expect(inPaxos(state(0, 2, false), state(0, 1, false))).toMatchObject({
     title: "A server's promised ballot never goes back",
     got: "ballot 1",
@@ -122,8 +122,8 @@ test.each([
 
 test("in Viewstamped Replication, any saved checkpoint is compaction", () => {
   const shows = vrPoints.compaction.fold(majorityIn([{ n: 0, atUs: 0, ...runEvent() }]));
-  const told: TimedHappening[] = [save(0), { kind: "snapshot", server: 0, index: 1, snapshot: "s" }, save(0, "s")];
-  expect(told.map((event) => shows({ n: 1, atUs: 1, ...event }))).toEqual([false, false, true]);
+  const events: TimedHappening[] = [save(0), { kind: "snapshot", server: 0, index: 1, snapshot: "s" }, save(0, "s")];
+  expect(events.map((event) => shows({ n: 1, atUs: 1, ...event }))).toEqual([false, false, true]);
 });
 
 test("every other behavior is detected as in Raft", () => {

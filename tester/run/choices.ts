@@ -31,7 +31,7 @@ export function choicesIn(trace: Trace, within: number, mayCrash: boolean): Choi
   for (const event of trace.events.slice(0, within)) {
     const offer = (edit: Edit): void => void choices.push({ n: event.n, edit });
     if (mayCrash && isVisibleEffect(event))
-      offer({ kind: "crash", server: event.server, number: next(`deeds ${event.server}`, 1) });
+      offer({ kind: "crash", server: event.server, number: next(`effects ${event.server}`, 1) });
     if (event.kind === "send" || event.kind === "answer") {
       const message = { from: event.server, to: event.to, number: next(`link ${event.server} ${event.to}`, 0) };
       if (event.server === event.to) continue;

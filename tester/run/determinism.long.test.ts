@@ -1,6 +1,6 @@
 /** Compares traces across Node versions with `--sandbox none` and `process`. determinism.slow.test.ts covers `auto`. */
 import { existsSync } from "node:fs";
-import { hashesOf, otherNode, type Circumstances, type Hashes, type RunSet } from "./rerun.fixture";
+import { hashesOf, otherNode, type RunEnvironment, type Hashes, type RunSet } from "./rerun.fixture";
 
 jest.setTimeout(300_000);
 
@@ -13,7 +13,7 @@ const RUNS: RunSet = {
 let before: Hashes;
 beforeAll(async () => (before = await hashesOf(RUNS)));
 
-const SANDBOXES: readonly Circumstances[] = [{}, { sandbox: "process" }];
+const SANDBOXES: readonly RunEnvironment[] = [{}, { sandbox: "process" }];
 
 // Skipped unless `npm run nodes` has installed these versions.
 for (const major of [22, 24]) {

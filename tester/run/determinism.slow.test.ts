@@ -16,7 +16,7 @@ import {
   onBusyMachine,
   otherNode,
   traceOf,
-  type Circumstances,
+  type RunEnvironment,
   type RunSet,
   type Hashes,
 } from "./rerun.fixture";
@@ -25,7 +25,7 @@ import { runOnce } from "./run";
 import { parseToken } from "../course/token";
 import { longTest, sampleOf } from "../dev/sample.fixture";
 
-const ELSEWHERE: Circumstances = {
+const ELSEWHERE: RunEnvironment = {
   environment: { TZ: "Asia/Kolkata", LC_ALL: "tr_TR.UTF-8", LANG: "tr_TR.UTF-8", LANGUAGE: "tr" },
 };
 
@@ -70,12 +70,12 @@ describe.each(runSets.map((runSet) => [runSet.impl, runSet] as const))("%s", (im
   beforeAll(async () => (before = await hashesOf(runSet)));
 
   /** Expects all runs to match `before`. A failure names the first differing event of the first differing run. */
-  async function expectTheSame(circumstances: Circumstances): Promise<void> {
-    const again = await hashesOf(runSet, circumstances);
+  async function expectTheSame(environment: RunEnvironment): Promise<void> {
+    const again = await hashesOf(runSet, environment);
     if (again.kit !== before.kit) throw new Error("the kit was built anew while its runs were compared: test again");
     for (const [token, hash] of before.traces) {
       if (again.traces.get(token) === hash) continue;
-      const [a, b] = [await traceOf(impl, token), await traceOf(impl, token, circumstances)];
+      const [a, b] = [await traceOf(impl, token), await traceOf(impl, token, environment)];
       throw new Error(`${token} isn't the same: ${differenceBetween(a, b) ?? "and is when it is replayed"}`);
     }
     expect(again.traces).toEqual(before.traces);

@@ -48,10 +48,10 @@ test("inspecting a run doesn't change its trace, and each state is attached to i
 });
 
 /** Runs a failing test. Returns its early failure, its result, and the number of inspected runs. */
-async function failing(isSameRun: boolean): Promise<{ told: ScenarioResult[]; inspections: number }> {
+async function failing(isSameRun: boolean): Promise<{ reported: ScenarioResult[]; inspections: number }> {
   const gated = await programOf({ "raft.ts": raftWith("") });
   const loaded = new LoadedProgram(gated);
-  const told: ScenarioResult[] = [];
+  const reported: ScenarioResult[] = [];
   let inspections = 0;
   const runner: Runner = {
     run(request) {
@@ -68,21 +68,21 @@ async function failing(isSameRun: boolean): Promise<{ told: ScenarioResult[]; in
     seeds: { kind: "count", count: 1 },
     base: 1,
   } as const;
-  const tell = (result: ScenarioResult): void => void told.push(result);
+  const tell = (result: ScenarioResult): void => void reported.push(result);
   await runSuiteWith(
     { ...plan, impl: "", gated, newRunner: () => runner, jobs: 1, keepGoing: false, inspects: "failed" },
     { early: tell, scenario: tell },
   );
-  return { told, inspections };
+  return { reported, inspections };
 }
 
 test("a failure is reported with its source code, using one extra run", async () => {
-  const { told, inspections } = await failing(true);
-  expect(told.map(({ code }) => Object.keys(code?.texts ?? {}))).toEqual([["raft.ts"], ["raft.ts"]]);
+  const { reported, inspections } = await failing(true);
+  expect(reported.map(({ code }) => Object.keys(code?.texts ?? {}))).toEqual([["raft.ts"], ["raft.ts"]]);
   expect(inspections).toBe(1);
 });
 
 test("an extra run with a different trace hash is ignored", async () => {
-  const { told } = await failing(false);
-  expect(told.map(({ code, states }) => code ?? states ?? "none")).toEqual(["none", "none"]);
+  const { reported } = await failing(false);
+  expect(reported.map(({ code, states }) => code ?? states ?? "none")).toEqual(["none", "none"]);
 });

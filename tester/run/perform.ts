@@ -3,7 +3,7 @@ import type { Inspected } from "../engine/trace/inspected";
 import { BranchLog } from "./branch-log";
 import { choicesIn } from "./choices";
 import { CONTROL } from "./control/scenario";
-import { extentOf } from "./extent";
+import { runSizeOf } from "./run-size";
 import type { RunReply, RunRequest } from "./child/child-messages";
 import { findScenario } from "../course/registry";
 import { followUp } from "./follow-up";
@@ -42,9 +42,9 @@ function answerTo(request: RunRequest, { outcome, trace, edited }: Run): RunRepl
   const { trace: wish, choices: asked } = request;
   const isWanted = wish === "always" || (wish === "unless passed" && outcome.verdict !== "pass");
   const choices = asked && choicesIn(trace, asked.within, asked.mayCrash);
-  const extent = request.extent && extentOf(trace, edited);
+  const runSize = request.runSize && runSizeOf(trace, edited);
   const situations = request.situations && situationsIn(trace, outcome.stats.servers, edited.faultsAtUs);
   const forSearch = { situations, faultsAtUs: situations && edited.faultsAtUs };
   const jsonl = isWanted ? trace.jsonlWithin(request.traceMax ?? Infinity) : undefined;
-  return { outcome, trace: jsonl, choices, extent, ...forSearch };
+  return { outcome, trace: jsonl, choices, runSize, ...forSearch };
 }

@@ -5,7 +5,7 @@ import type { ClusterEngine } from "../engine/cluster/cluster";
 import { Demands } from "../engine/cluster/demands";
 import { Groups } from "../engine/cluster/groups";
 import type { Happening } from "../engine/trace/event";
-import { excuses } from "./stumble";
+import { blameProgram } from "./scenario-error";
 
 /** The limit on a run's virtual time. A scenario that takes longer is considered endless. */
 const RUN_LIMIT_MS = 3_600_000;
@@ -24,7 +24,7 @@ export async function play(
     // Each demand has a deadline, but a program that barely meets every deadline can take more than an hour in total.
     if (cluster.sleptMs < RUN_LIMIT_MS / 2)
       return cluster.unmet("end", [], "the test to finish within an hour", "it is still running");
-    stumble(new Error(`scenario ${scenario.lab}/${scenario.name} doesn't end within an hour of virtual time`));
+    onScenarioError(new Error(`scenario ${scenario.lab}/${scenario.name} doesn't end within an hour of virtual time`));
   });
   const demands = new Demands(cluster);
   const stage = { cluster, demands, clients: new Clients(cluster, demands), groups: new Groups(cluster) };
@@ -33,8 +33,8 @@ export async function play(
     record({ kind: "end" });
     cluster.stop();
   };
-  const stumble = (error: unknown): void => {
-    if (excuses(cluster, error)) return end();
+  const onScenarioError = (error: unknown): void => {
+    if (blameProgram(cluster, error)) return end();
     failure = error;
     cluster.stop();
   };
@@ -43,7 +43,7 @@ export async function play(
     if (cluster.edits.changesScenario) return end();
     // After an unmet demand, the scenario may throw because something, such as a leader, is missing. That isn't an error.
     if (isBroken()) cluster.stop();
-    else stumble(error);
+    else onScenarioError(error);
   });
   await cluster.sim.run();
   if (failure !== undefined) throw failure;

@@ -3,7 +3,7 @@ import { endOfEvent } from "../base/platform/end-of-event";
 import type { Scenario, ScenarioContext } from "../course/scenario";
 import { ClusterEngine } from "../engine/cluster/cluster";
 import { layoutOf } from "../engine/cluster/layout";
-import { crashesAfter, remainsOf, type Remains } from "../engine/cluster/remains";
+import { crashesAfter, durableStateOf, type DurableState } from "../engine/cluster/durable-state";
 import type { Bootable, Mailbox, RunWarning } from "../engine/realm/mailbox";
 import { ofKind, parseEdits, type Audit, type Sequel } from "../engine/trace/edit";
 import { Edits } from "../engine/trace/edits";
@@ -17,7 +17,7 @@ import {
 } from "../engine/trace/event";
 import type { Inspected } from "../engine/trace/inspected";
 import { Trace } from "../engine/trace/trace";
-import type { Breach } from "../laws/violation";
+import type { LawResult } from "../laws/violation";
 import { judgeRun } from "../protocols/judge-run";
 import { protocolOf } from "../protocols/protocols";
 import { playSequel } from "./continuation/continuations";
@@ -94,7 +94,7 @@ export function firstEvent(
 export class Playthrough {
   readonly trace = new Trace();
   readonly edited: Edits;
-  violation: Breach | undefined;
+  violation: LawResult | undefined;
   /** The virtual time at which an audit took over, if one did. */
   auditedAtUs: number | undefined;
   /** Only a passing run without edits is reviewed, because any other may end in the middle of its work. */
@@ -105,14 +105,14 @@ export class Playthrough {
   cluster!: ClusterEngine;
   private readonly scenario: Scenario;
   private readonly servers: number;
-  private readonly judged: (event: TraceEvent) => Breach | undefined;
+  private readonly judged: (event: TraceEvent) => LawResult | undefined;
   /** The realms whose resources must be released when the run ends. */
-  private readonly borrowing: Mailbox[] = [];
+  private readonly realmsToRelease: Mailbox[] = [];
   private isBroken = false;
   /** Set when the run has ended. A waiting scenario may continue briefly, but its events must not be recorded. */
   private isOver = false;
   /** Actions to perform as soon as event number `n` is recorded. */
-  private cues: { n: number; act: () => void }[] = [];
+  private triggers: { n: number; act: () => void }[] = [];
 
   constructor(
     private readonly loaded: Bootable,
@@ -126,8 +126,8 @@ export class Playthrough {
     const scenario = (this.scenario = walkedTest(test, this.edited.last("walk")));
     this.servers =
       layoutOf(scenario) === undefined ? (this.edited.last("size")?.servers ?? scenario.servers) : scenario.servers;
-    const told = firstEvent(scenario, { seed, edits, servers: this.servers }, loaded.program);
-    const run = this.trace.record(0, told) as EventOf<"run">;
+    const first = firstEvent(scenario, { seed, edits, servers: this.servers }, loaded.program);
+    const run = this.trace.record(0, first) as EventOf<"run">;
     this.judged = judgeRun(protocolOf(loaded.program.protocol), scenario.laws ?? [], run, options.without);
   }
 
@@ -138,7 +138,7 @@ export class Playthrough {
     // These audits replace the rest of the scenario while the servers keep running. A power cut may follow them.
     const takeover = edited.last("isolation", "sequel");
     this.cluster = this.newCluster(edited, undefined);
-    if (powerCut !== undefined) this.cues.push({ n: powerCut.n, act: () => this.cluster.sim.stop() });
+    if (powerCut !== undefined) this.triggers.push({ n: powerCut.n, act: () => this.cluster.sim.stop() });
     if (takeover === undefined) return this.play(scenario.body);
     return this.play((stage) => Promise.race([scenario.body(stage), this.takeOver(takeover)]));
   }
@@ -157,7 +157,7 @@ export class Playthrough {
     // Edits that refer to faults, commands or messages by number apply only to the scenario, so keep only those that select
     // nodes.
     const ofNodes = new Edits(ofKind(this.edited.all, "size", "node"));
-    this.cluster = this.newCluster(ofNodes, remainsOf(trace.events, servers));
+    this.cluster = this.newCluster(ofNodes, durableStateOf(trace.events, servers));
     this.auditedAtUs = this.cluster.nowUs;
     const past = { scenario: this.scenario, events: [...trace.events] };
     for (const crash of crashesAfter(events, trace.events.length - 1, servers)) this.record(crash);
@@ -167,13 +167,13 @@ export class Playthrough {
   private async play(body: (stage: ScenarioContext) => Promise<unknown>): Promise<void> {
     await play(this.cluster, { ...this.scenario, body: body as Scenario["body"] }, this.record, () => this.isBroken);
     if (!this.isBroken && this.edited.all.length === 0)
-      this.warnings = this.borrowing.flatMap((realm) => realm.review?.() ?? []);
-    for (const realm of this.borrowing.splice(0)) realm.release!();
+      this.warnings = this.realmsToRelease.flatMap((realm) => realm.review?.() ?? []);
+    for (const realm of this.realmsToRelease.splice(0)) realm.release!();
   }
 
   private newRealm(): Mailbox {
     const realm = this.loaded.realm();
-    if (realm.release !== undefined) this.borrowing.push(realm);
+    if (realm.release !== undefined) this.realmsToRelease.push(realm);
     return realm;
   }
 
@@ -197,7 +197,7 @@ export class Playthrough {
         resolve(tell());
         return endOfEvent();
       };
-      this.cues.push({ n: audit.n, act: () => cluster.sim.after(0, begin) });
+      this.triggers.push({ n: audit.n, act: () => cluster.sim.after(0, begin) });
     });
   }
 
@@ -215,17 +215,17 @@ export class Playthrough {
     this.isOver = this.violation !== undefined || kind === "end";
     this.isBroken ||= this.violation !== undefined || kind === "unmet";
     if (this.violation !== undefined) this.cluster.stop();
-    if (this.cues.length > 0) this.giveCues(event.n);
+    if (this.triggers.length > 0) this.fireTriggers(event.n);
   };
 
-  private giveCues(now: number): void {
-    if (this.cues.every(({ n }) => n > now)) return;
-    const due = this.cues.filter(({ n }) => n <= now);
-    this.cues = this.cues.filter(({ n }) => n > now);
+  private fireTriggers(now: number): void {
+    if (this.triggers.every(({ n }) => n > now)) return;
+    const due = this.triggers.filter(({ n }) => n <= now);
+    this.triggers = this.triggers.filter(({ n }) => n > now);
     for (const { act } of due) act();
   }
 
-  private newCluster(edits: Edits, remains: Remains | undefined): ClusterEngine {
+  private newCluster(edits: Edits, durable: DurableState | undefined): ClusterEngine {
     const { loaded, scenario, seed, servers, trace, record } = this;
     const { watch, around = (realm) => realm, states } = this.options;
     const { role = "raft" } = scenario;
@@ -234,7 +234,7 @@ export class Playthrough {
       seed,
       servers,
       edits,
-      remains,
+      durable,
       record,
       events: trace.events,
       realm: () => around(this.newRealm(), trace),

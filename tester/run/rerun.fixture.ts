@@ -9,7 +9,7 @@ import { firstDifference, Trace } from "../engine/trace/trace";
 import { cachedStart } from "./sandbox/launch";
 
 /** The environment in which to execute the runs. */
-export interface Circumstances {
+export interface RunEnvironment {
   /** The Node executable. Defaults to the current one. */
   node?: string;
   /** Extra environment variables. */
@@ -43,7 +43,7 @@ interface Written {
 const PRINTED_MAX_BYTES = 64 * 1_048_576;
 
 /** Runs a raftlab command that writes a file, and returns the file's contents regardless of the verdict. */
-function written(option: string, args: readonly string[], { node, environment, kit }: Circumstances): Promise<string> {
+function written(option: string, args: readonly string[], { node, environment, kit }: RunEnvironment): Promise<string> {
   const folder = mkdtempSync(join(tmpdir(), "raftlab-"));
   const file = join(folder, "written");
   const root = kit ?? kitRoot();
@@ -67,9 +67,9 @@ function written(option: string, args: readonly string[], { node, environment, k
 }
 
 /** Returns the exact trace of one run. */
-export function traceOf(impl: string, token: string, circumstances: Circumstances = {}): Promise<string> {
-  const inProcess = circumstances.isInProcess ? ["--in-process"] : [];
-  return written("--trace", ["replay", token, "--impl", impl, ...inProcess], circumstances);
+export function traceOf(impl: string, token: string, environment: RunEnvironment = {}): Promise<string> {
+  const inProcess = environment.isInProcess ? ["--in-process"] : [];
+  return written("--trace", ["replay", token, "--impl", impl, ...inProcess], environment);
 }
 
 /** The hashes of a set of runs. */
@@ -80,13 +80,13 @@ export interface Hashes {
   traces: Map<string, string>;
 }
 
-export async function hashesOf(runSet: RunSet, circumstances: Circumstances = {}): Promise<Hashes> {
+export async function hashesOf(runSet: RunSet, environment: RunEnvironment = {}): Promise<Hashes> {
   const { impl, scenarios, seeds } = runSet;
-  const jobs = String(circumstances.jobs ?? 2);
-  const sandbox = circumstances.sandbox ?? "none";
+  const jobs = String(environment.jobs ?? 2);
+  const sandbox = environment.sandbox ?? "none";
   const how = ["--jobs", jobs, "--sandbox", sandbox, "--keep-going", "--no-shrink"];
   const args = ["test", ...scenarios, "--impl", impl, "--seeds", seeds, ...how];
-  const { kit, scenarios: ran } = JSON.parse(await written("--json", args, circumstances)) as Written;
+  const { kit, scenarios: ran } = JSON.parse(await written("--json", args, environment)) as Written;
   const runs = ran.flatMap((each) => each.runs);
   return { kit: kit.hash, traces: new Map(runs.map(({ token, traceHash }) => [token, traceHash])) };
 }

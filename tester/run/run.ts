@@ -11,7 +11,7 @@ import type { Trace } from "../engine/trace/trace";
 import { resultsOfGoals } from "../laws/goals/goal";
 import { IndexedRun } from "../laws/goals/run-view";
 import { breaksSafety } from "../laws/safety";
-import type { Breach } from "../laws/violation";
+import type { LawResult } from "../laws/violation";
 import { lawsOf, protocolOf } from "../protocols/protocols";
 import type { Language } from "../submission/language";
 import { languageOf } from "../submission/languages";
@@ -19,7 +19,7 @@ import type { RunOutcome, RunStats } from "./outcome";
 import { Playthrough, type RunOptions } from "./playthrough";
 import { stallStory } from "./continuation/stalls/story";
 import { storyOf, printedBefore } from "./story";
-import { verdictOfBreach } from "./verdict";
+import { verdictOfLawResult } from "./verdict";
 
 /** A finished run. `edited` holds its edits, and those that could be applied next. */
 export interface Run {
@@ -66,7 +66,7 @@ export async function runOnce(
     stats: statsOf(cluster, trace),
     ...goals,
     marks: cluster.marks.all,
-    storm: verdictOfBreach(violation) === "fail" ? stormOf(cluster, language) : undefined,
+    storm: verdictOfLawResult(violation) === "fail" ? stormOf(cluster, language) : undefined,
     auditedAtUs: first.auditedAtUs ?? last.auditedAtUs,
     ...(trace.events.some(logsLine) && { logsLines: true }),
     ...warningsOf(last),
@@ -101,11 +101,11 @@ function logsLine(event: TraceEvent): boolean {
   return event.kind === "log" && SOURCE_POSITION.test(event.text);
 }
 
-function isUnsafe(violation: Breach | undefined, { laws }: Scenario, protocol: string): boolean {
-  return verdictOfBreach(violation) === "fail" && breaksSafety(violation!, lawsOf(protocolOf(protocol), laws));
+function isUnsafe(violation: LawResult | undefined, { laws }: Scenario, protocol: string): boolean {
+  return verdictOfLawResult(violation) === "fail" && breaksSafety(violation!, lawsOf(protocolOf(protocol), laws));
 }
 
-function reworded(violation: Breach | undefined, { events }: Trace, language?: Language): Breach | undefined {
+function reworded(violation: LawResult | undefined, { events }: Trace, language?: Language): LawResult | undefined {
   return violation && language ? language.reword(violation, events) : violation;
 }
 
@@ -124,13 +124,13 @@ export async function confirmFailure(...named: Parameters<typeof runOnce>): Prom
 }
 
 function endingOf(
-  violation: Breach | undefined,
+  violation: LawResult | undefined,
   trace: Trace,
   cluster: ClusterEngine,
   isHunt: true | undefined,
 ): Pick<RunOutcome, "verdict" | "violation" | "reason" | "story" | "logs"> {
   return {
-    verdict: verdictOfBreach(violation),
+    verdict: verdictOfLawResult(violation),
     violation: shownViolation(located(violation, trace, cluster), isHunt),
     reason: violation?.unknown,
     story: violation === undefined ? [] : storyOf(trace, violation, cluster.size),
@@ -139,14 +139,14 @@ function endingOf(
 }
 
 /** Adds the responsible source lines to a violation that reports too many timers, calls or events. */
-function located(violation: Breach | undefined, { events }: Trace, cluster: ClusterEngine): Breach | undefined {
+function located(violation: LawResult | undefined, { events }: Trace, cluster: ClusterEngine): LawResult | undefined {
   const event = violation && events[violation.n];
   if (event?.kind !== "overrun" || !["timers", "calls", "events"].includes(event.budget)) return violation;
   return { ...violation!, frames: cluster.busyFrames(event.server) };
 }
 
 /** Returns the violation to report, if the run has a verdict. A bug hunt omits `often`, which could reveal the bug. */
-function shownViolation(violation: Breach | undefined, isHunt: true | undefined): Breach | undefined {
+function shownViolation(violation: LawResult | undefined, isHunt: true | undefined): LawResult | undefined {
   if (violation === undefined || violation.unknown !== undefined) return undefined;
   return isHunt ? { ...violation, often: "" } : violation;
 }

@@ -25,8 +25,8 @@ interface Played {
   events<K extends Happening["kind"]>(kind: K): EventOf<K>[];
 }
 
-async function play(files: Record<string, string>, told: Scenario, role: Role = "kv"): Promise<Played> {
-  const { outcome, trace } = await runOnce(new LoadedProgram(await programOf(files, role)), told, 1, "");
+async function play(files: Record<string, string>, definition: Scenario, role: Role = "kv"): Promise<Played> {
+  const { outcome, trace } = await runOnce(new LoadedProgram(await programOf(files, role)), definition, 1, "");
   const events = <K extends Happening["kind"]>(kind: K): EventOf<K>[] =>
     trace.events.filter((event) => event.kind === kind) as EventOf<K>[];
   const printed = events("log").map(({ server, text }) => `${server}: ${text}`);
@@ -198,13 +198,13 @@ test("snapshot is called as an event of its own, never from inside send", async 
   const members = `
     begin() { setTimeout(() => { this.sending = true; for (let i = 1; i <= 4; i++) this.applyCh.send({ index: i, command: i }); this.sending = false; }, 200); }
     snapshot(index, text) { console.log(index, this.sending); this.persister.save("", text); }`;
-  const told = story({ lab: "2d", snapshotEvery: 2 }, async ({ cluster, demands }) => {
+  const definition = story({ lab: "2d", snapshotEvery: 2 }, async ({ cluster, demands }) => {
     for (let i = 1; i <= 4; i++) await demands.tryAt(0, i);
     await cluster.sleep(300);
   });
   const { printed, events } = await play(
     { "raft.ts": raftWith(members + "start() { return { index: 1, term: 0, isLeader: false }; }") },
-    told,
+    definition,
     "raft",
   );
   expect(printed.sort()).toEqual(["0: 2 false", "0: 4 false"]);

@@ -36,7 +36,7 @@ const HAPPENINGS: Happening[] = [
   { kind: "apply", server: 1, index: 4, command: `"${"y".repeat(100)}"` },
   { kind: "apply", server: 2, index: 4, command: '"z"' },
   { kind: "log", server: 1, level: "log", text: "printed" },
-  { kind: "step", text: "after the breach" },
+  { kind: "step", text: "after the violation" },
 ];
 
 test("lists roles, faults, commands and the actions of the servers involved, up to the violation", () => {
@@ -53,10 +53,10 @@ test("lists roles, faults, commands and the actions of the servers involved, up 
 
 test("keeps only the last lines", () => {
   const steps = Array.from({ length: 100 }, (_, i): Happening => ({ kind: "step", text: `step ${i}` }));
-  const told = storyOf(traceOf(steps), violation(99), 3);
-  expect(told).toHaveLength(12);
-  expect(told.at(-1)).toBe("99.000 s  tester: step 99");
-  expect(storyOf(traceOf(steps), violation(1_000), 3)).toEqual(told);
+  const story = storyOf(traceOf(steps), violation(99), 3);
+  expect(story).toHaveLength(12);
+  expect(story.at(-1)).toBe("99.000 s  tester: step 99");
+  expect(storyOf(traceOf(steps), violation(1_000), 3)).toEqual(story);
 });
 
 test("commands that a leader accepts at the same time share one line", () => {

@@ -13,11 +13,11 @@ function optionsFor(impl: string, changes: Partial<SuiteOptions> = {}): SuiteOpt
 }
 
 test("results are reported in scenario order and match those in the suite", async () => {
-  const told: ScenarioResult[] = [];
-  const suite = await runSuite(optionsFor(folders.add(toyRaft(""))), { scenario: (result) => told.push(result) });
+  const reported: ScenarioResult[] = [];
+  const suite = await runSuite(optionsFor(folders.add(toyRaft(""))), { scenario: (result) => reported.push(result) });
   expect(suite.fault).toBeUndefined();
-  expect(told.map(({ scenario }) => scenario)).toEqual(["initial-election", "lone-server"]);
-  expect(suite.scenarios).toEqual(told);
+  expect(reported.map(({ scenario }) => scenario)).toEqual(["initial-election", "lone-server"]);
+  expect(suite.scenarios).toEqual(reported);
   expect(suite.submissionHash).toMatch(/^[0-9a-f]{64}$/);
 });
 
@@ -53,15 +53,15 @@ longTest("with keepGoing all seeds are run, and the lowest that failed is shown"
 
 test("type errors are reported instead of results, with tsc's messages", async () => {
   const impl = folders.add(toyRaft("const x: number = 'a';\n    void x;"));
-  const told: unknown[] = [];
+  const reported: unknown[] = [];
   const suite = await runSuite(optionsFor(impl), {
-    problems: (problems) => told.push(problems),
-    scenario: (result) => told.push(result),
+    problems: (problems) => reported.push(problems),
+    scenario: (result) => reported.push(result),
   });
   const text = "error TS2322: Type 'string' is not assignable to type 'number'.";
   expect(suite.problems).toEqual([{ file: "raft.ts", line: 5, column: 11, text }]);
   expect(suite.scenarios).toEqual([]);
-  expect(told).toEqual([suite.problems]);
+  expect(reported).toEqual([suite.problems]);
 });
 
 test("a syntax error is reported with tsc's message", async () => {
@@ -103,17 +103,17 @@ test("a run isn't affected by the host's time zone", async () => {
 });
 
 test("one of a lab part's failures is compared with other runs, after the last of its tests", async () => {
-  const told: string[] = [];
+  const reported: string[] = [];
   const compare: SuiteOptions["compare"] = (failed) => {
-    told.push(`compares ${failed.length}`);
+    reported.push(`compares ${failed.length}`);
     return Promise.resolve({ ...failed[1], smaller: { token: "2a/x/1", size: "small" } });
   };
   const options = optionsFor(folders.add(toyRaft("")), { compare });
   const { scenarios } = await runSuite(options, {
-    scenario: ({ scenario }) => told.push(scenario),
-    compared: ({ scenario, smaller }) => told.push(`${scenario}: ${smaller?.size}`),
+    scenario: ({ scenario }) => reported.push(scenario),
+    compared: ({ scenario, smaller }) => reported.push(`${scenario}: ${smaller?.size}`),
   });
-  expect(told).toEqual(["initial-election", "lone-server", "compares 2", "lone-server: small"]);
+  expect(reported).toEqual(["initial-election", "lone-server", "compares 2", "lone-server: small"]);
   expect(scenarios.map(({ smaller }) => smaller?.size)).toEqual([undefined, "small"]);
 });
 

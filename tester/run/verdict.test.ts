@@ -1,5 +1,5 @@
 import { FAILED, FAILED_RESULT, outcomeWith, PASSED_RESULT, suiteWith, VIOLATION } from "./result.fixture";
-import { exitCodeOf, judged, verdictOfBreach, worstVerdict } from "./verdict";
+import { exitCodeOf, judged, verdictOfLawResult, worstVerdict } from "./verdict";
 
 test("a scenario gets the worst verdict of its runs", () => {
   expect(worstVerdict(["pass", "unknown", "not-started", "fail"])).toBe("fail");
@@ -20,10 +20,10 @@ test("exit codes: 3 > 1 > 2 > 0", () => {
 });
 
 test("a run passes only without a violation, and an undecided law is no failure", () => {
-  expect(verdictOfBreach(undefined)).toBe("pass");
-  expect(verdictOfBreach(VIOLATION)).toBe("fail");
-  expect(verdictOfBreach({ ...VIOLATION, todo: { lab: "2A", what: "elections" } })).toBe("not-started");
-  expect(verdictOfBreach({ ...VIOLATION, unknown: "The search gave up." })).toBe("unknown");
+  expect(verdictOfLawResult(undefined)).toBe("pass");
+  expect(verdictOfLawResult(VIOLATION)).toBe("fail");
+  expect(verdictOfLawResult({ ...VIOLATION, todo: { lab: "2A", what: "elections" } })).toBe("not-started");
+  expect(verdictOfLawResult({ ...VIOLATION, unknown: "The search gave up." })).toBe("unknown");
 });
 
 test("a test passes only if every planned run was made", () => {

@@ -1,12 +1,12 @@
-import type { Breach } from "../laws/violation";
+import type { LawResult } from "../laws/violation";
 import { EXIT, type RunOutcome, type Verdict } from "./outcome";
 import type { Judged, SuiteResult } from "./result";
 
 /** Returns a run's verdict, given the violation that ended it, if any. */
-export function verdictOfBreach(breach: Breach | undefined): Verdict {
-  if (breach === undefined) return "pass";
-  if (breach.unknown !== undefined) return "unknown";
-  return breach.todo === undefined ? "fail" : "not-started";
+export function verdictOfLawResult(violation: LawResult | undefined): Verdict {
+  if (violation === undefined) return "pass";
+  if (violation.unknown !== undefined) return "unknown";
+  return violation.todo === undefined ? "fail" : "not-started";
 }
 
 /** The verdicts from worst to best. */

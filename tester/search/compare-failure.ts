@@ -1,7 +1,7 @@
 /** Explains a failure with two other runs: the most similar one that passes, and a smaller one that fails the same way. */
 import { contrastTo } from "./contrast/nearest-pass";
 import { shrinkRun } from "./shrink/shrinker";
-import { extentInWords } from "./shrink/describe-run";
+import { describeRunSize } from "./shrink/describe-run";
 import { GivenUp } from "../base/fault";
 import { COMPARE_TRACE_MAX, CONTRAST_SHARE, SHRINK_WITHIN_S } from "../run/limits";
 import type { Compared } from "../run/result";
@@ -60,7 +60,7 @@ async function compare(name: RunName, runner: Runner, cpuMs: number, shrinks: bo
     const contrast = await contrastTo(name, { run, budgets: [whole, ...shares] });
     const shrunk = shrinks ? await shrinkRun(name, { run, budgets: [whole] }) : undefined;
     if (shrunk?.best === undefined || shrunk.best === shrunk.first) return { contrast };
-    const size = `${extentInWords(shrunk.best.extent)}${shrunk.isComplete ? "" : "; shrinking ran out of time"}`;
+    const size = `${describeRunSize(shrunk.best.runSize)}${shrunk.isComplete ? "" : "; shrinking ran out of time"}`;
     return { contrast, smaller: { token: shrunk.token, size } };
   } finally {
     clearTimeout(timer);

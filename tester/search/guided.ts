@@ -107,16 +107,16 @@ class Guided {
       fault: faultsAtUs.filter((beganAtUs) => beganAtUs < atUs).length,
     });
     const events = outcome.verdict === "pass" && trace !== undefined ? traceOf(outcome, trace).events : undefined;
-    const breaches = events === undefined ? [] : brokenRulesIn(events);
+    const brokenRules = events === undefined ? [] : brokenRulesIn(events);
     const name = { lab, scenario, seed, edits };
     this.guide.learn(name, situations, {
       branches: times.flatMap((atUs, branch) => (atUs === NEVER ? [] : [at(branch, atUs)])),
-      rules: breaches.map(({ rule, atUs }) => at(rule, atUs)),
+      rules: brokenRules.map(({ rule, atUs }) => at(rule, atUs)),
     });
-    for (const { rule, words, source, what } of breaches)
+    for (const { rule, words, source, what } of brokenRules)
       if (!this.suspicions.has(rule)) this.suspicions.set(rule, { rule, words, source, what, token: outcome.token });
     if (!findScenario(lab, scenario)?.abilities?.isAudited) return [];
-    return breaches.map((each) => ({ ...name, edits: auditAt(each, events!, this.dice), trace: "unless passed" }));
+    return brokenRules.map((each) => ({ ...name, edits: auditAt(each, events!, this.dice), trace: "unless passed" }));
   }
 }
 

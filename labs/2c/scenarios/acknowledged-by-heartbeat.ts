@@ -16,7 +16,7 @@ import {
   replacedOnDisk,
   savedByTwo,
   withAnOldTail,
-  type Cast,
+  type Roles,
   type Entries,
 } from "../../shared/saved-by-two";
 import { followerIsSoleHolder, leaderIsSoleHolder, replacementHasSoleHolder } from "../../shared/goals/crashes";
@@ -69,11 +69,11 @@ export default scenario(
     await demands.agree("set a");
     for (const round of ROUNDS) {
       const { replaces, isAtWork, arrivesWith } = round;
-      const cast = await (replaces ? withAnOldTail(stage, cluster.dice.int(...REPLACED)) : beforeAHeartbeat(stage));
-      await savedByTwo(stage, cast, round, async ([command]) => {
-        if (arrivesWith) await arriveTogether(cluster, cast, command, arrivesWith);
-        if (isAtWork) await growOldTail(stage, cast);
-        if (replaces) cluster.reconnect(cast.holder);
+      const roles = await (replaces ? withAnOldTail(stage, cluster.dice.int(...REPLACED)) : beforeAHeartbeat(stage));
+      await savedByTwo(stage, roles, round, async ([command]) => {
+        if (arrivesWith) await arriveTogether(cluster, roles, command, arrivesWith);
+        if (isAtWork) await growOldTail(stage, roles);
+        if (replaces) cluster.reconnect(roles.holder);
       });
     }
     await replacedOnDisk(stage, (holder) => cluster.crashWithin(holder, firstOf(betweenSaves, afterSave)));
@@ -84,7 +84,7 @@ export default scenario(
 /** Delivers the entry and a second message together. Then pauses `holder` after it replies, so no background save finishes. */
 async function arriveTogether(
   cluster: Cluster,
-  { leader, holder }: Cast,
+  { leader, holder }: Roles,
   command: string,
   arrivesWith: Round["arrivesWith"],
 ): Promise<void> {
@@ -112,7 +112,7 @@ async function arriveTogether(
 }
 
 /** Picks the servers' roles, and waits until just before the leader's next heartbeat. */
-async function beforeAHeartbeat({ cluster, demands }: ScenarioContext): Promise<Cast> {
+async function beforeAHeartbeat({ cluster, demands }: ScenarioContext): Promise<Roles> {
   const leader = await demands.leader();
   const [holder, absent] = cluster.dice.shuffle(cluster.except(leader)) as [NodeId, NodeId];
   cluster.disconnect(absent);
@@ -124,7 +124,7 @@ async function beforeAHeartbeat({ cluster, demands }: ScenarioContext): Promise<
  * Makes `holder`, a disconnected former leader, accept another command just before the current leader's heartbeat. The new entry
  * is then replaced while it is still being saved.
  */
-async function growOldTail({ cluster, demands }: ScenarioContext, { leader, holder }: Cast): Promise<void> {
+async function growOldTail({ cluster, demands }: ScenarioContext, { leader, holder }: Roles): Promise<void> {
   await untilNextHeartbeat(cluster, leader, holder);
   await demands.tryAt(holder, cluster.command("set b"));
 }

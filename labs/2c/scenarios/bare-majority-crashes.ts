@@ -1,6 +1,6 @@
 import { ARRIVAL_MS, committed, reliable, SAVED_MS, scenario, type CrashPlan, type ScenarioContext } from "raftlab/kit";
 import { followerIsSoleHolder, leaderIsSoleHolder } from "../../shared/goals/crashes";
-import { afterItsReply, type Cast } from "../../shared/saved-by-two";
+import { afterItsReply, type Roles } from "../../shared/saved-by-two";
 import { carriesOneOf } from "../../shared/messages";
 
 /** Time from `start` to a follower's reply: a slow heartbeat, with some slack. */
@@ -45,7 +45,7 @@ export default scenario(
 );
 
 /** The follower crashes right after it sends its reply. */
-async function followerCrashes({ cluster, demands }: ScenarioContext, { leader, holder }: Cast): Promise<void> {
+async function followerCrashes({ cluster, demands }: ScenarioContext, { leader, holder }: Roles): Promise<void> {
   const command = cluster.command("set b");
   const entry = cluster.hold({ from: leader, to: holder, where: carriesOneOf([command]) });
   const taken = await demands.tryAt(leader, command);
@@ -58,10 +58,10 @@ async function followerCrashes({ cluster, demands }: ScenarioContext, { leader, 
 }
 
 /** The leader crashes right after it applies the entry. It is paused until the reply is there, so no background save finishes. */
-async function leaderCrashes(stage: ScenarioContext, cast: Cast): Promise<void> {
+async function leaderCrashes(stage: ScenarioContext, roles: Roles): Promise<void> {
   const { cluster } = stage;
-  const { leader, holder } = cast;
-  await sendAheadOfSave(stage, cast);
+  const { leader, holder } = roles;
+  await sendAheadOfSave(stage, roles);
   cluster.pause(leader);
   await cluster.sleep(SAVED_MS);
   cluster.crashWithin(leader, afterApply);
@@ -72,7 +72,7 @@ async function leaderCrashes(stage: ScenarioContext, cast: Cast): Promise<void> 
 }
 
 /** Returns when the leader has sent a new entry. If a background save finishes first, tries again with another entry. */
-async function sendAheadOfSave({ cluster, demands }: ScenarioContext, { leader, holder }: Cast): Promise<void> {
+async function sendAheadOfSave({ cluster, demands }: ScenarioContext, { leader, holder }: Roles): Promise<void> {
   for (let attempt = 1; ; attempt++) {
     const command = cluster.command("set b");
     const { state } = cluster.server(leader).disk;

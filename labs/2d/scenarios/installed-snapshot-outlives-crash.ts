@@ -17,7 +17,7 @@ import {
   untilInstalled,
   upToASnapshot,
 } from "../../shared/compaction";
-import { replacedOnDisk, savedByTwo, withAnOldTail, type Cast } from "../../shared/saved-by-two";
+import { replacedOnDisk, savedByTwo, withAnOldTail, type Roles } from "../../shared/saved-by-two";
 import { crashesAfterSnapshot } from "../../shared/goals/snapshots-in-flight";
 import { snapshotEndsInOldTail } from "../../shared/goals/compacted-logs";
 import { leaderIsSoleHolder } from "../../shared/goals/crashes";
@@ -94,8 +94,8 @@ export default scenario(
 /** A server whose log has shrunk is elected. Its first entry as leader has the same index as an old entry that it once saved. */
 async function shortenedLogLeads(stage: ScenarioContext): Promise<void> {
   const { leader, holder, absent } = await overALongerLog(stage);
-  const cast = { leader: holder, holder: leader, absent };
-  if (await elect(stage.cluster, holder)) await savedByTwo(stage, cast, { commands: 1, comesBack: "leader" });
+  const roles = { leader: holder, holder: leader, absent };
+  if (await elect(stage.cluster, holder)) await savedByTwo(stage, roles, { commands: 1, comesBack: "leader" });
   stage.cluster.heal();
 }
 
@@ -112,19 +112,19 @@ async function snapshotWhileSaving({ cluster, demands }: ScenarioContext): Promi
 }
 
 /** Gives one follower (`holder`) a log that is longer than the leader's, and then has it install a snapshot over that log. */
-async function overALongerLog(stage: ScenarioContext, missed = 1): Promise<Cast> {
+async function overALongerLog(stage: ScenarioContext, missed = 1): Promise<Roles> {
   const { cluster } = stage;
-  const cast = await withAnOldTail(stage, missed + 4, missed);
-  await cluster.snapshot(cast.leader);
+  const roles = await withAnOldTail(stage, missed + 4, missed);
+  await cluster.snapshot(roles.leader);
   // Wait until the messages in flight have been dropped, so that `holder` gets the snapshot and not the entries.
   await cluster.sleep(SNAPSHOT_TAKEN_MS);
-  cluster.reconnect(cast.holder);
-  if (!(await untilInstalled(cluster, cast.holder)) && missed === 1) {
+  cluster.reconnect(roles.holder);
+  if (!(await untilInstalled(cluster, roles.holder)) && missed === 1) {
     // The leader may keep some entries that its snapshot covers.
     cluster.heal();
     await stage.demands.agree("set c");
     return overALongerLog(stage, SNAPSHOT_EVERY + 1);
   }
   await cluster.sleep(SNAPSHOT_TAKEN_MS);
-  return cast;
+  return roles;
 }

@@ -33,14 +33,14 @@ export default scenario(
     for (const verb of ["freeze", "delete"] as const) {
       await store.switchOn("G2");
       await store.change(store.moving({ [SOME_SHARDS[0]]: "G2" }));
-      const stalled = store.controller;
+      const old = store.controller;
       await changeUntil(store, store.among("G1"), { method: METHODS[verb] });
-      cluster.disconnect(stalled.id);
+      cluster.disconnect(old.id);
       await untilArrived(store);
       await store.newController();
       store.switchOff("G2");
-      cluster.reconnect(stalled.id);
-      await store.answered(stalled);
+      cluster.reconnect(old.id);
+      await store.answered(old);
     }
     await store.readAll();
   },

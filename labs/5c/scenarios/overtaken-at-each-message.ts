@@ -6,7 +6,7 @@ import { Deployment, withGroups } from "../../shared/sharded/deployment";
 import { pausedAtEachMessage } from "../../shared/sharded/stories";
 
 /**
- * Holds a controller's messages until a rival has finished the same change and a clerk has written. Then it stalls controllers
+ * Holds a controller's messages until a rival has finished the same change and a clerk has written. Then it delays controllers
  * that recover a change, while the rival also makes the next one.
  */
 export default scenario(

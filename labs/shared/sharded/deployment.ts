@@ -269,8 +269,8 @@ export class Deployment {
       }
       return this.config;
     };
-    for (let told = this.config; ; told = this.config) {
-      await cluster.waitUpTo(FOREVER_MS, () => next() !== told);
+    for (let published = this.config; ; published = this.config) {
+      await cluster.waitUpTo(FOREVER_MS, () => next() !== published);
       const owns = this.names.map((name) => [name, shardsOf(name, this.config).map(String)]);
       this.stage.groups.assign(
         `configuration ${this.config.num}: ${describeOwners(this.config)}`,

@@ -2,7 +2,7 @@
 import type { LawFinding, NodeId } from "raftlab/kit";
 import { lawOnMessages, show, showResult, type Answer, type Call, type History } from "../versioned/history";
 import { FIRST_GROUP, shardOf } from "./config";
-import { answerTo, movesIn, whereabouts, type Moves, type Step } from "./moves";
+import { answerTo, movesIn, locateKey, type Moves, type Step } from "./moves";
 
 type Row = { key: string; value: string; version: number };
 
@@ -34,7 +34,7 @@ export const onlyOwnersAnswer = lawOnMessages("A group answers only for the shar
     if (!isNew && (frozen === undefined || frozen.answer.n > answer.delivered.n)) return undefined;
     const why = isNew ? "has never received" : `had frozen for configuration ${frozen!.step.num}`;
     const asked = `${history.run.nameOf(answer.server)} served a ${call.method.slice(-3)} of ${show(key)}`;
-    const what = `${asked} from shard ${shard}, which ${group} ${why}.${isNew ? whereabouts(history, key).sentence : ""}`;
+    const what = `${asked} from shard ${shard}, which ${group} ${why}.${isNew ? locateKey(history, key).sentence : ""}`;
     const line = history.lineOfCall(call);
     return moves.about(shard, { what, expected: "ErrWrongGroup", got: showResult(answer.reply) }, [line]);
   },

@@ -2,7 +2,7 @@
 import type { LawFinding, NodeId } from "raftlab/kit";
 import { showResult, type Answer, type Call, type History, type Line, type Operation } from "../versioned/history";
 import { CONFIG_KEY, parsed, shardOf, textOf, type Config } from "./config";
-import type { Whereabouts } from "../versioned/laws";
+import type { KeyLocator } from "../versioned/laws";
 
 export type Verb = "freeze" | "install" | "delete";
 
@@ -179,7 +179,7 @@ function lastQueried({ operations }: History): Config | undefined {
     | undefined;
 }
 
-export const whereabouts: Whereabouts = (history, key) => {
+export const locateKey: KeyLocator = (history, key) => {
   const moves = movesIn(history);
   const [shard, config] = [shardOf(key), history.run.hasOwnMessages ? lastQueried(history) : moves.published()];
   const which = history.run.hasOwnMessages ? "the last queried configuration" : "configuration";

@@ -3,7 +3,7 @@ import type { EventOf, LawFinding, NodeId } from "raftlab/kit";
 import { lawOnHistory, type History, type Operation } from "../versioned/history";
 import { stuckLines } from "../versioned/progress";
 import { shardOf } from "./config";
-import { movesIn, whereabouts } from "./moves";
+import { movesIn, locateKey } from "./moves";
 
 /** How many of a client's latest requests are examined to tell where it is stuck. */
 const LAST_CALLS = 6;
@@ -13,7 +13,7 @@ function about(history: History, operation: Operation): LawFinding {
   const kept = stuckLines(history, operation);
   const [key] = operation.args;
   if (typeof key === "string") {
-    const what = `${history.tell(operation)} didn't return.${whereabouts(history, key).sentence}`;
+    const what = `${history.tell(operation)} didn't return.${locateKey(history, key).sentence}`;
     return moves.about(shardOf(key), { what }, kept);
   }
   const what = `${history.run.nameOf(operation.client)}'s ${operation.op} didn't return.`;

@@ -21,7 +21,7 @@ import {
   oldNumbersAreStale,
   onlyOwnersAnswer,
 } from "./laws-of-groups";
-import { METHODS, whereabouts } from "./moves";
+import { METHODS, locateKey } from "./moves";
 import { operationsEnd } from "./progress";
 
 const CONFIG = "{ num: number; shards: string[]; groups: Record<string, string[]> }";
@@ -48,7 +48,7 @@ const sharded = service({
   neverTwice: ["Store.put", "ShardServer.put"],
   tellsLayers: true,
   outlastsFaults: true,
-  model: versionsAreLinearizable(whereabouts),
+  model: versionsAreLinearizable(locateKey),
   languages: { go: SHARDED_STORE_IN_GO },
 });
 
@@ -77,7 +77,7 @@ export const SHARDED = {
   isAudited: true,
   laws: [
     messagesKeepTheirForm(FORMS),
-    clerksReportTheReply("ShardServer", whereabouts),
+    clerksReportTheReply("ShardServer", locateKey),
     changesGoThroughTheLog,
     oldNumbersAreStale,
     onlyOwnersAnswer,

@@ -218,9 +218,9 @@ export async function crashAfterMessage(
 export const MESSAGES_MAX = 40;
 
 /**
- * Stalls a controller at each of its messages in turn, by holding that message and all later ones. A new controller finishes the
+ * Delays a controller at each of its messages in turn, by holding that message and all later ones. A new controller finishes the
  * change and moves the shard `moves` more times, a clerk writes, and then the held messages arrive.
- * @param abandon leaves a change unfinished. If it is given, the stalled controller is one that recovers that change.
+ * @param abandon leaves a change unfinished. If it is given, the delayed controller is one that recovers that change.
  */
 export async function pausedAtEachMessage(
   store: Deployment,

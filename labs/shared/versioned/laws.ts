@@ -2,13 +2,13 @@
 import type { LawFinding } from "raftlab/kit";
 import { fieldsOf, lawOnHistory, lawOnMessages, show, showResult } from "./history";
 import type { Call, Fields, History, Line, Operation } from "./history";
-import { Register, type Objection } from "./register";
+import { Register, type Contradiction } from "./register";
 import { Restores } from "./restores";
 
 /** Describes which group holds a key: a sentence for the failure report, and evidence lines that show how the key got there. */
-export type Whereabouts = (history: History, key: string) => { sentence: string; lines: readonly Line[] };
+export type KeyLocator = (history: History, key: string) => { sentence: string; lines: readonly Line[] };
 
-const NOWHERE: Whereabouts = () => ({ sentence: "", lines: [] });
+const NOWHERE: KeyLocator = () => ({ sentence: "", lines: [] });
 
 /** The message format of one method: a type check for each argument, and the possible replies. */
 export interface Form {
@@ -79,7 +79,7 @@ function isWellFormed({ op, result }: Operation): boolean {
 }
 
 /** Checks linearizability with versions. ErrVersion and ErrNoKey guarantee that a put had no effect; ErrMaybe doesn't. */
-export function versionsAreLinearizable(whereabouts = NOWHERE): ReturnType<typeof lawOnHistory> {
+export function versionsAreLinearizable(locateKey = NOWHERE): ReturnType<typeof lawOnHistory> {
   return lawOnHistory("Each key has one history of versions", (history) => {
     const registers = new Map<unknown, Register>();
     // Keys to skip, because another kind of operation, such as an acquire, may write them with puts that this law doesn't see.
@@ -96,16 +96,16 @@ export function versionsAreLinearizable(whereabouts = NOWHERE): ReturnType<typeo
       ended(operation) {
         if (foreign.has(operation.args[0])) return undefined;
         const register = isOnKey(operation) && isWellFormed(operation) ? registers.get(operation.args[0]) : undefined;
-        const objection = register?.end(operation);
-        if (objection === undefined) return undefined;
-        const { sentence, lines } = whereabouts(history, operation.args[0] as string);
-        const restore = restoreBehind(objection, operation, restores);
+        const contradiction = register?.end(operation);
+        if (contradiction === undefined) return undefined;
+        const { sentence, lines } = locateKey(history, operation.args[0] as string);
+        const restore = restoreBehind(contradiction, operation, restores);
         const earlier = register!.operations.filter((each) => each !== operation && each.ended !== undefined);
-        const context = objection.witnesses.some((each) => each !== operation) ? [] : earlier.slice(-1);
-        const kept = [operation, ...objection.witnesses, ...context].flatMap((each) => linesOf(each, history));
+        const context = contradiction.witnesses.some((each) => each !== operation) ? [] : earlier.slice(-1);
+        const kept = [operation, ...contradiction.witnesses, ...context].flatMap((each) => linesOf(each, history));
         return {
-          what: `${history.tell(operation)} ${objection.what}${sentence}`,
-          expected: objection.expected,
+          what: `${history.tell(operation)} ${contradiction.what}${sentence}`,
+          expected: contradiction.expected,
           got: showResult(operation.result),
           ...history.evidence(lines, restore === undefined ? kept : [...kept, restore]),
         };
@@ -115,7 +115,11 @@ export function versionsAreLinearizable(whereabouts = NOWHERE): ReturnType<typeo
 }
 
 /** If a write was lost, returns the evidence line for the replying server's last snapshot restore since that write. */
-function restoreBehind({ isLost, witnesses }: Objection, { calls }: Operation, restores: Restores): Line | undefined {
+function restoreBehind(
+  { isLost, witnesses }: Contradiction,
+  { calls }: Operation,
+  restores: Restores,
+): Line | undefined {
   return isLost && restores.since(witnesses[0].began.n, calls.at(-1)?.answers.at(-1)?.server);
 }
 
@@ -126,11 +130,11 @@ function restoreBehind({ isLost, witnesses }: Objection, { calls }: Operation, r
 function linesOf(operation: Operation, history: History): Line[] {
   const attempts = attemptsOf(operation);
   const last = attempts.at(-1);
-  const told = attempts.filter(({ answers }) =>
+  const relevant = attempts.filter(({ answers }) =>
     [last!.answers[0]?.reply.status, "OK"].includes(answers[0]?.reply.status),
   );
   const isPassedOn = last?.isReturned && showResult(last.answers[0].reply) === showResult(operation.result);
-  return [...history.linesOfCalls(told), ...(isPassedOn ? [] : [history.lineOf(operation)])];
+  return [...history.linesOfCalls(relevant), ...(isPassedOn ? [] : [history.lineOf(operation)])];
 }
 
 /** Returns the requests that a clerk sent to perform an operation. */
@@ -144,26 +148,26 @@ function attemptsOf({ op, args: [key], calls }: Operation, server?: string): Cal
  * Checks that a clerk returns what a server replied. It may return ErrMaybe only when justified, and must never report failure
  * for a write that took effect.
  */
-export function clerksReportTheReply(server: string, whereabouts = NOWHERE): ReturnType<typeof lawOnHistory> {
+export function clerksReportTheReply(server: string, locateKey = NOWHERE): ReturnType<typeof lawOnHistory> {
   return lawOnHistory(
     "A clerk's result matches the servers' replies",
     (history) => ({
       ended(operation) {
         const attempts = isOnKey(operation) ? attemptsOf(operation, server) : undefined;
-        const judge = history.run.hasOwnMessages ? objectionToOwnReport : objectionToReport;
-        const objection = attempts && judge(operation, attempts);
-        if (objection === undefined) return undefined;
-        const { sentence, lines } = whereabouts(history, operation.args[0] as string);
+        const judge = history.run.hasOwnMessages ? contradictionToOwnReport : contradictionToReport;
+        const contradiction = attempts && judge(operation, attempts);
+        if (contradiction === undefined) return undefined;
+        const { sentence, lines } = locateKey(history, operation.args[0] as string);
         const kept = [...history.linesOfCalls(attempts!), history.lineOf(operation)];
-        const what = `${history.tell(operation)} returned ${showResult(operation.result)}, but ${objection.what}${sentence}`;
-        return { ...objection, what, ...history.evidence(lines, kept) };
+        const what = `${history.tell(operation)} returned ${showResult(operation.result)}, but ${contradiction.what}${sentence}`;
+        return { ...contradiction, what, ...history.evidence(lines, kept) };
       },
     }),
     { id: "a-clerk-reports-what-a-server-has-answered" },
   );
 }
 
-function objectionToReport({ op, args, result }: Operation, attempts: readonly Call[]): LawFinding | undefined {
+function contradictionToReport({ op, args, result }: Operation, attempts: readonly Call[]): LawFinding | undefined {
   const replies = attempts
     .filter(({ isReturned }) => isReturned)
     .flatMap(({ answers }) => answers.map(({ reply }) => reply));
@@ -180,7 +184,7 @@ function objectionToReport({ op, args, result }: Operation, attempts: readonly C
   }
   if (attempts.some(({ args: { value, version } }) => value !== args[1] || version !== args[2]))
     return { what: "the clerk had sent a different value or version." };
-  if (result === "ErrMaybe") return objectionToMaybe(attempts, heard("ErrVersion") || heard("ErrNoKey"));
+  if (result === "ErrMaybe") return contradictionToMaybe(attempts, heard("ErrVersion") || heard("ErrNoKey"));
   if (!["OK", "ErrVersion", "ErrNoKey"].includes(result as string) || !heard(result))
     return { what: "no server had returned that result.", expected: "a server's OK, ErrNoKey or ErrVersion" };
   if (result === "OK" || !attempts.some(({ answers }) => answers.some(({ reply }) => reply.status === "OK")))
@@ -198,7 +202,7 @@ const RESULTS: Readonly<Record<string, readonly unknown[]>> = {
  * Checks a clerk that has its own message formats. Such a clerk may rewrite values, and may send requests that no law can parse.
  * So only two things are rejected: an invalid result, and ErrMaybe for a put whose only attempt was clearly refused.
  */
-function objectionToOwnReport(operation: Operation, attempts: readonly Call[]): LawFinding | undefined {
+function contradictionToOwnReport(operation: Operation, attempts: readonly Call[]): LawFinding | undefined {
   const { op, result, calls } = operation;
   const { status = result } = fieldsOf(result);
   if (!RESULTS[op].includes(status))
@@ -208,10 +212,10 @@ function objectionToOwnReport(operation: Operation, attempts: readonly Call[]): 
   const isAlone = attempts.length === 1 && calls.every((call) => call === only || isQuery(call));
   const isRefused =
     isAlone && only.isReturned && ["ErrVersion", "ErrNoKey"].includes(only.answers[0].reply.status as string);
-  return result === "ErrMaybe" && isRefused ? objectionToMaybe(attempts, true) : undefined;
+  return result === "ErrMaybe" && isRefused ? contradictionToMaybe(attempts, true) : undefined;
 }
 
-function objectionToMaybe(attempts: readonly Call[], wasRefused: boolean): LawFinding | undefined {
+function contradictionToMaybe(attempts: readonly Call[], wasRefused: boolean): LawFinding | undefined {
   if (!wasRefused)
     return {
       what: "no server had rejected the put.",

@@ -6,7 +6,7 @@
 import { fieldsOf, show, showResult, type Operation } from "./history";
 
 /** Why a result isn't linearizable. */
-export interface Objection {
+export interface Contradiction {
   /** The failure message without its subject, which is the operation. For example, "returned OK, but …". */
   what: string;
   expected: string;
@@ -38,13 +38,13 @@ export class Register {
     if (operation.op === "put") this.puts.set(versionOf(operation), [...this.putsAt(versionOf(operation)), operation]);
   }
 
-  end(operation: Operation): Objection | undefined {
+  end(operation: Operation): Contradiction | undefined {
     if (operation.op === "get") return this.read(operation);
     if (operation.result === "OK") return this.written(operation);
     return isRefused(operation) ? this.refused(operation) : undefined;
   }
 
-  private read(get: Operation): Objection | undefined {
+  private read(get: Operation): Contradiction | undefined {
     const { status, value, version } = fieldsOf(get.result);
     const seen = status === "OK" ? (version as number) : 0;
     if (seen < this.floors.get(get)!) return this.behind(get, `returned ${showResult(get.result)}`);
@@ -67,14 +67,14 @@ export class Register {
     return { what, expected: "a rejected put has no effect", witnesses: same };
   }
 
-  private written(put: Operation): Objection | undefined {
+  private written(put: Operation): Contradiction | undefined {
     const version = versionOf(put);
     if (version < this.floors.get(put)!) return this.behind(put, "returned OK");
     return this.made(version + 1, put, put, "returned OK");
   }
 
-  /** Records that `put` created `version`, as `shownBy` proves. Returns an objection if that is impossible. */
-  private made(version: number, put: Operation, shownBy: Operation, shows: string): Objection | undefined {
+  /** Records that `put` created `version`, as `shownBy` proves. Returns a contradiction if that is impossible. */
+  private made(version: number, put: Operation, shownBy: Operation, shows: string): Contradiction | undefined {
     const known = this.writers.get(version);
     if (known !== undefined && valueOf(known.put) === valueOf(put) && known.put.result !== "OK")
       return void this.writers.set(version, { put, shownBy });
@@ -92,7 +92,7 @@ export class Register {
     return undefined;
   }
 
-  private refused(put: Operation): Objection | undefined {
+  private refused(put: Operation): Contradiction | undefined {
     const [version, floor] = [versionOf(put), this.floors.get(put)!];
     const returned = `returned ${showResult(put.result)}`;
     const known = this.writers.get(version + 1);
@@ -115,7 +115,7 @@ export class Register {
     return { what, expected, witnesses: this.putsAt(needed - 1) };
   }
 
-  private behind(operation: Operation, shows: string): Objection {
+  private behind(operation: Operation, shows: string): Contradiction {
     const floor = this.floors.get(operation)!;
     const known = this.writers.get(floor);
     const value = known === undefined ? "" : `${show(valueOf(known.put))} at `;

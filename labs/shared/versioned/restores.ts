@@ -29,9 +29,9 @@ export class Restores {
     return line !== undefined && line.n > n ? line : undefined;
   }
 
-  private note(moment: Omit<Line, "text">, server: NodeId, deed: string, snapshot = ""): undefined {
+  private note(moment: Omit<Line, "text">, server: NodeId, action: string, snapshot = ""): undefined {
     const data = snapshot.replace(TYPE_BEFORE_DATA, "{");
     const start = data.length > SHOWN_MAX ? `${data.slice(0, SHOWN_MAX)}…` : data;
-    if (snapshot !== "") this.last.set(server, { ...moment, text: `${this.run.nameOf(server)} ${deed} ${start}` });
+    if (snapshot !== "") this.last.set(server, { ...moment, text: `${this.run.nameOf(server)} ${action} ${start}` });
   }
 }

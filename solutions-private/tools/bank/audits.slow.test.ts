@@ -48,7 +48,7 @@ test("an audit shrinks to a smaller one that fails the same way", async () => {
   const { outcome } = await perform(program, { ...RESTART, scenario: "reliable-churn", followsUp: true });
   const budgets = [new Budget(17, { costOf: () => 1 })];
   const { first, best, token } = (await shrinkRun(outcome, { run: (request) => perform(program, request), budgets }))!;
-  expect(best!.extent.delivered).toBeLessThan(first!.extent.delivered / 2);
+  expect(best!.runSize.delivered).toBeLessThan(first!.runSize.delivered / 2);
   const again = await perform(program, { ...parseToken(token)!, trace: "never" });
   expect(again.outcome.violation?.law).toBe("same-command-same-index");
   expect(token).toMatch(/[+,]a\d+\./);

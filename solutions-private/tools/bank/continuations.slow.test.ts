@@ -248,7 +248,7 @@ test("a failure says what the tester did, and its token replays and shrinks", as
   expect(again.outcome.traceHash).toBe(outcome.traceHash);
   const budgets = [new Budget(9, { costOf: () => 1 })];
   const { first, best, token } = (await shrinkRun(outcome, { run: (request) => perform(program, request), budgets }))!;
-  expect(best!.extent.delivered).toBeLessThanOrEqual(first!.extent.delivered);
+  expect(best!.runSize.delivered).toBeLessThanOrEqual(first!.runSize.delivered);
   const smaller = await perform(program, { ...parseToken(token)!, trace: "never" });
   expect(smaller.outcome.violation?.law).toBe("agreement");
 });

@@ -14,7 +14,7 @@ export function drawEdits(draw: number, servers: number): string {
   const dice = new Randomness(draw).stream("edits");
   const parts: string[] = [];
   for (const kind of dice.sample(["f", "c", "w", "v", "m", "s", "k"], dice.int(1, KINDS))) {
-    if (kind === "m") parts.push(dice.chance(500_000) ? "m" : pardon(dice, servers));
+    if (kind === "m") parts.push(dice.chance(500_000) ? "m" : exemption(dice, servers));
     else if (kind === "s") parts.push(...(dice.chance(600_000) ? [`s${dice.int(1, servers)}`] : []));
     else if (kind === "k") parts.push(`k${dice.int(0, servers + CLERKS - 1)}`);
     else if (kind === "v") for (let i = dice.int(1, 9); i > 0; i--) parts.push(`w${i}.${dice.int(1, 500)}`);
@@ -23,7 +23,7 @@ export function drawEdits(draw: number, servers: number): string {
   return parts.join(",");
 }
 
-function pardon(dice: Stream, servers: number): string {
+function exemption(dice: Stream, servers: number): string {
   const [from, to] = [dice.int(0, servers - 1), dice.int(0, servers)];
   const first = dice.int(0, 100);
   return `m${from}-${to}.${first}-${first + dice.int(0, 100)}`;

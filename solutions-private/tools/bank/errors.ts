@@ -9,7 +9,7 @@ import { diagnose } from "../../../tester/explain/explainers";
 import { Trace } from "../../../tester/engine/trace/trace";
 import type { Ending } from "../../../tester/run/child/child-runner";
 import { EXIT } from "../../../tester/run/outcome";
-import { COMES_TO_ITS_END } from "../../../tester/run/stumble";
+import { COMES_TO_ITS_END } from "../../../tester/run/scenario-error";
 import { bankOf } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";
 import type { Mutant } from "../../programs/change";

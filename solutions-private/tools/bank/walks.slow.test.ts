@@ -62,7 +62,7 @@ test("a search catches a service that trusts regained leadership, and the token 
     expect((await pool.run({ ...found, trace: "never" })).outcome.traceHash).toBe(outcome.traceHash);
     const plan = { run: pool.run.bind(pool), budgets: [new Budget(40, { costOf: () => 1 })] };
     const { first, best } = (await shrinkRun(found, plan, () => true))!;
-    expect(best!.extent.delivered).toBeLessThan(first!.extent.delivered);
+    expect(best!.runSize.delivered).toBeLessThan(first!.runSize.delivered);
   } finally {
     pool.close();
   }

@@ -1,6 +1,6 @@
 /** `raftlab live`: runs the submission as real processes until Ctrl-C. */
 import { counted } from "../../base/text/counted";
-import type { Breach } from "../../laws/violation";
+import type { LawResult } from "../../laws/violation";
 import { networkNamed } from "../../live/networks";
 import { Guard } from "../../live/record/guard";
 import type { Handler } from "../../live/http-service";
@@ -76,7 +76,7 @@ export async function live(asked: LiveAsked): Promise<number> {
   return EXIT.pass;
 }
 
-function violationText(breach: Breach): Shown {
+function violationText(breach: LawResult): Shown {
   return paragraph([
     fitted(shown(breachText(breach)), widthOf(process.stdout, process.env)),
     line`To see why, run this in another terminal:`,

@@ -227,8 +227,8 @@ describe("a clerk", () => {
         await cluster.sleep(1_000);
       },
     );
-    const told = refusal(3, "calls a server that doesn't exist");
-    expect(causedBy(lone, lone.events("invoke")[0])).toEqual([told, told]);
+    const refused = refusal(3, "calls a server that doesn't exist");
+    expect(causedBy(lone, lone.events("invoke")[0])).toEqual([refused, refused]);
     expect(lone.cluster.rpcs).toBe(0);
   });
 
@@ -260,8 +260,8 @@ describe("a clerk", () => {
         expect(await one.get("k")).toBe("first");
       },
     );
-    const told = refusal(3, violation);
+    const refused = refusal(3, violation);
     const ok = { kind: "ok", server: 3, operation: 1, value: "first" };
-    expect(causedBy(lone, lone.events("invoke")[0])).toEqual([told, ok, told]);
+    expect(causedBy(lone, lone.events("invoke")[0])).toEqual([refused, ok, refused]);
   });
 });

@@ -21,7 +21,7 @@ import { layoutOf, type GroupSetting } from "./layout";
 import { Marks } from "./marks";
 import type { CrashPlan, Process } from "./process";
 import { Recoveries } from "./recovery";
-import type { Remains } from "./remains";
+import type { DurableState } from "./durable-state";
 import type { Server } from "./server";
 import { Snapshotter, type SnapshotterHost } from "./snapshotter";
 import type { Stalls } from "./stalls";
@@ -81,7 +81,7 @@ export interface ClusterOptions extends ClusterSetting {
   watch?: { server: number; atUs: number } | undefined;
   inspected?: HostOptions["inspected"];
   real?: RealWorld | undefined;
-  remains?: Remains | undefined;
+  durable?: DurableState | undefined;
 }
 
 /** Returns the engine behind a scenario's cluster, for the kit's own steps and faults. */
@@ -126,7 +126,7 @@ export class ClusterEngine implements Cluster {
       edits,
       isPunctual,
     } = options;
-    const { watch, inspected, real, remains } = options;
+    const { watch, inspected, real, durable } = options;
     this.groups = layoutOf(options);
     this.sim = real?.clock ?? new Simulator();
     this.randomness = randomnessOf(seed);
@@ -152,7 +152,7 @@ export class ClusterEngine implements Cluster {
       edits,
       watch,
       inspected,
-      remains,
+      durable,
       mayCrash,
       isPunctual,
       realm,
@@ -164,10 +164,10 @@ export class ClusterEngine implements Cluster {
     this.host = real?.host(hosted) ?? new Host(hosted);
     if (options.service?.neverTwice !== undefined) this.network.neverTwice = options.service.neverTwice;
     if (options.asksOnce) this.network.neverTwiceFrom = servers;
-    if (remains !== undefined) this.inherit(remains);
+    if (durable !== undefined) this.inherit(durable);
   }
 
-  private inherit({ atUs, accepted, served }: Remains): void {
+  private inherit({ atUs, accepted, served }: DurableState): void {
     this.sim.nowUs = atUs;
     this.accepted = accepted;
     this.snapshotter?.inherit(served);
@@ -194,7 +194,7 @@ export class ClusterEngine implements Cluster {
 
   /** Boots each server at a random time, and resolves when all are up. After a power cut, the scenario boots servers itself. */
   async bootAll(): Promise<void> {
-    if (this.options.remains !== undefined) return this.waitUpTo(0, () => false);
+    if (this.options.durable !== undefined) return this.waitUpTo(0, () => false);
     const { bootWithinMs = BOOT_WITHIN_MS } = this.options;
     const dice = this.randomness.stream("boot");
     for (const { id } of this.host.servers) this.sim.at(dice.int(0, bootWithinMs * 1_000), () => this.host.boot(id));

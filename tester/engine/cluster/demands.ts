@@ -32,7 +32,7 @@ export interface AgreeOptions {
 }
 
 /** Thrown when a scenario demands progress that even a correct program may be unable to make, given the run so far. */
-export class NotOwed extends Error {}
+export class PreconditionError extends Error {}
 
 function ifTaken(started: Started | undefined): Started | undefined {
   return started?.isLeader === true ? started : undefined;
@@ -81,7 +81,7 @@ export class Demands {
       throw new Error("this scenario demands progress from a bare majority on a lossy network");
     }
     if (!cluster.majorityOf(this.servers).isMadeBy(members.filter((id) => cluster.remembers(id))))
-      throw new NotOwed("this scenario demands progress while too few healthy servers remember the log");
+      throw new PreconditionError("this scenario demands progress while too few healthy servers remember the log");
     if (cluster.network.isBlocked(members))
       throw new Error("this scenario demands progress while it is holding messages");
     return members;

@@ -106,7 +106,7 @@ test("removing one message loss leaves all other random draws unchanged", async 
   const nothing = (): void => undefined;
   const whole = await play(nothing, "");
   const lost = whole.cluster.edits.dispensable.find(
-    (edit) => edit.kind === "pardon" && edit.from === 0 && edit.to === 1,
+    (edit) => edit.kind === "exempt" && edit.from === 0 && edit.to === 1,
   )!;
   const without = await play(nothing, printEdits([lost]));
   expect(without.trace.hash()).not.toBe(whole.trace.hash());

@@ -18,7 +18,7 @@ import type { Recorder } from "../trace/trace";
 import { Budget } from "./budget";
 import { answerOf, eventOf } from "./clerk";
 import { Process, type Started } from "./process";
-import type { Remains } from "./remains";
+import type { DurableState } from "./durable-state";
 import { violationOf, type Position } from "./allowed-effects";
 import { Server } from "./server";
 import type { Snapshotter } from "./snapshotter";
@@ -44,7 +44,7 @@ export interface HostOptions {
   /** Whether an edit may crash this server now. It may not if too few other servers would still have the log. */
   mayCrash: (server: NodeId) => boolean;
   isPunctual?: true | undefined;
-  remains?: Remains | undefined;
+  durable?: DurableState | undefined;
   realm: () => Mailbox;
   role: Role;
   /** The servers' `maxRaftState` in Lab 3, or −1 for no limit. */
@@ -90,7 +90,7 @@ export class Host implements Nodes {
 
   constructor(private readonly options: HostOptions) {
     const { sim, record, randomness, network, unreachableMaxMs, edits } = options;
-    this.servers = options.remains?.servers ?? Array.from({ length: options.servers }, (_, id) => new Server(id));
+    this.servers = options.durable?.servers ?? Array.from({ length: options.servers }, (_, id) => new Server(id));
     this.budgets = this.servers.map(({ id }) => new Budget(id, record));
     this.lateness = randomness.stream("late", 0, 0, 0);
     this.calls = new Calls(sim, record, this, randomness, network, unreachableMaxMs * 1_000, edits);
@@ -101,11 +101,11 @@ export class Host implements Nodes {
       only: edits.last("sequel")?.only,
       turn: (server, event) => this.turn(server, event),
     });
-    if (options.remains !== undefined) this.inherit(options.remains);
+    if (options.durable !== undefined) this.inherit(options.durable);
   }
 
   /** Continues numbering clerks, operations and calls from before the power cut. The old clerks lost power, and stay down. */
-  private inherit({ clerks, operations, calls }: Remains): void {
+  private inherit({ clerks, operations, calls }: DurableState): void {
     for (let i = 0; i < clerks; i++) this.addClerk();
     this.operationNumber = operations;
     this.calls.lastCall = calls;
@@ -361,9 +361,13 @@ export class Host implements Nodes {
   private editedCrash(server: Process, effects: readonly Effect[]): number | undefined {
     const { edits, sim } = this.options;
     if (!edits.hasCrashes || this.servers[server.id] === undefined) return undefined;
-    let { deeds } = server;
+    let { visibleEffects } = server;
     for (const [i, effect] of effects.entries()) {
-      if (!isVisibleEffect(effect) || !edits.takeCrash(server.id, ++deeds) || !this.options.mayCrash(server.id))
+      if (
+        !isVisibleEffect(effect) ||
+        !edits.takeCrash(server.id, ++visibleEffects) ||
+        !this.options.mayCrash(server.id)
+      )
         continue;
       sim.after(EDITED_DOWN_US, () => (server.isUp ? undefined : this.boot(server.id)));
       return i;
@@ -387,7 +391,7 @@ export class Host implements Nodes {
     const { record, sim } = this.options;
     const budget = this.budgets[id];
     budget.effects.spend(1, sim.nowUs);
-    if (this.options.edits.hasCrashes && isVisibleEffect(effect)) process.deeds++;
+    if (this.options.edits.hasCrashes && isVisibleEffect(effect)) process.visibleEffects++;
     switch (effect[0]) {
       case "send":
         return this.send(process, effect);

@@ -50,10 +50,10 @@ class FakeRealm implements Mailbox {
   }
 
   collect(): RealEffect[] {
-    const told = this.effects.splice(0).map((effect) => (isNumbered(effect) ? withNumber(effect) : effect));
-    const effects = new EffectChecker("Raft").check(told, told.length);
+    const raw = this.effects.splice(0).map((effect) => (isNumbered(effect) ? withNumber(effect) : effect));
+    const effects = new EffectChecker("Raft").check(raw, raw.length);
     const last = effects.at(-1);
-    if (last?.[0] === "throw" && told[effects.length - 1][0] !== "throw") throw new Error(`in a test, ${last[2]}`);
+    if (last?.[0] === "throw" && raw[effects.length - 1][0] !== "throw") throw new Error(`in a test, ${last[2]}`);
     return effects;
   }
 }

@@ -31,7 +31,7 @@ class Referee {
   private isInMicrotask = false;
   /**
    * The last timer's microtasks run after Node has told libuv when to wake it. If one of them sets a timer, libuv reads the clock
-   * again, and after a stall it may repeat the timers phase.
+   * again, and after a pause it may repeat the timers phase.
    */
   private mayRepeatTimers = false;
 
@@ -54,7 +54,7 @@ class Referee {
   private precedes(a: Callback, b: Callback): boolean {
     if (a.kind !== b.kind) return a.kind === "microtask";
     if (a.kind === "input" || a.id > b.id || a.list > b.list) return false;
-    // After a stall, Node empties one list before it looks at the next. So b may follow an older timer of its list past a.
+    // After a pause, Node empties one list before it looks at the next. So b may follow an older timer of its list past a.
     return a.list === b.list || !this.all.some(({ id, list }) => list === b.list && id < a.id);
   }
 

@@ -19,13 +19,13 @@ const IN_REALM = `handlers = [];
     return { index: 1, term: 1, isLeader: true };
   }`;
 
-/** Runs the programs one after another. The file system supplies the inputs, and every other program stalls now and then. */
+/** Runs the programs one after another. The file system supplies the inputs, and every other program pauses now and then. */
 const IN_NODE = `${INTERPRETER}
   const { readFileSync, stat } = require("node:fs");
   const programs = JSON.parse(readFileSync(0, "utf8")), histories = [];
   const call = (handler) => new Promise((resolve) => stat(".", () => { handler(); stat(".", resolve); }));
-  const stall = () => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 2);
-  const note = (entry) => histories.at(-1).push(entry) % 13 === 0 && histories.length % 2 === 0 && stall();
+  const pause = () => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 2);
+  const note = (entry) => histories.at(-1).push(entry) % 13 === 0 && histories.length % 2 === 0 && pause();
   (function next() {
     if (programs.length === 0) return console.log(JSON.stringify(histories));
     histories.push([]);

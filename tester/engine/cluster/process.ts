@@ -20,7 +20,7 @@ export class Process {
   paused = false;
   /** Totals for the whole run: the timers set, and the visible effects (sends, saves, replies and applies). */
   timersSet = 0;
-  deeds = 0;
+  visibleEffects = 0;
 
   /** How far the process's clock is ahead of the run's clock. This survives a crash, so that its clock never goes backward. */
   aheadUs = 0;

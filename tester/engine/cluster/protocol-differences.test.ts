@@ -1,6 +1,6 @@
 /** Tests that the cluster doesn't require what a protocol doesn't guarantee. */
 import type { ClusterEngine } from "./cluster";
-import { Demands, NotOwed } from "./demands";
+import { Demands, PreconditionError } from "./demands";
 import { apply, LoneCluster, planned, playExactly } from "./lone-cluster.fixture";
 
 /** Each server applies one entry, 100 ms after each boot. */
@@ -63,7 +63,7 @@ test("while a server lacks its log, no other crashes, and a majority that needs 
       await cluster.sleep(101);
       await cluster.boot(0);
       cluster.disconnect(2);
-      expect(() => new Demands(cluster).owing()).toThrow(NotOwed);
+      expect(() => new Demands(cluster).owing()).toThrow(PreconditionError);
       expect(() => new Demands(cluster).owing()).toThrow("too few healthy servers remember the log");
     },
     { differences: { forgets: "by design" } },

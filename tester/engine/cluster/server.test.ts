@@ -4,7 +4,7 @@ import { Server } from "./server";
 
 test("a crash resets everything except the disk, the clock and the totals of the run", () => {
   const [server, loop, ended] = [new Server(1), new EventLoop(new Simulator(), () => undefined), jest.fn()];
-  const kept = { incarnation: 2, timersSet: 3, deeds: 4, aheadUs: 5, disk: { state: "s" } };
+  const kept = { incarnation: 2, timersSet: 3, visibleEffects: 4, aheadUs: 5, disk: { state: "s" } };
   Object.assign(server, kept, {
     realm: { ended },
     loop,

@@ -9,14 +9,14 @@ import type { NodeId } from "../trace/event";
 import type { Recorder } from "../trace/trace";
 import type { Process } from "./process";
 
-type Cue = (event: EventIn, effects: readonly Effect[]) => boolean;
+type ReleaseCondition = (event: EventIn, effects: readonly Effect[]) => boolean;
 
-function anEffect(matches: (effect: Effect) => boolean): Cue {
+function anEffect(matches: (effect: Effect) => boolean): ReleaseCondition {
   return (_, effects) => effects.some(matches);
 }
 
 /** The later turns of its server that can end a stall. */
-const CUES = {
+const RELEASE_CONDITIONS = {
   request: ([kind]) => kind === "request" || kind === "start",
   reply: ([kind]) => kind === "reply",
   save: anEffect(([kind]) => kind === "save"),
@@ -24,13 +24,13 @@ const CUES = {
   snapshot: anEffect((effect) => effect[0] === "applySnapshot" || (effect[0] === "save" && effect[2] !== undefined)),
   term: anEffect((effect) => effect[0] === "state" && !effect[2]),
   elected: anEffect((effect) => effect[0] === "state" && effect[2]),
-} satisfies Record<string, Cue>;
+} satisfies Record<string, ReleaseCondition>;
 
 /**
  * What a stall waits for. With `idle`, it ends when the server's other threads are blocked. With `overtaken`, it ends when
  * another thread has passed the same point. With `end`, only {@link Stalls.releaseAll} ends it.
  */
-export type Until = keyof typeof CUES | "idle" | "overtaken" | "end";
+export type Until = keyof typeof RELEASE_CONDITIONS | "idle" | "overtaken" | "end";
 
 /** The rule that chooses stalls for a while. */
 export interface Trap {
@@ -134,10 +134,10 @@ export class Stalls {
 
   /** Releases the threads that were waiting for such a turn. */
   afterTurn(server: Process, event: EventIn, effects: readonly Effect[]): void {
-    const cues: Partial<Record<Until, Cue>> = CUES;
+    const conditions: Partial<Record<Until, ReleaseCondition>> = RELEASE_CONDITIONS;
     for (const stall of this.current) {
       if (stall.server !== server) continue;
-      if (stall.isDue || (!stall.isNew && cues[stall.until]?.(event, effects))) this.release(stall);
+      if (stall.isDue || (!stall.isNew && conditions[stall.until]?.(event, effects))) this.release(stall);
       stall.isNew = false;
     }
   }

@@ -6,14 +6,14 @@ import { Waiting } from "./waiting";
 async function play(story: (waiting: Waiting, sim: Simulator) => Promise<void>): Promise<void> {
   const sim = new Simulator();
   const waiting = new Waiting(sim);
-  let told: Promise<void> | undefined;
+  let finished: Promise<void> | undefined;
   sim.at(0, () => {
-    told = story(waiting, sim);
+    finished = story(waiting, sim);
     return endOfEvent();
   });
   for (let atUs = 10; atUs <= 200; atUs += 10) sim.at(atUs, () => waiting.checkConditions());
   await sim.run();
-  await told;
+  await finished;
 }
 
 test("a wait ends immediately if its condition already holds", async () => {

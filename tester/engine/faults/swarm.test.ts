@@ -74,14 +74,14 @@ test("when crashes are enabled, servers crash singly and all at once, then resta
 });
 
 test("an edit regenerates the faults from a given one onward and keeps the earlier ones", async () => {
-  const told = async (edits: string): Promise<string[]> => {
+  const eventsWith = async (edits: string): Promise<string[]> => {
     const { lone } = await faults(3, { commands: true }, edits);
     return lone.trace.events.map((event) => JSON.stringify(event));
   };
-  const [plain, branched, again] = [await told(""), await told("r6.7"), await told("r6.7")];
+  const [plain, branched, again] = [await eventsWith(""), await eventsWith("r6.7"), await eventsWith("r6.7")];
   expect(again).toEqual(branched);
   const parts = plain.findIndex((event, i) => event !== branched[i]);
-  const early = (await told("r2.7")).findIndex((event, i) => event !== plain[i]);
+  const early = (await eventsWith("r2.7")).findIndex((event, i) => event !== plain[i]);
   expect(early).toBeGreaterThan(0);
   expect(parts).toBeGreaterThan(early);
 });

@@ -194,7 +194,7 @@ export class Network {
   }
 
   private draw(from: NodeId, to: NodeId, number: number): Fate {
-    const edit = from === to ? "pardon" : this.edits.messageEdit(from, to, number);
+    const edit = from === to ? "exempt" : this.edits.messageEdit(from, to, number);
     const own = this.profile.links?.[`${from}>${to}`] ?? this.profile;
     const profile = edit === undefined ? own : reliable;
     const fate = fateOf(profile, this.unreachableMaxUs, this.fates.restart(from, to, number));

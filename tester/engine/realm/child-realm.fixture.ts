@@ -33,7 +33,7 @@ export async function effectsInChild(
     encoding: "utf8",
     env: { ...process.env, ...environment },
   });
-  return (JSON.parse(printed) as unknown[][]).map((told) => new EffectChecker("Raft").check(told, told.length));
+  return (JSON.parse(printed) as unknown[][]).map((raw) => new EffectChecker("Raft").check(raw, raw.length));
 }
 
 /** Evaluates an expression in a child's realm, and returns its value after a round trip through JSON. */

@@ -30,8 +30,8 @@ const effect: fc.Arbitrary<Effect> = fc.oneof(
   fc.tuple(fc.constant("done" as const), index, fc.option(text, { nil: undefined })),
 );
 
-function checked(told: readonly unknown[]): Effect[] {
-  return new EffectChecker("Raft").check(told, told.length);
+function checked(raw: readonly unknown[]): Effect[] {
+  return new EffectChecker("Raft").check(raw, raw.length);
 }
 
 test("valid effects are copied whatever their strings contain, even after a JSON round trip", () => {
@@ -82,8 +82,8 @@ test.each<[unknown, string]>([
   [["send", 1, 0, "Raft.a\n", "1"], "call a method with an invalid name"],
   [["send", 1, 0, "Raft.\u001b[2J", "1"], "call a method with an invalid name"],
   [["send", 1, 0, "Foo.a", "1"], "call a method with an invalid name"],
-])("%j: its requests to the tester %s", (told, fault) => {
-  expect(checked([told])).toEqual([misuse(`its requests to the tester ${fault}`)]);
+])("%j: its requests to the tester %s", (raw, fault) => {
+  expect(checked([raw])).toEqual([misuse(`its requests to the tester ${fault}`)]);
 });
 
 test("the list of effects is cut off when their total size exceeds the limit", () => {

@@ -112,9 +112,9 @@ export type Edit =
   | { kind: "shorten"; wait: number; ms: number }
   /** Overrides the scenario's cluster size. */
   | { kind: "size"; servers: number }
-  /** `pardon` exempts messages from loss, duplication and extra delay. */
-  | { kind: "pardon"; from: NodeId; to: NodeId; range: Range }
-  | { kind: "pardonAll" }
+  /** `exempt` protects messages from loss, duplication and extra delay. */
+  | { kind: "exempt"; from: NodeId; to: NodeId; range: Range }
+  | { kind: "exemptAll" }
   | { kind: "lose" | "delay" | "double"; from: NodeId; to: NodeId; number: number }
   /** `crash` crashes the server just before effect `number`. `expire` makes the server's timer `number` fire immediately. */
   | { kind: "crash" | "expire"; server: NodeId; number: number }
@@ -139,8 +139,8 @@ const FORMS: Readonly<Record<Edit["kind"], string>> = {
   node: "k{range}",
   shorten: "w{wait}.{ms}",
   size: "s{servers}",
-  pardon: "m{from}-{to}.{range}",
-  pardonAll: "m",
+  exempt: "m{from}-{to}.{range}",
+  exemptAll: "m",
   lose: "l{from}-{to}.{number}",
   delay: "h{from}-{to}.{number}",
   double: "d{from}-{to}.{number}",

@@ -56,17 +56,17 @@ describe("edits of a run", () => {
   test("messages can be exempted from faults by number, by range or all at once", () => {
     const edits = new Edits(parseEdits("m0-1.17,m0-1.20-29,m2-0.0-1"));
     const seen = [edits.messageEdit(0, 1, 17), edits.messageEdit(1, 0, 17), edits.messageEdit(0, 1, 18)];
-    expect(seen).toEqual(["pardon", undefined, undefined]);
-    expect([19, 20, 29, 30].map((number) => edits.messageEdit(0, 1, number) === "pardon")).toEqual([
+    expect(seen).toEqual(["exempt", undefined, undefined]);
+    expect([19, 20, 29, 30].map((number) => edits.messageEdit(0, 1, number) === "exempt")).toEqual([
       false,
       true,
       true,
       false,
     ]);
     const all = new Edits(parseEdits("m,l0-1.3"));
-    expect([all.messageEdit(3, 4, 999), all.messageEdit(0, 1, 3)]).toEqual(["pardon", "lose"]);
+    expect([all.messageEdit(3, 4, 999), all.messageEdit(0, 1, 3)]).toEqual(["exempt", "lose"]);
     const fateOf = (text: string) => new Edits(parseEdits(text)).messageEdit(0, 1, 3);
-    expect(["l0-1.3,m0-1.2-4", "l0-1.3,m0-1.3", "m0-1.3,l0-1.3"].map(fateOf)).toEqual(["lose", "pardon", "lose"]);
+    expect(["l0-1.3,m0-1.2-4", "l0-1.3,m0-1.3", "m0-1.3,l0-1.3"].map(fateOf)).toEqual(["lose", "exempt", "lose"]);
     expect(all.changesScenario).toBe(false);
     all.noteMessageFault(3, 4, 7);
     expect(printEdits(all.dispensable)).toBe("m3-4.7");

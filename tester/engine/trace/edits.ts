@@ -4,7 +4,7 @@ import type { NodeId } from "./event";
 
 const HALVABLE_MS = 20;
 
-type MessageEdit = EditOf<"pardon" | "lose" | "delay" | "double">;
+type MessageEdit = EditOf<"exempt" | "lose" | "delay" | "double">;
 
 /** The edits of one run. If two edits conflict, the later one wins. */
 export class Edits {
@@ -17,14 +17,14 @@ export class Edits {
   private readonly counts = { fault: 0, command: 0, wait: 0 };
   private readonly taken = new Set<ScenarioPart>();
   private readonly ofMessages: readonly MessageEdit[];
-  private readonly pardonsAll: boolean;
+  private readonly exemptsAll: boolean;
   private readonly expiries: readonly EditOf<"expire">[];
   readonly hasCrashes: boolean;
   private readonly crashesToCome: EditOf<"crash">[];
 
   constructor(readonly all: readonly Edit[] = []) {
-    this.ofMessages = ofKind(all, "pardon", "lose", "delay", "double").reverse();
-    this.pardonsAll = this.last("pardonAll") !== undefined;
+    this.ofMessages = ofKind(all, "exempt", "lose", "delay", "double").reverse();
+    this.exemptsAll = this.last("exemptAll") !== undefined;
     this.expiries = ofKind(all, "expire");
     this.crashesToCome = ofKind(all, "crash");
     this.hasCrashes = this.crashesToCome.length > 0;
@@ -89,19 +89,19 @@ export class Edits {
 
   /** Records that a message was lost, delayed or duplicated, so that shrinking can try to undo the fault. */
   noteMessageFault(from: NodeId, to: NodeId, number: number): void {
-    this.dispensable.push({ kind: "pardon", from, to, range: [number] });
+    this.dispensable.push({ kind: "exempt", from, to, range: [number] });
   }
 
-  /** Returns the kind of edit that applies to a message. An edit for that one message wins over a `pardon` range. */
+  /** Returns the kind of edit that applies to a message. An edit for that one message wins over an `exempt` range. */
   messageEdit(from: NodeId, to: NodeId, number: number): MessageEdit["kind"] | undefined {
-    let isPardoned = this.pardonsAll;
+    let isExempt = this.exemptsAll;
     for (const edit of this.ofMessages) {
-      const range: Range = edit.kind === "pardon" ? edit.range : [edit.number];
+      const range: Range = edit.kind === "exempt" ? edit.range : [edit.number];
       if (edit.from !== from || edit.to !== to || !includes(range, number)) continue;
       if (range.length === 1) return edit.kind;
-      isPardoned = true;
+      isExempt = true;
     }
-    return isPardoned ? "pardon" : undefined;
+    return isExempt ? "exempt" : undefined;
   }
 
   /** Starts the next random fault. Returns its number (from 1), and a new seed (`draw`) if an edit reseeds from here on. */

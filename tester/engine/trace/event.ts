@@ -8,7 +8,7 @@
 import { fixed, line, type Shown } from "../../base/text/shown";
 import type { MethodCalled } from "./replica-methods";
 
-/** The format version, which is stored in the first event of every trace. older-formats.ts reads format 1. */
+/** The format version, which is stored in the first event of every trace. trace.ts also reads format 1. */
 export const TRACE_FORMAT = 2;
 
 /** Serialized JSON. */

@@ -3,15 +3,15 @@ import { CALLED_METHODS, parametersOf, recordOf, formatMethodCall } from "./meth
 import type { MethodCall } from "./replica-methods";
 import { isEvent } from "./shape";
 
-const CALLS: [call: MethodCall, fields: string, told: string][] = [
+const CALLS: [call: MethodCall, fields: string, description: string][] = [
   [["start", '{"x":1}'], '"kind":"start","server":2,"command":{"x":1}', 'start({"x":1})'],
   [["snapshot", 7, "s"], '"kind":"snapshot","server":2,"index":7,"snapshot":"s"', 'snapshot(7, "s")'],
   [["kill"], '"kind":"kill","server":2', "kill()"],
 ];
 
-test.each(CALLS)("the call %j has a trace line and a description", (call, fields, told) => {
+test.each(CALLS)("the call %j has a trace line and a description", (call, fields, description) => {
   const event = { n: 0, atUs: 0, ...recordOf(2, call) };
-  expect([anyLine(event), formatMethodCall(event)]).toEqual([`{"n":0,"atUs":0,${fields}}`, told]);
+  expect([anyLine(event), formatMethodCall(event)]).toEqual([`{"n":0,"atUs":0,${fields}}`, description]);
   expect(isEvent(event)).toBe(true);
 });
 

@@ -1,9 +1,8 @@
 import { sha256 } from "../../base/platform/sha256";
 import { decode, encode } from "./codec";
-import type { Happening, TraceEvent } from "./event";
+import { TRACE_FORMAT, type Happening, type TraceEvent } from "./event";
 import { withFault } from "./fault-text";
 import { frequentEvent } from "./frequent";
-import { upToDate } from "./older-formats";
 import { isEvent, formatVersionError } from "./shape";
 
 /** Appends an event to the current run's trace, at the current time. */
@@ -11,6 +10,20 @@ export type Recorder = (happening: Happening) => void;
 
 /** The chunk size for hashing, in characters. V8 flattens a string quickly only if it fits in the CPU cache. */
 const HASHED_AT_ONCE = 16_384;
+
+/** Fields that format 1 didn't store. Readers inferred them from the lab part, since all tests of a part had the same values. */
+const FORMAT_1_FIELDS: ReadonlyMap<string, object> = new Map([
+  ["2d", { role: "raft", facts: { snapshotEvery: 10 } }],
+  ["3a", { role: "kv", facts: {} }],
+  ["3b", { role: "kv", facts: { maxRaftState: 1_000 } }],
+]);
+
+/** Converts an event to the current format. Only the `run` event differs between formats 1 and 2. */
+function upToDate(event: TraceEvent): TraceEvent {
+  if (event.kind !== "run" || (event.format as number) !== 1) return event;
+  const added = FORMAT_1_FIELDS.get(event.lab) ?? { role: "raft", facts: {} };
+  return { ...event, format: TRACE_FORMAT, protocol: "raft", ...added };
+}
 
 /** The record of one run. Verdicts, messages, timelines and statistics are all computed from it. */
 export class Trace {

@@ -1,12 +1,11 @@
 /** Reads a history of client operations from a file. */
-import type { Insight } from "../../laws/linearizability/insight";
+import type { SearchHints } from "../../laws/linearizability/search-hints";
 import type { Model } from "../../laws/linearizability/model";
 import { AnyFormat } from "./any-format";
 import type { HistoryEvent, Problem } from "./event";
 import { keyValueWords } from "./key-value";
 import { grouped, OPERATIONS_MOST, PROBLEMS_MOST } from "./limits";
 import { Lines } from "./lines";
-import { noModelFor, otherSubjectOf } from "./no-model";
 import { type Paired, Pairing } from "./pair";
 import { registerWords } from "./register";
 import { spell } from "./value";
@@ -20,7 +19,7 @@ export interface ParsedHistory extends Paired<unknown, unknown> {
   name: ModelName;
   // The types are `unknown` because the model is chosen at run time. This is safe, since the inputs were parsed for that model.
   model: Model<unknown, unknown, string>;
-  insight: Insight<unknown, unknown, string>;
+  hints: SearchHints<unknown, unknown, string>;
   /** False if no model supports the history's operations. In that case `name` is meaningless. */
   hasModel: boolean;
   /** Whether event numbers refer to the file's lines or to the trace's events. */
@@ -78,11 +77,11 @@ export class HistoryReader {
     if (!this.hasZeros && this.hasModel) this.format.end();
     if (this.lines.fault !== undefined) this.problems.push(this.lines.fault);
     const name = this.name ?? MODELS[0];
-    const { model, insightOf } = WORDS[name];
+    const { model, hintsOf } = WORDS[name];
     const paired = (this.pairing ?? new Pairing(WORDS[name])).end();
     const problems = [...this.problems, ...paired.problems].sort((a, b) => a.line - b.line);
     const clock = this.format.isTrace ? "event" : "line";
-    return { name, hasModel: this.hasModel, model, insight: insightOf(paired.operations), clock, ...paired, problems };
+    return { name, hasModel: this.hasModel, model, hints: hintsOf(paired.operations), clock, ...paired, problems };
   }
 
   private take(text: string, line: number): void {
@@ -126,4 +125,24 @@ export function readHistory(text: string, choice: ModelName | "auto" = "auto"): 
   const reader = new HistoryReader(choice);
   reader.feed(text);
   return reader.end();
+}
+
+/** The operations of Jepsen's other workloads. */
+const OTHER_SUBJECTS: Readonly<Record<string, readonly string[]>> = {
+  locks: ["acquire", "release", "lock", "unlock"],
+  queues: ["enqueue", "dequeue", "drain"],
+  "sets or counters": ["add", "remove", "inc", "dec", "increment", "decrement"],
+  transactions: ["txn", "transfer"],
+};
+
+/** Returns what an operation works on, such as `locks`, or undefined if it isn't known. */
+function otherSubjectOf(f: string | undefined): string | undefined {
+  return Object.keys(OTHER_SUBJECTS).find((subject) => OTHER_SUBJECTS[subject].some((name) => name === f));
+}
+
+/** Returns the error message, which completes a sentence that starts with "line 7". */
+function noModelFor(f: string): string {
+  const subject = otherSubjectOf(f);
+  const lack = subject === undefined ? "no model has that operation" : `there is no model for ${subject}`;
+  return `calls ${f}, but ${lack}. The models are key-value (get, put, append) and register (read, write, cas)`;
 }

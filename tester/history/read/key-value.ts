@@ -1,5 +1,5 @@
 /** Interprets a history's events as operations on a key/value store. */
-import { keyValueStore, keyValueStoreInsight, formatKeyValue } from "../../laws/linearizability/key-value";
+import { keyValueStore, keyValueStoreHints, formatKeyValue } from "../../laws/linearizability/key-value";
 import { type KeyValueInput, type KeyValueOutput } from "../../laws/linearizability/model-operations";
 import type { Operation } from "../../laws/linearizability/operation";
 import type { HistoryEvent } from "./event";
@@ -32,9 +32,9 @@ function outputOf({ value }: HistoryEvent, { op, value: asked }: KeyValueInput):
 export const keyValueWords: Vocabulary<KeyValueInput, KeyValueOutput> = {
   name: "key-value",
   model: { ...keyValueStore(TEXT_MARK), tell: (input, output) => formatKeyValue(input, output, spellHeld) },
-  insightOf(operations) {
+  hintsOf(operations) {
     const hasOnlyTexts = operations.every(({ input }) => input.op !== "put" || textHeld(input.value) !== undefined);
-    return keyValueStoreInsight(TEXT_MARK, hasOnlyTexts);
+    return keyValueStoreHints(TEXT_MARK, hasOnlyTexts);
   },
   functions: ["get", "put", "append"],
   inputOf,

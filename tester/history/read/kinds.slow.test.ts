@@ -71,9 +71,9 @@ function log(lines: readonly Line[]): string {
 }
 
 function verdictOf(text: string): string {
-  const { model, insight, operations, problems } = readHistory(text);
+  const { model, hints, operations, problems } = readHistory(text);
   expect(problems).toEqual([]);
-  return check(model, operations, undefined, insight).kind;
+  return check(model, operations, undefined, hints).kind;
 }
 
 /** Returns the invocation and the completion of one operation. */

@@ -1,5 +1,5 @@
 /** Interprets a history's events as operations on registers. */
-import { register, registerInsight } from "../../laws/linearizability/register";
+import { register, registerHints } from "../../laws/linearizability/register";
 import { type RegisterInput, type RegisterOutput } from "../../laws/linearizability/model-operations";
 import type { HistoryEvent } from "./event";
 import { NIL, spell, type Value } from "./value";
@@ -62,7 +62,7 @@ function outputOf(event: HistoryEvent, input: RegisterInput): { output: Register
 export const registerWords: Vocabulary<RegisterInput, RegisterOutput> = {
   name: "register",
   model: register(spell(NIL)),
-  insightOf: () => registerInsight,
+  hintsOf: () => registerHints,
   functions: ["read", "write", "cas"],
   inputOf,
   outputOf,

@@ -1,4 +1,4 @@
-import type { Insight } from "../../laws/linearizability/insight";
+import type { SearchHints } from "../../laws/linearizability/search-hints";
 import type { Model } from "../../laws/linearizability/model";
 import type { Operation } from "../../laws/linearizability/operation";
 import type { HistoryEvent } from "./event";
@@ -8,7 +8,7 @@ export interface Vocabulary<Input, Output> {
   name: "key-value" | "register";
   model: Model<Input, Output, string>;
   /** Returns the facts about these operations that speed up the search. */
-  insightOf(operations: readonly Operation<Input, Output>[]): Insight<Input, Output, string>;
+  hintsOf(operations: readonly Operation<Input, Output>[]): SearchHints<Input, Output, string>;
   functions: readonly string[];
   /** Returns the input of an `invoke` event, or an error message. */
   inputOf(event: HistoryEvent): Input | string;

@@ -1,6 +1,6 @@
 import { anomalyOf } from "./anomalies";
 import { check } from "./check";
-import { keyValue, keyValueInsight } from "./key-value";
+import { keyValue, keyValueHints } from "./key-value";
 import { keyValueWorkload, simulate } from "./simulated.fixture";
 
 const at = (event: number): string => `${event}.000 s`;
@@ -13,7 +13,7 @@ test("finds no anomaly in linearizable histories, and finds one in most others",
     const workload = keyValueWorkload(1, seed % 3 === 0 ? { puts: true } : {});
     const history = simulate(workload, { seed, ...shape, flawPpm: (seed % 5) * 40_000 });
     const anomaly = anomalyOf(history, at);
-    const { kind } = check(keyValue, history, undefined, keyValueInsight);
+    const { kind } = check(keyValue, history, undefined, keyValueHints);
     if (anomaly !== undefined) expect([seed, anomaly.what, kind]).toEqual([seed, anomaly.what, "not"]);
     if (kind === "not") wrong++;
     if (anomaly !== undefined) seen++;

@@ -1,8 +1,8 @@
 import { WRONG, type Automaton } from "./automaton";
-import { keyValue, keyValueInsight, keyValueStoreInsight } from "./key-value";
+import { keyValue, keyValueHints, keyValueStoreHints } from "./key-value";
 import type { RegisterInput, RegisterOutput } from "./model-operations";
 import { asked, partOf, times, type Asked } from "./operations.fixture";
-import { registerInsight } from "./register";
+import { registerHints } from "./register";
 import { Transitions } from "./transitions";
 
 /** Returns the state after some operations, of which only the last may be wrong. */
@@ -19,7 +19,7 @@ describe("a key with values of several types", () => {
     asked("append", "y", 0),
   ];
   const [EMPTY, UNKNOWN, TEXT, NUMBER, APPEND, PENDING] = OPERATIONS.keys();
-  const automaton = (): Automaton => keyValueStoreInsight("$", false).automaton!(OPERATIONS, "");
+  const automaton = (): Automaton => keyValueStoreHints("$", false).automaton!(OPERATIONS, "");
 
   test.each([
     [[EMPTY], true],
@@ -55,7 +55,7 @@ test("a register's unseen value helps only to explain a failed cas", () => {
     returnedAt: 1,
   });
   const automaton = (isFound: boolean): Automaton =>
-    registerInsight.automaton!(
+    registerHints.automaton!(
       [
         of({ op: "write", key: "", value: "9" }),
         of({ op: "cas", key: "", from: "0", to: "1" }, isFound),
@@ -82,7 +82,7 @@ test("the general automaton asks the model once for each state and operation, ev
   const values = ["", ..."abcdefghi"];
   const automaton = new Transitions<Asked["input"], string, string>(
     { ...keyValue, step: (...given) => counted(keyValue.step(...given)) },
-    { ...keyValueInsight, canReach: (...given) => counted(keyValueInsight.canReach(...given)) },
+    { ...keyValueHints, canReach: (...given) => counted(keyValueHints.canReach(...given)) },
     (["put", "get"] as const).flatMap((op) => values.map((value) => asked(op, value, 0, 1))),
   );
   const table = () =>
@@ -97,7 +97,7 @@ test("the general automaton asks the model once for each state and operation, ev
 
 test("a cas with an unknown result may have succeeded", () => {
   const input = { op: "cas", key: "", from: "0", to: "1" } as const;
-  const automaton = registerInsight.automaton!(
+  const automaton = registerHints.automaton!(
     [{ client: "C0", input, output: undefined, invokedAt: 0, returnedAt: undefined }],
     "0",
   );
@@ -106,5 +106,5 @@ test("a cas with an unknown result may have succeeded", () => {
 
 test("nothing can be appended to a value that merely contains the mark", () => {
   const operations = [asked("put", '["$"]', 0, 1), asked("append", "y", 2, 3)];
-  expect(after(keyValueStoreInsight("$", false).automaton!(operations, ""), 0, 1)).toBe(WRONG);
+  expect(after(keyValueStoreHints("$", false).automaton!(operations, ""), 0, 1)).toBe(WRONG);
 });

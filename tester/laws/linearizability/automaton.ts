@@ -10,7 +10,7 @@ export const WRONG = -1;
 export interface Automaton {
   /** Returns the state after an operation, or {@link WRONG}. */
   next(state: number, operation: number): number;
-  /** Whether the result of a read-only operation is still reachable. See `Insight.canReach`. */
+  /** Whether the result of a read-only operation is still reachable. See `SearchHints.canReach`. */
   canReach(state: number, observer: number): boolean;
   /** The estimated memory use. It is the same on every machine. */
   readonly bytes: number;

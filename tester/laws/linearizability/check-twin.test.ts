@@ -1,14 +1,14 @@
 import { BUDGET } from "./budget";
 import { check } from "./check";
-import { keyValue, keyValueInsight } from "./key-value";
+import { keyValue, keyValueHints } from "./key-value";
 import { type KeyValueInput } from "./model-operations";
 import type { Operation } from "./operation";
 import { keyValueWorkload, simulate } from "./simulated.fixture";
-import { WholeStore, wholeStoreInsight } from "./whole-store.fixture";
+import { WholeStore, wholeStoreHints } from "./whole-store.fixture";
 
 type Asked = Operation<KeyValueInput, string>;
 
-const judged = (operations: readonly Asked[], budget = BUDGET) => check(keyValue, operations, budget, keyValueInsight);
+const judged = (operations: readonly Asked[], budget = BUDGET) => check(keyValue, operations, budget, keyValueHints);
 
 test("checking the whole store gives the same verdict as checking each key", () => {
   const counts = { linearizable: 0, not: 0, unknown: 0 };
@@ -17,7 +17,7 @@ test("checking the whole store gives the same verdict as checking each key", () 
     const history = simulate(keyValueWorkload(3), { seed, ...shape });
     const whole = new WholeStore(history.map(({ input }) => input.key));
     const { kind } = judged(history);
-    expect([seed, check(whole, history, BUDGET, wholeStoreInsight(whole)).kind]).toEqual([seed, kind]);
+    expect([seed, check(whole, history, BUDGET, wholeStoreHints(whole)).kind]).toEqual([seed, kind]);
     expect([seed, check(whole, history).kind]).toEqual([seed, kind]);
     counts[kind]++;
   }

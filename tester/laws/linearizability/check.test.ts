@@ -1,9 +1,9 @@
 import { BUDGET } from "./budget";
 import { check } from "./check";
-import { keyValue, keyValueInsight } from "./key-value";
+import { keyValue, keyValueHints } from "./key-value";
 import { asked, type Asked } from "./operations.fixture";
 
-const judged = (operations: readonly Asked[], budget = BUDGET) => check(keyValue, operations, budget, keyValueInsight);
+const judged = (operations: readonly Asked[], budget = BUDGET) => check(keyValue, operations, budget, keyValueHints);
 const kindOf = (...operations: Asked[]) => judged(operations).kind;
 
 /** Histories with an obvious verdict. */

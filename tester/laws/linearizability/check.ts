@@ -1,5 +1,5 @@
 import { BUDGET, type Budget } from "./budget";
-import type { Insight } from "./insight";
+import type { SearchHints } from "./search-hints";
 import type { Model } from "./model";
 import type { Operation } from "./operation";
 import { narrowed } from "./narrow";
@@ -38,13 +38,13 @@ export function check<Input, Output, State extends string | number>(
   model: Model<Input, Output, State>,
   operations: readonly Operation<Input, Output>[],
   budget: Budget = BUDGET,
-  insight?: Insight<Input, Output, State>,
+  hints?: SearchHints<Input, Output, State>,
   spent: Spent = { steps: 0 },
 ): Verdict<Input, Output> {
   const parts: OrderedPart<Input, Output>[] = [];
   let unknown: Verdict<Input, Output> | undefined;
   for (const [name, some] of partsOf(model, operations)) {
-    const part = new Part(model, insight, some);
+    const part = new Part(model, hints, some);
     const search = new OrderFinder(part as never);
     const found = search.run(budget);
     spent.steps += search.steps;

@@ -1,7 +1,7 @@
 import { check, type Spent } from "./check";
-import type { Insight } from "./insight";
-import { keyValueInsight } from "./key-value";
-import { registerInsight } from "./register";
+import type { SearchHints } from "./search-hints";
+import { keyValueHints } from "./key-value";
+import { registerHints } from "./register";
 import { keyValueWorkload, registerWorkload, simulate, type Workload } from "./simulated.fixture";
 
 /** Plenty of steps for these histories, but little memory. */
@@ -15,18 +15,18 @@ const longTexts: typeof appends = {
     draw(0, 99) === 0 ? { op: "get", key: "0", value: "" } : { op: "append", key: "0", value: `x ${tag} y` },
 };
 
-const WORKLOADS: [string, Workload<never, never>, Insight<never, never, string>][] = [
-  ["gets, puts and appends", keyValueWorkload(1), keyValueInsight],
-  ["appends", longTexts, keyValueInsight],
-  ["a register", registerWorkload(5), registerInsight],
+const WORKLOADS: [string, Workload<never, never>, SearchHints<never, never, string>][] = [
+  ["gets, puts and appends", keyValueWorkload(1), keyValueHints],
+  ["appends", longTexts, keyValueHints],
+  ["a register", registerWorkload(5), registerHints],
 ] as never;
 
-describe.each(WORKLOADS)("%s", (_, workload, insight) => {
+describe.each(WORKLOADS)("%s", (_, workload, hints) => {
   test.each([1, 3, 10])("%i clients: search steps grow linearly with the operations on one key", (clients) => {
     const perOperation = [1_000, 10_000].map((operations) => {
       const history = simulate(workload, { seed: 1, clients, operations, openPpm: 0, flawPpm: 0 });
       const spent: Spent = { steps: 0 };
-      expect(check(workload.model, history, BUDGET, insight, spent).kind).toBe("linearizable");
+      expect(check(workload.model, history, BUDGET, hints, spent).kind).toBe("linearizable");
       return spent.steps / operations;
     });
     expect(perOperation[0]).toBeLessThan(10 * clients);
@@ -37,7 +37,7 @@ describe.each(WORKLOADS)("%s", (_, workload, insight) => {
     const history = simulate(workload, { seed: 1, clients: 3, operations: 10_000, openPpm: 10_000, flawPpm: 0 });
     expect(history.filter(({ returnedAt }) => returnedAt === undefined).length).toBeGreaterThan(50);
     const spent: Spent = { steps: 0 };
-    expect(check(workload.model, history, BUDGET, insight, spent).kind).toBe("linearizable");
+    expect(check(workload.model, history, BUDGET, hints, spent).kind).toBe("linearizable");
     expect(spent.steps).toBeLessThan(100 * 10_000);
   });
 });
@@ -48,6 +48,6 @@ test("an operation that spans the whole history is cheap to check", () => {
   const slow = { client: "C9", input: { op: "append", key: "0", value: "slow" } as const, output: "" };
   history.push({ ...slow, invokedAt: -1, returnedAt: end + 1 });
   const spent: Spent = { steps: 0 };
-  expect(check(appends.model, history, BUDGET, keyValueInsight, spent).kind).toBe("linearizable");
+  expect(check(appends.model, history, BUDGET, keyValueHints, spent).kind).toBe("linearizable");
   expect(spent.steps).toBeLessThan(20 * 10_000);
 });

@@ -19,7 +19,7 @@ export class KeyValueAutomaton implements Automaton {
   /** For each operation, the node of the value that a get returned or that a put wrote. */
   private readonly nodes: Int32Array;
 
-  /** See `keyValueStoreInsight` for `mark` and `hasOnlyTexts`. */
+  /** See `keyValueStoreHints` for `mark` and `hasOnlyTexts`. */
   constructor(
     private readonly operations: readonly Operation<KeyValueInput, KeyValueOutput>[],
     private readonly mark: string,

@@ -1,4 +1,4 @@
-import { keyValue, keyValueInsight as insight, keyValueStore, keyValueStoreInsight } from "./key-value";
+import { keyValue, keyValueHints as hints, keyValueStore, keyValueStoreHints } from "./key-value";
 import { type KeyValueInput } from "./model-operations";
 
 const ask = (op: KeyValueInput["op"], value = ""): KeyValueInput => ({ op, key: '"k"', value });
@@ -18,18 +18,18 @@ test("in words", () => {
 });
 
 test("a value is reachable only if the current value or a put is a prefix of it", () => {
-  expect(insight.canReach("ab", ask("get"), "abc")).toBe(true);
-  expect(insight.canReach("b", ask("get"), "abc")).toBe(false);
-  expect(insight.reopens(ask("put", "a"), ask("get"), "abc")).toBe(true);
-  expect(insight.reopens(ask("put", "c"), ask("get"), "abc")).toBe(false);
-  expect(insight.reopens(ask("append", "a"), ask("get"), "abc")).toBe(false);
+  expect(hints.canReach("ab", ask("get"), "abc")).toBe(true);
+  expect(hints.canReach("b", ask("get"), "abc")).toBe(false);
+  expect(hints.reopens(ask("put", "a"), ask("get"), "abc")).toBe(true);
+  expect(hints.reopens(ask("put", "c"), ask("get"), "abc")).toBe(false);
+  expect(hints.reopens(ask("append", "a"), ask("get"), "abc")).toBe(false);
 });
 
 test("a write matters only to gets whose result contains its value", () => {
-  expect(insight.mayMatter(ask("append", "b"), ask("get"), "abc")).toBe(true);
-  expect(insight.mayMatter(ask("append", "d"), ask("get"), "abc")).toBe(false);
-  expect(insight.mayMatter(ask("append", "b"), ask("get"), undefined)).toBe(false);
-  expect(insight.mayMatter(ask("append", "b"), ask("put", "b"), "")).toBe(false);
+  expect(hints.mayMatter(ask("append", "b"), ask("get"), "abc")).toBe(true);
+  expect(hints.mayMatter(ask("append", "d"), ask("get"), "abc")).toBe(false);
+  expect(hints.mayMatter(ask("append", "b"), ask("get"), undefined)).toBe(false);
+  expect(hints.mayMatter(ask("append", "b"), ask("put", "b"), "")).toBe(false);
 });
 
 test("with values of other types, an append needs a string or an unwritten key", () => {
@@ -39,13 +39,13 @@ test("with values of other types, an append needs a string or an unwritten key",
 });
 
 test("the hints for each kind of operation", () => {
-  const mixed = keyValueStoreInsight("$", false);
+  const mixed = keyValueStoreHints("$", false);
   const those = (hint: (input: KeyValueInput) => boolean) =>
     (["get", "put", "append"] as const).filter((op) => hint(ask(op)));
-  for (const hint of [insight.mayReopen, insight.forgets, mixed.isAlwaysRight]) expect(those(hint)).toEqual(["put"]);
-  expect(those(insight.isAlwaysRight)).toEqual(["put", "append"]);
-  expect(those((write) => insight.mayMatter(write, ask("get"), "a"))).toEqual(["put", "append"]);
-  expect(those((write) => insight.mayMatter(write, ask("append"), ""))).toEqual([]);
+  for (const hint of [hints.mayReopen, hints.forgets, mixed.isAlwaysRight]) expect(those(hint)).toEqual(["put"]);
+  expect(those(hints.isAlwaysRight)).toEqual(["put", "append"]);
+  expect(those((write) => hints.mayMatter(write, ask("get"), "a"))).toEqual(["put", "append"]);
+  expect(those((write) => hints.mayMatter(write, ask("append"), ""))).toEqual([]);
   expect(those((write) => mixed.mayMatter(write, ask("append"), ""))).toEqual(["put"]);
   expect(those((write) => mixed.mayMatter(write, ask("put"), ""))).toEqual([]);
 });

@@ -1,5 +1,5 @@
 /** The model of a key/value store for the linearizability checker, and the hints that speed up its search. */
-import type { Insight } from "./insight";
+import type { SearchHints } from "./search-hints";
 import { KeyValueAutomaton } from "./key-value-automaton";
 import type { Model } from "./model";
 import type { KeyValueInput, KeyValueOutput } from "./model-operations";
@@ -41,10 +41,10 @@ export function keyValueStore(mark: string): Model<KeyValueInput, KeyValueOutput
  * @param mark see {@link keyValueStore}
  * @param hasOnlyTexts whether every put writes a string, so that an append is always valid
  */
-export function keyValueStoreInsight(
+export function keyValueStoreHints(
   mark: string,
   hasOnlyTexts: boolean,
-): Insight<KeyValueInput, KeyValueOutput, string> {
+): SearchHints<KeyValueInput, KeyValueOutput, string> {
   return {
     observes: ({ op }) => op === "get",
     canReach: (state, _, output) => output.startsWith(state),
@@ -65,4 +65,4 @@ export function keyValueStoreInsight(
 
 /** The store that Lab 3's law checks. All values are plain strings, with no mark. */
 export const keyValue = keyValueStore("");
-export const keyValueInsight = keyValueStoreInsight("", true);
+export const keyValueHints = keyValueStoreHints("", true);

@@ -1,34 +1,34 @@
 import { BUDGET } from "./budget";
 import { check } from "./check";
-import type { Insight } from "./insight";
-import { keyValueInsight } from "./key-value";
+import type { SearchHints } from "./search-hints";
+import { keyValueHints } from "./key-value";
 import { Cut } from "./narrow";
 import type { Operation } from "./operation";
 import { Part } from "./part";
-import { registerInsight } from "./register";
+import { registerHints } from "./register";
 import { keyValueWorkload, registerWorkload, simulate, type Workload } from "./simulated.fixture";
 import { isLinearizable } from "./twin.fixture";
 
 /** Checks that every window of a linearizable history is linearizable. @returns the number of windows checked */
-function cuts<Input, Output>(workload: Workload<Input, Output>, insight: Insight<Input, Output, string>): number {
+function cuts<Input, Output>(workload: Workload<Input, Output>, hints: SearchHints<Input, Output, string>): number {
   let looked = 0;
   const { model } = workload;
   for (let seed = 1; seed <= 60; seed++) {
     const shape = { clients: 2 + (seed % 4), operations: 24, openPpm: (seed % 2) * 40_000, flawPpm: 0 };
-    const part = new Part(model, insight, simulate(workload, { seed, ...shape }));
+    const part = new Part(model, hints, simulate(workload, { seed, ...shape }));
     for (let first = 0; first < part.returned; first++) {
       if (!part.forgets(first)) continue;
       for (let last = first + 1; last < part.returned; last += 4) {
         const cut = new Cut(part as never, part.returnedAt[last], first);
         const kept = cut.kept as Operation<Input, Output>[];
-        expect([seed, first, last, check(model, kept, BUDGET, insight).kind]).toEqual([
+        expect([seed, first, last, check(model, kept, BUDGET, hints).kind]).toEqual([
           seed,
           first,
           last,
           "linearizable",
         ]);
         const more = cut.withSources().part.operations as Operation<Input, Output>[];
-        expect([seed, first, last, check(model, more, BUDGET, insight).kind]).toEqual([
+        expect([seed, first, last, check(model, more, BUDGET, hints).kind]).toEqual([
           seed,
           first,
           last,
@@ -42,9 +42,9 @@ function cuts<Input, Output>(workload: Workload<Input, Output>, insight: Insight
 }
 
 test("a slice of a linearizable history is linearizable", () => {
-  expect(cuts(keyValueWorkload(1), keyValueInsight)).toBeGreaterThan(500);
-  expect(cuts(keyValueWorkload(1, { uniqueValues: true }), keyValueInsight)).toBeGreaterThan(500);
-  expect(cuts(registerWorkload(4), registerInsight)).toBeGreaterThan(500);
+  expect(cuts(keyValueWorkload(1), keyValueHints)).toBeGreaterThan(500);
+  expect(cuts(keyValueWorkload(1, { uniqueValues: true }), keyValueHints)).toBeGreaterThan(500);
+  expect(cuts(registerWorkload(4), registerHints)).toBeGreaterThan(500);
 });
 
 test("a violation late in a long history is reported with a few of the original operations", () => {
@@ -53,7 +53,7 @@ test("a violation late in a long history is reported with a few of the original 
     const last = history.filter(({ input }) => input.op === "get").at(-1)!;
     const earlier = history.filter(({ input, returnedAt }) => input.op === "get" && returnedAt! < last.invokedAt - 200);
     last.output = earlier.at(-1)!.output;
-    const verdict = check(keyValueWorkload(1).model, history, BUDGET, keyValueInsight);
+    const verdict = check(keyValueWorkload(1).model, history, BUDGET, keyValueHints);
     if (verdict.kind !== "not") throw new Error(`it is ${verdict.kind}`);
     expect(verdict.smallest.length).toBeLessThan(9);
     expect(isLinearizable(keyValueWorkload(1).model, verdict.smallest)).toBe(false);

@@ -2,7 +2,7 @@ import { BUDGET } from "./budget";
 import { Cut, narrowed } from "./narrow";
 import { asked, partOf, times, type Asked } from "./operations.fixture";
 import { Part } from "./part";
-import { keyValueStore, keyValueStoreInsight } from "./key-value";
+import { keyValueStore, keyValueStoreHints } from "./key-value";
 import type { OrderFinder } from "./search";
 
 test("a window drops what lies outside it, and checks no result that overlaps its ends", () => {
@@ -14,7 +14,7 @@ test("a window drops what lies outside it, and checks no result that overlaps it
     asked("put", "d", 22, 40),
     asked("put", "e", 31, 32),
   ];
-  const part = new Part(keyValueStore("$"), keyValueStoreInsight("$", false), [first, beside, inside, ...others]);
+  const part = new Part(keyValueStore("$"), keyValueStoreHints("$", false), [first, beside, inside, ...others]);
   expect(new Cut(part, 30, 1).kept).toEqual([first, beside, asked("append", "c", 15), inside, asked("put", "d", 22)]);
 });
 

@@ -30,7 +30,7 @@ const SOURCES_MAX = 100;
  */
 export function narrowed(part: AnyPart, search: OrderFinder, budget: Budget, spent: { steps: number }): Narrowed {
   const whole = { part, originalOf: (operation: AnyOperation) => operation };
-  if (part.insight === undefined || part.operations.length <= SHORT) return whole;
+  if (part.hints === undefined || part.operations.length <= SHORT) return whole;
   const until = search.horizon;
   let end = part.returned;
   while (end > 0 && part.invokedAt[end - 1] > until) end--;
@@ -70,11 +70,11 @@ export class Cut {
     until: number,
     private readonly first: number,
   ) {
-    const { operations, invokedAt, returnedAt, isAnswer, insight } = part;
+    const { operations, invokedAt, returnedAt, isAnswer, hints } = part;
     for (const [i, operation] of operations.entries()) {
       if (invokedAt[i] > until || returnedAt[i] < invokedAt[first]) continue;
       const isBeside = i !== first && invokedAt[i] < returnedAt[first];
-      if (isBeside && insight!.observes(operation.input, operation.output)) continue;
+      if (isBeside && hints!.observes(operation.input, operation.output)) continue;
       const isOpen = returnedAt[i] > until || (isBeside && isAnswer[i] === 1);
       this.keep(operation, isOpen ? { ...operation, output: undefined, returnedAt: undefined } : operation);
     }
@@ -85,13 +85,13 @@ export class Cut {
    * affect the verdict. But without them, a reader would think that a returned value was never written.
    */
   withSources(): Narrowed {
-    const { operations, returned, returnedAt, invokedAt, insight } = this.part;
-    const answers = this.kept.filter(({ input, returnedAt: at }) => at !== undefined && !insight!.isAlwaysRight(input));
+    const { operations, returned, returnedAt, invokedAt, hints } = this.part;
+    const answers = this.kept.filter(({ input, returnedAt: at }) => at !== undefined && !hints!.isAlwaysRight(input));
     const seen = new Set<string>();
     for (let i = returned - 1; i >= 0 && seen.size < SOURCES_MAX; i--) {
       const { input } = operations[i];
-      if (returnedAt[i] > invokedAt[this.first] || !insight!.isAlwaysRight(input)) continue;
-      if (!answers.some((each) => insight!.mayMatter(input, each.input, each.output))) continue;
+      if (returnedAt[i] > invokedAt[this.first] || !hints!.isAlwaysRight(input)) continue;
+      if (!answers.some((each) => hints!.mayMatter(input, each.input, each.output))) continue;
       const does = JSON.stringify(input);
       if (!seen.has(does)) this.keep(operations[i], operations[i]);
       seen.add(does);

@@ -1,5 +1,5 @@
 /** Builds key/value histories for tests. */
-import { keyValue, keyValueInsight } from "./key-value";
+import { keyValue, keyValueHints } from "./key-value";
 import type { KeyValueInput } from "./model-operations";
 import type { Operation } from "./operation";
 import { Part } from "./part";
@@ -19,7 +19,7 @@ export function asked(
 }
 
 export function partOf(operations: readonly Asked[]): Part<unknown, unknown, string | number> {
-  return new Part(keyValue, keyValueInsight, operations);
+  return new Part(keyValue, keyValueHints, operations);
 }
 
 export function times<Item>(length: number, make: (i: number) => Item): Item[] {

@@ -1,5 +1,5 @@
 import type { Automaton } from "./automaton";
-import type { Insight } from "./insight";
+import type { SearchHints } from "./search-hints";
 import type { Model } from "./model";
 import type { Operation } from "./operation";
 import { Relevance } from "./relevance";
@@ -21,7 +21,7 @@ export class Part<Input, Output, State extends string | number> {
   readonly events: Int32Array;
   /** The read-only operations, in order of return. */
   readonly observers: readonly number[];
-  /** The writes that may make an observer's result reachable again (see `Insight.mayReopen`), in order of invocation. */
+  /** The writes that may make an observer's result reachable again (see `SearchHints.mayReopen`), in order of invocation. */
   readonly writes: readonly number[];
   /** 1 for each completed operation that isn't valid in every state. A valid order must explain these operations' results. */
   readonly isAnswer: Uint8Array;
@@ -34,7 +34,7 @@ export class Part<Input, Output, State extends string | number> {
 
   constructor(
     private readonly model: Model<Input, Output, State>,
-    readonly insight: Insight<Input, Output, State> | undefined,
+    readonly hints: SearchHints<Input, Output, State> | undefined,
     operations: readonly Operation<Input, Output>[],
   ) {
     const inOrder = [...operations].sort((a, b) => a.invokedAt - b.invokedAt);
@@ -42,31 +42,31 @@ export class Part<Input, Output, State extends string | number> {
     const all = [...returned, ...inOrder.filter((each) => each.returnedAt === undefined)];
     this.operations = all;
     this.returned = returned.length;
-    this.automaton = insight?.automaton?.(all, model.initial) ?? new Transitions(model, insight, all);
+    this.automaton = hints?.automaton?.(all, model.initial) ?? new Transitions(model, hints, all);
     this.invokedAt = Float64Array.from(all, (each) => each.invokedAt);
     this.returnedAt = Float64Array.from(all, (each) => each.returnedAt ?? Infinity);
     this.isAnswer = Uint8Array.from(all, (each) =>
-      each.returnedAt !== undefined && insight?.isAlwaysRight(each.input) !== true ? 1 : 0,
+      each.returnedAt !== undefined && hints?.isAlwaysRight(each.input) !== true ? 1 : 0,
     );
     const byReturn = returned.map((_, i) => i).sort((a, b) => this.returnedAt[a] - this.returnedAt[b]);
     this.events = this.merge(byReturn);
-    this.observers = insight === undefined ? [] : byReturn.filter((i) => insight.observes(all[i].input, all[i].output));
-    this.writes = insight === undefined ? [] : returned.map((_, i) => i).filter((i) => insight.mayReopen(all[i].input));
+    this.observers = hints === undefined ? [] : byReturn.filter((i) => hints.observes(all[i].input, all[i].output));
+    this.writes = hints === undefined ? [] : returned.map((_, i) => i).filter((i) => hints.mayReopen(all[i].input));
     this.groups = this.group();
   }
 
   of(operations: readonly Operation<Input, Output>[]): Part<Input, Output, State> {
-    return new Part(this.model, this.insight, operations);
+    return new Part(this.model, this.hints, operations);
   }
 
   /** Whether a write can make an observer's result reachable again. */
   reopens(write: number, observer: number): boolean {
     const { input, output } = this.operations[observer];
-    return this.insight!.reopens(this.operations[write].input, input, output!);
+    return this.hints!.reopens(this.operations[write].input, input, output!);
   }
 
   forgets(operation: number): boolean {
-    return this.insight !== undefined && this.insight.forgets(this.operations[operation].input);
+    return this.hints !== undefined && this.hints.forgets(this.operations[operation].input);
   }
 
   /** Whether the operation is valid in every state, and affects only results that are already marked in `done`. */
@@ -77,12 +77,12 @@ export class Part<Input, Output, State extends string | number> {
   }
 
   private group(): number[][] {
-    const { insight, automaton, operations } = this;
+    const { hints, automaton, operations } = this;
     const groups = new Map<string, number[]>();
     for (let i = this.returned; i < operations.length; i++) {
       const { input } = operations[i];
       // A read that never returned provides no information.
-      if (insight?.observes(input, undefined) === true || automaton.mayHelp?.(i) === false) continue;
+      if (hints?.observes(input, undefined) === true || automaton.mayHelp?.(i) === false) continue;
       const does = JSON.stringify(input);
       const group = groups.get(does);
       if (group === undefined) groups.set(does, [i]);

@@ -1,4 +1,4 @@
-import { NIL, register, registerInsight as insight } from "./register";
+import { NIL, register, registerHints as hints } from "./register";
 import { type RegisterInput } from "./model-operations";
 
 const model = register();
@@ -29,19 +29,19 @@ test("in words", () => {
 });
 
 test("reads and failed cas operations are read-only; a successful or pending cas is not", () => {
-  expect(insight.observes(read, "1")).toBe(true);
-  expect(insight.observes(cas("1", "2"), false)).toBe(true);
-  expect(insight.observes(cas("1", "2"), true)).toBe(false);
-  expect(insight.observes(cas("1", "2"), undefined)).toBe(false);
+  expect(hints.observes(read, "1")).toBe(true);
+  expect(hints.observes(cas("1", "2"), false)).toBe(true);
+  expect(hints.observes(cas("1", "2"), true)).toBe(false);
+  expect(hints.observes(cas("1", "2"), undefined)).toBe(false);
 });
 
 test("a write matters to a read of its value and to a cas whose result it could explain", () => {
-  expect(insight.mayMatter(write("1"), read, "1")).toBe(true);
-  expect(insight.mayMatter(write("1"), read, "2")).toBe(false);
-  expect(insight.mayMatter(write("1"), cas("1", "2"), true)).toBe(true);
-  expect(insight.mayMatter(write("3"), cas("1", "2"), true)).toBe(false);
-  expect(insight.mayMatter(write("3"), cas("1", "2"), false)).toBe(true);
-  expect(insight.mayMatter(cas("0", "1"), read, "1")).toBe(true);
+  expect(hints.mayMatter(write("1"), read, "1")).toBe(true);
+  expect(hints.mayMatter(write("1"), read, "2")).toBe(false);
+  expect(hints.mayMatter(write("1"), cas("1", "2"), true)).toBe(true);
+  expect(hints.mayMatter(write("3"), cas("1", "2"), true)).toBe(false);
+  expect(hints.mayMatter(write("3"), cas("1", "2"), false)).toBe(true);
+  expect(hints.mayMatter(cas("0", "1"), read, "1")).toBe(true);
 });
 
 test("a read of an unknown result is valid, and an unwritten register reads as nil", () => {
@@ -54,18 +54,16 @@ test("a read of an unknown result is valid, and an unwritten register reads as n
 
 test("the hints for a read, a write and a cas", () => {
   const all = [read, write("1"), cas("0", "1")];
-  expect(all.map(insight.mayReopen)).toEqual([false, true, true]);
-  for (const hint of [insight.forgets, insight.isAlwaysRight]) expect(all.map(hint)).toEqual([false, true, false]);
-  expect(all.map((each) => insight.reopens(each, cas("2", "3"), false))).toEqual([false, true, true]);
-  expect(all.map((each) => insight.mayMatter(each, cas("2", "3"), false))).toEqual([false, true, true]);
-  expect(all.some((each) => insight.reopens(each, read, "2") || insight.reopens(each, cas("1", "2"), false))).toBe(
-    false,
-  );
-  expect(all.some((each) => insight.mayMatter(each, cas("1", "2"), false))).toBe(false);
+  expect(all.map(hints.mayReopen)).toEqual([false, true, true]);
+  for (const hint of [hints.forgets, hints.isAlwaysRight]) expect(all.map(hint)).toEqual([false, true, false]);
+  expect(all.map((each) => hints.reopens(each, cas("2", "3"), false))).toEqual([false, true, true]);
+  expect(all.map((each) => hints.mayMatter(each, cas("2", "3"), false))).toEqual([false, true, true]);
+  expect(all.some((each) => hints.reopens(each, read, "2") || hints.reopens(each, cas("1", "2"), false))).toBe(false);
+  expect(all.some((each) => hints.mayMatter(each, cas("1", "2"), false))).toBe(false);
 });
 
 test.each(["1", "3"])("a register that holds 2 doesn't match %s", (other) => {
   expect(model.step("2", read, other)).toBeUndefined();
   expect(model.step("2", cas(other, "4"), true)).toBeUndefined();
-  expect(insight.canReach("2", cas(other, "4"), false)).toBe(true);
+  expect(hints.canReach("2", cas(other, "4"), false)).toBe(true);
 });

@@ -1,4 +1,4 @@
-import type { Insight } from "./insight";
+import type { SearchHints } from "./search-hints";
 import type { Model } from "./model";
 import { RegisterAutomaton } from "./register-automaton";
 import type { RegisterInput, RegisterOutput } from "./model-operations";
@@ -49,7 +49,7 @@ function givesResult(state: string, input: RegisterInput, output: RegisterOutput
   return input.op === "cas" ? state !== input.from : state === output;
 }
 
-export const registerInsight: Insight<RegisterInput, RegisterOutput, string> = {
+export const registerHints: SearchHints<RegisterInput, RegisterOutput, string> = {
   observes: ({ op }, output) => op === "read" || (op === "cas" && output === false),
   canReach: givesResult,
   mayReopen: ({ op }) => op !== "read",

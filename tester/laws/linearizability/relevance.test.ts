@@ -1,4 +1,4 @@
-import { keyValueStore, keyValueStoreInsight } from "./key-value";
+import { keyValueStore, keyValueStoreHints } from "./key-value";
 import { asked, partOf, times, type Asked } from "./operations.fixture";
 import { Part } from "./part";
 import { Relevance } from "./relevance";
@@ -34,7 +34,7 @@ test("a pending append that needs a string may need any put that isn't overwritt
     asked("get", "$bc", 5, 6),
     asked("append", "c", 4),
   ];
-  const relevance = new Relevance(new Part(keyValueStore("$"), keyValueStoreInsight("$", false), operations));
+  const relevance = new Relevance(new Part(keyValueStore("$"), keyValueStoreHints("$", false), operations));
   expect([0, 1].map((i) => relevance.answersThat(i))).toEqual([[], undefined]);
 });
 

@@ -1,10 +1,10 @@
-import type { Insight } from "./insight";
+import type { SearchHints } from "./search-hints";
 import type { Operation } from "./operation";
 
 /** The fields of `Part` that this file uses. See part.ts for their meaning. */
 interface NumberedPart {
   operations: readonly Operation<unknown, unknown>[];
-  insight: Insight<unknown, unknown, string | number> | undefined;
+  hints: SearchHints<unknown, unknown, string | number> | undefined;
   returned: number;
   invokedAt: Float64Array;
   returnedAt: Float64Array;
@@ -39,7 +39,7 @@ export class Relevance {
   constructor(private readonly part: NumberedPart) {
     this.answers = Array.from({ length: part.operations.length });
     const firsts = part.groups.map(([first]) => first);
-    this.open = firsts.filter((first) => !part.insight!.isAlwaysRight(part.operations[first].input));
+    this.open = firsts.filter((first) => !part.hints!.isAlwaysRight(part.operations[first].input));
     this.findForgetting();
     this.look();
   }
@@ -78,7 +78,7 @@ export class Relevance {
     for (const event of part.events) {
       if (event >= count) underWay.delete(event - count);
       else {
-        if (part.insight!.isAlwaysRight(part.operations[event].input)) this.answers[event] = this.find(event, underWay);
+        if (part.hints!.isAlwaysRight(part.operations[event].input)) this.answers[event] = this.find(event, underWay);
         underWay.add(event);
       }
     }
@@ -99,7 +99,7 @@ export class Relevance {
   }
 
   private mayMatter(write: number, other: number): boolean {
-    const { operations, insight } = this.part;
-    return insight!.mayMatter(operations[write].input, operations[other].input, operations[other].output);
+    const { operations, hints } = this.part;
+    return hints!.mayMatter(operations[write].input, operations[other].input, operations[other].output);
   }
 }

@@ -1,7 +1,7 @@
 import "./same-hash.fixture";
 import { check } from "./check";
 import { scramble } from "./hash";
-import { keyValue, keyValueInsight } from "./key-value";
+import { keyValue, keyValueHints } from "./key-value";
 import type { Operation } from "./operation";
 import { keyValueWorkload, registerWorkload, simulate } from "./simulated.fixture";
 import { isLinearizable } from "./twin.fixture";
@@ -32,7 +32,7 @@ describe("distinguishes sets of operations that differ far from the first remain
   test("with pending operations among many completed ones", () => {
     const open = texts.map((text, i) => append(text, 200 + i));
     const history = [...gets("", 64, 0), ...open, ...gets("ab", 1, 300), ...gets("aba", 40, 400)];
-    expect(check(keyValue, history, undefined, keyValueInsight).kind).toBe("linearizable");
+    expect(check(keyValue, history, undefined, keyValueHints).kind).toBe("linearizable");
     expect(check(keyValue, history).kind).toBe("linearizable");
   });
 
@@ -40,7 +40,7 @@ describe("distinguishes sets of operations that differ far from the first remain
     const appends = texts.map((text, i) => append(text, 200 + i, 900 + i));
     const history = [append("z", 0, 2_000), ...gets("", 64, 1), ...appends, ...gets("ab", 1, 300)];
     history.push(...gets("aba", 1, 400));
-    expect(check(keyValue, history, undefined, keyValueInsight).kind).toBe("linearizable");
+    expect(check(keyValue, history, undefined, keyValueHints).kind).toBe("linearizable");
     expect(check(keyValue, history).kind).toBe("linearizable");
   });
 });
@@ -49,7 +49,7 @@ test("tracks which and how many pending operations took effect, and none does be
   // Building "aa" from two "a"s leaves one "a" for later. Using "aa" leaves three.
   const open = ["a", "a", "a", "aa", "aa"].map((text, i) => append(text, i));
   const seen = ["aa", "aaa", "aaaa", "aaaaa"].flatMap((text, i) => gets(text, 1, 100 + 10 * i));
-  expect(check(keyValue, [...open, ...seen], undefined, keyValueInsight).kind).toBe("linearizable");
+  expect(check(keyValue, [...open, ...seen], undefined, keyValueHints).kind).toBe("linearizable");
   expect(check(keyValue, [...open, ...seen]).kind).toBe("linearizable");
   // Two different pairs build "abc", and each leaves different appends for later.
   const pairs = [
@@ -57,10 +57,10 @@ test("tracks which and how many pending operations took effect, and none does be
     ...gets("abc", 1, 100),
     ...gets("abca", 1, 110),
   ];
-  expect(check(keyValue, pairs, undefined, keyValueInsight).kind).toBe("linearizable");
+  expect(check(keyValue, pairs, undefined, keyValueHints).kind).toBe("linearizable");
   expect(check(keyValue, pairs).kind).toBe("linearizable");
   const late = [append("a", 0), append("a", 200), ...gets("aa", 1, 100)];
-  expect(check(keyValue, late, undefined, keyValueInsight).kind).toBe("not");
+  expect(check(keyValue, late, undefined, keyValueHints).kind).toBe("not");
   expect(check(keyValue, [append("a", 0), append("a", 99), ...gets("aa", 1, 100)]).kind).toBe("linearizable");
 });
 

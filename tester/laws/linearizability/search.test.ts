@@ -1,10 +1,10 @@
 import { BUDGET } from "./budget";
 import { check } from "./check";
-import type { Insight } from "./insight";
-import { keyValue, keyValueInsight, keyValueStoreInsight } from "./key-value";
+import type { SearchHints } from "./search-hints";
+import { keyValue, keyValueHints, keyValueStoreHints } from "./key-value";
 import { asked, partOf, times, type Asked } from "./operations.fixture";
 import { Part } from "./part";
-import { registerInsight } from "./register";
+import { registerHints } from "./register";
 import { OrderFinder } from "./search";
 import { keyValueWorkload, mixedWorkload, registerWorkload, simulate, type Workload } from "./simulated.fixture";
 import { isLinearizable, isRightOrder } from "./twin.fixture";
@@ -14,7 +14,7 @@ function searched(part: ReturnType<typeof partOf>, steps = 5_000) {
   return { found: search.run({ ...BUDGET, steps }), steps: search.steps, horizon: search.horizon };
 }
 
-const withoutInsight = (operations: Asked[]) => new Part(keyValue, undefined, operations);
+const withoutHints = (operations: Asked[]) => new Part(keyValue, undefined, operations);
 const concurrent = (op: "put" | "append", values: string): Asked[] =>
   [...values].map((value, i) => asked(op, value, i, 500 + i));
 const pending = (...values: string[]): Asked[] => values.map((value, i) => asked("append", value, i));
@@ -39,7 +39,7 @@ test.each<[string, Asked[], string]>([
     "order",
   ],
 ])("%s", (_, history, found) => {
-  expect([partOf, withoutInsight].map((make) => searched(make(history)).found)).toEqual([found, found]);
+  expect([partOf, withoutHints].map((make) => searched(make(history)).found)).toEqual([found, found]);
 });
 
 describe("pruning keeps the search within its budget", () => {
@@ -97,7 +97,7 @@ describe("pruning keeps the search within its budget", () => {
   });
 
   test("a pending operation that changes nothing is examined but not taken", () => {
-    expect(searched(withoutInsight([...pending(""), ...gets("x")]))).toEqual({
+    expect(searched(withoutHints([...pending(""), ...gets("x")]))).toEqual({
       found: "none",
       steps: 2,
       horizon: 1_001,
@@ -111,13 +111,13 @@ test("seventy operations may be in progress", () => {
   expect(searched(partOf([...waiting, ...appends, ...gets("ab", "aba")]), 1e6).found).toBe("order");
 });
 
-test.each<[string, () => [Workload<unknown, unknown>, Insight<unknown, unknown, string>]]>([
-  ["unique values", () => [keyValueWorkload(1), keyValueInsight]],
-  ["repeated values", () => [keyValueWorkload(1, { uniqueValues: true }), keyValueInsight]],
-  ["values of several types", () => [mixedWorkload(), keyValueStoreInsight('"', false)]],
-  ["a register", () => [registerWorkload(3), registerInsight]],
+test.each<[string, () => [Workload<unknown, unknown>, SearchHints<unknown, unknown, string>]]>([
+  ["unique values", () => [keyValueWorkload(1), keyValueHints]],
+  ["repeated values", () => [keyValueWorkload(1, { uniqueValues: true }), keyValueHints]],
+  ["values of several types", () => [mixedWorkload(), keyValueStoreHints('"', false)]],
+  ["a register", () => [registerWorkload(3), registerHints]],
 ])("each verdict on a short history comes with a proof: %s", (_, make) => {
-  const [workload, insight] = make();
+  const [workload, hints] = make();
   const { model } = workload;
   const isProven = (seed: number): boolean => {
     const history = simulate(workload, {
@@ -127,7 +127,7 @@ test.each<[string, () => [Workload<unknown, unknown>, Insight<unknown, unknown, 
       openPpm: (seed % 2) * 200_000,
       flawPpm: (seed % 3) * 200_000,
     });
-    const verdict = check(model, history, BUDGET, seed % 5 === 0 ? undefined : insight);
+    const verdict = check(model, history, BUDGET, seed % 5 === 0 ? undefined : hints);
     if (verdict.kind === "unknown") return false;
     if (verdict.kind === "linearizable") {
       const [{ order }] = verdict.parts;
@@ -159,7 +159,7 @@ test("a failure shows the longest order that was tried, and the stuck operations
 
 test("a failure extends the order beyond an early dead end", () => {
   const prefix = [asked("append", "a", 0, 1), asked("append", "b", 2, 3), asked("get", "ab", 4, 5)];
-  expect(check(keyValue, [...prefix, ...gets("x")], BUDGET, keyValueInsight)).toMatchObject({
+  expect(check(keyValue, [...prefix, ...gets("x")], BUDGET, keyValueHints)).toMatchObject({
     prefix,
     stuck: gets("x"),
   });

@@ -14,7 +14,7 @@ const WORD_BYTES = 4;
  * A depth-first search for a valid order of a part's operations (Wing & Gong 1993), with memoization (Lowe 2017). The next
  * operation may be any one that was invoked before the earliest return among the remaining operations.
  *
- * Five optimizations prune the search. All but the second need the model's insight.
+ * Five optimizations prune the search. All but the second need the model's search hints.
  * 1. A valid observer is taken immediately, without trying alternatives. It changes no state, so moving it to the front keeps any
  * order valid. A write of the current value isn't an observer, because the order may need it in a different state.
  * 2. Pending operations are tried last, and never if they would leave the state unchanged.

@@ -1,6 +1,6 @@
-import { keyValue, keyValueInsight } from "./key-value";
+import { keyValue, keyValueHints } from "./key-value";
 import { Part } from "./part";
-import { registerInsight } from "./register";
+import { registerHints } from "./register";
 import { OrderFinder } from "./search";
 import { keyValueWorkload, registerWorkload, simulate } from "./simulated.fixture";
 import { smallestOf } from "./smallest";
@@ -20,7 +20,7 @@ function expectLeast<Input, Output>(
 ): number {
   const small = smallestOf(part as never, BUDGET).map((i) => part.operations[i]);
   expect(isLinearizable(model, small)).toBe(false);
-  const { observes, mayMatter } = part.insight!;
+  const { observes, mayMatter } = part.hints!;
   for (const each of small) {
     const rest = small.filter((other) => other !== each);
     const mayGo =
@@ -34,10 +34,10 @@ test("no operation can be removed from the smallest set", () => {
   const shares: number[] = [];
   for (let seed = 1; seed <= 400; seed++) {
     const shape = { seed, clients: 3, operations: 12, openPpm: 20_000, flawPpm: 150_000 };
-    const store = wrongPart(new Part(keyValue, keyValueInsight, simulate(keyValueWorkload(1), shape)));
+    const store = wrongPart(new Part(keyValue, keyValueHints, simulate(keyValueWorkload(1), shape)));
     if (store !== undefined) shares.push(expectLeast(store, keyValue as never));
     const { model } = registerWorkload(3);
-    const lone = wrongPart(new Part(model, registerInsight, simulate(registerWorkload(3), shape)));
+    const lone = wrongPart(new Part(model, registerHints, simulate(registerWorkload(3), shape)));
     if (lone !== undefined) shares.push(expectLeast(lone, model as never));
   }
   expect(shares.length).toBeGreaterThan(100);

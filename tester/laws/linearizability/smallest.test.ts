@@ -1,12 +1,12 @@
 import { asked, partOf } from "./operations.fixture";
-import { keyValue, keyValueInsight } from "./key-value";
+import { keyValue, keyValueHints } from "./key-value";
 import type { Operation } from "./operation";
 import { Part } from "./part";
 import { smallestOf } from "./smallest";
 
 const BUDGET = { steps: 100_000, memoryBytes: 1e8 };
 
-test("nothing is removed without a model insight or a search budget", () => {
+test("nothing is removed without search hints or a search budget", () => {
   const put = {
     client: "C0",
     input: { op: "put" as const, key: "", value: "a" },
@@ -17,10 +17,10 @@ test("nothing is removed without a model insight or a search budget", () => {
   const get = { ...put, input: { op: "get" as const, key: "", value: "" }, invokedAt: 2, returnedAt: 3 };
   const history: Operation<typeof put.input | typeof get.input, string>[] = [put, { ...get, output: "a" }, get];
   expect(smallestOf(new Part(keyValue, undefined, history) as never, BUDGET)).toEqual([0, 1, 2]);
-  expect(smallestOf(new Part(keyValue, keyValueInsight, history) as never, { ...BUDGET, steps: 0 })).toEqual([0, 1, 2]);
+  expect(smallestOf(new Part(keyValue, keyValueHints, history) as never, { ...BUDGET, steps: 0 })).toEqual([0, 1, 2]);
   const noMemory = { ...BUDGET, memoryBytes: 0 };
-  expect(smallestOf(new Part(keyValue, keyValueInsight, history) as never, noMemory)).toEqual([0, 1, 2]);
-  expect(smallestOf(new Part(keyValue, keyValueInsight, history) as never, BUDGET)).toEqual([0, 2]);
+  expect(smallestOf(new Part(keyValue, keyValueHints, history) as never, noMemory)).toEqual([0, 1, 2]);
+  expect(smallestOf(new Part(keyValue, keyValueHints, history) as never, BUDGET)).toEqual([0, 2]);
 });
 
 test("keeps the writes that the wrong get saw, one that it missed, and the earliest wrong get", () => {

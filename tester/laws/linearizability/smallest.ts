@@ -4,8 +4,8 @@ import { OrderFinder } from "./search";
 
 /**
  * Returns a minimal set of a part's operations that still isn't linearizable. Observers can always be removed. A write is removed
- * only if the model's `Insight` shows that no remaining result depends on it. Otherwise, removing it could itself create a
- * violation, one that the whole history doesn't have. Without an `Insight`, nothing is removed.
+ * only if the model's `SearchHints` show that no remaining result depends on it. Otherwise, removing it could itself create a
+ * violation, one that the whole history doesn't have. Without `SearchHints`, nothing is removed.
  * @param part a part that isn't linearizable
  * @param budget the limit for all searches together. If it runs out, the set may not be minimal.
  * @param spent accumulates the steps of these searches
@@ -15,13 +15,13 @@ export function smallestOf(
   budget: Budget,
   spent = { steps: 0 },
 ): number[] {
-  const { insight, operations } = part;
+  const { hints, operations } = part;
   const all = [...operations.keys()];
-  if (insight === undefined) return all;
+  if (hints === undefined) return all;
   const isIn = new Uint8Array(operations.length).fill(1);
   let stepsLeft = budget.steps;
 
-  const observes = (i: number): boolean => insight.observes(operations[i].input, operations[i].output);
+  const observes = (i: number): boolean => hints.observes(operations[i].input, operations[i].output);
   const isStillWrong = (): boolean => {
     const search = new OrderFinder(part.of(operations.filter((_, i) => isIn[i] === 1)));
     const found = search.run({ ...budget, steps: stepsLeft });
@@ -45,12 +45,12 @@ export function smallestOf(
   // Repeat, because removing one write may make another removable.
   for (let before = -1, left = all; left.length !== before;) {
     before = left.length;
-    const answers = left.filter((i) => !insight.isAlwaysRight(operations[i].input));
+    const answers = left.filter((i) => !hints.isAlwaysRight(operations[i].input));
     const matters = (write: number): boolean =>
       answers.some((i) => {
         stepsLeft--;
         const { input, output } = operations[i];
-        return i !== write && insight.mayMatter(operations[write].input, input, output);
+        return i !== write && hints.mayMatter(operations[write].input, input, output);
       });
     takeAway(left.filter((i) => !observes(i) && !matters(i)));
     left = all.filter((i) => isIn[i] === 1);

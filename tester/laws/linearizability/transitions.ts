@@ -1,6 +1,6 @@
 import { WRONG, type Automaton } from "./automaton";
 import { scramble } from "./hash";
-import type { Insight } from "./insight";
+import type { SearchHints } from "./search-hints";
 import type { Model } from "./model";
 import type { Operation } from "./operation";
 
@@ -22,7 +22,7 @@ export class Transitions<Input, Output, State extends string | number> implement
 
   constructor(
     private readonly model: Model<Input, Output, State>,
-    private readonly insight: Insight<Input, Output, State> | undefined,
+    private readonly hints: SearchHints<Input, Output, State> | undefined,
     private readonly operations: readonly Operation<Input, Output>[],
   ) {
     this.idOf(model.initial);
@@ -43,7 +43,7 @@ export class Transitions<Input, Output, State extends string | number> implement
     const slot = this.slotOf(key);
     if (this.keys[slot] === key) return this.values[slot] === 1;
     const { input, output } = this.operations[operation];
-    return this.keep(slot, key, this.insight!.canReach(this.states[state], input, output!) ? 1 : 0) === 1;
+    return this.keep(slot, key, this.hints!.canReach(this.states[state], input, output!) ? 1 : 0) === 1;
   }
 
   private idOf(state: State): number {

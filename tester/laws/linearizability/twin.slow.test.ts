@@ -1,18 +1,18 @@
 import { BUDGET } from "./budget";
 import { check } from "./check";
-import type { Insight } from "./insight";
-import { keyValueInsight, keyValueStoreInsight } from "./key-value";
-import { registerInsight } from "./register";
+import type { SearchHints } from "./search-hints";
+import { keyValueHints, keyValueStoreHints } from "./key-value";
+import { registerHints } from "./register";
 import { keyValueWorkload, mixedWorkload, registerWorkload, simulate, type Workload } from "./simulated.fixture";
 import { isLinearizable, isRightOrder } from "./twin.fixture";
 import { shareOf } from "../../dev/sample.fixture";
 
 const ONE_IN = 5;
 
-/** Counts the linearizable histories. Each is checked with and without insight, and by the brute-force checker. */
+/** Counts the linearizable histories. Each is checked with and without search hints, and by the brute-force checker. */
 function agreement<Input, Output>(
   workload: Workload<Input, Output>,
-  insight: Insight<Input, Output, string>,
+  hints: SearchHints<Input, Output, string>,
   seeds: number,
 ): { linearizable: number; not: number; open: number } {
   const counts = { linearizable: 0, not: 0, open: 0 };
@@ -20,7 +20,7 @@ function agreement<Input, Output>(
   for (let seed = 1; seed <= shareOf(seeds, ONE_IN); seed++) {
     const shape = { clients: 2 + (seed % 3), operations: 4 + (seed % 4), openPpm: (seed % 2) * 80_000 };
     const history = simulate(workload, { seed, ...shape, flawPpm: (seed % 5) * 250_000 });
-    const verdict = check(model, history, BUDGET, insight);
+    const verdict = check(model, history, BUDGET, hints);
     const isRight = isLinearizable(model, history);
     const about = `seed ${seed}`;
     expect([about, verdict.kind]).toEqual([about, isRight ? "linearizable" : "not"]);
@@ -47,22 +47,22 @@ function agreement<Input, Output>(
 
 describe("agrees with the brute-force checker and gives evidence for its verdict", () => {
   test("key/value stores", () => {
-    const twoKeys = agreement(keyValueWorkload(2), keyValueInsight, 1_500);
-    const oneKey = agreement(keyValueWorkload(1), keyValueInsight, 1_500);
-    const appends = agreement(keyValueWorkload(1, { puts: true }), keyValueInsight, 1_500);
-    const likeValues = agreement(keyValueWorkload(1, { uniqueValues: true }), keyValueInsight, 1_500);
+    const twoKeys = agreement(keyValueWorkload(2), keyValueHints, 1_500);
+    const oneKey = agreement(keyValueWorkload(1), keyValueHints, 1_500);
+    const appends = agreement(keyValueWorkload(1, { puts: true }), keyValueHints, 1_500);
+    const likeValues = agreement(keyValueWorkload(1, { uniqueValues: true }), keyValueHints, 1_500);
     for (const counts of [twoKeys, oneKey, appends, likeValues])
       expect(Math.min(...Object.values(counts))).toBeGreaterThan(shareOf(150, ONE_IN));
   });
 
   test("keys that hold both strings and other values", () => {
-    const counts = agreement(mixedWorkload(), keyValueStoreInsight('"', false), 2_000);
+    const counts = agreement(mixedWorkload(), keyValueStoreHints('"', false), 2_000);
     expect(Math.min(...Object.values(counts))).toBeGreaterThan(shareOf(150, ONE_IN));
   });
 
   test("registers", () => {
-    const few = agreement(registerWorkload(2), registerInsight, 2_000);
-    const more = agreement(registerWorkload(4), registerInsight, 2_000);
+    const few = agreement(registerWorkload(2), registerHints, 2_000);
+    const more = agreement(registerWorkload(4), registerHints, 2_000);
     for (const counts of [few, more]) expect(Math.min(...Object.values(counts))).toBeGreaterThan(shareOf(100, ONE_IN));
   });
 });

@@ -1,6 +1,6 @@
 import { imul } from "./hash";
-import type { Insight } from "./insight";
-import { keyValue, keyValueInsight, formatKeyValue } from "./key-value";
+import type { SearchHints } from "./search-hints";
+import { keyValue, keyValueHints, formatKeyValue } from "./key-value";
 import { type KeyValueInput, type KeyValueOutput } from "./model-operations";
 import type { Model } from "./model";
 
@@ -79,17 +79,17 @@ function hashOf(key: number, valueId: number): number {
   return h ^ (h >>> 13);
 }
 
-/** Applies {@link keyValueInsight} to the value of each operation's key. */
-export function wholeStoreInsight(store: WholeStore): Insight<KeyValueInput, KeyValueOutput, number> {
+/** Applies {@link keyValueHints} to the value of each operation's key. */
+export function wholeStoreHints(store: WholeStore): SearchHints<KeyValueInput, KeyValueOutput, number> {
   const isSame = (a: KeyValueInput, b: KeyValueInput) => a.key === b.key;
   return {
-    observes: keyValueInsight.observes,
-    canReach: (state, get, output) => keyValueInsight.canReach(store.valueOf(state, get.key), get, output),
-    mayReopen: keyValueInsight.mayReopen,
-    reopens: (write, get, output) => isSame(write, get) && keyValueInsight.reopens(write, get, output),
-    isAlwaysRight: keyValueInsight.isAlwaysRight,
+    observes: keyValueHints.observes,
+    canReach: (state, get, output) => keyValueHints.canReach(store.valueOf(state, get.key), get, output),
+    mayReopen: keyValueHints.mayReopen,
+    reopens: (write, get, output) => isSame(write, get) && keyValueHints.reopens(write, get, output),
+    isAlwaysRight: keyValueHints.isAlwaysRight,
     // A put overwrites only its own key, not the whole state.
     forgets: () => false,
-    mayMatter: (write, get, output) => isSame(write, get) && keyValueInsight.mayMatter(write, get, output),
+    mayMatter: (write, get, output) => isSame(write, get) && keyValueHints.mayMatter(write, get, output),
   };
 }

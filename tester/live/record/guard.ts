@@ -2,7 +2,7 @@
 import { resolve } from "node:path";
 import type { Duplex, Readable } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Breach } from "../../laws/violation";
+import type { LawResult } from "../../laws/violation";
 import type { CheckRequest, CheckResult } from "./law-watch";
 import type { LiveCluster } from "../live-cluster";
 import { childLaunch } from "../live-process";
@@ -32,7 +32,7 @@ export class Guard {
   }
 
   /** Checks until a law is violated or {@link end} is called. Returns the violation, if any. */
-  async run(): Promise<Breach | undefined> {
+  async run(): Promise<LawResult | undefined> {
     for (let restMs = REST_MS; !this.isOver;) {
       await sleep(restMs);
       const beganAtMs = performance.now();

@@ -1,7 +1,7 @@
 /** Checks the record of a real run against the same laws as a simulated run. */
 import { judgeRun } from "../../protocols/judge-run";
 import { showsItsPoint } from "../../laws/shows-its-point";
-import type { Breach } from "../../laws/violation";
+import type { LawResult } from "../../laws/violation";
 import { reliable } from "../../engine/net/profile";
 import { protocolOf } from "../../protocols/protocols";
 import type { RunOutcome } from "../../run/outcome";
@@ -11,7 +11,7 @@ import type { Delivery } from "../../run/debugger/deliveries";
 import { inheritedFields, findScenario } from "../../course/registry";
 import { firstEvent } from "../../run/playthrough";
 import { printedBefore, storyOf } from "../../run/story";
-import { verdictOfBreach } from "../../run/verdict";
+import { verdictOfLawResult } from "../../run/verdict";
 import type { EventOf, Happening } from "../../engine/trace/event";
 import { Trace } from "../../engine/trace/trace";
 import { Lateness } from "../lateness";
@@ -79,7 +79,7 @@ export function turnsOfRecord(file: string): Delivery[] {
 }
 
 export interface Judged {
-  breach: Breach | undefined;
+  breach: LawResult | undefined;
   /** The number of events checked, including the one with the violation. */
   events: number;
   /** The number of client operations that completed (`answered`) and that were started (`asked`). */
@@ -95,7 +95,7 @@ export interface Judged {
 const LATE_MS = 100;
 
 /** Makes the verdict unknown if the machine was busy and the run only missed a demand or never showed the tested behavior. */
-function forgiven(breach: Breach, happening: Happening, lateUs: number): Breach {
+function forgiven(breach: LawResult, happening: Happening, lateUs: number): LawResult {
   const isDemand = happening.kind === "unmet" || breach.law === showsItsPoint.name;
   const lateMs = Math.round(lateUs / 1_000);
   if (!isDemand || lateMs < LATE_MS) return breach;
@@ -150,7 +150,7 @@ export function resultOfRecord(file: string, judged: Judged): ScenarioResult {
   const isShown = events <= SHOWN_MAX;
   const trace = isShown ? traceOfRecord(file, events) : new Trace();
   const violation = breach?.unknown === undefined ? breach : undefined;
-  const verdict = verdictOfBreach(breach);
+  const verdict = verdictOfLawResult(breach);
   const outcome: RunOutcome = {
     token: file,
     lab,

@@ -1,5 +1,5 @@
 /** Checks a running cluster against the laws while its processes are still writing their records. */
-import type { Breach } from "../../laws/violation";
+import type { LawResult } from "../../laws/violation";
 import { lawsFor } from "./judged-record";
 import { RecordReader, type Recorded, type RecordedHead } from "./record";
 import { TraceConverter } from "./trace-converter";
@@ -23,7 +23,7 @@ export interface CheckRequest {
 
 export interface CheckResult {
   events: number;
-  breach: Breach | undefined;
+  breach: LawResult | undefined;
 }
 
 export class LawWatch {
@@ -38,11 +38,11 @@ export class LawWatch {
 
   /** Checks new lines, up to the point in time at which all processes' records are complete. */
   look(records: readonly Watched[], nowUs: number): CheckResult {
-    const breach = this.firstBreach(records, nowUs);
+    const breach = this.firstViolation(records, nowUs);
     return { events: this.events, breach };
   }
 
-  private firstBreach(records: readonly Watched[], nowUs: number): Breach | undefined {
+  private firstViolation(records: readonly Watched[], nowUs: number): LawResult | undefined {
     let untilUs = nowUs;
     for (const { file, doneUs = Infinity } of records) {
       const { reader, lines } = this.sourceOf(file);

@@ -3,11 +3,11 @@ import { groupBy } from "../../base/group-by";
 import type { Stream } from "../../engine/sim/random";
 import type { Audit } from "../../engine/trace/edit";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
-import { momentsIn, SIGNS, type Moment } from "./moments";
+import { momentsIn, SYMPTOMS, type Moment } from "./moments";
 import { majorityIn } from "../../protocols/protocols";
 
 /** The maximum number of audits per run for each kind of suspicious event. */
-const AUDITS_PER_SIGN = 2;
+const AUDITS_PER_SYMPTOM = 2;
 
 export interface AuditOptions {
   /** Where an audit may cut the power. At any other event, the audit only disconnects servers. */
@@ -24,7 +24,7 @@ export function auditsOf(events: readonly TraceEvent[], options: AuditOptions, d
   const { size } = majorityIn(events);
   const moments = momentsIn(events, options.powerFails === "anywhere").filter(({ n }) => n > options.after);
   const byKind = groupBy(moments, ({ kind }) => kind);
-  const suspicious = SIGNS.flatMap((sign) => dice.sample(byKind.get(sign) ?? [], AUDITS_PER_SIGN));
+  const suspicious = SYMPTOMS.flatMap((symptom) => dice.sample(byKind.get(symptom) ?? [], AUDITS_PER_SYMPTOM));
   const kinds = [...byKind.values()];
   const count = kinds.length === 0 ? 0 : Math.max(0, options.sample - suspicious.length);
   const sample = new Set(Array.from({ length: count }, () => ordinary(dice.pick(kinds), dice)));

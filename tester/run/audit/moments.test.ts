@@ -1,7 +1,7 @@
 import type { Happening } from "../../engine/trace/event";
 import { runEvent } from "../../engine/trace/run-event.fixture";
 import { Trace } from "../../engine/trace/trace";
-import { momentsIn, SIGNS } from "./moments";
+import { momentsIn, SYMPTOMS } from "./moments";
 
 const save = (server: number, state: string): Happening => ({ kind: "save", server, state, sizeBytes: state.length });
 const start = (server: number, command: string): Happening => ({ kind: "start", server, command });
@@ -22,48 +22,50 @@ function call(number: number, from: number, to: number, args: string, reply: str
 }
 
 /** Returns the suspicious moments of a three-server trace, each as its kind and its preferred servers. */
-function signs(happenings: Happening[], mustSave = true) {
+function symptoms(happenings: Happening[], mustSave = true) {
   const trace = new Trace();
   for (const happening of [runEvent({}), leads(0, 1), ...happenings]) trace.record(0, happening);
-  const found = momentsIn(trace.events, mustSave).filter(({ kind }) => (SIGNS as readonly string[]).includes(kind));
+  const found = momentsIn(trace.events, mustSave).filter(({ kind }) => (SYMPTOMS as readonly string[]).includes(kind));
   return found.map(({ kind, wanted }) => `${kind}: ${wanted.join(" ")}`);
 }
 
 const FIRST = [start(0, `"a"`), save(0, `["a"]`), save(1, `["a"]`), apply(0, 1, `"a"`)];
 
 test("an entry saved by a majority isn't suspicious", () => {
-  expect(signs(FIRST)).toEqual([]);
+  expect(symptoms(FIRST)).toEqual([]);
 });
 
 test.each([
   ["as JSON", `["a"]`],
   ["as JSON in a string", JSON.stringify({ log: `["a"]` })],
 ])("an entry that one of three disks stores %s is suspicious, and the other two are named", (_, state) => {
-  expect(signs([start(0, `"a"`), save(0, "[]"), save(1, state), save(2, "[]"), apply(0, 1, `"a"`)])).toEqual([
+  expect(symptoms([start(0, `"a"`), save(0, "[]"), save(1, state), save(2, "[]"), apply(0, 1, `"a"`)])).toEqual([
     "applied an entry that few servers had saved: 0 2",
   ]);
 });
 
 test("an unreadable save is known to lack commands that were started after it", () => {
   const happenings = [save(0, "W10="), start(0, `"a"`), save(1, "WyJhIl0="), apply(0, 1, `"a"`)];
-  expect(signs(happenings)).toEqual(["applied an entry that few servers had saved: 0 2"]);
-  expect(signs(happenings, false)).toEqual([]);
+  expect(symptoms(happenings)).toEqual(["applied an entry that few servers had saved: 0 2"]);
+  expect(symptoms(happenings, false)).toEqual([]);
 });
 
 test("acknowledging an unsaved entry is suspicious, but rejecting it is not", () => {
   const after = [save(0, `["a","b"]`), save(1, `["a","b"]`), apply(0, 2, `"b"`)];
-  expect(signs([...FIRST, ...call(1, 0, 2, `["b"]`, `{"ok":true}`), ...after])).toEqual([
+  expect(symptoms([...FIRST, ...call(1, 0, 2, `["b"]`, `{"ok":true}`), ...after])).toEqual([
     "acknowledged without saving: 0 2",
   ]);
-  expect(signs([...FIRST, ...call(1, 0, 2, `["b"]`, `{"ok":false}`), ...after])).toEqual([]);
+  expect(symptoms([...FIRST, ...call(1, 0, 2, `["b"]`, `{"ok":false}`), ...after])).toEqual([]);
 });
 
 test("voting for a candidate that lacks an entry the voter has applied is suspicious", () => {
   const applied = [...FIRST, apply(1, 1, `"a"`)];
-  expect(signs([...applied, ...call(1, 2, 1, "{}", `{"yes":true}`)])).toEqual(["voted for a lagging candidate: 2 1"]);
-  expect(signs([...applied, save(2, `["a"]`), ...call(1, 2, 1, "{}", `{"yes":true}`)])).toEqual([]);
+  expect(symptoms([...applied, ...call(1, 2, 1, "{}", `{"yes":true}`)])).toEqual([
+    "voted for a lagging candidate: 2 1",
+  ]);
+  expect(symptoms([...applied, save(2, `["a"]`), ...call(1, 2, 1, "{}", `{"yes":true}`)])).toEqual([]);
 });
 
 test("events after a kill are ignored", () => {
-  expect(signs([start(0, `"a"`), save(1, `["a"]`), { kind: "kill", server: 2 }, apply(0, 1, `"a"`)])).toEqual([]);
+  expect(symptoms([start(0, `"a"`), save(1, `["a"]`), { kind: "kill", server: 2 }, apply(0, 1, `"a"`)])).toEqual([]);
 });

@@ -12,17 +12,17 @@ import { majorityIn } from "../../protocols/protocols";
 type Promised = "applied" | "first applied in a term" | "elected" | "new term" | "snapshot" | "answered";
 
 /** Suspicious behaviors that few correct programs show. */
-export const SIGNS = [
+export const SYMPTOMS = [
   "applied an entry that few servers had saved",
   "acknowledged without saving",
   "voted for a lagging candidate",
 ] as const;
-type Sign = (typeof SIGNS)[number];
+type Symptom = (typeof SYMPTOMS)[number];
 
 /** An event that is worth auditing, and the majority to keep running after it. */
 export interface Moment {
   n: number;
-  kind: Promised | Sign;
+  kind: Promised | Symptom;
   /** The servers to include in the surviving majority. The first one should start an election first. */
   wanted: readonly NodeId[];
   /** A server to exclude from the majority, because its state is too up to date to expose a bug. */

@@ -13,7 +13,7 @@ import type { Inspected } from "../../engine/trace/inspected";
 import { Trace } from "../../engine/trace/trace";
 import { NEVER } from "../branch-log";
 import type { Choices } from "../choices";
-import type { Extent } from "../extent";
+import type { RunSize } from "../run-size";
 import type { FollowUpBegins, FromChild, RunReply, RunRequest, PositionReport } from "./child-messages";
 import type { RunOutcome } from "../outcome";
 import { outcomeSchema } from "../outcome-schema";
@@ -28,7 +28,7 @@ export class InvalidMessage extends Error {}
 const edit = z.discriminatedUnion("kind", [
   z.object({ kind: z.enum(["fault", "command", "wait", "node"]), range: z.tuple([count]) }),
   z.object({ kind: z.literal("shorten"), wait: count, ms: count }),
-  z.object({ kind: z.literal("pardon"), from: count, to: count, range: z.tuple([count]) }),
+  z.object({ kind: z.literal("exempt"), from: count, to: count, range: z.tuple([count]) }),
   z.object({ kind: z.enum(["lose", "delay", "double"]), from: count, to: count, number: count }),
   z.object({ kind: z.enum(["crash", "expire"]), server: count, number: count }),
 ]);
@@ -38,7 +38,7 @@ const choices = z.object({
   shape: text(200),
 }) satisfies z.ZodType<Choices>;
 
-const extent = z.object({
+const runSize = z.object({
   servers: count,
   faults: count,
   commands: count,
@@ -46,7 +46,7 @@ const extent = z.object({
   lengthUs: count,
   dispensable: list(edit),
   halvable: list(edit),
-}) satisfies z.ZodType<Extent>;
+}) satisfies z.ZodType<RunSize>;
 
 const situation = z.object({ id: count, fault: count }) satisfies z.ZodType<Situation>;
 
@@ -62,7 +62,7 @@ const reply = z.object({
   outcome: outcomeSchema,
   trace: z.string().optional(),
   choices: choices.optional(),
-  extent: extent.optional(),
+  runSize: runSize.optional(),
   situations: list(situation).optional(),
   faultsAtUs: list(count).optional(),
   branches: list(z.int().min(NEVER)).optional(),
@@ -86,7 +86,7 @@ const location = z.object({
 /** Maps each optional field of a reply to the request field that asks for it. */
 const ASKED_BY = {
   choices: "choices",
-  extent: "extent",
+  runSize: "runSize",
   situations: "situations",
   faultsAtUs: "situations",
   branches: "branches",

@@ -1,7 +1,7 @@
 import type { Program } from "../../engine/realm/program";
 import type { BranchTimes } from "../branch-log";
 import type { Choices } from "../choices";
-import type { Extent } from "../extent";
+import type { RunSize } from "../run-size";
 import type { RunOutcome } from "../outcome";
 import type { Inspected } from "../../engine/trace/inspected";
 import type { Situation } from "../situations";
@@ -18,7 +18,7 @@ export interface RunRequest extends RunName {
   /** Requests the points in the run's first `within` events at which it could have gone differently. */
   choices?: { within: number; mayCrash: boolean };
   /** Requests the run's size, for the shrinker. */
-  extent?: true;
+  runSize?: true;
   /** Requests the situations (summarized cluster states) that the run reached. */
   situations?: true;
   /** Requests audits and walks if this run passes. If one of them fails, the reply describes that run instead. */
@@ -35,7 +35,7 @@ export interface RunReply {
   outcome: RunOutcome;
   trace?: string | undefined;
   choices?: Choices | undefined;
-  extent?: Extent | undefined;
+  runSize?: RunSize | undefined;
   situations?: Situation[] | undefined;
   /** The start time of each random fault. Sent along with `situations`. */
   faultsAtUs?: number[] | undefined;

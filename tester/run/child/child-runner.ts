@@ -15,7 +15,7 @@ import { endInWords, isFromOutside, signalOf, type ProcessEnd } from "../sandbox
 import { ProcessGroup } from "../sandbox/process-group";
 import { UNCONFINED, type Confinement } from "../sandbox/sandbox";
 import { InvalidMessage, messageFrom, positionReportFrom } from "./checked-answer";
-import { Standstill, STOOD_STILL } from "../sandbox/standstill";
+import { HangDetector, HANG_REASON } from "../sandbox/hang-detector";
 
 /** The audit or walk that was running when a request ended. `number` starts at 1. */
 export interface FollowUp {
@@ -52,7 +52,7 @@ const LARGE_SHARE = 0.5;
 /** Each follow-up gets a fresh CPU limit, so their number must be capped too. A normal request has a few dozen. */
 const FOLLOW_UPS_MAX = 10_000;
 
-type Reason = "cpu" | "memory" | "stopped" | "distrusted" | "still";
+type Reason = "cpu" | "memory" | "stopped" | "distrusted" | "hung";
 
 export interface ChildRunnerOptions {
   /** The folder of a built kit. Defaults to this kit. */
@@ -87,7 +87,7 @@ export class ChildRunner {
   /** The last nonzero measurement of resident memory. */
   private residentMb = 0;
   private readonly cpuLimitMs: number;
-  private standstill = new Standstill();
+  private hangDetector = new HangDetector();
   private isGone = false;
 
   constructor(
@@ -137,7 +137,7 @@ export class ChildRunner {
   private resetMeter(): void {
     this.meter = new Meter();
     this.runMs = 0;
-    this.standstill = new Standstill();
+    this.hangDetector = new HangDetector();
   }
 
   private beginFollowUp(edits: string): void {
@@ -201,7 +201,7 @@ export class ChildRunner {
     const location = this.mode === "announced" ? this.announced() : this.location;
     if (verdict === "stopped") this.finish({ kind: "stopped" });
     else if (verdict === "distrusted") this.finish({ kind: "died", how: complaint });
-    else if (verdict === "still") this.finish({ kind: "killed", how: STOOD_STILL });
+    else if (verdict === "hung") this.finish({ kind: "killed", how: HANG_REASON });
     else if (verdict !== undefined) this.finish({ kind: verdict, location, cpuMs });
     else if (OUT_OF_HEAP.test(printed) || this.isTooLarge(end)) this.finish({ kind: "memory", location, cpuMs });
     else this.finish(this.crashEnding(end));
@@ -243,6 +243,6 @@ export class ChildRunner {
     if (this.location !== this.lastSeen) [this.lastSeen, this.positionChangedAtMs] = [this.location, this.runMs];
     if (this.runMs > this.allowedMs) this.end("cpu");
     else if (usage.residentMb !== undefined && usage.residentMb > this.confinement.limits.memoryMb) this.end("memory");
-    else if (this.standstill.isSeen(usage.cpuMs)) this.end("still");
+    else if (this.hangDetector.isHung(usage.cpuMs)) this.end("hung");
   }
 }

@@ -7,23 +7,23 @@ import type { RunOutcome, Verdict } from "../outcome";
 import { tokenOf } from "../../course/token";
 
 /** The limit that a run exceeded. The heap and total memory limits count as one, since either may be hit first. */
-export type Excess = "cpu" | "memory";
+export type ExceededLimit = "cpu" | "memory";
 
 function cpuSecondsOf(language?: Language): number {
   return (RUN_CPU_LIMIT_MS * (language?.cpuFactor ?? 1)) / 1_000;
 }
 
-const LAWS: Readonly<Record<Excess, { law: string; title: string }>> = {
+const LAWS: Readonly<Record<ExceededLimit, { law: string; title: string }>> = {
   cpu: { law: ENDLESS_EVENT, title: "Your code must not loop forever" },
   memory: { law: "budget", title: "Your code must stay within the memory limit" },
 };
 
-const EXPECTED: Readonly<Record<Excess, (limits: Limits, cpuSeconds: number) => string>> = {
+const EXPECTED: Readonly<Record<ExceededLimit, (limits: Limits, cpuSeconds: number) => string>> = {
   cpu: (_, cpuSeconds) => `at most ${cpuSeconds} s of CPU time per run; a normal run needs a few milliseconds`,
   memory: ({ memoryMb, heapMb }) => `at most ${memoryMb} MB of memory, of which ${heapMb} MB are for objects`,
 };
 
-const OFTEN: Readonly<Record<Excess, string>> = {
+const OFTEN: Readonly<Record<ExceededLimit, string>> = {
   cpu:
     "an endless loop. Virtual time doesn't advance while your code runs, so a loop that waits must " +
     "`await sleep(…)`; awaiting an already resolved promise isn't enough.",
@@ -61,7 +61,7 @@ function placeOf(frames: readonly string[]): string {
 }
 
 function sentence(
-  excess: Excess,
+  excess: ExceededLimit,
   location: PositionReport | undefined,
   frames: readonly string[],
   cpuSeconds: number,
@@ -79,7 +79,7 @@ function sentence(
 /** Returns the outcome of a run that exceeded a limit again when repeated in a fresh, monitored child. */
 export function runawayOutcome(
   request: RunRequest,
-  excess: Excess,
+  excess: ExceededLimit,
   location: PositionReport | undefined,
   positions: Positions,
   limits: Limits,
@@ -105,7 +105,7 @@ export function runawayOutcome(
 }
 
 /** Returns the outcome of a run that exceeded a limit only once. `again` is the outcome of the rerun. */
-export function unknownOutcome(excess: Excess, again: RunOutcome, language?: Language): RunOutcome {
+export function unknownOutcome(excess: ExceededLimit, again: RunOutcome, language?: Language): RunOutcome {
   const what = excess === "cpu" ? `more than ${cpuSecondsOf(language)} s of CPU time` : "too much memory";
   const reason = `The run used ${what} once, but not when it was repeated on its own.`;
   return { ...again, verdict: "unknown", reason };

@@ -18,7 +18,7 @@ import { oldMessages, oldRequests } from "./old-messages";
 import { Operations } from "./operations";
 import * as change from "./pairs/changes";
 import { echoedRequests, lateReplies, lostRequests, returningLeader } from "./pairs/clients";
-import { doubledMessages, lostAfter, lostMessages } from "./pairs/mishaps";
+import { doubledMessages, lostAfter, lostMessages } from "./pairs/lost-and-repeated";
 import { secondCampaign } from "./pairs/second-campaign";
 import { staleAfter } from "./pairs/stale";
 import { reboot } from "./reboot";

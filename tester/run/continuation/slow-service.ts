@@ -4,7 +4,7 @@ import type { NodeId } from "../../engine/trace/event";
 import { stretch } from "./caught-up";
 import type { Stage } from "./stage";
 
-/** How long the service stalls. A replica may hold its lock this long and be paused for 500 ms more; 2 s counts as a deadlock. */
+/** How long the service is blocked. A replica may hold its lock this long and be paused for 500 ms more; 2 s counts as a deadlock. */
 const SLOW_MS = 1_400;
 
 export async function slowService(stage: Stage): Promise<void> {

@@ -11,7 +11,7 @@ import type { Sandbox } from "../sandbox/sandbox";
 import { answerUnderSeal, checkSeal } from "./seal";
 import { roleInterface } from "../../course/roles";
 import type { RoleInterface } from "../../engine/realm/entries";
-import { GateWorkshop } from "./workshop";
+import { SandboxedToolRunner } from "./tool-runner";
 
 /** Matches the error from esbuild when it crashes on code that is nested too deeply. */
 const STACK_OVERFLOW = /stack overflow|stack exceeds|service (was stopped|is no longer running)/i;
@@ -49,7 +49,7 @@ export async function buildInOtherLanguage(
   const files = answerUnderSeal(await underSeal(dir, options.seal, () => filesIn(dir)));
   const language = languageOfFiles(files);
   const order = { role, protocol: interfaceOf(options.protocol), environment: options.environment };
-  return language?.build(files, order, new GateWorkshop(`${language.name}'s build`, sandbox, options));
+  return language?.build(files, order, new SandboxedToolRunner(`${language.name}'s build`, sandbox, options));
 }
 
 function compiledOf(said: StepResult<Compiled>): Compiled {

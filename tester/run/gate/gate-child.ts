@@ -7,7 +7,7 @@ import { launchOf, type Launch } from "../sandbox/launch";
 import { endInWords, isFromOutside, type ProcessEnd } from "../sandbox/process-end";
 import { ProcessGroup } from "../sandbox/process-group";
 import type { Sandbox } from "../sandbox/sandbox";
-import { Standstill, STOOD_STILL } from "../sandbox/standstill";
+import { HangDetector, HANG_REASON } from "../sandbox/hang-detector";
 
 /** The CPU limit for type-checking or compiling one submission, about twenty times the typical cost. */
 export const GATE_CPU_LIMIT_MS = 20_000;
@@ -21,7 +21,7 @@ export type Ended =
   | { kind: "cpu" | "memory" | "output" | "stopped" }
   | { kind: "died" | "killed"; how: string };
 
-type Reason = "cpu" | "memory" | "output" | "stopped" | "still";
+type Reason = "cpu" | "memory" | "output" | "stopped" | "hung";
 
 /** Retries run one at a time, since a step that was slow under load may be fast alone. */
 const alone = pLimit(1);
@@ -33,7 +33,7 @@ export class Attempt {
   private readonly parts: Buffer[] = [];
   private bytes = 0;
   private readonly meter = new Meter();
-  private readonly standstill = new Standstill();
+  private readonly hangDetector = new HangDetector();
   /** Why we killed the process, if we did. */
   verdict: Reason | undefined;
   errors = "";
@@ -78,7 +78,7 @@ export class Attempt {
     this.cpuMs = usage.cpuMs;
     if (usage.cpuMs > this.cpuLimitMs) this.end("cpu");
     else if (usage.residentMb !== undefined && usage.residentMb > GATE_MEMORY_MB) this.end("memory");
-    else if (this.standstill.isSeen(usage.cpuMs)) this.end("still");
+    else if (this.hangDetector.isHung(usage.cpuMs)) this.end("hung");
   }
 }
 
@@ -86,7 +86,7 @@ export class Attempt {
 async function endOf(attempt: Attempt): Promise<Ended> {
   const end = await attempt.ended;
   const [{ verdict, errors }, text] = [attempt, attempt.printed()];
-  if (verdict === "still") return { kind: "killed", how: STOOD_STILL };
+  if (verdict === "hung") return { kind: "killed", how: HANG_REASON };
   if (verdict !== undefined) return { kind: verdict };
   if (end.code === 0 && text !== "") return { kind: "printed", text };
   if (/out of memory|heap limit/i.test(errors)) return { kind: "memory" };

@@ -11,7 +11,7 @@ const MISSED = [{ name: "a goal", isReached: false }];
 
 /** Runs three tests with three seeds each, failing the runs in `failing`. Returns the run order and the results. */
 async function suiteOf(failing: readonly string[], more: Partial<SuiteOptions>, names = NAMES) {
-  const [made, told]: string[][] = [[], []];
+  const [made, reported]: string[][] = [[], []];
   let madeBeforeReport: string[] = [];
   const runner: Runner = {
     run: ({ scenario, seed }) => {
@@ -30,21 +30,21 @@ async function suiteOf(failing: readonly string[], more: Partial<SuiteOptions>, 
     { ...plan, gated: {} as Program, newRunner: () => runner, ...more },
     {
       early: ({ shown }) => {
-        told.push(shown!.token);
+        reported.push(shown!.token);
         madeBeforeReport = [...made];
       },
     },
   );
-  return { made, madeBeforeReport, told, results: suite.scenarios, fault: suite.fault };
+  return { made, madeBeforeReport, reported, results: suite.scenarios, fault: suite.fault };
 }
 
 const early = (name: string, seed: number): EarlyRun => ({ lab: "2a", name, seed });
 
 test("remembered runs go first, the first failure is reported, and no run is repeated", async () => {
   const runs = [early("c", 1), early("b", 3), early("a", 99), early("gone", 1), early("a", 1), early("b", 3)];
-  const { made, told } = await suiteOf(["b3", "a1"], { early: runs });
+  const { made, reported } = await suiteOf(["b3", "a1"], { early: runs });
   expect(made.join(" ")).toBe("c1 b3 a1 b1 b2 c2 c3");
-  expect(told).toEqual(["b3"]);
+  expect(reported).toEqual(["b3"]);
 });
 
 test("a worker starts nothing else until its early failure is reported", async () => {
@@ -55,8 +55,8 @@ test.each([[["c3"]], [[]]])(
   "a remembered retry goes first, after the seeds that lead to it: %j fail",
   async (failing) => {
     const scheduleOf = () => ({ seeds: [1], retries: [2, 3] });
-    const { made, told, results } = await suiteOf(failing, { scheduleOf, early: [early("c", 3)] });
-    expect([made.slice(0, 4).join(" "), told]).toEqual(["c1 c2 c3 a1", failing]);
+    const { made, reported, results } = await suiteOf(failing, { scheduleOf, early: [early("c", 3)] });
+    expect([made.slice(0, 4).join(" "), reported]).toEqual(["c1 c2 c3 a1", failing]);
     expect(results).toEqual((await suiteOf(failing, { scheduleOf })).results);
   },
 );

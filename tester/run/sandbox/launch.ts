@@ -6,7 +6,7 @@ import { packageFolder, packagePath } from "../../base/packages";
 import { neededVariables } from "../../base/platform/system";
 import type { ChildCommand } from "./child-command";
 import { keptAbilities } from "./kept-abilities";
-import { lifeline } from "./lifeline";
+import { parentDeathSignal } from "./parent-death-signal";
 import { abilities, engineOptions, permissionOption } from "./node-abilities";
 import type { Sandbox, Tools } from "./sandbox";
 
@@ -143,7 +143,7 @@ export function launchOf(command: ChildCommand, sandbox: Sandbox): Launch {
   const env = environment(command, kit);
   if (sandbox.kind !== "strict") {
     const args = nodeArguments(command, kit, folder, sandbox.kind === "none");
-    return launch([...lifeline(), process.execPath, ...args], env, false);
+    return launch([...parentDeathSignal(), process.execPath, ...args], env, false);
   }
   const { tools } = sandbox;
   const inner = nodeArguments(command, INNER_KIT, folder && INNER_FOLDER, false);

@@ -57,7 +57,7 @@ async function ask(code: string, sandbox: Sandbox): Promise<Ending> {
 }
 
 /** Returns a stub's findings, which it sends as a fault message. */
-async function told(code: string, sandbox: Sandbox): Promise<Record<string, unknown>> {
+async function outputOf(code: string, sandbox: Sandbox): Promise<Record<string, unknown>> {
   const ending = await ask(
     `(async () => { const r = {}; ${code}; say({ kind: "fault", text: JSON.stringify(r) }); })()`,
     sandbox,
@@ -76,13 +76,18 @@ const FILES = `
   r.variables = Object.keys(process.env).sort().join();`;
 
 test("control: without a sandbox, the stub can access files and spawn processes", async () => {
-  expect(await told(FILES, { kind: "none" })).toMatchObject({ reads: true, lists: true, writes: true, spawns: true });
+  expect(await outputOf(FILES, { kind: "none" })).toMatchObject({
+    reads: true,
+    lists: true,
+    writes: true,
+    spawns: true,
+  });
   rmSync(CANARY);
 });
 
 test("the process sandbox blocks files, subprocesses, threads and the host's environment", async () => {
   const expected = { reads: false, lists: false, writes: false, spawns: false, works: false, variables: "LC_ALL,TZ" };
-  expect(await told(FILES, { kind: "process" })).toEqual(expected);
+  expect(await outputOf(FILES, { kind: "process" })).toEqual(expected);
   expect(readdirSync(root)).not.toContain("canary");
 });
 
@@ -104,14 +109,14 @@ const BY_WRAP = `r.bindingWrap = can(() => new (internal("process_wrap").Process
 test.each([{ kind: "process" }, ...(strict === undefined ? [] : [strict])] as const)(
   "$kind: every attempt to fork is blocked",
   async (sandbox) => {
-    const ways = await told(FORKS + BY_WRAP, sandbox);
+    const ways = await outputOf(FORKS + BY_WRAP, sandbox);
     expect(Object.keys(ways).length).toBe(6);
     expect(Object.entries(ways).filter(([, works]) => works)).toEqual([]);
   },
 );
 
 test("control: without a sandbox, forking works", async () => {
-  expect(await told(FORKS, { kind: "none" })).toMatchObject({
+  expect(await outputOf(FORKS, { kind: "none" })).toMatchObject({
     spawn: true,
     fork: true,
     shell: true,
@@ -135,8 +140,11 @@ testStrict("strict: nobody, in a world of its own, without network or other proc
   const port = String((server.address() as { port: number }).port);
   const code = FILES + MACHINE.replace("PORT", port);
   try {
-    expect(await told(MACHINE.replace("PORT", port), { kind: "none" })).toMatchObject({ kills: true, network: true });
-    expect(await told(code, strict!)).toMatchObject({
+    expect(await outputOf(MACHINE.replace("PORT", port), { kind: "none" })).toMatchObject({
+      kills: true,
+      network: true,
+    });
+    expect(await outputOf(code, strict!)).toMatchObject({
       reads: false,
       lists: false,
       writes: false,

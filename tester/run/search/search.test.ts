@@ -42,8 +42,8 @@ test("a canceled run ends the search, but the rest of its batch is processed and
 });
 
 test("a KitFault ends the search unless the caller tolerates it", async () => {
-  const run = failingAt(1, new KitFault("it stumbled"));
-  await expect(searchWith({ run })).rejects.toThrow("it stumbled");
-  expect(await searchWith({ run, excuses: () => true })).toMatchObject({ runs: 6, isComplete: true });
-  await expect(searchWith({ run: failingAt(1, new Error("a bug")), excuses: () => true })).rejects.toThrow("a bug");
+  const run = failingAt(1, new KitFault("the scenario threw"));
+  await expect(searchWith({ run })).rejects.toThrow("the scenario threw");
+  expect(await searchWith({ run, ignores: () => true })).toMatchObject({ runs: 6, isComplete: true });
+  await expect(searchWith({ run: failingAt(1, new Error("a bug")), ignores: () => true })).rejects.toThrow("a bug");
 });

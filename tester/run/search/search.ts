@@ -20,7 +20,7 @@ export interface SearchPlan<Request = RunRequest, Reply = RunReply> {
   /** No new batch starts once any of these is spent. */
   budgets?: readonly Budget<Reply>[];
   /** Whether to ignore this error and continue. A scenario may throw if edits have removed parts of it. */
-  excuses?(fault: KitFault): boolean;
+  ignores?(fault: KitFault): boolean;
   /** Saves the state needed to resume later. Called after the strategy has received a batch's replies. */
   checkpoint?(): void;
   progress?(runs: number): void;
@@ -29,13 +29,13 @@ export interface SearchPlan<Request = RunRequest, Reply = RunReply> {
 /** Runs the search. Returns the number of runs started, and whether the strategy finished. */
 export async function search<Request, Reply>(
   strategy: Strategy<void, Request, Reply>,
-  { run, budgets = [], excuses, checkpoint, progress }: SearchPlan<Request, Reply>,
+  { run, budgets = [], ignores, checkpoint, progress }: SearchPlan<Request, Reply>,
 ): Promise<{ runs: number; isComplete: boolean }> {
   let runs = 0;
   let isGivenUp = false;
   const noReply = (error: unknown): undefined => {
     if (error instanceof GivenUp) isGivenUp = true;
-    else if (!(error instanceof KitFault && excuses?.(error))) throw error;
+    else if (!(error instanceof KitFault && ignores?.(error))) throw error;
   };
   let batch = strategy.next();
   while (!batch.done && !isGivenUp && !budgets.some((budget) => budget.isSpent)) {

@@ -1,4 +1,4 @@
-import type { Extent } from "../../run/extent";
+import type { RunSize } from "../../run/run-size";
 import type { RunReply, RunRequest } from "../../run/child/child-messages";
 import { runEvent } from "../../engine/trace/run-event.fixture";
 import { parseEdits } from "../../engine/trace/edit";
@@ -7,7 +7,7 @@ import { Trace } from "../../engine/trace/trace";
 import { contrastTo } from "./nearest-pass";
 
 const NAME = { lab: "2a", scenario: "s", seed: 7, edits: "" };
-const EXTENT = { dispensable: parseEdits("f1,c1,f2,f3") } as unknown as Extent;
+const RUN_SIZE = { dispensable: parseEdits("f1,c1,f2,f3") } as unknown as RunSize;
 
 function traceOf(edits: string, last: Happening): string {
   const trace = new Trace();
@@ -30,13 +30,13 @@ function traceOf(edits: string, last: Happening): string {
 async function contrastWhere(passes: (request: RunRequest) => boolean, last: Happening = { kind: "end" }) {
   const asked: string[] = [];
   const run = (request: RunRequest): Promise<RunReply> => {
-    if (request.extent) return Promise.resolve(failed);
+    if (request.runSize) return Promise.resolve(failed);
     const { seed, edits } = request;
     asked.push(`${seed}+${edits}`);
     const outcome = { token: `2a/s/${seed}+${edits}`, seed, verdict: passes(request) ? "pass" : "fail" };
     return Promise.resolve({ outcome, trace: traceOf(edits, { kind: "end" }) } as unknown as RunReply);
   };
-  const failed = { trace: traceOf("", last), extent: EXTENT } as unknown as RunReply;
+  const failed = { trace: traceOf("", last), runSize: RUN_SIZE } as unknown as RunReply;
   return { contrast: await contrastTo(NAME, { run }), asked };
 }
 

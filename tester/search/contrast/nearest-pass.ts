@@ -1,5 +1,5 @@
 /** Looks for the passing run that is most similar to a failing one: the same run with one fault removed, or another seed. */
-import type { Extent } from "../../run/extent";
+import type { RunSize } from "../../run/run-size";
 import { isAudit, ofKind, parseEdits } from "../../engine/trace/edit";
 import type { RunReply } from "../../run/child/child-messages";
 import type { Contrast } from "../../run/result";
@@ -21,18 +21,18 @@ export async function contrastTo(name: RunName, plan: SearchPlan): Promise<Contr
   let events: readonly TraceEvent[] = [];
   let found: RunReply | undefined;
   function* strategy(): Strategy {
-    const [failed] = yield [{ ...name, trace: "always", extent: true }];
+    const [failed] = yield [{ ...name, trace: "always", runSize: true }];
     // Removing a fault would move the event at which an audit starts, so a passing run would say nothing about that fault.
-    if (failed?.trace === undefined || failed.extent === undefined || parseEdits(name.edits).some(isAudit)) return;
+    if (failed?.trace === undefined || failed.runSize === undefined || parseEdits(name.edits).some(isAudit)) return;
     ({ events } = Trace.parse(failed.trace));
-    const near = [withOneFaultLess(name, failed.extent, events), otherSeeds(name)];
+    const near = [withOneFaultLess(name, failed.runSize, events), otherSeeds(name)];
     for (const some of near.flatMap((names) => [...batchesOf(names, CONCURRENT_RUNS)])) {
       const replies = yield some.map((each) => ({ ...each, trace: "always" }));
       found = replies.find((reply) => reply?.outcome.verdict === "pass");
       if (found !== undefined) return;
     }
   }
-  await search(strategy(), { ...plan, excuses: () => events.length > 0 });
+  await search(strategy(), { ...plan, ignores: () => events.length > 0 });
   if (found?.trace === undefined) return undefined;
   const passing = Trace.parse(found.trace).events;
   const parting = divergenceOf(events, passing);
@@ -46,8 +46,8 @@ export async function contrastTo(name: RunName, plan: SearchPlan): Promise<Contr
  * Returns variants of the run with one fault removed. After an unmet demand, only message losses are undone, because removing one
  * of the scenario's faults could weaken the demand, and a pass would then prove nothing.
  */
-function withOneFaultLess(name: RunName, { dispensable }: Extent, events: readonly TraceEvent[]): RunName[] {
-  const kinds = events.at(-1)?.kind === "unmet" ? (["pardon"] as const) : (["fault", "pardon"] as const);
+function withOneFaultLess(name: RunName, { dispensable }: RunSize, events: readonly TraceEvent[]): RunName[] {
+  const kinds = events.at(-1)?.kind === "unmet" ? (["exempt"] as const) : (["fault", "exempt"] as const);
   const faults = ofKind(dispensable, ...kinds).slice(-FAULTS_MAX);
   return faults.reverse().map((edit) => ({ ...name, edits: shortText([...parseEdits(name.edits), edit]) }));
 }

@@ -29,9 +29,9 @@ function outcomeOf(run: RunName, behaviour: Behaviour): RunOutcome {
 }
 
 function ask(before: Behaviour, after: Behaviour, suite: Partial<SuiteResult> = {}) {
-  const extent = { dispensable: FAULTS, halvable: [] };
+  const runSize = { dispensable: FAULTS, halvable: [] };
   const reply = (run: RunName, behaviour: Behaviour) =>
-    Promise.resolve({ outcome: outcomeOf(run, behaviour), extent } as unknown as RunReply);
+    Promise.resolve({ outcome: outcomeOf(run, behaviour), runSize } as unknown as RunReply);
   const test = (scenario: string) =>
     resultWith(Array.from({ length: 20 }, (_, i) => outcomeOf({ ...NAME, scenario, seed: i + 1 }, after)));
   return checkFix(NAME, undefined, {

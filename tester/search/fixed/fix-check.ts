@@ -52,7 +52,7 @@ export async function checkFix(
 ): Promise<Finding | NoAnswer> {
   // A failure that only an audit found can reappear only with audits enabled.
   const request: RunRequest = { ...name, trace: "never", followsUp: parseEdits(name.edits).some(isAudit) || undefined };
-  const [old, edited] = await Promise.all([programs.before({ ...request, extent: true }), programs.after(request)]);
+  const [old, edited] = await Promise.all([programs.before({ ...request, runSize: true }), programs.after(request)]);
   const [failed, now] = [old.outcome, edited.outcome];
   if (failed.verdict !== "fail") return { why: "passed before", run: failed };
   if (!isJudged(now)) return { why: "not judged", run: now };
@@ -63,7 +63,7 @@ export async function checkFix(
   const ends = (run: RunOutcome): boolean =>
     isSameViolation(failed, run) || (run.verdict === "fail" && isStuck({ shown: run }));
   function* near(): Strategy {
-    for (const some of batchesOf(neighboursOf(name, old.extent, smaller), CONCURRENT_RUNS)) {
+    for (const some of batchesOf(neighboursOf(name, old.runSize, smaller), CONCURRENT_RUNS)) {
       if (runs.some(ends)) return;
       const replies = yield some.map((each) => ({ ...request, ...each }));
       runs.push(...replies.flatMap((reply) => reply?.outcome ?? []).filter(({ verdict }) => verdict !== "unknown"));
@@ -71,7 +71,7 @@ export async function checkFix(
   }
   const { isComplete } = await search(near(), {
     run: programs.after,
-    excuses: (fault) => !(fault instanceof MachineFault),
+    ignores: (fault) => !(fault instanceof MachineFault),
   });
   if (!isComplete) return { why: "stopped" };
   if (runs.some(ends)) return answerFrom(failed, runs);

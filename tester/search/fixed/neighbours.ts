@@ -1,5 +1,5 @@
 /** Generates runs similar to a failed one: with one more edit to the schedule, or on other seeds. */
-import type { Extent } from "../../run/extent";
+import type { RunSize } from "../../run/run-size";
 import type { RunName } from "../../course/run-name";
 import { ofKind, parseEdits, printEdits } from "../../engine/trace/edit";
 import { editsWith, shortText } from "../shrink/edit-list";
@@ -13,12 +13,12 @@ const SHRUNK_SEEDS = 20;
 
 /**
  * Returns about 100 runs, interleaved so that any prefix is a fair sample.
- * @param extent absent if the run never finished
+ * @param runSize absent if the run never finished
  * @param smaller a shrunk version of the run
  */
-export function neighboursOf(name: RunName, extent: Extent | undefined, smaller: RunName | undefined): RunName[] {
+export function neighboursOf(name: RunName, runSize: RunSize | undefined, smaller: RunName | undefined): RunName[] {
   const plain = plainOf(name);
-  const edited = spread([...(extent?.dispensable ?? []), ...(extent?.halvable ?? [])], EDITED_MAX).map((edit) => ({
+  const edited = spread([...(runSize?.dispensable ?? []), ...(runSize?.halvable ?? [])], EDITED_MAX).map((edit) => ({
     ...name,
     edits: shortText(editsWith(parseEdits(name.edits), [edit])),
   }));

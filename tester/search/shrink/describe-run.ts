@@ -1,7 +1,7 @@
 /** Describes a shrunk run for the student. */
 import { counted } from "../../base/text/counted";
 import { nameOf, secondsOf, type TraceEvent } from "../../engine/trace/event";
-import type { Extent } from "../../run/extent";
+import type { RunSize } from "../../run/run-size";
 import { formatCall } from "../../engine/trace/operations";
 import { folded } from "../../explain/story";
 import { THREAD } from "../../engine/trace/stalls";
@@ -9,7 +9,7 @@ import { THREAD } from "../../engine/trace/stalls";
 const LINES_MAX = 20;
 
 /** Describes a run's size: `3 faults and commands, 22 messages`. */
-export function extentInWords({ faults, commands, delivered }: Extent): string {
+export function describeRunSize({ faults, commands, delivered }: RunSize): string {
   return `${counted(faults + commands, "fault or command", "faults and commands")}, ${counted(delivered, "message")}`;
 }
 

@@ -33,7 +33,7 @@ function runOf(needed: readonly string[], edits: string, law = "a-law"): RunRepl
     stats: {},
     violation: fails ? { law, frames: [] } : undefined,
   } as unknown as RunReply["outcome"];
-  const extent = {
+  const runSize = {
     servers: read.last("size")?.servers ?? 5,
     faults,
     commands,
@@ -42,7 +42,7 @@ function runOf(needed: readonly string[], edits: string, law = "a-law"): RunRepl
     dispensable,
     halvable: read.halvable,
   };
-  return { outcome, extent };
+  return { outcome, runSize };
 }
 
 /** Runs finish after varying delays, as they do in child processes. */
@@ -62,13 +62,13 @@ function searchIn(
 }
 
 const shrink = async (name: RunName, plan: SearchPlan): Promise<Shrunk> => (await shrinkRun(name, plan))!;
-const leftOf = (best: Shrunk["best"]): string[] => printEdits(best!.extent.dispensable).split(",");
+const leftOf = (best: Shrunk["best"]): string[] => printEdits(best!.runSize.dispensable).split(",");
 
 test("keeps only the steps that the failure needs, and encodes them in the token", async () => {
   const needed = ["f7", "f31", "c3", "c44"];
   const search = searchIn((edits) => runOf(needed, edits));
   const { token, best, first, isComplete, runs } = await shrink(NAME, search);
-  expect([first!.extent.faults, first!.extent.commands]).toEqual([FAULTS, COMMANDS]);
+  expect([first!.runSize.faults, first!.runSize.commands]).toEqual([FAULTS, COMMANDS]);
   expect(leftOf(best)).toEqual(needed);
   expect(token).toBe("2c/a-story/7+s1,c1-2,c4-43,c45-60,f1-6,f8-30,f32-40");
   expect(isComplete).toBe(true);
@@ -79,7 +79,7 @@ test("keeps only the steps that the failure needs, and encodes them in the token
 test("switches to a seed with a smaller matching failure, unless the token has edits", async () => {
   const run = (edits: string, seed: number): RunReply => {
     const reply = runOf(["f7", "c3"], edits);
-    return { ...reply, extent: { ...reply.extent!, lengthUs: seed === 4 ? 1_000_000 : 9_000_000 } };
+    return { ...reply, runSize: { ...reply.runSize!, lengthUs: seed === 4 ? 1_000_000 : 9_000_000 } };
   };
   expect((await shrink(NAME, searchIn(run))).token).toMatch(/^2c\/a-story\/4\+/);
   const edited = { ...NAME, edits: "f1" };
@@ -89,7 +89,7 @@ test("switches to a seed with a smaller matching failure, unless the token has e
 test("a seed that breaks a different law isn't used", async () => {
   const run = (edits: string, seed: number): RunReply => {
     const reply = runOf(["f7"], edits, seed === 7 ? "a-law" : "another-law");
-    return { ...reply, extent: { ...reply.extent!, lengthUs: seed } };
+    return { ...reply, runSize: { ...reply.runSize!, lengthUs: seed } };
   };
   expect((await shrink(NAME, searchIn(run))).token).toMatch(/^2c\/a-story\/7\+/);
 });
@@ -100,9 +100,9 @@ test("required waits are shortened as far as the failure allows", async () => {
     const read = new Edits(parseEdits(edits));
     const waitedMs = read.nextWaitMs(1_000);
     const isFailing = waitedMs >= 100;
-    const { extent, outcome } = reply;
-    Object.assign(extent!, { halvable: read.halvable, lengthUs: waitedMs * 1_000 });
-    return { extent, outcome: { ...outcome, verdict: isFailing ? "fail" : "pass" } };
+    const { runSize, outcome } = reply;
+    Object.assign(runSize!, { halvable: read.halvable, lengthUs: waitedMs * 1_000 });
+    return { runSize, outcome: { ...outcome, verdict: isFailing ? "fail" : "pass" } };
   };
   const { token } = await shrink(NAME, searchIn(run));
   expect(token).toContain(",w1.125,");
@@ -150,7 +150,7 @@ test("when the budget runs out, the best run so far is returned and marked incom
   const { best, first, isComplete, runs } = await shrink(NAME, search);
   expect(isComplete).toBe(false);
   expect(runs).toBeLessThan(16);
-  expect(best!.extent.commands).toBeLessThanOrEqual(first!.extent.commands);
+  expect(best!.runSize.commands).toBeLessThanOrEqual(first!.runSize.commands);
   expect(leftOf(best)).toEqual(expect.arrayContaining(["f7", "f31", "c3"]));
 });
 
@@ -169,17 +169,17 @@ test("when interrupted, it returns the best run so far", async () => {
     left-- > 0 ? run(request) : Promise.reject(new GivenUp());
   const { best, isComplete, token } = await shrink(NAME, { ...search, run: interrupted });
   expect(isComplete).toBe(false);
-  expect(best!.extent.dispensable.length).toBeLessThan(FAULTS + COMMANDS);
+  expect(best!.runSize.dispensable.length).toBeLessThan(FAULTS + COMMANDS);
   expect(token).not.toBe("2c/a-story/7");
   expect(await shrinkRun(NAME, { ...search, run: interrupted })).toBeUndefined();
 });
 
 test("a candidate run that causes a KitFault is discarded", async () => {
   const { run, ...search } = searchIn((edits) => runOf(["f7"], edits));
-  const stumbling = (request: RunRequest): Promise<RunReply> =>
-    request.edits.includes("s1") ? Promise.reject(new KitFault("it stumbled")) : run(request);
-  const { best } = await shrink(NAME, { ...search, run: stumbling });
-  expect([best!.extent.servers, leftOf(best)]).toEqual([2, ["f7"]]);
+  const throwing = (request: RunRequest): Promise<RunReply> =>
+    request.edits.includes("s1") ? Promise.reject(new KitFault("the scenario threw")) : run(request);
+  const { best } = await shrink(NAME, { ...search, run: throwing });
+  expect([best!.runSize.servers, leftOf(best)]).toEqual([2, ["f7"]]);
 });
 
 test("a shrunk run keeps a cluster size that the scope allows", async () => {
@@ -189,5 +189,5 @@ test("a shrunk run keeps a cluster size that the scope allows", async () => {
     searchIn((edits) => runOf(["f3"], edits)),
   );
   useScope(undefined);
-  expect(best?.extent.servers).toBe(3);
+  expect(best?.runSize.servers).toBe(3);
 });

@@ -4,14 +4,14 @@ import type { RunName } from "../../course/run-name";
 import { tokenOf } from "../../course/token";
 import { hasStalls, isAudit, isSameEdit, ofKind, parseEdits, type Edit } from "../../engine/trace/edit";
 import type { RunReply, RunRequest } from "../../run/child/child-messages";
-import type { Extent } from "../../run/extent";
+import type { RunSize } from "../../run/run-size";
 import { search, type SearchPlan, type Strategy } from "../../run/search/search";
 import { editsWith, shortText } from "./edit-list";
 import { failsAlike } from "./same-failure";
 
 interface Failing {
   edits: readonly Edit[];
-  extent: Extent;
+  runSize: RunSize;
   reply: RunReply;
 }
 
@@ -36,19 +36,19 @@ const STARTS = 3;
 const CONCURRENT_RUNS = 2;
 
 /** Returns the size of a run, for comparisons. A fault or a command weighs as much as three messages. */
-function weightOf({ faults, commands, delivered, servers, lengthUs }: Extent): number {
+function weightOf({ faults, commands, delivered, servers, lengthUs }: RunSize): number {
   return 3 * (faults + commands) + delivered + servers + lengthUs / 1_000_000;
 }
 
 /** The sets of step kinds that the shrinker tries to remove entirely, in this order. */
 const REMOVED_WHOLE: readonly (readonly Edit["kind"][])[] = [
-  ["fault", "command", "wait", "pardon"],
+  ["fault", "command", "wait", "exempt"],
   ["fault", "wait"],
   ["command", "wait"],
   ["wait"],
   ["command"],
   ["fault"],
-  ["pardon"],
+  ["exempt"],
 ];
 
 /** The shrinker goes through these groups of step kinds in order, and removes each group's steps in ever smaller chunks. */
@@ -61,7 +61,7 @@ export async function shrinkRun(
   isSameFailure = failsAlike,
 ): Promise<Shrunk | undefined> {
   const shrinker = new Shrinker(name, isSameFailure);
-  const ended = await search(shrinker.strategy(), { ...plan, excuses: () => shrinker.first !== undefined });
+  const ended = await search(shrinker.strategy(), { ...plan, ignores: () => shrinker.first !== undefined });
   if (shrinker.reply === undefined) return undefined;
   const { reply, first } = shrinker;
   if (first === undefined)
@@ -73,9 +73,9 @@ export async function shrinkRun(
 
 /** Pairs a run with its requested edits. Audit edits come from the result, because a different audit may have failed. */
 function failingOf(reply: RunReply | undefined, asked: readonly Edit[]): Failing | undefined {
-  if (reply?.extent === undefined) return undefined;
+  if (reply?.runSize === undefined) return undefined;
   const audits = asked.some(isAudit) ? parseEdits(reply.outcome.edits).filter(isAudit) : [];
-  return { edits: [...asked.filter((edit) => !isAudit(edit)), ...audits], extent: reply.extent, reply };
+  return { edits: [...asked.filter((edit) => !isAudit(edit)), ...audits], runSize: reply.runSize, reply };
 }
 
 /** A reader must think through every stall, so fewer stalls matter more than a shorter run. */
@@ -85,7 +85,7 @@ function stallCount({ edits }: Failing): number {
 }
 
 function isSmaller(one: Failing, other: Failing): boolean {
-  const difference = stallCount(one) - stallCount(other) || weightOf(one.extent) - weightOf(other.extent);
+  const difference = stallCount(one) - stallCount(other) || weightOf(one.runSize) - weightOf(other.runSize);
   return difference < 0 || (difference === 0 && one.edits.length < other.edits.length);
 }
 
@@ -136,7 +136,7 @@ class Shrinker {
   /** Returns the starting points. Comparing failures takes longer than a run, so only the smallest runs are compared. */
   private starts(): Failing[] {
     const starts: Failing[] = [];
-    for (const each of [this.first!, ...this.others].sort((a, b) => weightOf(a.extent) - weightOf(b.extent))) {
+    for (const each of [this.first!, ...this.others].sort((a, b) => weightOf(a.runSize) - weightOf(b.runSize))) {
       if (starts.length === STARTS) break;
       if (each === this.first || this.isSameFailure(this.reply!, each.reply)) starts.push(each);
     }
@@ -150,8 +150,8 @@ class Shrinker {
       before = this.best;
       yield* this.takeBack();
       yield* this.coarse();
-      for (const kinds of REMOVED_IN_CHUNKS) yield* this.halving(() => ofKind(this.best.extent.dispensable, ...kinds));
-      yield* this.halving(() => this.best.extent.halvable);
+      for (const kinds of REMOVED_IN_CHUNKS) yield* this.halving(() => ofKind(this.best.runSize.dispensable, ...kinds));
+      yield* this.halving(() => this.best.runSize.halvable);
     }
   }
 
@@ -163,16 +163,16 @@ class Shrinker {
 
   /** Tries a reliable network, a smaller cluster, and the removal of whole servers and whole kinds of steps. */
   private *coarse(): Strategy {
-    if (ofKind(this.best.edits, "pardonAll").length === 0)
-      yield* this.tryFirst([[...this.bestEditsBut("pardon"), { kind: "pardonAll" }]]);
-    for (let servers = 1; servers < this.best.extent.servers; servers++) {
+    if (ofKind(this.best.edits, "exemptAll").length === 0)
+      yield* this.tryFirst([[...this.bestEditsBut("exempt"), { kind: "exemptAll" }]]);
+    for (let servers = 1; servers < this.best.runSize.servers; servers++) {
       if (!allowsServers(this.name.lab, servers)) continue;
       if ((yield* this.tryFirst([[...this.bestEditsBut("size"), { kind: "size", servers }]])) !== undefined) break;
     }
-    for (let server = 0; server < this.best.extent.servers; server++)
+    for (let server = 0; server < this.best.runSize.servers; server++)
       yield* this.tryFirst([editsWith(this.best.edits, [{ kind: "node", range: [server] }])]);
     for (const kinds of REMOVED_WHOLE)
-      yield* this.tryFirst([editsWith(this.best.edits, ofKind(this.best.extent.dispensable, ...kinds))]);
+      yield* this.tryFirst([editsWith(this.best.edits, ofKind(this.best.runSize.dispensable, ...kinds))]);
   }
 
   private bestEditsBut(...kinds: readonly Edit["kind"][]): Edit[] {
@@ -222,6 +222,6 @@ class Shrinker {
   private requestOf(edits: readonly Edit[], seed: number): RunRequest {
     // Any change shifts the starting point of an audit, so the changed run must be audited again.
     const followsUp = edits.some(isAudit) || undefined;
-    return { ...this.name, seed, edits: shortText(edits), trace: "unless passed", extent: true, followsUp };
+    return { ...this.name, seed, edits: shortText(edits), trace: "unless passed", runSize: true, followsUp };
   }
 }

@@ -1,6 +1,6 @@
 import { counted } from "../../../base/text/counted";
 import { shrinkRun, type Shrunk } from "../../../search/shrink/shrinker";
-import { extentInWords, remainingSteps } from "../../../search/shrink/describe-run";
+import { describeRunSize, remainingSteps } from "../../../search/shrink/describe-run";
 import { replayCommand } from "../../../report/run-commands";
 import { accountOf } from "../../../explain/account";
 import { failureText } from "../../../report/failure";
@@ -85,8 +85,8 @@ function report(shrunk: Shrunk, context: ReportContext): number {
   const lines = [
     failureText(accountOf(best.reply.outcome), { impl, paint }),
     line``,
-    line`  The smaller run, with ${counted(best.extent.servers, "server")}:`,
-    ...remainingSteps(events, best.extent.servers).map((each) => line`    ${shown(each)}`),
+    line`  The smaller run, with ${counted(best.runSize.servers, "server")}:`,
+    ...remainingSteps(events, best.runSize.servers).map((each) => line`    ${shown(each)}`),
     line``,
     summaryOf(shrunk, context),
   ];
@@ -106,8 +106,8 @@ function report(shrunk: Shrunk, context: ReportContext): number {
   return EXIT.fail;
 }
 
-function sizes({ extent }: NonNullable<Shrunk["best"]>): Record<string, number> {
-  const { servers, faults, commands, delivered, lengthUs } = extent;
+function sizes({ runSize }: NonNullable<Shrunk["best"]>): Record<string, number> {
+  const { servers, faults, commands, delivered, lengthUs } = runSize;
   return { servers, faults, commands, delivered, lengthUs };
 }
 
@@ -126,8 +126,8 @@ function summaryOf(shrunk: Shrunk, { impl, spentMs, isInterrupted }: ReportConte
   const effort = line`${counted(runs, "run")}, ${fixed(spentMs / 1_000, 1)} s of CPU time`;
   const end = isComplete ? "" : isInterrupted ? "; interrupted" : "; stopped because the budget ran out";
   return paragraph([
-    line`  Before:    ${shown(extentInWords(first!.extent))}`,
-    line`  Smaller:   ${shown(extentInWords(best!.extent))} (${effort}${end})`,
+    line`  Before:    ${shown(describeRunSize(first!.runSize))}`,
+    line`  Smaller:   ${shown(describeRunSize(best!.runSize))} (${effort}${end})`,
     line`             ${replayCommand(token, impl)}`,
   ]);
 }

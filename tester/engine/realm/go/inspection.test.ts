@@ -45,6 +45,6 @@ test("a log that is rebuilt in every event is read only occasionally, and its fi
   const memory = new Memory();
   for (let i = 0; i < 300; i++) memory.replace(0, Array<number>(1_000).fill(1));
   expect(memory.reads.mock.calls.length).toBeLessThan(30_000);
-  const told = Array.from({ length: 100 }, () => memory.replace(2, []));
-  expect(told.join("")).toBe('{"log":[2]}');
+  const reported = Array.from({ length: 100 }, () => memory.replace(2, []));
+  expect(reported.join("")).toBe('{"log":[2]}');
 });

@@ -2,7 +2,7 @@
 import type { Window } from "../mailbox";
 
 /** What a goroutine does at each kind of point. `%` stands for the point's subject. */
-const DEEDS = {
+const ACTIONS = {
   enter: "began",
   start: "began",
   lock: "locked %",
@@ -21,7 +21,7 @@ const DEEDS = {
 export interface Point {
   file: string;
   line: number;
-  kind: keyof typeof DEEDS;
+  kind: keyof typeof ACTIONS;
   /** The lock, channel, field or function that the statement uses. */
   subject: string;
   function: string;
@@ -89,8 +89,8 @@ export class Goroutines {
       isInReplica: point.isInRaft,
       describe: () => ({
         place: `${point.file}:${point.line}`,
-        did: [...new Set([unlock, this.points[last]])].flatMap((each) => (each ? [deedAt(each)] : [])),
-        next: deedAt(point),
+        did: [...new Set([unlock, this.points[last]])].flatMap((each) => (each ? [actionAt(each)] : [])),
+        next: actionAt(point),
       }),
     };
   }
@@ -116,7 +116,7 @@ function after({ unlock, locks }: Goroutine, point: Point | undefined, last: num
 }
 
 /** Returns a phrase such as `released rf.mu at raft/raft.go:212 (in ticker)`. */
-function deedAt(point: Point): string {
-  const deed = DEEDS[point.kind].replace("%", () => point.subject.slice(0, SUBJECT_MAX));
-  return `${deed} at ${point.file}:${point.line} (in ${point.function})`;
+function actionAt(point: Point): string {
+  const action = ACTIONS[point.kind].replace("%", () => point.subject.slice(0, SUBJECT_MAX));
+  return `${action} at ${point.file}:${point.line} (in ${point.function})`;
 }

@@ -48,11 +48,11 @@ test("nothing is reported unless inspection is enabled", async () => {
 
 describe("inspection runs none of the submission's code", () => {
   /** Inspects a server, and returns the result and how often the submission's code ran. */
-  async function callsOf(members: string): Promise<{ told: string; calls: unknown }> {
+  async function callsOf(members: string): Promise<{ reported: string; calls: unknown }> {
     const server = await inspected(`${members} requestVote() { return [globalThis.calls ?? 0]; }`);
-    const told = server.inspect();
+    const reported = server.inspect();
     const effects = await server.request("Raft.requestVote");
-    return { told, calls: JSON.parse(ofKind(effects, "answer")[0]![1]) };
+    return { reported, calls: JSON.parse(ofKind(effects, "answer")[0]![1]) };
   }
   const CALLED = "globalThis.calls = (globalThis.calls ?? 0) + 1";
 
@@ -89,8 +89,8 @@ describe("inspection runs none of the submission's code", () => {
       }`,
       '{"currentTerm":3}',
     ],
-  ])("%s", async (_, members, told) => {
-    expect(await callsOf(members)).toEqual({ told, calls: [0] });
+  ])("%s", async (_, members, reported) => {
+    expect(await callsOf(members)).toEqual({ reported, calls: [0] });
   });
 });
 
@@ -102,7 +102,7 @@ test("private fields, functions, maps and overlong values are omitted", async ()
       this.role = "leader";
       this.state = "x".repeat(1000);
     }`);
-  const told = JSON.parse(server.inspect()) as Record<string, string>;
-  expect(Object.keys(told)).toEqual(["role", "state"]);
-  expect(told["state"]).toHaveLength(120);
+  const reported = JSON.parse(server.inspect()) as Record<string, string>;
+  expect(Object.keys(reported)).toEqual(["role", "state"]);
+  expect(reported["state"]).toHaveLength(120);
 });

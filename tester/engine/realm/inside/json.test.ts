@@ -1,7 +1,7 @@
 import { ofKind, serverWith, throwsIn } from "../lone-server.fixture";
 
 /** Sends one RPC with `args`, catches any error, and returns the outcome. */
-async function callWith(args: string): Promise<{ sent?: unknown; told: string[]; caught: unknown }> {
+async function callWith(args: string): Promise<{ sent?: unknown; errors: string[]; caught: unknown }> {
   const server = await serverWith(`requestVote() {
     class Plain { constructor() { this.x = 1; } method() {} }
     try { this.peers[1].call("Raft.requestVote", ${args}); } catch (error) { return [error instanceof TypeError, error.message]; }
@@ -9,8 +9,8 @@ async function callWith(args: string): Promise<{ sent?: unknown; told: string[];
   const effects = await server.request("Raft.requestVote");
   const sent = ofKind(effects, "send").map(([, , , json]) => JSON.parse(json!) as unknown);
   const caught = JSON.parse(ofKind(effects, "answer")[0]![1]!) as unknown;
-  const told = throwsIn(effects).map(({ how, text }) => `${how}: ${text}`);
-  return { ...(sent.length > 0 && { sent: sent[0] }), told, caught };
+  const errors = throwsIn(effects).map(({ how, text }) => `${how}: ${text}`);
+  return { ...(sent.length > 0 && { sent: sent[0] }), errors, caught };
 }
 
 test.each([
@@ -24,7 +24,7 @@ test.each([
   ["Object.create({ inherited() {} }, { own: { value: 1, enumerable: true } })", { own: 1 }],
   ["JSON.parse('['.repeat(100) + ']'.repeat(100))", JSON.parse("[".repeat(100) + "]".repeat(100))],
 ])("%s is accepted as an RPC argument", async (args, expected) => {
-  expect(await callWith(args)).toEqual({ sent: expected, told: [], caught: null });
+  expect(await callWith(args)).toEqual({ sent: expected, errors: [], caught: null });
 });
 
 test.each([
@@ -49,12 +49,12 @@ test.each([
   ["(() => { const a = []; a.push(a); return a; })()", "args[0] contains itself"],
 ])("%s is rejected as an RPC argument", async (args, why) => {
   const text = `RPC argument of "Raft.requestVote": ${why}; only JSON values are allowed`;
-  expect(await callWith(args)).toEqual({ told: [`misuse: ${text}`], caught: [true, text] });
+  expect(await callWith(args)).toEqual({ errors: [`misuse: ${text}`], caught: [true, text] });
 });
 
 test("a value nested more than 100 levels deep is rejected", async () => {
-  const { told } = await callWith("JSON.parse('['.repeat(101) + ']'.repeat(101))");
-  expect(told).toEqual([
+  const { errors } = await callWith("JSON.parse('['.repeat(101) + ']'.repeat(101))");
+  expect(errors).toEqual([
     expect.stringMatching(/^misuse: .*\[…\[0\].*is nested more than 100 levels deep; only JSON values are allowed$/),
   ]);
 });

@@ -338,14 +338,14 @@ describe("a realm whose built-ins are all patched", () => {
   test("gives the same inspection results as an unpatched realm", async () => {
     const fields = `Object.assign(this, { currentTerm: 1, votedFor: null, log: [{ term: 1, command: "a" }], value: 2, role: { set: 1 } });`;
     const grow = `grow = Raft.tools.own(() => { this.log[1] = { term: 2 }; this.log[2] = 5; return null; });`;
-    const toldBy = async (patch: string): Promise<unknown> => {
+    const effectsWith = async (patch: string): Promise<unknown> => {
       const server = await serverWith(`${grow} ${membersWith(fields + patch)}`, { isInspected: true });
       const first = server.inspect();
       await server.request("Raft.grow");
       return [first, server.inspect(), server.inspect(), answerIn(await server.request("Raft.seen"))];
     };
-    const plain = await toldBy("");
-    expect(await toldBy(PATCH)).toEqual(plain);
+    const plain = await effectsWith("");
+    expect(await effectsWith(PATCH)).toEqual(plain);
     expect(plain).toMatchObject([expect.stringContaining('"log":[0,'), expect.stringContaining('"log":[1,'), "", [""]]);
   });
 });

@@ -7,7 +7,7 @@ async function boot(files: Record<string, string>, options: Partial<Boot> = {}):
   return new LoneServer(await programOf(files, role)).boot(options);
 }
 
-const breaches = (effects: Effect[]): string[] => throwsIn(effects).map(({ how, text }) => `${how}: ${text}`);
+const violations = (effects: Effect[]): string[] => throwsIn(effects).map(({ how, text }) => `${how}: ${text}`);
 
 describe("boot", () => {
   test("creates the Raft with its peers, id, persister and channel, and calls getState", async () => {
@@ -35,10 +35,10 @@ describe("boot", () => {
   });
 
   test("reports an error thrown by the constructor or module, and doesn't call getState", async () => {
-    expect(breaches(await boot({ "raft.ts": raftWith("begin() { throw new Error('early'); }") }))).toEqual([
+    expect(violations(await boot({ "raft.ts": raftWith("begin() { throw new Error('early'); }") }))).toEqual([
       "throw: Error: early",
     ]);
-    expect(breaches(await boot({ "raft.ts": `throw new Error("top"); export {};` }))).toEqual(["throw: Error: top"]);
+    expect(violations(await boot({ "raft.ts": `throw new Error("top"); export {};` }))).toEqual(["throw: Error: top"]);
   });
 
   test("two realms share nothing", async () => {
@@ -61,7 +61,7 @@ describe("contract", () => {
     ["export class Raft { constructor() { setTimeout(() => {}, 1); } }", "class Raft has no method start"],
   ])("%s", async (text, reportViolation) => {
     const effects = await boot({ "raft.ts": text });
-    expect(breaches(effects)).toEqual([`contract: ${reportViolation}`]);
+    expect(violations(effects)).toEqual([`contract: ${reportViolation}`]);
     expect(effects).toHaveLength(1);
   });
 
@@ -73,7 +73,7 @@ describe("contract", () => {
     ["export class KVServer { kill() {} }", "class KVServer must store its Raft in a field named raft"],
     ["export class KVServer { raft = {}; kill() {} }", "class Raft has no method start"],
   ])("server.ts: %s", async (text, reportViolation) => {
-    expect(breaches(await boot({ ...kv, "server.ts": text }, { role: "kv" }))).toEqual([
+    expect(violations(await boot({ ...kv, "server.ts": text }, { role: "kv" }))).toEqual([
       `contract: ${reportViolation}`,
     ]);
   });
@@ -82,14 +82,14 @@ describe("contract", () => {
     ["", "client.ts exports no class Clerk"],
     ["export class Clerk { get() {} put() {} }", "class Clerk has no method append"],
   ])("client.ts: %s", async (text, reportViolation) => {
-    expect(breaches(await boot({ ...kv, "client.ts": text }, { role: "clerk" }))).toEqual([
+    expect(violations(await boot({ ...kv, "client.ts": text }, { role: "clerk" }))).toEqual([
       `contract: ${reportViolation}`,
     ]);
   });
 
   test("the snapshot method isn't required until it is first used", async () => {
     const server = await serverWith("");
-    expect(breaches(await server.event("snapshot", 3, "s"))).toEqual(["contract: class Raft has no method snapshot"]);
+    expect(violations(await server.event("snapshot", 3, "s"))).toEqual(["contract: class Raft has no method snapshot"]);
     const other = await serverWith("snapshot(index, text) { console.log(index, text); }");
     expect(ofKind(await other.event("snapshot", 3, "s"), "log")).toEqual([["log", "3 s"]]);
   });
@@ -135,13 +135,13 @@ describe("getState", () => {
       "getState must have no side effects, but it sent an ApplyMsg",
     ],
   ])("{ %s } violates the getState contract", async (body, reportViolation) => {
-    expect(breaches(await boot({ "raft.ts": raftWith(`getState() { ${body} }`) }))).toEqual([
+    expect(violations(await boot({ "raft.ts": raftWith(`getState() { ${body} }`) }))).toEqual([
       `contract: ${reportViolation}`,
     ]);
   });
 
   test("may throw, and may print", async () => {
-    expect(breaches(await boot({ "raft.ts": raftWith("getState() { throw new Error('no'); }") }))).toEqual([
+    expect(violations(await boot({ "raft.ts": raftWith("getState() { throw new Error('no'); }") }))).toEqual([
       "throw: Error: no",
     ]);
     const printing = raftWith("getState() { console.log('asked'); return { term: 0, isLeader: false }; }");
@@ -182,7 +182,7 @@ describe("start", () => {
     ["return { index: 1, term: 1 }", "start's isLeader must be true or false, but is undefined"],
   ])("{ %s } violates the start contract", async (body, reportViolation) => {
     const server = await serverWith(`start() { ${body}; }`);
-    expect(breaches(await server.event("start", "1"))).toEqual([`contract: ${reportViolation}`]);
+    expect(violations(await server.event("start", "1"))).toEqual([`contract: ${reportViolation}`]);
   });
 });
 
@@ -253,9 +253,9 @@ describe("k/v server and clerk", () => {
       ["log", "log", "k w"],
       ["done", 9, undefined],
     ]);
-    expect(breaches(await clerk.event("operation", 10, "append", "k", "w"))).toEqual(["throw: Error: no append"]);
+    expect(violations(await clerk.event("operation", 10, "append", "k", "w"))).toEqual(["throw: Error: no append"]);
     await clerk.event("operation", 11, "get", "k", undefined);
-    expect(breaches(await clerk.event("reply", 2, "5"))).toEqual([
+    expect(violations(await clerk.event("reply", 2, "5"))).toEqual([
       "contract: Clerk.get must return a string, but returned 5",
     ]);
   });

@@ -2,7 +2,7 @@ import {
   apply,
   applySnapshot,
   boot,
-  breach as breachOf,
+  violationIn as findViolation,
   crash,
   crashMidTurn,
   stall,
@@ -21,10 +21,10 @@ import { renamed } from "./renamed";
 import { tieBreaker } from "./tie-breaker";
 
 /** Returns the violation of the dialect's changed rule in a trace. */
-function breach({ laws, changed }: Dialect, ...told: TimedHappening[]): object | undefined {
+function violationIn({ laws, changed }: Dialect, ...events: TimedHappening[]): object | undefined {
   return wordsOf(
-    breachOf(
-      told,
+    findViolation(
+      events,
       laws.filter(({ name }) => name === changed),
     ),
   );
@@ -39,7 +39,7 @@ test("every dialect has a name that starts with raft- and a handout text", () =>
 
 describe("terms grow by three", () => {
   test("reports a term that isn't a multiple of three", () => {
-    expect(breach(byThrees, state(1, 1, false))).toEqual({
+    expect(violationIn(byThrees, state(1, 1, false))).toEqual({
       law: "terms-grow-by-three",
       servers: [1],
       expected: "a multiple of 3",
@@ -49,21 +49,21 @@ describe("terms grow by three", () => {
   });
 
   test("reports a skipped term", () => {
-    expect(breach(byThrees, state(1, 3, false), state(2, 9, false))).toMatchObject({
+    expect(violationIn(byThrees, state(1, 3, false), state(2, 9, false))).toMatchObject({
       expected: "term 6, because the highest term so far is 3",
     });
   });
 
   test("a lagging server may skip terms, and a crash may hide one", () => {
     const cut: TimedHappening = { kind: "crash", server: 1, incarnation: 1, kept: 1, cut: 2 };
-    expect(breach(byThrees, state(1, 3, false), state(1, 6, true), state(2, 6, false))).toBeUndefined();
-    expect(breach(byThrees, state(1, 3, false), cut, boot(1), state(2, 9, false))).toBeUndefined();
+    expect(violationIn(byThrees, state(1, 3, false), state(1, 6, true), state(2, 6, false))).toBeUndefined();
+    expect(violationIn(byThrees, state(1, 3, false), cut, boot(1), state(2, 9, false))).toBeUndefined();
   });
 });
 
 test("a server may follow, but not lead, in a term that another server owns", () => {
-  expect(breach(ownTerms, state(1, 4, true), state(0, 4, false))).toBeUndefined();
-  expect(breach(ownTerms, state(1, 5, false), state(1, 5, true))).toEqual({
+  expect(violationIn(ownTerms, state(1, 4, true), state(0, 4, false))).toBeUndefined();
+  expect(violationIn(ownTerms, state(1, 5, false), state(1, 5, true))).toEqual({
     law: "terms-have-owners",
     servers: [1],
     what: "S1 leads term 5, but in this course that term belongs to S2.",
@@ -79,7 +79,7 @@ describe("a leader begins its term with a no-op", () => {
   ];
 
   test("reports a command as the very first entry", () => {
-    expect(breach(noOps, ...takes(0, 1, 1), apply(0, 1, '"c1"'))).toEqual({
+    expect(violationIn(noOps, ...takes(0, 1, 1), apply(0, 1, '"c1"'))).toEqual({
       law: "terms-begin-with-a-no-op",
       servers: [0],
       expected: "a null command just before it",
@@ -90,16 +90,18 @@ describe("a leader begins its term with a no-op", () => {
 
   test("reports a later term that begins with a command", () => {
     const first = [...takes(0, 2, 1), apply(1, 1, "null"), apply(1, 2, '"c2"')];
-    expect(breach(noOps, ...first)).toBeUndefined();
-    expect(breach(noOps, ...first, ...takes(1, 3, 2), apply(1, 3, '"c3"'))).toMatchObject({ got: '"c2"' });
-    expect(breach(noOps, ...first, ...takes(1, 4, 2), apply(1, 3, "null"), apply(1, 4, '"c4"'))).toBeUndefined();
+    expect(violationIn(noOps, ...first)).toBeUndefined();
+    expect(violationIn(noOps, ...first, ...takes(1, 3, 2), apply(1, 3, '"c3"'))).toMatchObject({ got: '"c2"' });
+    expect(violationIn(noOps, ...first, ...takes(1, 4, 2), apply(1, 3, "null"), apply(1, 4, '"c4"'))).toBeUndefined();
   });
 
   test("ignores a command that was accepted twice at one index or directly follows a snapshot", () => {
     const twice = [...takes(0, 3, 1, '"c"'), ...takes(1, 2, 2), ...takes(1, 3, 2, '"c"')];
-    expect(breach(noOps, ...twice, apply(1, 1, "null"), apply(1, 2, "null"), apply(1, 3, '"c"'))).toBeUndefined();
-    expect(breach(noOps, ...takes(0, 5, 1), applySnapshot(1, 4), apply(1, 5, '"c5"'))).toBeUndefined();
-    expect(breach(noOps, ...takes(0, 5, 1), apply(1, 4, "1"), crash(1), boot(1), apply(1, 5, '"c5"'))).toBeUndefined();
+    expect(violationIn(noOps, ...twice, apply(1, 1, "null"), apply(1, 2, "null"), apply(1, 3, '"c"'))).toBeUndefined();
+    expect(violationIn(noOps, ...takes(0, 5, 1), applySnapshot(1, 4), apply(1, 5, '"c5"'))).toBeUndefined();
+    expect(
+      violationIn(noOps, ...takes(0, 5, 1), apply(1, 4, "1"), crash(1), boot(1), apply(1, 5, '"c5"')),
+    ).toBeUndefined();
   });
 });
 
@@ -112,8 +114,8 @@ test("the tie-breaker law reports only unmet demands on the half of the cluster 
     isTie,
     got: "none",
   });
-  expect(breach(tieBreaker, unmet())).toBeUndefined();
-  expect(breach(tieBreaker, unmet(true))).toMatchObject({
+  expect(violationIn(tieBreaker, unmet())).toBeUndefined();
+  expect(violationIn(tieBreaker, unmet(true))).toMatchObject({
     law: "server-0-breaks-ties",
     servers: [0, 1],
     what: "The half of the cluster that includes S0 elects no leader, but in this course it is a majority.",
@@ -138,19 +140,19 @@ describe("messages use the course's names", () => {
   });
 
   test("checks method names, request fields and reply fields", () => {
-    expect(breach(renamed, send("Raft.canvass", { epoch: 1 }), answer({ epoch: 1 }))).toBeUndefined();
-    expect(breach(renamed, send("Raft.preVote", { epoch: 1 }), answer([]))).toBeUndefined();
-    expect(breach(renamed, send("Raft.requestVote", { epoch: 1 }))).toEqual({
+    expect(violationIn(renamed, send("Raft.canvass", { epoch: 1 }), answer({ epoch: 1 }))).toBeUndefined();
+    expect(violationIn(renamed, send("Raft.preVote", { epoch: 1 }), answer([]))).toBeUndefined();
+    expect(violationIn(renamed, send("Raft.requestVote", { epoch: 1 }))).toEqual({
       law: "messages-have-their-names",
       servers: [0],
       expected: "canvass",
       got: "requestVote",
       what: "S0 calls requestVote, which is called canvass in this course.",
     });
-    expect(breach(renamed, send("Raft.share", { term: 1 }))).toMatchObject({
+    expect(violationIn(renamed, send("Raft.share", { term: 1 }))).toMatchObject({
       what: "S0 sends a message with a field term, which is called epoch in this course.",
     });
-    expect(breach(renamed, answer({ term: 1, epoch: 1 }))).toMatchObject({ servers: [1], got: "term" });
+    expect(violationIn(renamed, answer({ term: 1, epoch: 1 }))).toMatchObject({ servers: [1], got: "term" });
   });
 });
 
@@ -166,13 +168,13 @@ test("a dialect's law says that it is the course's own, and the handout states i
 });
 
 test("only a crash in mid-turn excuses a skipped multiple of three", () => {
-  expect(breach(byThrees, crash(1), state(1, 6, false))).toMatchObject({ got: "term 6" });
-  expect(breach(byThrees, crashMidTurn(1), crash(2), state(1, 6, false))).toBeUndefined();
+  expect(violationIn(byThrees, crash(1), state(1, 6, false))).toMatchObject({ got: "term 6" });
+  expect(violationIn(byThrees, crashMidTurn(1), crash(2), state(1, 6, false))).toBeUndefined();
 });
 
 test("only a command that certainly came first in its term needs a no-op", () => {
-  const applied = (...told: TimedHappening[]) =>
-    breach(noOps, start(0, "3"), apply(1, 2, "2"), ...told, apply(1, 3, "3"));
+  const applied = (...events: TimedHappening[]) =>
+    violationIn(noOps, start(0, "3"), apply(1, 2, "2"), ...events, apply(1, 3, "3"));
   expect(applied(started(0, 3, 1), started(0, 3, 2))).toMatchObject({ got: "2" });
   expect(applied(started(0, 2, 1, false), started(0, 3, 1))).toMatchObject({ got: "2" });
   expect(applied(started(0, 2, 1), started(0, 3, 1))).toBeUndefined();
@@ -186,7 +188,7 @@ test.each([
   ["installSnapshot", "refresh"],
 ])("%s must be called %s, but longer names and clerks are free", (name, expected) => {
   const calls = (method: string, server = 0, args = "null") =>
-    breach(renamed, { kind: "send", server, to: 1, call: 1, method, args });
+    violationIn(renamed, { kind: "send", server, to: 1, call: 1, method, args });
   expect(calls(name)).toMatchObject({ expected });
   expect([calls(`pre${name}`), calls(`${name}Reply`, 0, "1"), calls(name, 3)]).toEqual([
     undefined,
@@ -197,33 +199,35 @@ test.each([
 
 test("the half with S0 must commit too", () => {
   const unmet: TimedHappening = { kind: "unmet", demand: "agreement", servers: [], expected: "", got: "", isTie: true };
-  expect(breach(tieBreaker, unmet)).toMatchObject({ what: expect.stringContaining("commits nothing") });
+  expect(violationIn(tieBreaker, unmet)).toMatchObject({ what: expect.stringContaining("commits nothing") });
 });
 
 test("a lagging server doesn't lower the next multiple of three", () => {
-  expect(breach(byThrees, state(1, 3, false), state(2, 0, false), state(1, 6, false))).toBeUndefined();
+  expect(violationIn(byThrees, state(1, 3, false), state(2, 0, false), state(1, 6, false))).toBeUndefined();
 });
 
 test("a stall may hide a multiple of three", () => {
-  expect(breach(byThrees, stall(1), state(1, 6, false))).toBeUndefined();
+  expect(violationIn(byThrees, stall(1), state(1, 6, false))).toBeUndefined();
 });
 
 test("a server may not lead the term of a server with a lower number", () => {
-  expect(breach(ownTerms, state(1, 3, true))).toMatchObject({ got: "term 3 (3 % 3 = 0)" });
+  expect(violationIn(ownTerms, state(1, 3, true))).toMatchObject({ got: "term 3 (3 % 3 = 0)" });
 });
 
 test("reordered keys don't hide a missing no-op", () => {
-  const told = [start(0, '{"c":3,"b":2,"a":1}'), started(0, 1, 1), apply(0, 1, '{"b":2,"a":1,"c":3}')];
-  expect(breach(noOps, ...told)).toMatchObject({ got: "nothing" });
+  const events = [start(0, '{"c":3,"b":2,"a":1}'), started(0, 1, 1), apply(0, 1, '{"b":2,"a":1,"c":3}')];
+  expect(violationIn(noOps, ...events)).toMatchObject({ got: "nothing" });
 });
 
 test.each<[string, TimedHappening[]]>([
   ["an empty object comes first", [apply(0, 1, "{}")]],
   ["another server restarts", [apply(0, 1, "1"), boot(1)]],
 ])("a no-op is still missing if %s", (_, before) => {
-  expect(breach(noOps, start(0, "2"), started(0, 2, 1), ...before, apply(0, 2, "2"))).toMatchObject({ servers: [0] });
+  expect(violationIn(noOps, start(0, "2"), started(0, 2, 1), ...before, apply(0, 2, "2"))).toMatchObject({
+    servers: [0],
+  });
 });
 
 test("a reply to a clerk may have a field named term", () => {
-  expect(breach(renamed, { kind: "answer", server: 0, to: 3, call: 1, reply: '{"term":1}' })).toBeUndefined();
+  expect(violationIn(renamed, { kind: "answer", server: 0, to: 3, call: 1, reply: '{"term":1}' })).toBeUndefined();
 });

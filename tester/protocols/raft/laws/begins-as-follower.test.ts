@@ -1,10 +1,19 @@
 import { runEvent } from "../../../engine/trace/run-event.fixture";
 import { judge } from "../../../laws/law";
-import { apply, boot, breach, crash, firstBreach, state, tell, wordsOf } from "../../../laws/made-trace.fixture";
+import {
+  apply,
+  boot,
+  violationIn,
+  crash,
+  firstViolation,
+  state,
+  tell,
+  wordsOf,
+} from "../../../laws/made-trace.fixture";
 import { beginsAsFollower } from "./begins-as-follower";
 
 test("reports a server that leads the same term again after a restart", () => {
-  expect(wordsOf(breach([state(0, 3, true), crash(0), boot(0), state(0, 3, true)], [beginsAsFollower]))).toEqual({
+  expect(wordsOf(violationIn([state(0, 3, true), crash(0), boot(0), state(0, 3, true)], [beginsAsFollower]))).toEqual({
     law: "begins-as-follower",
     servers: [0],
     what: "S0 leads term 3 again after a restart.",
@@ -15,9 +24,9 @@ test("reports a server that leads the same term again after a restart", () => {
 
 test("a server may lead a later term after a restart, or the same term again without one", () => {
   expect(
-    breach([state(0, 3, true), crash(0), boot(0), state(0, 3, false), state(0, 4, true)], [beginsAsFollower]),
+    violationIn([state(0, 3, true), crash(0), boot(0), state(0, 3, false), state(0, 4, true)], [beginsAsFollower]),
   ).toBeUndefined();
-  expect(breach([state(0, 3, true), state(0, 3, false), state(0, 3, true)], [beginsAsFollower])).toBeUndefined();
+  expect(violationIn([state(0, 3, true), state(0, 3, false), state(0, 3, true)], [beginsAsFollower])).toBeUndefined();
 });
 
 test.each([
@@ -29,10 +38,10 @@ test.each([
 ])("a lone server that revealed its election by %s leads that term again", (_, revealing, law) => {
   const judged = judge([beginsAsFollower], { n: 0, atUs: 0, ...runEvent({ servers: 1 }) });
   const events = [boot(0, 1), state(0, 3, true), ...revealing, crash(0), boot(0, 3), state(0, 3, true)];
-  expect(firstBreach(judged, events)?.law).toBe(law);
+  expect(firstViolation(judged, events)?.law).toBe(law);
 });
 
 test("a leader that restarts as a follower may not resume its term later", () => {
-  const told = [boot(0), state(0, 3, true), crash(0), boot(0, 3), state(0, 3, false), state(0, 3, true)];
-  expect(breach(told, [beginsAsFollower])?.law).toBe("begins-as-follower");
+  const events = [boot(0), state(0, 3, true), crash(0), boot(0, 3), state(0, 3, false), state(0, 3, true)];
+  expect(violationIn(events, [beginsAsFollower])?.law).toBe("begins-as-follower");
 });

@@ -1,8 +1,8 @@
 import { electedByAMajority } from "./elected-by-a-majority";
 import {
   boot,
-  breach as breachOf,
-  breachAmongFive,
+  violationIn as findViolation,
+  violationAmongFive,
   crash,
   crashMidTurn,
   END,
@@ -15,7 +15,8 @@ import {
   wordsOf,
 } from "../../../laws/made-trace.fixture";
 
-const breach = (...told: TimedHappening[]): object | undefined => wordsOf(breachOf(told, [electedByAMajority]));
+const violationIn = (...events: TimedHappening[]): object | undefined =>
+  wordsOf(findViolation(events, [electedByAMajority]));
 
 const NOBODY = {
   law: "elected-by-a-majority",
@@ -26,52 +27,52 @@ const NOBODY = {
 };
 
 test("reports a server that becomes leader without votes, immediately or after a delay", () => {
-  expect(breach(state(1, 4, true))).toEqual(NOBODY);
-  expect(breach(state(1, 4, false), fire(1), state(1, 4, true))).toEqual(NOBODY);
+  expect(violationIn(state(1, 4, true))).toEqual(NOBODY);
+  expect(violationIn(state(1, 4, false), fire(1), state(1, 4, true))).toEqual(NOBODY);
 });
 
 test("replies from before the candidacy don't count as votes", () => {
-  expect(breach(...heard(1, 0), ...heard(1, 2), fire(1), state(1, 4, false), fire(1), state(1, 4, true))).toEqual(
+  expect(violationIn(...heard(1, 0), ...heard(1, 2), fire(1), state(1, 4, false), fire(1), state(1, 4, true))).toEqual(
     NOBODY,
   );
 });
 
 test("a message from a server that doesn't know of the candidacy isn't a vote", () => {
   const [asks, arrives] = tell(0, 1);
-  expect(breach(asks, fire(1), state(1, 4, false), arrives, state(1, 4, true))).toEqual(NOBODY);
+  expect(violationIn(asks, fire(1), state(1, 4, false), arrives, state(1, 4, true))).toEqual(NOBODY);
 });
 
 test("a vote may arrive in a reply", () => {
-  expect(breach(fire(1), state(1, 4, false), ...heard(1, 2), state(1, 4, true))).toBeUndefined();
+  expect(violationIn(fire(1), state(1, 4, false), ...heard(1, 2), state(1, 4, true))).toBeUndefined();
 });
 
 test("a vote may arrive in a separate RPC or through a third server", () => {
-  expect(breach(fire(1), state(1, 4, false), ...tell(1, 2), ...tell(2, 1), state(1, 4, true))).toBeUndefined();
+  expect(violationIn(fire(1), state(1, 4, false), ...tell(1, 2), ...tell(2, 1), state(1, 4, true))).toBeUndefined();
   const around = [...tell(1, 2), ...tell(2, 0), ...tell(0, 1)];
-  expect(breach(fire(1), state(1, 4, false), ...around, state(1, 4, true))).toBeUndefined();
+  expect(violationIn(fire(1), state(1, 4, false), ...around, state(1, 4, true))).toBeUndefined();
 });
 
 test("a request sent in the turn that increments the term counts", () => {
   const [asks, ...answered] = heard(1, 2);
-  expect(breach(fire(1), asks, state(1, 4, false), ...answered, state(1, 4, true))).toBeUndefined();
+  expect(violationIn(fire(1), asks, state(1, 4, false), ...answered, state(1, 4, true))).toBeUndefined();
 });
 
 test("requests and later votes count even if a crash interrupted the start of the candidacy", () => {
   const cut: TimedHappening = { kind: "crash", server: 1, incarnation: 1, kept: 1, cut: 3 };
   const [asks, arrives] = tell(1, 2);
   expect(
-    breach(fire(1), asks, cut, arrives, boot(1), state(1, 4, false), ...tell(2, 1), state(1, 4, true)),
+    violationIn(fire(1), asks, cut, arrives, boot(1), state(1, 4, false), ...tell(2, 1), state(1, 4, true)),
   ).toBeUndefined();
 });
 
 test("a candidacy continues if the server restarts in the same term", () => {
   const stands = [fire(1), state(1, 4, false), ...tell(1, 2), crash(1), boot(1), state(1, 4, false)];
-  expect(breach(...stands, ...tell(2, 1), state(1, 4, true))).toBeUndefined();
+  expect(violationIn(...stands, ...tell(2, 1), state(1, 4, true))).toBeUndefined();
 });
 
 test("a leader needs a new election for the next term", () => {
   const first = [fire(1), state(1, 4, false), ...heard(1, 2), state(1, 4, true)];
-  expect(breach(...first, fire(1), state(1, 5, true))).toMatchObject({
+  expect(violationIn(...first, fire(1), state(1, 5, true))).toMatchObject({
     what: "S1 leads term 5, but no majority has elected it.",
   });
 });
@@ -87,18 +88,20 @@ describe("at the end of a run", () => {
   const elects = [...tell(2, 1), state(1, 4, true), ...byClock(5), END];
 
   test("a voter may occasionally increment its term without campaigning", () => {
-    expect(breach(...byClock(1), END)).toBeUndefined();
-    expect(breach(state(1, 0, false), ...byClock(4), END)).toBeUndefined();
-    expect(breach(...byVote(2), ...byVote(3), ...byClock(4), ...byClock(5), END)).toBeUndefined();
+    expect(violationIn(...byClock(1), END)).toBeUndefined();
+    expect(violationIn(state(1, 0, false), ...byClock(4), END)).toBeUndefined();
+    expect(violationIn(...byVote(2), ...byVote(3), ...byClock(4), ...byClock(5), END)).toBeUndefined();
   });
 
   test("reports a single term without an election if the servers start in it", () => {
-    expect(breach(...byClock(2), ...byVote(3), END)).toMatchObject({ what: expect.stringContaining("led term 2") });
-    expect(breach(...byVote(2), ...byClock(3), END)).toBeUndefined();
+    expect(violationIn(...byClock(2), ...byVote(3), END)).toMatchObject({
+      what: expect.stringContaining("led term 2"),
+    });
+    expect(violationIn(...byVote(2), ...byClock(3), END)).toBeUndefined();
   });
 
   test("reports a leader whose voters usually enter terms on their own without requesting votes", () => {
-    expect(breach(...byVote(3), ...byClock(4), ...byClock(5), END)).toEqual({
+    expect(violationIn(...byVote(3), ...byClock(4), ...byClock(5), END)).toEqual({
       law: "elected-by-a-majority",
       servers: [1],
       what: "S1 led term 4, but the other servers had entered that term on their own, without requesting votes.",
@@ -109,32 +112,34 @@ describe("at the end of a run", () => {
 
   test("a server that requests votes, immediately or later, may still vote for another candidate", () => {
     const [asks] = tell(2, 0);
-    expect(breach(fire(1), comes(1), fire(2), asks, comes(2), ...heard(1, 2), ...elects)).toBeUndefined();
-    expect(breach(fire(1), comes(1), fire(2), comes(2), fire(2), asks, ...heard(1, 2), ...elects)).toBeUndefined();
+    expect(violationIn(fire(1), comes(1), fire(2), asks, comes(2), ...heard(1, 2), ...elects)).toBeUndefined();
+    expect(violationIn(fire(1), comes(1), fire(2), comes(2), fire(2), asks, ...heard(1, 2), ...elects)).toBeUndefined();
   });
 
   test("a server that learned the term from any candidate can vote in it", () => {
-    expect(breach(fire(1), comes(1), ...tell(1, 2), comes(2), ...elects)).toBeUndefined();
+    expect(violationIn(fire(1), comes(1), ...tell(1, 2), comes(2), ...elects)).toBeUndefined();
     const others = [fire(0), comes(0), ...tell(0, 2), comes(2)];
-    expect(breach(...others, fire(1), comes(1), ...tell(1, 2), ...elects)).toBeUndefined();
+    expect(violationIn(...others, fire(1), comes(1), ...tell(1, 2), ...elects)).toBeUndefined();
   });
 
   test("a candidate that crashes before it has saved its term can vote in it", () => {
     const forgets = [fire(2), comes(2), crash(2), boot(2), state(2, 3, false)];
-    expect(breach(...forgets, fire(1), comes(1), ...tell(1, 2), comes(2), ...elects)).toBeUndefined();
+    expect(violationIn(...forgets, fire(1), comes(1), ...tell(1, 2), comes(2), ...elects)).toBeUndefined();
   });
 
   test("a crash may hide how a server entered its term and how others learned of it", () => {
     const cut: TimedHappening = { kind: "crash", server: 0, incarnation: 1, kept: 1, cut: 3 };
     const [asks, arrives] = tell(0, 2);
-    expect(breach(fire(0), asks, cut, arrives, comes(2), fire(1), comes(1), ...tell(1, 2), ...elects)).toBeUndefined();
-    expect(breach(fire(1), comes(1), crash(2), boot(2), comes(2), ...tell(1, 2), ...elects)).toBeUndefined();
+    expect(
+      violationIn(fire(0), asks, cut, arrives, comes(2), fire(1), comes(1), ...tell(1, 2), ...elects),
+    ).toBeUndefined();
+    expect(violationIn(fire(1), comes(1), crash(2), boot(2), comes(2), ...tell(1, 2), ...elects)).toBeUndefined();
   });
 });
 
 test("a leader of five needs two votes besides its own", () => {
   const electedBy = (...voters: number[]) =>
-    breachAmongFive(electedByAMajority, [
+    violationAmongFive(electedByAMajority, [
       state(1, 4, false),
       ...voters.flatMap((id) => heard(1, id)),
       state(1, 4, true),
@@ -144,8 +149,8 @@ test("a leader of five needs two votes besides its own", () => {
 });
 
 test("a crash doesn't make earlier replies count for a later term", () => {
-  expect(breach(state(1, 3, false), ...heard(1, 2), crash(1), boot(1), state(1, 4, true))).toEqual(NOBODY);
-  expect(breach(crashMidTurn(1), boot(1), state(1, 3, false), ...heard(1, 2), state(1, 4, true))).toEqual(NOBODY);
+  expect(violationIn(state(1, 3, false), ...heard(1, 2), crash(1), boot(1), state(1, 4, true))).toEqual(NOBODY);
+  expect(violationIn(crashMidTurn(1), boot(1), state(1, 3, false), ...heard(1, 2), state(1, 4, true))).toEqual(NOBODY);
 });
 
 test.each<[string, TimedHappening[]]>([
@@ -156,30 +161,32 @@ test.each<[string, TimedHappening[]]>([
 ])("two terms that the voter entered on its own are no elections if %s", (_, between) => {
   const enters = (term: number): TimedHappening[] => [fire(1), state(1, term, false), fire(2), state(2, term, false)];
   const wins = (term: number): TimedHappening[] => [...heard(1, 2), state(1, term, true)];
-  expect(breach(...enters(4), ...between, ...wins(4), ...enters(5), ...wins(5), END)).toMatchObject({ got: "fewer" });
+  expect(violationIn(...enters(4), ...between, ...wins(4), ...enters(5), ...wins(5), END)).toMatchObject({
+    got: "fewer",
+  });
 });
 
 test.each<[string, TimedHappening[]]>([
   ["the candidate, while S0 entered it silently", [state(0, 4, false), ...tell(1, 2)]],
   ["a turn that a crash cut short", [crashMidTurn(0), ...tell(0, 2)]],
 ])("a voter that never sends a request may learn the term from %s", (_, learns) => {
-  const reign = (term: number, told: TimedHappening[]): TimedHappening[] => [
+  const reign = (term: number, events: TimedHappening[]): TimedHappening[] => [
     fire(1),
     state(1, term, false),
-    ...told,
+    ...events,
     state(2, term, false),
     ...heard(1, 2),
     state(1, term, true),
   ];
-  expect(breach(...reign(1, []), ...reign(4, learns), END)).toBeUndefined();
+  expect(violationIn(...reign(1, []), ...reign(4, learns), END)).toBeUndefined();
 });
 
 test("elections aren't judged after a stall, which may hide when a server entered its term", () => {
-  expect(breach(stall(1), state(1, 4, true))).toBeUndefined();
+  expect(violationIn(stall(1), state(1, 4, true))).toBeUndefined();
 });
 
 test("votes for a forgotten term don't count for an earlier one", () => {
-  expect(breach(state(1, 5, false), ...heard(1, 2), crash(1), boot(1), state(1, 4, true))).toEqual(NOBODY);
+  expect(violationIn(state(1, 5, false), ...heard(1, 2), crash(1), boot(1), state(1, 4, true))).toEqual(NOBODY);
 });
 
 describe.each([
@@ -202,11 +209,11 @@ describe.each([
     ["enters with a request", () => [fire(voter), ...tell(voter, other)]],
     ["restarts in", () => [crash(voter), boot(voter)]],
   ])("can vote in a term that it %s", (_, before) => {
-    expect(breach(...reigns(before), END)).toBeUndefined();
+    expect(violationIn(...reigns(before), END)).toBeUndefined();
   });
 
   test("can't vote in terms that it enters silently after an earlier restart", () => {
-    expect(breach(boot(voter), state(voter, 3, false), ...reigns(() => [fire(voter)]), END)).toMatchObject({
+    expect(violationIn(boot(voter), state(voter, 3, false), ...reigns(() => [fire(voter)]), END)).toMatchObject({
       got: "fewer",
     });
   });

@@ -52,10 +52,10 @@ class TermArrivals {
     if (isHidden) this.forgetAfter(server, term);
     const others = this.byTerm.get(term) ?? [];
     if (others.some((each) => each.server === server)) return;
-    const isTold = [...others, ...this.cut].some((each) => {
+    const hasHeard = [...others, ...this.cut].some((each) => {
       return each.server !== server && this.before.reached(server, each.server, each.epoch).includes(server);
     });
-    const arrival = { server, epoch, isSilent: !isHidden && !isTold && !this.before.isAsking(server) };
+    const arrival = { server, epoch, isSilent: !isHidden && !hasHeard && !this.before.isAsking(server) };
     this.byTerm.set(term, [...others, arrival]);
     this.latest.set(server, arrival);
   }

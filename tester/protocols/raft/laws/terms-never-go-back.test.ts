@@ -1,6 +1,6 @@
 import {
   boot,
-  breach,
+  violationIn,
   crash,
   crashMidTurn,
   stall,
@@ -28,18 +28,18 @@ const BACK = {
 };
 
 test("reports a term that decreases", () => {
-  expect(wordsOf(breach([state(2, 5, false), state(2, 4, false)], [termsNeverGoBack]))).toEqual(BACK);
+  expect(wordsOf(violationIn([state(2, 5, false), state(2, 4, false)], [termsNeverGoBack]))).toEqual(BACK);
 });
 
 test("reports a term lost in a restart if the server was still replying long after entering it", () => {
-  const told = [state(2, 5, false), answer(2, 2_000), crash(2), boot(2), state(2, 4, false)];
-  expect(wordsOf(breach(told, [termsNeverGoBack]))).toEqual(BACK);
+  const events = [state(2, 5, false), answer(2, 2_000), crash(2), boot(2), state(2, 4, false)];
+  expect(wordsOf(violationIn(events, [termsNeverGoBack]))).toEqual(BACK);
 });
 
 test("a crash may lose a term that no other server has seen", () => {
-  expect(breach([state(2, 5, false), crash(2), boot(2), state(2, 4, false)], [termsNeverGoBack])).toBeUndefined();
+  expect(violationIn([state(2, 5, false), crash(2), boot(2), state(2, 4, false)], [termsNeverGoBack])).toBeUndefined();
   expect(
-    breach([state(2, 5, false), answer(2, 150), crash(2), boot(2), state(2, 4, false)], [termsNeverGoBack]),
+    violationIn([state(2, 5, false), answer(2, 150), crash(2), boot(2), state(2, 4, false)], [termsNeverGoBack]),
   ).toBeUndefined();
 });
 
@@ -57,7 +57,7 @@ function answers(server: number, reply: unknown): TimedHappening[] {
 }
 
 describe("a term sent just before a crash", () => {
-  const lives = (...told: TimedHappening[]): object | undefined => wordsOf(breach(told, [termsNeverGoBack]));
+  const lives = (...events: TimedHappening[]): object | undefined => wordsOf(violationIn(events, [termsNeverGoBack]));
   const before = [state(2, 4, false), ...answers(2, { era: 4, ok: true }), state(2, 5, false)];
   const after = [crash(2), boot(2), state(2, 4, false)];
 
@@ -89,7 +89,7 @@ describe("a term sent just before a crash", () => {
 
 test("a term may stay the same, jump or be lower on another server", () => {
   expect(
-    breach([state(2, 5, false), state(2, 5, true), state(2, 900, false), state(1, 3, false)], [termsNeverGoBack]),
+    violationIn([state(2, 5, false), state(2, 5, true), state(2, 900, false), state(1, 3, false)], [termsNeverGoBack]),
   ).toBeUndefined();
 });
 
@@ -97,7 +97,7 @@ test.each([
   [1_099, undefined],
   [1_100, BACK],
 ])("a term from 100 ms must be saved after one second: a message at %i ms", (atMs, words) => {
-  const told = [
+  const events = [
     { ...state(2, 0, false), atMs: 0 },
     state(2, 5, false),
     state(2, 5, true),
@@ -106,25 +106,32 @@ test.each([
     boot(2),
     state(2, 4, false),
   ];
-  expect(wordsOf(breach(told, [termsNeverGoBack]))).toEqual(words);
+  expect(wordsOf(violationIn(events, [termsNeverGoBack]))).toEqual(words);
 });
 
 test("a reply from a turn that a crash cut short reveals no term", () => {
   const cut = [...answers(2, { era: 5 }), crashMidTurn(2)].map((each) => ({ ...each, atMs: 900 }));
-  const told = [state(2, 4, false), ...answers(2, { era: 4 }), state(2, 5, false), ...cut, boot(2), state(2, 4, false)];
-  expect(breach(told, [termsNeverGoBack])).toBeUndefined();
+  const events = [
+    state(2, 4, false),
+    ...answers(2, { era: 4 }),
+    state(2, 5, false),
+    ...cut,
+    boot(2),
+    state(2, 4, false),
+  ];
+  expect(violationIn(events, [termsNeverGoBack])).toBeUndefined();
 });
 
 test("a server that has sent nothing may restart in term 0", () => {
-  expect(breach([state(2, 1, false), crash(2), boot(2), state(2, 0, false)], [termsNeverGoBack])).toBeUndefined();
+  expect(violationIn([state(2, 1, false), crash(2), boot(2), state(2, 0, false)], [termsNeverGoBack])).toBeUndefined();
 });
 
 test.each([
   [2, undefined],
   [1, BACK],
 ])("a stall excuses a late save only on its own server: S%i", (server, words) => {
-  const told = [state(2, 5, false), stall(server), answer(2, 2_000), crash(2), boot(2), state(2, 4, false)];
-  expect(wordsOf(breach(told, [termsNeverGoBack]))).toEqual(words);
+  const events = [state(2, 5, false), stall(server), answer(2, 2_000), crash(2), boot(2), state(2, 4, false)];
+  expect(wordsOf(violationIn(events, [termsNeverGoBack]))).toEqual(words);
 });
 
 test.each<[string, TimedHappening[]]>([
@@ -133,12 +140,12 @@ test.each<[string, TimedHappening[]]>([
 ])("a revealed term must survive a crash after %s", (_, between) => {
   const revealed = [4, 5].flatMap((term) => [state(2, term, false), ...answers(2, { term })]);
   expect(
-    wordsOf(breach([...revealed, ...between, crash(2), boot(2, 3), state(2, 4, false)], [termsNeverGoBack])),
+    wordsOf(violationIn([...revealed, ...between, crash(2), boot(2, 3), state(2, 4, false)], [termsNeverGoBack])),
   ).toEqual(BACK);
 });
 
 test("a term that must be saved stays required when a later one is lost", () => {
-  const told = [state(2, 5, false), answer(2, 2_000), state(2, 6, false), crash(2), boot(2)];
-  expect(wordsOf(breach([...told, state(2, 4, false)], [termsNeverGoBack]))).toEqual(BACK);
-  expect(breach([...told, state(2, 5, false)], [termsNeverGoBack])).toBeUndefined();
+  const events = [state(2, 5, false), answer(2, 2_000), state(2, 6, false), crash(2), boot(2)];
+  expect(wordsOf(violationIn([...events, state(2, 4, false)], [termsNeverGoBack]))).toEqual(BACK);
+  expect(violationIn([...events, state(2, 5, false)], [termsNeverGoBack])).toBeUndefined();
 });

@@ -1,7 +1,7 @@
 import type { Law } from "../../../laws/law";
 import { stepBack } from "../../../laws/terms-never-go-back";
 import type { NodeId } from "../../../engine/trace/event";
-import { ToldTerms } from "./told-terms";
+import { RevealedTerms } from "./revealed-terms";
 
 /** A server that keeps sending messages this long after it entered a term must have saved that term, even if it batches saves. */
 const SAVED_WITHIN_US = 1_000_000;
@@ -29,11 +29,11 @@ export const termsNeverGoBack: Law = {
   kinds: ["send", "answer", "return", "crash", "boot", "state", "stall"],
   fold: ({ servers }) => {
     const shown = new Map<NodeId, Shown>();
-    const told = new ToldTerms(servers);
+    const revealed = new RevealedTerms(servers);
     /** The servers on which a stall may have delayed a save. */
     const stalled = new Set<NodeId>();
     return (event) => {
-      told.see(event);
+      revealed.see(event);
       if (event.kind === "stall") stalled.add(event.server);
       if ((event.kind === "send" || event.kind === "answer") && !stalled.has(event.server)) {
         const known = shown.get(event.server);
@@ -51,7 +51,7 @@ export const termsNeverGoBack: Law = {
       const known = shown.get(server) ?? { term: -1, sinceUs: atUs, lasting: 0, lost: 0 };
       const { term: before, lost } = known;
       shown.set(server, { ...known, term, sinceUs: term === before ? known.sinceUs : atUs, lost: 0 });
-      return stepBack(event, term < lost ? Math.max(before, told.highest(server)) : before, servers);
+      return stepBack(event, term < lost ? Math.max(before, revealed.highest(server)) : before, servers);
     };
   },
 };

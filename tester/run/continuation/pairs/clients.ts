@@ -5,7 +5,7 @@ import type { Message } from "../../../engine/net/message";
 import { stretch } from "../caught-up";
 import { Operations } from "../operations";
 import type { Stage } from "../stage";
-import { reactDuring, whileLosing } from "./mishaps";
+import { reactDuring, whileLosing } from "./lost-and-repeated";
 import { electAmong } from "./repair";
 
 /** How long to wait for operations that aren't required to finish. */

@@ -5,7 +5,7 @@ import { methodName, nameOf, secondsOf, type EventOf, type TraceEvent } from "..
 import { stallsIn, type StallSpan, THREAD } from "../../../engine/trace/stalls";
 import { isTrigger } from "../../../engine/trace/turns";
 
-const TOLD_MAX = 3;
+const SHOWN_MAX = 3;
 
 /**
  * Returns a paragraph for each of the last few stalls, and one that says what happens without them.
@@ -13,11 +13,11 @@ const TOLD_MAX = 3;
  */
 export function stallStory(events: readonly TraceEvent[], passesWithout: boolean): string[] {
   const spans = stallsIn(events);
-  const told = spans.slice(-TOLD_MAX).map((span) => paragraphOf(span, events));
-  const more = spans.length - told.length;
-  if (more > 0) told.unshift(`The timeline shows ${counted(more, "earlier delay")}.`);
+  const paragraphs = spans.slice(-SHOWN_MAX).map((span) => paragraphOf(span, events));
+  const more = spans.length - paragraphs.length;
+  if (more > 0) paragraphs.unshift(`The timeline shows ${counted(more, "earlier delay")}.`);
   const ending = `Without ${spans.length === 1 ? "this delay" : "these delays"}, the run ${passesWithout ? "passes" : "doesn't pass either"}.`;
-  return [...told, ending];
+  return [...paragraphs, ending];
 }
 
 function paragraphOf({ stall, end }: StallSpan, events: readonly TraceEvent[]): string {
@@ -63,5 +63,5 @@ function inputsIn(during: readonly TraceEvent[], events: readonly TraceEvent[]):
     if (event.kind === "deliver") return `received ${methods.get(event.call)}`;
     return event.kind === "return" ? `got a reply to ${methods.get(event.call)}` : [];
   });
-  return [...new Set(inputs)].slice(-TOLD_MAX);
+  return [...new Set(inputs)].slice(-SHOWN_MAX);
 }

@@ -3,7 +3,7 @@ import type { EventOf, Happening, NodeId, TraceEvent } from "../trace/event";
 import { partOf } from "../trace/turns";
 import { Server } from "./server";
 
-export interface Remains {
+export interface DurableState {
   atUs: number;
   /** The servers, which are all down but still have their disks. */
   servers: Server[];
@@ -17,42 +17,42 @@ export interface Remains {
 }
 
 /** @param past all events from the start of the run up to the power cut */
-export function remainsOf(past: readonly TraceEvent[], size: number): Remains {
+export function durableStateOf(past: readonly TraceEvent[], size: number): DurableState {
   const servers = Array.from({ length: size }, (_, id) => new Server(id));
   const atUs = past.at(-1)!.atUs;
-  const remains: Remains = { atUs, servers, clerks: 0, operations: 0, calls: 0, accepted: 0, served: [] };
-  for (const event of past) add(event, remains);
-  return remains;
+  const durable: DurableState = { atUs, servers, clerks: 0, operations: 0, calls: 0, accepted: 0, served: [] };
+  for (const event of past) add(event, durable);
+  return durable;
 }
 
-function add(event: TraceEvent, remains: Remains): void {
-  const { servers } = remains;
+function add(event: TraceEvent, durable: DurableState): void {
+  const { servers } = durable;
   switch (event.kind) {
     case "boot":
       if (event.server < servers.length) servers[event.server].incarnation = event.incarnation;
-      else remains.clerks = event.server - servers.length + 1;
+      else durable.clerks = event.server - servers.length + 1;
       break;
     case "save":
       servers[event.server].disk.save(event.state, event.snapshot);
       break;
     case "apply":
       servers[event.server].appliedBefore = Math.max(servers[event.server].appliedBefore, event.index);
-      remains.served.push(event);
+      durable.served.push(event);
       break;
     case "snapshot":
-      remains.served.push(event);
+      durable.served.push(event);
       break;
     case "state":
       if (event.isLeader) servers[event.server].termsLed.add(event.term);
       break;
     case "send":
-      remains.calls = event.call;
+      durable.calls = event.call;
       break;
     case "invoke":
-      remains.operations = event.operation;
+      durable.operations = event.operation;
       break;
     case "started":
-      if (event.isLeader) remains.accepted++;
+      if (event.isLeader) durable.accepted++;
       break;
     default:
       break;

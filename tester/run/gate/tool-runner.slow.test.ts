@@ -1,11 +1,11 @@
 import { tmpdir } from "node:os";
 import type { ToolEnd } from "../../submission/language";
 import type { StepOptions } from "./gate-step";
-import { GateWorkshop } from "./workshop";
+import { SandboxedToolRunner } from "./tool-runner";
 
 function run(script: string, options: StepOptions = {}): Promise<ToolEnd> {
   const tool = { line: [process.execPath, "-e", script], env: { WORD: "no" }, reads: [], scratch: tmpdir() };
-  return new GateWorkshop("The build", { kind: "none" }, options).run(tool);
+  return new SandboxedToolRunner("The build", { kind: "none" }, options).run(tool);
 }
 
 test("a tool that rejects the code returns both stdout and stderr", async () => {

@@ -1,5 +1,5 @@
 import { apply, planned, playExactly, started, state, type Behaviour, type LoneCluster } from "./lone-cluster.fixture";
-import { crashesAfter, remainsOf } from "./remains";
+import { crashesAfter, durableStateOf } from "./durable-state";
 
 /** A server applies each command, and accepts all but 0. It saves each snapshot. A clerk sends one request per operation. */
 const behaviour: Behaviour =
@@ -40,23 +40,23 @@ function beforePowerCut(): Promise<LoneCluster> {
 test("disks and counts survive a power cut", async () => {
   const before = await beforePowerCut();
   const [{ snapshot }] = before.events("snapshot");
-  const remains = remainsOf(before.trace.events, 2);
-  expect(remains).toMatchObject({ atUs: 20_000, clerks: 2, operations: 2, calls: 2, accepted: 3 });
-  expect(remainsOf(before.trace.events.slice(0, 1), 2)).toMatchObject({
+  const durable = durableStateOf(before.trace.events, 2);
+  expect(durable).toMatchObject({ atUs: 20_000, clerks: 2, operations: 2, calls: 2, accepted: 3 });
+  expect(durableStateOf(before.trace.events.slice(0, 1), 2)).toMatchObject({
     clerks: 0,
     operations: 0,
     calls: 0,
     servers: [{ appliedBefore: 0 }, {}],
   });
-  expect(remains.served.map(({ kind }) => kind)).toEqual(["apply", "apply", "apply", "snapshot"]);
-  expect(remains.servers).toMatchObject([
+  expect(durable.served.map(({ kind }) => kind)).toEqual(["apply", "apply", "apply", "snapshot"]);
+  expect(durable.servers).toMatchObject([
     { isUp: false, incarnation: 1, applied: 0, appliedBefore: 2, disk: { state: "state", snapshot } },
     { isUp: false, incarnation: 2, applied: 0, appliedBefore: 1, termsLed: new Set([4]), disk: { state: undefined } },
   ]);
 });
 
 test("the next cluster continues the run, and boots only what the scenario boots", async () => {
-  const remains = remainsOf((await beforePowerCut()).trace.events, 2);
+  const durable = durableStateOf((await beforePowerCut()).trace.events, 2);
   const after = await playExactly(
     behaviour,
     async (cluster) => {
@@ -65,7 +65,7 @@ test("the next cluster continues the run, and boots only what the scenario boots
       await cluster.sleep(1);
       expect([cluster.accepted, cluster.commandAt(0, 1), cluster.commandAt(0, 2)]).toEqual([3, "1", "2"]);
     },
-    { ...OPTIONS, remains },
+    { ...OPTIONS, durable },
   );
   expect(after.trace.events).toMatchObject([
     { kind: "boot", atUs: 20_000, server: 0, incarnation: 2 },
@@ -111,15 +111,15 @@ test("a power cut keeps the highest index ever applied, and tells calls, operati
     },
     { role: "kv" },
   );
-  const remains = remainsOf(lone.trace.events, 3);
-  expect(remains.servers[0].appliedBefore).toBe(2);
+  const durable = durableStateOf(lone.trace.events, 3);
+  expect(durable.servers[0].appliedBefore).toBe(2);
   const after = await playExactly(
     behaviour,
     async (cluster) => {
       void (await cluster.clerk()).get("k");
       await cluster.sleep(1);
     },
-    { role: "kv", remains },
+    { role: "kv", durable },
   );
   expect(after.trace.events).toMatchObject([{ server: 5 }, { operation: 1 }, { call: 2 }]);
 });

@@ -5,7 +5,7 @@ import type { Operation } from "./operation";
  * Optional knowledge about a model's operations. It lets the search detect dead ends early, and report a violation with few
  * operations. Without it, the verdicts are the same but the search is slower.
  */
-export interface Insight<Input, Output, State extends string | number> {
+export interface SearchHints<Input, Output, State extends string | number> {
   /** Whether an operation with this result is an observer, which never changes the state. A get is an observer. */
   observes(input: Input, output: Output | undefined): boolean;
   /**

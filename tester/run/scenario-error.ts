@@ -1,6 +1,6 @@
 /** Decides whether a scenario threw because of the program's behavior, or because of its own bug. */
 import type { ClusterEngine } from "../engine/cluster/cluster";
-import { NotOwed } from "../engine/cluster/demands";
+import { PreconditionError } from "../engine/cluster/demands";
 
 /** The mark that is recorded as missed if the scenario throws. */
 export const COMES_TO_ITS_END = "the test runs to completion";
@@ -9,13 +9,13 @@ export const COMES_TO_ITS_END = "the test runs to completion";
 const MESSAGE_CHARS_MAX = 200;
 
 /**
- * Excuses an exception from a scenario if the program caused it, by behaving in a way that the scenario didn't expect. The run
+ * Blames a scenario's exception on the program, if the program behaved in a way that the scenario didn't expect. The run
  * then ends early, which this function records in the trace and the marks.
  * @returns false if there is no sign that the program caused the error, in which case the scenario has a bug
  */
-export function excuses(cluster: ClusterEngine, error: unknown): boolean {
+export function blameProgram(cluster: ClusterEngine, error: unknown): boolean {
   const missed = cluster.marks.all.filter((mark) => mark.missed > 0).at(-1);
-  if (missed === undefined && !cluster.hasJustMissed && !(error instanceof NotOwed)) return false;
+  if (missed === undefined && !cluster.hasJustMissed && !(error instanceof PreconditionError)) return false;
   const message = (error instanceof Error ? error.message : String(error)).slice(0, MESSAGE_CHARS_MAX);
   const after = missed === undefined ? "" : ` after it missed "${missed.name}"`;
   cluster.endEarly(`the test ends early${after}: ${message}`);

@@ -4,10 +4,10 @@ import { neededVariables } from "../../base/platform/system";
 import type { Tool, ToolEnd, Workshop } from "../../submission/language";
 import { GATE_MEMORY_MB } from "../sandbox/child-command";
 import type { Launch } from "../sandbox/launch";
-import { lifeline } from "../sandbox/lifeline";
+import { parentDeathSignal } from "../sandbox/parent-death-signal";
 import { endInWords, isFromOutside } from "../sandbox/process-end";
 import type { Sandbox } from "../sandbox/sandbox";
-import { STOOD_STILL } from "../sandbox/standstill";
+import { HANG_REASON } from "../sandbox/hang-detector";
 import { Attempt, GATE_CPU_LIMIT_MS } from "./gate-child";
 import { excessOf, type StepOptions } from "./gate-step";
 
@@ -24,7 +24,7 @@ const KERNEL_LIMITS = [
 function launchOf({ line, env: own, reads, scratch }: Tool, sandbox: Sandbox): Launch {
   const env = { ...own, TMPDIR: scratch, ...neededVariables() };
   if (sandbox.kind !== "strict") {
-    const [command, ...args] = [...lifeline(), ...line];
+    const [command, ...args] = [...parentDeathSignal(), ...line];
     return { command, args, env, isWrapped: false };
   }
   const shown = ["/usr", "/lib", "/lib64", "/bin", ...reads].flatMap((path) => ["--ro-bind-try", path, path]);
@@ -40,7 +40,7 @@ function launchOf({ line, env: own, reads, scratch }: Tool, sandbox: Sandbox): L
 }
 
 /** Runs the tools of one build, which share its CPU limit. */
-export class GateWorkshop implements Workshop {
+export class SandboxedToolRunner implements Workshop {
   readonly isOwn: boolean;
   private cpuLeftMs: number;
 
@@ -64,7 +64,7 @@ export class GateWorkshop implements Workshop {
     const { verdict, cpuMs, errors } = attempt;
     this.cpuLeftMs -= cpuMs;
     if (verdict === "stopped") throw new KitFault(`${this.what} was canceled.`);
-    if (verdict === "still") throw new KitFault(`${this.what} ended: ${STOOD_STILL}.`);
+    if (verdict === "hung") throw new KitFault(`${this.what} ended: ${HANG_REASON}.`);
     if (verdict !== undefined) return { kind: "excess", problem: excessOf(this.what, verdict) };
     if (isFromOutside(end)) throw new KitFault(`${this.what} ended: ${endInWords(end)}.`);
     if (end.code === 0) return { kind: "done" };

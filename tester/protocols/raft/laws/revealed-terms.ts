@@ -17,7 +17,7 @@ interface Answer {
  * Infers which numeric field of a reply is the term. That field must equal the sender's term in every reply of the same RPC
  * method, and must take more than one value. Replies are parsed only on demand.
  */
-export class ToldTerms {
+export class RevealedTerms {
   private readonly methods: string[] = [];
   private readonly answers: Answer[] = [];
   private readonly arrived = new Set<number>();
@@ -39,17 +39,17 @@ export class ToldTerms {
 
   /** Returns the highest term that a server has sent in a reply that arrived, or 0. */
   highest(server: NodeId): number {
-    const told = this.answers.map((answer) => ({ answer, numbers: this.numbersOf(answer) }));
+    const parsed = this.answers.map((answer) => ({ answer, numbers: this.numbersOf(answer) }));
     const terms = new Map<string, Set<number>>();
     const others = new Set<string>();
-    for (const { answer, numbers } of told) {
+    for (const { answer, numbers } of parsed) {
       for (const [field, number] of numbers) {
         if (number !== answer.shown) others.add(field);
         else terms.set(field, (terms.get(field) ?? new Set()).add(number));
       }
     }
     const isTerm = (field: string): boolean => !others.has(field) && (terms.get(field)?.size ?? 0) >= TERMS_MIN;
-    return told
+    return parsed
       .filter(({ answer }) => answer.server === server && this.arrived.has(answer.call))
       .flatMap(({ numbers }) => numbers)
       .reduce((highest, [field, number]) => (isTerm(field) ? Math.max(highest, number) : highest), 0);

@@ -3,7 +3,7 @@ import type { Edits } from "../engine/trace/edits";
 import type { Trace } from "../engine/trace/trace";
 
 /** The size of a run, which shrinking tries to reduce. */
-export interface Extent {
+export interface RunSize {
   servers: number;
   /** The number of injected faults, servers that never boot, and messages that were randomly lost, duplicated or delayed. */
   faults: number;
@@ -18,37 +18,37 @@ export interface Extent {
   halvable: readonly Edit[];
 }
 
-export function extentOf({ events }: Trace, edits: Edits): Extent {
+export function runSizeOf({ events }: Trace, edits: Edits): RunSize {
   const { dispensable, halvable } = edits;
-  const faults = ofKind(dispensable, "pardon").length;
+  const faults = ofKind(dispensable, "exempt").length;
   const lengthUs = events.at(-1)?.atUs ?? 0;
-  const extent = { servers: 0, faults, commands: 0, delivered: 0, lengthUs, dispensable, halvable };
+  const size = { servers: 0, faults, commands: 0, delivered: 0, lengthUs, dispensable, halvable };
   for (const event of events) {
     switch (event.kind) {
       case "run":
-        extent.servers = event.servers;
+        size.servers = event.servers;
         // A server that never boots counts as a fault, even if the shrinker removed it.
-        for (let id = 0; id < event.servers; id++) if (edits.isAbsent(id)) extent.faults++;
+        for (let id = 0; id < event.servers; id++) if (edits.isAbsent(id)) size.faults++;
         break;
       case "fault":
-        if (event.fault > 0) extent.faults++;
+        if (event.fault > 0) size.faults++;
         break;
       case "crash":
       case "pause":
       case "stall":
-        extent.faults++;
+        size.faults++;
         break;
       case "start":
       case "invoke":
-        extent.commands++;
+        size.commands++;
         break;
       case "deliver":
       case "return":
-        extent.delivered++;
+        size.delivered++;
         break;
       default:
         break;
     }
   }
-  return extent;
+  return size;
 }

@@ -1,5 +1,5 @@
 import { crash, crashMidTurn, state, type TimedHappening } from "../../../laws/made-trace.fixture";
-import { ToldTerms } from "./told-terms";
+import { RevealedTerms } from "./revealed-terms";
 
 let calls = 0;
 
@@ -24,8 +24,8 @@ test.each<[string, TimedHappening[], number]>([
   ["a crash between turns", [...reply(2), crash(0)], 2],
   ["a crash that hides the term of a reply", [...reply(2), crashMidTurn(0)], 0],
 ])("the highest term that S0 has revealed after terms 1 and 2, and %s", (_, last, highest) => {
-  const told = new ToldTerms(3);
+  const revealed = new RevealedTerms(3);
   const turns = [[...reply(1), state(0, 1, false)], [...reply(2), state(0, 2, false)], last];
-  for (const [atUs, turn] of turns.entries()) for (const event of turn) told.see({ n: 0, atUs, ...event });
-  expect(told.highest(0)).toBe(highest);
+  for (const [atUs, turn] of turns.entries()) for (const event of turn) revealed.see({ n: 0, atUs, ...event });
+  expect(revealed.highest(0)).toBe(highest);
 });

@@ -2,7 +2,7 @@ import { scenario, type ScenarioContext } from "../course/scenario";
 import { LoneCluster, planned, silent, state, type Behaviour } from "../engine/cluster/lone-cluster.fixture";
 import { reliable } from "../engine/net/profile";
 import { play } from "./play";
-import { COMES_TO_ITS_END } from "./stumble";
+import { COMES_TO_ITS_END } from "./scenario-error";
 
 type Body = (stage: ScenarioContext) => Promise<unknown>;
 
