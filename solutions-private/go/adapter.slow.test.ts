@@ -23,11 +23,11 @@ if (!HAS_GO) process.stdout.write("skipped: no Go\n");
 type Texts = Record<string, string>;
 
 const filesOf = (texts: Texts) => Object.entries(texts).map(([name, text]) => ({ name, text }));
-const newWorkshop = () => new SandboxedToolRunner("The build", { kind: "none" }, {});
-const build = (texts: Texts) => buildGo(filesOf(texts), { role: "raft", protocol: interfaceOf("raft") }, newWorkshop());
+const newRunner = () => new SandboxedToolRunner("The build", { kind: "none" }, {});
+const build = (texts: Texts) => buildGo(filesOf(texts), { role: "raft", protocol: interfaceOf("raft") }, newRunner());
 
 function onSite<T>(work: (site: Site) => Promise<T>): Promise<T> {
-  return inScratchFolder(async (scratch) => work({ go: await toolchain(), scratch, workshop: newWorkshop() }));
+  return inScratchFolder(async (scratch) => work({ go: await toolchain(), scratch, runner: newRunner() }));
 }
 
 const outlined = (texts: Texts): Promise<Outline[]> => onSite((site) => outlinesOf(filesOf(texts), site));

@@ -16,7 +16,7 @@ import { isCapSettled } from "./points";
 import type { Problem, ScenarioResult, SuiteResult } from "./result";
 import { courseSafetyCap, labPart, protocolOfLab, scenariosOf } from "../course/registry";
 import { UNCONFINED, type Confinement } from "./sandbox/sandbox";
-import { checkSeal } from "./gate/seal";
+import { verifyChecksum } from "./gate/checksum";
 import { scheduleFor, type Schedule, type SeedChoice } from "../course/tiers";
 import { Typecheck, type TypecheckOptions } from "./gate/typecheck";
 import { Tally, type Planned } from "./order/tally";
@@ -404,7 +404,7 @@ export type Gated = { program: Program } | { problems: Problem[] };
 
 /**
  * Compiles and type-checks a submission for a role, before any of its code runs.
- * @throws KitFault if the check itself fails, or the files don't match the seal
+ * @throws KitFault if the check itself fails, or the files don't match the checksum
  */
 export async function gate(
   impl: string,
@@ -412,7 +412,7 @@ export async function gate(
   { sandbox }: Confinement = UNCONFINED,
   options: TypecheckOptions = {},
 ): Promise<Gated> {
-  checkSeal(impl, options.seal);
+  verifyChecksum(impl, options.checksum);
   const typecheck = new Typecheck(impl, role, sandbox, options);
   try {
     const compiled = await compileIn(sandbox, impl, role, options);

@@ -44,7 +44,7 @@ export interface Tool {
 export type ToolEnd = { kind: "done" } | { kind: "refused"; printed: string } | { kind: "excess"; problem: Problem };
 
 /** Runs the tools of one build. Every program that reads a submission runs through it, sandboxed and with resource limits. */
-export interface Workshop {
+export interface ToolRunner {
   /** Whether the code is the user's own, in which case a cached build may be reused. */
   isOwn: boolean;
   /** @throws KitFault if the tool was aborted, or killed by another process */
@@ -55,7 +55,7 @@ interface Building {
   /** Returns the version of this machine's compiler. @throws MachineFault if there is no working compiler */
   version(): Promise<string>;
   /** Compiles and type-checks a submission. @throws KitFault if the kit or the machine prevents the build */
-  build(files: readonly SubmittedFile[], order: BuildRequest, workshop: Workshop): Promise<Compiled>;
+  build(files: readonly SubmittedFile[], order: BuildRequest, runner: ToolRunner): Promise<Compiled>;
   /** Returns why a program that builds still can't be graded with these tests, or undefined if it can. */
   gapIn(program: Program, lab: string, tests: readonly { snapshotEvery?: number | undefined }[]): string | undefined;
   /** Returns all language-specific data of a program that can affect a run. */

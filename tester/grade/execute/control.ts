@@ -76,7 +76,7 @@ function staged(scratch: string, texts: Readonly<Record<string, string>>): Stage
 async function compiled({ impl, hash }: Staged, conditions: ControlConditions): Promise<Program> {
   const { confinement, signal, isAboutTime } = conditions;
   const cpuLimitMs = GATE_CPU_LIMIT_MS * (isAboutTime ? CONTROL_TIME_SHARE : 1);
-  const options = { protocol: CONTROL_PROTOCOL, seal: hash, signal, cpuLimitMs };
+  const options = { protocol: CONTROL_PROTOCOL, checksum: hash, signal, cpuLimitMs };
   const gated = await gate(impl, "raft", confinement, options);
   if ("program" in gated) return gated.program;
   if (!gated.problems.some(({ isOutOfTime }) => isOutOfTime))

@@ -116,7 +116,7 @@ export class LocalExecutor {
 
   private async gateWithControl({ impl, hash }: Candidate, role: LabPart["role"], protocol: string): Promise<Gated> {
     const { confinement, signal } = this.conditions;
-    const gated = await gate(impl, role, confinement, { protocol, seal: hash, signal });
+    const gated = await gate(impl, role, confinement, { protocol, checksum: hash, signal });
     if ("problems" in gated)
       await this.controlsFor(languageIn(impl)).recheck(controlReasonForProblems(gated.problems), dirname(impl));
     return gated;

@@ -2,7 +2,7 @@ import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { few } from "../../base/text/few";
 import { machineSentence, systemCode } from "../../base/machine-error";
-import { brokenSeal, checkSeal, sealedNames } from "../../run/gate/seal";
+import { changedFilesFault, verifyChecksum, fileNamesUnder } from "../../run/gate/checksum";
 import { languageOfFiles } from "../../submission/languages";
 import { asOwn, type LentReplica } from "../../submission/lent";
 import { folderName } from "./folder-name";
@@ -77,12 +77,14 @@ function stagingFault(files: readonly SubmittedFile[], impl: string): string | u
   } catch (error) {
     const code = systemCode(error);
     if (code === undefined) throw error;
-    return code === "ENOENT" ? brokenSeal("it was removed while it was being written").message : machineSentence(error);
+    return code === "ENOENT"
+      ? changedFilesFault("it was removed while it was being written").message
+      : machineSentence(error);
   }
 }
 
 /** Reads back the files that {@link stage} wrote. @throws KitFault if they are missing or have changed */
 export function stagedFiles({ impl, hash }: Candidate): SubmittedFile[] {
-  checkSeal(impl, hash);
-  return sealedNames(impl).map((name) => ({ name, text: readFileSync(join(impl, name), "utf8") }));
+  verifyChecksum(impl, hash);
+  return fileNamesUnder(impl).map((name) => ({ name, text: readFileSync(join(impl, name), "utf8") }));
 }

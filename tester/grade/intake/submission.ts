@@ -5,7 +5,7 @@ import { few } from "../../base/text/few";
 import { interfaceOf } from "../../run/gate/compile";
 import { machineSentence, systemCode } from "../../base/machine-error";
 import { defaultProtocol } from "../../course/registry";
-import { sealOf } from "../../run/gate/seal";
+import { checksumOf } from "../../run/gate/checksum";
 import { openArchive, openInnerArchive } from "../../submission/archive";
 import { pathOnDisk } from "../../submission/disk-name";
 import { archiveEnding, isDocument, isDraft, isTestFile, showName } from "../../submission/file-name";
@@ -32,7 +32,7 @@ const IN_REPOSITORY = /^(\.git.*|makefile|package\.json|starter)$/i;
 
 /** Returns the submission's hash: the SHA-256 of its files' names and contents, in hex. */
 export function hashOf(files: readonly SubmittedFile[]): string {
-  return sealOf(files.map(({ name, text }) => ({ name, contents: text })));
+  return checksumOf(files.map(({ name, text }) => ({ name, contents: text })));
 }
 
 /** Shortens a submission's hash for display. `raftlab replay --expect submission:…` accepts this form. */

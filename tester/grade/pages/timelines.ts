@@ -177,7 +177,7 @@ async function pageOf(wanted: WantedTimeline, context: TimelineContext): Promise
   const impl = join(folder, "submissions", folderName(wanted.submission));
   const compiled = await compileIn(confinement.sandbox, impl, labPart(wanted.lab).role, {
     protocol: run.protocol ?? protocolOfLab(wanted.lab),
-    seal: wanted.hash,
+    checksum: wanted.hash,
     signal,
   });
   if (!compiled.ok) return undefined;

@@ -1,14 +1,14 @@
 import { existsSync } from "node:fs";
 import { NESTED_TOO_DEEPLY, type Compiled, type Role } from "../../submission/compiler/compile";
 import { kitRoot } from "../../base/kit-root";
-import { underSeal, wordOfSeal } from "../../submission/compiler/seal";
+import { withVerifiedFiles, checksumToArg } from "../../submission/compiler/checksum";
 import { compile, interfaceOf } from "./compile";
 import { folderAt, GateStep, type StepResult, type StepOptions } from "./gate-step";
 import { languageOfFiles } from "../../submission/languages";
 import { filesIn } from "../../submission/sources";
 import { compileCommand } from "../sandbox/child-command";
 import type { Sandbox } from "../sandbox/sandbox";
-import { answerUnderSeal, checkSeal } from "./seal";
+import { verifiedAnswer, verifyChecksum } from "./checksum";
 import { roleInterface } from "../../course/roles";
 import type { RoleInterface } from "../../engine/realm/entries";
 import { SandboxedToolRunner } from "./tool-runner";
@@ -27,14 +27,14 @@ export async function compileIn(
   role: Role,
   options: StepOptions = {},
 ): Promise<Compiled> {
-  checkSeal(dir, options.seal);
+  verifyChecksum(dir, options.checksum);
   const built = await buildInOtherLanguage(sandbox, dir, roleInterface(role), options);
   if (built !== undefined) return built;
   if (sandbox.kind === "none" || !existsSync(dir))
-    return answerUnderSeal(await underSeal(dir, options.seal, () => compile(dir, role, options.protocol)));
+    return verifiedAnswer(await withVerifiedFiles(dir, options.checksum, () => compile(dir, role, options.protocol)));
   const demanded = JSON.stringify(interfaceOf(options.protocol));
   const commandFor = (word: string) =>
-    compileCommand(kitRoot(), [word, demanded, wordOfSeal(options.seal)], folderAt(dir));
+    compileCommand(kitRoot(), [word, demanded, checksumToArg(options.checksum)], folderAt(dir));
   const word = JSON.stringify(roleInterface(role));
   return compiledOf(await new GateStep<Compiled>("The compilation", commandFor, word, sandbox, options).said);
 }
@@ -46,7 +46,7 @@ export async function buildInOtherLanguage(
   role: RoleInterface,
   options: StepOptions,
 ): Promise<Compiled | undefined> {
-  const files = answerUnderSeal(await underSeal(dir, options.seal, () => filesIn(dir)));
+  const files = verifiedAnswer(await withVerifiedFiles(dir, options.checksum, () => filesIn(dir)));
   const language = languageOfFiles(files);
   const order = { role, protocol: interfaceOf(options.protocol), environment: options.environment };
   return language?.build(files, order, new SandboxedToolRunner(`${language.name}'s build`, sandbox, options));

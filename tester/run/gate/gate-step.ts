@@ -1,19 +1,19 @@
 import { existsSync, realpathSync } from "node:fs";
 import { resolve } from "node:path";
-import type { Unsealed } from "../../submission/compiler/seal";
+import type { ChecksumMismatch } from "../../submission/compiler/checksum";
 import { GateChild, GATE_CPU_LIMIT_MS, type Ended } from "./gate-child";
 import { KitFault } from "../../base/fault";
 import type { Problem } from "../result";
 import { GATE_MEMORY_MB, type ChildCommand } from "../sandbox/child-command";
 import type { Sandbox } from "../sandbox/sandbox";
-import { answerUnderSeal, checkSeal } from "./seal";
+import { verifiedAnswer, verifyChecksum } from "./checksum";
 
 /** The options for compiling or type-checking a submission. */
 export interface StepOptions {
   /** The protocol that the submission must implement. Defaults to the course's protocol. */
   protocol?: string | undefined;
   /** The hash of the folder's files, if the grader copied them there. The step fails if they have changed. */
-  seal?: string;
+  checksum?: string;
   signal?: AbortSignal | undefined;
   /** Defaults to {@link GATE_CPU_LIMIT_MS}. */
   cpuLimitMs?: number;
@@ -74,12 +74,12 @@ export class GateStep<T extends object> {
   private async read(ended: Ended, folder: string): Promise<StepResult<T>> {
     switch (ended.kind) {
       case "printed":
-        return { answer: answerUnderSeal(JSON.parse(ended.text) as T | Unsealed) };
+        return { answer: verifiedAnswer(JSON.parse(ended.text) as T | ChecksumMismatch) };
       case "stopped":
         throw new KitFault(`${this.what} was canceled.`);
       case "killed":
       case "died":
-        checkSeal(folder, this.options.seal);
+        verifyChecksum(folder, this.options.checksum);
         if (ended.kind === "died" && (await this.works())) return { breakdown: ended.how };
         throw new KitFault(`${this.what} failed with an internal error.\n${ended.how}`);
       default:

@@ -1,7 +1,7 @@
 /** Runs another language's compiler or linker on a submission, in the sandbox and with the usual compile limits. */
 import { KitFault } from "../../base/fault";
 import { neededVariables } from "../../base/platform/system";
-import type { Tool, ToolEnd, Workshop } from "../../submission/language";
+import type { Tool, ToolEnd, ToolRunner } from "../../submission/language";
 import { GATE_MEMORY_MB } from "../sandbox/child-command";
 import type { Launch } from "../sandbox/launch";
 import { parentDeathSignal } from "../sandbox/parent-death-signal";
@@ -40,7 +40,7 @@ function launchOf({ line, env: own, reads, scratch }: Tool, sandbox: Sandbox): L
 }
 
 /** Runs the tools of one build, which share its CPU limit. */
-export class SandboxedToolRunner implements Workshop {
+export class SandboxedToolRunner implements ToolRunner {
   readonly isOwn: boolean;
   private cpuLeftMs: number;
 
@@ -50,7 +50,7 @@ export class SandboxedToolRunner implements Workshop {
     private readonly sandbox: Sandbox,
     private readonly options: StepOptions,
   ) {
-    this.isOwn = sandbox.kind === "none" && options.seal === undefined;
+    this.isOwn = sandbox.kind === "none" && options.checksum === undefined;
     this.cpuLeftMs = options.cpuLimitMs ?? GATE_CPU_LIMIT_MS;
   }
 

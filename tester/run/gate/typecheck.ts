@@ -1,6 +1,6 @@
 /** Type-checks a submission in a separate process, in parallel with the runs. Tests, `submit-check` and grading all use it. */
 import { UsageError } from "../../base/usage-error";
-import { wordOfSeal } from "../../submission/compiler/seal";
+import { checksumToArg } from "../../submission/compiler/checksum";
 import type { Role } from "../../submission/compiler/compile";
 import { kitRoot } from "../../base/kit-root";
 import type { Checked } from "../../submission/type-check/typecheck-child";
@@ -56,12 +56,16 @@ export class Typecheck {
     const { sandbox, options } = this;
     const [role, protocol, folder] = [roleInterface(this.role), interfaceOf(options.protocol), folderAt(this.dir)];
     // Don't use the cache when grading or in a sandbox: a cached result may date from a time when the machine was broken.
-    const isOwn = sandbox.kind === "none" && options.seal === undefined;
+    const isOwn = sandbox.kind === "none" && options.checksum === undefined;
     const answer = isOwn && options.checker ? await options.checker.check({ role, protocol, folder }) : undefined;
     if (answer !== undefined) return { answer };
     if (this.isStopped) throw new KitFault("The type check was canceled.");
-    const [store, demanded, seal] = [isOwn ? "kept" : "fresh", JSON.stringify(protocol), wordOfSeal(options.seal)];
-    const commandFor = (word: string) => typecheckCommand(kitRoot(), [store, word, demanded, seal], folder);
+    const [store, demanded, checksum] = [
+      isOwn ? "kept" : "fresh",
+      JSON.stringify(protocol),
+      checksumToArg(options.checksum),
+    ];
+    const commandFor = (word: string) => typecheckCommand(kitRoot(), [store, word, demanded, checksum], folder);
     this.step = new GateStep("The type check", commandFor, JSON.stringify(role), sandbox, options);
     return this.step.said;
   }

@@ -1,6 +1,6 @@
 /**
- * `node typecheck-child.js kept|fresh ROLE PROTOCOL SEAL DIR` prints one line of JSON: the result of the type check, or how the
- * submission's seal was broken. With `self-test` as the role, it processes a fixed line of code to check that
+ * `node typecheck-child.js kept|fresh ROLE PROTOCOL CHECKSUM DIR` prints one line of JSON: the result of the type check, or how the
+ * submission's files have changed. With `self-test` as the role, it processes a fixed line of code to check that
  * the machine works.
  *
  * `node typecheck-child.js serve` reads one request per line, and prints one such result for each.
@@ -8,7 +8,7 @@
 import { createInterface } from "node:readline";
 import type { ProtocolInterface, RoleInterface } from "../../engine/realm/entries";
 import { endIfOrphaned } from "../../engine/realm/orphan";
-import { sealFromWord, underSeal } from "../compiler/seal";
+import { checksumFromArg, withVerifiedFiles } from "../compiler/checksum";
 import { checkUncached, typecheck, type TypeErrors } from "./typecheck";
 
 /** The result of the type check, or the error with which the compiler crashed on the submission. */
@@ -45,14 +45,14 @@ function print(answer: object): void {
   process.stdout.write(`${JSON.stringify(answer)}\n`);
 }
 
-function checkOnce([store, role, protocol, seal, folder]: readonly string[]): void {
+function checkOnce([store, role, protocol, checksum, folder]: readonly string[]): void {
   const request = (): CheckRequest => ({
     role: JSON.parse(role) as RoleInterface,
     protocol: JSON.parse(protocol) as ProtocolInterface,
     folder,
   });
   const work = () => (role === "self-test" ? selfTest() : check(store, request()));
-  void underSeal(folder, sealFromWord(seal), work).then(print);
+  void withVerifiedFiles(folder, checksumFromArg(checksum), work).then(print);
 }
 
 endIfOrphaned();

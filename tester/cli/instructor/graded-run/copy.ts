@@ -6,7 +6,7 @@ import { protocolBuiltIn, isLab } from "../../../course/registry";
 import { folderWithin } from "../../../grade/folder/older-folders";
 import { collectSubmission, hashOf, shortHash } from "../../../grade/intake/submission";
 import { whyOpen, type Grade } from "../../../grade/result";
-import { breachOf } from "../../../submission/compiler/seal";
+import { mismatchOf } from "../../../submission/compiler/checksum";
 import { showName } from "../../../submission/file-name";
 
 interface Copy {
@@ -28,7 +28,7 @@ function storesAround(folder: string): string[] {
 
 /** Hashes the whole folder first, since an older kit may have taken other files. The second hash skips an editor's leftovers. */
 function isIntact(copy: string, { submissionHash, labs }: Grade): boolean {
-  if (breachOf(copy, submissionHash) === undefined) return true;
+  if (mismatchOf(copy, submissionHash) === undefined) return true;
   const protocol = protocolBuiltIn(labs.map(({ lab }) => lab).filter(isLab));
   return hashOf(collectSubmission(copy, protocol).files) === submissionHash;
 }

@@ -11,7 +11,7 @@ import { withFunctionNotes } from "../../../engine/realm/go/function-notes";
 import type { Branch, Program } from "../../../engine/realm/program";
 import type { GoProgram } from "../../../engine/realm/go/program";
 import { showProblem, type Compiled, type Problem } from "../../compiler/problem";
-import { sealOf } from "../../compiler/seal";
+import { checksumOf } from "../../compiler/checksum";
 import { isIncluded, MINOR_MIN } from "../constraints";
 import { editionOf, targetOf, type GoTarget } from "../edition";
 import { functionsIn, plainSymbol } from "../functions";
@@ -19,7 +19,7 @@ import { gapSentence } from "../gaps";
 import { hasCourseFields, type Outline } from "../outline";
 import { planOf, type GoPackage, type GoPlan, type GoWorld } from "../plan";
 import { optionalClassesOf, withoutClasses } from "../service-table";
-import type { BuildRequest, Workshop } from "../../language";
+import type { BuildRequest, ToolRunner } from "../../language";
 import { isLent } from "../../lent";
 import type { SubmittedFile } from "../../taken";
 import { byName } from "../../tree";
@@ -49,7 +49,7 @@ const LENT_HEAD = `//go:build go1.${MINOR_MIN}\n//line :1:1\n`;
 export async function buildGo(
   taken: readonly SubmittedFile[],
   order: BuildRequest,
-  workshop: Workshop,
+  runner: ToolRunner,
 ): Promise<Compiled> {
   if (order.protocol.replica.className !== "Raft") throw new KitGap(gapSentence("supports Go only in the Raft labs"));
   const go = await toolchain();
@@ -57,7 +57,7 @@ export async function buildGo(
   const found = targetOf(order.role, editionOf(files), files);
   if ("gap" in found) throw new KitGap(found.gap);
   try {
-    return await inScratchFolder((scratch) => buildTarget(files, found.target, order, { go, scratch, workshop }));
+    return await inScratchFolder((scratch) => buildTarget(files, found.target, order, { go, scratch, runner }));
   } catch (error) {
     if (error instanceof OverLimit) return { ok: false, problems: [error.problem] };
     throw error;
@@ -98,18 +98,18 @@ async function buildPlan(
   { role: demanded, protocol: { name, replica }, environment }: BuildRequest,
   site: Site,
 ): Promise<Compiled> {
-  const { go, workshop } = site;
+  const { go, runner } = site;
   if (plan.gap !== undefined) throw new KitGap(gapSentence(plan.gap));
   if (plan.problems.length > 0) return { ok: false, problems: plan.problems };
   const packages = await compiledPackages(go, plan.standard);
   const rewritten = await rewrite(plan, packages, "full", site);
-  const key = sealOf([
+  const key = checksumOf([
     { name: go.version, contents: JSON.stringify([packages, plan.packages, plan.language, rewritten]) },
   ]);
-  const kept = workshop.isOwn ? keptModule(key) : undefined;
+  const kept = runner.isOwn ? keptModule(key) : undefined;
   const module = kept ?? (await built(plan, rewritten, packages, site));
   if (Array.isArray(module)) return { ok: false, problems: module };
-  if (workshop.isOwn && kept === undefined) keepModule(key, module);
+  if (runner.isOwn && kept === undefined) keepModule(key, module);
   const own = plan.sources.filter(({ text }) => !isLent(text));
   const inGo = {
     version: go.version,
@@ -162,7 +162,7 @@ function identityOf(plan: GoPlan): { files: string[]; hash: string } {
   const used = [...plan.sources, ...plan.data].sort(byName);
   return {
     files: used.map(({ name }) => name),
-    hash: sealOf(used.map(({ name, text }) => ({ name, contents: text }))),
+    hash: checksumOf(used.map(({ name, text }) => ({ name, contents: text }))),
   };
 }
 

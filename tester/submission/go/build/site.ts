@@ -1,13 +1,13 @@
 /** Runs the tools of one Go build, which share its sandbox, its limits and its folder. */
 import type { Problem } from "../../compiler/problem";
-import type { Workshop } from "../../language";
+import type { ToolRunner } from "../../language";
 import { TARGET, type Toolchain } from "./toolchain";
 
 export interface Site {
   go: Toolchain;
   /** The only folder that the tools write to. */
   scratch: string;
-  workshop: Workshop;
+  runner: ToolRunner;
 }
 
 /** The build has exceeded its limit on time or memory. */
@@ -19,9 +19,9 @@ export class OverLimit extends Error {
 
 /** Returns undefined if the tool succeeds, and its output if it fails. @throws OverLimit */
 export async function runTool(site: Site, program: string, args: readonly string[]): Promise<string | undefined> {
-  const { go, scratch, workshop } = site;
+  const { go, scratch, runner } = site;
   const env = { ...TARGET, GOMAXPROCS: "2" };
-  const end = await workshop.run({ line: [program, ...args], env, reads: [go.tools, go.cache], scratch });
+  const end = await runner.run({ line: [program, ...args], env, reads: [go.tools, go.cache], scratch });
   if (end.kind === "excess") throw new OverLimit(end.problem);
   return end.kind === "done" ? undefined : end.printed;
 }

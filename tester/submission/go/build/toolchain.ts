@@ -7,7 +7,7 @@ import { promisify } from "node:util";
 import { MachineFault } from "../../../base/fault";
 import { kitRoot, projectRoot } from "../../../base/kit-root";
 import { BUILT } from "../../../base/outputs";
-import { sealOf } from "../../compiler/seal";
+import { checksumOf } from "../../compiler/checksum";
 import { MINOR_MIN } from "../constraints";
 
 /** The kit's own Go module, relative to the kit. It replaces the course's packages, and runs a submission. */
@@ -108,7 +108,7 @@ async function buildAdapter({ version, tools, cache }: Toolchain): Promise<strin
   const folder = join(kitRoot(), GO_INSIDE, "adapter");
   const names = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter((name) => name.endsWith(".go"));
   const sources = names.sort().map((name) => ({ name, contents: readFileSync(join(folder, name), "utf8") }));
-  const key = sealOf([{ name: version, contents: tools }, ...sources]);
+  const key = checksumOf([{ name: version, contents: tools }, ...sources]);
   // Windows needs the extension, and other systems ignore it.
   const program = join(cache, "raftlab", `adapter-${key.slice(0, 16)}.exe`);
   if (existsSync(program)) return program;
