@@ -7,7 +7,7 @@ import { findScenario } from "../../tester/course/registry";
 import type { Scenario } from "../../tester/course/scenario";
 import type { LoadedProgram } from "../../tester/engine/realm/realm";
 import type { Inspected } from "../../tester/engine/trace/inspected";
-import { accountOf } from "../../tester/explain/account";
+import { runReportOf } from "../../tester/explain/run-report";
 import { readHistory } from "../../tester/history/read/history";
 import { plainTexts } from "../../tester/history/read/key-value";
 import { check } from "../../tester/laws/linearizability/check";
@@ -119,7 +119,7 @@ async function pageFigures(program: LoadedProgram, seconds: number): Promise<obj
   const states: Inspected[] = [];
   const { outcome, trace } = await runOnce(program, idle(seconds), 1, "", { states });
   const html = pageOfRun(
-    { account: accountOf(outcome), trace: trace.jsonl(), states },
+    { runReport: runReportOf(outcome), trace: trace.jsonl(), states },
     "",
     pageParts("timeline-page"),
   )!;

@@ -10,7 +10,7 @@ import { logText } from "../report/log";
 import type { PageParts } from "../report/markup";
 import { paintFor } from "../report/terminal/paint";
 import type { ExplainedResult } from "../explain/explain";
-import type { Account } from "../explain/account";
+import type { RunReport } from "../explain/run-report";
 import { pageOfRun } from "../report/timeline/run-page";
 
 /** The maximum length of a file name. Tokens with many edits are long, and file systems don't allow much longer names. */
@@ -49,14 +49,14 @@ export interface FailureFiles {
   refused?: (error: unknown) => void;
 }
 
-function stemOf({ run }: Account, impl: string): string {
+function stemOf({ run }: RunReport, impl: string): string {
   return `${filePrefixOf(impl)}${fileNameOf(run.token)}`;
 }
 
 /** Returns the page's path with slashes, relative to the user's working directory, or undefined if there is no trace. */
-export function timelinePath({ account, trace }: ExplainedResult, impl: string, folder: string): string | undefined {
-  if (account === undefined || trace === undefined) return undefined;
-  return relative(process.cwd(), join(folder, `${stemOf(account, impl)}.html`)).replaceAll("\\", "/");
+export function timelinePath({ runReport, trace }: ExplainedResult, impl: string, folder: string): string | undefined {
+  if (runReport === undefined || trace === undefined) return undefined;
+  return relative(process.cwd(), join(folder, `${stemOf(runReport, impl)}.html`)).replaceAll("\\", "/");
 }
 
 /** Writes a failed run into the folder, as a page and as plain text. Returns the page's path, if it was written. */
@@ -65,13 +65,13 @@ export function writeTimeline(
   impl: string,
   { folder, parts, width, refused }: FailureFiles,
 ): string | undefined {
-  const { account, trace } = result;
+  const { runReport, trace } = result;
   const page = pageOfRun(result, impl, parts());
-  if (account === undefined || trace === undefined || page === undefined) return undefined;
-  const name = stemOf(account, impl);
+  if (runReport === undefined || trace === undefined || page === undefined) return undefined;
+  const name = stemOf(runReport, impl);
   try {
-    keepToken(account.run.token, folder);
-    writeTexts(folder, { [`${name}.log`]: logOf(account, trace, impl, width), [`${name}.html`]: page });
+    keepToken(runReport.run.token, folder);
+    writeTexts(folder, { [`${name}.log`]: logOf(runReport, trace, impl, width), [`${name}.html`]: page });
   } catch (error) {
     if (refused === undefined) throw error;
     refused(error);
@@ -80,9 +80,9 @@ export function writeTimeline(
   return timelinePath(result, impl, folder);
 }
 
-function logOf(account: Account, trace: string, impl: string, width: number | undefined): string {
-  const { run } = account;
-  const verdict = failureText(account, { impl, paint: paintFor(false), width }).split("\n");
+function logOf(runReport: RunReport, trace: string, impl: string, width: number | undefined): string {
+  const { run } = runReport;
+  const verdict = failureText(runReport, { impl, paint: paintFor(false), width }).split("\n");
   if (trace.length <= LOGGED_MAX) return logText(traceOf(run, trace).events, [run.token, ...verdict], { width });
   const command = exportCommand(run.token, impl);
   return [

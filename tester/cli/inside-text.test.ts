@@ -11,7 +11,7 @@ import { classPage } from "../grade/pages/class-page";
 import { studentPage } from "../grade/pages/student-page";
 import type { Grade, LabGrade } from "../grade/result";
 import { gradeWith, labWith, testWith } from "../grade/grade.fixture";
-import { accountOf } from "../explain/account";
+import { runReportOf } from "../explain/run-report";
 import { failureText, logSection } from "../report/failure";
 import { historyPage } from "../history/report/html";
 import type { HistoryReport } from "../history/report/history-report";
@@ -98,7 +98,7 @@ function historyOf(text: string): HistoryReport {
 
 function gradeOf(text: string): Grade {
   const { violation } = outcomeOf(text);
-  const message = failureText(accountOf(outcomeOf(text)), { impl: "starter", paint: paintFor(false) }).trim();
+  const message = failureText(runReportOf(outcomeOf(text)), { impl: "starter", paint: paintFor(false) }).trim();
   const failure = { token: "2a/x/7", violation: violation!, message, cause: text };
   const failed = testWith({ scenario: "x", title: text, verdict: "fail", earned: 0, failure });
   const unknown = testWith({ scenario: "y", title: text, verdict: "unknown", earned: 0, reason: text });
@@ -167,7 +167,7 @@ const unit = (text: string) => ({
 /** The plain-text outputs. */
 const TEXTS: Readonly<Record<string, (text: string) => string>> = {
   terminal: terminalOf,
-  failure: (text) => failureText(accountOf(outcomeOf(text), diagnosisOf(text)), { impl: text, paint: PLAIN }),
+  failure: (text) => failureText(runReportOf(outcomeOf(text), diagnosisOf(text)), { impl: text, paint: PLAIN }),
   "logs of a run": (text) => logSection([`0.001 s  S0: ${text}`], paintFor(true), Infinity).join("\n"),
   problems: (text) => problemsText([{ file: text, line: 1, column: 2, text }], text, PLAIN),
   "not started": (text) => notStartedText(outcomeOf(text).violation!, text, PLAIN),
@@ -184,8 +184,8 @@ const PAGES: Readonly<Record<string, (text: string) => string>> = {
   "student page": (text) => studentPage(gradeOf(text), HIDDEN),
   "student page of a hidden run": (text) => studentPage(hidden(gradeOf(text)), HIDDEN),
   "timeline page": (text) => {
-    const account = accountOf(outcomeOf(text), diagnosisOf(text));
-    return timelinePage(timelineReport({ account, events: eventsOf(text), impl: text }), { script: "", style: "" });
+    const runReport = runReportOf(outcomeOf(text), diagnosisOf(text));
+    return timelinePage(timelineReport({ runReport, events: eventsOf(text), impl: text }), { script: "", style: "" });
   },
 };
 

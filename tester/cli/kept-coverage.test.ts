@@ -31,11 +31,11 @@ interface Step {
 }
 
 /** Accumulates the coverage of several commands on one source text. Returns the last command's note and the lcov file. */
-async function afterText(text: string, ...steps: Step[]): Promise<{ told: string | undefined; lcov: string[] }> {
+async function afterText(text: string, ...steps: Step[]): Promise<{ printed: string | undefined; lcov: string[] }> {
   const files = { "raft.ts": text };
   const program = await programOf(files);
   return withFolder(files, (impl) => {
-    const told = steps.map(({ labs, unrun = UNRUN, verdict = "pass", isPart }) => {
+    const printed = steps.map(({ labs, unrun = UNRUN, verdict = "pass", isPart }) => {
       const tests = labs.flatMap(scenariosOf).slice(0, isPart && 1);
       const coverage = {
         ...noCoverage(program),
@@ -47,7 +47,7 @@ async function afterText(text: string, ...steps: Step[]): Promise<{ told: string
     });
     const plain = (text: string): string => text.replace(/\S*(raft\.ts|lcov\.info)/g, "$1");
     const lcov = plain(readFileSync(join(impl, ".raftlab", "lcov.info"), "utf8")).split("\n");
-    return { told: told.at(-1) && plain(told.at(-1)!), lcov };
+    return { printed: printed.at(-1) && plain(printed.at(-1)!), lcov };
   });
 }
 
@@ -56,7 +56,7 @@ const after = (top: string, ...steps: Step[]) => afterText(raftWith(MEMBERS, top
 const AT_2A = `const later = () => raftlab.todo("2b", "start");`;
 
 test("it lists the outermost blocks that never ran, but no assertion and no function that another lab part may call", async () => {
-  expect((await after(AT_2A, { labs: ["2a"] })).told!.split("\n")).toEqual([
+  expect((await after(AT_2A, { labs: ["2a"] })).printed!.split("\n")).toEqual([
     "The tests ran 4 of your 9 branches: see lcov.info.",
     "This code never ran, so it is untested, unnecessary, or for another lab part:",
     "  raft.ts:14  if (a === 1) {",
@@ -66,27 +66,27 @@ test("it lists the outermost blocks that never ran, but no assertion and no func
 test("it omits lines and files that came with the starter", async () => {
   const steps = { labs: ["2a"], unrun: ["block 14"] };
   const given = raftWith("boot(saved) {\n  if (saved !== undefined) this.readPersist(saved);\n}", AT_2A);
-  expect((await afterText(given, steps)).told).toBe("The tests ran 1 of your 2 branches: see lcov.info.");
-  expect((await afterText(`/** This file is given. */ ${raftWith(MEMBERS, AT_2A)}`, steps)).told).toBeUndefined();
+  expect((await afterText(given, steps)).printed).toBe("The tests ran 1 of your 2 branches: see lcov.info.");
+  expect((await afterText(`/** This file is given. */ ${raftWith(MEMBERS, AT_2A)}`, steps)).printed).toBeUndefined();
 });
 
 test("it lists nothing while a later lab part is written and has not run", async () => {
-  expect((await after("", { labs: ["2a"] })).told).toBe(
+  expect((await after("", { labs: ["2a"] })).printed).toBe(
     "The tests ran 4 of your 9 branches: see lcov.info. Lab 2D's tests cover more.",
   );
 });
 
 test("coverage accumulates across commands, and unused functions are listed once all lab parts have run", async () => {
-  const { told } = await after("", { labs: ["2a", "2b"], unrun: ["function 21"] }, { labs: ["2c", "2d"] });
-  expect(told!.split("\n").slice(1)).toEqual([
+  const { printed } = await after("", { labs: ["2a", "2b"], unrun: ["function 21"] }, { labs: ["2c", "2d"] });
+  expect(printed!.split("\n").slice(1)).toEqual([
     "This code never ran, so it is untested or unnecessary:",
     "  raft.ts:21  unused() {",
   ]);
 });
 
 test.each([{ verdict: "fail" }, { isPart: true }] as const)("after %j there is only the lcov file", async (step) => {
-  const { told, lcov } = await after(AT_2A, { labs: ["2a"], ...step });
-  expect(told).toBeUndefined();
+  const { printed, lcov } = await after(AT_2A, { labs: ["2a"], ...step });
+  expect(printed).toBeUndefined();
   const branches = ["BRDA:14,0,0,0", "BRDA:14,0,1,1", "BRDA:15,0,0,-", "BRF:9", "BRH:4"];
   expect(lcov).toEqual(expect.arrayContaining([...branches, "DA:14,1", "DA:15,0", "DA:19,1", "DA:22,0"]));
   expect(lcov.slice(-2)).toEqual(["end_of_record", ""]);

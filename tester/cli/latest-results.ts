@@ -65,16 +65,16 @@ function latestOf(result: ScenarioResult, code: string, compiled?: string): Late
 /** Saves a suite's results, except for passes with fewer seeds than usual, which aren't conclusive. Write errors are ignored. */
 export function keepLatest({ impl, scenarios, compiled }: StudentResult, project = projectRoot()): void {
   const language = languageIn(impl);
-  const told = scenarios.filter(({ lab, scenario, verdict, runs }) => {
+  const conclusive = scenarios.filter(({ lab, scenario, verdict, runs }) => {
     const usual = language?.quickSeeds ?? seedCountOf(findScenario(lab, scenario) ?? {}, "quick");
     return verdict !== "pass" || runs.length >= usual;
   });
-  if (told.length === 0) return;
+  if (conclusive.length === 0) return;
   const file = join(project, LATEST_FILE);
   unlessRefused(() => {
     const code = codeIn(impl);
     const results = read(file);
-    const own = told.map(
+    const own = conclusive.map(
       (result) => [`${result.lab}/${result.scenario}`, latestOf(result, code, compiled?.get(result.lab))] as const,
     );
     results[resolve(impl)] = { ...results[resolve(impl)], ...Object.fromEntries(own) };

@@ -29,7 +29,7 @@ import { isInEdition, numbersIn } from "../course/editions";
 import type { CourseEdition } from "../submission/language";
 import { editionAt } from "./course-numbers";
 import { SuiteOutput } from "./suite-output";
-import { withAccounts } from "../explain/explain";
+import { withRunReports } from "../explain/explain";
 import { failuresFolder } from "./kept-failure";
 import { hintsFor } from "./student/failure/hints";
 import { keepLastShown } from "./student/failure/last-shown";
@@ -79,7 +79,7 @@ export function terminalReport(impl: string, choice: ReportChoice, screen?: Scre
 
 /** Prints a finished suite's results in full, without a summary. */
 export function printRuns(suite: SuiteResult, verbose = false): void {
-  const report = terminalReport(suite.impl, { verbose, tellsAll: true });
+  const report = terminalReport(suite.impl, { verbose, printsAll: true });
   report.all(suite);
   report.endPart();
   if (suite.fault !== undefined) report.fault(suite.fault);
@@ -114,7 +114,7 @@ export function writeJson(file: string, value: unknown): void {
 
 /** Writes the results in the format of docs/reference/json.md. */
 export function writeResults(file: string, suite: SuiteResult, seeds: SeedChoice, base: number): void {
-  const results = resultsOf(withAccounts(suite), {
+  const results = resultsOf(withRunReports(suite), {
     kit: { ...kitIdentity(), labs: labHashes("open") },
     seeds: { choice: showSeeds(seeds), base },
     verdict: verdictOf(suite),

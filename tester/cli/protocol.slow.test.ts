@@ -9,7 +9,7 @@ import { chooseScenarios } from "../course/choose-tests";
 import { runAgain } from "./rerun";
 import { raftlab } from "./command.fixture";
 import { comparedForFirst } from "./comparing-runs";
-import { explain, withAccount } from "../explain/explain";
+import { explain, withRunReport } from "../explain/explain";
 
 const impl = join(__dirname, "..", "run", "alive");
 
@@ -31,12 +31,12 @@ describe("a program with a class and methods of its own, under `plain`", () => {
 
   test("gets a failure report that uses its own message names, and a timeline", () => {
     const failed = suite.scenarios[2];
-    const account = explain({ shown: failed.shown!, trace: failed.trace });
-    expect(account.diagnosis).toMatchObject({ broken: [], hidden: [], readAgain: "" });
-    const text = failureText(account, { paint: paintFor(false), impl: "mine" });
+    const runReport = explain({ shown: failed.shown!, trace: failed.trace });
+    expect(runReport.diagnosis).toMatchObject({ broken: [], hidden: [], readAgain: "" });
+    const text = failureText(runReport, { paint: paintFor(false), impl: "mine" });
     expect(text).toContain("S1 is leader of term 2");
     expect(text).toContain("replay plain:2a/two-servers/1 --impl mine");
-    expect(pageOfRun(withAccount(failed), impl, { script: "", style: "" })).toContain("plain:2a/two-servers/1");
+    expect(pageOfRun(withRunReport(failed), impl, { script: "", style: "" })).toContain("plain:2a/two-servers/1");
   });
 
   test("is compared with runs under the same protocol", async () => {

@@ -8,7 +8,7 @@ import { paintFor } from "../report/terminal/paint";
 import { FAILED_RESULT, outcomeWith, PASSED_RESULT, resultWith, suiteWith, VIOLATION } from "../run/result.fixture";
 import { SuiteOutput } from "./suite-output";
 import { resultsOf } from "../report/results";
-import { withAccounts } from "../explain/explain";
+import { withRunReports } from "../explain/explain";
 
 const folder = mkdtempSync(join(tmpdir(), "failures-"));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -17,7 +17,7 @@ const failures = { folder, parts: () => ({ script: "draw();", style: "" }) };
 /** Returns the output for a suite whose results arrive one at a time. */
 function printed(
   suite: SuiteResult,
-  { verbose = false, tellsAll = false, isBrief = true, testCount = 0, warnings = [] as Problem[] } = {},
+  { verbose = false, printsAll = false, isBrief = true, testCount = 0, warnings = [] as Problem[] } = {},
 ): string {
   let text = "";
   const report = new SuiteOutput({
@@ -25,7 +25,7 @@ function printed(
     paint: paintFor(false),
     impl: suite.impl,
     verbose,
-    tellsAll,
+    printsAll,
     failures,
     testCount: () => testCount,
     rowsTaken: isBrief ? () => 1 : undefined,
@@ -125,8 +125,8 @@ test("warnings are printed first, and only if a test fails", () => {
   expect(printed(suiteWith([PASSED_RESULT]), { warnings })).not.toContain("warning");
 });
 
-test("with tellsAll, each failure is reported in full", () => {
-  const text = printed(suiteWith([failed("long", 900), failed("short", 90)]), { tellsAll: true });
+test("with printsAll, each failure is reported in full", () => {
+  const text = printed(suiteWith([failed("long", 900), failed("short", 90)]), { printsAll: true });
   expect(text.match(/Replay: .*/g)).toEqual(
     ["long", "short"].map((name) => `Replay:    npx raftlab replay 2a/${name}/7`),
   );
@@ -200,7 +200,7 @@ test("a failed run's trace is read once for terminal, page, log and JSON", () =>
   const parse = jest.spyOn(Trace, "parse");
   printed(suite);
   const kit = { version: "", hash: "", nodeMajor: 22 };
-  const { scenarios } = resultsOf(withAccounts(suite), {
+  const { scenarios } = resultsOf(withRunReports(suite), {
     kit,
     seeds: { choice: "", base: 1 },
     verdict: "fail",

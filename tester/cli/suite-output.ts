@@ -1,5 +1,5 @@
 /** Handles a suite's results for a command: explains each result, writes the files for each failure, and prints the report. */
-import { withAccount } from "../explain/explain";
+import { withRunReport } from "../explain/explain";
 import { TerminalReport, type TerminalOptions } from "../report/terminal/terminal";
 import { WIDTH } from "../report/terminal/width";
 import type { ScenarioResult, SuiteResult } from "../run/result";
@@ -23,12 +23,12 @@ export class SuiteOutput extends TerminalReport {
   }
 
   override early(failure: ScenarioResult): void {
-    super.early(withAccount(failure));
+    super.early(withRunReport(failure));
   }
 
   scenario(result: ScenarioResult): void {
     this.hasFailed ||= result.verdict !== "pass";
-    this.result(withAccount(result));
+    this.result(withRunReport(result));
   }
 
   /** Reports all problems and results of a suite that has already finished. */
@@ -39,8 +39,8 @@ export class SuiteOutput extends TerminalReport {
 
   /** Reports how a failed run differs from other runs, and rewrites its timeline page to include the passing run. */
   override compared(result: ScenarioResult): void {
-    const explained = withAccount(result);
-    if (this.hasTold(result)) writeTimeline(explained, this.settings.impl, this.settings.failures);
+    const explained = withRunReport(result);
+    if (this.hasPrinted(result)) writeTimeline(explained, this.settings.impl, this.settings.failures);
     super.compared(explained);
   }
 

@@ -2,7 +2,7 @@
 import { protocolIn } from "../protocols/protocols";
 import type { RunOutcome } from "../run/outcome";
 import type { ScenarioResult, SuiteResult } from "../run/result";
-import { accountOf, type Account } from "./account";
+import { runReportOf, type RunReport } from "./run-report";
 import type { Diagnosis, Explanation } from "./diagnosis";
 import { traceOf } from "./parsed-trace";
 import { readAgainFor } from "./read-again";
@@ -13,31 +13,31 @@ interface TracedRun {
   trace?: string | undefined;
 }
 
-/** A test's result, plus the account (report text) of the run chosen for display. There is none if no run finished. */
-export type ExplainedResult = ScenarioResult & { account: Account | undefined };
+/** A test's result, plus the report on the run chosen for display. There is none if no run finished. */
+export type ExplainedResult = ScenarioResult & { runReport: RunReport | undefined };
 
 export interface ExplainedSuite extends SuiteResult {
   scenarios: ExplainedResult[];
 }
 
-const accounts = new WeakMap<RunOutcome, Account>();
+const runReports = new WeakMap<RunOutcome, RunReport>();
 
-/** Returns the account of a run. It has a diagnosis if the run failed and left a trace. Each run is diagnosed once. */
-export function explain({ shown: run, trace }: TracedRun): Account {
-  let account = accounts.get(run);
-  if (account === undefined) accounts.set(run, (account = accountOf(run, diagnosisOf(run, trace))));
-  return account;
+/** Returns the report on a run. It has a diagnosis if the run failed and left a trace. Each run is diagnosed once. */
+export function explain({ shown: run, trace }: TracedRun): RunReport {
+  let runReport = runReports.get(run);
+  if (runReport === undefined) runReports.set(run, (runReport = runReportOf(run, diagnosisOf(run, trace))));
+  return runReport;
 }
 
-export function withAccount<Result extends Pick<ScenarioResult, "shown" | "trace">>(
+export function withRunReport<Result extends Pick<ScenarioResult, "shown" | "trace">>(
   result: Result,
-): Result & Pick<ExplainedResult, "account"> {
+): Result & Pick<ExplainedResult, "runReport"> {
   const { shown, trace } = result;
-  return { ...result, account: shown && explain({ shown, trace }) };
+  return { ...result, runReport: shown && explain({ shown, trace }) };
 }
 
-export function withAccounts(suite: SuiteResult): ExplainedSuite {
-  return { ...suite, scenarios: suite.scenarios.map(withAccount) };
+export function withRunReports(suite: SuiteResult): ExplainedSuite {
+  return { ...suite, scenarios: suite.scenarios.map(withRunReport) };
 }
 
 function diagnosisOf(run: RunOutcome, jsonl: string | undefined): Diagnosis | undefined {

@@ -1,6 +1,6 @@
 import { FAILED, PASSED_RESULT, resultWith, VIOLATION } from "../run/result.fixture";
-import { accountOf } from "./account";
-import { withAccount, type ExplainedResult } from "./explain";
+import { runReportOf } from "./run-report";
+import { withRunReport, type ExplainedResult } from "./explain";
 import { firstToFix, hasSameCause } from "./first-to-fix";
 
 interface Kind {
@@ -19,11 +19,11 @@ function failure({ certain, perhaps, fact, safety, variant }: Kind): ExplainedRe
   const isHint = certain === undefined || undefined;
   const broken = rule === undefined ? [] : [{ ...event, rule, words: rule, isHint, variant }];
   const facts = fact === undefined ? [] : [{ kind: "count", text: fact }];
-  const account = accountOf(shown, { broken, facts, story: [], waiting: [], hidden: [], readAgain: "" });
-  return { ...resultWith([shown], { verdict: "fail" }), account };
+  const runReport = runReportOf(shown, { broken, facts, story: [], waiting: [], hidden: [], readAgain: "" });
+  return { ...resultWith([shown], { verdict: "fail" }), runReport };
 }
 
-const PASSED = withAccount(PASSED_RESULT);
+const PASSED = withRunReport(PASSED_RESULT);
 const passes = (count: number): ExplainedResult[] => Array.from({ length: count }, () => PASSED);
 
 test.each<[string, Kind, Kind, number]>([
@@ -50,7 +50,7 @@ test("only an uncertain diagnosis is held back, and for at most ten tests", () =
 });
 
 test("a todo in a more basic test takes priority over any failure", () => {
-  const gap = withAccount(resultWith([{ ...FAILED, verdict: "not-started" }], { verdict: "not-started" }));
+  const gap = withRunReport(resultWith([{ ...FAILED, verdict: "not-started" }], { verdict: "not-started" }));
   expect(firstToFix([gap, failure({ certain: "a" })], false)).toBe(gap);
 });
 

@@ -31,9 +31,9 @@ function isPlainer(result: ExplainedResult, audit: ExplainedResult): boolean {
 }
 
 /** Whether a failure's cause is unproven, but a later failure with the same suspected rule or safety law could prove it. */
-function isInDoubt({ account, shown }: ExplainedResult): boolean {
-  if (account?.failure === undefined) return false;
-  const { violation, origin, facts, storm } = account.failure;
+function isInDoubt({ runReport, shown }: ExplainedResult): boolean {
+  if (runReport?.failure === undefined) return false;
+  const { violation, origin, facts, storm } = runReport.failure;
   if (violation.frames.length > 0 || origin?.isCertain === true || facts.length > 0 || storm) return false;
   return origin !== undefined || shown?.breaksSafety === true;
 }
@@ -42,26 +42,26 @@ function isInDoubt({ account, shown }: ExplainedResult): boolean {
  * Whether the proven cause of the first argument also explains the second. The second failure must be suspected of breaking the
  * same rule, or must violate the same safety law. Liveness laws don't count, because a lack of progress has many causes.
  */
-function explains({ account }: ExplainedResult, { account: doubtful, shown }: ExplainedResult): boolean {
-  if (account?.failure?.origin?.isCertain !== true) return false;
-  const isSameLaw = shown?.breaksSafety === true && shown.violation?.law === account.run.violation?.law;
-  return isSameLaw || account.diagnosis?.broken[0].rule === doubtful?.diagnosis?.broken[0]?.rule;
+function explains({ runReport }: ExplainedResult, { runReport: doubtful, shown }: ExplainedResult): boolean {
+  if (runReport?.failure?.origin?.isCertain !== true) return false;
+  const isSameLaw = shown?.breaksSafety === true && shown.violation?.law === runReport.run.violation?.law;
+  return isSameLaw || runReport.diagnosis?.broken[0].rule === doubtful?.diagnosis?.broken[0]?.rule;
 }
 
 /** Whether the kit knows what caused a failure: a broken rule that the trace proves, or a line that threw. */
-export function hasKnownCause({ account }: ExplainedResult): boolean {
-  return account?.failure?.origin?.isCertain === true || (account?.failure?.violation.frames.length ?? 0) > 0;
+export function hasKnownCause({ runReport }: ExplainedResult): boolean {
+  return runReport?.failure?.origin?.isCertain === true || (runReport?.failure?.violation.frames.length ?? 0) > 0;
 }
 
 /** One rule covers every missing save, but a missing save of a vote and one of an entry are usually two mistakes. */
-function unsavedIn({ account }: ExplainedResult): string | undefined {
-  const broken = account?.diagnosis?.broken[0];
+function unsavedIn({ runReport }: ExplainedResult): string | undefined {
+  const broken = runReport?.diagnosis?.broken[0];
   return broken?.rule === "saved-before-answered" ? broken.variant : undefined;
 }
 
 /** Whether two failures break the same rule or law at the same line, or the cause of the first explains the second. */
 export function hasSameCause(first: ExplainedResult, other: ExplainedResult): boolean {
-  const [a, b] = [first, other].map(({ account }) => account?.failure);
+  const [a, b] = [first, other].map(({ runReport }) => runReport?.failure);
   if (a?.cause === b?.cause)
     return a?.violation.frames[0] === b?.violation.frames[0] && unsavedIn(first) === unsavedIn(other);
   return !hasKnownCause(other) && explains(first, other);

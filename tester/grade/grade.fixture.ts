@@ -1,5 +1,5 @@
 /** For tests: sample grades. */
-import { accountOf } from "../explain/account";
+import { runReportOf } from "../explain/run-report";
 import { FAILED, VIOLATION } from "../run/result.fixture";
 import { failureText } from "../report/failure";
 import { paintFor } from "../report/terminal/paint";
@@ -22,7 +22,7 @@ export function testWith(changes: Partial<TestGrade> = {}): TestGrade {
   };
 }
 
-const MESSAGE = failureText(accountOf(FAILED), { impl: "starter", paint: paintFor(false) }).trim();
+const MESSAGE = failureText(runReportOf(FAILED), { impl: "starter", paint: paintFor(false) }).trim();
 
 export const FAILED_TEST = testWith({
   scenario: "re-election",

@@ -29,7 +29,7 @@ import type {
 import { rowOf } from "./test-row";
 import { firstToFix } from "../explain/first-to-fix";
 import { startRunners, WorkerPool } from "./worker-pool";
-import { withAccount, type ExplainedResult } from "../explain/explain";
+import { withRunReport, type ExplainedResult } from "../explain/explain";
 
 const JOBS = Math.min(navigator.hardwareConcurrency, 8);
 
@@ -124,7 +124,7 @@ async function test(asked: TestRequest, assets: Assets): Promise<SuiteSummary | 
       endsAfter: endOf({}),
       jobs: JOBS,
     },
-    { scenario: (result) => sender.add(withAccount(result)), progress: progressSender() },
+    { scenario: (result) => sender.add(withRunReport(result)), progress: progressSender() },
   );
   sender.end(isWatched);
   if (suite.fault !== undefined) tell({ kind: "text", text: faultOf(suite.fault) });

@@ -1,9 +1,9 @@
-import { accountOf } from "../explain/account";
+import { runReportOf } from "../explain/run-report";
 import { FAILED, resultWith } from "../run/result.fixture";
 import { rowOf } from "./test-row";
 
 test("a failure report uses the terminal's order and isn't truncated on a narrow page", () => {
-  const account = accountOf(FAILED, {
+  const runReport = runReportOf(FAILED, {
     broken: [{ n: 1, atUs: 0, rule: "a", words: "a server votes once", source: "", servers: [0], what: "S0 votes" }],
     facts: [],
     story: [],
@@ -11,6 +11,6 @@ test("a failure report uses the terminal's order and isn't truncated on a narrow
     hidden: [],
     readAgain: `${"a long hint ".repeat(30)}ends`,
   });
-  const { report } = rowOf({ ...resultWith([FAILED], { verdict: "fail" }), account }, 40);
+  const { report } = rowOf({ ...resultWith([FAILED], { verdict: "fail" }), runReport }, 40);
   expect(report).toMatch(/labs\/2a[^]* {2}Broken first: [^]*Broken law: [^]*ends\n[^]*Replay: /);
 });

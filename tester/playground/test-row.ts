@@ -3,7 +3,7 @@ import { counted } from "../base/text/counted";
 import { paragraph } from "../base/text/shown";
 import type { ExplainedResult } from "../explain/explain";
 import { traceOf } from "../explain/parsed-trace";
-import { cluesOf } from "../report/clues";
+import { codeContextOf } from "../report/code-context";
 import { briefFailure, briefFoot } from "../report/brief-failure";
 import { logSection } from "../report/failure";
 import { DEFAULT_IMPL } from "../report/run-commands";
@@ -16,7 +16,7 @@ const paint = paintFor(true);
 
 /** @param width the number of characters on a line of the report */
 export function rowOf(result: ExplainedResult, width: number): TestRow {
-  const { scenario: name, verdict, shown: run, trace, runs, account } = result;
+  const { scenario: name, verdict, shown: run, trace, runs, runReport } = result;
   if (verdict === "pass") {
     const printed = run === undefined || trace === undefined ? [] : printedIn(traceOf(run, trace));
     const report = paragraph(logSection(printed, paint, width, Infinity));
@@ -29,7 +29,7 @@ export function rowOf(result: ExplainedResult, width: number): TestRow {
     return { name, verdict, note, report: notStartedText(gap, DEFAULT_IMPL, paint, width) };
   }
   if (verdict === "unknown") return { name, verdict, note: run.reason ?? "", report: run.token };
-  const options = { impl: DEFAULT_IMPL, paint, width, clues: cluesOf(result) };
-  const report = paragraph([...briefFailure(account!, options, Infinity), ...briefFoot(run.token, options).replay]);
+  const options = { impl: DEFAULT_IMPL, paint, width, codeContext: codeContextOf(result) };
+  const report = paragraph([...briefFailure(runReport!, options, Infinity), ...briefFoot(run.token, options).replay]);
   return { name, verdict, note: run.violation?.title ?? "", report };
 }

@@ -21,19 +21,19 @@ export function auditNote({ lab, scenario, edits, auditedAtUs, stats }: RunOutco
   if (audit === undefined) return undefined;
   const test = findScenario(lab, scenario);
   const opening = line`This run is an audit: from ${secondsOf(auditedAtUs)}, the tester`;
-  if (audit.kind === "sequel") return line`${opening} ${lastDeeds(audit, test, powerCut !== undefined)}.`;
+  if (audit.kind === "sequel") return line`${opening} ${lastActions(audit, test, powerCut !== undefined)}.`;
   const who = listed(audit.members.map((id) => nameOf(id, stats.servers)));
-  return line`${opening} ${deedOf(edited, who, test?.groups !== undefined)}.`;
+  return line`${opening} ${actionOf(edited, who, test?.groups !== undefined)}.`;
 }
 
 /** Describes a sequel's last two kinds of fault, to fit one sentence. A silence adds no fault, so it is mentioned only alone. */
-function lastDeeds({ names }: Sequel, test: Scenario | undefined, hasPowerCut: boolean): Shown {
+function lastActions({ names }: Sequel, test: Scenario | undefined, hasPowerCut: boolean): Shown {
   const faults = names.filter((name, i) => name !== "silence" && i === names.lastIndexOf(name));
-  const deeds = [
+  const actions = [
     ...(faults.length > 0 ? faults : names).map((name) => summaryOf(name, test)),
     ...(hasPowerCut ? ["cut the power"] : []),
   ];
-  return shown(`${deeds.slice(-2).join(", and later ")}${deeds.length > 2 ? ", among other faults" : ""}`);
+  return shown(`${actions.slice(-2).join(", and later ")}${actions.length > 2 ? ", among other faults" : ""}`);
 }
 
 function summaryOf(name: ContinuationName, test: Scenario | undefined): string {
@@ -42,7 +42,7 @@ function summaryOf(name: ContinuationName, test: Scenario | undefined): string {
   return CONTINUATIONS[name].summary;
 }
 
-function deedOf(edited: Edits, who: Shown, hasGroups: boolean): Shown {
+function actionOf(edited: Edits, who: Shown, hasGroups: boolean): Shown {
   if (hasGroups) return line`cut power to one group and restarted ${who}`;
   if (!edited.last("isolation")) return line`cut power to all servers and restarted ${who} first`;
   if (!edited.last("powerCut")) return line`let only ${who} continue`;

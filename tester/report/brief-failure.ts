@@ -1,7 +1,7 @@
 /** Fits a failure report into a given number of rows: the test, what went wrong, the events before, and the code. */
 import { counted } from "../base/text/counted";
 import { line, shownLine, type Shown } from "../base/text/shown";
-import type { Account, Failure } from "../explain/account";
+import type { RunReport, Failure } from "../explain/run-report";
 import { auditNote } from "./audit-note";
 import { causeLines, codeSection, itemLine, stormLines, violationLines, type FailureOptions } from "./failure";
 import { storyPart } from "./brief-story";
@@ -19,8 +19,8 @@ function text(lines: readonly Shown[], width: number): Part {
 
 /** Returns a section of the report that shows a blank line, and then all of `lines`. If they don't all fit, it is dropped. */
 function whole(lines: readonly (Shown | undefined)[], width: number): Part {
-  const told = lines.flatMap((each) => (each === undefined || each.length === 0 ? [] : [line`  ${each}`]));
-  return () => text(told, width)(Infinity);
+  const indented = lines.flatMap((each) => (each === undefined || each.length === 0 ? [] : [line`  ${each}`]));
+  return () => text(indented, width)(Infinity);
 }
 
 /** Like {@link text}, but keeps the last of `lines`, and clips the others instead. */
@@ -75,7 +75,7 @@ function attached(part: Part): Part {
 
 /** The cause is a certain diagnosis, or else the story of the stalls, or else the facts. */
 function causeParts(
-  failure: NonNullable<Account["failure"]>,
+  failure: NonNullable<RunReport["failure"]>,
   blamesStalls: boolean,
   options: FailureOptions,
 ): Record<"cause" | "moreFacts" | "guess", Part> {
@@ -90,7 +90,7 @@ function causeParts(
 }
 
 /** Returns the failure report in at most `rows` rows. `replay` and the timeline show everything that is left out. */
-export function briefFailure({ run, failure }: Account, options: FailureOptions, rows: number): Shown[] {
+export function briefFailure({ run, failure }: RunReport, options: FailureOptions, rows: number): Shown[] {
   if (failure === undefined) return [];
   const { width = WIDTH } = options;
   const blamesStalls = run.stalls !== undefined && failure.origin === undefined;

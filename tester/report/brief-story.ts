@@ -1,6 +1,6 @@
 /** Fits the events that led to a failure, and the servers' output, into one list in the order of time. */
 import { line, shown, type Shown } from "../base/text/shown";
-import type { Failure } from "../explain/account";
+import type { Failure } from "../explain/run-report";
 import { itemLine, storyOf, type FailureOptions } from "./failure";
 import { rowsOf, type Part } from "./terminal/rows";
 import { WIDTH } from "./terminal/width";
@@ -33,8 +33,8 @@ function printsOf(printed: readonly string[]): Item[] {
     .map((text, i, all) => ({ text: shown(text.replace(": ", " prints: ")), rank: 2 * (all.length - i) - 1.5 }));
 }
 
-export function storyPart(failure: Failure, { clues, paint, width = WIDTH }: FailureOptions): Part {
-  const items = [...printsOf(clues?.printed ?? failure.logs), ...eventsOf(failure)];
+export function storyPart(failure: Failure, { codeContext, paint, width = WIDTH }: FailureOptions): Part {
+  const items = [...printsOf(codeContext?.printed ?? failure.logs), ...eventsOf(failure)];
   const inOrder = items.toSorted((a, b) => parseFloat(a.text) - parseFloat(b.text));
   const [heading] = storyOf(failure);
   return (rows) => {

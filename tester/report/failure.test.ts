@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import type { Diagnosis } from "../explain/diagnosis";
-import { accountOf } from "../explain/account";
+import { runReportOf } from "../explain/run-report";
 import { auditNote } from "./audit-note";
 import { briefFailure } from "./brief-failure";
 import { failureText, logSection } from "./failure";
@@ -14,7 +14,7 @@ const plain = { paint: paintFor(false), impl: "starter" };
 
 test("a failure report lists law, time, servers, problem, events, output, hint, replay and timeline", () => {
   const timeline = ".raftlab/failures/2a-initial-election-7.html";
-  expect(failureText(accountOf(FAILED), { ...plain, timeline })).toBe(`
+  expect(failureText(runReportOf(FAILED), { ...plain, timeline })).toBe(`
   At most one leader per term (Raft §5.2)
     at 1.204 s, S0 and S2
 
@@ -55,7 +55,7 @@ test("a diagnosis adds the first broken rule, the events leading to it and sugge
     hidden: ["What is saved can't be read."],
     readAgain: "labs/2a/README.md, «What to build»",
   };
-  expect(failureText(accountOf(FAILED, diagnosis), plain)).toBe(`
+  expect(failureText(runReportOf(FAILED, diagnosis), plain)).toBe(`
   At most one leader per term (Raft §5.2)
     at 1.204 s, S0 and S2
 
@@ -93,7 +93,7 @@ test("an exception shows the student's stack frames, and the replay command name
     frames: ["at Raft.start (raft.ts:12:3)"],
   };
   const outcome = outcomeWith({ seed: 7, verdict: "fail", violation });
-  expect(failureText(accountOf(outcome), { ...plain, impl: "../my raft" })).toBe(`
+  expect(failureText(runReportOf(outcome), { ...plain, impl: "../my raft" })).toBe(`
   The submission's code must run without errors
     at 1.204 s, S1
 
@@ -105,7 +105,7 @@ test("an exception shows the student's stack frames, and the replay command name
 
 test("if the cause is uncertain, the report lists waiting servers and common causes", () => {
   const waiting = [{ server: 1, sinceUs: 1_190_000, text: "in term 3, has heard S0 last" }];
-  const text = failureText(accountOf(FAILED, { broken: [], story: [], waiting, hidden: [], readAgain: "" }), plain);
+  const text = failureText(runReportOf(FAILED, { broken: [], story: [], waiting, hidden: [], readAgain: "" }), plain);
   expect(text).toContain("  At the end:\n    S1  since 1.190 s  in term 3, has heard S0 last\n");
   expect(text).toContain("  Often: votedFor isn't kept for the whole term.\n");
 });
@@ -113,7 +113,7 @@ test("if the cause is uncertain, the report lists waiting servers and common cau
 test("the student's source line is printed below its stack frame", () => {
   const violation = { ...VIOLATION, frames: ["at new Raft (raft.ts:12:3)", "at raft.ts:6:28"] };
   const source = readFileSync("starter/raft.ts", "utf8").split("\n")[11].trim();
-  expect(failureText(accountOf(outcomeWith({ verdict: "fail", violation })), plain)).toContain(`
+  expect(failureText(runReportOf(outcomeWith({ verdict: "fail", violation })), plain)).toContain(`
       at new Raft (starter/raft.ts:12:3)
         12 | ${source}
       at starter/raft.ts:6:28
@@ -124,7 +124,7 @@ test("the evidence is listed, and clerks are shown by name", () => {
   const evidence = [`0.300 s to 0.400 s  C1  append("k", "b")`, `0.500 s to 0.600 s  C2  get("k") → "a"`];
   const violation = { ...VIOLATION, servers: [4, 5], evidence };
   const outcome = outcomeWith({ verdict: "fail", violation });
-  const lines = failureText(accountOf(outcome), plain).split("\n");
+  const lines = failureText(runReportOf(outcome), plain).split("\n");
   expect(lines[2]).toBe("    at 1.204 s, C1 and C2");
   const heading = "  What the clients did:";
   expect(lines.slice(7, 11)).toEqual(["", heading, ...evidence.map((line) => `    ${line}`)]);
@@ -143,7 +143,7 @@ test.each([
   [25, "cut the power"],
 ])("in %i rows, an audit with many faults says: %s", (rows, words) => {
   const audit = { ...FAILED, edits: "q9.7.second-reign.loss,a20.0-1", auditedAtUs: 1_000 };
-  const lines = briefFailure(accountOf(audit), plain, rows);
+  const lines = briefFailure(runReportOf(audit), plain, rows);
   expect(lines.join(" ").replace(/ +/g, " ")).toContain(words);
   expect(lines.length).toBeLessThanOrEqual(rows);
 });
@@ -157,20 +157,20 @@ test.each([
     "reboot.loss.reboot",
     "kept only a bare majority running, and later crashed and restarted servers",
   ],
-])("the audit %s/%s+%s says that the tester %s", (lab, scenario, names, deeds) => {
+])("the audit %s/%s+%s says that the tester %s", (lab, scenario, names, actions) => {
   const note = auditNote({ ...FAILED, lab, scenario, edits: `q9.7.${names}`, auditedAtUs: 1_000 });
-  expect(note).toBe(`This run is an audit: from 0.001 s, the tester ${deeds}.`);
+  expect(note).toBe(`This run is an audit: from 0.001 s, the tester ${actions}.`);
 });
 
 test("a failure's page says that the run is an audit", () => {
-  const account = accountOf({ ...FAILED, violation: { ...VIOLATION, n: 0 }, edits: "a20.0-1", auditedAtUs: 1_000 });
+  const runReport = runReportOf({ ...FAILED, violation: { ...VIOLATION, n: 0 }, edits: "a20.0-1", auditedAtUs: 1_000 });
   const events = [{ n: 0, atUs: 2_000, kind: "state", server: 0, term: 1, isLeader: true }] as const;
-  expect(timelineReport({ account, events, impl: "starter" }).test).toMatch(/^This run is an audit/);
+  expect(timelineReport({ runReport, events, impl: "starter" }).test).toMatch(/^This run is an audit/);
 });
 
 test("color doesn't change the text", () => {
-  const bare = failureText(accountOf(FAILED), { ...plain, paint: paintFor(true) }).replace(/\x1b\[\d+m/g, "");
-  expect(bare).toBe(failureText(accountOf(FAILED), plain));
+  const bare = failureText(runReportOf(FAILED), { ...plain, paint: paintFor(true) }).replace(/\x1b\[\d+m/g, "");
+  expect(bare).toBe(failureText(runReportOf(FAILED), plain));
 });
 
 test("each server has its own color", () => {
@@ -186,7 +186,7 @@ test.each([
 ])("in %i rows, a story of three stalls keeps %i of them whole, and its ending", (rows, whole) => {
   const ending = "Without these delays, the run passes.";
   const stalls = [...Array<string>(3).fill(`${"word ".repeat(65)}END`), ending];
-  const lines = briefFailure(accountOf({ ...FAILED, stalls }), { ...plain, width: 80 }, rows);
+  const lines = briefFailure(runReportOf({ ...FAILED, stalls }), { ...plain, width: 80 }, rows);
   expect(lines.filter((each) => each.endsWith("END"))).toHaveLength(whole);
   expect(lines).toContain(`  ${ending}`);
   expect(lines.length).toBeLessThanOrEqual(rows);

@@ -3,9 +3,9 @@ import type { Contrast, Smaller } from "../run/result";
 import { fitted } from "./terminal/fitted";
 import { cutShown, line, paragraph, shown, shownLine, type Shown } from "../base/text/shown";
 import { secondsOf } from "../engine/trace/event";
-import type { Account, Failure } from "../explain/account";
+import type { RunReport, Failure } from "../explain/run-report";
 import { linkCommand, replayCommand } from "./run-commands";
-import type { Clues } from "./clues";
+import type { CodeContext } from "./code-context";
 import { codeFrame } from "./frame/code-frame";
 import { clipped } from "./terminal/rows";
 import { auditNote } from "./audit-note";
@@ -24,7 +24,7 @@ export interface FailureOptions {
   timeline?: string | undefined;
   smaller?: Smaller | undefined;
   contrast?: Contrast | undefined;
-  clues?: Clues | undefined;
+  codeContext?: CodeContext | undefined;
   /** Whether the course has a playground that can show the run. */
   isOnline?: boolean | undefined;
 }
@@ -42,17 +42,18 @@ export function itemLine(text: Shown, width: number): Shown {
 /** Returns a blank line, the heading and the lines, or nothing if there are no lines. */
 function section(heading: Shown, lines: readonly Shown[], width: number, paint: Paint["speaker"] = (text) => text) {
   if (lines.length === 0) return [];
-  const told = lines.map((text) => paint(itemLine(text, width)));
-  return [EMPTY, line`  ${heading}`, ...told];
+  const painted = lines.map((text) => paint(itemLine(text, width)));
+  return [EMPTY, line`  ${heading}`, ...painted];
 }
 
 /** Formats what happened. If the violation points to the student's code, a source line that has no frame is quoted. */
 export function violationLines(
   violation: Failure["violation"],
-  { impl, sources = impl, width = WIDTH, clues }: FailureOptions,
+  { impl, sources = impl, width = WIDTH, codeContext }: FailureOptions,
 ): { what: Shown; frames: Shown[]; compared: Shown[] } {
   const { what, expected, got, frames } = violation;
-  const isFramed = clues?.site !== undefined && frames[0]?.includes(`${clues.site.file}:${clues.site.line}:`);
+  const isFramed =
+    codeContext?.site !== undefined && frames[0]?.includes(`${codeContext.site.file}:${codeContext.site.line}:`);
   const quoted = isFramed ? [] : quotedFrom(frames[0] ?? what, sources, width);
   const [first, ...others] = frames.map((frame) => line`      ${withPaths(frame, impl)}`);
   return {
@@ -98,8 +99,11 @@ export function storyOf({ story, before }: Failure): [Shown, readonly Shown[]] {
 }
 
 /** Returns a blank line and the code frame, or the functions that ran, in at most `rows` rows. */
-export function codeSection({ clues = {}, impl, paint, width = WIDTH }: FailureOptions, rows = Infinity): Shown[] {
-  const { site, functions = [] } = clues;
+export function codeSection(
+  { codeContext = {}, impl, paint, width = WIDTH }: FailureOptions,
+  rows = Infinity,
+): Shown[] {
+  const { site, functions = [] } = codeContext;
   const lists = functions.map(
     ({ when, names }) => line`  These functions ran ${shownLine(`${when}: ${names.join(", ")}`)}`,
   );
@@ -136,7 +140,7 @@ function failureLines(failure: Failure, audit: Shown | undefined, options: Failu
 }
 
 /** Returns the "Passes:" and "Smaller:" lines. */
-export function comparedLines({ failure }: Account, options: FailureOptions): Shown[] {
+export function comparedLines({ failure }: RunReport, options: FailureOptions): Shown[] {
   const { impl, smaller, contrast, width = WIDTH } = options;
   // If the cause is certain, leave the similar passing run out of this report. The timeline page still shows it.
   const isContrasted = contrast !== undefined && failure?.origin?.isCertain !== true;
@@ -150,13 +154,13 @@ export function comparedLines({ failure }: Account, options: FailureOptions): Sh
  * Returns the full report of a failed run. The order is: law, time and servers, what happened, first broken rule, events that led
  * to it, server output, code, advice, replay command, timeline. The text starts with a blank line and has no trailing newline.
  */
-export function failureText(account: Account, options: FailureOptions): Shown {
-  const { run, failure } = account;
+export function failureText(runReport: RunReport, options: FailureOptions): Shown {
+  const { run, failure } = runReport;
   const { impl, timeline, isOnline } = options;
   const lines = failure === undefined ? [] : failureLines(failure, auditNote(run), options);
   // Commands are never wrapped, because users copy them.
   lines.push(EMPTY, line`  Replay:    ${replayCommand(run.token, impl)}`);
-  lines.push(...comparedLines(account, options));
+  lines.push(...comparedLines(runReport, options));
   if (isOnline) lines.push(line`  Browser:   ${linkCommand(run.token, impl)}`);
   if (timeline !== undefined) lines.push(line`  Timeline:  ${shownLine(timeline)}`);
   return paragraph(lines);

@@ -89,8 +89,9 @@ export function logText(events: readonly TraceEvent[], verdict: readonly string[
     const painted = topic === undefined ? (text: Shown) => text : (text: Shown) => paint(topic, text);
     // A lost or held message appears in its sender's column.
     const node = "server" in event ? event.server : "from" in event ? event.from : ALL;
-    const told = shown(describer.line(event));
-    const placed = column === undefined ? listed(node, names, told, layout.width!) : inColumn(node, told, column);
+    const description = shown(describer.line(event));
+    const placed =
+      column === undefined ? listed(node, names, description, layout.width!) : inColumn(node, description, column);
     placed.forEach(({ indent, text }, i) => {
       const when = i === 0 ? instant(event.atUs) : blanks(TIME_WIDTH);
       lines.push(text.length === 0 ? when : line`${when}${blanks(indent)}${painted(text)}`);

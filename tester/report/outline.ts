@@ -1,14 +1,14 @@
 import { wordsOfLaw } from "../explain/law-words";
 import type { Violation } from "../run/result";
 import { line, paragraph, shown, type Shown } from "../base/text/shown";
-import { withSource, type Account } from "../explain/account";
+import { withSource, type RunReport } from "../explain/run-report";
 import { adviceSection } from "./failure";
 
 /**
  * Describes a failed run using nothing that the submission controls: only the law, the time, the servers and the first broken
  * rule. Otherwise, a submission could leak a hidden seed through terms, indices, commands or source locations.
  */
-export function outlineText({ failure, run }: Account): Shown {
+export function outlineText({ failure, run }: RunReport): Shown {
   if (failure === undefined) return line``;
   const { place, rule, origin, readAgain } = failure;
   const { title, source, often } = wordsOfLaw(failure.violation.law, run.violation);

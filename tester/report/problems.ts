@@ -48,10 +48,10 @@ export function problemsText(
   // Reserve one row for a blank line and one for the count of the rest.
   const room = rows - closing.length - 2;
   let used = 0;
-  const told = all.filter((lines, i) => (used += rowsOf(lines, width)) <= room || i === 0);
-  const left = all.length - told.length;
+  const fitting = all.filter((lines, i) => (used += rowsOf(lines, width)) <= room || i === 0);
+  const left = all.length - fitting.length;
   const rest = left === 0 ? [] : [words`… and ${left} more. See all with ALL=1 or --all.`];
-  return paragraph([...clipped(told.flat(), room, width), ...rest, words``, ...closing.map(paint.bad)]);
+  return paragraph([...clipped(fitting.flat(), room, width), ...rest, words``, ...closing.map(paint.bad)]);
 }
 
 export function warningsText(warnings: readonly Problem[], impl: string, width = WIDTH): Shown {

@@ -31,11 +31,11 @@ function ranOf(result: ExplainedResult): Run["ran"] {
 }
 
 /** Leaves out the fields that only guide the code frame. */
-function diagnosisOf({ account }: ExplainedResult): Run["diagnosis"] {
-  if (account?.diagnosis === undefined) return undefined;
-  const { broken, facts } = account.diagnosis;
+function diagnosisOf({ runReport }: ExplainedResult): Run["diagnosis"] {
+  if (runReport?.diagnosis === undefined) return undefined;
+  const { broken, facts } = runReport.diagnosis;
   return {
-    ...account.diagnosis,
+    ...runReport.diagnosis,
     broken: broken.map(({ variant: _, ...rest }) => rest),
     facts: facts?.map(({ kind, text }) => ({ kind, text })),
   };

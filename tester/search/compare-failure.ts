@@ -12,7 +12,7 @@ import { parseToken } from "../course/token";
 import { Budget } from "../run/search/budget";
 import type { SearchPlan } from "../run/search/search";
 import { isStuck } from "../run/order/early-stop";
-import { withAccount, type ExplainedResult } from "../explain/explain";
+import { withRunReport, type ExplainedResult } from "../explain/explain";
 
 interface Listener {
   begins(): void;
@@ -31,7 +31,7 @@ export function firstFailureComparer(
 ): Comparer {
   let isFirst = true;
   return async (failed, pool, cpuMs) => {
-    const chosen = isFirst ? choose(failed.map(withAccount)) : undefined;
+    const chosen = isFirst ? choose(failed.map(withRunReport)) : undefined;
     isFirst = false;
     const { shown, trace } = chosen ?? {};
     // An endless loop needs no explanation, and long traces take too long to compare.

@@ -1,5 +1,5 @@
 /** The two formats of `raftlab mutants --diagnose --json`. Scripts read them, so fields may be added but never removed. */
-import type { Account } from "../../../tester/explain/account";
+import type { RunReport } from "../../../tester/explain/run-report";
 import type { ExplainedResult } from "../../../tester/explain/explain";
 import { showSeeds } from "../../../tester/course/tiers";
 import { failureText } from "../../../tester/report/failure";
@@ -34,16 +34,16 @@ export function rowOf(mutant: Mutant, result: ExplainedResult | undefined): Row 
   const [planted, ...also] = rulesBrokenBy(mutant);
   const uncaught = { name: mutant.name, planted, also, named: [], what: "", hidden: [] };
   if (result === undefined) return uncaught;
-  const { run, diagnosis } = result.account!;
+  const { run, diagnosis } = result.runReport!;
   const caught = { ...uncaught, law: run.violation!.law, token: run.token };
   if (diagnosis === undefined) return caught;
   const { broken, hidden } = diagnosis;
   const named = [...new Set(broken.map(({ rule }) => rule))];
-  const sizes = { events: run.stats.events, words: wordsBesideEvents(result.account!) };
+  const sizes = { events: run.stats.events, words: wordsBesideEvents(result.runReport!) };
   return { ...caught, ...sizes, named, isHint: broken[0]?.isHint, what: broken[0]?.what ?? "", hidden };
 }
 
-function wordsBesideEvents({ run, failure }: Account): number {
+function wordsBesideEvents({ run, failure }: RunReport): number {
   const violation = { ...failure!.violation, evidence: [] };
   const bare = { ...failure!, story: [], before: [], waiting: [], logs: [], violation };
   const text = failureText({ run, failure: bare }, { impl: "starter", paint: paintFor(false) });

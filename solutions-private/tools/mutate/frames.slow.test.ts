@@ -1,5 +1,5 @@
 /** Checks that the code frame shows the function with the mistake, for mistakes made in the reference. */
-import { cluesOf } from "../../../tester/report/clues";
+import { codeContextOf } from "../../../tester/report/code-context";
 import { subjectOf } from "./bank-programs";
 import { withTrial } from "./trial";
 
@@ -15,5 +15,5 @@ test.each([
   const result = await withTrial(subject, new AbortController().signal, async (trial) =>
     trial.inspected((await trial.failureOf({ lab, scenario, seed: 1, edits: "" }))!),
   );
-  expect(cluesOf(result).site).toMatchObject({ file, within: { name } });
+  expect(codeContextOf(result).site).toMatchObject({ file, within: { name } });
 });

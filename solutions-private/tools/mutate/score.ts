@@ -1,6 +1,6 @@
 /** Scores the diagnosis of a failure, and checks whether the source lines that it shows contain the mutation. */
 import type { ExplainedResult } from "../../../tester/explain/explain";
-import { cluesOf } from "../../../tester/report/clues";
+import { codeContextOf } from "../../../tester/report/code-context";
 import { paintFor } from "../../../tester/report/terminal/paint";
 import { TerminalReport } from "../../../tester/report/terminal/terminal";
 import type { Mutation } from "./mutations";
@@ -44,13 +44,13 @@ function linesOnScreen(result: ExplainedResult): Place[] {
   const options = { write, verbose: false, impl: "starter", paint: paintFor(false), draw: () => "timeline.html" };
   // Reserve one row of the screen for the error line that `make` prints.
   new TerminalReport({ ...options, rowsTaken: () => 1 }).early(result);
-  const file = cluesOf(result).site?.file;
+  const file = codeContextOf(result).site?.file;
   if (file === undefined) return [];
   return [...screen.matchAll(/^ {2}[> ] {1,3}(\d+) \|/gm)].map(([, line]) => ({ file, line: Number(line) }));
 }
 
 export async function saidOf(result: ExplainedResult, trial: Trial): Promise<ReportedFailure> {
-  const { run, diagnosis, failure } = result.account!;
+  const { run, diagnosis, failure } = result.runReport!;
   const { violation, origin, storm, often } = failure!;
   const facts: ReportedFailure["facts"] = [
     ...failure!.facts.map((text, i) => ({ kind: diagnosis!.facts![i].kind, text })),

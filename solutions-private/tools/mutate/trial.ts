@@ -3,7 +3,7 @@ import { everyTestOf, findScenario, labPart } from "../../../tester/course/regis
 import type { Scenario } from "../../../tester/course/scenario";
 import { seedsFor, type SeedChoice } from "../../../tester/course/tiers";
 import type { RunName } from "../../../tester/course/run-name";
-import { withAccount, type ExplainedResult } from "../../../tester/explain/explain";
+import { withRunReport, type ExplainedResult } from "../../../tester/explain/explain";
 import { firstToFix } from "../../../tester/explain/first-to-fix";
 import type { RunReply, RunRequest } from "../../../tester/run/child/child-messages";
 import { Pool } from "../../../tester/run/child/pool";
@@ -71,7 +71,7 @@ export class Trial {
     const reply = await this.run({ ...run, trace: "unless passed" });
     if (reply.outcome.verdict !== "fail") return undefined;
     const tally = new Tally(findScenario(run.lab, run.scenario)!, { seeds: [run.seed] }, { keepGoing: false });
-    return withAccount(tally.resultOf(reply));
+    return withRunReport(tally.resultOf(reply));
   }
 
   /** Repeats a failed run and adds the data that shows which lines were executed. */
@@ -95,7 +95,7 @@ export class Trial {
       const failure = await this.firstOf(runs.filter((run) => run.lab === lab && run.scenario === test.name));
       if (failure !== undefined) capMs = Math.min(capMs, this.cpuMs + LOOKAHEAD_MS);
       // `firstToFix` looks a fixed number of tests past the first failure, so passing tests must be in the list too.
-      results.push(failure ?? withAccount(new Tally(test, { seeds: [] }, { keepGoing: false }).result()));
+      results.push(failure ?? withRunReport(new Tally(test, { seeds: [] }, { keepGoing: false }).result()));
     }
     return firstToFix(results);
   }

@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { Browser } from "playwright-core";
 import { kitRoot } from "../../../tester/base/kit-root";
-import { withAccount } from "../../../tester/explain/explain";
+import { withRunReport } from "../../../tester/explain/explain";
 import { hasChromium, launchChromium, NO_CHROMIUM } from "../../../tester/report/chromium";
 import { pageParts } from "../../../tester/report/page-parts";
 import { pageOfRun } from "../../../tester/report/timeline/run-page";
@@ -16,7 +16,7 @@ import { animationOf, IMPL, messageOf, play } from "./play";
 /** Returns a PNG of the run's timeline at the failure's cause. */
 async function screenshotOf({ outcome, trace, states }: RunReply, browser: Browser): Promise<Buffer> {
   const page = await browser.newPage({ viewport: WINDOW, colorScheme: "light" });
-  await page.setContent(pageOfRun(withAccount({ shown: outcome, trace, states }), IMPL, pageParts("timeline-page"))!);
+  await page.setContent(pageOfRun(withRunReport({ shown: outcome, trace, states }), IMPL, pageParts("timeline-page"))!);
   await page.waitForSelector("body[data-ready] .cv .server");
   await page.keyboard.press("c");
   await page.evaluate("new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))");

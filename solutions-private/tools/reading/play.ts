@@ -36,5 +36,5 @@ export function messageOf({ outcome, trace }: RunReply): string {
 /** Returns the output of `raftlab export --to svg`. */
 export function animationOf({ outcome, trace, states }: RunReply): string {
   const { events } = traceOf(outcome, trace!);
-  return svgOfRun({ account: explain({ shown: outcome, trace }), events, states, impl: IMPL }).svg;
+  return svgOfRun({ runReport: explain({ shown: outcome, trace }), events, states, impl: IMPL }).svg;
 }

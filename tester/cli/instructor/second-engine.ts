@@ -52,11 +52,11 @@ async function traceInQuickJS(
 function answerTo(difference: ReturnType<typeof firstDifference>, events: number): Shown[] {
   if (difference === undefined) return [line`QuickJS produced the same trace as V8: ${events} events.`];
   const { n, a, b } = difference;
-  const told = (event = "the run has ended"): Shown => cutShown(shownLine(event), SHOWN_MAX);
+  const described = (event = "the run has ended"): Shown => cutShown(shownLine(event), SHOWN_MAX);
   return [
     line`QuickJS and V8 produced different traces, starting at event ${n}:`,
-    line`  V8       ${told(a)}`,
-    line`  QuickJS  ${told(b)}`,
+    line`  V8       ${described(a)}`,
+    line`  QuickJS  ${described(b)}`,
     line`This may not be a bug. See "Another engine" in docs/internals/determinism.md.`,
   ];
 }

@@ -5,7 +5,7 @@ import type { SuiteOutput } from "../suite-output";
 /** A message from a suite to the reporter: first the submission's folder, then calls that print results. */
 export type SuiteMessage = { impl: string } | ((report: SuiteOutput) => void);
 
-export const messages = channel("raftlab:told");
+export const messages = channel("raftlab:suite");
 /** The channel on which the reporter asks the suites to abort. */
 export const abortRequests = channel("raftlab:give-up");
 

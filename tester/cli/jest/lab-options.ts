@@ -14,14 +14,14 @@ export interface LabOptions extends Omit<StudentSuite, "keepGoing"> {
   scenarios: Scenario[];
 }
 
-export type ReportChoice = Pick<SuiteOutputOptions, "verbose" | "tellsAll">;
+export type ReportChoice = Pick<SuiteOutputOptions, "verbose" | "printsAll">;
 
 function isOn(text: string | undefined): boolean {
   return Boolean(text) && text !== "0";
 }
 
 export function reportChoice({ VERBOSE, ALL }: NodeJS.ProcessEnv): ReportChoice {
-  return { verbose: isOn(VERBOSE), tellsAll: isOn(ALL) };
+  return { verbose: isOn(VERBOSE), printsAll: isOn(ALL) };
 }
 
 /** @throws UsageError */

@@ -1,6 +1,6 @@
 /** Runs a lab part as a jest suite, for `npm run test-2a` and for editors. */
 import "../../load-course";
-import { cluesOf } from "../../report/clues";
+import { codeContextOf } from "../../report/code-context";
 import { testNote } from "../../report/test-note";
 import { failureText } from "../../report/failure";
 import { notStartedText } from "../../report/terminal/not-started";
@@ -13,7 +13,7 @@ import { abortRequests, NAME_PATTERN, SKIP_REST, messages, REPORTED_PREFIX, type
 import { runForStudent } from "../order/student-suite";
 import { keepLatest } from "../latest-results";
 import { UsageError } from "../../base/usage-error";
-import { withAccount, type ExplainedResult } from "../../explain/explain";
+import { withRunReport, type ExplainedResult } from "../../explain/explain";
 import { failing, NEVER_MS } from "./failing";
 
 /** A test's result, or the reason why there is none. */
@@ -75,7 +75,7 @@ class LabRun {
 }
 
 function reportOf(result: ExplainedResult, impl: string): string {
-  const text = failureText(result.account!, { impl, paint: paintFor(false), clues: cluesOf(result) });
+  const text = failureText(result.runReport!, { impl, paint: paintFor(false), codeContext: codeContextOf(result) });
   return [testNote(result.shown!) ?? [], text].flat().join("\n");
 }
 
@@ -94,7 +94,7 @@ function expectPass(answer: Answer, impl: string): void {
     verdict === "not-started" && violation !== undefined
       ? notStartedText(violation, impl, paint)
       : run !== undefined
-        ? reportOf(withAccount(answer), impl)
+        ? reportOf(withRunReport(answer), impl)
         : "";
   // Reword lines that start with "at": jest would take them for stack frames, and print the named file's lines unescaped.
   throw failing(`${REPORTED_PREFIX} ${lab}/${scenario}: ${verdict}\n${text.replace(/^(\s+)at /gm, "$1in ")}`);

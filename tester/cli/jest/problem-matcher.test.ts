@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
 import { labNames } from "../../course/registry";
 import { FAILED, VIOLATION } from "../../run/result.fixture";
-import { accountOf } from "../../explain/account";
+import { runReportOf } from "../../explain/run-report";
 import { failureText } from "../../report/failure";
 import { paintFor } from "../../report/terminal/paint";
 import { problemsText, warningsText } from "../../report/problems";
@@ -42,7 +42,7 @@ function marksIn(text: string): Partial<Record<Field, string>>[] {
 test("an error's location in the student's code is marked", () => {
   const what = "S2 has an unhandled rejection: TypeError: Cannot read properties of undefined (reading 'term')";
   const frames = ["at Raft.sendAppend (raft.ts:19:55)", "at raft.ts:23:27"];
-  const text = failureText(accountOf({ ...FAILED, violation: { ...VIOLATION, what, frames } }), {
+  const text = failureText(runReportOf({ ...FAILED, violation: { ...VIOLATION, what, frames } }), {
     impl: "starter",
     paint,
     width,
@@ -65,6 +65,6 @@ test("type errors and warnings are marked, each with its severity", () => {
 });
 
 test("a failure with no location in student code marks nothing, and every lab part can be selected", () => {
-  expect(marksIn(failureText(accountOf(FAILED), { impl: "starter", paint, width }))).toEqual([]);
+  expect(marksIn(failureText(runReportOf(FAILED), { impl: "starter", paint, width }))).toEqual([]);
   expect([...inputs[0].options].sort()).toEqual([...labNames()].sort());
 });

@@ -55,8 +55,8 @@ async function play(submission: string, { scenario, protocol, seed, edits }: Ask
   if (!compiled.ok) throw new UsageError(`${submission} doesn't compile: ${showProblem(compiled.problems[0])}`);
   const { outcome, trace } = await runOnce(loadProgram(compiled.program), scenario, seed, edits);
   const { verdict, token, violation, reason = "", traceHash } = outcome;
-  const account = violation && explain({ shown: outcome, trace: trace.jsonl() });
-  const text = account === undefined ? reason : failureText(account, { paint: paintFor(false), impl: submission });
+  const runReport = violation && explain({ shown: outcome, trace: trace.jsonl() });
+  const text = runReport === undefined ? reason : failureText(runReport, { paint: paintFor(false), impl: submission });
   // A script's own scenario can't be replayed from the command line, so drop the replay command.
   const message = scenario.name === SCRIPT ? text.replace(/\n\n {2}Replay: .*$/, "") : text;
   return { verdict, token, violation, message, events: trace.events, traceHash };

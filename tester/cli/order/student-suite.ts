@@ -1,6 +1,6 @@
 /** Runs a suite interactively, and reports each result as soon as it is known. */
 import type { Program } from "../../engine/realm/program";
-import { withAccount } from "../../explain/explain";
+import { withRunReport } from "../../explain/explain";
 import { firstToFix } from "../../explain/first-to-fix";
 import { compiledHash } from "../../run/gate/compiled-hash";
 import type { ScenarioResult } from "../../run/result";
@@ -55,7 +55,7 @@ export async function runForStudent(
 /** Returns the failure that is shown to the student in full. See `firstToFix` for `isAll`. */
 function firstOf({ again, results }: Found, isAll = true): ScenarioResult | undefined {
   const lab = results.find(({ verdict }) => verdict === "fail")?.lab;
-  return again[0] ?? firstToFix(results.filter((each) => each.lab === lab).map(withAccount), isAll);
+  return again[0] ?? firstToFix(results.filter((each) => each.lab === lab).map(withRunReport), isAll);
 }
 
 function listenerFor(
@@ -75,7 +75,7 @@ function listenerFor(
     warnings: (warnings) => output.warnings(warnings),
     progress: (done, total) => output.progress(done, total),
     // A diagnosis is cached, so the report reuses this one.
-    prepareEarly: withAccount,
+    prepareEarly: withRunReport,
     early: keeping((result) => {
       again.push(result);
       output.early(result);

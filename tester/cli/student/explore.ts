@@ -1,6 +1,6 @@
 import { counted } from "../../base/text/counted";
 import { line, listed, shownLines } from "../../base/text/shown";
-import { accountOf } from "../../explain/account";
+import { runReportOf } from "../../explain/run-report";
 import { failureText } from "../../report/failure";
 import { progressOn } from "../../report/terminal/progress";
 import { EXIT } from "../../run/outcome";
@@ -66,7 +66,7 @@ export async function explore(lab: string, options: ExploreOptions): Promise<num
     progress: (runs, total) => progress.update(runs, total),
   }).finally(() => progress.clear());
   for (const outcome of coverage.found.slice(0, 1))
-    say(line`${failureText(accountOf(outcome), { impl, paint: paintOfOutput() })}\n`);
+    say(line`${failureText(runReportOf(outcome), { impl, paint: paintOfOutput() })}\n`);
   // The summary contains only the kit's own text, so its line breaks can be printed as they are.
   say(shownLines(summaryOf(bounds, coverage, isComplete, wallMs)));
   if (options.json !== undefined) {

@@ -61,8 +61,8 @@ export async function search(names: readonly string[], options: SearchOptions): 
 
 function suspicionText({ words, source, what, token }: Suspicion, impl: string): Shown {
   const rule = line`A run passed, but seems to contain a mistake (${shownLine(source)}): ${shownLine(words)}`;
-  const told = fitted(paragraph([rule, line`  ${shownLine(what)}`]), widthOfOutput());
-  return line`${told}\n  ${replayCommand(token, impl)}\n`;
+  const description = fitted(paragraph([rule, line`  ${shownLine(what)}`]), widthOfOutput());
+  return line`${description}\n  ${replayCommand(token, impl)}\n`;
 }
 
 function summaryOf({ runs, situations, once, unseen, unknown, failed, branches }: GuidedResult): string {

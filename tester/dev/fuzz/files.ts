@@ -19,11 +19,11 @@ import type { Boundary } from "./boundary";
 import { anyEdits, mangled, type Edit } from "./mangle";
 import { messageOf, read } from "./play";
 import { noListener } from "../../grade/listener";
-import { withAccounts } from "../../explain/explain";
+import { withRunReports } from "../../explain/explain";
 
 const GRADES = [FULL_GRADE, MIXED_GRADE, UNJUDGED_GRADE];
 const PROVENANCE = provenanceWith(GRADES.map(({ submission }) => submission));
-const RESULTS = resultsOf(withAccounts(suiteWith([FAILED_RESULT])), {
+const RESULTS = resultsOf(withRunReports(suiteWith([FAILED_RESULT])), {
   kit: { version: "0", hash: "k", nodeMajor: 20 },
   verdict: "fail",
   exitCode: 1,

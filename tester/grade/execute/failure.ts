@@ -1,5 +1,5 @@
 import { DEFAULT_IMPL } from "../../report/run-commands";
-import { accountOf, type Account } from "../../explain/account";
+import { runReportOf, type RunReport } from "../../explain/run-report";
 import { failureText } from "../../report/failure";
 import { fitted } from "../../report/terminal/fitted";
 import { outlineText } from "../../report/outline";
@@ -25,19 +25,19 @@ export function failureOf(result: ScenarioResult, sources: string): TestGrade["f
   const { shown: run, verdict } = result;
   const violation = run?.violation;
   if (run === undefined || violation === undefined || verdict === "unknown") return undefined;
-  const account = accountFrom(run, result.trace);
+  const runReport = runReportFrom(run, result.trace);
   // Truncate before wrapping. Otherwise a long text would survive as many short lines.
-  const text = failureText(account, { impl: DEFAULT_IMPL, sources, paint: paintFor(false), width: Infinity });
+  const text = failureText(runReport, { impl: DEFAULT_IMPL, sources, paint: paintFor(false), width: Infinity });
   const lines = text.trim().split("\n");
   const message = fitted(paragraph(lines.map((each) => cutShown(shown(each), LINE_MAX))), WIDTH);
-  return { token: run.token, violation, message, outline: outlineText(account), cause: account.failure!.cause };
+  return { token: run.token, violation, message, outline: outlineText(runReport), cause: runReport.failure!.cause };
 }
 
 /** The trace comes from an untrusted child process. A malformed trace must not prevent a grade. */
-function accountFrom(run: RunOutcome, trace: string | undefined): Account {
+function runReportFrom(run: RunOutcome, trace: string | undefined): RunReport {
   try {
     return explain({ shown: run, trace: trace !== undefined && trace.length > TRACE_MAX ? undefined : trace });
   } catch {
-    return accountOf(run);
+    return runReportOf(run);
   }
 }

@@ -22,7 +22,7 @@ import { TIMELINES, timelineFile } from "./reports";
 import { BANNER, PAGE_FOLDERS, pageFolder, type Reader } from "./student-folder";
 import type { Grade, TestGrade } from "../result";
 import { writeWholeFile } from "../../base/whole-file";
-import { withAccount } from "../../explain/explain";
+import { withRunReport } from "../../explain/explain";
 import { groundOf, type GraderKit } from "../execute/grader-kit";
 import type { Grading } from "../../settings";
 import { sha256 } from "../../base/platform/sha256";
@@ -200,7 +200,7 @@ async function pageOf(wanted: WantedTimeline, context: TimelineContext): Promise
   if (result.trace !== undefined && result.trace.length > TRACE_MAX) return undefined;
   try {
     // Timelines in a grades folder show no source code, because the run may be hidden.
-    const page = pageOfRun(withAccount({ ...result, code: undefined }), DEFAULT_IMPL, parts);
+    const page = pageOfRun(withRunReport({ ...result, code: undefined }), DEFAULT_IMPL, parts);
     return wanted.reader === "students" ? page : page?.replace("<body>", () => `<body>\n${BANNER}`);
   } catch {
     // The trace is malformed, which can happen because it comes from an untrusted child process.

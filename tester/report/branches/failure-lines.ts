@@ -14,22 +14,22 @@ function restartBefore({ n, servers, words, what }: Broken, events: readonly Tra
 
 /** Returns the lines that ran, by turn, most relevant first. Empty if the cause is uncertain or the run wasn't inspected. */
 export function linesOfFailure({
-  account,
+  runReport,
   trace,
   states,
   code,
-}: Pick<ExplainedResult, "account" | "trace" | "states" | "code">): RanEvent[] {
-  if (account?.failure?.origin?.isCertain !== true || !trace || !states || !code) return [];
-  const { events } = traceOf(account.run, trace);
+}: Pick<ExplainedResult, "runReport" | "trace" | "states" | "code">): RanEvent[] {
+  if (runReport?.failure?.origin?.isCertain !== true || !trace || !states || !code) return [];
+  const { events } = traceOf(runReport.run, trace);
   const run = new RunLines(events, states, code);
-  const [broken] = account.diagnosis!.broken;
+  const [broken] = runReport.diagnosis!.broken;
   const numbers = broken.ranAt ?? [broken.n, ...restartBefore(broken, events)];
   return numbers.flatMap((n, i): RanEvent[] => {
     const turn = run.turnAt(n);
     if (turn === undefined || numbers.slice(0, i).some((earlier) => run.turnAt(earlier) === turn)) return [];
     const { server } = turn;
     const { atUs } = events[n];
-    const name = nameOf(server, account.run.stats.servers);
+    const name = nameOf(server, runReport.run.stats.servers);
     const lines = run.linesOf(turn);
     return lines.length === 0 ? [] : [{ n, atUs, server, name, lines }];
   });

@@ -8,7 +8,7 @@ import { RunLines, type RanLine } from "./lines-that-ran";
 import { inspected, FORGETFUL } from "./lines.fixture";
 import { loggedTurns } from "./logged-turns";
 
-const told = ({ outcome, rare, text }: RanLine): string =>
+const described = ({ outcome, rare, text }: RanLine): string =>
   `${outcome ?? ""}${rare ? "*" : ""} ${text.trim()}`.trimStart();
 
 const WAIT = "await raftlab.sleep(10);";
@@ -22,7 +22,7 @@ async function turnsOf(...body: string[]): Promise<string[][]> {
   const { server } = events.find((event) => event.kind === "boot")!;
   const own = events.filter((event) => (event.kind === "boot" || event.kind === "fire") && event.server === server);
   const isInBody = ({ line }: RanLine): boolean => line > 13 && line <= 13 + body.length;
-  return own.slice(0, 3).map(({ n }) => run.linesOf(run.turnAt(n)!).filter(isInBody).map(told));
+  return own.slice(0, 3).map(({ n }) => run.linesOf(run.turnAt(n)!).filter(isInBody).map(described));
 }
 
 test("the code after an await belongs to the event in which it resumes", async () => {
@@ -70,7 +70,7 @@ test("a statement is shown with all its lines, and a condition with all its outc
 test("a definite finding shows the lines of its turn and marks the rare outcome", async () => {
   const [event, ...others] = linesOfFailure(await inspected(FORGETFUL));
   expect(others).toEqual([]);
-  expect(event.lines.filter(({ within }) => within.name === "tick").map(told)).toEqual([
+  expect(event.lines.filter(({ within }) => within.name === "tick").map(described)).toEqual([
     "tick() {",
     "this.ticks++;",
     "false if (this.ticks < 0) return;",
@@ -80,16 +80,16 @@ test("a definite finding shows the lines of its turn and marks the rare outcome"
   ]);
 });
 
-test("a finding selects the turns to show; a hint or a stalled run shows no lines", async () => {
+test("a finding selects the turns to show; a hint or a stuck run shows no lines", async () => {
   const result = await inspected(FORGETFUL);
-  const [broken] = result.account!.diagnosis!.broken;
+  const [broken] = result.runReport!.diagnosis!.broken;
   const boot = result.events.find(({ kind }) => kind === "boot")!;
   broken.ranAt = [boot.n, broken.n, broken.n];
   expect(linesOfFailure(result).map(({ n }) => n)).toEqual([boot.n, broken.n]);
-  result.account!.failure!.origin!.isCertain = false;
+  result.runReport!.failure!.origin!.isCertain = false;
   expect(linesOfFailure(result)).toEqual([]);
   const idle = await inspected("");
-  expect([idle.account!.run.verdict, linesOfFailure(idle)]).toEqual(["fail", []]);
+  expect([idle.runReport!.run.verdict, linesOfFailure(idle)]).toEqual(["fail", []]);
 });
 
 const [LENT] = withLent([], {

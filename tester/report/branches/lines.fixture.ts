@@ -5,7 +5,7 @@ import { LoadedProgram } from "../../engine/realm/realm";
 import type { TraceEvent } from "../../engine/trace/event";
 import type { Inspected } from "../../engine/trace/inspected";
 // oxlint-disable-next-line no-restricted-imports -- this helper runs the diagnosis, as a command would
-import { withAccount, type ExplainedResult } from "../../explain/explain";
+import { withRunReport, type ExplainedResult } from "../../explain/explain";
 import { runOnce } from "../../run/run";
 
 /** A Raft whose term decreases at its third tick, so the cause is certain. This code starts at line 13 of raft.ts. */
@@ -28,7 +28,7 @@ getState() {
   return { term: this.term ?? 0, isLeader: false };
 }`;
 
-type Inspection = Pick<ExplainedResult, "account" | "trace"> & {
+type Inspection = Pick<ExplainedResult, "runReport" | "trace"> & {
   events: TraceEvent[];
   states: Inspected[];
   code: LoadedProgram["program"];
@@ -40,5 +40,5 @@ export async function inspected(members: string, files: Record<string, string> =
   const states: Inspected[] = [];
   const scenario = findScenario("2a", "initial-election")!;
   const { outcome, trace } = await runOnce(new LoadedProgram(code), scenario, 1, "", { states });
-  return withAccount({ shown: outcome, trace: trace.jsonlWithin(Infinity), events: trace.events, states, code });
+  return withRunReport({ shown: outcome, trace: trace.jsonlWithin(Infinity), events: trace.events, states, code });
 }

@@ -22,7 +22,7 @@ const COMMAND_MAX = 30;
 const CALL_MAX = 60;
 
 /** Describes an action of the tester from the cluster's point of view. Returns undefined for other events. */
-export function deedOf(event: TraceEvent, name: Film["name"]): string | undefined {
+export function actionOf(event: TraceEvent, name: Film["name"]): string | undefined {
   switch (event.kind) {
     case "crash":
       return `${name(event.server)} crashes${event.cut === 0 ? "" : " in the middle of an event"}`;
@@ -80,8 +80,8 @@ function newsOf(film: Film, place: number): string | undefined {
   const event = film.events[place];
   const describer = new EventDescriber([], film.servers, film.picture);
   const { term, index } = describer.numbers;
-  const deed = deedOf(event, film.name);
-  if (deed !== undefined || !("server" in event)) return deed;
+  const action = actionOf(event, film.name);
+  if (action !== undefined || !("server" in event)) return action;
   const who = film.name(event.server);
   if (event.kind === "throw" || event.kind === "overrun") return `${who} ${describer.label(event)!.slice(2)}`;
   // Leave out a long command. It is usually a service's, and tells the reader little.
@@ -148,7 +148,7 @@ const STEP_NAMES: Readonly<Record<Step["kind"], string>> = {
   event: "",
   cause: "▲ The cause",
   suspect: "▲ Possible cause",
-  stall: "▲ Progress stops here",
+  stuck: "▲ Progress stops here",
   violation: "✕ Broken law",
 };
 

@@ -48,9 +48,9 @@ export interface Group {
 
 /** The events that don't change the picture by themselves. A period with only such events is idle. */
 const ROUTINE = new Set("send deliver answer return noreply lose arm disarm fire save log".split(" "));
-/** The tester's actions. Each gets `DEED_MS` of screen time, so that the reader can see it. */
-const DEEDS = new Set("fault crash pause resume start invoke".split(" "));
-const DEED_MS = 300;
+/** The tester's actions. Each gets `ACTION_MS` of screen time, so that the reader can see it. */
+const ACTIONS = new Set("fault crash pause resume start invoke".split(" "));
+const ACTION_MS = 300;
 /** The events that start or end a clerk's operation, and the events that show that some log has an entry. */
 const OF_OPERATIONS = new Set(["invoke", "ok", "crash"]);
 const OF_ENTRIES = new Set(["start", "invoke", "apply"]);
@@ -109,8 +109,8 @@ export class Film {
       const first = next;
       while (next < states.length && states[next].n <= event.n) next++;
       // Clerks are inspected too, but only servers have a state in the picture.
-      const told = states.slice(first, next).filter(({ server }) => server < this.servers);
-      this.take(event, told);
+      const inspected = states.slice(first, next).filter(({ server }) => server < this.servers);
+      this.take(event, inspected);
     }
     return this;
   }
@@ -149,7 +149,7 @@ export class Film {
     return isSameNode && partOf(event) === "effect";
   }
 
-  private take(event: TraceEvent, told: readonly Inspected[]): void {
+  private take(event: TraceEvent, inspected: readonly Inspected[]): void {
     const place = this.events.push(event) - 1;
     this.setPace(event, "call" in event ? this.takeMessage(event, place) : undefined);
     this.kinds.take(event);
@@ -157,12 +157,12 @@ export class Film {
     else if (event.kind === "run" || event.kind === "step") this.takeGroups(event, place);
     else if ("server" in event && event.server < this.servers) this.takeOfServer(event, place);
     else if ("server" in event && OF_OPERATIONS.has(event.kind)) this.takeOfClerk(event, place);
-    if (this.states.take(event, told) || !ROUTINE.has(event.kind)) {
+    if (this.states.take(event, inspected) || !ROUTINE.has(event.kind)) {
       this.news.push(place);
       this.pace.markNews();
     }
     this.hasEntries ||= OF_ENTRIES.has(event.kind);
-    this.hasProgress ||= told.some(
+    this.hasProgress ||= inspected.some(
       ({ server }) => this.picture.progressOf?.(this.states.at(place)[server], 0) !== undefined,
     );
   }
@@ -170,7 +170,7 @@ export class Film {
   /** Assigns the latest event its screen time. `flight` is that event's message, if it has one. */
   private setPace({ kind, atUs }: TraceEvent, flight: Flight | undefined): void {
     const { pace } = this;
-    if (flight?.until !== this.last) return pace.add(atUs, DEEDS.has(kind) ? pace.endMs + DEED_MS : 0);
+    if (flight?.until !== this.last) return pace.add(atUs, ACTIONS.has(kind) ? pace.endMs + ACTION_MS : 0);
     pace.add(atUs, (pace.ms[flight.from] ?? pace.endMs) + FLIGHT_MS);
     if (this.travelling.size === 0 && flight.message.part === "reply") pace.markRest();
   }

@@ -23,8 +23,8 @@ test("a request, its duplicate, and their replies", () => {
     { kind: "return", server: 0, from: 1, call: 5 },
     { kind: "lose", call: 5, part: "reply", from: 1, to: 0, why: "late" },
   ]);
-  const told = messages.map(({ part, copy, sent, end, lost }) => [part, copy, sent, end, lost]);
-  expect(told).toEqual([
+  const rows = messages.map(({ part, copy, sent, end, lost }) => [part, copy, sent, end, lost]);
+  expect(rows).toEqual([
     ["request", 0, 0, 1, undefined],
     ["request", 1, 0, 3, undefined],
     ["reply", 0, 2, 5, undefined],

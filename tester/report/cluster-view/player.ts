@@ -8,8 +8,8 @@ import { FLIGHT_MS } from "./pace";
 export interface Step {
   place: number;
   text: string;
-  /** A `suspect` is a cause that the run doesn't prove. A `stall` is the last progress before a timeout. */
-  kind: "event" | "cause" | "suspect" | "stall" | "violation";
+  /** A `suspect` is a cause that the run doesn't prove. `stuck` marks the last progress before a timeout. */
+  kind: "event" | "cause" | "suspect" | "stuck" | "violation";
   /** The nodes that the step is about, besides the node of its event. */
   nodes?: readonly NodeId[] | undefined;
   /** Present if the step involves state that a server hasn't saved. */
@@ -26,7 +26,7 @@ const LEAD_IN_MS = 2 * FLIGHT_MS;
 /** How long a step stays on the screen. The time grows with the length of its caption. */
 const READING_MS = { least: 1_500, perCharacter: 25, most: 6_000 };
 /** After playback skips ahead, the heading shows the skipped time for this long. */
-const JUMP_TOLD_MS = 1_800;
+const JUMP_NOTICE_MS = 1_800;
 /** A player that follows a running cluster speeds up when it falls further behind than this. */
 const LAG_MS = 4_000;
 
@@ -36,12 +36,12 @@ export class Player {
   mode: "paused" | "run" | "story" | "live" = "paused";
   /** The index of the step whose caption is shown. */
   step: number | undefined;
-  /** The virtual time that the latest jump skipped. It is reset to 0 after `JUMP_TOLD_MS`. */
+  /** The virtual time that the latest jump skipped. It is reset to 0 after `JUMP_NOTICE_MS`. */
   skippedUs = 0;
   /** The step at which the story was paused. If it is undefined, the story plays from its start. */
   private interrupted: number | undefined;
   private holdMs = 0;
-  private toldMs = 0;
+  private noticeMs = 0;
 
   constructor(
     readonly film: Film,
@@ -117,7 +117,7 @@ export class Player {
   }
 
   advance(ms: number): void {
-    if ((this.toldMs -= ms) <= 0) this.skippedUs = 0;
+    if ((this.noticeMs -= ms) <= 0) this.skippedUs = 0;
     if (this.mode === "story") this.advanceStory(ms);
     else if (this.mode !== "paused") this.advanceRun(ms);
   }
@@ -137,9 +137,9 @@ export class Player {
    * of messages is shown between two skips.
    */
   private mayCatchUp(): boolean {
-    const { film, cursor, toldMs } = this;
-    if (film.pace.lastNewsMs > cursor.ms || toldMs < -LAG_MS) return true;
-    return toldMs <= 0 && film.flights.at(cursor.place).length === 0;
+    const { film, cursor, noticeMs } = this;
+    if (film.pace.lastNewsMs > cursor.ms || noticeMs < -LAG_MS) return true;
+    return noticeMs <= 0 && film.flights.at(cursor.place).length === 0;
   }
 
   private advanceStory(ms: number): void {
@@ -171,7 +171,7 @@ export class Player {
     const beforeUs = events[this.cursor.place].atUs;
     this.moveTo(ms);
     this.skippedUs = events[this.cursor.place].atUs - beforeUs;
-    this.toldMs = JUMP_TOLD_MS;
+    this.noticeMs = JUMP_NOTICE_MS;
   }
 
   private moveTo(ms: number): void {

@@ -5,15 +5,19 @@ import type { Inspected } from "../../engine/trace/inspected";
 import { Trace } from "../../engine/trace/trace";
 import { StatesOverTime } from "./states";
 
-/** Returns a function that gives the servers' states after each event. `told` holds the inspected fields. */
-function after(happenings: Happening[], told: Inspected[] = [], servers = 2): (place: number) => readonly RaftState[] {
+/** Returns a function that gives the servers' states after each event. `inspected` holds the inspected fields. */
+function after(
+  happenings: Happening[],
+  inspected: Inspected[] = [],
+  servers = 2,
+): (place: number) => readonly RaftState[] {
   const trace = new Trace();
   for (const happening of happenings) trace.record(trace.events.length, happening);
   const history = new StatesOverTime(raftServers(servers));
   for (const event of trace.events)
     history.take(
       event,
-      told.filter(({ n }) => n === event.n),
+      inspected.filter(({ n }) => n === event.n),
     );
   return (place) => history.at(place) as readonly RaftState[];
 }
@@ -80,10 +84,10 @@ test("inspected fields take precedence over values inferred from messages", () =
 });
 
 describe("logs read from inspected fields", () => {
-  const logs = (told: readonly string[], happenings: Happening[] = told.map(() => boot(0))) =>
+  const logs = (inspected: readonly string[], happenings: Happening[] = inspected.map(() => boot(0))) =>
     after(
       happenings,
-      told.map((fields, n) => ({ n, server: 0, fields })),
+      inspected.map((fields, n) => ({ n, server: 0, fields })),
     );
 
   test("a dummy entry at index 0 is not counted", () => {

@@ -29,12 +29,12 @@ export class StatesOverTime {
   }
 
   /** Processes the next event and the states that were inspected after it. Returns whether any server looks different now. */
-  take(event: TraceEvent, told: readonly Inspected[]): boolean {
+  take(event: TraceEvent, inspected: readonly Inspected[]): boolean {
     // The boot may be among the omitted events of a long run. If a server receives a message or fires a timer, it must be up.
     const isActing = event.kind === "deliver" || event.kind === "fire";
     if (isActing && this.all.states[event.server]?.isUp === false)
       this.all.take({ ...event, kind: "boot", incarnation: 2 }, []);
-    this.all.take(event, told);
+    this.all.take(event, inspected);
     const from = this.count++;
     let isNews = false;
     this.all.states.forEach((state, id) => (isNews = this.note(id, from, state) || isNews));

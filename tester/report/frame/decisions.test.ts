@@ -33,9 +33,9 @@ getState() {
 let search: Search;
 
 beforeAll(async () => {
-  const { events, states, code, account } = await inspected(MEMBERS);
+  const { events, states, code, runReport } = await inspected(MEMBERS);
   const lines = new RunLines(events, states, code);
-  search = new Search({ events, code, lines }, { nodes: [], at: [account!.run.violation!.n] });
+  search = new Search({ events, code, lines }, { nodes: [], at: [runReport!.run.violation!.n] });
 });
 
 function hitAt(code: string): Hit {

@@ -1,4 +1,4 @@
-/** Follows calls from the line that did a deed to the line that decided on it. It goes by the code's structure, not by names. */
+/** Follows calls from the line that took an action to the line that decided on it. It goes by the code's structure, not by names. */
 import type { RanLine } from "../branches/lines-that-ran";
 import { isSameFunction } from "../branches/ran-line";
 import { codeOf, conditionOf, type Hit, type Search } from "./search";

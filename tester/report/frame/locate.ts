@@ -1,6 +1,6 @@
 /** Chooses the one line of a submission that a failure's code frame marks. */
 import { placeIn } from "../../engine/trace/event";
-import type { Account } from "../../explain/account";
+import type { RunReport } from "../../explain/run-report";
 import type { Broken } from "../../explain/diagnosis";
 import { protocolIn } from "../../protocols/protocols";
 import { FACT_LEADS, freshInstall, LAW_LEADS, RULE_LEADS } from "./raft-leads";
@@ -14,7 +14,7 @@ const BY_LAW = new Map(Object.entries({ ...LAW_LEADS, ...SERVICE_LAW_LEADS }));
 const ACCESSOR_LINES = 3;
 
 /** Follows the strongest lead: a certain rule, then a stack, then facts and guesses, and last the law. */
-export function locate({ run, diagnosis, failure }: Account, recording: Recording): Hit | undefined {
+export function locate({ run, diagnosis, failure }: RunReport, recording: Recording): Hit | undefined {
   const { law, what, servers, n, frames } = run.violation!;
   const atEnd = new Search(recording, { nodes: servers, at: [n] });
   const { origin } = failure!;
@@ -32,7 +32,7 @@ export function locate({ run, diagnosis, failure }: Account, recording: Recordin
 }
 
 /** In a storm of rejected requests, the line that exceeded the budget says little. */
-function isRetryStorm(diagnosis: Account["diagnosis"]): boolean {
+function isRetryStorm(diagnosis: RunReport["diagnosis"]): boolean {
   return diagnosis?.facts?.some(({ kind }) => kind === "refusals") === true;
 }
 

@@ -1,19 +1,19 @@
-/** Says which deed to look for, for each rule, fact and law of Raft. A lead that isn't listed gets no frame. */
+/** Says which action to look for, for each rule, fact and law of Raft. A lead that isn't listed gets no frame. */
 import type { RuleName } from "../../explain/raft/rule";
 import { callbackOf, predicateOf, saverOf, sourceOfValue } from "./decisions";
-import type { DeedName } from "./deeds";
+import type { ActionName } from "./actions";
 import type { Hit, LawLocator, Locator, Search } from "./search";
 
 const [VOTE, APPEND, INSTALL] = [/vote/i, /append/i, /snapshot/i];
 
 const here =
-  (...deeds: DeedName[]): Locator =>
+  (...actions: ActionName[]): Locator =>
   (search) =>
-    search.here(...deeds);
+    search.here(...actions);
 const latest =
-  (deed: DeedName): Locator =>
+  (action: ActionName): Locator =>
   (search) =>
-    search.latest(deed);
+    search.latest(action);
 
 function shifted(hit: Hit | undefined, above: number): Hit | undefined {
   return hit && { ...hit, above };
@@ -32,13 +32,13 @@ const restores: Locator = (search) => search.back("boot").here("decodes");
 const stores = here("changesLog", "readsEntries");
 
 /** A change that wasn't saved points to the change, unless the saved state leaves out what changed. */
-function unsaved(search: Search, field: RegExp, ...deeds: DeedName[]): Hit | undefined {
+function unsaved(search: Search, field: RegExp, ...actions: ActionName[]): Hit | undefined {
   const encoder = search.latest("encodes");
   const body = search.bodyOf(encoder);
   const hasSaved = search.effects().some(({ kind }) => kind === "save");
   const isListed = [/term/i, /vote/i, /log|entries/i].filter((each) => each.test(body)).length > 1;
   if (isListed && !field.test(body)) return encoder;
-  const hit = shifted(saverOf(search, search.here(...deeds) ?? search.latest(deeds[0])), 0.4);
+  const hit = shifted(saverOf(search, search.here(...actions) ?? search.latest(actions[0])), 0.4);
   const isCut = search.effects().some(({ kind }) => kind === "crash");
   if (hit === undefined || hasSaved || isCut || hit.turn !== search.turn || hit.line.outcome) return hit;
   return { ...hit, note: "this ran, and the event saved nothing" };

@@ -1,11 +1,11 @@
-/** Searches the lines that ran around a finding for the line that did a given deed. */
+/** Searches the lines that ran around a finding for the line that took a given action. */
 import type { Code } from "../../engine/realm/program";
 import type { NodeId, TraceEvent } from "../../engine/trace/event";
 import type { Variant } from "../../explain/diagnosis";
 import type { Violation } from "../../laws/violation";
 import type { RanLine, RunLines } from "../branches/lines-that-ran";
 import type { LoggedTurn } from "../branches/logged-turns";
-import { DEEDS, type Deed, type DeedName } from "./deeds";
+import { ACTIONS, type Action, type ActionName } from "./actions";
 import { placeAt } from "./site";
 
 /** A line, and the turn in which it ran. */
@@ -53,7 +53,7 @@ function executedPart({ text, outcome }: RanLine): string {
   return outcome === "false" ? conditionOf(text) : codeOf(text);
 }
 
-function lineWith({ patterns, isOfService }: Deed, lines: readonly RanLine[]): RanLine | undefined {
+function lineWith({ patterns, isOfService }: Action, lines: readonly RanLine[]): RanLine | undefined {
   const own = lines.filter(
     ({ file, part }) => part !== "head" && (isOfService ? !/raft/i.test(file) : !SERVICE_FILE.test(file)),
   );
@@ -99,23 +99,23 @@ export class Search {
     return this.from(this.past().find((event) => event.kind === kind && isCalled(event))?.n);
   }
 
-  /** Returns the first of these deeds that was done in the event's turn. */
-  here(...deeds: DeedName[]): Hit | undefined {
+  /** Returns the first of these actions that was taken in the event's turn. */
+  here(...actions: ActionName[]): Hit | undefined {
     const { turn } = this;
     if (turn === undefined) return undefined;
-    for (const deed of deeds) {
-      const line = lineWith(DEEDS[deed], this.run.lines.linesOf(turn));
-      if (line !== undefined) return { line, turn, n: this.lead.at[0], above: DEEDS[deed].above };
+    for (const action of actions) {
+      const line = lineWith(ACTIONS[action], this.run.lines.linesOf(turn));
+      if (line !== undefined) return { line, turn, n: this.lead.at[0], above: ACTIONS[action].above };
     }
     return undefined;
   }
 
-  /** Returns the last time that the node did a deed, up to the event's turn. */
-  latest(deed: DeedName): Hit | undefined {
+  /** Returns the last time that the node took an action, up to the event's turn. */
+  latest(action: ActionName): Hit | undefined {
     const paths = new Set<string | undefined>();
     for (const { n } of this.past()) {
       const path = this.run.lines.turnAt(n)?.ran;
-      const hit = paths.has(path) ? undefined : this.from(n).here(deed);
+      const hit = paths.has(path) ? undefined : this.from(n).here(action);
       if (hit !== undefined) return hit;
       paths.add(path);
     }

@@ -1,9 +1,9 @@
-/** Says which deed to look for, for each rule, fact and law of the key/value service. */
+/** Says which action to look for, for each rule, fact and law of the key/value service. */
 import type { TraceEvent } from "../../engine/trace/event";
 import type { RuleName } from "../../explain/raft/rule";
 import type { Violation } from "../../laws/violation";
 import { guardOf } from "./decisions";
-import { DUPLICATE_TABLE } from "./deeds";
+import { DUPLICATE_TABLE } from "./actions";
 import type { Hit, LawLocator, Locator, Search } from "./search";
 
 function duplicateCheck(turn: Search): Hit | undefined {

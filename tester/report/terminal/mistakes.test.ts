@@ -1,10 +1,10 @@
-import { withAccount } from "../../explain/explain";
+import { withRunReport } from "../../explain/explain";
 import { isCapSettled, isScoreExact, leastScoreOf } from "../../run/points";
 import { FAILED, FAILED_RESULT, VIOLATION } from "../../run/result.fixture";
 import { mistakeSentences } from "./mistakes";
 
 function failed(scenario: string, frames: string[], earned = 0) {
-  return withAccount({
+  return withRunReport({
     ...FAILED_RESULT,
     scenario,
     points: 5,

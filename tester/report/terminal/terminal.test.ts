@@ -1,7 +1,7 @@
 /** Checks that a lab part's report fits on one screen, however long its texts are. */
 import fc from "fast-check";
 import { shown } from "../../base/text/shown";
-import { accountOf } from "../../explain/account";
+import { runReportOf } from "../../explain/run-report";
 import type { ExplainedResult } from "../../explain/explain";
 import { FAILED, PASSED_RESULT, resultWith, suiteWith, VIOLATION } from "../../run/result.fixture";
 import { paintFor } from "./paint";
@@ -35,7 +35,7 @@ function failureOf({ a, b, c, d, lines, frames, isHint }: Texts): ExplainedResul
   const violation = { ...VIOLATION, title: a, what: `${b}\n${c}`, expected: c, got: d, frames, evidence: lines };
   const run = { ...FAILED, violation, logs: lines, story: lines };
   const event = { n: 1, atUs: 0 };
-  const account = accountOf(run, {
+  const runReport = runReportOf(run, {
     broken: [{ ...event, rule: "a", words: d, source: "", servers: [0], what: c, isHint: isHint || undefined }],
     facts: lines.map((text) => ({ kind: "count", text })),
     story: lines.map((text) => ({ ...event, text })),
@@ -43,12 +43,12 @@ function failureOf({ a, b, c, d, lines, frames, isHint }: Texts): ExplainedResul
     hidden: lines,
     readAgain: a,
   });
-  return { ...resultWith([run], { title: b, scenario: "failing", verdict: "fail", earned: 0 }), account };
+  return { ...resultWith([run], { title: b, scenario: "failing", verdict: "fail", earned: 0 }), runReport };
 }
 
 test("a failure takes at most 36 rows, with passed tests, warnings and long paths", () => {
   const property = fc.property(texts, many, path, path, (text, warnings, impl, page) => {
-    const passed = Array.from({ length: 40 }, () => ({ ...PASSED_RESULT, points: 1, earned: 1, account: undefined }));
+    const passed = Array.from({ length: 40 }, () => ({ ...PASSED_RESULT, points: 1, earned: 1, runReport: undefined }));
     const results = [...passed, failureOf(text), failureOf(text)];
     const tell = (report: TerminalReport): void => {
       report.warnings(warnings.map((each) => ({ file: "raft.ts", line: 1, text: `warning: ${each}` })));
@@ -86,7 +86,7 @@ test("a timeline that couldn't be written isn't mentioned", () => {
 });
 
 function passing(lab: string, count: number): ExplainedResult[] {
-  const result = { ...PASSED_RESULT, lab, points: 1, earned: 1, account: undefined };
+  const result = { ...PASSED_RESULT, lab, points: 1, earned: 1, runReport: undefined };
   return Array.from({ length: count }, (_, i) => ({ ...result, title: `test ${i + 1}` }));
 }
 
@@ -110,7 +110,7 @@ test("passing tests fill the rows left by the note and the summary, and the rest
     if (listed < count) expect(rowsOf(screen)).toBe(ROWS_MAX);
   });
   fc.assert(property, { numRuns: 60 });
-  expect(printedSuite(passing("2b", 60), undefined, { tellsAll: true }).match(/^Passed {2}test/gm)).toHaveLength(60);
+  expect(printedSuite(passing("2b", 60), undefined, { printsAll: true }).match(/^Passed {2}test/gm)).toHaveLength(60);
 });
 
 test("an earlier lab part that passes takes one row of the same screen", () => {
@@ -129,13 +129,13 @@ test("errors in the code take at most 36 rows, and those that are left out are c
   const screen = printed((report) => report.problems(problems));
   expect(rowsOf(screen)).toBe(ROWS_MAX);
   expect(screen).toContain("none.ts:32:1 - error TS1: no\n… and 18 more. See all with ALL=1 or --all.\n");
-  expect(printed((report) => report.problems(problems), { tellsAll: true })).toContain("none.ts:50:1");
+  expect(printed((report) => report.problems(problems), { printsAll: true })).toContain("none.ts:50:1");
 });
 
 test("a story that is too long keeps its last events, and says that it is cut", () => {
   const story = Array.from({ length: 60 }, (_, i) => `event ${i + 1}`);
   const run = { ...FAILED, story };
-  const failure = { ...resultWith([run], { verdict: "fail" }), account: accountOf(run) };
+  const failure = { ...resultWith([run], { verdict: "fail" }), runReport: runReportOf(run) };
   expect(printed((report) => report.result(failure))).toMatch(/Last events \(\d+ of 61 lines\):\n[^]* {4}event 60\n/);
 });
 
@@ -144,7 +144,7 @@ test("a repeat failure that is reported early remains the only one shown in full
     const run = { ...FAILED, token: `2a/${name}/7` };
     return {
       ...resultWith([run], { title: name, scenario: name, verdict: "fail", earned: 0 }),
-      account: accountOf(run),
+      runReport: runReportOf(run),
     };
   });
   const screen = printed((report) => {
@@ -160,8 +160,8 @@ test("a repeat failure that is reported early remains the only one shown in full
 
 test("a full report says what its test does", () => {
   const run = { ...FAILED, lab: "2a", scenario: "re-election" };
-  const result = { ...resultWith([run], { verdict: "fail" }), account: accountOf(run) };
-  expect(printed((report) => report.result(result), { tellsAll: true })).toContain(
+  const result = { ...resultWith([run], { verdict: "fail" }), runReport: runReportOf(run) };
+  expect(printed((report) => report.result(result), { printsAll: true })).toContain(
     "(labs/2a/scenarios/re-election.ts)",
   );
 });

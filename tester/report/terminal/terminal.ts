@@ -5,7 +5,7 @@ import { fitted } from "./fitted";
 import { line, paragraph, shown, shownLine, type Shown } from "../../base/text/shown";
 import { firstToFix } from "../../explain/first-to-fix";
 import { traceOf } from "../../explain/parsed-trace";
-import { cluesOf } from "../clues";
+import { codeContextOf } from "../code-context";
 import { briefFailure, briefFoot } from "../brief-failure";
 import { comparedLines, failureText, logSection, type FailureOptions } from "../failure";
 import { testNote } from "../test-note";
@@ -26,8 +26,8 @@ export interface TerminalOptions extends Omit<SummaryOptions, "first"> {
   /** Also show the servers' output for runs that passed. */
   verbose: boolean;
   /** Print every failure in full as soon as it is known. */
-  tellsAll?: boolean | undefined;
-  /** Returns the rows used by other output. If given, the report fits on one screen, unless `verbose` or `tellsAll` is set. */
+  printsAll?: boolean | undefined;
+  /** Returns the rows used by other output. If given, the report fits on one screen, unless `verbose` or `printsAll` is set. */
   rowsTaken?: (() => number) | undefined;
   progress?: Progress;
   /** Whether the course has a playground with this lab part. */
@@ -58,7 +58,7 @@ export class TerminalReport {
   /** The failed or not-started test to fix first, once it has been printed. */
   private first: ExplainedResult | undefined;
   /** The tokens of the failures that were printed. */
-  private readonly told = new Set<string | undefined>();
+  private readonly printedTokens = new Set<string | undefined>();
   /** The number of lab parts that passed. Each uses one row of the screen. */
   private partsPassed = 0;
   private heldWarnings: readonly Problem[] = [];
@@ -68,7 +68,7 @@ export class TerminalReport {
   constructor(private readonly options: TerminalOptions) {
     this.progressLine = options.progress ?? noProgress;
     this.width = options.width ?? WIDTH;
-    this.isBrief = options.rowsTaken !== undefined && !options.verbose && !options.tellsAll;
+    this.isBrief = options.rowsTaken !== undefined && !options.verbose && !options.printsAll;
   }
 
   progress(done: number, total: number): void {
@@ -96,19 +96,19 @@ export class TerminalReport {
     this.part.push(result);
     if (result.verdict === "fail") this.failures.push(result);
     if (result.verdict === "pass" && !this.isBrief) this.passed(result);
-    if (this.first === undefined) this.choose(this.options.tellsAll === true);
-    if (result.verdict === "fail" && this.options.tellsAll && !this.hasTold(result)) this.failed(result);
+    if (this.first === undefined) this.choose(this.options.printsAll === true);
+    if (result.verdict === "fail" && this.options.printsAll && !this.hasPrinted(result)) this.failed(result);
   }
 
   /** Prints the similar passing run and the smaller failing run that were found for a failure. */
   compared(result: ExplainedResult): void {
-    const lines = this.isBrief ? [] : comparedLines(result.account!, this.failureOptions(result));
+    const lines = this.isBrief ? [] : comparedLines(result.runReport!, this.failureOptions(result));
     const head = line`Runs that help you debug ${shownLine(result.shown!.token)}:`;
     if (lines.length > 0) this.paragraph(paragraph([head, ...lines]));
   }
 
-  hasTold({ shown: run }: ScenarioResult): boolean {
-    return this.told.has(run?.token);
+  hasPrinted({ shown: run }: ScenarioResult): boolean {
+    return this.printedTokens.has(run?.token);
   }
 
   /** Prints the output held back until the end of a lab part. In one-screen mode, passed tests wait until `end`. */
@@ -147,7 +147,7 @@ export class TerminalReport {
     const { part } = this;
     this.part = [];
     if (this.isBrief && this.first !== undefined) return;
-    const rest = part.filter((each) => each.verdict !== "pass" && !this.hasTold(each));
+    const rest = part.filter((each) => each.verdict !== "pass" && !this.hasPrinted(each));
     const isListed = rest.length > 0 && !part.every(({ verdict }) => verdict === "not-started");
     const others = isListed ? [paragraph(groupedLines(rest, this.options.paint, this.width))] : [];
     const passed = part.filter(({ verdict }) => verdict === "pass");
@@ -205,7 +205,7 @@ export class TerminalReport {
     this.head(result);
     const note = testNote(result.shown!);
     if (note !== undefined) this.print(fitted(line`  ${note}`, this.width));
-    this.print(failureText(result.account!, { ...this.failureOptions(result), timeline, isOnline }));
+    this.print(failureText(result.runReport!, { ...this.failureOptions(result), timeline, isOnline }));
   }
 
   /** Prints a shortened failure, leaving room for the summary that follows the last test. */
@@ -214,7 +214,7 @@ export class TerminalReport {
     const { replay, page } = briefFoot(result.shown!.token, options);
     const rowsBelow = rowsOf([...replay, ...page], this.width) + BRIEF_SUMMARY_ROWS;
     const rows = this.freeRows() - rowsAbove - this.head(result) - rowsBelow;
-    this.print(paragraph([...briefFailure(result.account!, options, rows), ...replay]));
+    this.print(paragraph([...briefFailure(result.runReport!, options, rows), ...replay]));
     // Writing the page takes longer than the rest of the report, so it comes last.
     if (this.options.draw?.(result) !== undefined && page.length > 0) this.print(paragraph(page));
   }
@@ -224,7 +224,7 @@ export class TerminalReport {
     const number = this.options.numbers?.[lab];
     const part = line`Lab ${labName(lab)}${number === undefined ? "" : line`, your Lab ${shownLine(number)}`}`;
     const head = clipped([line`FAILED  ${shownLine(title)} (${part}, seed ${run!.seed})`], 3, this.width);
-    this.told.add(run!.token);
+    this.printedTokens.add(run!.token);
     this.tabled = undefined;
     this.paragraph(paragraph(head.map(this.options.paint.bad)));
     return head.length;
@@ -233,7 +233,7 @@ export class TerminalReport {
   private failureOptions(result: ExplainedResult): FailureOptions {
     const { impl, paint } = this.options;
     const { smaller, contrast } = result;
-    return { impl, paint, smaller, contrast, width: this.width, clues: cluesOf(result) };
+    return { impl, paint, smaller, contrast, width: this.width, codeContext: codeContextOf(result) };
   }
 
   private freeRows(): number {

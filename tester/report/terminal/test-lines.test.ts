@@ -3,7 +3,7 @@ import { RULES } from "../../explain/raft/rule";
 import { TraceBuilder } from "../../explain/raft/trace-builder.fixture";
 import { paintFor } from "./paint";
 import { groupedLines, passedLine, tableHead } from "./test-lines";
-import { withAccount, type ExplainedResult } from "../../explain/explain";
+import { withRunReport, type ExplainedResult } from "../../explain/explain";
 
 const plain = paintFor(false);
 
@@ -26,7 +26,7 @@ test("tests that didn't pass are grouped by what they broke, each with its time 
     resultWith([outcomeWith()], { verdict: "unknown", isComplete: false }),
     resultWith([], { verdict: "unknown", isComplete: false, shown: undefined }),
   ];
-  expect(groupedLines(results.map(withAccount), plain).join("\n")).toBe(`FAILED in Lab 2A: At most one leader per term
+  expect(groupedLines(results.map(withRunReport), plain).join("\n")).toBe(`FAILED in Lab 2A: At most one leader per term
      1.204 s  2a/initial-election/7
      1.204 s  2a/initial-election/7
 FAILED in Lab 2A: No unnecessary elections
@@ -47,7 +47,7 @@ function failedBackwards(token: string): ExplainedResult {
   stage.state(0, 2);
   const violation = { ...VIOLATION, ...stage.violation("terms-only-grow", [0]) };
   const trace = stage.events.map((event) => JSON.stringify(event)).join("\n");
-  return withAccount(resultWith([{ ...FAILED, token, violation }], { verdict: "fail", trace }));
+  return withRunReport(resultWith([{ ...FAILED, token, violation }], { verdict: "fail", trace }));
 }
 
 test("failures with the same definite cause are grouped under a heading that names it", () => {
@@ -60,7 +60,7 @@ test("failures with the same definite cause are grouped under a heading that nam
 test("two errors in the student's code have two headings", () => {
   const results = ["at Raft.start (raft.ts:12:3)", "at log.ts:40:1"].map((frame) => {
     const violation = { ...VIOLATION, title: "No error", frames: [frame] };
-    return withAccount(resultWith([{ ...FAILED, violation }], { verdict: "fail" }));
+    return withRunReport(resultWith([{ ...FAILED, violation }], { verdict: "fail" }));
   });
   const headings = groupedLines(results, plain).filter((text) => text.startsWith("FAILED"));
   expect(headings).toEqual(["FAILED in Lab 2A, at raft.ts:12: No error", "FAILED in Lab 2A, at log.ts:40: No error"]);

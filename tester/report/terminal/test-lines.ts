@@ -65,8 +65,8 @@ export function passedCount(results: readonly ScenarioResult[], paint: Paint): S
 }
 
 /** Returns the first broken rule, if the run's events prove it. */
-function certainCause({ account }: ExplainedResult): string | undefined {
-  const failure = account?.failure;
+function certainCause({ runReport }: ExplainedResult): string | undefined {
+  const failure = runReport?.failure;
   return failure?.origin?.isCertain === true ? failure.cause : undefined;
 }
 

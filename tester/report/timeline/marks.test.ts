@@ -1,5 +1,5 @@
 import type { DemandName } from "../../engine/trace/event";
-import { accountOf } from "../../explain/account";
+import { runReportOf } from "../../explain/run-report";
 import type { Broken, StoryLine } from "../../explain/diagnosis";
 import type { Violation } from "../../laws/violation";
 import { FAILED, VIOLATION } from "../../run/result.fixture";
@@ -17,7 +17,7 @@ function storyOf({ events }: Run, violation: Partial<Violation>, cause?: Partial
   };
   const rule = { rule: "a-rule", words: "a rule", source: "", servers: [1], n, atUs, what: "S1 errs" };
   const diagnosis = { broken: cause ? [{ ...rule, ...cause }] : [], story, waiting: [], hidden: [], readAgain: "" };
-  const steps = stepsOf(timelineReport({ account: accountOf(outcome, diagnosis), events, impl: "starter" }).data);
+  const steps = stepsOf(timelineReport({ runReport: runReportOf(outcome, diagnosis), events, impl: "starter" }).data);
   return { steps, texts: steps.map(({ text }) => text), opening: steps[openingOf(steps, events)] };
 }
 
@@ -35,7 +35,7 @@ test.each([
 ] as const)("the timeline of a timeout opens where progress stopped if %s", (_, cause) => {
   const { run, last } = timedOut();
   const { opening, steps } = storyOf(run, { servers: [2] }, cause);
-  expect(opening).toMatchObject({ place: last, kind: "stall" });
+  expect(opening).toMatchObject({ place: last, kind: "stuck" });
   expect(opening.text).toMatch(/^S1 applies index 1: "a"\. In the 14\.\d+ s after this, nothing is applied/);
   expect(steps.length).toBeGreaterThanOrEqual(5);
 });

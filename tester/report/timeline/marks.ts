@@ -3,28 +3,28 @@ import { brief } from "../../engine/trace/brief";
 import { secondsOf, type DemandName, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import { isWrite, formatResult } from "../../engine/trace/operations";
 import { isIdle, EventDescriber } from "../../engine/trace/event-describer";
-import type { Account, Failure } from "../../explain/account";
+import type { RunReport, Failure } from "../../explain/run-report";
 import { protocolIn } from "../../protocols/protocols";
 import { groupsIn } from "../../engine/trace/groups";
-import { callOf, deedOf, groupNote } from "../cluster-view/captions";
+import { callOf, actionOf, groupNote } from "../cluster-view/captions";
 import { STORY_MAX, type Mark } from "./timeline-data";
 
 const STORY_MIN = 5;
-/** The minimum time without progress that counts as a stall. */
-const STALL_MIN_US = 1_000_000;
+/** The minimum time without progress after which a run counts as stuck. */
+const STUCK_MIN_US = 1_000_000;
 /** The demands that fail by timing out. A quiet period is suspicious only if it precedes one of these failures. */
 const TIMEOUTS: readonly DemandName[] = ["leader", "same-term", "agreement", "operation", "longest-wait", "recovery"];
 const CAPTION_MAX = 300;
 
 /** The order of marks that belong to the same event. */
-const ORDER: readonly Mark["kind"][] = ["turning point", "event", "stall", "suspect", "cause", "violation"];
+const ORDER: readonly Mark["kind"][] = ["turning point", "event", "stuck", "suspect", "cause", "violation"];
 
 /**
  * Returns the marks in order. Without a diagnosis, they are the run's turning points.
  * @param most the maximum number of steps
  */
-export function marksOf(events: readonly TraceEvent[], account: Account, most = STORY_MAX): Mark[] {
-  const { failure, diagnosis, run } = account;
+export function marksOf(events: readonly TraceEvent[], runReport: RunReport, most = STORY_MAX): Mark[] {
+  const { failure, diagnosis, run } = runReport;
   const narrator = new Narrator(events, run.stats.servers);
   const turningPoints = events.filter(isTurningPoint);
   if (failure === undefined) return narrator.marks(turningPoints, "turning point");
@@ -32,10 +32,10 @@ export function marksOf(events: readonly TraceEvent[], account: Account, most = 
   const violation = violationMark(failure, events[end], narrator);
   if (diagnosis === undefined) return inOrder([...narrator.marks(turningPoints, "turning point"), violation]);
   const past = events.slice(0, end + 1);
-  const causes = causesOf(account, past, narrator);
+  const causes = causesOf(runReport, past, narrator);
   const needed = withoutRepeats([violation, ...causes], narrator.marks(counterpartsOf(past, violation.nodes!)));
-  const told = failure.story.map(({ n, text }) => narrator.retold(n, text)).filter(({ n }) => n <= end);
-  let story = withoutRepeats(withoutRepeats(needed, evidenceOf(failure, end)), told);
+  const narrated = failure.story.map(({ n, text }) => narrator.reworded(n, text)).filter(({ n }) => n <= end);
+  let story = withoutRepeats(withoutRepeats(needed, evidenceOf(failure, end)), narrated);
   for (const more of [past.filter(isTurningPoint), past.filter(isProgress)]) {
     const missing = STORY_MIN - merged(story, events).length;
     const unused = more.filter(({ n }) => story.every((mark) => mark.n !== n));
@@ -91,7 +91,7 @@ function violationMark({ violation }: Failure, event: TraceEvent, narrator: Narr
 }
 
 /** Returns the mark of the first mistake. For an unexplained timeout, it also marks the point where progress stopped. */
-function causesOf({ failure, diagnosis }: Account, past: readonly TraceEvent[], narrator: Narrator): Mark[] {
+function causesOf({ failure, diagnosis }: RunReport, past: readonly TraceEvent[], narrator: Narrator): Mark[] {
   const { origin, rule } = failure!;
   const causes: Mark[] = [];
   if (origin?.isNews === true) {
@@ -101,10 +101,10 @@ function causesOf({ failure, diagnosis }: Account, past: readonly TraceEvent[], 
   const last = past[past.length - 1];
   if (last.kind !== "unmet" || !TIMEOUTS.includes(last.demand) || origin?.isCertain === true) return causes;
   const stop = past.findLast((event) => isTurningPoint(event) || event.kind === "apply" || event.kind === "ok");
-  const isExplained = causes.some(({ n }) => last.atUs - (past[n] ?? last).atUs >= STALL_MIN_US);
-  if (stop === undefined || isExplained || last.atUs - stop.atUs < STALL_MIN_US) return causes;
+  const isExplained = causes.some(({ n }) => last.atUs - (past[n] ?? last).atUs >= STUCK_MIN_US);
+  if (stop === undefined || isExplained || last.atUs - stop.atUs < STUCK_MIN_US) return causes;
   const quiet = `In the ${secondsOf(last.atUs - stop.atUs)} after this, nothing is applied and no server becomes leader`;
-  return [{ n: stop.n, kind: "stall", text: `${narrator.sentence(stop)}. ${quiet}` }, ...causes];
+  return [{ n: stop.n, kind: "stuck", text: `${narrator.sentence(stop)}. ${quiet}` }, ...causes];
 }
 
 /** Returns the earlier events that the last event contradicts, such as another leader's election or a completed write. */
@@ -184,19 +184,19 @@ class Narrator {
     });
   }
 
-  retold(n: number, text: string): Mark {
+  reworded(n: number, text: string): Mark {
     const event = this.events[n];
     return { n, kind: "event", text: (event && this.ownSentence(event)) ?? text };
   }
 
   private ownSentence(event: TraceEvent): string | undefined {
     const { name } = this.describer;
-    if (!("server" in event) || event.server < this.servers) return deedOf(event, name);
+    if (!("server" in event) || event.server < this.servers) return actionOf(event, name);
     const request = this.requestOf(event.server, event.n);
     if (request === undefined) return undefined;
     const call = callOf(request);
     if (event.kind === "send") return `${name(event.server)} sends its ${call} to ${name(event.to)}`;
-    if (event.kind !== "ok") return deedOf(event, name);
+    if (event.kind !== "ok") return actionOf(event, name);
     const result = formatResult(event);
     return `${name(event.server)}'s ${call} ${result === undefined ? "completes" : `returns ${brief(result)}`}`;
   }

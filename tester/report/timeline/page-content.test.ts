@@ -3,7 +3,7 @@ import type { Diagnosis } from "../../explain/diagnosis";
 import { RULES } from "../../explain/raft/rule";
 import { FAILED, VIOLATION } from "../../run/result.fixture";
 import { fileNameOf } from "../../cli/failure-files";
-import { accountOf } from "../../explain/account";
+import { runReportOf } from "../../explain/run-report";
 import { HUNT_FILE } from "../../engine/realm/entries";
 import { FORGETFUL, inspected } from "../branches/lines.fixture";
 import { timelinePage } from "./html";
@@ -18,7 +18,7 @@ const outcome = {
   stats: { ...FAILED.stats, servers: 3 },
 };
 
-const account = accountOf(outcome);
+const runReport = runReportOf(outcome);
 
 const DIAGNOSIS: Diagnosis = {
   broken: [
@@ -34,7 +34,7 @@ const DIAGNOSIS: Diagnosis = {
 };
 
 test("with a diagnosis, the page marks the story, the broken rules and finally the violation", () => {
-  const { data, facts } = timelineReport({ account: accountOf(outcome, DIAGNOSIS), events, impl: "starter" });
+  const { data, facts } = timelineReport({ runReport: runReportOf(outcome, DIAGNOSIS), events, impl: "starter" });
   expect(data.marks.map(({ n, kind }) => [n, kind])).toEqual([
     [4, "event"],
     [5, "event"],
@@ -46,14 +46,14 @@ test("with a diagnosis, the page marks the story, the broken rules and finally t
 });
 
 test("without a diagnosis, the page marks turning points such as new leaders", () => {
-  const { data } = timelineReport({ account, events, impl: "starter" });
+  const { data } = timelineReport({ runReport, events, impl: "starter" });
   expect(data.marks.map(({ kind }) => kind)).toContain("turning point");
   expect(data.marks.map(({ text }) => text)).toContain("S1 is leader of term 1");
   expect(data.marks.at(-1)!.kind).toBe("violation");
 });
 
 test("the page embeds the whole run and escapes its text", () => {
-  const report = timelineReport({ account, events, impl: "starter" });
+  const report = timelineReport({ runReport, events, impl: "starter" });
   const page = timelinePage(report, { script: "run();", style: "p{}" });
   expect(page.match(/<\/script>/g)).toHaveLength(2);
   expect(page).not.toContain("<b>");
@@ -64,7 +64,7 @@ test("the page embeds the whole run and escapes its text", () => {
 
 test("the page names the test and holds the whole file, but no code of a bug hunt", async () => {
   const [own, hunt] = [await inspected(FORGETFUL), await inspected(FORGETFUL, { [HUNT_FILE]: "" })].map((result) =>
-    timelineReport({ ...result, account: result.account!, impl: "starter" }),
+    timelineReport({ ...result, runReport: result.runReport!, impl: "starter" }),
   );
   expect(timelinePage(own, { script: "", style: "" })).toContain("labs/2a/scenarios/initial-election.ts");
   expect(own.data.listings!.files["raft.ts"].join("\n")).toContain(FORGETFUL);
@@ -72,7 +72,7 @@ test("the page names the test and holds the whole file, but no code of a bug hun
 });
 
 test("only the end of a run is kept if it is too long for a page", () => {
-  const { data } = timelineReport({ account, events, impl: "starter" }, 100);
+  const { data } = timelineReport({ runReport, events, impl: "starter" }, 100);
   expect(data.events).toHaveLength(100);
   expect(data.events[0].n).toBe(data.omitted);
   expect(data.marks.every(({ n }) => n >= data.omitted)).toBe(true);
@@ -88,7 +88,7 @@ test("long tokens get short, distinct file names", () => {
 test("the page includes the facts from the diagnosis", () => {
   const facts = [{ kind: "no-candidate", text: "No server ever asked for a vote." }];
   const report = timelineReport({
-    account: accountOf(outcome, { ...DIAGNOSIS, broken: [], facts }),
+    runReport: runReportOf(outcome, { ...DIAGNOSIS, broken: [], facts }),
     events,
     impl: "starter",
   });
@@ -99,7 +99,11 @@ test("the server's saved log is shown only if the cause involves persistence", (
   const n = events.findIndex((event) => event.kind === "save" && event.server === 2) + 1;
   const disksFor = (rule: keyof typeof RULES) => {
     const broken = [{ rule, ...RULES[rule], servers: [2], n, atUs: 1, what: "S2 replies" }];
-    const { data } = timelineReport({ account: accountOf(outcome, { ...DIAGNOSIS, broken }), events, impl: "starter" });
+    const { data } = timelineReport({
+      runReport: runReportOf(outcome, { ...DIAGNOSIS, broken }),
+      events,
+      impl: "starter",
+    });
     return data.marks.flatMap(({ disk }) => disk ?? []);
   };
   expect(disksFor("saved-before-answered")).toEqual([{ server: 2, first: 1, terms: [1] }]);

@@ -7,7 +7,7 @@ import { cutShown, line, shown, type Shown } from "../../base/text/shown";
 import type { Code } from "../../engine/realm/program";
 import type { TraceEvent } from "../../engine/trace/event";
 import type { Inspected } from "../../engine/trace/inspected";
-import type { Account, Failure } from "../../explain/account";
+import type { RunReport, Failure } from "../../explain/run-report";
 import { auditNote } from "../audit-note";
 import { replayCommand } from "../run-commands";
 import { testNote } from "../test-note";
@@ -25,7 +25,7 @@ const HEADLINE_MAX = 220;
 const SAVING_RULES = ["saved-before-answered", "entries-stored-as-sent"];
 
 export interface Drawn {
-  account: Account;
+  runReport: RunReport;
   events: readonly TraceEvent[];
   /** The replicas' fields, if the run was inspected. */
   states?: readonly Inspected[] | undefined;
@@ -51,7 +51,7 @@ function factsOf(failure: Failure): Shown[] {
 }
 
 /** Attaches the server's saved log to a mark, if the mark's mistake involves persistence. */
-function withDisk(mark: Mark, events: readonly TraceEvent[], { diagnosis }: Account): Mark {
+function withDisk(mark: Mark, events: readonly TraceEvent[], { diagnosis }: RunReport): Mark {
   const event = events[mark.n];
   const isAboutSaving = mark.rule !== undefined && SAVING_RULES.includes(diagnosis?.broken[0]?.rule ?? "");
   if (!isAboutSaving || !("server" in event)) return mark;
@@ -64,26 +64,26 @@ function withDisk(mark: Mark, events: readonly TraceEvent[], { diagnosis }: Acco
 }
 
 export function timelineReport(
-  { account, events, states = [], code, site, contrast, impl }: Drawn,
+  { runReport, events, states = [], code, site, contrast, impl }: Drawn,
   eventsMax = EVENTS_MAX,
 ): TimelineReport {
-  const { token, verdict, reason, stats } = account.run;
-  const { failure } = account;
+  const { token, verdict, reason, stats } = runReport.run;
+  const { failure } = runReport;
   const protocol = protocolIn(events).name;
   const isRaft = familyOf(protocol) === "raft";
   const known = isRaft ? withSavedLogs(events, states) : states;
   const omitted = Math.max(0, events.length - eventsMax);
   const most = contrast?.parting === undefined ? STORY_MAX : STORY_MAX - 1;
   const kinds = new ClientKinds(stats.servers, events);
-  const marks = withParting(marksOf(events, account, most), contrast)
+  const marks = withParting(marksOf(events, runReport, most), contrast)
     .map((mark) => ({ ...mark, text: kinds.named(mark.text) }))
-    .map((mark) => (isRaft ? withDisk(mark, events, account) : mark));
+    .map((mark) => (isRaft ? withDisk(mark, events, runReport) : mark));
   const ending = verdict === "pass" ? line`No law was broken` : shown(reason ?? verdict);
   return {
     token,
     headline: failure === undefined ? ending : kinds.named(cutShown(failure.violation.what, HEADLINE_MAX)),
     law: failure === undefined ? "" : line`${failure.title}, ${failure.place}`,
-    test: failure === undefined ? "" : [auditNote(account.run), testNote(account.run)].filter(Boolean).join(" "),
+    test: failure === undefined ? "" : [auditNote(runReport.run), testNote(runReport.run)].filter(Boolean).join(" "),
     isFailure: verdict === "fail",
     facts: failure === undefined ? [] : factsOf(failure),
     replay: replayCommand(token, impl),

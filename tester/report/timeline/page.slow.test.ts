@@ -12,7 +12,7 @@ import { builtPath, type OutputName } from "../../base/outputs";
 import { FAILED, VIOLATION } from "../../run/result.fixture";
 import { graveFaults } from "../accessibility.fixture";
 import { hasChromium, launchChromium, NO_CHROMIUM } from "../chromium";
-import { accountOf } from "../../explain/account";
+import { runReportOf } from "../../explain/run-report";
 import { FORGETFUL, inspected } from "../branches/lines.fixture";
 import { pageParts } from "../page-parts";
 import { pageOfRun } from "./run-page";
@@ -42,7 +42,7 @@ function written(count: number, servers: number): string {
   const file = join(folder, `${count}-${servers}.html`);
   writeFileSync(
     file,
-    timelinePage(timelineReport({ account: accountOf(outcome), events, states, impl: "starter" }), parts),
+    timelinePage(timelineReport({ runReport: runReportOf(outcome), events, states, impl: "starter" }), parts),
   );
   return file;
 }
@@ -67,7 +67,7 @@ function nastyRun(): string {
   const file = join(folder, "nasty.html");
   writeFileSync(
     file,
-    timelinePage(timelineReport({ account: accountOf(outcome), events: trace.events, states, impl: text }), parts),
+    timelinePage(timelineReport({ runReport: runReportOf(outcome), events: trace.events, states, impl: text }), parts),
   );
   return file;
 }
@@ -210,14 +210,14 @@ if (!hasChromium) {
     trace.record(0, runEvent({ lab: "2a", scenario: "duplicate", servers: 2 }));
     trace.record(1, { kind: "send", server: 0, to: 1, call: 1, method: "Raft.ping", args: "{}" });
     for (const copy of [0, 1]) trace.record(2 + copy, { kind: "deliver", server: 1, from: 0, call: 1, copy });
-    const account = accountOf({
+    const runReport = runReportOf({
       ...FAILED,
       verdict: "pass",
       violation: undefined,
       stats: { ...FAILED.stats, servers: 2 },
     });
     const file = join(folder, "duplicate.html");
-    const report = timelineReport({ account, events: trace.events, impl: "starter" });
+    const report = timelineReport({ runReport, events: trace.events, impl: "starter" });
     writeFileSync(file, timelinePage(report, pageParts("timeline-page")));
     const page = await open(file);
     await page.evaluate(`{
@@ -249,9 +249,12 @@ if (!hasChromium) {
     const { n, atUs } = events[events.length - 1];
     const outcome = { ...FAILED, violation: { ...VIOLATION, n, atUs }, stats: { ...FAILED.stats, servers: 3 } };
     const broken = [{ rule: "a-rule", words: "a rule", source: "", servers: [1], n: 9, atUs: 0, what: "S1 errs" }];
-    const account = accountOf(outcome, { broken, story: [], waiting: [], hidden: [], readAgain: "" });
+    const runReport = runReportOf(outcome, { broken, story: [], waiting: [], hidden: [], readAgain: "" });
     const file = join(folder, "cause.html");
-    writeFileSync(file, timelinePage(timelineReport({ account, events, impl: "starter" }), pageParts("timeline-page")));
+    writeFileSync(
+      file,
+      timelinePage(timelineReport({ runReport, events, impl: "starter" }), pageParts("timeline-page")),
+    );
     const page = await open(file);
     expect(await page.locator(".cv-heading").textContent()).toBe("✕ Broken law");
     await page.getByRole("button", { name: "▲ Cause" }).click();

@@ -1,6 +1,6 @@
 import type { ExplainedResult } from "../../explain/explain";
 import { traceOf } from "../../explain/parsed-trace";
-import { cluesOf } from "../clues";
+import { codeContextOf } from "../code-context";
 import type { PageParts } from "../markup";
 import { timelinePage } from "./html";
 import { timelineReport } from "./page-content";
@@ -8,17 +8,17 @@ import { timelineReport } from "./page-content";
 /** Returns the timeline page for a test's result as HTML, or undefined if the result has no trace. */
 export function pageOfRun(
   {
-    account,
+    runReport,
     trace,
     states,
     code,
     contrast,
-  }: Pick<ExplainedResult, "account" | "trace" | "states" | "code" | "contrast">,
+  }: Pick<ExplainedResult, "runReport" | "trace" | "states" | "code" | "contrast">,
   impl: string,
   parts: PageParts,
 ): string | undefined {
-  if (account === undefined || trace === undefined) return undefined;
-  const { events } = traceOf(account.run, trace);
-  const { site } = cluesOf({ account, trace, states, code });
-  return timelinePage(timelineReport({ account, events, states, code, site, contrast, impl }), parts);
+  if (runReport === undefined || trace === undefined) return undefined;
+  const { events } = traceOf(runReport.run, trace);
+  const { site } = codeContextOf({ runReport, trace, states, code });
+  return timelinePage(timelineReport({ runReport, events, states, code, site, contrast, impl }), parts);
 }

@@ -6,8 +6,8 @@ import { isBad, STORY_MAX, type Mark, type TimelineData } from "./timeline-data"
 /** Returns the story's steps, each with its mark. A run that broke no law has no story. */
 export function stepsOf({ marks, omitted, events }: TimelineData): (Step & { mark: Mark })[] {
   const end = marks.findIndex(({ kind }) => kind === "violation");
-  const told = marks.filter((mark, i) => end >= 0 && (i <= end || isBad(mark))).slice(-STORY_MAX);
-  return told.map((mark) => ({
+  const kept = marks.filter((mark, i) => end >= 0 && (i <= end || isBad(mark))).slice(-STORY_MAX);
+  return kept.map((mark) => ({
     ...mark,
     place: Math.min(mark.n - omitted, events.length - 1),
     kind: mark.kind === "turning point" ? "event" : mark.kind,

@@ -139,10 +139,10 @@ withRedis("a grader can still be stopped after losing Redis", async () => {
   await pause(2_500);
   await ended(redis, "SIGKILL");
   await pause(500);
-  const toldAtMs = performance.now();
+  const signaledAtMs = performance.now();
   await ended(grader, "SIGTERM");
   expect(grader.exitCode).toBe(2);
-  expect(performance.now() - toldAtMs).toBeLessThan(8_000);
+  expect(performance.now() - signaledAtMs).toBeLessThan(8_000);
 });
 
 test("an unreachable Redis is reported immediately", async () => {

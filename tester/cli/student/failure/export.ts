@@ -79,7 +79,7 @@ function svgText(shown: RunOutcome, trace: string, states: Drawn["states"], impl
   const endUs = events[events.length - 1].atUs;
   if ((between.fromUs ?? -1) >= endUs)
     throw new UsageError(`The run ends at ${secondsOf(endUs)}. Use an earlier time for --from.`);
-  const { svg, cutAtUs } = svgOfRun({ account: explain({ shown, trace }), events, states, impl }, between);
+  const { svg, cutAtUs } = svgOfRun({ runReport: explain({ shown, trace }), events, states, impl }, between);
   if (cutAtUs !== undefined) {
     sayAside(
       line`The animation is limited to one minute, so it ends at ${secondsOf(cutAtUs)}. Use --from for a later part.`,

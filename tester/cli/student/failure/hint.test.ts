@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { withAccount } from "../../../explain/explain";
+import { withRunReport } from "../../../explain/explain";
 import { FORGETFUL, inspected } from "../../../report/branches/lines.fixture";
 import { FAILED } from "../../../run/result.fixture";
 import { hintsFor } from "./hints";
@@ -34,7 +34,7 @@ test("there is no hint if the report's frame already shows every change", async 
 });
 
 test("there is no hint if the diagnosis is uncertain", () => {
-  expect(hintsFor(withAccount({ shown: FAILED, trace: undefined }))).toBeUndefined();
+  expect(hintsFor(withRunReport({ shown: FAILED, trace: undefined }))).toBeUndefined();
 });
 
 test("a file tracks how many hints each failure has used, up to the last hint", () => {

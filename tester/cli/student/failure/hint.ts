@@ -18,13 +18,13 @@ import { areHintsAllowed, HINTS_FILE, takeHint } from "./taken-hints";
 import { UsageError } from "../../../base/usage-error";
 import { DEFAULT_IMPL, replayCommand } from "../../../report/run-commands";
 import { languageIn } from "../../../submission/sources";
-import { withAccount } from "../../../explain/explain";
+import { withRunReport } from "../../../explain/explain";
 
 const UNSURE = line`The tester isn't sure what went wrong first, so it has no hint. Replay the run, and read what each server did before it failed.`;
 
 function printHints(token: string, impl: string, { rule, event, hints }: Hints): void {
   const before = takeHint(token, rule, hints.length);
-  const told = hints
+  const hintLines = hints
     .slice(0, before + 1)
     .flatMap((hint, i) => [line`Hint ${i + 1} of ${hints.length}:`, ...hint, line``]);
   const isLast = before + 1 >= hints.length;
@@ -40,7 +40,7 @@ function printHints(token: string, impl: string, { rule, event, hints }: Hints):
   const closing = isLast
     ? line`${none} ${advice}`
     : line`For the next hint, run the same command again. ${HINTS_FILE} counts your hints.`;
-  const lines = [...told, closing];
+  const lines = [...hintLines, closing];
   const command = isLast ? [line`  ${replayCommand(token, impl)} ${option}`] : [];
   say(paragraph([...lines.map((text) => fitted(text, widthOfOutput())), ...command]));
 }
@@ -69,7 +69,7 @@ export async function hint(text: string | undefined, options: SubmissionAsked): 
     say(fitted(line`${shownLine(token)} doesn't fail now, so there is no hint.`, widthOfOutput()));
     return EXIT[verdict];
   }
-  const hints = hintsFor(withAccount(scenarios[0]));
+  const hints = hintsFor(withRunReport(scenarios[0]));
   if (hints === undefined) say(fitted(UNSURE, widthOfOutput()));
   else printHints(token, impl, hints);
   return EXIT.pass;

@@ -5,12 +5,12 @@ import type { Broken } from "../../../explain/diagnosis";
 import type { ExplainedResult } from "../../../explain/explain";
 import { traceOf } from "../../../explain/parsed-trace";
 import { RunLines, type RanLine } from "../../../report/branches/lines-that-ran";
-import { cluesOf } from "../../../report/clues";
+import { codeContextOf } from "../../../report/code-context";
 import { failureText } from "../../../report/failure";
 import { paintFor } from "../../../report/terminal/paint";
 import { changeOf, fieldsOf } from "./hinted-fields";
 
-type Inspection = Pick<ExplainedResult, "account" | "trace" | "states" | "code">;
+type Inspection = Pick<ExplainedResult, "runReport" | "trace" | "states" | "code">;
 
 export interface Hints {
   /** The name of the rule that was broken first. */
@@ -28,22 +28,23 @@ const CHANGES_MAX = 6;
 
 /** Returns undefined unless the diagnosis is certain. */
 export function hintsFor(result: Inspection): Hints | undefined {
-  const { account } = result;
-  if (account?.diagnosis === undefined || account.failure?.origin?.isCertain !== true) return undefined;
-  const [broken] = account.diagnosis.broken;
+  const { runReport } = result;
+  if (runReport?.diagnosis === undefined || runReport.failure?.origin?.isCertain !== true) return undefined;
+  const [broken] = runReport.diagnosis.broken;
   const { rule, n: event, servers } = broken;
   const fields = fieldsOf(rule);
   if (fields.length === 0) return { rule, event, hints: [] };
-  const clues = cluesOf(result);
-  const report = failureText(account, { impl: "", paint: paintFor(false), clues });
+  const codeContext = codeContextOf(result);
+  const report = failureText(runReport, { impl: "", paint: paintFor(false), codeContext });
   const names = joined(fields.map(shownLine), ", ");
   const hints: Shown[][] = [];
   if (!fields.some((field) => new RegExp(`\\b${field}\\b`).test(report)))
     hints.push([line`Find every place in your code that reads or changes: ${names}.`]);
   const changes = lastChanges(result, broken);
-  const isFramed = (each: Change): boolean => each.file === clues.site?.file && report.includes(` ${each.line} | `);
+  const isFramed = (each: Change): boolean =>
+    each.file === codeContext.site?.file && report.includes(` ${each.line} | `);
   if (!changes.every(isFramed)) {
-    const server = shownLine(nameOf(servers[0], account.run.stats.servers));
+    const server = shownLine(nameOf(servers[0], runReport.run.stats.servers));
     const heading = line`These lines change a field that matters here (${names}). The mistake shows at event ${event}. Until then, ${server} last ran them at these times:`;
     hints.push([heading, ...changes.flatMap(changeLines)]);
   }
@@ -51,9 +52,9 @@ export function hintsFor(result: Inspection): Hints | undefined {
 }
 
 /** Returns the latest changes of the rule's fields on the blamed server, oldest turn first. */
-function lastChanges({ account, trace, states, code }: Inspection, broken: Broken): Change[] {
-  if (!account || !trace || !states || !code) return [];
-  const { events } = traceOf(account.run, trace);
+function lastChanges({ runReport, trace, states, code }: Inspection, broken: Broken): Change[] {
+  if (!runReport || !trace || !states || !code) return [];
+  const { events } = traceOf(runReport.run, trace);
   const run = new RunLines(events, states, code);
   const pattern = changeOf(fieldsOf(broken.rule));
   const changes = new Map<string, Change>();

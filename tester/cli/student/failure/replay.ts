@@ -16,7 +16,7 @@ import { breakpointChoice } from "./breakpoint-choice";
 import { submissionFolder, withSubmissionHash, type SubmissionAsked } from "../../submission";
 import { languageIn } from "../../../submission/sources";
 import { runWithVariables, variablesOf } from "./with-variables";
-import { withAccount } from "../../../explain/explain";
+import { withRunReport } from "../../../explain/explain";
 
 /** The raw command-line options of `raftlab replay`. */
 interface ReplayOptions extends SubmissionAsked {
@@ -83,7 +83,7 @@ function writeTrace({ scenarios }: SuiteResult, options: ReplayOptions): void {
 
 function writePage({ scenarios }: SuiteResult, impl: string, file: string): void {
   const [result] = scenarios;
-  const page = result && pageOfRun(withAccount(result), impl, pageParts("timeline-page"));
+  const page = result && pageOfRun(withRunReport(result), impl, pageParts("timeline-page"));
   if (page !== undefined) writeAsked(file, page);
 }
 

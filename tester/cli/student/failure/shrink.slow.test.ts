@@ -98,7 +98,7 @@ function withMoreTime(): NodeJS.ProcessEnv {
 test("with --all, only a lab's first failure is shrunk, and --no-shrink disables that", async () => {
   const asked = ["test", "2c/random-faults", "2c/figure-8", "--seed", "1", "--all", "--impl", everyoneLeads];
   const { stdout } = await raftlab(asked, { env: withMoreTime() });
-  const [, told] = /Replay: +npx raftlab replay (2c\/[\w-]+)\/1 /.exec(stdout)!;
-  expect(stdout.match(/Smaller: .*/g)).toEqual([expect.stringContaining(` ${told}/`)]);
+  const [, printedTest] = /Replay: +npx raftlab replay (2c\/[\w-]+)\/1 /.exec(stdout)!;
+  expect(stdout.match(/Smaller: .*/g)).toEqual([expect.stringContaining(` ${printedTest}/`)]);
   expect((await raftlab([...asked, "--no-shrink"])).stdout).not.toContain("Smaller:");
 });

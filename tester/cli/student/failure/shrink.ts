@@ -2,7 +2,7 @@ import { counted } from "../../../base/text/counted";
 import { shrinkRun, type Shrunk } from "../../../search/shrink/shrinker";
 import { describeRunSize, remainingSteps } from "../../../search/shrink/describe-run";
 import { replayCommand } from "../../../report/run-commands";
-import { accountOf } from "../../../explain/account";
+import { runReportOf } from "../../../explain/run-report";
 import { failureText } from "../../../report/failure";
 import { progressOn } from "../../../report/terminal/progress";
 import type { RunReply } from "../../../run/child/child-messages";
@@ -83,7 +83,7 @@ function report(shrunk: Shrunk, context: ReportContext): number {
   keepToken(shrunk.token, failuresFolder());
   const { events } = Trace.parse(best.reply.trace!);
   const lines = [
-    failureText(accountOf(best.reply.outcome), { impl, paint }),
+    failureText(runReportOf(best.reply.outcome), { impl, paint }),
     line``,
     line`  The smaller run, with ${counted(best.runSize.servers, "server")}:`,
     ...remainingSteps(events, best.runSize.servers).map((each) => line`    ${shown(each)}`),

@@ -12,12 +12,12 @@ export const SIGNS = {
   violation: "✕",
   cause: "▲",
   suspect: "▲",
-  stall: "▲",
+  stuck: "▲",
   event: "◆",
   "turning point": "◦",
 } as const;
 
-const WEIGHTS = { "turning point": 0, event: 1, stall: 2, suspect: 2, cause: 2, violation: 3 } as const;
+const WEIGHTS = { "turning point": 0, event: 1, stuck: 2, suspect: 2, cause: 2, violation: 3 } as const;
 
 const NOTE_GAP_PX = 10;
 const NOTES_MAX = 8;

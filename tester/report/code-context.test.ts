@@ -1,27 +1,27 @@
 import { FORGETFUL, inspected } from "./branches/lines.fixture";
 import { conditionNote } from "./branches/ran-line";
 import { briefFailure } from "./brief-failure";
-import { cluesOf } from "./clues";
+import { codeContextOf } from "./code-context";
 import { paintFor } from "./terminal/paint";
 
 test("the screen has the test, the mistake, the events with the prints, and the line that did it", async () => {
   const result = await inspected(FORGETFUL.replace("this.forgot = true", 'console.log("oops")'));
-  const options = { impl: "starter", paint: paintFor(false), clues: cluesOf(result) };
-  expect(briefFailure(result.account!, options, 27).join("\n")).toMatch(
+  const options = { impl: "starter", paint: paintFor(false), codeContext: codeContextOf(result) };
+  expect(briefFailure(result.runReport!, options, 27).join("\n")).toMatch(
     /initial-election\.ts[^]*Broken first[^]*S\d prints: oops[^]*in tick[^]*> 22 \| +this\.term = 0;/,
   );
 });
 
 test("there is no frame if no line is recognized, or if the file is given", async () => {
-  expect(cluesOf(await inspected(FORGETFUL.replaceAll("this.term", "this.x"))).site).toBeUndefined();
+  expect(codeContextOf(await inspected(FORGETFUL.replaceAll("this.term", "this.x"))).site).toBeUndefined();
   const result = await inspected(FORGETFUL);
-  expect(cluesOf({ ...result, code: { ...result.code, texts: {} } }).site).toBeUndefined();
+  expect(codeContextOf({ ...result, code: { ...result.code, texts: {} } }).site).toBeUndefined();
 });
 
 test("an error in a one-line accessor is framed at its caller", async () => {
   const members =
     "begin() {\nsetTimeout(() => this.ring(), 9);\n}\nring() {\nthis.at(1);\n}\nat(i) { return [][i].x; }";
-  expect(cluesOf(await inspected(members)).site).toMatchObject({
+  expect(codeContextOf(await inspected(members)).site).toMatchObject({
     line: 17,
     within: { name: "ring", first: 16, last: 18 },
   });
@@ -29,9 +29,9 @@ test("an error in a one-line accessor is framed at its caller", async () => {
 
 test("the frame doesn't depend on a finding's wording", async () => {
   const result = await inspected(FORGETFUL);
-  const { site } = cluesOf(result);
-  result.account!.diagnosis!.broken[0].what = "a crash, a vote and a snapshot";
-  expect(cluesOf(result).site).toEqual({ ...site, line: 22 });
+  const { site } = codeContextOf(result);
+  result.runReport!.diagnosis!.broken[0].what = "a crash, a vote and a snapshot";
+  expect(codeContextOf(result).site).toEqual({ ...site, line: 22 });
 });
 
 test("an outcome isn't attributed to the first line of a longer condition", () => {
@@ -43,6 +43,6 @@ test("what servers print after the violation is left out", async () => {
   const result = await inspected(
     'begin() {\nconsole.log("early");\nsetTimeout(() => { console.log("late"); this.missing(); }, 500);\n}',
   );
-  result.account!.run.violation!.atUs = 400_000;
-  expect(cluesOf(result).printed!.at(-1)).toContain("early");
+  result.runReport!.run.violation!.atUs = 400_000;
+  expect(codeContextOf(result).printed!.at(-1)).toContain("early");
 });

@@ -4,7 +4,7 @@ import { FAILED, VIOLATION } from "../run/result.fixture";
 import type { Happening } from "../engine/trace/event";
 import { runEvent } from "../engine/trace/run-event.fixture";
 import { Trace } from "../engine/trace/trace";
-import { accountOf } from "./account";
+import { runReportOf } from "./run-report";
 import { failureText } from "../report/failure";
 import { paintFor } from "../report/terminal/paint";
 import { timelineReport } from "../report/timeline/page-content";
@@ -45,10 +45,10 @@ const CASES = Object.entries(DIAGNOSES).flatMap(([name, diagnosis]) =>
 
 test.each(CASES)("%s, %s: the terminal output includes everything on the page", (law, _, diagnosis) => {
   const violation = { ...VIOLATION, law, n: 3, frames: ["at Raft.start (raft.ts:12:3)"], evidence: ["S0 leads"] };
-  const account = accountOf({ ...FAILED, violation }, diagnosis);
-  const printed = failureText(account, { impl: "starter", paint: paintFor(false), width: 1_000 });
+  const runReport = runReportOf({ ...FAILED, violation }, diagnosis);
+  const printed = failureText(runReport, { impl: "starter", paint: paintFor(false), width: 1_000 });
   const terminal = printed.replace("starter/raft.ts", "raft.ts");
-  const { headline, facts, data } = timelineReport({ account, events: trace.events, impl: "starter" });
+  const { headline, facts, data } = timelineReport({ runReport, events: trace.events, impl: "starter" });
   const marks = data.marks.filter(({ kind }) => kind === "cause" || kind === "suspect").map(({ text }) => text);
   for (const text of [headline, ...facts, ...marks]) expect(terminal).toContain(text);
   expect(data.marks.at(-1)).toMatchObject({ n: 3, kind: "violation" });
@@ -57,6 +57,8 @@ test.each(CASES)("%s, %s: the terminal output includes everything on the page", 
 
 test("a killed run with no known server is reported as failing at an unknown time", () => {
   const violation = { ...VIOLATION, law: "budget", atUs: 0, servers: [] };
-  const account = accountOf({ ...FAILED, violation, stats: { ...FAILED.stats, servers: 0 } }, undefined);
-  expect(failureText(account, { impl: "starter", paint: paintFor(false), width: 80 })).toContain("at an unknown time");
+  const runReport = runReportOf({ ...FAILED, violation, stats: { ...FAILED.stats, servers: 0 } }, undefined);
+  expect(failureText(runReport, { impl: "starter", paint: paintFor(false), width: 80 })).toContain(
+    "at an unknown time",
+  );
 });

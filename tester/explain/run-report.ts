@@ -51,7 +51,7 @@ export interface Failure {
   readAgain: Shown;
 }
 
-export interface Account {
+export interface RunReport {
   run: RunOutcome;
   /** The diagnosis in machine-readable form. */
   diagnosis?: Diagnosis | undefined;
@@ -68,7 +68,7 @@ const OWN_ERRORS: ReadonlySet<string> = new Set([
   ...dialects.map(({ changed }) => changed),
 ]);
 
-export function accountOf(run: RunOutcome, diagnosis?: Diagnosis): Account {
+export function runReportOf(run: RunOutcome, diagnosis?: Diagnosis): RunReport {
   const { violation: found, stats } = run;
   if (found === undefined) return { run };
   const { violation, story: before, logs } = displayed(run);

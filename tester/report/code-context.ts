@@ -11,7 +11,7 @@ import type { Hit } from "./frame/search";
 import { placeAt, type Site } from "./frame/site";
 import { printedIn } from "./terminal/server-logs";
 
-export interface Clues {
+export interface CodeContext {
   /** `n` is the number of the event in which the marked line ran. */
   site?: (Site & { n: number }) | undefined;
   /** The functions that ran in the finding's events, for a language whose lines aren't recorded. */
@@ -20,19 +20,19 @@ export interface Clues {
   printed?: string[] | undefined;
 }
 
-type Inspection = Pick<ExplainedResult, "account" | "trace" | "states" | "code">;
+type Inspection = Pick<ExplainedResult, "runReport" | "trace" | "states" | "code">;
 
-export function cluesOf(result: Inspection): Clues {
-  const { account, trace, states, code } = result;
-  if (account?.failure === undefined || !trace || !states || !code) return {};
-  const { events } = traceOf(account.run, trace);
-  const printed = printedBefore(account, events);
+export function codeContextOf(result: Inspection): CodeContext {
+  const { runReport, trace, states, code } = result;
+  if (runReport?.failure === undefined || !trace || !states || !code) return {};
+  const { events } = traceOf(runReport.run, trace);
+  const printed = printedBefore(runReport, events);
   if (!Object.keys(code.texts ?? {}).some((file) => IMPORTABLE.test(file)))
     return { printed, functions: functionsIn(result) };
-  const hit = locate(account, { events, code, lines: new RunLines(events, states, code) });
+  const hit = locate(runReport, { events, code, lines: new RunLines(events, states, code) });
   const place = hit && placeAt(code, hit.line.file, hit.line.line);
   if (hit === undefined || place === undefined) return { printed };
-  const when = `on ${nameOf(hit.turn.server, account.run.stats.servers)} at ${secondsOf(events[hit.n].atUs)}`;
+  const when = `on ${nameOf(hit.turn.server, runReport.run.stats.servers)} at ${secondsOf(events[hit.n].atUs)}`;
   return { printed, site: { ...place, n: hit.n, when, above: hit.above, column: hit.column, ...noteOf(hit) } };
 }
 
@@ -42,7 +42,7 @@ function noteOf({ note, line }: Hit): Pick<Site, "note" | "isOfCondition"> {
   return outcome === undefined ? { note: "this line ran" } : { note: outcome, isOfCondition: true };
 }
 
-function functionsIn(result: Inspection): NonNullable<Clues["functions"]> {
+function functionsIn(result: Inspection): NonNullable<CodeContext["functions"]> {
   return linesOfFailure(result).map(({ name, atUs, lines }) => ({
     when: `on ${name} at ${secondsOf(atUs)}`,
     names: lines.map(({ file, line, within }) => `${within.name ?? "a function"} (${file}:${line})`),
@@ -50,9 +50,9 @@ function functionsIn(result: Inspection): NonNullable<Clues["functions"]> {
 }
 
 function printedBefore(
-  { run, failure, diagnosis }: NonNullable<Inspection["account"]>,
+  { run, failure, diagnosis }: NonNullable<Inspection["runReport"]>,
   all: TraceEvent[],
-): Clues["printed"] {
+): CodeContext["printed"] {
   const printedIf = (isKept: (log: EventOf<"log">) => boolean): string[] =>
     printedIn({ events: all.filter((event) => event.kind !== "log" || isKept(event)) });
   const first = failure?.origin && diagnosis!.broken[0];
