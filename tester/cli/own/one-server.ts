@@ -1,4 +1,5 @@
 /** A single server in its realm, with a clock, peers and a disk that a test controls. */
+import { join } from "node:path";
 import type { ApplyMsg, Json, Peer, RaftState, StartResult } from "../../api";
 import { Disk } from "../../engine/cluster/disk";
 import { EventLoop } from "../../engine/realm/event-loop";
@@ -6,7 +7,7 @@ import type { Boot, Bootable, Effect, EventIn, Mailbox } from "../../engine/real
 import { thrownOf } from "../../engine/realm/thrown";
 import { EFFECT_COUNT_MAX } from "../../engine/realm/wire";
 import { Randomness } from "../../engine/sim/random";
-import { errorOfServer } from "./server-error";
+import type { Thrown } from "../../engine/trace/event";
 import { SteppedClock } from "./stepped-clock";
 import { turnInJest } from "./turn-in-jest";
 
@@ -263,4 +264,23 @@ export class OneServer {
       throw new Error("The peers function must return the reply directly, so it can't be async.");
     if (reply !== undefined) replySoon(jsonOf(reply, "A reply"));
   }
+}
+
+function sentenceOf({ how, code, text, todo }: Thrown): string {
+  if (todo !== undefined) return `Not started: ${text.replace(/^Todo: /, "")}.`;
+  if (how === "throw") return `The server threw ${text}`;
+  if (how === "rejection") return `The server has an unhandled rejection: ${text}`;
+  if (code === "no-handler") return `The test ${text}`;
+  return `The server${code === "no-such-method" ? "" : ":"} ${text}`;
+}
+
+/** @param folder the absolute path of the submission */
+function errorOfServer(thrown: Thrown, folder: string): Error {
+  const error = new Error(sentenceOf(thrown));
+  const frames = thrown.frames.map((frame) =>
+    frame.replace(/([^\s(]+)(:\d+:\d+\)?)$/, (_, file: string, place: string) => `${join(folder, file)}${place}`),
+  );
+  const ofTest = (error.stack ?? "").split("\n").filter((text) => /^\s+at .*\.ts:\d/.test(text));
+  error.stack = [String(error), ...frames.map((frame) => `    ${frame}`), ...ofTest].join("\n");
+  return error;
 }

@@ -1,4 +1,5 @@
 /** The page with one submission's results. */
+import { groupBy } from "../../base/group-by";
 import { DEFAULT_IMPL, linkCommand } from "../../report/run-commands";
 import { isOnline } from "../../course/registry";
 import { counted } from "../../base/text/counted";
@@ -19,7 +20,6 @@ import {
 } from "../result";
 import { capInWords, keepsPoints } from "../safety-cap";
 import { shortHash } from "../intake/submission";
-import { failureGroups, type FailureGroup } from "./failure-groups";
 import { warningsSection } from "./sections/warnings-section";
 import { BANNER } from "./student-folder";
 import { markOf } from "./test-column";
@@ -229,4 +229,28 @@ function failureParts({ lab }: LabGrade, test: TestGrade, options: StudentPageOp
       ? [`<p>Browser: ${commandMarkup(linkCommand(token, options.impl ?? DEFAULT_IMPL))}</p>`]
       : []),
   ];
+}
+
+interface FailureGroup {
+  /** The test whose failure is shown in full. */
+  shown: TestGrade;
+  others: TestGrade[];
+}
+
+/** Returns the grouping key. A test with no failure, or with its own note, gets its own group. */
+function keyOf({ failure, note, scenario, verdict }: TestGrade): string {
+  return failure === undefined || note !== undefined ? `test ${scenario}` : `${verdict} ${failure.cause}`;
+}
+
+/**
+ * Returns the groups in the order of the tests. Each group shows in full the failure that is easiest for the student to study:
+ * preferably one with a public seed, and among those, one with a timeline.
+ */
+function failureGroups({ tests }: LabGrade, hasTimeline: (test: TestGrade) => boolean): FailureGroup[] {
+  const failed = tests.filter(({ verdict }) => verdict !== "pass");
+  return [...groupBy(failed, keyOf).values()].map((all) => {
+    const open = all.filter((test) => !failedOnHiddenSeed(test));
+    const shown = open.find(hasTimeline) ?? open.at(0) ?? all.find(hasTimeline) ?? all[0];
+    return { shown, others: all.filter((test) => test !== shown) };
+  });
 }

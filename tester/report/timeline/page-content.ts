@@ -1,11 +1,12 @@
 /** Collects the text and data for a run's page. */
+import { spansOf } from "../../engine/trace/turns";
 import { protocolIn } from "../../protocols/protocols";
 import { familyOf } from "../../protocols/family";
 import { savedAt, withSavedLogs } from "../../explain/raft/saved-logs";
 import type { Contrast } from "../../run/result";
 import { cutShown, line, shown, type Shown } from "../../base/text/shown";
 import type { Code } from "../../engine/realm/program";
-import type { TraceEvent } from "../../engine/trace/event";
+import { type TraceEvent, placeIn } from "../../engine/trace/event";
 import type { Inspected } from "../../engine/trace/inspected";
 import type { RunReport, Failure } from "../../explain/run-report";
 import { auditNote } from "../audit-note";
@@ -15,7 +16,6 @@ import { withParting } from "../contrast";
 import { ClientKinds } from "../cluster-view/client-kinds";
 import { listingsOf } from "./listings";
 import { marksOf } from "./marks";
-import { sourcesOf } from "./sources";
 import { STORY_MAX, type Listings, type Mark, type TimelineReport } from "./timeline-data";
 
 /** The maximum number of events on a page. In a longer run, the earliest events are dropped. */
@@ -98,4 +98,19 @@ export function timelineReport(
       omitted,
     },
   };
+}
+
+/** Returns positions such as `raft.ts:12:3` by event number. Printed output has a position only in an inspected run. */
+function sourcesOf(events: readonly TraceEvent[], states: readonly Inspected[]): Record<number, string> {
+  const printed = new Map(states.filter(({ printedAt }) => printedAt).map(({ n, printedAt }) => [n, printedAt]));
+  const sources: Record<number, string> = {};
+  for (const { first, last } of spansOf(events)) {
+    const turn = events.slice(first, last + 1);
+    const places = turn.flatMap(({ n }) => printed.get(n) ?? []);
+    for (const event of turn) {
+      const place = event.kind === "throw" ? placeIn(event.error.frames) : event.kind === "log" && places.shift();
+      if (place) sources[event.n] = place;
+    }
+  }
+  return sources;
 }

@@ -1,20 +1,24 @@
 /** `--grades DIR NAME`: points a command at the graded run, and first says whatever differs from the record. */
 import { createRequire } from "node:module";
 import type { Command } from "commander";
+import { join } from "node:path";
 import { MachineFault } from "../../../base/fault";
 import { few } from "../../../base/text/few";
-import { line, shown } from "../../../base/text/shown";
+import { line, shown, shownLine } from "../../../base/text/shown";
 import { isUsageError, UsageError } from "../../../base/usage-error";
 import { chooseScenarios } from "../../../course/choose-tests";
 import { defaultProtocol, isLab, protocolOfLab } from "../../../course/registry";
 import { parseToken } from "../../../course/token";
 import { graderKit } from "../../../grade/execute/grader-kit";
 import { installed } from "../../../grade/execute/language-versions";
+import { classListIn } from "../../../grade/folder/graded-names";
 import { gradesFileIn, hasGrades } from "../../../grade/folder/grades-file";
+import { folderWithin } from "../../../grade/folder/older-folders";
 import { folderName } from "../../../grade/intake/folder-name";
 import type { Provenance } from "../../../grade/provenance";
 import type { Grade, GradesFile } from "../../../grade/result";
 import { builtFilePath } from "../../../run/kit-identity";
+import { showName } from "../../../submission/file-name";
 import { languageOfFiles } from "../../../submission/languages";
 import { isLent } from "../../../submission/lent";
 import { chooseRun } from "../../choose";
@@ -23,7 +27,6 @@ import { say, sayAside } from "../../say";
 import type { SubmissionAsked } from "../../submission";
 import { gradedCopy, ungradedCopy } from "./copy";
 import { differences } from "./differences";
-import { submissionCalled } from "./student-name";
 import { disagreement, recordsOf, type TestName } from "./verdicts";
 
 const RECORDS_MAX = 8;
@@ -107,4 +110,18 @@ function comparerFor(command: Command, grade: Grade): SubmissionAsked["compareWi
     const messages = tests.map(({ runs }) => disagreement(grade, runs));
     tell(messages, write);
   };
+}
+
+/** Returns the submission of the student with this name, id or login, or `name` unchanged if there is none. @throws UsageError */
+function submissionCalled(grades: string, name: string): string {
+  const all = join(grades, "submissions");
+  const list = classListIn(grades);
+  for (const caution of list.cautionFor(name)) sayAside(shownLine(caution));
+  if (folderWithin(all, name) !== undefined) return name;
+  const meant = list.meantBy(name);
+  if ("objection" in meant && meant.isUnknown) return name;
+  if ("objection" in meant) throw new UsageError(`"${name}" ${meant.objection}.`);
+  const names = meant.entries.map(({ submission }) => submission);
+  if (names.length === 1) return names[0];
+  throw new UsageError(`"${name}" has several submissions: name one of ${names.map(showName).join(", ")}.`);
 }
