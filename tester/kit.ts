@@ -13,7 +13,7 @@ export type { Delivery, RunView, TermAndRole } from "./laws/goals/run-view";
 export { hasReached } from "./laws/goals/so-far";
 export { myScenario, type MySettings } from "./course/own-scenario";
 export { law, type LawContext, type LawData, type LawFinding, type LawHandlers } from "./course/lab-law";
-export { lab, worth, type LabDefinition, type LabPart } from "./course/lab-part";
+export { lab, withPoints, type LabDefinition, type LabPart } from "./course/lab-part";
 export type { LabScope } from "./course/scope";
 export type { ServiceTables } from "./submission/language-list";
 export { service, type Service, type ServiceDefinition } from "./course/service";
@@ -26,6 +26,7 @@ export type { ClassOptions, HistoryOptions, HistoryResult, RunResult, Submission
 
 // The events that a law receives.
 export type { Json } from "./engine/trace/json-value";
+export type { EventData } from "./engine/trace/event";
 export type { EventOf, TraceEvent } from "./course/public-events";
 export { argumentsOf, resultOf } from "./engine/trace/operations";
 
@@ -59,9 +60,9 @@ export {
   ARRIVAL_MS,
   committed,
   elect,
-  isUnasked,
+  isUnsolicited,
   SAVED_MS,
-  untilItAsks,
+  untilRequestFrom,
   untilNotDeposed,
 } from "./engine/faults/steering";
 export { dropMessage, holdMessage, timeOut, type SentMessage } from "./engine/faults/single-steps";
@@ -76,9 +77,9 @@ export {
   answeredUnsaved,
   beforeAnswer,
   beforeSave,
-  betweenSaveAndWord,
+  betweenSaveAndSend,
   betweenSaves,
-  betweenWordAndSave,
+  betweenSendAndSave,
   drawCrash,
   firstOf,
 } from "./engine/faults/crash-plans";
@@ -94,3 +95,9 @@ export {
   SETTLE_MS,
   STATE_OVERHEAD_BYTES,
 } from "./engine/cluster/bounds";
+
+// Deprecated names.
+export { worth } from "./course/lab-part";
+export { betweenSaveAndWord, betweenWordAndSave } from "./engine/faults/crash-plans";
+export { isUnasked, untilItAsks } from "./engine/faults/steering";
+export type { Happening } from "./engine/trace/event";

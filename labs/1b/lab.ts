@@ -28,7 +28,7 @@ export default lab({
   }),
   isElective: true,
   laws: [messagesKeepTheirForm(formsOf("Store")), onlyGetAndPut("Store"), oneOkPerVersion("Store"), operationsEnd],
-  standsOn: ["1a"],
+  dependsOn: ["1a"],
   gaps: ["starter/versioned/lock.ts"],
   scenarios: {
     basic,

@@ -1,5 +1,5 @@
 /** The definition of Lab 2A: its settings and tests. */
-import { lab, worth } from "raftlab/kit";
+import { lab, withPoints } from "raftlab/kit";
 import { BEYOND, GO_LABS_SERVERS } from "../shared/go-labs";
 import initialElection from "./scenarios/initial-election";
 import reElection from "./scenarios/re-election";
@@ -82,8 +82,8 @@ export default lab({
       since: "stable-leader",
       // The points come from tests that are also beyond "go-labs", so the weights in that scope stay the same.
       scenarios: {
-        "two-servers": worth(2, twoServers),
-        "four-servers": worth(3, fourServers),
+        "two-servers": withPoints(2, twoServers),
+        "four-servers": withPoints(3, fourServers),
         "absent-followers": absentFollowers,
       },
     },

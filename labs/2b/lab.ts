@@ -37,7 +37,7 @@ import kill from "./scenarios/kill";
 
 export default lab({
   title: "log replication",
-  standsOn: ["2a"],
+  dependsOn: ["2a"],
   search: { mayStart: true, mayCrash: false },
   isAudited: true,
   walks: { "random-faults": 10_000 },

@@ -28,7 +28,7 @@ import randomFaults from "./scenarios/random-faults";
 
 export default lab({
   title: "persistence",
-  standsOn: ["2b"],
+  dependsOn: ["2b"],
   search: { mayStart: true, mayCrash: true },
   isAudited: true,
   walks: { "random-faults": 6_000 },

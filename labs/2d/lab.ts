@@ -26,7 +26,7 @@ import randomFaults from "./scenarios/random-faults";
 
 export default lab({
   title: "snapshots",
-  standsOn: ["2b"],
+  dependsOn: ["2b"],
   search: { mayStart: true, mayCrash: true },
   isAudited: true,
   walks: { "random-faults": 8_000 },

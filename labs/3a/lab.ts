@@ -35,7 +35,7 @@ export default lab({
   service: keyValue,
   isAudited: true,
   walks: { "random-faults": 34_000, "random-faults-asked-once": 34_000 },
-  standsOn: ["2b"],
+  dependsOn: ["2b"],
   gaps: ["starter/server.ts", "starter/client.ts"],
   targetCpuMs: 150,
   teaches: {

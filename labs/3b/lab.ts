@@ -23,7 +23,7 @@ export default lab({
   service: keyValue,
   isAudited: true,
   walks: { "crashes-around-saves": 20_000, "crashes-asked-once": 20_000 },
-  standsOn: ["3a", "2d"],
+  dependsOn: ["3a", "2d"],
   gaps: ["starter/server.ts"],
   targetCpuMs: 150,
   teaches: {

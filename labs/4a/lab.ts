@@ -34,7 +34,7 @@ export default lab({
   isElective: true,
   isAudited: true,
   laws: [ownResults, allGetResults, allReturn, nonLeadersReplyPromptly(SUBMIT), operationsEnd],
-  standsOn: ["2c"],
+  dependsOn: ["2c"],
   gaps: ["starter/versioned/rsm.ts"],
   scenarios: {
     basic,

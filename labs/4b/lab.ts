@@ -27,7 +27,7 @@ import kill from "./scenarios/kill";
 export default lab({
   ...REPLICATED,
   title: "the replicated store",
-  standsOn: ["4a"],
+  dependsOn: ["4a"],
   gaps: ["starter/versioned/replicated-store.ts", "starter/versioned/replicated-clerk.ts"],
   scenarios: {
     basic,

@@ -1,5 +1,5 @@
 /** The definition of Lab 4C: its service, settings and tests. */
-import { lab, worth } from "raftlab/kit";
+import { lab, withPoints } from "raftlab/kit";
 import { GO_LABS_SERVICE } from "../shared/go-labs";
 import { layerRestores, REPLICATED, WITH_COUNTER } from "../shared/replicated/service";
 import counter from "./scenarios/counter";
@@ -21,7 +21,7 @@ import crashesAroundSaves from "./scenarios/crashes-around-saves";
 export default lab({
   ...REPLICATED,
   title: "the replicated store with snapshots",
-  standsOn: ["4b", "2d"],
+  dependsOn: ["4b", "2d"],
   gaps: ["starter/versioned/rsm.ts", "starter/versioned/replicated-store.ts"],
   scenarios: {
     restart,
@@ -40,7 +40,7 @@ export default lab({
     "crashes-around-saves": crashesAroundSaves,
   },
   laws: [...REPLICATED.laws, layerRestores],
-  additions: [{ ...WITH_COUNTER, scenarios: { restart: worth(4, restart), counter } }],
+  additions: [{ ...WITH_COUNTER, scenarios: { restart: withPoints(4, restart), counter } }],
   scopes: {
     "go-labs": {
       ...GO_LABS_SERVICE,

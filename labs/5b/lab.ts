@@ -13,7 +13,7 @@ import lostRepliesOfTheStore, { withAbsentStore } from "./scenarios/lost-replies
 export default lab({
   ...SHARDED,
   title: "a controller that fails",
-  standsOn: ["5a"],
+  dependsOn: ["5a"],
   gaps: ["starter/versioned/controller.ts"],
   scenarios: {
     "groups-down": groupsDown,

@@ -18,7 +18,7 @@ import oldControllerFindsItsChangeDone from "./scenarios/old-controller-finds-it
 export default lab({
   ...SHARDED,
   title: "rival controllers",
-  standsOn: ["5b"],
+  dependsOn: ["5b"],
   scenarios: {
     rivals,
     "rivals-unreliable": rivalsUnreliable,

@@ -4,7 +4,7 @@ import {
   LEADER_WITHIN_MS,
   SAVED_MS,
   SETTLE_MS,
-  untilItAsks,
+  untilRequestFrom,
   type Cluster,
   type Hold,
   type Message,
@@ -30,7 +30,7 @@ export async function knownLeader({ cluster, demands }: ScenarioContext, among =
 /** Pauses the voter until the candidate's request has reached it. */
 export async function askFirst(cluster: Cluster, candidate: NodeId, voter: NodeId): Promise<void> {
   cluster.pause(voter);
-  await untilItAsks(cluster, candidate);
+  await untilRequestFrom(cluster, candidate);
   await cluster.sleep(ARRIVAL_MS);
   cluster.resume(voter);
 }

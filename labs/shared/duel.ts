@@ -3,9 +3,9 @@ import {
   ARRIVAL_MS,
   betweenSaves,
   firstOf,
-  isUnasked,
+  isUnsolicited,
   SAVED_MS,
-  untilItAsks,
+  untilRequestFrom,
   type Cluster,
   type Hold,
   type Message,
@@ -47,7 +47,7 @@ export class Duel {
     const where = ({ from, sentAtUs, isAnswer }: Message): boolean =>
       sentAtUs >= this.standsSinceUs(from) && !(isAnswer && sentAtUs >= this.answersFromUs);
     this.holds = new Map(candidates.map((from) => [from, cluster.hold({ from, part: "request", where })]));
-    this.asked = cluster.capture({ from: candidates, where: isUnasked }).seen;
+    this.asked = cluster.capture({ from: candidates, where: isUnsolicited }).seen;
   }
 
   /**
@@ -97,7 +97,7 @@ export class Duel {
     const duel = new Duel(cluster, voter, before, loser);
     await duel.oneStands();
     if (duel.hasPreVotes || !(await duel.oneStands())) {
-      const unheard = cluster.hold({ from: voter, where: isUnasked });
+      const unheard = cluster.hold({ from: voter, where: isUnsolicited });
       await cluster.restart(voter);
       await duel.oneStands();
       cluster.crash(voter);
@@ -117,8 +117,8 @@ export class Duel {
   private async untilReadyToVote(id: NodeId): Promise<void> {
     const { cluster } = this;
     if (!this.hasPreVotes) return;
-    const unheard = cluster.hold({ from: id, where: isUnasked });
-    await untilItAsks(cluster, id);
+    const unheard = cluster.hold({ from: id, where: isUnsolicited });
+    await untilRequestFrom(cluster, id);
     await cluster.sleep(ARRIVAL_MS);
     unheard.drop();
   }
@@ -164,7 +164,7 @@ export class Duel {
    */
   private async bothStand(): Promise<void> {
     const { cluster, first, second } = this;
-    const preVotes = cluster.hold({ from: [first, second], where: isUnasked });
+    const preVotes = cluster.hold({ from: [first, second], where: isUnsolicited });
     const hasAsked = (id: NodeId): boolean =>
       cluster.server(id).isRunning &&
       (this.standsSinceUs(id) < Infinity ? this.holds.get(id)! : preVotes).caught.some(

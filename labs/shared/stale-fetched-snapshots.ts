@@ -25,7 +25,7 @@ export default scenario(
     servers: 3,
     network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,
-    promises: ["disconnect", "hold", "snapshot"],
+    faults: ["disconnect", "hold", "snapshot"],
   },
   async (stage) => {
     const { cluster, demands } = stage;

@@ -1,7 +1,7 @@
 /** Tests the laws about waiting. */
 import { operationsEnd as shardedOperationsEnd } from "../../labs/shared/sharded/progress";
 import { nonLeadersReplyPromptly, operationsEnd } from "../../labs/shared/versioned/progress";
-import { boot, crash, fire, state, type TimedHappening } from "../../tester/laws/made-trace.fixture";
+import { boot, crash, fire, state, type TimedEventData } from "../../tester/laws/made-trace.fixture";
 import { C0, C1, C2, G1, G2, OK, Script, STORE } from "./script.fixture";
 import { KEY, moving } from "./shards.fixture";
 
@@ -76,16 +76,16 @@ describe("an operation that times out", () => {
 });
 
 describe("a server that isn't the leader has 1 s to reply, and 100 ms for a late timer", () => {
-  const at = (atMs: number, event: TimedHappening): TimedHappening => ({ ...event, atMs });
+  const at = (atMs: number, event: TimedEventData): TimedEventData => ({ ...event, atMs });
   const DELIVER = { kind: "deliver", server: G1, from: C0, call: 0, copy: 0, atMs: 10_000 } as const;
   const LEADS = state(G1, 3, true);
-  const violationIn = (events: TimedHappening[], method = "S.put") =>
+  const violationIn = (events: TimedEventData[], method = "S.put") =>
     new Script()
       .send(C0, G1, method, {})
       .add(...events)
       .findViolation(nonLeadersReplyPromptly("S.put"), "handout");
 
-  test.each<[string, number, TimedHappening[]]>([
+  test.each<[string, number, TimedEventData[]]>([
     ["got a request as a non-leader", 10, [DELIVER, { kind: "kill", server: G1, atMs: 10_500 }]],
     ["stopped being leader of term 3", 20, [LEADS, DELIVER, at(20_000, state(G1, 4, false))]],
     ["stopped being leader of term 3", 20, [LEADS, DELIVER, at(20_000, state(G1, 4, true))]],
@@ -112,7 +112,7 @@ describe("a server that isn't the leader has 1 s to reply, and 100 ms for a late
       });
   });
 
-  test.each<[string, TimedHappening[], string]>([
+  test.each<[string, TimedEventData[], string]>([
     ["it leads", [LEADS, DELIVER, { kind: "resume", server: G1 }], "S.put"],
     ["it has replied", [DELIVER, { kind: "answer", server: G1, to: C0, call: 0, reply: "{}" }], "S.put"],
     ["it has crashed", [DELIVER, crash(G1)], "S.put"],

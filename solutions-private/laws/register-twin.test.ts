@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { versionsAreLinearizable } from "../../labs/shared/versioned/laws";
 import type { Json } from "../../tester/api";
-import type { EventOf, Happening } from "../../tester/engine/trace/event";
+import type { EventOf, EventData } from "../../tester/engine/trace/event";
 import { runEvent } from "../../tester/engine/trace/run-event.fixture";
 import { Trace } from "../../tester/engine/trace/trace";
 import { judge, type Law } from "../../tester/laws/law";
@@ -26,8 +26,8 @@ const step = fc.record({ clerk: fc.nat(2), isPut: fc.boolean(), age: fc.nat(1), 
 type Step = typeof step extends fc.Arbitrary<infer Value> ? Value : never;
 
 /** Simulates a store that sometimes answers from stale state, loses a write, hides one, or reports ErrMaybe. */
-function historyOf(steps: readonly Step[]): Happening[] {
-  const events: Happening[] = [];
+function historyOf(steps: readonly Step[]): EventData[] {
+  const events: EventData[] = [];
   const states = [model.initial];
   const open = new Map<number, { operation: number; op: string; args: Json[]; result?: Json }>();
   let seen = 0;
@@ -54,7 +54,7 @@ function historyOf(steps: readonly Step[]): Happening[] {
   return [...events, { kind: "end" }];
 }
 
-function breaks(law: Law, history: readonly Happening[]): boolean {
+function breaks(law: Law, history: readonly EventData[]): boolean {
   const trace = new Trace();
   const judged = judge([law], trace.record(0, runEvent({ role: "store" })) as EventOf<"run">);
   return history.some((event) => judged(trace.record(0, event)) !== undefined);

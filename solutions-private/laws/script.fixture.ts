@@ -6,7 +6,7 @@ import { runEvent } from "../../tester/engine/trace/run-event.fixture";
 import { Trace } from "../../tester/engine/trace/trace";
 import { IndexedRun, type RunView } from "../../tester/laws/goals/run-view";
 import { judge, type Law } from "../../tester/laws/law";
-import type { TimedHappening } from "../../tester/laws/made-trace.fixture";
+import type { TimedEventData } from "../../tester/laws/made-trace.fixture";
 
 /** The only server of each group, and the clients. */
 export const [STORE, G1, G2, C0, C1, C2] = [0, 1, 2, 3, 4, 5];
@@ -26,7 +26,7 @@ const OTHER_LAW = lawOnHistory("Anything goes", () => ({}));
 export const OK = { status: "OK" };
 
 export class Script {
-  private readonly events: TimedHappening[] = [];
+  private readonly events: TimedEventData[] = [];
   private readonly calls: { client: number; to: number; call: number }[] = [];
   private readonly open = new Map<number, number>();
 
@@ -34,7 +34,7 @@ export class Script {
     for (const client of [C0, C1, C2]) this.add({ kind: "boot", server: client, incarnation: 1 });
   }
 
-  add(...events: TimedHappening[]): this {
+  add(...events: TimedEventData[]): this {
     this.events.push(...events);
     return this;
   }
@@ -123,7 +123,7 @@ export class Script {
     const trace = new Trace();
     const facts = { groups: GROUPS, hasOwnMessages: messages === "own" || undefined };
     trace.record(0, runEvent({ role: "sharded", servers: GROUPS.length, facts }));
-    const events: TimedHappening[] = [
+    const events: TimedEventData[] = [
       ...this.events,
       { kind: "end", atMs: this.events.at(-1)!.atMs ?? this.events.length * STEP_MS },
     ];

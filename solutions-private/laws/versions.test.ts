@@ -1,7 +1,7 @@
 /** Tests linearizability with versions, as Lab 1A's handout defines it. */
 import { versionsAreLinearizable } from "../../labs/shared/versioned/laws";
 import type { Json } from "../../tester/api";
-import { applySnapshot, boot, save, type TimedHappening } from "../../tester/laws/made-trace.fixture";
+import { applySnapshot, boot, save, type TimedEventData } from "../../tester/laws/made-trace.fixture";
 import { C0, C1, C2, OK, Script, STORE } from "./script.fixture";
 
 const NO_KEY = { status: "ErrNoKey" };
@@ -126,7 +126,7 @@ test("the evidence has the attempts that matter, and the result if it differs fr
   ]);
 });
 
-test.each<[TimedHappening[], string[]]>([
+test.each<[TimedEventData[], string[]]>([
   [[], []],
   [[boot(STORE), applySnapshot(1, 4)], []],
   [[save(STORE, "x".repeat(40)), save(STORE), boot(STORE)], [`S0 boots with the snapshot ${"x".repeat(40)}`]],

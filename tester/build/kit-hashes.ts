@@ -145,7 +145,7 @@ function seedsOf(kit: string, parts: readonly LabFiles[], tests: Judged["tests"]
     .sort();
 }
 
-/** Returns a lab part's tests that the settings give 0 points. Its other tests play their sequels. */
+/** Returns a lab part's tests that the settings give 0 points. Its other tests play their continuation audits. */
 function droppedIn(lab: string, tests: Judged["tests"] = {}): string[] {
   return Object.keys(tests)
     .filter((test) => test.startsWith(`${lab}/`) && tests[test]?.points === 0)

@@ -28,7 +28,7 @@ import type { RunOutcome } from "../run/outcome";
 import { FAILED, resultWith, suiteWith, VIOLATION } from "../run/result.fixture";
 import { anyNasty, leastIndent, obeyed } from "../base/text/nasty.fixture";
 import { HANGING } from "../base/text/shown";
-import type { Happening, TraceEvent } from "../engine/trace/event";
+import type { EventData, TraceEvent } from "../engine/trace/event";
 import { Trace } from "../engine/trace/trace";
 import { lineOf } from "./instructor/grade/printer";
 import { SuiteOutput } from "./suite-output";
@@ -37,7 +37,7 @@ import { SuiteOutput } from "./suite-output";
 function eventsOf(text: string): TraceEvent[] {
   const trace = new Trace();
   const json = JSON.stringify({ term: 1, message: text, [text]: [text], entries: [{ term: 1, command: text }] });
-  const happenings: Happening[] = [
+  const events: EventData[] = [
     runEvent({ seed: 7, servers: 2 }),
     { kind: "boot", server: 0, incarnation: 1 },
     { kind: "log", server: 0, level: text, text },
@@ -55,7 +55,7 @@ function eventsOf(text: string): TraceEvent[] {
     { kind: "unmet", demand: "leader", servers: [0], expected: text, got: text },
     { kind: "throw", server: 0, error: { how: "throw", text, frames: [text], todo: { lab: text, what: text } } },
   ];
-  for (const happening of happenings) trace.record(1_000, happening);
+  for (const event of events) trace.record(1_000, event);
   return trace.events;
 }
 

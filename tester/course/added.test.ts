@@ -3,8 +3,8 @@ import { labPart, labNames } from "./registry";
 import type { ScenarioDefinition } from "./scenario";
 
 const part = labPart("2a");
-const worth = (points: number): ScenarioDefinition => ({ ...part.scenarios["re-election"], points });
-const added = (points: number): ScenarioDefinition => ({ ...worth(points), isAdded: true });
+const withPoints = (points: number): ScenarioDefinition => ({ ...part.scenarios["re-election"], points });
+const added = (points: number): ScenarioDefinition => ({ ...withPoints(points), isAdded: true });
 
 function shared(tests: ScenarioDefinition[], set: ScenarioDefinition[] = []): number[] {
   return withSharedPoints(tests, (test) => set.includes(test)).map(({ points }) => points);
@@ -16,18 +16,18 @@ test.each(labNames())("with no added tests, lab %s keeps the points that its fil
 });
 
 test("an added test keeps its points, and the others share the rest", () => {
-  expect(shared([worth(60), worth(40), added(10)])).toEqual([54, 36, 10]);
-  expect(shared([worth(98), worth(1), worth(1), worth(0), added(90)])).toEqual([8, 1, 1, 0, 90]);
+  expect(shared([withPoints(60), withPoints(40), added(10)])).toEqual([54, 36, 10]);
+  expect(shared([withPoints(98), withPoints(1), withPoints(1), withPoints(0), added(90)])).toEqual([8, 1, 1, 0, 90]);
 });
 
 test("a test keeps its configured points, and settings alone don't rescale other tests", () => {
-  const set = worth(50);
-  expect(shared([set, worth(20), worth(20), added(10)], [set])).toEqual([50, 20, 20, 10]);
-  expect(shared([set, worth(60)], [set])).toEqual([50, 60]);
+  const set = withPoints(50);
+  expect(shared([set, withPoints(20), withPoints(20), added(10)], [set])).toEqual([50, 20, 20, 10]);
+  expect(shared([set, withPoints(60)], [set])).toEqual([50, 60]);
 });
 
 test("hidden tests come last, and a file's export must match its folder", () => {
-  const { scenarios } = withAdded(part, { lab: "2a", hidden: { a: worth(5) }, scenarios: { b: worth(2) } });
+  const { scenarios } = withAdded(part, { lab: "2a", hidden: { a: withPoints(5) }, scenarios: { b: withPoints(2) } });
   expect(Object.entries(scenarios).slice(-2)).toMatchObject([
     ["b", { isAdded: true }],
     ["a", { isAdded: true, isHidden: true }],
@@ -35,12 +35,12 @@ test("hidden tests come last, and a file's export must match its folder", () => 
   expect(() => withAdded(part, { lab: "2a", hidden: { a: {} as never } })).toThrow(
     "The default export of labs/2a/hidden/a.ts must be a scenario().",
   );
-  expect(() => withAdded(part, { lab: "2a", hidden: { a: worth(2.5) } })).toThrow("must be a whole number");
-  expect(() => withAdded(part, { lab: "2a", laws: { a: worth(1) as never } })).toThrow("must be a law().");
+  expect(() => withAdded(part, { lab: "2a", hidden: { a: withPoints(2.5) } })).toThrow("must be a whole number");
+  expect(() => withAdded(part, { lab: "2a", laws: { a: withPoints(1) as never } })).toThrow("must be a law().");
 });
 
 test("the walks field accepts listed or added public tests, and rejects a misspelled name", () => {
-  const files = { lab: "2a", scenarios: { ours: worth(2) }, hidden: { secret: worth(5) } };
+  const files = { lab: "2a", scenarios: { ours: withPoints(2) }, hidden: { secret: withPoints(5) } };
   const searching = (name: string) => () => withAdded({ ...part, walks: { [name]: 100 } }, files);
   expect(searching("random-faults")).not.toThrow();
   expect(searching("ours")).not.toThrow();
@@ -53,19 +53,19 @@ test("the walks field accepts listed or added public tests, and rejects a misspe
 });
 
 test("the earlier test wins a tie, and a test worth nothing stays so", () => {
-  expect(shared([worth(0), worth(1), worth(1), worth(1)])).toEqual([0, 34, 33, 33]);
-  expect(shared([worth(50), worth(50), added(99)])).toEqual([1, 0, 99]);
-  expect(shared([worth(0), added(10)])).toEqual([0, 10]);
+  expect(shared([withPoints(0), withPoints(1), withPoints(1), withPoints(1)])).toEqual([0, 34, 33, 33]);
+  expect(shared([withPoints(50), withPoints(50), added(99)])).toEqual([1, 0, 99]);
+  expect(shared([withPoints(0), added(10)])).toEqual([0, 10]);
 });
 
 test("under a scope, the other tests share what the settings leave", () => {
-  const tests = [worth(30), worth(10)];
+  const tests = [withPoints(30), withPoints(10)];
   expect(withSharedPoints(tests, (test) => test === tests[0], true).map(({ points }) => points)).toEqual([30, 70]);
 });
 
 test("a public test counts as added only if lab.ts lists a test, whose name it can't take", () => {
   const adding = (scenarios: typeof part.scenarios) =>
-    withAdded({ ...part, scenarios, walks: {} }, { lab: "2a", scenarios: { b: worth(2) } }).scenarios.b;
-  expect([adding({}).isAdded, adding({ a: worth(1) }).isAdded]).toEqual([undefined, true]);
-  expect(() => adding({ b: worth(1) })).toThrow("Rename labs/2a/scenarios/b.ts");
+    withAdded({ ...part, scenarios, walks: {} }, { lab: "2a", scenarios: { b: withPoints(2) } }).scenarios.b;
+  expect([adding({}).isAdded, adding({ a: withPoints(1) }).isAdded]).toEqual([undefined, true]);
+  expect(() => adding({ b: withPoints(1) })).toThrow("Rename labs/2a/scenarios/b.ts");
 });

@@ -8,7 +8,7 @@ import { slow } from "../engine/net/profile";
 import type { Move } from "../engine/trace/moves";
 import { allowedMoves, serversByHand, type HandRules } from "./hand-rules";
 import type { LabPart } from "./lab-part";
-import { scenario, type ScenarioContext, type ScenarioDefinition } from "./scenario";
+import { faultsOf, scenario, type ScenarioContext, type ScenarioDefinition } from "./scenario";
 
 export const COMMAND_LABEL = "cmd";
 
@@ -36,7 +36,7 @@ export function handRulesOf(part: LabPart): HandRules {
     sizes: layouts.length === 0 ? SIZES : [...new Set(layouts.map(([size]) => size))].sort((a, b) => a - b),
     plain: Object.fromEntries(layouts.reverse()),
     mayStart: service === undefined && (search?.mayStart ?? true),
-    mayRestart: search?.mayCrash ?? tests.some(({ promises }) => promises?.includes("restart")),
+    mayRestart: search?.mayCrash ?? tests.some((test) => faultsOf(test).includes("restart")),
     maySnapshot: tests.some(({ snapshotEvery }) => snapshotEvery !== undefined),
     clients: service === undefined ? {} : { "": service.interface.operations, ...Object.fromEntries(others) },
   };

@@ -15,9 +15,9 @@ test.each([
   ["0.4", 80, 0],
   [undefined, 80, 0],
   ["0.5", 80, 1],
-] as const)("the defaults of %s have the cap %s and %d continuations", (defaults, cap, sequels) => {
+] as const)("the defaults of %s have the cap %s and %d continuations", (defaults, cap, continuationRounds) => {
   useCourse(() => ({ ...checkout, defaults, safetyCap: undefined, continuations: undefined }));
-  expect([courseSafetyCap(), scenariosOf("2a")[0].abilities?.sequels]).toEqual([cap, sequels]);
+  expect([courseSafetyCap(), scenariosOf("2a")[0].abilities?.continuationRounds]).toEqual([cap, continuationRounds]);
 });
 
 test.each([
@@ -37,7 +37,7 @@ test.each([
 ] as const)("under the defaults of %s, whether Lab 5 disconnects the store is %s", (defaults, isAbsent) => {
   useCourse(() => ({ ...checkout, defaults }));
   const tests = [findScenario("5a", "away-and-back")!, findScenario("5b", "lost-replies-of-the-store")!];
-  expect(tests.map(({ promises }) => promises?.includes("disconnect"))).toEqual([isAbsent, isAbsent]);
+  expect(tests.map(({ faults }) => faults?.includes("disconnect"))).toEqual([isAbsent, isAbsent]);
 });
 
 test("the manual lists every new default with its release", () => {

@@ -86,7 +86,7 @@ test.each([
   [() => law("x", {}, undefined as never), `In the law "x", the third argument must be a function, but is missing.`],
   [() => law("x", { id: "My law" }, () => ({})), `id must be made of lowercase letters, digits and hyphens`],
   [() => lab({} as never), "In a lab, title must be a non-empty string, but is missing."],
-  [() => lab({ title: "x", standOn: [] } as never), `"standOn" isn't a known field. Did you mean standsOn?`],
+  [() => lab({ title: "x", dependOn: [] } as never), `"dependOn" isn't a known field. Did you mean dependsOn?`],
   [() => lab({ title: "x", scenarios: { myTest: idle } }), `lowercase letters, digits and hyphens, but is "myTest".`],
   [
     () => lab({ title: "x", laws: [idle as never] }),

@@ -1,6 +1,6 @@
 /** Builds a law from a lab's event handlers. */
 import { isUsageError, UsageError } from "../base/usage-error";
-import { nameOf, type Group, type Happening, type NodeId } from "../engine/trace/event";
+import { nameOf, type Group, type EventData, type NodeId } from "../engine/trace/event";
 import { groupsIn } from "../engine/trace/groups";
 import { EVENT_KINDS } from "../engine/trace/shape";
 import type { Finding, Law } from "../laws/law";
@@ -77,7 +77,7 @@ export type LawHandlers<Event = TraceEvent> = {
 };
 
 /** The handlers as a run calls them: every fault has its details. */
-export type RunHandlers = LawHandlers<{ n: number; atUs: number } & Happening>;
+export type RunHandlers = LawHandlers<{ n: number; atUs: number } & EventData>;
 
 const DATA = { id: optional(NAME), source: optional(TEXT), often: optional(TEXT), isSafety: optional(FLAG) };
 

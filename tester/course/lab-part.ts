@@ -17,6 +17,7 @@ import {
   type Rule,
 } from "./definition";
 import { isLaw } from "./lab-law";
+import { renamedField, withBothNames } from "./renamed-fields";
 import { isScenario, type Abilities, type Race, type Scenario, type ScenarioDefinition } from "./scenario";
 import { checkScopes, type LabScope } from "./scope";
 import { isService, type Service } from "./service";
@@ -42,6 +43,8 @@ export interface LabDefinition {
   /** The name of the protocol that the servers implement. The default is `raft`. */
   protocol?: string;
   /** The lab parts that this one depends on. If one of them fails, the grader skips this one. */
+  dependsOn?: readonly string[];
+  /** @deprecated The old name of `dependsOn`. */
   standsOn?: readonly string[];
   /** Commands run this part only if it is named explicitly. */
   isElective?: true;
@@ -60,6 +63,8 @@ export interface LabDefinition {
   /** @deprecated The old name of `walks`. */
   searched?: Readonly<Record<string, number>>;
   /** How many times the part plays its continuations, each time with other random choices. The default is 1. */
+  continuationRounds?: number;
+  /** @deprecated The old name of `continuationRounds`. */
   sequels?: number;
   /** The part's overrides for each value of the setting `scope`. A value that isn't listed changes nothing. */
   scopes?: Readonly<Record<string, LabScope>>;
@@ -81,11 +86,13 @@ export interface Addition extends Pick<LabDefinition, "service" | "scenarios"> {
   since: string;
 }
 
-/** The fields of a lab part that have no default. */
+/** The fields that a lab part may lack. */
 type WithoutDefault =
   | "walks"
   | "searched"
+  | "continuationRounds"
   | "sequels"
+  | "dependsOn"
   | "laws"
   | "search"
   | "service"
@@ -117,6 +124,7 @@ const FIELDS: Readonly<Record<keyof LabDefinition, Rule>> = {
   laws: optional(listOf("laws made with law()", isLaw)),
   service: optional({ wanted: "made with service()", fits: isService }),
   protocol: optional(NAME),
+  dependsOn: optional(listOf("names of lab parts", NAME.fits)),
   standsOn: optional(listOf("names of lab parts", NAME.fits)),
   isElective: optional({ wanted: "true or omitted", fits: (value) => value === true }),
   search: optional({
@@ -124,6 +132,7 @@ const FIELDS: Readonly<Record<keyof LabDefinition, Rule>> = {
     fits: (value) => isObject(value) && typeof value.mayStart === "boolean" && typeof value.mayCrash === "boolean",
   }),
   isAudited: optional(FLAG),
+  continuationRounds: optional(COUNT),
   sequels: optional(COUNT),
   walks: EVENTS_BY_TEST,
   searched: EVENTS_BY_TEST,
@@ -139,7 +148,7 @@ const FIELDS: Readonly<Record<keyof LabDefinition, Rule>> = {
 export function lab(definition: LabDefinition): LabPart {
   const owner = typeof definition?.title === "string" ? `the lab "${definition.title}"` : "a lab";
   checkDefinition(owner, definition, FIELDS);
-  const { scenarios = {}, laws = [], protocol = "raft", standsOn = [], gaps = [] } = definition;
+  const { scenarios = {}, laws = [], protocol = "raft", gaps = [] } = definition;
   const { targetCpuMs = 150, teaches = {} } = definition;
   checkFollowUps(owner, definition);
   const role = definition.service?.interface.name ?? "raft";
@@ -150,7 +159,14 @@ export function lab(definition: LabDefinition): LabPart {
   const tests = [definition, ...(definition.additions ?? [])].flatMap((each) => Object.keys(each.scenarios ?? {}));
   checkScopes(owner, definition.scopes ?? {}, tests);
   const walks = { ...definition.searched, ...definition.walks };
-  return { ...definition, scenarios, laws, role, protocol, standsOn, gaps, targetCpuMs, teaches, walks };
+  const dependsOn = dependenciesOf(definition);
+  const part = { ...definition, scenarios, laws, role, protocol, gaps, targetCpuMs, teaches, walks };
+  return withBothNames(withBothNames({ ...part, dependsOn, standsOn: dependsOn }, "dependsOn"), "continuationRounds");
+}
+
+/** Returns the lab parts that a part depends on. Unlike its field `dependsOn`, this also respects the field's old name. */
+export function dependenciesOf(part: LabDefinition): readonly string[] {
+  return renamedField(part, "dependsOn") ?? [];
 }
 
 /** Checks that a part with audits or walks says which operations they may issue. Audits of groups only read, so are exempt. */
@@ -164,7 +180,7 @@ function checkFollowUps(owner: string, { service, search, isAudited, searched, w
 }
 
 /** Returns a copy of another lab part's scenario, with different points. */
-export function worth(points: number, story: ScenarioDefinition): ScenarioDefinition {
+export function withPoints(points: number, story: ScenarioDefinition): ScenarioDefinition {
   return { ...story, points };
 }
 
@@ -188,12 +204,12 @@ function abilitiesIn(
   part: LabPart,
   { name = "", scope = {}, continuations, stallsCount }: ScenarioPlacement,
 ): Abilities {
-  const { service, search, sequels = 1, walks = {} } = part;
+  const { service, search, walks = {} } = part;
   return {
     isAudited: isAuditedIn(part, name),
     mayStart: service === undefined && search?.mayStart === true,
     mayCrash: search?.mayCrash === true,
-    sequels: continuations ? sequels : 0,
+    continuationRounds: continuations ? (renamedField(part, "continuationRounds") ?? 1) : 0,
     stallsCount,
     race: raceIn(part, name),
     walkEvents: Object.hasOwn(walks, name) ? walks[name] : 0,
@@ -218,3 +234,6 @@ export function fieldsFromPart(
     walkable: { service, search },
   };
 }
+
+/** @deprecated The old name of `withPoints`. */
+export const worth: typeof withPoints = withPoints;

@@ -39,6 +39,7 @@ const SETTINGS: readonly (keyof MySettings)[] = [
   "network",
   "shows",
   "quick",
+  "faults",
   "promises",
   "bootWithinMs",
   "isPunctual",

@@ -1,5 +1,5 @@
 /** The event types of `raftlab/kit`. Unlike the engine's, they also describe the events that a course writes in its unit tests. */
-import type { Fault, Happening } from "../engine/trace/event";
+import type { Fault, EventData } from "../engine/trace/event";
 
 /**
  * Lets a hand-written fault leave out its details, such as `nodes`. Every fault in a run has them. Optional fields would make each
@@ -12,7 +12,7 @@ type WithoutDetails<Each> = Each extends Fault
   : never;
 
 /** One event of a trace. `n` counts from 0 without gaps. */
-export type TraceEvent = { n: number; atUs: number } & (Happening | WithoutDetails<Fault>);
+export type TraceEvent = { n: number; atUs: number } & (EventData | WithoutDetails<Fault>);
 
 /** The events of one kind. */
-export type EventOf<K extends Happening["kind"]> = Extract<TraceEvent, { kind: K }>;
+export type EventOf<K extends EventData["kind"]> = Extract<TraceEvent, { kind: K }>;

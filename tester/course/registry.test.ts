@@ -3,7 +3,8 @@ import { existsSync, readdirSync } from "node:fs";
 import { basename, join } from "node:path";
 import { judge } from "../laws/law";
 import { laws } from "../laws/laws";
-import type { EventOf, Happening, TraceEvent } from "../engine/trace/event";
+import type { EventOf, EventData, TraceEvent } from "../engine/trace/event";
+import { dependenciesOf } from "./lab-part";
 import { currentCourse } from "./course";
 import { findScenario, labPart, labNames, scenariosOf } from "./registry";
 
@@ -14,7 +15,8 @@ describe.each(labNames())("lab %s", (lab) => {
 
   test("has a handout and a suite, and builds on earlier labs", () => {
     for (const file of ["README.md", `${lab}.test.ts`]) expect(existsSync(join(LABS, lab, file))).toBe(true);
-    for (const needed of labPart(lab).standsOn) expect(labNames().slice(0, labNames().indexOf(lab))).toContain(needed);
+    for (const needed of dependenciesOf(labPart(lab)))
+      expect(labNames().slice(0, labNames().indexOf(lab))).toContain(needed);
   });
 
   test("labels its scenarios with their lab part", () => {
@@ -29,8 +31,8 @@ describe.each(labNames())("lab %s", (lab) => {
   test.each(scenarios)("$name declares what a run must show, and an empty run doesn't satisfy it", (scenario) => {
     const { name, servers, shows } = scenario;
     expect(shows).not.toEqual([]);
-    const run: Happening = runEvent({ lab, scenario: name, servers, shows });
-    const boots = Array.from({ length: servers }, (_, server): Happening => ({ kind: "boot", server, incarnation: 1 }));
+    const run: EventData = runEvent({ lab, scenario: name, servers, shows });
+    const boots = Array.from({ length: servers }, (_, server): EventData => ({ kind: "boot", server, incarnation: 1 }));
     const events = [run, ...boots, { kind: "end" } as const].map((event, n): TraceEvent => ({ n, atUs: n, ...event }));
     const judged = judge(laws, events[0] as EventOf<"run">);
     const violations = events.slice(1).map((event) => judged(event));

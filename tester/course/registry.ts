@@ -1,7 +1,7 @@
 /** Looks up the lab parts and the tests of the current course by name. */
 import { familyOf } from "../protocols/family";
 import type { TestSettings } from "../settings";
-import { fieldsFromPart, type Addition, type LabPart } from "./lab-part";
+import { dependenciesOf, fieldsFromPart, type Addition, type LabPart } from "./lab-part";
 import { LAB_POINTS, withSharedPoints } from "./added";
 import { byHandIn } from "./by-hand";
 import { currentCourse, type Course } from "./course";
@@ -134,7 +134,7 @@ function testsOf(lab: string, part: LabPart, scopeName: string): Tests {
       ...story,
       ...set(name),
       ...inheritedFields(lab, name),
-      relatives: () => ({ own: definedTestsOf(lab), earlier: part.standsOn.flatMap(definedTestsOf) }),
+      relatives: () => ({ own: definedTestsOf(lab), earlier: dependenciesOf(part).flatMap(definedTestsOf) }),
     }));
   const { [scopeName]: scope, ...others } = part.scopes ?? {};
   const reasons = new Map(Object.entries(scope?.beyond ?? {}));

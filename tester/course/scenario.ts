@@ -10,6 +10,7 @@ import type { Groups } from "../engine/cluster/groups";
 import type { FaultKind } from "../engine/faults/fault-kind";
 import type { Role } from "../engine/trace/event";
 import { checkFields, checkValue, COUNT, FUNCTION, isObject, listOf, optional, TITLE, type Rule } from "./definition";
+import { renamedField, withBothNames } from "./renamed-fields";
 import type { Walk } from "./service";
 import type { ServiceInterface } from "../engine/realm/entries";
 
@@ -39,6 +40,8 @@ export interface ScenarioData extends ClusterSetting {
   /** The number of seeds in the grade tier. For a test without goals, the default is 20. */
   grade?: number;
   /** The kinds of faults that occur in at least some of the scenario's runs. Some kinds rule out running on real processes. */
+  faults?: readonly FaultKind[];
+  /** @deprecated The old name of `faults`. */
   promises?: readonly FaultKind[];
   /** The test measures the speed of operations, so it doesn't run on real processes. */
   measuresSpeed?: true;
@@ -78,7 +81,7 @@ export interface Abilities {
   mayStart: boolean;
   mayCrash: boolean;
   /** How many times the lab part plays its continuations, or 0 if the course disables them. */
-  sequels: number;
+  continuationRounds: number;
   /** Whether a failed audit with stalls counts. If not, it is only reported. */
   stallsCount?: boolean | undefined;
   /** @internal Set if the test's lone server gets an audit with stalls. */
@@ -145,18 +148,20 @@ export function tokenIn(
   return `${prefix}${lab}/${name}/${seed}${edits === "" ? "" : `+${edits}`}`;
 }
 
+/** Returns the kinds of faults that a scenario declares. Unlike its field `faults`, this also respects the field's old name. */
+export function faultsOf(test: ScenarioData): readonly FaultKind[] {
+  return renamedField(test, "faults") ?? [];
+}
+
 /** The faults that only a simulator can inject, because they target a single message or interrupt a server's event. */
 const STEERED: readonly FaultKind[] = ["hold", "echo", "crash within"];
 
 /** Whether the scenario can also run on real processes. */
-export function canBeReal({
-  promises = [],
-  measuresSpeed,
-  service,
-}: ScenarioData & Pick<Scenario, "service">): boolean {
+export function canBeReal(test: ScenarioData & Pick<Scenario, "service">): boolean {
+  const { measuresSpeed, service } = test;
   // A real cluster is one group of replicas, with one kind of clerk.
   if (service?.hasGroups || service?.server.isPlain || service?.otherClients) return false;
-  return !measuresSpeed && !promises.some((fault) => STEERED.includes(fault));
+  return !measuresSpeed && !faultsOf(test).some((fault) => STEERED.includes(fault));
 }
 
 const isPoint = (value: unknown): value is Point => typeof value === "string" && Object.hasOwn(POINTS, value);
@@ -203,7 +208,7 @@ export function scenario(
   checkFields(`the scenario "${title}"`, data, data?.shows === undefined ? { ...FIELDS, goals: GOALS } : FIELDS);
   checkValue(`the scenario "${title}"`, "the third argument", body, FUNCTION);
   checkGroups(title, data);
-  return { ...data, title, body };
+  return { ...withBothNames(data, "faults"), title, body };
 }
 
 /** Adds the required goals to `shows`. The settings haven't been validated yet. */

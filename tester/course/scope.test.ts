@@ -31,10 +31,10 @@ test.each(["2a", "2b", "2c", "2d", "3a", "3b"])(
   (part) => {
     limit();
     expect(pointsOf(part)).toBe(100);
-    for (const { points, servers, promises = [] } of scenariosOf(part)) {
+    for (const { points, servers, faults = [] } of scenariosOf(part)) {
       expect(Number.isInteger(points) && points > 0).toBe(true);
       expect([3, 5, 7]).toContain(servers);
-      expect(promises).not.toContain("kill");
+      expect(faults).not.toContain("kill");
     }
     expect([1, 2, 3, 4, 5, 6, 7].filter((size) => allowsServers(part, size))).toEqual([3, 5, 7]);
   },
@@ -43,7 +43,7 @@ test.each(["2a", "2b", "2c", "2d", "3a", "3b"])(
 test.each(["3a", "3b"])("go-labs never duplicates a clerk's request in %s, and still runs searches", (part) => {
   limit();
   const searching = scenariosOf(part).filter(({ name }) => labPart(part).walks![name] !== undefined);
-  const repeating = scenariosOf(part).filter(({ promises }) => promises?.includes("duplicate"));
+  const repeating = scenariosOf(part).filter(({ faults }) => faults?.includes("duplicate"));
   expect(searching).toHaveLength(1);
   expect([...searching, ...repeating].filter(({ asksOnce }) => !asksOnce)).toEqual([]);
 });

@@ -4,7 +4,7 @@ import { kitRoot } from "../base/kit-root";
 import { DEMANDING, raftWith } from "../engine/realm/lone-server.fixture";
 import { LoadedProgram } from "../engine/realm/realm";
 import { Trace } from "../engine/trace/trace";
-import { violationIn, type TimedHappening } from "../laws/made-trace.fixture";
+import { violationIn, type TimedEventData } from "../laws/made-trace.fixture";
 import { runOnce } from "../run/run";
 import { compile } from "../submission/compiler/compile";
 import { MemoryTree } from "../submission/memory-tree";
@@ -131,7 +131,7 @@ describe("a store with versions", () => {
       isUncertain: (result) => result === "ErrMaybe",
     },
   });
-  const asked = (operation: number, op: string, args: unknown[], result: unknown): TimedHappening[] => [
+  const asked = (operation: number, op: string, args: unknown[], result: unknown): TimedEventData[] => [
     { kind: "invoke", server: 3, operation, op, key: "", args: JSON.stringify(args), isWrite: op === "put" },
     { kind: "ok", server: 3, operation, reply: JSON.stringify(result) },
   ];

@@ -1,7 +1,7 @@
 import type { Diagnosis } from "./diagnosis";
 import { RULES } from "./raft/rule";
 import { FAILED, VIOLATION } from "../run/result.fixture";
-import type { Happening } from "../engine/trace/event";
+import type { EventData } from "../engine/trace/event";
 import { runEvent } from "../engine/trace/run-event.fixture";
 import { Trace } from "../engine/trace/trace";
 import { runReportOf } from "./run-report";
@@ -10,13 +10,13 @@ import { paintFor } from "../report/terminal/paint";
 import { timelineReport } from "../report/timeline/page-content";
 
 const trace = new Trace();
-const HAPPENINGS: Happening[] = [
+const EVENTS: EventData[] = [
   runEvent({ lab: "2a", scenario: "re-election", seed: 7 }),
   { kind: "boot", server: 0, incarnation: 1 },
   { kind: "state", server: 0, term: 1, isLeader: true },
   { kind: "state", server: 2, term: 1, isLeader: true },
 ];
-for (const happening of HAPPENINGS) trace.record(1_000, happening);
+for (const event of EVENTS) trace.record(1_000, event);
 
 const broken = { rule: "handlers-return", ...RULES["one-vote-a-term"], servers: [0], n: 2, atUs: 1_000 };
 const DIAGNOSIS: Diagnosis = {

@@ -1,5 +1,6 @@
 /** The grading plan: the tests, seeds and points for every submission of a class. */
 import { createHash, createHmac } from "node:crypto";
+import { dependenciesOf } from "../course/lab-part";
 import { defaultProtocol, labPart, protocolOfLab } from "../course/registry";
 import type { Planned } from "../run/suite";
 import { ATTEMPTS, endsAtGoals, seedCountOf, type Schedule } from "../course/tiers";
@@ -47,7 +48,7 @@ const PREREQUISITE_SHARE = 0.5;
  */
 export function failedNeeds(lab: string, plan: Plan, earned: ReadonlyMap<string, number>): string[] {
   if (plan.runsAll) return [];
-  return labPart(lab).standsOn.filter((needed) => (earned.get(needed) ?? 1) < PREREQUISITE_SHARE);
+  return dependenciesOf(labPart(lab)).filter((needed) => (earned.get(needed) ?? 1) < PREREQUISITE_SHARE);
 }
 
 export interface SeedPlan {

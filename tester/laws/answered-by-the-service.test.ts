@@ -8,13 +8,13 @@ import {
   invoke,
   ok,
   tell,
-  type TimedHappening,
+  type TimedEventData,
   wordsOf,
 } from "./made-trace.fixture";
 
 /** The first clerk of a cluster of three. */
 const C0 = 3;
-const violationIn = (...events: TimedHappening[]): object | undefined =>
+const violationIn = (...events: TimedEventData[]): object | undefined =>
   wordsOf(findViolation([boot(C0, 1), ...events], [answeredByTheService], "kv"));
 
 test("reports a clerk that answers a read without contacting a server", () => {
@@ -67,7 +67,7 @@ test("an empty append doesn't have to be replicated", () => {
 });
 
 test("a write needs three of five servers", () => {
-  const written = (...copies: TimedHappening[]) =>
+  const written = (...copies: TimedEventData[]) =>
     violationAmongFive(
       answeredByTheService,
       [invoke(5, "put", "x", "1"), ...tell(5, 0), ...copies, apply(0, 1, "1"), ...tell(0, 5), ok(5)],
@@ -81,9 +81,9 @@ test("a write needs three of five servers", () => {
 });
 
 test("what the servers did for one write doesn't count for the clerk's next", () => {
-  const stored = (): TimedHappening[] => [...tell(C0, 0), ...heard(0, 1)];
+  const stored = (): TimedEventData[] => [...tell(C0, 0), ...heard(0, 1)];
   const first = [invoke(C0, "put", "x", "1"), ...stored(), apply(0, 1, "1"), ...tell(0, C0), ok(C0)];
-  const second = (...events: TimedHappening[]) =>
+  const second = (...events: TimedEventData[]) =>
     violationIn(...first, invoke(C0, "put", "x", "2", 2), ...events, ok(C0, undefined, 2));
   expect(second(...heard(C0, 0))).toMatchObject({ got: "S0" });
   expect(second(...stored(), ...tell(0, C0))).toMatchObject({ got: "none" });

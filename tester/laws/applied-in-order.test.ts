@@ -8,10 +8,10 @@ import {
   snapshot,
   start,
   wordsOf,
-  type TimedHappening,
+  type TimedEventData,
 } from "./made-trace.fixture";
 
-const [a, b]: TimedHappening[] = [start(0, "1"), start(0, "2")];
+const [a, b]: TimedEventData[] = [start(0, "1"), start(0, "2")];
 
 test("reports a skipped entry", () => {
   expect(wordsOf(violationIn([a, b, apply(1, 2, "2")]))).toEqual({
@@ -77,7 +77,7 @@ describe("with snapshots", () => {
   });
 
   /** S1 has applied `count` entries. */
-  const applied = (count: number): TimedHappening[] =>
+  const applied = (count: number): TimedEventData[] =>
     Array.from({ length: count }, (_, i) => apply(1, i + 1, String(i + 1)));
 
   test("in lab 3, only the first index after booting from a snapshot may jump ahead", () => {

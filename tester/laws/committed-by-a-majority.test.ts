@@ -7,11 +7,11 @@ import {
   start,
   started,
   tell,
-  type TimedHappening,
+  type TimedEventData,
   wordsOf,
 } from "./made-trace.fixture";
 
-const violationIn = (...events: TimedHappening[]): object | undefined =>
+const violationIn = (...events: TimedEventData[]): object | undefined =>
   wordsOf(findViolation(events, [committedByAMajority]));
 const taken = [start(0, '"x"'), started(0, 1, 1)];
 
@@ -55,7 +55,7 @@ test("ignores commands that were never started, and lab 3, where starts aren't v
 });
 
 test("an entry needs three different servers of five, however often its command was started", () => {
-  const applied = (...events: TimedHappening[]) =>
+  const applied = (...events: TimedEventData[]) =>
     violationAmongFive(committedByAMajority, [...taken, ...events, apply(0, 1, '"x"')]);
   expect(applied(...taken, ...heard(0, 1))?.got).toBe("S0, S1");
   expect(applied(...heard(0, 1), ...heard(0, 4), ...taken)).toBeUndefined();

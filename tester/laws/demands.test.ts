@@ -1,9 +1,9 @@
 import { DEMAND_NAMES, type Thrown } from "../engine/trace/event";
 import { DEMANDS } from "./demands";
-import { violationIn, END, wordsOf, type TimedHappening } from "./made-trace.fixture";
+import { violationIn, END, wordsOf, type TimedEventData } from "./made-trace.fixture";
 
 test.each(DEMAND_NAMES)("an unmet demand is reported with its own message: %s", (demand) => {
-  const unmet: TimedHappening = { kind: "unmet", demand, servers: [1], expected: "this", got: "that" };
+  const unmet: TimedEventData = { kind: "unmet", demand, servers: [1], expected: "this", got: "that" };
   const violation = violationIn([unmet]);
   expect(violation).toMatchObject({
     law: demand,
@@ -24,7 +24,7 @@ test("a run that ends normally has no violation", () => {
 });
 
 test("reports an exceeded budget", () => {
-  const overrun: TimedHappening = {
+  const overrun: TimedEventData = {
     kind: "overrun",
     server: 2,
     budget: "calls",
@@ -42,7 +42,7 @@ test("reports an exceeded budget", () => {
   expect(violationIn([overrun])?.often).toBe("a retry.");
 });
 
-const thrown = (how: Thrown["how"], text: string, code?: Thrown["code"]): TimedHappening => ({
+const thrown = (how: Thrown["how"], text: string, code?: Thrown["code"]): TimedEventData => ({
   kind: "throw",
   server: 1,
   error: { how, text, code, frames: ["at Raft.x (raft.ts:1:2)"] },
@@ -66,8 +66,8 @@ test.each<[Thrown["how"], string, string]>([
 });
 
 test("a call to a missing method is reported as the caller's error", () => {
-  const send: TimedHappening = { kind: "send", server: 2, to: 1, call: 7, method: "Raft.x", args: "1" };
-  const deliver: TimedHappening = { kind: "deliver", server: 1, from: 2, call: 7, copy: 0 };
+  const send: TimedEventData = { kind: "send", server: 2, to: 1, call: 7, method: "Raft.x", args: "1" };
+  const deliver: TimedEventData = { kind: "deliver", server: 1, from: 2, call: 7, copy: 0 };
   const misuse = thrown("misuse", 'called "Raft.x", but class Raft has no public method x', "no-handler");
   expect(violationIn([send, deliver, misuse])?.what).toBe('S2 called "Raft.x", but class Raft has no public method x');
 });

@@ -11,15 +11,15 @@ import {
   start,
   state,
   tell,
-  type TimedHappening,
+  type TimedEventData,
 } from "./made-trace.fixture";
 
 const run = { servers: 3, role: "kv" } as EventOf<"run">;
 
-function after(...events: readonly TimedHappening[]): HappenedBefore {
+function after(...events: readonly TimedEventData[]): HappenedBefore {
   const before = new HappenedBefore(run);
   const boots = [0, 1, 2].map((server) => boot(server, 1));
-  for (const [n, happening] of [...boots, ...events].entries()) before.see({ n, atUs: n, ...happening } as TraceEvent);
+  for (const [n, event] of [...boots, ...events].entries()) before.see({ n, atUs: n, ...event } as TraceEvent);
   return before;
 }
 
@@ -40,7 +40,7 @@ test("a message carries no knowledge of events after it was sent", () => {
 
 test("a duplicate carries only what was known at send time, and a lost message carries nothing", () => {
   const [asks, arrives] = tell(0, 1);
-  const late = after(start(0, '"x"'), asks, arrives, start(0, '"y"'), { ...arrives, copy: 1 } as TimedHappening);
+  const late = after(start(0, '"x"'), asks, arrives, start(0, '"y"'), { ...arrives, copy: 1 } as TimedEventData);
   expect(late.reached(1, 0, 1)).toEqual([0, 1]);
   expect(late.reached(1, 0, 2)).toEqual([]);
   expect(after(start(0, '"x"'), asks).reached(1, 0, 1)).toEqual([]);
@@ -65,7 +65,7 @@ test("an apply counts only if it happens between the request and the reply", () 
   expect(after(...asked, ...tell(0, 3), apply(0, 1, '"x"')).hasApplied(3, 3, 1)).toBe(false);
 });
 
-test.each<TimedHappening>([
+test.each<TimedEventData>([
   boot(0),
   fire(0),
   start(0, "1"),

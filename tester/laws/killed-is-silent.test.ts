@@ -1,7 +1,7 @@
-import { apply, boot, violationIn, start, wordsOf, type TimedHappening } from "./made-trace.fixture";
+import { apply, boot, violationIn, start, wordsOf, type TimedEventData } from "./made-trace.fixture";
 
-const KILL: TimedHappening = { kind: "kill", server: 1, atMs: 1_000 };
-const send = (atMs: number, server = 1): TimedHappening => ({
+const KILL: TimedEventData = { kind: "kill", server: 1, atMs: 1_000 };
+const send = (atMs: number, server = 1): TimedEventData => ({
   kind: "send",
   server,
   to: 2,
@@ -10,9 +10,9 @@ const send = (atMs: number, server = 1): TimedHappening => ({
   args: "1",
   atMs,
 });
-const save = (atMs: number): TimedHappening => ({ kind: "save", server: 1, state: "", sizeBytes: 0, atMs });
+const save = (atMs: number): TimedEventData => ({ kind: "save", server: 1, state: "", sizeBytes: 0, atMs });
 
-test.each<[string, TimedHappening]>([
+test.each<[string, TimedEventData]>([
   ["sent a message", send(2_001)],
   ["saved", save(2_001)],
   ["applied an entry", { ...apply(1, 1, "1"), atMs: 2_001 }],
@@ -27,7 +27,7 @@ test.each<[string, TimedHappening]>([
 });
 
 test("allows activity within a second of the kill, idle timers, and activity on other servers", () => {
-  const fire: TimedHappening = { kind: "fire", server: 1, timer: 1, atMs: 3_000 };
+  const fire: TimedEventData = { kind: "fire", server: 1, timer: 1, atMs: 3_000 };
   expect(violationIn([KILL, send(1_500), save(2_000), fire, send(3_000, 0)])).toBeUndefined();
 });
 

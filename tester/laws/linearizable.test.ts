@@ -1,10 +1,10 @@
 import { keyValue } from "./linearizability/key-value";
 import { linearizabilityLaw } from "./linearizable";
 import { keyValueLaw as linearizable } from "./key-value-law";
-import { violationIn, END, type TimedHappening } from "./made-trace.fixture";
+import { violationIn, END, type TimedEventData } from "./made-trace.fixture";
 
 /** Clerk C0 is node 3, after three servers. */
-const invoke = (clerk: number, operation: number, op: string, value?: string, key = "k"): TimedHappening => ({
+const invoke = (clerk: number, operation: number, op: string, value?: string, key = "k"): TimedEventData => ({
   kind: "invoke",
   server: 3 + clerk,
   operation,
@@ -12,14 +12,14 @@ const invoke = (clerk: number, operation: number, op: string, value?: string, ke
   key,
   ...(value === undefined ? {} : { value }),
 });
-const ok = (clerk: number, operation: number, value?: string): TimedHappening => ({
+const ok = (clerk: number, operation: number, value?: string): TimedEventData => ({
   kind: "ok",
   server: 3 + clerk,
   operation,
   ...(value === undefined ? {} : { value }),
 });
-const UNMET: TimedHappening = { kind: "unmet", demand: "leader", servers: [], expected: "", got: "" };
-const judged = (...events: TimedHappening[]) => violationIn(events, [linearizable]);
+const UNMET: TimedEventData = { kind: "unmet", demand: "leader", servers: [], expected: "", got: "" };
+const judged = (...events: TimedEventData[]) => violationIn(events, [linearizable]);
 
 const APPENDED = [invoke(0, 1, "append", "a"), ok(0, 1), invoke(1, 2, "append", "b"), ok(1, 2)];
 
@@ -59,7 +59,7 @@ test("a violation that only the search finds is reported with a few operations",
 });
 
 test("a long list of evidence keeps only the last operations", () => {
-  const events: TimedHappening[] = [];
+  const events: TimedEventData[] = [];
   const letters = [..."abcdefghijklmnop"];
   letters.forEach((letter, i) => events.push(invoke(0, i, "append", letter), ok(0, i)));
   const swapped = `ba${letters.slice(2).join("")}`;

@@ -1,20 +1,20 @@
 import type { TraceEvent } from "../engine/trace/event";
 import { Majority } from "../engine/trace/majority";
-import { apply, boot, crash, invoke, ok, save, start, started, state, type TimedHappening } from "./made-trace.fixture";
+import { apply, boot, crash, invoke, ok, save, start, started, state, type TimedEventData } from "./made-trace.fixture";
 import { POINTS, type Point } from "./points";
 
 /** Whether a run of three servers shows the given behavior. */
-function shows(point: Point, ...events: readonly TimedHappening[]): boolean {
+function shows(point: Point, ...events: readonly TimedEventData[]): boolean {
   const isShown = POINTS[point].fold(new Majority(3, undefined));
-  return events.map((happening, n) => isShown({ n, atUs: n, ...happening } as TraceEvent)).includes(true);
+  return events.map((event, n) => isShown({ n, atUs: n, ...event } as TraceEvent)).includes(true);
 }
 
-const saved = (server: number, sizeBytes: number, snapshot?: string): TimedHappening => ({
+const saved = (server: number, sizeBytes: number, snapshot?: string): TimedEventData => ({
   ...save(server, snapshot),
   ...({ sizeBytes } as object),
 });
 
-const taken = (server: number, index: number, command: string, term = 1): TimedHappening[] => [
+const taken = (server: number, index: number, command: string, term = 1): TimedEventData[] => [
   start(server, command),
   started(server, index, term),
 ];
@@ -31,7 +31,7 @@ test("agreement requires a majority to apply one entry, and succession entries f
   expect(shows("agreement", ...first, apply(1, 1, '"y"'))).toBe(false);
   expect(shows("agreement", ...first, apply(0, 1, '"x"'))).toBe(false);
   expect(shows("agreement", ...first, apply(1, 1, '"x"'))).toBe(true);
-  const agreed = (index: number, term: number): TimedHappening[] => [
+  const agreed = (index: number, term: number): TimedEventData[] => [
     ...taken(0, index, '"x"', term),
     apply(0, index, '"x"'),
     apply(1, index, '"x"'),
@@ -59,13 +59,13 @@ test("compaction requires a snapshot and a saved state that shrinks", () => {
 
 test("a shorter save isn't compaction if it still contains the first command", () => {
   const before = [apply(0, 1, '"the first"'), saved(0, 95, "s")];
-  const holding = (state: string) => ({ ...saved(0, 92), state }) as TimedHappening;
+  const holding = (state: string) => ({ ...saved(0, 92), state }) as TimedEventData;
   expect(shows("compaction", ...before, holding('["the first","the second"]'))).toBe(false);
   expect(shows("compaction", ...before, holding('["the second"]'))).toBe(true);
 });
 
 test("service requires a completed write, and failover requires writes in two terms", () => {
-  const write = (operation: number): TimedHappening[] => [
+  const write = (operation: number): TimedEventData[] => [
     invoke(3, "put", "x", "1", operation),
     ok(3, undefined, operation),
   ];
@@ -78,7 +78,7 @@ test("service requires a completed write, and failover requires writes in two te
 });
 
 test("a command that no leader accepted belongs to no term", () => {
-  const agreed = (index: number): TimedHappening[] => [apply(0, index, "1"), apply(1, index, "1")];
+  const agreed = (index: number): TimedEventData[] => [apply(0, index, "1"), apply(1, index, "1")];
   expect(
     shows("succession", ...taken(0, 1, "1"), ...agreed(1), start(0, "1"), started(0, 2, 2, false), ...agreed(2)),
   ).toBe(false);
@@ -104,7 +104,7 @@ test.each<[string, string | undefined, boolean]>([
 ])(
   "a shorter save that contains the first command, %s, with the snapshot %s is compaction: %s",
   (first, snapshot, isShown) => {
-    const shorter = { ...saved(0, 92, snapshot), state: first } as TimedHappening;
+    const shorter = { ...saved(0, 92, snapshot), state: first } as TimedEventData;
     expect(shows("compaction", boot(0), apply(0, 1, first), saved(0, 95, "s"), apply(0, 2, "2"), shorter)).toBe(
       isShown,
     );
@@ -112,7 +112,7 @@ test.each<[string, string | undefined, boolean]>([
 );
 
 test("succession is shown regardless of key order", () => {
-  const agreed = (term: number): TimedHappening[] => [
+  const agreed = (term: number): TimedEventData[] => [
     ...taken(0, term, '{"c":3,"b":2,"a":1}', term),
     apply(0, term, '{"b":2,"a":1,"c":3}'),
     apply(1, term, '{"a":1,"c":3,"b":2}'),

@@ -1,10 +1,10 @@
 /** Searches until the laws' budgets run out. That takes about a second, so `make mutate-judge` leaves this suite out. */
 import { keyValueLaw } from "./key-value-law";
-import { violationIn, END, invoke, ok, type TimedHappening } from "./made-trace.fixture";
+import { violationIn, END, invoke, ok, type TimedEventData } from "./made-trace.fixture";
 import { linearizableAs } from "./service-model";
 
 /** 26 concurrent appends, and a get that sees 24 of them. All 2^26 subsets are dead ends. */
-function hardHistory(): TimedHappening[] {
+function hardHistory(): TimedEventData[] {
   const clerks = Array.from({ length: 26 }, (_, i) => 3 + i);
   return [
     ...clerks.map((clerk) => invoke(clerk, "append", "k", "ab"[clerk % 2], clerk)),

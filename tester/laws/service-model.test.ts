@@ -1,5 +1,5 @@
 import type { Json } from "../engine/trace/json-value";
-import { violationIn, END, invoke, type TimedHappening } from "./made-trace.fixture";
+import { violationIn, END, invoke, type TimedEventData } from "./made-trace.fixture";
 import { linearizableAs, type ServiceModel } from "./service-model";
 
 /** `next` counts from 1, and `reset` returns nothing. */
@@ -9,14 +9,14 @@ const COUNTER: ServiceModel<number> = {
 };
 
 /** Each clerk performs one operation. */
-const begin = (clerk: number, op = "next", key = "a"): TimedHappening => invoke(3 + clerk, op, key, undefined, clerk);
-const end = (clerk: number, result: Json): TimedHappening => ({
+const begin = (clerk: number, op = "next", key = "a"): TimedEventData => invoke(3 + clerk, op, key, undefined, clerk);
+const end = (clerk: number, result: Json): TimedEventData => ({
   kind: "ok",
   server: 3 + clerk,
   operation: clerk,
   reply: JSON.stringify(result),
 });
-const judged = (events: TimedHappening[], more: Partial<ServiceModel<number>> = {}) =>
+const judged = (events: TimedEventData[], more: Partial<ServiceModel<number>> = {}) =>
   violationIn([...events, END], [linearizableAs({ ...COUNTER, ...more })]);
 
 test("only operations that overlap may take effect out of order", () => {

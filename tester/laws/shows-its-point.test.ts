@@ -1,14 +1,14 @@
 import { runEvent } from "../engine/trace/run-event.fixture";
 import type { EventOf, TraceEvent } from "../engine/trace/event";
 import { judge } from "./law";
-import { apply, boot, END, save, start, started, state, type TimedHappening, wordsOf } from "./made-trace.fixture";
+import { apply, boot, END, save, start, started, state, type TimedEventData, wordsOf } from "./made-trace.fixture";
 import { showsItsPoint } from "./shows-its-point";
 
 const RUN: EventOf<"run"> = { n: 0, atUs: 0, ...runEvent() };
 
-function verdict(run: Partial<EventOf<"run">>, ...events: readonly TimedHappening[]): object | undefined {
+function verdict(run: Partial<EventOf<"run">>, ...events: readonly TimedEventData[]): object | undefined {
   const judged = judge([showsItsPoint], { ...RUN, ...run });
-  const violations = events.map((happening, n) => judged({ n: n + 1, atUs: n, ...happening } as TraceEvent));
+  const violations = events.map((event, n) => judged({ n: n + 1, atUs: n, ...event } as TraceEvent));
   return wordsOf(violations.find((each) => each !== undefined));
 }
 
@@ -37,7 +37,7 @@ test("a run passes if it shows the required behavior, requires none, or was edit
 });
 
 test("a service run must also show that the servers agree on an entry", () => {
-  const written: TimedHappening[] = [
+  const written: TimedEventData[] = [
     { kind: "invoke", server: 3, operation: 1, op: "put", key: "x", value: "1" },
     { kind: "ok", server: 3, operation: 1 },
   ];
@@ -64,7 +64,7 @@ test("the words of a step don't change the verdict", () => {
 });
 
 test("the law receives the events of every behavior", () => {
-  const agreed = (term: number): TimedHappening[] => [
+  const agreed = (term: number): TimedEventData[] => [
     start(0, "1"),
     started(0, term, term),
     apply(0, term, "1"),

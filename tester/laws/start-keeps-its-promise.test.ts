@@ -9,7 +9,7 @@ import {
   start,
   started,
   state,
-  type TimedHappening,
+  type TimedEventData,
   wordsOf,
 } from "./made-trace.fixture";
 import { startKeepsItsPromise } from "./start-keeps-its-promise";
@@ -18,7 +18,7 @@ import { startKeepsItsPromise } from "./start-keeps-its-promise";
 const TAKEN = [state(0, 3, true), start(0, '"a"'), started(0, 5, 3), start(1, '"b"'), started(1, 0, 0, false)];
 const law = "start-keeps-its-promise";
 /** Checks only this law, because these traces start in the middle of a log. */
-const broken = (...events: TimedHappening[]): object | undefined =>
+const broken = (...events: TimedEventData[]): object | undefined =>
   wordsOf(violationIn(events, [startKeepsItsPromise]));
 
 test("reports start claiming leadership when getState doesn't", () => {
@@ -94,9 +94,9 @@ describe("a leader applies a different command than start accepted", () => {
   });
 
   test("is allowed if it crashes mid-event, before its state is recorded", () => {
-    const within: TimedHappening = { kind: "crash", server: 0, incarnation: 1, kept: 2, cut: 1 };
+    const within: TimedEventData = { kind: "crash", server: 0, incarnation: 1, kept: 2, cut: 1 };
     expect(broken(...TAKEN, OTHER, within, END)).toBeUndefined();
-    const after: TimedHappening = { kind: "crash", server: 0, incarnation: 1, kept: 0, cut: 0 };
+    const after: TimedEventData = { kind: "crash", server: 0, incarnation: 1, kept: 0, cut: 0 };
     expect(broken(...TAKEN, OTHER, after, END)).toEqual(expected);
   });
 });
@@ -109,14 +109,14 @@ test("an applied command matches the accepted one regardless of key order", () =
 test.each(["send", "answer", "arm", "disarm", "apply", "applySnapshot", "started", "log"])(
   "the turn in which a leader steps down may include %s",
   (kind) => {
-    const events = [...TAKEN, apply(0, 5, '"b"'), { ...apply(0, 6, "1"), kind, call: 1 } as TimedHappening];
+    const events = [...TAKEN, apply(0, 5, '"b"'), { ...apply(0, 6, "1"), kind, call: 1 } as TimedEventData];
     expect(broken(...events, state(0, 4, false), END)).toBeUndefined();
     expect(broken(...events, END)).toMatchObject({ got: '"b"' });
   },
 );
 
 test.each(["deliver", "return", "noreply", "snapshot"])("start has blocked if %s comes before its result", (kind) => {
-  const waits = [start(0, '"c"'), { kind, server: 0, call: 1 } as TimedHappening];
+  const waits = [start(0, '"c"'), { kind, server: 0, call: 1 } as TimedEventData];
   expect(broken(...TAKEN, ...waits, state(0, 4, false), started(0, 6, 3))).toBeUndefined();
   expect(broken(...TAKEN, ...waits, started(0, 7, 3))).toMatchObject({ expected: "index 6" });
 });

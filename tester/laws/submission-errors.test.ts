@@ -1,10 +1,10 @@
 import type { Thrown } from "../engine/trace/event";
-import { violationIn, tell, type TimedHappening } from "./made-trace.fixture";
+import { violationIn, tell, type TimedEventData } from "./made-trace.fixture";
 
-const NO_REPLY: TimedHappening = { kind: "noreply", server: 0, to: 1, call: 1, atMs: 40 };
+const NO_REPLY: TimedEventData = { kind: "noreply", server: 0, to: 1, call: 1, atMs: 40 };
 
 /** S0 throws because it reads a field of undefined. */
-function reads(field: string): TimedHappening {
+function reads(field: string): TimedEventData {
   const text = `TypeError: Cannot read properties of undefined (reading '${field}')`;
   return { kind: "throw", server: 0, error: { how: "rejection", text, frames: [] }, atMs: 40 };
 }
@@ -17,7 +17,7 @@ test.each([
   expect(violationIn(trace)?.often).toMatch(often);
 });
 
-const throws = (error: Partial<Thrown>): TimedHappening => ({
+const throws = (error: Partial<Thrown>): TimedEventData => ({
   kind: "throw",
   server: 0,
   error: { how: "throw", text: "x", frames: [], ...error },

@@ -1,7 +1,7 @@
 /** Collects a running cluster's activity as trace events, only for the live page to animate. The laws don't use these events. */
 import type { Effect, EventIn } from "../engine/realm/mailbox";
 import { brief } from "../engine/trace/brief";
-import type { Happening, NodeId, TraceEvent } from "../engine/trace/event";
+import type { EventData, NodeId, TraceEvent } from "../engine/trace/event";
 import { condensed } from "../report/cluster-view/condensed";
 import { opened, type FromNode } from "./frame";
 
@@ -27,19 +27,19 @@ export class EventFeed {
     return { events, isAnew, next: this.count };
   }
 
-  add(happening: Happening): void {
-    if (happening.kind === "boot") this.timers.delete(happening.server);
-    this.events.push({ n: this.count++, atUs: this.nowUs(), ...happening });
+  add(event: EventData): void {
+    if (event.kind === "boot") this.timers.delete(event.server);
+    this.events.push({ n: this.count++, atUs: this.nowUs(), ...event });
     if (this.count - this.wholeFrom < 2 * WHOLE) return;
     this.events = condensed(this.events, WHOLE);
     this.wholeFrom = this.count - WHOLE;
   }
 
-  addEnveloped(happening: Happening): void {
+  addEnveloped(event: EventData): void {
     const content = (text: string): string => (text.length > MESSAGE_MAX ? "{}" : opened(text).json);
-    if (happening.kind === "send") this.add({ ...happening, args: content(happening.args) });
-    else if (happening.kind === "answer") this.add({ ...happening, reply: content(happening.reply) });
-    else this.add(happening);
+    if (event.kind === "send") this.add({ ...event, args: content(event.args) });
+    else if (event.kind === "answer") this.add({ ...event, reply: content(event.reply) });
+    else this.add(event);
   }
 
   addGiven(server: NodeId, event: EventIn): void {
@@ -59,8 +59,8 @@ export class EventFeed {
   /** Adds the effects that a node reported, and the changes to its pending timers. */
   addOutput({ node: server, effects, timers }: FromNode): void {
     for (const effect of effects) {
-      const happening = happeningOf(server, effect);
-      if (happening !== undefined) this.add(happening);
+      const event = eventOf(server, effect);
+      if (event !== undefined) this.add(event);
     }
     if (timers === undefined) return;
     const before = this.timers.get(server) ?? new Set();
@@ -70,7 +70,7 @@ export class EventFeed {
   }
 }
 
-function happeningOf(server: NodeId, effect: Effect): Happening | undefined {
+function eventOf(server: NodeId, effect: Effect): EventData | undefined {
   switch (effect[0]) {
     case "state":
       return { kind: "state", server, term: effect[1], isLeader: effect[2] };

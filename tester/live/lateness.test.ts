@@ -1,17 +1,17 @@
-import type { Happening } from "../engine/trace/event";
+import type { EventData } from "../engine/trace/event";
 import { Lateness } from "./lateness";
 
 /** Returns the worst lateness of these events in µs, on a network with up to 10 µs of delay. */
-function worstOf(...events: [atUs: number, happening: Happening][]): number {
+function worstOf(...events: [atUs: number, event: EventData][]): number {
   const lateness = new Lateness({ maxUs: 10, longUs: 0 });
-  for (const [atUs, happening] of events) lateness.see(atUs, happening);
+  for (const [atUs, event] of events) lateness.see(atUs, event);
   return lateness.worstUs;
 }
 
-const arm: Happening = { kind: "arm", server: 0, timer: 1, delayUs: 100 };
-const fire: Happening = { kind: "fire", server: 0, timer: 1 };
-const send: Happening = { kind: "send", server: 1, to: 0, call: 7, method: "Raft.requestVote", args: "{}" };
-const deliver: Happening = { kind: "deliver", server: 0, from: 1, call: 7, copy: 0 };
+const arm: EventData = { kind: "arm", server: 0, timer: 1, delayUs: 100 };
+const fire: EventData = { kind: "fire", server: 0, timer: 1 };
+const send: EventData = { kind: "send", server: 1, to: 0, call: 7, method: "Raft.requestVote", args: "{}" };
+const deliver: EventData = { kind: "deliver", server: 0, from: 1, call: 7, copy: 0 };
 
 test("lateness is the time past a timer's deadline or beyond a message's network delay", () => {
   expect(worstOf([5, arm], [125, fire])).toBe(20);
@@ -19,12 +19,12 @@ test("lateness is the time past a timer's deadline or beyond a message's network
 });
 
 test("events that wait for a paused server don't count as late", () => {
-  const pause: Happening = { kind: "pause", server: 0 };
+  const pause: EventData = { kind: "pause", server: 0 };
   expect(worstOf([5, arm], [6, send], [50, pause], [900, fire], [901, deliver])).toBe(0);
 });
 
 test("messages don't count as late after the network profile changes", () => {
-  const change: Happening = {
+  const change: EventData = {
     kind: "fault",
     verb: "network",
     fault: 0,

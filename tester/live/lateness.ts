@@ -1,6 +1,6 @@
 /** Measures how much a busy machine delayed a real run, so that the program isn't blamed for the resulting late heartbeats. */
 import type { NetworkProfile } from "../engine/net/profile";
-import type { Happening, NodeId } from "../engine/trace/event";
+import type { EventData, NodeId } from "../engine/trace/event";
 
 interface Due {
   server: NodeId;
@@ -22,26 +22,26 @@ export class Lateness {
     this.transitUs = maxUs + longUs;
   }
 
-  see(atUs: number, happening: Happening): void {
+  see(atUs: number, event: EventData): void {
     const sentUs = atUs + this.transitUs;
-    switch (happening.kind) {
+    switch (event.kind) {
       case "pause":
-        return void this.pauses.set(happening.server, this.pausesOf(happening.server) + 1);
+        return void this.pauses.set(event.server, this.pausesOf(event.server) + 1);
       case "fault":
-        this.hasChanged ||= happening.verb === "network";
+        this.hasChanged ||= event.verb === "network";
         return;
       case "arm":
-        return this.expect(`timer ${happening.server}.${happening.timer}`, happening.server, atUs + happening.delayUs);
+        return this.expect(`timer ${event.server}.${event.timer}`, event.server, atUs + event.delayUs);
       case "fire":
-        return this.come(`timer ${happening.server}.${happening.timer}`, atUs);
+        return this.come(`timer ${event.server}.${event.timer}`, atUs);
       case "send":
-        return this.expect(`request ${happening.call}`, happening.to, sentUs);
+        return this.expect(`request ${event.call}`, event.to, sentUs);
       case "deliver":
-        return this.come(`request ${happening.call}`, atUs);
+        return this.come(`request ${event.call}`, atUs);
       case "answer":
-        return this.expect(`reply ${happening.call}`, happening.to, sentUs);
+        return this.expect(`reply ${event.call}`, event.to, sentUs);
       case "return":
-        return this.come(`reply ${happening.call}`, atUs);
+        return this.come(`reply ${event.call}`, atUs);
       default:
     }
   }

@@ -9,7 +9,7 @@ import type { Boot, Effect, EventIn } from "../engine/realm/mailbox";
 import { withFile } from "../base/machine-error";
 import { unreachableMaxMs } from "../run/playthrough";
 import { Randomness } from "../engine/sim/random";
-import { nameOf, type Fault, type Happening, type JsonText, type NodeId } from "../engine/trace/event";
+import { nameOf, type Fault, type EventData, type JsonText, type NodeId } from "../engine/trace/event";
 import { recordedFault } from "../engine/trace/fault-text";
 import { Majority } from "../engine/trace/majority";
 import { Boots } from "./boots";
@@ -350,7 +350,7 @@ export class LiveCluster {
     this.note(recordedFault(fault, number, this.size));
   }
 
-  note(happening: Happening, call?: string): void {
+  note(happening: EventData, call?: string): void {
     if (call === undefined) this.feed.add(happening);
     this.record.append({ kind: "deed", atUs: this.clock.nowUs, happening, call });
   }

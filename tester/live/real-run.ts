@@ -9,7 +9,7 @@ import { play } from "../run/play";
 import { unreachableMaxMs } from "../run/playthrough";
 import type { Scenario } from "../course/scenario";
 import { Edits } from "../engine/trace/edits";
-import type { Happening } from "../engine/trace/event";
+import type { EventData } from "../engine/trace/event";
 import { LiveCluster } from "./live-cluster";
 import { mergeRecords } from "./record/merged-record";
 import { loopback } from "./networks";
@@ -47,10 +47,10 @@ export async function runReal({ program, scenario, seed, file, signal }: RealRun
     },
     gone: (node) => host.forget(node),
   });
-  const record = (happening: Happening): void => {
-    if (happening.kind === "end") return;
-    live.note(happening);
-    if (happening.kind === "unmet") breakOff();
+  const record = (event: EventData): void => {
+    if (event.kind === "end") return;
+    live.note(event);
+    if (event.kind === "unmet") breakOff();
   };
   const cluster = new ClusterEngine({
     ...scenario,

@@ -4,7 +4,7 @@ import type { NetworkProfile } from "../engine/net/profile";
 import type { Effect, EventIn } from "../engine/realm/mailbox";
 import type { Randomness } from "../engine/sim/random";
 import { Edits } from "../engine/trace/edits";
-import type { Happening, NodeId } from "../engine/trace/event";
+import type { EventData, NodeId } from "../engine/trace/event";
 import { opened, inEnvelope, type FromNode, type ToNode } from "./frame";
 import type { WallClock } from "./node/wall-clock";
 
@@ -23,8 +23,8 @@ export interface SwitchboardOptions {
   /** The longest that an RPC to a crashed or disconnected server may take to fail. */
   unreachableMaxUs: number;
   /** Called when a message is lost. `call` is the ID of the message's RPC. */
-  lost: (happening: Happening, call: string) => void;
-  seen: (happening: Happening) => void;
+  lost: (event: EventData, call: string) => void;
+  seen: (event: EventData) => void;
 }
 
 /** Routes messages between processes with the simulator's network code, driven by the wall clock. */
@@ -34,7 +34,7 @@ export class Switchboard implements Nodes {
 
   constructor(private readonly options: SwitchboardOptions) {
     const { clock, randomness, network, unreachableMaxUs } = options;
-    const record = (happening: Happening): void => this.note(happening);
+    const record = (event: EventData): void => this.note(event);
     this.calls = new Calls(clock, record, this, randomness, network, unreachableMaxUs, new Edits());
   }
 
@@ -91,12 +91,12 @@ export class Switchboard implements Nodes {
     // Nothing in a live cluster needs to know that a message was held.
   }
 
-  private note(happening: Happening): void {
-    this.options.seen(happening);
-    if (happening.kind !== "lose") return;
-    const caller = happening.part === "request" ? happening.from : happening.to;
+  private note(event: EventData): void {
+    this.options.seen(event);
+    if (event.kind !== "lose") return;
+    const caller = event.part === "request" ? event.from : event.to;
     const line = this.lines.get(caller);
-    const own = line?.calls.get(happening.call);
-    if (own !== undefined) this.options.lost(happening, `${caller}.${line!.incarnation}.${own}`);
+    const own = line?.calls.get(event.call);
+    if (own !== undefined) this.options.lost(event, `${caller}.${line!.incarnation}.${own}`);
   }
 }

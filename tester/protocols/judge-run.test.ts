@@ -13,7 +13,7 @@ import {
   started,
   state,
   tell,
-  type TimedHappening,
+  type TimedEventData,
 } from "../laws/made-trace.fixture";
 import { isLawOfReplicas, judgeRun } from "./judge-run";
 import { protocolOf } from "./protocols";
@@ -22,7 +22,7 @@ const STORE: Group = { name: "store", servers: [0], isPlain: true };
 const GROUPS: Group[] = [STORE, { name: "G1", servers: [1] }, { name: "G2", servers: [2, 3] }];
 const C0 = 4;
 
-function judged(events: TimedHappening[], fields: Partial<EventOf<"run">> = {}, without?: string) {
+function judged(events: TimedEventData[], fields: Partial<EventOf<"run">> = {}, without?: string) {
   const run = { n: 0, atUs: 0, ...runEvent({ servers: 4, role: "kv", facts: { groups: GROUPS }, ...fields }) };
   return firstViolation(judgeRun(protocolOf(run.protocol), [keyValueLaw], run, without), [
     ...[0, 1, 2, 3].map((id) => boot(id, 1)),
@@ -30,12 +30,12 @@ function judged(events: TimedHappening[], fields: Partial<EventOf<"run">> = {}, 
   ]);
 }
 
-const elected = (server: number, voter: number): TimedHappening[] => [
+const elected = (server: number, voter: number): TimedEventData[] => [
   state(server, 1, false),
   ...heard(server, voter),
   state(server, 1, true),
 ];
-const writeTo = (server: number): TimedHappening[] => [invoke(C0, "put", "k", "v"), ...heard(C0, server), ok(C0)];
+const writeTo = (server: number): TimedEventData[] => [invoke(C0, "put", "k", "v"), ...heard(C0, server), ok(C0)];
 
 test("a run without groups is one cluster, with the protocol's majority", () => {
   expect(judged(elected(0, 1), { facts: {} })?.law).toBe("elected-by-a-majority");
@@ -76,7 +76,7 @@ test("the lab's laws and the laws of any code apply outside the groups too", () 
 });
 
 test("one group must show the whole behavior, and gets credit only for operations that called it", () => {
-  const missing = (...events: TimedHappening[]) => judged([...events, END], { shows: ["service"] })?.what;
+  const missing = (...events: TimedEventData[]) => judged([...events, END], { shows: ["service"] })?.what;
   const agrees = [apply(2, 1, "1"), apply(3, 1, "1")];
   expect(missing(...tell(C0, 1), ...agrees, ...writeTo(2))).toBeUndefined();
   expect(missing(...agrees, ...writeTo(1))).toBe("The servers didn't agree on any entry in this run.");

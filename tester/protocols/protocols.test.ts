@@ -1,7 +1,7 @@
 import { runEvent } from "../engine/trace/run-event.fixture";
 import { demands } from "../laws/demands";
 import { keyValueLaw } from "../laws/key-value-law";
-import { apply, violationIn, save, state, type TimedHappening } from "../laws/made-trace.fixture";
+import { apply, violationIn, save, state, type TimedEventData } from "../laws/made-trace.fixture";
 import { POINTS, type Point } from "../laws/points";
 import { breaksSafety } from "../laws/safety";
 import { lawsOf, majorityIn, protocolIn, protocolOf, protocols } from "./protocols";
@@ -73,7 +73,7 @@ test("only Multi-Paxos and one dialect may apply no-ops", () => {
 });
 
 test("Raft must keep a term across a restart, but Viewstamped Replication needn't", () => {
-  const events: TimedHappening[] = [
+  const events: TimedEventData[] = [
     state(0, 5, false),
     { kind: "send", server: 0, to: 1, call: 1, method: "x", args: "1", atMs: 2_000 },
     { kind: "boot", server: 0, incarnation: 2 },
@@ -86,7 +86,7 @@ test("Raft must keep a term across a restart, but Viewstamped Replication needn'
 });
 
 test("a failure uses the protocol's words, except where it quotes the submission", () => {
-  const inPaxos = (...events: TimedHappening[]) => violationIn(events, lawsOf(protocolOf("px")));
+  const inPaxos = (...events: TimedEventData[]) => violationIn(events, lawsOf(protocolOf("px")));
   expect(inPaxos(state(0, 2, false), state(0, 1, false))).toMatchObject({
     title: "A server's promised ballot never goes back",
     got: "ballot 1",
@@ -122,7 +122,7 @@ test.each([
 
 test("in Viewstamped Replication, any saved checkpoint is compaction", () => {
   const shows = vrPoints.compaction.fold(majorityIn([{ n: 0, atUs: 0, ...runEvent() }]));
-  const events: TimedHappening[] = [save(0), { kind: "snapshot", server: 0, index: 1, snapshot: "s" }, save(0, "s")];
+  const events: TimedEventData[] = [save(0), { kind: "snapshot", server: 0, index: 1, snapshot: "s" }, save(0, "s")];
   expect(events.map((event) => shows({ n: 1, atUs: 1, ...event }))).toEqual([false, false, true]);
 });
 

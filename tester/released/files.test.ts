@@ -211,7 +211,7 @@ describe("version 0.4", () => {
     const { lab, scenario, seed, edits } = parseToken(CONTINUED)!;
     const { outcome, edited } = await runOnce(await toy(), findScenario(lab, scenario)!, seed, edits);
     expect(outcome).toMatchObject({ token: CONTINUED, verdict: "fail" });
-    expect(edited.all).toEqual([{ kind: "sequel", n: 4, draw: 7, names: ["second-reign", "late-rival"] }]);
+    expect(edited.all).toEqual([{ kind: "continuation", n: 4, draw: 7, names: ["second-reign", "late-rival"] }]);
     expect(readExpected([at("0.4/replay.json")], CONTINUED)).toMatchObject({ node: "20" });
     const kept = join(failuresFolder(), `${CONTINUED.replaceAll("/", "-")}.json.gz`);
     cpSync(at("0.4/failure.json.gz"), kept);

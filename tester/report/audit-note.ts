@@ -2,7 +2,7 @@
 import { line, listed, shown, type Shown } from "../base/text/shown";
 import { findScenario } from "../course/registry";
 import type { Scenario } from "../course/scenario";
-import { parseEdits, type ContinuationName, type Sequel } from "../engine/trace/edit";
+import { parseEdits, type ContinuationName, type ContinuationAudit } from "../engine/trace/edit";
 import { Edits } from "../engine/trace/edits";
 import { nameOf, secondsOf } from "../engine/trace/event";
 import { THREAD } from "../engine/trace/stalls";
@@ -17,17 +17,17 @@ export function auditNote({ lab, scenario, edits, auditedAtUs, stats }: RunOutco
   if (auditedAtUs === undefined) return undefined;
   const edited = new Edits(parseEdits(edits));
   const powerCut = edited.last("powerCut");
-  const audit = edited.last("isolation", "sequel") ?? powerCut;
+  const audit = edited.last("isolation", "continuation") ?? powerCut;
   if (audit === undefined) return undefined;
   const test = findScenario(lab, scenario);
   const opening = line`This run is an audit: from ${secondsOf(auditedAtUs)}, the tester`;
-  if (audit.kind === "sequel") return line`${opening} ${lastActions(audit, test, powerCut !== undefined)}.`;
+  if (audit.kind === "continuation") return line`${opening} ${lastActions(audit, test, powerCut !== undefined)}.`;
   const who = listed(audit.members.map((id) => nameOf(id, stats.servers)));
   return line`${opening} ${actionOf(edited, who, test?.groups !== undefined)}.`;
 }
 
-/** Describes a sequel's last two kinds of fault, to fit one sentence. A silence adds no fault, so it is mentioned only alone. */
-function lastActions({ names }: Sequel, test: Scenario | undefined, hasPowerCut: boolean): Shown {
+/** Describes an audit's last two kinds of fault, to fit one sentence. A silence adds no fault, so it is mentioned only alone. */
+function lastActions({ names }: ContinuationAudit, test: Scenario | undefined, hasPowerCut: boolean): Shown {
   const faults = names.filter((name, i) => name !== "silence" && i === names.lastIndexOf(name));
   const actions = [
     ...(faults.length > 0 ? faults : names).map((name) => summaryOf(name, test)),

@@ -1,13 +1,13 @@
 import { runEvent } from "../engine/trace/run-event.fixture";
-import type { Happening } from "../engine/trace/event";
+import type { EventData } from "../engine/trace/event";
 import { Trace } from "../engine/trace/trace";
 import { logText, type LogLayout } from "./log";
 import { topicPaint } from "./terminal/paint";
 
-function logOf(happenings: Happening[], layout?: LogLayout): string[] {
+function logOf(events: EventData[], layout?: LogLayout): string[] {
   const trace = new Trace();
   trace.record(0, runEvent({ seed: 7, servers: 2 }));
-  for (const happening of happenings) trace.record(1_500, happening);
+  for (const event of events) trace.record(1_500, event);
   return logText(trace.events, ["verdict"], layout).split("\n");
 }
 
@@ -44,7 +44,7 @@ test("a long text is wrapped into its column, and cut after a few lines", () => 
 });
 
 /** A run with a vote, a heartbeat, a clerk's operation and a timer. */
-const MIXED: Happening[] = [
+const MIXED: EventData[] = [
   { kind: "boot", server: 0, incarnation: 1 },
   { kind: "send", server: 0, to: 1, call: 1, method: "Raft.requestVote", args: "{}" },
   { kind: "send", server: 0, to: 1, call: 2, method: "Raft.appendEntries", args: "{}" },
@@ -77,7 +77,7 @@ test("a message wraps between words and fields", () => {
 });
 
 test("columns share the terminal's width; where they would be too narrow, each line names its server", () => {
-  const long: Happening = { kind: "log", server: 1, level: "log", text: "y".repeat(90) };
+  const long: EventData = { kind: "log", server: 1, level: "log", text: "y".repeat(90) };
   const widest = (width: number) =>
     Math.max(...logOf([long], { width }).flatMap((line) => (line.includes("y") ? [line.length] : [])));
   expect(widest(80)).toBe(12 + 34 + 32);

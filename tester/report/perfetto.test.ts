@@ -1,11 +1,11 @@
 import { runEvent } from "../engine/trace/run-event.fixture";
-import type { Happening } from "../engine/trace/event";
+import type { EventData } from "../engine/trace/event";
 import { Trace } from "../engine/trace/trace";
 import { perfettoOf, type PerfettoFile, type TraceRecord } from "./perfetto";
 import { breachesOfFormat } from "./trace-event-format.fixture";
 
 /** A run with two servers and a clerk. It has a vote, a lost message, a pause, a crash, a waiting handler and operations. */
-const STORY: [number, Happening][] = [
+const STORY: [number, EventData][] = [
   [0, runEvent({ lab: "3a", seed: 7, servers: 2 })],
   [0, { kind: "boot", server: 0, incarnation: 1 }],
   [0, { kind: "boot", server: 1, incarnation: 1 }],
@@ -34,9 +34,9 @@ const STORY: [number, Happening][] = [
   [6_000, { kind: "end" }],
 ];
 
-function fileOf(story: [number, Happening][]): PerfettoFile {
+function fileOf(story: [number, EventData][]): PerfettoFile {
   const trace = new Trace();
-  for (const [atUs, happening] of story) trace.record(atUs, happening);
+  for (const [atUs, event] of story) trace.record(atUs, event);
   return perfettoOf(trace.events, "3a/x/7");
 }
 

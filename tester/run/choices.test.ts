@@ -1,15 +1,15 @@
-import type { Happening } from "../engine/trace/event";
+import type { EventData } from "../engine/trace/event";
 import { Trace } from "../engine/trace/trace";
 import { printEdits } from "../engine/trace/edit";
 import { choicesIn } from "./choices";
 
-function traceOf(happenings: readonly Happening[], stepUs = 1_000): Trace {
+function traceOf(events: readonly EventData[], stepUs = 1_000): Trace {
   const trace = new Trace();
-  for (const [i, happening] of happenings.entries()) trace.record(i * stepUs, happening);
+  for (const [i, event] of events.entries()) trace.record(i * stepUs, event);
   return trace;
 }
 
-const send = (server: number, to: number, call: number): Happening => ({
+const send = (server: number, to: number, call: number): EventData => ({
   kind: "send",
   server,
   to,
@@ -18,7 +18,7 @@ const send = (server: number, to: number, call: number): Happening => ({
   args: "1",
 });
 
-const HAPPENINGS: Happening[] = [
+const EVENTS: EventData[] = [
   { kind: "arm", server: 0, timer: 1, delayUs: 300_000 },
   { kind: "arm", server: 0, timer: 2, delayUs: 1_000 },
   { kind: "save", server: 0, state: "s", sizeBytes: 1 },
@@ -30,7 +30,7 @@ const HAPPENINGS: Happening[] = [
 ];
 
 test("each message, effect and long timer is a numbered choice point", () => {
-  const edits = choicesIn(traceOf(HAPPENINGS), 100, true).choices.map(({ n, edit }) => `${n} ${printEdits([edit])}`);
+  const edits = choicesIn(traceOf(EVENTS), 100, true).choices.map(({ n, edit }) => `${n} ${printEdits([edit])}`);
   expect(edits).toEqual([
     "0 e0.1",
     "2 x0.1",
@@ -51,7 +51,7 @@ test("each message, effect and long timer is a numbered choice point", () => {
 });
 
 test("choices are limited to the first events, and include crashes only if they are enabled", () => {
-  expect(choicesIn(traceOf(HAPPENINGS), 4, false).choices.map(({ edit }) => printEdits([edit]))).toEqual([
+  expect(choicesIn(traceOf(EVENTS), 4, false).choices.map(({ edit }) => printEdits([edit]))).toEqual([
     "e0.1",
     "l0-1.0",
     "h0-1.0",
@@ -60,10 +60,10 @@ test("choices are limited to the first events, and include crashes only if they 
 });
 
 test("runs have the same shape if each server sees the same event sequence, regardless of timing", () => {
-  const shape = (happenings: readonly Happening[], stepUs?: number): string =>
-    choicesIn(traceOf(happenings, stepUs), 0, false).shape;
+  const shape = (events: readonly EventData[], stepUs?: number): string =>
+    choicesIn(traceOf(events, stepUs), 0, false).shape;
   const sends = [send(0, 1, 1), send(1, 0, 2), send(2, 1, 3)];
-  const [a, b, c]: Happening[] = [
+  const [a, b, c]: EventData[] = [
     { kind: "deliver", server: 1, from: 0, call: 1, copy: 0 },
     { kind: "deliver", server: 0, from: 1, call: 2, copy: 0 },
     { kind: "deliver", server: 1, from: 2, call: 3, copy: 0 },

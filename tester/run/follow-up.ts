@@ -83,9 +83,9 @@ async function audit(loaded: Bootable, scenario: Scenario, passed: Run, options:
   const base = isAgain ? await runOnce(loaded, scenario, seed, printEdits(plain), options) : passed;
   if (base.outcome.verdict !== "pass") return { failed: base, runs: 0 };
   const auditor = new Auditor(loaded, scenario, seed, options, isAgain ? AUDITED_AGAIN : undefined);
-  const takeover = passed.edited.last("isolation", "sequel");
+  const takeover = passed.edited.last("isolation", "continuation");
   const { events } = base.trace;
-  const failed = await (takeover?.kind === "sequel"
+  const failed = await (takeover?.kind === "continuation"
     ? auditor.continueLike(takeover, events, plain)
     : auditor.audit(events, plain));
   const auditGoals = mergeGoals(auditor.goals);

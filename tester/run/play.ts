@@ -4,7 +4,7 @@ import { Clients } from "../engine/cluster/clients";
 import type { ClusterEngine } from "../engine/cluster/cluster";
 import { Demands } from "../engine/cluster/demands";
 import { Groups } from "../engine/cluster/groups";
-import type { Happening } from "../engine/trace/event";
+import type { EventData } from "../engine/trace/event";
 import { blameProgram } from "./scenario-error";
 
 /** The limit on a run's virtual time. A scenario that takes longer is considered endless. */
@@ -14,7 +14,7 @@ const RUN_LIMIT_MS = 3_600_000;
 export async function play(
   cluster: ClusterEngine,
   scenario: Scenario,
-  record: (happening: Happening) => void,
+  record: (event: EventData) => void,
   isBroken: () => boolean,
 ): Promise<void> {
   let failure: unknown;

@@ -5,13 +5,13 @@ import { ClusterEngine } from "../engine/cluster/cluster";
 import { layoutOf } from "../engine/cluster/layout";
 import { crashesAfter, durableStateOf, type DurableState } from "../engine/cluster/durable-state";
 import type { Bootable, Mailbox, RunWarning } from "../engine/realm/mailbox";
-import { ofKind, parseEdits, type Audit, type Sequel } from "../engine/trace/edit";
+import { ofKind, parseEdits, type Audit, type ContinuationAudit } from "../engine/trace/edit";
 import { Edits } from "../engine/trace/edits";
 import {
   isEndless,
   TRACE_FORMAT,
   type EventOf,
-  type Happening,
+  type EventData,
   type Role,
   type TraceEvent,
 } from "../engine/trace/event";
@@ -20,7 +20,7 @@ import { Trace } from "../engine/trace/trace";
 import type { LawResult } from "../laws/violation";
 import { judgeRun } from "../protocols/judge-run";
 import { protocolOf } from "../protocols/protocols";
-import { playSequel } from "./continuation/continuations";
+import { playContinuations } from "./continuation/continuations";
 import { playLoss } from "./continuation/loss";
 import { walkedTest } from "./search/walked-test";
 import { play } from "./play";
@@ -66,7 +66,7 @@ export function firstEvent(
   }: Pick<Scenario, "lab" | "name" | "shows" | "snapshotEvery" | "maxRaftState" | "role" | "groups" | "service">,
   { seed, edits, servers }: Pick<EventOf<"run">, "seed" | "edits" | "servers">,
   { protocol, isHunt, hasOwnMessages }: Bootable["program"],
-): Happening {
+): EventData {
   // The order of these fields affects the trace's hash.
   return {
     kind: "run",
@@ -136,7 +136,7 @@ export class Playthrough {
     const { scenario, edited } = this;
     const powerCut = edited.last("powerCut");
     // These audits replace the rest of the scenario while the servers keep running. A power cut may follow them.
-    const takeover = edited.last("isolation", "sequel");
+    const takeover = edited.last("isolation", "continuation");
     this.cluster = this.newCluster(edited, undefined);
     if (powerCut !== undefined) this.triggers.push({ n: powerCut.n, act: () => this.cluster.sim.stop() });
     if (takeover === undefined) return this.play(scenario.body);
@@ -178,16 +178,16 @@ export class Playthrough {
   }
 
   /** Waits for the audit's starting event, then plays the audit instead of the rest of the scenario. */
-  private takeOver(audit: Audit | Sequel): Promise<void> {
+  private takeOver(audit: Audit | ContinuationAudit): Promise<void> {
     const { cluster, scenario } = this;
     const { events } = this.trace;
     const sent = { to: cluster.servers, part: "request" } as const;
-    const before = audit.kind === "sequel" ? cluster.capture(sent).seen : [];
+    const before = audit.kind === "continuation" ? cluster.capture(sent).seen : [];
     const tell = (): Promise<void> => {
-      if (audit.kind !== "sequel") return playLoss(cluster, audit, { scenario, events });
+      if (audit.kind !== "continuation") return playLoss(cluster, audit, { scenario, events });
       // Abandoning the scenario closed the earlier capture, so start a new one.
       const since = cluster.capture(sent).seen;
-      return playSequel(cluster, audit, { scenario, events, requests: () => [...before, ...since] });
+      return playContinuations(cluster, audit, { scenario, events, requests: () => [...before, ...since] });
     };
     return new Promise((resolve) => {
       const begin = (): void | Promise<void> => {
@@ -201,15 +201,15 @@ export class Playthrough {
     });
   }
 
-  private readonly record = (happening: Happening): void => {
+  private readonly record = (data: EventData): void => {
     if (this.isOver) return;
-    if (isRunaway(happening) && this.cluster.stalls!.servers.length > 0) {
+    if (isRunaway(data) && this.cluster.stalls!.servers.length > 0) {
       // The program may be waiting busily for a stalled thread. That is no failure, but the run can't continue.
       this.isCutShort = true;
       this.record({ kind: "end" });
       return this.cluster.stop();
     }
-    const event = this.trace.record(this.cluster.sim.nowUs, happening);
+    const event = this.trace.record(this.cluster.sim.nowUs, data);
     this.violation = this.judged(event);
     const { kind } = event;
     this.isOver = this.violation !== undefined || kind === "end";
@@ -249,8 +249,8 @@ export class Playthrough {
   }
 }
 
-function isRunaway(happening: Happening): boolean {
-  return happening.kind === "overrun" || (happening.kind === "throw" && isEndless(happening.error));
+function isRunaway(data: EventData): boolean {
+  return data.kind === "overrun" || (data.kind === "throw" && isEndless(data.error));
 }
 
 /** An audit can't continue past the end of a run or a `kill`. */

@@ -125,7 +125,7 @@ describe("a leak of the host's clock", () => {
       unreachableMaxMs: 6_999,
       edits: new Edits(),
       realm,
-      record: (happening) => void trace.record(cluster.sim.nowUs, happening),
+      record: (event) => void trace.record(cluster.sim.nowUs, event),
     });
     void cluster.bootAll().then(async () => {
       await cluster.sleep(500);

@@ -74,7 +74,7 @@ export async function runOnce(
     cpuMs: spentMs,
   };
   if (outcome.verdict === "fail" && trace.events.some(({ kind }) => kind === "stall")) {
-    const unstalled = first.edited.all.map((edit) => (edit.kind === "sequel" ? { ...edit, only: [] } : edit));
+    const unstalled = first.edited.all.map((edit) => (edit.kind === "continuation" ? { ...edit, only: [] } : edit));
     const { watch, without, begins } = options;
     const control = await runOnce(loaded, scenario, seed, printEdits(unstalled), { watch, without, begins });
     outcome.stalls = stallStory(trace.events, control.outcome.verdict === "pass");

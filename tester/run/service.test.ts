@@ -6,7 +6,7 @@ import { LoadedProgram } from "../engine/realm/realm";
 import { fieldsFromPart } from "../course/lab-part";
 import { labPart } from "../course/registry";
 import { scenario, type Scenario, type ScenarioData } from "../course/scenario";
-import type { EventOf, Happening } from "../engine/trace/event";
+import type { EventOf, EventData } from "../engine/trace/event";
 import { runOnce } from "./run";
 
 /** Builds an ad hoc scenario, with one server by default. */
@@ -22,12 +22,12 @@ interface Played {
   what: string | undefined;
   /** The printed lines, each with its node's number. */
   printed: string[];
-  events<K extends Happening["kind"]>(kind: K): EventOf<K>[];
+  events<K extends EventData["kind"]>(kind: K): EventOf<K>[];
 }
 
 async function play(files: Record<string, string>, definition: Scenario, role: Role = "kv"): Promise<Played> {
   const { outcome, trace } = await runOnce(new LoadedProgram(await programOf(files, role)), definition, 1, "");
-  const events = <K extends Happening["kind"]>(kind: K): EventOf<K>[] =>
+  const events = <K extends EventData["kind"]>(kind: K): EventOf<K>[] =>
     trace.events.filter((event) => event.kind === kind) as EventOf<K>[];
   const printed = events("log").map(({ server, text }) => `${server}: ${text}`);
   return { verdict: outcome.verdict, what: outcome.violation?.what, printed, events };

@@ -1,20 +1,17 @@
-import type { Happening } from "../engine/trace/event";
+import type { EventData } from "../engine/trace/event";
 import { Trace } from "../engine/trace/trace";
 import { situationsIn } from "./situations";
 
-const boot = (server: number): Happening => ({ kind: "boot", server, incarnation: 1 });
-const leads = (server: number): Happening => ({ kind: "state", server, term: 1, isLeader: true });
+const boot = (server: number): EventData => ({ kind: "boot", server, incarnation: 1 });
+const leads = (server: number): EventData => ({ kind: "state", server, term: 1, isLeader: true });
 
-function situations(
-  happenings: readonly Happening[],
-  faultsAtUs: readonly number[] = [],
-): { id: number; fault: number }[] {
+function situations(events: readonly EventData[], faultsAtUs: readonly number[] = []): { id: number; fault: number }[] {
   const trace = new Trace();
-  for (const [i, happening] of happenings.entries()) trace.record(i * 1_000, happening);
+  for (const [i, event] of events.entries()) trace.record(i * 1_000, event);
   return situationsIn(trace, 3, faultsAtUs);
 }
 
-const ids = (happenings: readonly Happening[]): number[] => situations(happenings).map(({ id }) => id);
+const ids = (events: readonly EventData[]): number[] => situations(events).map(({ id }) => id);
 
 test("situations ignore server identity, and each is reported once", () => {
   const boots = [0, 1, 2].map(boot);

@@ -1,11 +1,11 @@
 import type { Violation } from "../laws/violation";
-import type { Happening } from "../engine/trace/event";
+import type { EventData } from "../engine/trace/event";
 import { Trace } from "../engine/trace/trace";
 import { printedBefore, storyOf } from "./story";
 
-function traceOf(happenings: readonly Happening[]): Trace {
+function traceOf(events: readonly EventData[]): Trace {
   const trace = new Trace();
-  for (const [i, happening] of happenings.entries()) trace.record(i * 1_000_000, happening);
+  for (const [i, event] of events.entries()) trace.record(i * 1_000_000, event);
   return trace;
 }
 
@@ -23,7 +23,7 @@ const violation = (n: number, ...servers: number[]): Violation => ({
   frames: [],
 });
 
-const HAPPENINGS: Happening[] = [
+const EVENTS: EventData[] = [
   { kind: "step", text: "agree on it" },
   { kind: "state", server: 0, term: 1, isLeader: true },
   { kind: "state", server: 1, term: 1, isLeader: false },
@@ -40,7 +40,7 @@ const HAPPENINGS: Happening[] = [
 ];
 
 test("lists roles, faults, commands and the actions of the servers involved, up to the violation", () => {
-  expect(storyOf(traceOf(HAPPENINGS), violation(11, 1), 3)).toEqual([
+  expect(storyOf(traceOf(EVENTS), violation(11, 1), 3)).toEqual([
     "0.000 s  tester: agree on it",
     "1.000 s  S0 is leader of term 1",
     "2.000 s  S1 is in term 1",
@@ -52,7 +52,7 @@ test("lists roles, faults, commands and the actions of the servers involved, up 
 });
 
 test("keeps only the last lines", () => {
-  const steps = Array.from({ length: 100 }, (_, i): Happening => ({ kind: "step", text: `step ${i}` }));
+  const steps = Array.from({ length: 100 }, (_, i): EventData => ({ kind: "step", text: `step ${i}` }));
   const story = storyOf(traceOf(steps), violation(99), 3);
   expect(story).toHaveLength(12);
   expect(story.at(-1)).toBe("99.000 s  tester: step 99");
@@ -81,8 +81,8 @@ test("entries applied at the same time share one line, and the service's snapsho
 });
 
 test("keeps the last 40 lines of server output", () => {
-  expect(printedBefore(traceOf(HAPPENINGS), 3)).toEqual(["11.000 s  S1: printed"]);
-  const lines = Array.from({ length: 50 }, (_, i): Happening => ({
+  expect(printedBefore(traceOf(EVENTS), 3)).toEqual(["11.000 s  S1: printed"]);
+  const lines = Array.from({ length: 50 }, (_, i): EventData => ({
     kind: "log",
     server: 0,
     level: "log",
@@ -92,7 +92,7 @@ test("keeps the last 40 lines of server output", () => {
 });
 
 test("lists restarts, mid-event crashes, snapshots and the requests of the clerks involved", () => {
-  const happenings: Happening[] = [
+  const events: EventData[] = [
     { kind: "boot", server: 0, incarnation: 1 },
     { kind: "crash", server: 0, incarnation: 1, kept: 2, cut: 3 },
     { kind: "boot", server: 0, incarnation: 2 },
@@ -103,7 +103,7 @@ test("lists restarts, mid-event crashes, snapshots and the requests of the clerk
     { kind: "invoke", server: 3, operation: 3, op: "get", key: "k" },
     { kind: "ok", server: 3, operation: 3, value: "v" },
   ];
-  expect(storyOf(traceOf(happenings), violation(8, 0, 3), 3)).toEqual([
+  expect(storyOf(traceOf(events), violation(8, 0, 3), 3)).toEqual([
     "1.000 s  tester: crash S0 mid-event, after 2 of 5 effects",
     "2.000 s  tester: restart S0",
     "3.000 s  S0 applies a snapshot of everything up to index 20",

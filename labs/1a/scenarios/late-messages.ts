@@ -13,7 +13,7 @@ export default scenario(
     goals: ["service", putIsLate(3_000)],
     servers: 1,
     network: reliable,
-    promises: ["hold", "duplicate", "delay"],
+    faults: ["hold", "duplicate", "delay"],
   },
   async (stage) => {
     const { cluster, clients } = stage;

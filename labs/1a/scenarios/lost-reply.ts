@@ -16,7 +16,7 @@ export default scenario(
     goals: ["service", rivalWritesFirst("put", "reply")],
     servers: 1,
     network: reliable,
-    promises: ["hold", "lose"],
+    faults: ["hold", "lose"],
   },
   async (stage) => {
     const { cluster, clients } = stage;

@@ -12,7 +12,7 @@ export default scenario(
     goals: ["service", rivalWritesFirst("put", "request")],
     servers: 1,
     network: reliable,
-    promises: ["hold", "lose"],
+    faults: ["hold", "lose"],
   },
   async (stage) => {
     const { cluster, clients } = stage;

@@ -16,7 +16,7 @@ export default scenario(
     servers: 1,
     network: reliable,
     classic: true,
-    promises: ["hold", "lose"],
+    faults: ["hold", "lose"],
   },
   async (stage) => {
     const { cluster, clients } = stage;

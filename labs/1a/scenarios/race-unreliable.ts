@@ -12,7 +12,7 @@ export default scenario(
     goals: ["service", rivalWritesFirst("put", "reply"), rivalWritesFirst("put", "request")],
     servers: 1,
     network: unreliable,
-    promises: ["lose", "delay", "disconnect"],
+    faults: ["lose", "delay", "disconnect"],
   },
   async (stage) => {
     const [clerk, keys] = await withTraffic(stage, { clerks: 5, rounds: 12, keys: 2, thinkMs: 20 }, (clerks) =>

@@ -11,7 +11,7 @@ export default scenario(
     goals: ["service", clerksWait(29_000)],
     servers: 1,
     network: reliable,
-    promises: ["disconnect"],
+    faults: ["disconnect"],
   },
   async (stage) => {
     const { cluster, clients } = stage;

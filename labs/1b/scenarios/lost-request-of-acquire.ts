@@ -15,7 +15,7 @@ export default scenario(
     goals: ["service", rivalWritesFirst("acquire", "request")],
     servers: 1,
     network: reliable,
-    promises: ["hold", "lose"],
+    faults: ["hold", "lose"],
   },
   async (stage) => {
     const { cluster, clients } = stage;

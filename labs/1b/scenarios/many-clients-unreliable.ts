@@ -12,7 +12,7 @@ export default scenario(
     servers: 1,
     network: unreliable,
     classic: true,
-    promises: ["lose", "delay"],
+    faults: ["lose", "delay"],
   },
   async (stage) => {
     await takeTurns(stage, 10, 2);

@@ -13,7 +13,7 @@ export default scenario(
     servers: 1,
     network: unreliable,
     classic: true,
-    promises: ["lose", "delay"],
+    faults: ["lose", "delay"],
   },
   async (stage) => {
     await takeTurns(stage, 1, 40);

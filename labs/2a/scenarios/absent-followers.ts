@@ -16,7 +16,7 @@ export default scenario(
     goals: ["re-election"],
     servers: 5,
     network: reliable,
-    promises: ["disconnect", "pause"],
+    faults: ["disconnect", "pause"],
   },
   async ({ cluster, demands }) => {
     const leader = await demands.calm(0);

@@ -14,7 +14,7 @@ export default scenario(
     goals: ["re-election", askedByTwo],
     servers: 5,
     network: reliable,
-    promises: ["disconnect", "hold", "pause"],
+    faults: ["disconnect", "hold", "pause"],
   },
   async (stage) => {
     const { cluster } = stage;

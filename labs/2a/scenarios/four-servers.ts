@@ -10,7 +10,7 @@ export default scenario(
     goals: ["re-election"],
     servers: 4,
     network: reliable,
-    promises: ["disconnect", "partition"],
+    faults: ["disconnect", "partition"],
   },
   async (stage) => {
     const { cluster, demands } = stage;

@@ -13,7 +13,7 @@ export default scenario(
     goals: ["re-election"],
     servers: 3,
     network: reliable,
-    promises: ["disconnect"],
+    faults: ["disconnect"],
   },
   async (stage) => {
     const { cluster, demands } = stage;

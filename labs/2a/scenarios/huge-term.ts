@@ -20,7 +20,7 @@ export default scenario(
     goals: ["re-election", higherTermReturns],
     servers: 3,
     network: reliable,
-    promises: ["disconnect", "pause"],
+    faults: ["disconnect", "pause"],
   },
   async (stage) => {
     const { cluster, demands } = stage;

@@ -1,6 +1,6 @@
 import {
   ELECTION_GRACE_MS,
-  isUnasked,
+  isUnsolicited,
   LEADER_WITHIN_MS,
   reliable,
   SAVED_MS,
@@ -30,7 +30,7 @@ export default scenario(
     goals: ["re-election", leaderIsAsked, askedInLaterTerm],
     servers: 5,
     network: reliable,
-    promises: ["disconnect", "cut", "hold", "pause"],
+    faults: ["disconnect", "cut", "hold", "pause"],
   },
   async (stage) => {
     await askLate(stage, { isTermOver: false });
@@ -68,7 +68,7 @@ async function askLate({ cluster, demands }: ScenarioContext, { isTermOver }: { 
   }
 
   cluster.heal();
-  const silence = cluster.hold({ from: leader, to: candidate, where: isUnasked });
+  const silence = cluster.hold({ from: leader, to: candidate, where: isUnsolicited });
   cluster.release(hold);
   await cluster.sleep(SAVED_MS);
   cluster.resume(candidate);

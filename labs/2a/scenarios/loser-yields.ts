@@ -15,7 +15,7 @@ export default scenario(
     goals: ["re-election", loserHearsWinner],
     servers: 3,
     network: reliable,
-    promises: ["disconnect", "hold"],
+    faults: ["disconnect", "hold"],
   },
   async (stage) => {
     const { cluster, demands } = stage;

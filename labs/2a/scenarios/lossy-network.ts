@@ -9,7 +9,7 @@ export default scenario(
     goals: ["re-election"],
     servers: 5,
     network: unreliable,
-    promises: ["disconnect", "lose", "delay"],
+    faults: ["disconnect", "lose", "delay"],
   },
   async ({ cluster, demands }) => {
     for (let round = 0; round < 3; round++) {

@@ -1,6 +1,6 @@
 import {
   ELECTION_GRACE_MS,
-  isUnasked,
+  isUnsolicited,
   LEADER_WITHIN_MS,
   reliable,
   SAVED_MS,
@@ -31,7 +31,7 @@ export default scenario(
     goals: ["re-election", oldMajorityArrives],
     servers: 5,
     network: reliable,
-    promises: ["disconnect", "partition", "cut", "hold", "lose"],
+    faults: ["disconnect", "partition", "cut", "hold", "lose"],
   },
   async (stage) => {
     const { cluster } = stage;
@@ -104,7 +104,7 @@ async function onlyVotesAreLate(stage: ScenarioContext): Promise<void> {
   const stoodAtUs = cluster.nowUs;
   const others = cluster.except(candidate);
   const votes = cluster.hold({ to: candidate, part: "answer" });
-  const rivals = cluster.hold({ from: others, where: isUnasked });
+  const rivals = cluster.hold({ from: others, where: isUnsolicited });
   await cluster.sleep(SLOW_VOTE_MS);
   votes.close();
   // Hold repeated requests, because a candidate that asks again in the same term would win.

@@ -14,7 +14,7 @@ export default scenario(
     goals: ["re-election"],
     servers: 5,
     network: reliable,
-    promises: ["disconnect", "cut"],
+    faults: ["disconnect", "cut"],
   },
   async (stage) => {
     const { cluster, demands } = stage;

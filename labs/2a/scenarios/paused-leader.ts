@@ -1,12 +1,12 @@
 import {
   elect,
   ELECTION_GRACE_MS,
-  isUnasked,
+  isUnsolicited,
   LEADER_WITHIN_MS,
   reliable,
   scenario,
   SETTLE_MS,
-  untilItAsks,
+  untilRequestFrom,
   type ScenarioContext,
 } from "raftlab/kit";
 import { askersIn, holdCandidates } from "../../shared/candidates";
@@ -26,7 +26,7 @@ export default scenario(
     goals: ["re-election", resumesReplaced, oldRequestOfNewLeader, winsTooLate],
     servers: 3,
     network: reliable,
-    promises: ["pause", "hold", "echo", "duplicate", "partition", "lose"],
+    faults: ["pause", "hold", "echo", "duplicate", "partition", "lose"],
   },
   async (stage) => {
     const { cluster, demands } = stage;
@@ -71,9 +71,9 @@ async function onlyFormerLeaders({ cluster, demands }: ScenarioContext): Promise
   cluster.partition([first], cluster.except(first));
   const second = await demands.leader();
   const [third] = cluster.except(first, second);
-  const requests = cluster.hold({ from: third, where: isUnasked });
+  const requests = cluster.hold({ from: third, where: isUnsolicited });
   cluster.partition([first], [second], [third]);
-  await untilItAsks(cluster, third);
+  await untilRequestFrom(cluster, third);
   for (const leader of [first, second]) {
     cluster.partition([leader, third], cluster.except(leader, third));
     await cluster.waitUpTo(ANNOUNCED_WITHIN_MS, () => !cluster.server(leader).isLeader);

@@ -10,7 +10,7 @@ export default scenario(
     goals: ["re-election"],
     servers: 5,
     network: reliable,
-    promises: [...SWARM_FAULTS],
+    faults: [...SWARM_FAULTS],
   },
   async (stage) => {
     const { cluster, demands } = stage;

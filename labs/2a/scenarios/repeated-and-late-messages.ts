@@ -10,7 +10,7 @@ export default scenario(
     goals: ["re-election"],
     servers: 5,
     network: { ...duplicating, longPpm: reordering.longPpm, longUs: reordering.longUs },
-    promises: ["disconnect", "duplicate", "delay"],
+    faults: ["disconnect", "duplicate", "delay"],
   },
   async ({ cluster, demands }) => {
     for (let round = 0; round < 4; round++) {

@@ -20,7 +20,7 @@ export default scenario(
     goals: ["re-election"],
     servers: 3,
     network: even,
-    promises: ["disconnect"],
+    faults: ["disconnect"],
     bootWithinMs: 1,
     isPunctual: true,
   },

@@ -19,7 +19,7 @@ export default scenario(
     goals: ["re-election", askedByTwo, termsApart],
     servers: 5,
     network: reliable,
-    promises: ["disconnect", "partition", "hold", "pause"],
+    faults: ["disconnect", "partition", "hold", "pause"],
   },
   async (stage) => {
     const { cluster, demands } = stage;

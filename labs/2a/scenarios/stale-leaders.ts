@@ -21,7 +21,7 @@ export default scenario(
     goals: ["re-election", formerLeaderRepeats],
     servers: 5,
     network: reliable,
-    promises: ["disconnect", "pause", "echo", "duplicate"],
+    faults: ["disconnect", "pause", "echo", "duplicate"],
   },
   async ({ cluster, demands }) => {
     const capture = cluster.capture({ part: "request" });

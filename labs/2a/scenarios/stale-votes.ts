@@ -18,7 +18,7 @@ export default scenario(
     goals: ["re-election", answerOutlivesTerm],
     servers: 5,
     network: reliable,
-    promises: ["disconnect", "cut", "hold"],
+    faults: ["disconnect", "cut", "hold"],
   },
   async (stage) => {
     const { cluster } = stage;

@@ -23,7 +23,7 @@ export default scenario(
     goals: ["election"],
     servers: 2,
     network: reliable,
-    promises: ["disconnect"],
+    faults: ["disconnect"],
   },
   async (stage) => {
     const { cluster, demands } = stage;

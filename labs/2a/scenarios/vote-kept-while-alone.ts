@@ -1,4 +1,12 @@
-import { LEADER_WITHIN_MS, reliable, SAVED_MS, scenario, untilItAsks, type Cluster, type NodeId } from "raftlab/kit";
+import {
+  LEADER_WITHIN_MS,
+  reliable,
+  SAVED_MS,
+  scenario,
+  untilRequestFrom,
+  type Cluster,
+  type NodeId,
+} from "raftlab/kit";
 import { failElection, highestTerm, knownLeader } from "../../shared/candidates";
 import { anotherLeads } from "../../shared/change-of-leader";
 import { askedLongAfter } from "../../shared/goals/elections";
@@ -26,7 +34,7 @@ export default scenario(
     goals: ["re-election", askedLongAfter],
     servers: 3,
     network: reliable,
-    promises: ["disconnect", "cut", "hold", "pause", "lose"],
+    faults: ["disconnect", "cut", "hold", "pause", "lose"],
   },
   async (stage) => {
     const { cluster } = stage;
@@ -75,7 +83,7 @@ async function askAfterIsolation(cluster: Cluster, followingMs: number): Promise
 
 /** Separates the two until the voter has timed out twice. In between, one late heartbeat makes it a follower again. */
 async function isolate(cluster: Cluster, winner: NodeId, voter: NodeId): Promise<void> {
-  const timeOut = (): Promise<unknown> => Promise.all([cluster.sleep(ALONE_MS), untilItAsks(cluster, voter)]);
+  const timeOut = (): Promise<unknown> => Promise.all([cluster.sleep(ALONE_MS), untilRequestFrom(cluster, voter)]);
   const heartbeats = cluster.hold({ from: winner, to: voter });
   cluster.cut(voter, winner);
   await timeOut();

@@ -10,7 +10,7 @@ export default scenario(
     goals: ["succession"],
     servers: 3,
     network: reliable,
-    promises: ["disconnect"],
+    faults: ["disconnect"],
   },
   async (stage) => {
     const { demands } = stage;

@@ -14,7 +14,7 @@ export default scenario(
     servers: 5,
     network: reliable,
     classic: true,
-    promises: ["disconnect", "partition"],
+    faults: ["disconnect", "partition"],
   },
   async ({ cluster, demands }) => {
     await demands.agree("set a");

@@ -12,7 +12,7 @@ export default scenario(
     goals: ["succession", reversedBurst],
     servers: 3,
     network: reliable,
-    promises: ["disconnect", "hold"],
+    faults: ["disconnect", "hold"],
   },
   async (stage) => {
     const { cluster, demands } = stage;

@@ -19,7 +19,7 @@ export default scenario(
     goals: ["succession", outdatedReturns],
     servers: 3,
     network: reliable,
-    promises: ["disconnect", "pause"],
+    faults: ["disconnect", "pause"],
   },
   async (stage) => {
     const { cluster, demands } = stage;

@@ -15,7 +15,7 @@ export default scenario(
     goals: ["succession", formerLeaderAsks],
     servers: 3,
     network: reliable,
-    promises: ["disconnect", "pause"],
+    faults: ["disconnect", "pause"],
   },
   async ({ cluster, demands }) => {
     await demands.agree("set a");

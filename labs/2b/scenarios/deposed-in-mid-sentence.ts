@@ -2,7 +2,7 @@ import {
   ARRIVAL_MS,
   committed,
   ELECTION_GRACE_MS,
-  isUnasked,
+  isUnsolicited,
   reliable,
   scenario,
   SETTLE_MS,
@@ -33,7 +33,7 @@ export default scenario(
     goals: ["succession", deposedWhileAccepting],
     servers: 3,
     network: reliable,
-    promises: ["disconnect", "cut", "hold", "echo", "duplicate", "lose", "pause"],
+    faults: ["disconnect", "cut", "hold", "echo", "duplicate", "lose", "pause"],
   },
   async (stage) => {
     const { cluster, demands } = stage;
@@ -69,7 +69,7 @@ async function pauseBeforeReplies(cluster: Cluster, leader: NodeId): Promise<Hol
 /** The old leader accepts a command. Half a millisecond later, it learns that its last heartbeat was rejected. */
 async function takenAsItIsRefused({ cluster, demands }: ScenarioContext, old: NodeId, replies: Hold): Promise<void> {
   const early = [...replies.caught];
-  const news = cluster.hold({ to: old, where: (message) => isUnasked(message) && !early.includes(message) });
+  const news = cluster.hold({ to: old, where: (message) => isUnsolicited(message) && !early.includes(message) });
   const refusals = cluster.hold({ to: old, where: (message) => !early.includes(message) });
   cluster.release(replies);
   await cluster.sleep(ARRIVAL_MS);

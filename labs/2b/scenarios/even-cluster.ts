@@ -12,7 +12,7 @@ export default scenario(
     goals: ["succession"],
     servers: 4,
     network: reliable,
-    promises: ["disconnect", "partition"],
+    faults: ["disconnect", "partition"],
   },
   async ({ cluster, demands }) => {
     await demands.agree("set a");

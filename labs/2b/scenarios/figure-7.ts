@@ -14,7 +14,7 @@ export default scenario(
     goals: ["succession", entryReplaced],
     servers: 7,
     network: reliable,
-    promises: ["disconnect", "partition"],
+    faults: ["disconnect", "partition"],
   },
   async ({ cluster, demands }) => {
     await demands.agree("set a");

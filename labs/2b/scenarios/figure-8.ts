@@ -14,7 +14,7 @@ export default scenario(
     goals: ["succession", figure8],
     servers: 5,
     network: reliable,
-    promises: ["disconnect", "partition"],
+    faults: ["disconnect", "partition"],
   },
   async ({ cluster, demands }) => {
     // With several committed entries, a leader that lacks them can't reach a free index by chance.

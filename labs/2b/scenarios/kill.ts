@@ -13,7 +13,7 @@ export default scenario(
     goals: ["succession"],
     servers: 3,
     network: reliable,
-    promises: ["disconnect", "kill"],
+    faults: ["disconnect", "kill"],
   },
   async (stage) => {
     const { cluster, demands } = stage;

@@ -56,7 +56,7 @@ export default scenario(
     goals: ["succession", lastRepliesLost, lastEntryLost],
     servers: 3,
     network: reliable,
-    promises: ["cut", "disconnect"],
+    faults: ["cut", "disconnect"],
   },
   async (stage) => {
     await loseForLong(stage);

@@ -22,7 +22,7 @@ export default scenario(
     goals: ["succession", overtakenByCommit, overtakenBySuccessor],
     servers: 3,
     network: reliable,
-    promises: ["disconnect", "hold", "pause", "lose"],
+    faults: ["disconnect", "hold", "pause", "lose"],
   },
   async (stage) => {
     const { cluster, demands } = stage;

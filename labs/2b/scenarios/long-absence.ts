@@ -18,7 +18,7 @@ export default scenario(
     goals: ["succession"],
     servers: 3,
     network: reliable,
-    promises: ["disconnect"],
+    faults: ["disconnect"],
   },
   async (stage) => {
     const { cluster, demands } = stage;

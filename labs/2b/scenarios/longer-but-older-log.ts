@@ -18,7 +18,7 @@ export default scenario(
     goals: ["succession", formerLeaderAsks],
     servers: 3,
     network: reliable,
-    promises: ["disconnect", "pause"],
+    faults: ["disconnect", "pause"],
   },
   async ({ cluster, demands }) => {
     const first = await demands.leader();

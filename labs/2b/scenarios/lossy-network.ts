@@ -10,7 +10,7 @@ export default scenario(
     goals: ["succession"],
     servers: 5,
     network: unreliable,
-    promises: ["disconnect", "lose", "delay"],
+    faults: ["disconnect", "lose", "delay"],
   },
   async (stage) => {
     const { cluster, demands } = stage;

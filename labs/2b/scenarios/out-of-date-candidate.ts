@@ -2,12 +2,12 @@ import {
   AGREE_WITHIN_MS,
   ARRIVAL_MS,
   ELECTION_GRACE_MS,
-  isUnasked,
+  isUnsolicited,
   LEADER_WITHIN_MS,
   reliable,
   SAVED_MS,
   scenario,
-  untilItAsks,
+  untilRequestFrom,
   type Cluster,
   type Hold,
   type NodeId,
@@ -38,7 +38,7 @@ export default scenario(
     goals: ["succession", outdatedAsks, followerIsAsked],
     servers: 3,
     network: reliable,
-    promises: ["disconnect", "echo", "duplicate", "pause", "hold", "cut", "lose"],
+    faults: ["disconnect", "echo", "duplicate", "pause", "hold", "cut", "lose"],
   },
   async (stage) => {
     await loserFollows(stage);
@@ -64,7 +64,7 @@ async function askAgainAndAgain(
   await cluster.sleep(cluster.dice.int(0, 500));
 
   const capture = cluster.capture({ from: behind, to: current, part: "request" });
-  await untilItAsks(cluster, behind);
+  await untilRequestFrom(cluster, behind);
   cluster.disconnect(leader);
   cluster.reconnect(behind);
   const led = (): boolean => cluster.server(current).isLeader;
@@ -121,7 +121,7 @@ async function outdatedVoter({ cluster, demands }: ScenarioContext): Promise<voi
 /** Pauses the outdated server, unless it has to answer pre-votes. In that case, its log keeps it from becoming a candidate. */
 async function keepFromStanding(cluster: Cluster, voter: NodeId): Promise<void> {
   const term = highestTerm(cluster);
-  const asked = cluster.capture({ to: voter, where: isUnasked });
+  const asked = cluster.capture({ to: voter, where: isUnsolicited });
   cluster.pause(voter);
   await cluster.waitUpTo(LEADER_WITHIN_MS, () => asked.seen.length > 0);
   asked.close();

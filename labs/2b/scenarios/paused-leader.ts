@@ -14,7 +14,7 @@ export default scenario(
     goals: ["succession", resumesReplaced, twoLeadersHeard],
     servers: 5,
     network: reliable,
-    promises: ["pause", "partition", "cut"],
+    faults: ["pause", "partition", "cut"],
   },
   async (stage) => {
     const { cluster, demands } = stage;

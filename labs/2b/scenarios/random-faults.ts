@@ -14,7 +14,7 @@ export default scenario(
     goals: ["succession"],
     servers: 5,
     network: reliable,
-    promises: [...SWARM_FAULTS],
+    faults: [...SWARM_FAULTS],
   },
   (stage) => swarmThenAgreement(stage, { crashes: false }),
 );

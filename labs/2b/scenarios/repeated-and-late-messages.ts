@@ -11,7 +11,7 @@ export default scenario(
     goals: ["succession"],
     servers: 5,
     network: { ...duplicating, longPpm: 300_000, longUs: 400_000 },
-    promises: ["disconnect", "duplicate", "delay"],
+    faults: ["disconnect", "duplicate", "delay"],
   },
   async (stage) => {
     const { cluster, demands } = stage;

@@ -11,7 +11,7 @@ export default scenario(
     goals: ["succession"],
     servers: 7,
     network: reliable,
-    promises: ["disconnect"],
+    faults: ["disconnect"],
   },
   async (stage) => {
     const { cluster, demands } = stage;

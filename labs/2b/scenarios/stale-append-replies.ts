@@ -24,7 +24,7 @@ export default scenario(
     goals: ["succession", oldReplyToNewLeader],
     servers: 5,
     network: reliable,
-    promises: ["disconnect", "partition", "cut", "hold", "pause"],
+    faults: ["disconnect", "partition", "cut", "hold", "pause"],
   },
   async (stage) => {
     const { cluster, demands } = stage;

@@ -18,7 +18,7 @@ export default scenario(
     goals: ["succession", tailReplacedByOne],
     servers: 5,
     network: reliable,
-    promises: ["disconnect", "partition"],
+    faults: ["disconnect", "partition"],
   },
   async (stage) => {
     const { cluster, demands } = stage;

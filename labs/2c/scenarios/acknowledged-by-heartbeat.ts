@@ -62,7 +62,7 @@ export default scenario(
     goals: ["recovery", followerIsSoleHolder, leaderIsSoleHolder, replacementHasSoleHolder],
     servers: 3,
     network: reliable,
-    promises: ["disconnect", "hold", "pause", "crash", "crash within", "restart"],
+    faults: ["disconnect", "hold", "pause", "crash", "crash within", "restart"],
   },
   async (stage) => {
     const { cluster, demands } = stage;

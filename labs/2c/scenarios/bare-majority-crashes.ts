@@ -23,7 +23,7 @@ export default scenario(
     goals: ["recovery", followerIsSoleHolder, leaderIsSoleHolder],
     servers: 3,
     network: reliable,
-    promises: ["disconnect", "hold", "pause", "crash within", "restart"],
+    faults: ["disconnect", "hold", "pause", "crash within", "restart"],
   },
   async (stage) => {
     const { cluster, demands } = stage;

@@ -13,7 +13,7 @@ export default scenario(
     goals: ["recovery", crashesWithinAnEvent],
     servers: 3,
     network: reliable,
-    promises: ["crash", "crash within", "restart"],
+    faults: ["crash", "crash within", "restart"],
   },
   async (stage) => {
     const { cluster, demands } = stage;

@@ -1,4 +1,4 @@
-import { drawCrash, ELECTION_GRACE_MS, everyoneRestarts, isUnasked, reliable, scenario } from "raftlab/kit";
+import { drawCrash, ELECTION_GRACE_MS, everyoneRestarts, isUnsolicited, reliable, scenario } from "raftlab/kit";
 import { crashesWithinAnEvent } from "../../shared/goals/crashes";
 
 /**
@@ -14,7 +14,7 @@ export default scenario(
     goals: ["recovery", crashesWithinAnEvent],
     servers: 5,
     network: reliable,
-    promises: ["crash", "crash within", "restart"],
+    faults: ["crash", "crash within", "restart"],
   },
   async (stage) => {
     const { cluster, demands } = stage;
@@ -25,7 +25,7 @@ export default scenario(
       cluster.crash(leader);
       for (const id of dice.sample(cluster.except(leader), dice.int(1, 4))) cluster.crashWithin(id, drawCrash(dice));
       // The random waits start with the election, however long the program's timeouts are.
-      const asked = cluster.capture({ where: isUnasked });
+      const asked = cluster.capture({ where: isUnsolicited });
       await cluster.waitUpTo(ELECTION_GRACE_MS, () => asked.seen.length > 0);
       asked.close();
       for (let i = 0; i < 3; i++) {

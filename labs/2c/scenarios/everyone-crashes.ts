@@ -9,7 +9,7 @@ export default scenario(
     goals: ["recovery"],
     servers: 3,
     network: reliable,
-    promises: ["crash", "restart"],
+    faults: ["crash", "restart"],
   },
   async ({ cluster, demands }) => {
     for (let round = 0; round < 6; round++) {

@@ -17,7 +17,7 @@ export default scenario(
     servers: 5,
     network: reliable,
     classic: true,
-    promises: ["crash", "restart"],
+    faults: ["crash", "restart"],
   },
   async (stage) => {
     const { cluster, demands } = stage;

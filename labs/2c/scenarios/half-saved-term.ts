@@ -5,7 +5,7 @@ import {
   committed,
   everyoneRestarts,
   firstOf,
-  isUnasked,
+  isUnsolicited,
   LEADER_WITHIN_MS,
   reliable,
   SAVED_MS,
@@ -37,7 +37,7 @@ export default scenario(
     goals: ["recovery", voteBeforeInterruptedSave, followerCrashesWhileSaving],
     servers: 3,
     network: reliable,
-    promises: ["disconnect", "cut", "hold", "pause", "crash", "crash within", "restart", "lose"],
+    faults: ["disconnect", "cut", "hold", "pause", "crash", "crash within", "restart", "lose"],
   },
   async (stage) => {
     const { cluster, demands } = stage;
@@ -69,7 +69,7 @@ async function asACandidate(cluster: Cluster, { voter }: Duel): Promise<void> {
 
 /** The winner restarts, and asks for the voter's vote in the next term. The voter crashes after its first save. */
 async function whenAsked(cluster: Cluster, { first, second, voter }: Duel): Promise<void> {
-  const unheard = cluster.hold({ from: voter, where: isUnasked });
+  const unheard = cluster.hold({ from: voter, where: isUnsolicited });
   cluster.crash(first);
   await cluster.sleep(ARRIVAL_MS);
   await cluster.restart(first);

@@ -9,7 +9,7 @@ export default scenario(
     goals: ["recovery"],
     servers: 1,
     network: reliable,
-    promises: ["crash", "restart"],
+    faults: ["crash", "restart"],
   },
   async ({ cluster, demands }) => {
     const committed = new Map<number, string>();

@@ -13,7 +13,7 @@ export default scenario(
     servers: 5,
     network: reliable,
     classic: true,
-    promises: ["crash", "restart"],
+    faults: ["crash", "restart"],
   },
   async ({ cluster, demands }) => {
     for (let round = 0; round < 4; round++) {

@@ -18,7 +18,7 @@ export default scenario(
     goals: ["recovery", requestOfAFormerLife],
     servers: 3,
     network: reliable,
-    promises: ["hold", "pause", "crash", "restart"],
+    faults: ["hold", "pause", "crash", "restart"],
   },
   async ({ cluster, demands }) => {
     await demands.agree("set a");

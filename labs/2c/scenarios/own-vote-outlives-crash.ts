@@ -18,7 +18,7 @@ export default scenario(
     goals: ["recovery", winnerIsAsked],
     servers: 3,
     network: reliable,
-    promises: ["disconnect", "hold", "pause", "crash", "restart", "lose"],
+    faults: ["disconnect", "hold", "pause", "crash", "restart", "lose"],
   },
   async ({ cluster, demands }) => {
     await demands.agree("set a");

@@ -15,7 +15,7 @@ export default scenario(
     servers: 3,
     network: reliable,
     classic: true,
-    promises: ["disconnect", "crash", "restart"],
+    faults: ["disconnect", "crash", "restart"],
   },
   async ({ cluster, demands }) => {
     await demands.agree("set a");

@@ -14,7 +14,7 @@ export default scenario(
     goals: ["recovery"],
     servers: 5,
     network: reliable,
-    promises: [...SWARM_FAULTS, ...SWARM_CRASHES],
+    faults: [...SWARM_FAULTS, ...SWARM_CRASHES],
   },
   async (stage) => {
     await swarmThenAgreement(stage, { crashes: true });

@@ -15,7 +15,7 @@ export default scenario(
     servers: 5,
     network: reliable,
     classic: true,
-    promises: ["disconnect", "crash", "restart"],
+    faults: ["disconnect", "crash", "restart"],
   },
   (stage) => churn(stage),
 );

@@ -14,7 +14,7 @@ export default scenario(
     servers: 3,
     network: reliable,
     classic: true,
-    promises: ["crash", "restart"],
+    faults: ["crash", "restart"],
   },
   async ({ cluster, demands }) => {
     await demands.agree("set a");

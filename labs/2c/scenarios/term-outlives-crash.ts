@@ -21,7 +21,7 @@ export default scenario(
     goals: ["recovery", crashesInLeadersTerm, crashesAfterACandidate],
     servers: 5,
     network: reliable,
-    promises: ["disconnect", "hold", "crash", "restart"],
+    faults: ["disconnect", "hold", "crash", "restart"],
   },
   async ({ cluster, demands }) => {
     await demands.agree("set a");

@@ -23,7 +23,7 @@ export default scenario(
     goals: ["recovery", replacementHasSoleHolder, restartsWithOldTail],
     servers: 3,
     network: reliable,
-    promises: ["disconnect", "crash", "restart"],
+    faults: ["disconnect", "crash", "restart"],
   },
   async (stage) => {
     await stage.demands.agree("set a");

@@ -11,7 +11,7 @@ export default scenario(
     goals: ["recovery"],
     servers: 2,
     network: reliable,
-    promises: ["crash", "restart"],
+    faults: ["crash", "restart"],
   },
   async (stage) => {
     const { cluster, demands } = stage;

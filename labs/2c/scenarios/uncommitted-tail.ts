@@ -27,7 +27,7 @@ export default scenario(
     goals: ["recovery", restartsWithOldTail, followerCrashesWhileSaving],
     servers: 5,
     network: reliable,
-    promises: ["disconnect", "partition", "crash", "crash within", "restart"],
+    faults: ["disconnect", "partition", "crash", "crash within", "restart"],
   },
   async (stage) => {
     const { cluster, demands } = stage;

@@ -11,7 +11,7 @@ export default scenario(
     servers: 5,
     network: unreliable,
     classic: true,
-    promises: ["disconnect", "lose", "delay"],
+    faults: ["disconnect", "lose", "delay"],
   },
   async (stage) => {
     const { cluster, demands } = stage;

@@ -12,7 +12,7 @@ export default scenario(
     servers: 5,
     network: unreliable,
     classic: true,
-    promises: ["disconnect", "lose", "delay", "crash", "restart"],
+    faults: ["disconnect", "lose", "delay", "crash", "restart"],
   },
   (stage) => churn(stage),
 );

@@ -22,7 +22,7 @@ export default scenario(
     goals: ["recovery", voteAfterEntries],
     servers: 3,
     network: reliable,
-    promises: ["disconnect", "hold", "pause", "crash", "restart", "lose"],
+    faults: ["disconnect", "hold", "pause", "crash", "restart", "lose"],
   },
   async (stage) => {
     const { cluster, demands } = stage;

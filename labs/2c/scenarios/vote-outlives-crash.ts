@@ -17,7 +17,7 @@ export default scenario(
     goals: ["recovery", voteInNewTerm, voteInKnownTerm],
     servers: 3,
     network: reliable,
-    promises: ["disconnect", "hold", "echo", "duplicate", "pause", "crash", "crash within", "restart", "lose"],
+    faults: ["disconnect", "hold", "echo", "duplicate", "pause", "crash", "crash within", "restart", "lose"],
   },
   async (stage) => {
     const { cluster, demands } = stage;

@@ -17,7 +17,7 @@ export default scenario(
     servers: 5,
     network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,
-    promises: ["disconnect", "partition", "pause", "crash", "restart", "snapshot"],
+    faults: ["disconnect", "partition", "pause", "crash", "restart", "snapshot"],
   },
   async (stage) => {
     const { cluster } = stage;

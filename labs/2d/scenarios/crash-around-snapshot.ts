@@ -25,7 +25,7 @@ export default scenario(
     servers: 3,
     network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,
-    promises: ["disconnect", "crash within", "restart", "snapshot"],
+    faults: ["disconnect", "crash within", "restart", "snapshot"],
   },
   async (stage) => {
     const { cluster, demands } = stage;

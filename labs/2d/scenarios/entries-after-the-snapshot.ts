@@ -16,7 +16,7 @@ export default scenario(
     servers: 3,
     network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,
-    promises: ["disconnect", "cut", "hold", "pause", "snapshot"],
+    faults: ["disconnect", "cut", "hold", "pause", "snapshot"],
   },
   async (stage) => {
     await snapshotBehindEntries(stage);

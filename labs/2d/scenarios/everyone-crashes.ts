@@ -12,7 +12,7 @@ export default scenario(
     network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,
     classic: true,
-    promises: ["crash", "restart"],
+    faults: ["crash", "restart"],
   },
   async (stage) => {
     const { cluster, demands } = stage;

@@ -13,7 +13,7 @@ export default scenario(
     network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,
     classic: true,
-    promises: ["crash", "restart", "snapshot"],
+    faults: ["crash", "restart", "snapshot"],
   },
   (stage) => catchingUp(stage, "crash", 4),
 );

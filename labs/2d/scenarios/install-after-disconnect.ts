@@ -13,7 +13,7 @@ export default scenario(
     network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,
     classic: true,
-    promises: ["disconnect", "snapshot"],
+    faults: ["disconnect", "snapshot"],
   },
   (stage) => catchingUp(stage, "disconnect", 4),
 );

@@ -14,7 +14,7 @@ export default scenario(
     network: unreliable,
     snapshotEvery: SNAPSHOT_EVERY,
     classic: true,
-    promises: ["lose", "delay", "crash", "restart", "snapshot"],
+    faults: ["lose", "delay", "crash", "restart", "snapshot"],
   },
   (stage) => catchingUp(stage, "crash", 4),
 );

@@ -14,7 +14,7 @@ export default scenario(
     network: unreliable,
     snapshotEvery: SNAPSHOT_EVERY,
     classic: true,
-    promises: ["disconnect", "lose", "delay", "snapshot"],
+    faults: ["disconnect", "lose", "delay", "snapshot"],
   },
   (stage) => catchingUp(stage, "disconnect", 4),
 );

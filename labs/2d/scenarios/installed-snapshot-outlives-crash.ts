@@ -40,7 +40,7 @@ export default scenario(
     servers: 3,
     network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,
-    promises: ["disconnect", "hold", "pause", "crash", "crash within", "restart", "snapshot"],
+    faults: ["disconnect", "hold", "pause", "crash", "crash within", "restart", "snapshot"],
   },
   async (stage) => {
     const { cluster, demands } = stage;

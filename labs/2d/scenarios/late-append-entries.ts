@@ -18,7 +18,7 @@ export default scenario(
     servers: 3,
     network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,
-    promises: ["disconnect", "cut", "echo", "duplicate", "crash", "restart"],
+    faults: ["disconnect", "cut", "echo", "duplicate", "crash", "restart"],
   },
   async (stage) => {
     const { cluster, demands } = stage;

@@ -23,7 +23,7 @@ export default scenario(
     servers: 5,
     network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,
-    promises: ["disconnect", "hold", "crash", "restart", "snapshot"],
+    faults: ["disconnect", "hold", "crash", "restart", "snapshot"],
   },
   async (stage) => {
     const { cluster, demands } = stage;

@@ -21,7 +21,7 @@ export default scenario(
     servers: 3,
     network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,
-    promises: ["disconnect", "cut", "pause", "crash", "restart", "snapshot"],
+    faults: ["disconnect", "cut", "pause", "crash", "restart", "snapshot"],
   },
   async (stage) => {
     const { cluster, demands } = stage;

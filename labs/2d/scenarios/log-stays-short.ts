@@ -18,7 +18,7 @@ export default scenario(
     servers: 3,
     network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,
-    promises: ["disconnect", "snapshot"],
+    faults: ["disconnect", "snapshot"],
   },
   async (stage) => {
     const { cluster } = stage;

@@ -12,7 +12,7 @@ export default scenario(
     servers: 1,
     network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,
-    promises: ["crash", "restart"],
+    faults: ["crash", "restart"],
   },
   async (stage) => {
     const { cluster, demands } = stage;

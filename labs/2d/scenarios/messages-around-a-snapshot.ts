@@ -56,7 +56,7 @@ export default scenario(
     network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,
     snapshotBytes: SNAPSHOT_BYTES,
-    promises: [
+    faults: [
       "disconnect",
       "cut",
       "hold",

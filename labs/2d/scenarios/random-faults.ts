@@ -16,7 +16,7 @@ export default scenario(
     servers: 3,
     network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,
-    promises: [...SWARM_FAULTS, ...SWARM_CRASHES, "snapshot"],
+    faults: [...SWARM_FAULTS, ...SWARM_CRASHES, "snapshot"],
   },
   async (stage) => {
     await swarmThenAgreement(stage, { crashes: true });

@@ -19,7 +19,7 @@ export default scenario(
     servers: 3,
     network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,
-    promises: ["disconnect", "pause"],
+    faults: ["disconnect", "pause"],
   },
   async (stage) => {
     const { cluster, demands } = stage;

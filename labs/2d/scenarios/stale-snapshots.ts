@@ -26,7 +26,7 @@ export default scenario(
     servers: 3,
     network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,
-    promises: ["disconnect", "cut", "hold", "echo", "duplicate", "pause", "snapshot", "lose"],
+    faults: ["disconnect", "cut", "hold", "echo", "duplicate", "pause", "snapshot", "lose"],
   },
   async (stage) => {
     const { cluster, demands } = stage;

@@ -20,7 +20,7 @@ export default scenario(
     servers: 3,
     network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,
-    promises: ["disconnect", "hold", "pause", "crash", "restart", "snapshot", "cut", "lose"],
+    faults: ["disconnect", "hold", "pause", "crash", "restart", "snapshot", "cut", "lose"],
   },
   async (stage) => {
     const { cluster, demands } = stage;

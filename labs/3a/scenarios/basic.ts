@@ -11,7 +11,7 @@ export default scenario(
     servers: 5,
     network: reliable,
     classic: true,
-    promises: ["disconnect"],
+    faults: ["disconnect"],
   },
   async (stage) => {
     await workload(stage, { clerks: 1, operations: 50, keys: "own" });

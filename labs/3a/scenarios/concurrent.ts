@@ -14,7 +14,7 @@ export default scenario(
     servers: 5,
     network: reliable,
     classic: true,
-    promises: ["disconnect"],
+    faults: ["disconnect"],
   },
   async (stage) => {
     const keys = stage.cluster.dice.chance(500_000) ? "own" : 2;

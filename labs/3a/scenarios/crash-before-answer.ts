@@ -42,7 +42,7 @@ export default scenario(
     goals: ["failover", retryAfterCrash, leadsAfterRestart],
     servers: 3,
     network: reliable,
-    promises: ["disconnect", "pause", "crash", "crash within", "restart"],
+    faults: ["disconnect", "pause", "crash", "crash within", "restart"],
   },
   async (stage) => {
     const { cluster, demands, clients } = stage;

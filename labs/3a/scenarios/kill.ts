@@ -21,7 +21,7 @@ export default scenario(
     goals: ["service", killedWhileWaiting],
     servers: 3,
     network: reliable,
-    promises: ["disconnect", "partition", "kill"],
+    faults: ["disconnect", "partition", "kill"],
   },
   async ({ cluster, demands, clients }) => {
     const clerk = await clients.clerk();

@@ -86,7 +86,7 @@ export default scenario(
     goals: ["failover", lateReplyDuringRead, readAtLaggard],
     servers: 3,
     network: reliable,
-    promises: ["partition", "cut", "hold", "echo", "duplicate", "pause"],
+    faults: ["partition", "cut", "hold", "echo", "duplicate", "pause"],
   },
   async (stage) => {
     const [reader, second, writer] = await stage.clients.several(3);

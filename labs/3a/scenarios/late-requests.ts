@@ -28,7 +28,7 @@ export default scenario(
     goals: ["failover", oldWriteAgain],
     servers: 3,
     network: reliable,
-    promises: ["disconnect", "echo", "duplicate", "delay", "pause"],
+    faults: ["disconnect", "echo", "duplicate", "delay", "pause"],
   },
   async (stage) => {
     const { cluster, demands, clients } = stage;

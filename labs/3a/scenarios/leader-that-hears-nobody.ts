@@ -28,7 +28,7 @@ export default scenario(
     goals: ["failover", askedWhileCut("to"), askedWhileCut("from")],
     servers: 3,
     network: reliable,
-    promises: ["disconnect", "cut"],
+    faults: ["disconnect", "cut"],
   },
   async (stage) => {
     const clerks = await stage.clients.several(3);

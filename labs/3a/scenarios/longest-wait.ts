@@ -20,7 +20,7 @@ export default scenario(
     goals: ["failover"],
     servers: 5,
     network: reliable,
-    promises: ["disconnect", "partition"],
+    faults: ["disconnect", "partition"],
   },
   async (stage) => {
     const { cluster, demands, clients } = stage;

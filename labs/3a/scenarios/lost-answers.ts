@@ -44,7 +44,7 @@ export default scenario(
     goals: ["failover", ...RETRIES],
     servers: 3,
     network: reliable,
-    promises: ["disconnect", "cut", "pause"],
+    faults: ["disconnect", "cut", "pause"],
   },
   async (stage) => {
     const { cluster, demands, clients } = stage;

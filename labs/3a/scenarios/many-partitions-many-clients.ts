@@ -11,7 +11,7 @@ export default scenario(
     servers: 5,
     network: reliable,
     classic: true,
-    promises: ["disconnect", "partition"],
+    faults: ["disconnect", "partition"],
   },
   async (stage) => {
     await workload(stage, { clerks: 5, operations: 14, keys: 2, thinkMs: 400 }, () =>

@@ -11,7 +11,7 @@ export default scenario(
     servers: 5,
     network: reliable,
     classic: true,
-    promises: ["disconnect", "partition"],
+    faults: ["disconnect", "partition"],
   },
   async (stage) => {
     await workload(stage, { clerks: 1, operations: 40, keys: "own", thinkMs: 150 }, () =>

@@ -24,7 +24,7 @@ export default scenario(
     goals: ["failover", lateRetry],
     servers: 3,
     network: reliable,
-    promises: ["disconnect", "cut"],
+    faults: ["disconnect", "cut"],
   },
   async (stage) => {
     const { cluster, clients } = stage;

@@ -19,7 +19,7 @@ export default scenario(
     servers: 5,
     network: reliable,
     classic: true,
-    promises: ["disconnect", "partition"],
+    faults: ["disconnect", "partition"],
   },
   async (stage) => {
     const { cluster, demands, clients } = stage;

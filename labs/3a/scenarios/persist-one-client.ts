@@ -11,7 +11,7 @@ export default scenario(
     servers: 5,
     network: reliable,
     classic: true,
-    promises: ["disconnect", "crash", "restart"],
+    faults: ["disconnect", "crash", "restart"],
   },
   async (stage) => {
     await workload(stage, { clerks: 1, operations: 30, keys: "own", thinkMs: 100 }, () => blackouts(stage.cluster, 2));

@@ -14,7 +14,7 @@ export default scenario(
     servers: 7,
     network: unreliable,
     classic: true,
-    promises: ["disconnect", "partition", "lose", "delay", "crash", "restart"],
+    faults: ["disconnect", "partition", "lose", "delay", "crash", "restart"],
   },
   async (stage) => {
     await splitWorkloadUnderFaults(stage);

@@ -11,7 +11,7 @@ export default scenario(
     servers: 5,
     network: unreliable,
     classic: true,
-    promises: ["disconnect", "partition", "lose", "delay", "crash", "restart"],
+    faults: ["disconnect", "partition", "lose", "delay", "crash", "restart"],
   },
   async (stage) => {
     await workloadUnderFaults(stage);

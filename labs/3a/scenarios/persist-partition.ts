@@ -11,7 +11,7 @@ export default scenario(
     servers: 5,
     network: reliable,
     classic: true,
-    promises: ["disconnect", "partition", "crash", "restart"],
+    faults: ["disconnect", "partition", "crash", "restart"],
   },
   async (stage) => {
     await workloadUnderFaults(stage);

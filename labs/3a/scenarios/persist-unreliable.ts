@@ -11,7 +11,7 @@ export default scenario(
     servers: 5,
     network: unreliable,
     classic: true,
-    promises: ["disconnect", "lose", "delay", "crash", "restart"],
+    faults: ["disconnect", "lose", "delay", "crash", "restart"],
   },
   async (stage) => {
     await workload(stage, { clerks: 5, operations: 12, keys: 2, thinkMs: 200 }, () => blackouts(stage.cluster, 2));

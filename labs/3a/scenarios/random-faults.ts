@@ -13,7 +13,7 @@ export default scenario(
     goals: ["failover"],
     servers: 3,
     network: reliable,
-    promises: [
+    faults: [
       "disconnect",
       "partition",
       "hold",

@@ -78,7 +78,7 @@ export default scenario(
     goals: ["failover", readAtNewLeader, readAfterHearing, readAfterVoterRestart],
     servers: 3,
     network: reliable,
-    promises: ["disconnect", "partition", "cut", "hold", "crash", "restart"],
+    faults: ["disconnect", "partition", "cut", "hold", "crash", "restart"],
   },
   async (stage) => {
     const { cluster, clients } = stage;

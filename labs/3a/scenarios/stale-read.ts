@@ -30,7 +30,7 @@ const DATA = {
   goals: ["failover", readWhileRunning, readWhilePaused],
   servers: 5,
   network: reliable,
-  promises: ["partition", "pause"],
+  faults: ["partition", "pause"],
 } as const;
 
 /**

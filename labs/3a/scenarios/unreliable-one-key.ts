@@ -11,7 +11,7 @@ export default scenario(
     servers: 3,
     network: unreliable,
     classic: true,
-    promises: ["disconnect", "lose", "delay"],
+    faults: ["disconnect", "lose", "delay"],
   },
   async (stage) => {
     await workload(stage, { clerks: 5, operations: 10, keys: 1, getPpm: 0, putPpm: 0 });

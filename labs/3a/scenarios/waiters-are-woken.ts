@@ -56,7 +56,7 @@ const DATA = {
   goals: ["failover", replacedWhileWaiting, retryInLaterTerm, writeAtDeposed],
   servers: 3,
   network: reliable,
-  promises: ["partition", "pause", "cut", "hold"],
+  faults: ["partition", "pause", "cut", "hold"],
 } as const;
 
 /**

@@ -16,7 +16,7 @@ export default scenario(
     servers: 5,
     network: reliable,
     maxRaftState: MAX_RAFT_STATE,
-    promises: ["disconnect", "crash within", "restart", "snapshot"],
+    faults: ["disconnect", "crash within", "restart", "snapshot"],
   },
   async (stage) => {
     const { cluster } = stage;

@@ -12,7 +12,7 @@ export default scenario(
     servers: 3,
     network: reliable,
     maxRaftState: MAX_RAFT_STATE,
-    promises: ["disconnect", "kill"],
+    faults: ["disconnect", "kill"],
   },
   async (stage) => {
     const { cluster, clients } = stage;

@@ -30,7 +30,7 @@ export default scenario(
     servers: 5,
     network: reliable,
     maxRaftState: MAX_RAFT_STATE,
-    promises: ["disconnect", "cut", "pause", "crash", "restart", "snapshot"],
+    faults: ["disconnect", "cut", "pause", "crash", "restart", "snapshot"],
   },
   async (stage) => {
     const { cluster, demands, clients } = stage;

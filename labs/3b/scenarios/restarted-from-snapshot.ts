@@ -33,7 +33,7 @@ export default scenario(
     servers: 3,
     network: reliable,
     maxRaftState: MAX_RAFT_STATE,
-    promises: ["disconnect", "cut", "pause", "crash", "crash within", "restart", "snapshot", "delay"],
+    faults: ["disconnect", "cut", "pause", "crash", "crash within", "restart", "snapshot", "delay"],
   },
   async (stage) => {
     const { cluster, clients } = stage;

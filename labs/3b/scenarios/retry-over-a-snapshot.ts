@@ -41,7 +41,7 @@ export default scenario(
     servers: 3,
     network: reliable,
     maxRaftState: MAX_RAFT_STATE,
-    promises: ["disconnect", "cut", "pause", "crash", "restart", "snapshot"],
+    faults: ["disconnect", "cut", "pause", "crash", "restart", "snapshot"],
   },
   async (stage) => {
     const { cluster, demands, clients } = stage;

@@ -13,7 +13,7 @@ export default scenario(
     network: reliable,
     maxRaftState: MAX_RAFT_STATE,
     classic: true,
-    promises: ["disconnect", "crash", "restart"],
+    faults: ["disconnect", "crash", "restart"],
   },
   async (stage) => {
     await workload(stage, { clerks: 20, operations: 4, keys: 4, thinkMs: 500 }, () => blackouts(stage.cluster, 2));

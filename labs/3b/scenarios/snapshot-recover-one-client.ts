@@ -13,7 +13,7 @@ export default scenario(
     network: reliable,
     maxRaftState: MAX_RAFT_STATE,
     classic: true,
-    promises: ["disconnect", "crash", "restart", "snapshot"],
+    faults: ["disconnect", "crash", "restart", "snapshot"],
   },
   async (stage) => {
     await workload(stage, { clerks: 1, operations: 50, keys: "own", thinkMs: 60 }, () => blackouts(stage.cluster, 2));

@@ -19,7 +19,7 @@ export default scenario(
     network: reliable,
     maxRaftState: MAX_RAFT_STATE,
     classic: true,
-    promises: ["disconnect", "snapshot"],
+    faults: ["disconnect", "snapshot"],
   },
   async (stage) => {
     const { cluster, demands, clients } = stage;

@@ -20,7 +20,7 @@ export default scenario(
     network: reliable,
     maxRaftState: MAX_RAFT_STATE,
     classic: true,
-    promises: ["disconnect"],
+    faults: ["disconnect"],
   },
   async (stage) => {
     const { clients, demands } = stage;

@@ -14,7 +14,7 @@ export default scenario(
     network: reliable,
     maxRaftState: MAX_RAFT_STATE,
     classic: true,
-    promises: ["disconnect"],
+    faults: ["disconnect"],
     measuresSpeed: true,
   },
   async (stage) => {

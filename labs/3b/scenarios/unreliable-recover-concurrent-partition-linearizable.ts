@@ -17,7 +17,7 @@ export default scenario(
     network: unreliable,
     maxRaftState: MAX_RAFT_STATE,
     classic: true,
-    promises: ["disconnect", "partition", "lose", "delay", "crash", "restart", "snapshot"],
+    faults: ["disconnect", "partition", "lose", "delay", "crash", "restart", "snapshot"],
   },
   async (stage) => {
     await splitWorkloadUnderFaults(stage);

@@ -14,7 +14,7 @@ export default scenario(
     network: unreliable,
     maxRaftState: MAX_RAFT_STATE,
     classic: true,
-    promises: ["disconnect", "lose", "delay", "crash", "restart", "snapshot"],
+    faults: ["disconnect", "lose", "delay", "crash", "restart", "snapshot"],
   },
   async (stage) => {
     await workload(stage, { clerks: 5, operations: 12, keys: 2, thinkMs: 200 }, () => blackouts(stage.cluster, 2));

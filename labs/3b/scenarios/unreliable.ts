@@ -13,7 +13,7 @@ export default scenario(
     network: unreliable,
     maxRaftState: MAX_RAFT_STATE,
     classic: true,
-    promises: ["disconnect", "lose", "delay", "snapshot"],
+    faults: ["disconnect", "lose", "delay", "snapshot"],
   },
   async (stage) => {
     await workload(stage, { clerks: 5, operations: 14, keys: 2 });

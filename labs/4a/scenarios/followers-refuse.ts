@@ -11,7 +11,7 @@ export default scenario(
     goals: ["service", nonLeaderIsAsked],
     servers: 3,
     network: reliable,
-    promises: ["partition"],
+    faults: ["partition"],
   },
   async (stage) => {
     const { cluster, demands, clients } = stage;

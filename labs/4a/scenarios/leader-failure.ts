@@ -13,7 +13,7 @@ export default scenario(
     servers: 3,
     network: reliable,
     classic: true,
-    promises: ["disconnect"],
+    faults: ["disconnect"],
   },
   async (stage) => {
     const { cluster, demands, clients } = stage;

@@ -26,7 +26,7 @@ export default scenario(
     servers: 3,
     network: reliable,
     classic: true,
-    promises: ["partition"],
+    faults: ["partition"],
   },
   async (stage) => {
     const { cluster, clients } = stage;

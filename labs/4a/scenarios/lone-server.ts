@@ -11,7 +11,7 @@ export default scenario(
     goals: ["service"],
     servers: 1,
     network: reliable,
-    promises: ["crash", "restart"],
+    faults: ["crash", "restart"],
   },
   async (stage) => {
     const { cluster, clients } = stage;

@@ -10,7 +10,7 @@ export default scenario(
     goals: ["service"],
     servers: 3,
     network: reliable,
-    promises: [
+    faults: [
       "disconnect",
       "partition",
       "hold",

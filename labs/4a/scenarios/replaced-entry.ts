@@ -32,7 +32,7 @@ export default scenario(
     goals: ["failover", oldLeaderIsAsked, leaderIsReelected],
     servers: 3,
     network: reliable,
-    promises: ["hold", "partition"],
+    faults: ["hold", "partition"],
   },
   async (stage) => {
     const { cluster, clients } = stage;

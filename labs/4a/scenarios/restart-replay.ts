@@ -12,7 +12,7 @@ export default scenario(
     servers: 3,
     network: reliable,
     classic: true,
-    promises: ["crash", "restart"],
+    faults: ["crash", "restart"],
   },
   async (stage) => {
     const { cluster, clients } = stage;

@@ -16,7 +16,7 @@ export default scenario(
     servers: 3,
     network: reliable,
     classic: true,
-    promises: ["crash", "restart"],
+    faults: ["crash", "restart"],
   },
   async (stage) => {
     const { cluster, demands, clients } = stage;

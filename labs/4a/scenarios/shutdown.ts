@@ -15,7 +15,7 @@ export default scenario(
     servers: 3,
     network: reliable,
     classic: true,
-    promises: ["kill", "partition"],
+    faults: ["kill", "partition"],
   },
   async (stage) => {
     const { cluster, clients } = stage;

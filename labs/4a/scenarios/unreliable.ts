@@ -10,7 +10,7 @@ export default scenario(
     goals: ["service"],
     servers: 3,
     network: unreliable,
-    promises: ["lose", "delay"],
+    faults: ["lose", "delay"],
   },
   async (stage) => {
     const { cluster, clients } = stage;

@@ -11,7 +11,7 @@ export default scenario(
     goals: ["failover"],
     servers: 3,
     network: reliable,
-    promises: ["disconnect"],
+    faults: ["disconnect"],
   },
   async (stage) => {
     const { clients } = stage;

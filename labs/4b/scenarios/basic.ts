@@ -12,7 +12,7 @@ export default scenario(
     servers: 5,
     network: reliable,
     classic: true,
-    promises: ["disconnect"],
+    faults: ["disconnect"],
   },
   async (stage) => {
     const traffic = { clerks: 1, rounds: 12, keys: 1, thinkMs: 10 };

@@ -13,7 +13,7 @@ export default scenario(
     servers: 5,
     network: reliable,
     classic: true,
-    promises: ["disconnect"],
+    faults: ["disconnect"],
   },
   async (stage) => {
     const traffic = { clerks: 5, rounds: 6, keys: 1, thinkMs: 10 };

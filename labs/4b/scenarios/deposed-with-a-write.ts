@@ -17,7 +17,7 @@ export default scenario(
     goals: ["failover", putOutlivesLeader],
     servers: 3,
     network: reliable,
-    promises: ["cut", "partition", "disconnect"],
+    faults: ["cut", "partition", "disconnect"],
   },
   async (stage) => {
     const { cluster, demands, clients } = stage;

@@ -12,7 +12,7 @@ export default scenario(
     goals: ["failover", leaderIsKilled],
     servers: 3,
     network: reliable,
-    promises: ["partition", "kill", "disconnect"],
+    faults: ["partition", "kill", "disconnect"],
   },
   async (stage) => {
     const { cluster, demands, clients } = stage;

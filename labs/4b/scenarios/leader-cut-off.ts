@@ -16,7 +16,7 @@ export default scenario(
     goals: ["failover", oldLeaderIsAsked],
     servers: 3,
     network: reliable,
-    promises: ["partition", "disconnect"],
+    faults: ["partition", "disconnect"],
   },
   async (stage) => {
     const { cluster, demands, clients } = stage;

@@ -12,7 +12,7 @@ export default scenario(
     goals: ["failover"],
     servers: 3,
     network: reliable,
-    promises: ["partition", "disconnect"],
+    faults: ["partition", "disconnect"],
   },
   async (stage) => {
     const { cluster, demands, clients } = stage;

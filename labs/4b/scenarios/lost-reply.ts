@@ -13,7 +13,7 @@ export default scenario(
     goals: ["failover", retryMeetsNewLeader],
     servers: 3,
     network: reliable,
-    promises: ["hold", "disconnect", "lose"],
+    faults: ["hold", "disconnect", "lose"],
   },
   async (stage) => {
     const { cluster, demands, clients } = stage;

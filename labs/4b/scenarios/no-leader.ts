@@ -27,7 +27,7 @@ export default scenario(
     goals: ["failover", clerksWait(DOWN_MS / 2)],
     servers: 3,
     network: reliable,
-    promises: ["partition", "disconnect", "crash", "restart"],
+    faults: ["partition", "disconnect", "crash", "restart"],
   },
   async (stage) => {
     const { cluster, demands, clients } = stage;

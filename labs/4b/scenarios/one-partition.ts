@@ -17,7 +17,7 @@ export default scenario(
     servers: 5,
     network: reliable,
     classic: true,
-    promises: ["partition", "disconnect"],
+    faults: ["partition", "disconnect"],
   },
   async (stage) => {
     const { cluster, demands, clients } = stage;

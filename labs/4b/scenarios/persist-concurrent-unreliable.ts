@@ -16,7 +16,7 @@ export default scenario(
     servers: 5,
     network: unreliable,
     classic: true,
-    promises: ["lose", "delay", "disconnect", "crash", "restart"],
+    faults: ["lose", "delay", "disconnect", "crash", "restart"],
   },
   async (stage) => {
     const { cluster } = stage;

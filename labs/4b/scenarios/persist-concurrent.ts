@@ -16,7 +16,7 @@ export default scenario(
     servers: 5,
     network: reliable,
     classic: true,
-    promises: ["disconnect", "crash", "restart"],
+    faults: ["disconnect", "crash", "restart"],
   },
   async (stage) => {
     const { cluster } = stage;

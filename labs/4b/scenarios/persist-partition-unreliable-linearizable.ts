@@ -16,7 +16,7 @@ export default scenario(
     servers: 7,
     network: unreliable,
     classic: true,
-    promises: ["lose", "delay", "disconnect", "crash", "restart", "partition"],
+    faults: ["lose", "delay", "disconnect", "crash", "restart", "partition"],
   },
   async (stage) => {
     const { cluster } = stage;

@@ -16,7 +16,7 @@ export default scenario(
     servers: 5,
     network: reliable,
     classic: true,
-    promises: ["disconnect", "crash", "restart", "partition"],
+    faults: ["disconnect", "crash", "restart", "partition"],
   },
   async (stage) => {
     const { cluster } = stage;

@@ -11,7 +11,7 @@ export default scenario(
     servers: 3,
     network: reliable,
     classic: true,
-    promises: ["disconnect"],
+    faults: ["disconnect"],
     measuresSpeed: true,
   },
   async (stage) => {

@@ -14,7 +14,7 @@ export default scenario(
     servers: 5,
     network: unreliable,
     classic: true,
-    promises: ["lose", "delay", "disconnect"],
+    faults: ["lose", "delay", "disconnect"],
   },
   async (stage) => {
     const traffic = { clerks: 5, rounds: 6, keys: 1, thinkMs: 10 };

@@ -15,7 +15,7 @@ export default scenario(
     servers: 3,
     network: reliable,
     maxRaftState: MAX_RAFT_STATE,
-    promises: ["crash within", "crash", "restart", "snapshot"],
+    faults: ["crash within", "crash", "restart", "snapshot"],
   },
   async (stage) => {
     const { cluster } = stage;

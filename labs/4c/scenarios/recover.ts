@@ -18,7 +18,7 @@ export default scenario(
     network: reliable,
     maxRaftState: MAX_RAFT_STATE,
     classic: true,
-    promises: ["crash", "restart", "disconnect"],
+    faults: ["crash", "restart", "disconnect"],
   },
   async (stage) => {
     const { cluster } = stage;

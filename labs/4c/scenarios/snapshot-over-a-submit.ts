@@ -53,7 +53,7 @@ export default scenario(
     servers: 3,
     network: reliable,
     maxRaftState: MAX_RAFT_STATE,
-    promises: ["partition", "snapshot", "crash", "restart", "hold"],
+    faults: ["partition", "snapshot", "crash", "restart", "hold"],
   },
   async (stage) => {
     const { cluster, demands, clients } = stage;

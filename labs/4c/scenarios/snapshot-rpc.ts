@@ -18,7 +18,7 @@ export default scenario(
     network: reliable,
     maxRaftState: MAX_RAFT_STATE,
     classic: true,
-    promises: ["disconnect", "pause", "snapshot", "crash", "restart"],
+    faults: ["disconnect", "pause", "snapshot", "crash", "restart"],
   },
   async (stage) => {
     const { cluster, demands, clients } = stage;

@@ -21,7 +21,7 @@ export default scenario(
     network: reliable,
     maxRaftState: MAX_RAFT_STATE,
     classic: true,
-    promises: ["crash", "restart"],
+    faults: ["crash", "restart"],
   },
   async (stage) => {
     const { demands, clients } = stage;

@@ -13,7 +13,7 @@ export default scenario(
     network: reliable,
     maxRaftState: MAX_RAFT_STATE,
     classic: true,
-    promises: ["crash", "restart"],
+    faults: ["crash", "restart"],
     measuresSpeed: true,
   },
   async (stage) => {

@@ -19,7 +19,7 @@ export default scenario(
     network: unreliable,
     maxRaftState: MAX_RAFT_STATE,
     classic: true,
-    promises: ["lose", "delay", "crash", "restart", "partition", "snapshot", "disconnect"],
+    faults: ["lose", "delay", "crash", "restart", "partition", "snapshot", "disconnect"],
   },
   async (stage) => {
     const { cluster } = stage;

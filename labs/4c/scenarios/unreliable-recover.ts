@@ -19,7 +19,7 @@ export default scenario(
     network: unreliable,
     maxRaftState: MAX_RAFT_STATE,
     classic: true,
-    promises: ["lose", "delay", "crash", "restart", "snapshot", "disconnect"],
+    faults: ["lose", "delay", "crash", "restart", "snapshot", "disconnect"],
   },
   async (stage) => {
     const { cluster } = stage;

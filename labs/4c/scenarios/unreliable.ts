@@ -16,7 +16,7 @@ export default scenario(
     network: unreliable,
     maxRaftState: MAX_RAFT_STATE,
     classic: true,
-    promises: ["lose", "delay", "crash", "restart", "snapshot", "disconnect"],
+    faults: ["lose", "delay", "crash", "restart", "snapshot", "disconnect"],
   },
   async (stage) => {
     const traffic = { clerks: 5, rounds: 6, keys: 1, thinkMs: 10 };

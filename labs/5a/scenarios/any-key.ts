@@ -19,7 +19,7 @@ export default scenario(
     ...withGroups(2),
     network: reliable,
     maxRaftState: 1_000,
-    promises: ["crash", "restart"],
+    faults: ["crash", "restart"],
   },
   async (stage) => {
     const store = await Deployment.start(stage, []);

@@ -21,7 +21,7 @@ export default scenario(
     ...SETTINGS,
     summary: "The test set out to move a shard away and back during a clerk's get.",
     goals: GOALS,
-    promises: ["hold", "cut"],
+    faults: ["hold", "cut"],
   },
   async (stage) => {
     const { store } = await moveAwayAndBack(stage);
@@ -37,7 +37,7 @@ export const withAbsentStore = scenario(
     summary:
       "The test set out to move a shard away and back during a clerk's get, and then make the configuration store unreachable.",
     goals: [...GOALS, waitsForStore("changeConfigTo"), waitsForStore("query")],
-    promises: ["hold", "cut", "disconnect", "crash", "restart"],
+    faults: ["hold", "cut", "disconnect", "crash", "restart"],
   },
   async (stage) => {
     const { store, shard, clerk } = await moveAwayAndBack(stage);

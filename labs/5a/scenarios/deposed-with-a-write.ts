@@ -20,7 +20,7 @@ export default scenario(
     goals: ["service", putOutlivesLeader, leaderChangesAtEachStep],
     ...withGroups(2),
     network: reliable,
-    promises: ["cut", "partition"],
+    faults: ["cut", "partition"],
   },
   async (stage) => {
     const { cluster } = stage;

@@ -21,7 +21,7 @@ export default scenario(
     ...withGroups(2),
     network: reliable,
     maxRaftState: 1_000,
-    promises: ["hold", "echo", "restart", "duplicate", "crash", "disconnect", "snapshot"],
+    faults: ["hold", "echo", "restart", "duplicate", "crash", "disconnect", "snapshot"],
   },
   async (stage) => {
     const { cluster } = stage;

@@ -15,7 +15,7 @@ export default scenario(
     classic: true,
     ...withGroups(2),
     network: reliable,
-    promises: ["crash", "restart"],
+    faults: ["crash", "restart"],
   },
   async (stage) => {
     const store = await Deployment.start(stage);

@@ -10,7 +10,7 @@ export default scenario(
     goals: ["service"],
     ...withGroups(2),
     network: reliable,
-    promises: ["kill"],
+    faults: ["kill"],
   },
   async (stage) => {
     const { cluster } = stage;

@@ -13,7 +13,7 @@ export default scenario(
     goals: ["service", stepsComeLate("install")],
     ...withGroups(2),
     network: reliable,
-    promises: ["echo", "duplicate"],
+    faults: ["echo", "duplicate"],
   },
   async (stage) => lateSteps(await Deployment.start(stage, []), ["install"]),
 );

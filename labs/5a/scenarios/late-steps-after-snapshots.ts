@@ -17,7 +17,7 @@ export default scenario(
     ...withGroups(2),
     network: reliable,
     maxRaftState: 1_000,
-    promises: ["echo", "restart", "crash", "duplicate", "disconnect"],
+    faults: ["echo", "restart", "crash", "duplicate", "disconnect"],
   },
   async (stage) => {
     const store = await Deployment.start(stage, []);

@@ -20,7 +20,7 @@ export default scenario(
     goals: ["service", oldLeaderIsAsked, leaderChangesAtEachStep, movesWithoutFirstServer],
     ...withGroups(2),
     network: reliable,
-    promises: ["partition", "crash", "restart"],
+    faults: ["partition", "crash", "restart"],
   },
   async (stage) => {
     const { cluster } = stage;

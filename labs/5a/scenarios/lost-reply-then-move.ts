@@ -44,7 +44,7 @@ export default scenario(
     goals: ["service", retryMeetsNewOwner, clerksOutliveGroup, replyIsLost("initConfig")],
     ...withGroups(2),
     network: reliable,
-    promises: ["hold", "disconnect", "lose", "crash", "cut"],
+    faults: ["hold", "disconnect", "lose", "crash", "cut"],
   },
   async (stage) => {
     const { cluster } = stage;

@@ -14,7 +14,7 @@ export default scenario(
     classic: true,
     ...withGroups(3),
     network: unreliable,
-    promises: ["lose", "delay"],
+    faults: ["lose", "delay"],
   },
   (stage) => clerksDuringMoves(stage, 5, 3),
 );

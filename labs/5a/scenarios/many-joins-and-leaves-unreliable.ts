@@ -15,7 +15,7 @@ export default scenario(
     classic: true,
     ...withGroups(3),
     network: unreliable,
-    promises: ["lose", "crash", "delay", "restart"],
+    faults: ["lose", "crash", "delay", "restart"],
   },
   (stage) => joinsAndLeaves(stage, SOME_SHARDS),
 );

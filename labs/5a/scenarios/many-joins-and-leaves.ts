@@ -13,7 +13,7 @@ export default scenario(
     classic: true,
     ...withGroups(9),
     network: reliable,
-    promises: ["crash", "restart"],
+    faults: ["crash", "restart"],
   },
   (stage) => joinsAndLeaves(stage),
 );

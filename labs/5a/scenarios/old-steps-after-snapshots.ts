@@ -14,7 +14,7 @@ export default scenario(
     ...withGroups(2),
     network: reliable,
     maxRaftState: 1_000,
-    promises: ["echo", "restart", "crash", "duplicate"],
+    faults: ["echo", "restart", "crash", "duplicate"],
   },
   async (stage) => {
     const store = await Deployment.start(stage, []);

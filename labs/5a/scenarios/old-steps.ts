@@ -14,7 +14,7 @@ export default scenario(
     goals: ["service", stepsComeLate(...VERBS)],
     ...withGroups(2),
     network: reliable,
-    promises: ["echo", "duplicate"],
+    faults: ["echo", "duplicate"],
   },
   async (stage) => lateSteps(await Deployment.start(stage, []), ["freeze", "install", "delete"], undefined, true),
 );

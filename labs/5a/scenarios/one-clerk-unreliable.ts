@@ -13,7 +13,7 @@ export default scenario(
     classic: true,
     ...withGroups(3),
     network: unreliable,
-    promises: ["lose", "delay"],
+    faults: ["lose", "delay"],
   },
   (stage) => clerksDuringMoves(stage, 1, 3),
 );

@@ -16,7 +16,7 @@ export default scenario(
     classic: true,
     ...withGroups(1),
     network: reliable,
-    promises: ["crash"],
+    faults: ["crash"],
   },
   async (stage) => {
     const { cluster } = stage;

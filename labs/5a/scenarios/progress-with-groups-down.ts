@@ -15,7 +15,7 @@ export default scenario(
     classic: true,
     ...withGroups(4),
     network: reliable,
-    promises: ["crash"],
+    faults: ["crash"],
   },
   async (stage) => {
     const { cluster } = stage;

@@ -17,7 +17,7 @@ export default scenario(
     ...withGroups(3),
     network: reliable,
     maxRaftState: 1_000,
-    promises: ["partition", "crash within", "restart", "lose", "delay"],
+    faults: ["partition", "crash within", "restart", "lose", "delay"],
   },
   async (stage) => {
     const { cluster } = stage;

@@ -18,7 +18,7 @@ export default scenario(
     goals: ["service", "recovery", groupRestartsAtEachStep, waitsForGroup("changeConfigTo")],
     ...withGroups(2),
     network: reliable,
-    promises: ["crash within", "restart", "crash"],
+    faults: ["crash within", "restart", "crash"],
   },
   async (stage) => {
     const { cluster } = stage;

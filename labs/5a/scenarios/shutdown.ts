@@ -17,7 +17,7 @@ export default scenario(
     classic: true,
     ...withGroups(3),
     network: reliable,
-    promises: ["crash", "restart"],
+    faults: ["crash", "restart"],
   },
   async (stage) => {
     const store = await Deployment.start(stage);

@@ -20,7 +20,7 @@ export default scenario(
     goals: ["service", putFollowsFreeze, freezeFollowsPut],
     ...withGroups(2),
     network: reliable,
-    promises: ["hold"],
+    faults: ["hold"],
   },
   async (stage) => {
     const { cluster } = stage;

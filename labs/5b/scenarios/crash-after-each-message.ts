@@ -17,7 +17,7 @@ export default scenario(
     goals: ["service", controllerCrashesAtEachStep],
     ...withGroups(3),
     network: reliable,
-    promises: ["crash within"],
+    faults: ["crash within"],
   },
   async (stage) => {
     const { cluster } = stage;

@@ -20,7 +20,7 @@ export default scenario(
     ...withGroups(2),
     network: reliable,
     maxRaftState: 1_000,
-    promises: ["crash within", "restart", "crash"],
+    faults: ["crash within", "restart", "crash"],
   },
   async (stage) => {
     const { cluster } = stage;

@@ -23,7 +23,7 @@ export default scenario(
     classic: true,
     ...withGroups(2),
     network: reliable,
-    promises: ["crash", "restart"],
+    faults: ["crash", "restart"],
   },
   async (stage) => {
     const { cluster } = stage;

@@ -21,7 +21,7 @@ export default scenario(
     ...SETTINGS,
     summary: "The test set out to lose the replies to the controllers' writes to the store.",
     goals: GOALS,
-    promises: ["hold", "lose", "crash"],
+    faults: ["hold", "lose", "crash"],
   },
   async (stage) => {
     const { store } = await loseReplies(stage);
@@ -37,7 +37,7 @@ export const withAbsentStore = scenario(
     summary:
       "The test set out to lose the replies to the controllers' writes to the store, and then make the store unreachable.",
     goals: [...GOALS, waitsForStore("initController")],
-    promises: ["hold", "lose", "crash", "restart", "disconnect"],
+    faults: ["hold", "lose", "crash", "restart", "disconnect"],
   },
   async (stage) => {
     const { store, shard } = await loseReplies(stage);

@@ -15,7 +15,7 @@ export default scenario(
     goals: ["service"],
     ...withGroups(2),
     network: reliable,
-    promises: ["crash"],
+    faults: ["crash"],
   },
   async (stage) => {
     const { cluster } = stage;

@@ -13,7 +13,7 @@ export default scenario(
     goals: ["service", changeIsRecovered],
     ...withGroups(2),
     network: unreliable,
-    promises: ["lose", "disconnect", "restart", "delay", "crash"],
+    faults: ["lose", "disconnect", "restart", "delay", "crash"],
   },
   (stage) => interruptedChanges(stage, { rounds: 2, clerks: 2, comesBack: false }),
 );

@@ -17,7 +17,7 @@ export default scenario(
     classic: true,
     ...withGroups(2),
     network: unreliable,
-    promises: ["lose", "disconnect", "restart", "delay", "crash"],
+    faults: ["lose", "disconnect", "restart", "delay", "crash"],
   },
   (stage) => interruptedChanges(stage, { rounds: 2, clerks: 3, comesBack: true }),
 );

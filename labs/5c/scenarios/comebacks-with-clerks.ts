@@ -17,7 +17,7 @@ export default scenario(
     classic: true,
     ...withGroups(2),
     network: reliable,
-    promises: ["disconnect", "restart", "crash"],
+    faults: ["disconnect", "restart", "crash"],
   },
   (stage) => interruptedChanges(stage, { rounds: 3, clerks: 3, comesBack: true }),
 );

@@ -14,7 +14,7 @@ export default scenario(
     goals: ["service", overtakenAtSteps("changeConfigTo")],
     ...withGroups(2),
     network: reliable,
-    promises: ["hold"],
+    faults: ["hold"],
   },
   async (stage) => {
     const shard = stage.cluster.dice.pick(ALL_SHARDS);

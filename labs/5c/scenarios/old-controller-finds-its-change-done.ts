@@ -13,7 +13,7 @@ export default scenario(
     goals: ["service", controllerComesBack],
     ...withGroups(2),
     network: reliable,
-    promises: ["disconnect", "restart", "crash"],
+    faults: ["disconnect", "restart", "crash"],
   },
   async (stage) => {
     const { cluster } = stage;

@@ -20,7 +20,7 @@ export default scenario(
     classic: true,
     ...withGroups(2),
     network: reliable,
-    promises: ["disconnect", "restart", "crash"],
+    faults: ["disconnect", "restart", "crash"],
   },
   async (stage) => {
     const { cluster } = stage;

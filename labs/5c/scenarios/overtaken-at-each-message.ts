@@ -17,7 +17,7 @@ export default scenario(
     goals: ["service", overtakenAtSteps("changeConfigTo"), overtakenAtSteps("initController")],
     ...withGroups(2),
     network: reliable,
-    promises: ["hold", "crash"],
+    faults: ["hold", "crash"],
   },
   async (stage) => {
     const shard = stage.cluster.dice.pick(ALL_SHARDS);

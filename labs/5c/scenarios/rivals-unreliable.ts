@@ -17,7 +17,7 @@ export default scenario(
     classic: true,
     ...withGroups(3),
     network: unreliable,
-    promises: ["lose", "delay"],
+    faults: ["lose", "delay"],
   },
   (stage) => rivals(stage, 3, 3),
 );

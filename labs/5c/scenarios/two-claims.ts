@@ -15,7 +15,7 @@ export default scenario(
     goals: ["service", proposalsRace, replyIsLost("changeConfigTo")],
     ...withGroups(3),
     network: reliable,
-    promises: ["hold", "lose"],
+    faults: ["hold", "lose"],
   },
   async (stage) => {
     const { cluster } = stage;

@@ -37,7 +37,7 @@ export default scenario(
     goals: ["succession", oldReply],
     servers: 5,
     network: reliable,
-    promises: ["disconnect", "partition", "hold", "pause"],
+    faults: ["disconnect", "partition", "hold", "pause"],
   },
   async (stage) => {
     const { cluster, demands } = stage;

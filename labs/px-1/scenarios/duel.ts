@@ -26,7 +26,7 @@ export default scenario(
     goals: ["re-election", "agreement", rivals],
     servers: 5,
     network: reliable,
-    promises: ["hold", "disconnect"],
+    faults: ["hold", "disconnect"],
   },
   async ({ cluster, demands }) => {
     await demands.agree("set a");

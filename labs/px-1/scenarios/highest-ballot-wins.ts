@@ -49,7 +49,7 @@ export default scenario(
     goals: ["succession", ...GOALS],
     servers: 5,
     network: reliable,
-    promises: ["partition", "disconnect", "pause", "delay"],
+    faults: ["partition", "disconnect", "pause", "delay"],
   },
   async (stage) => {
     await stage.demands.agree("set a");

@@ -46,7 +46,7 @@ export default scenario(
     goals: ["succession", hole],
     servers: 3,
     network: reliable,
-    promises: ["disconnect", "hold"],
+    faults: ["disconnect", "hold"],
   },
   async (stage) => {
     const { cluster, demands } = stage;

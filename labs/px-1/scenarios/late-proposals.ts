@@ -27,7 +27,7 @@ export default scenario(
     goals: ["succession", lateProposal({ isKnown: false }), lateProposal({ isKnown: true })],
     servers: 3,
     network: reliable,
-    promises: ["hold", "disconnect"],
+    faults: ["hold", "disconnect"],
   },
   async (stage) => {
     const { cluster, demands } = stage;

@@ -32,7 +32,7 @@ export default scenario(
     goals: ["succession", overtaken],
     servers: 5,
     network: reliable,
-    promises: ["hold", "partition", "disconnect", "pause"],
+    faults: ["hold", "partition", "disconnect", "pause"],
   },
   async (stage) => {
     const { cluster, demands } = stage;

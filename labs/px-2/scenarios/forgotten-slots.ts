@@ -1,5 +1,5 @@
 /** Tests a candidate that is behind the other servers' snapshots. */
-import { elect, goal, reliable, scenario, untilItAsks, type Goal } from "raftlab/kit";
+import { elect, goal, reliable, scenario, untilRequestFrom, type Goal } from "raftlab/kit";
 import { burst, SNAPSHOT_TAKEN_MS } from "../../shared/compaction";
 import { appliedAt, elections } from "../../shared/goals/history";
 
@@ -31,7 +31,7 @@ export default scenario(
     servers: 3,
     network: reliable,
     snapshotEvery: 10,
-    promises: ["disconnect", "pause", "snapshot"],
+    faults: ["disconnect", "pause", "snapshot"],
   },
   async (stage) => {
     const { cluster, demands } = stage;
@@ -41,7 +41,7 @@ export default scenario(
       cluster.disconnect(away);
       await burst(stage, cluster.dice.int(11, 25));
       await cluster.sleep(SNAPSHOT_TAKEN_MS);
-      await untilItAsks(cluster, away);
+      await untilRequestFrom(cluster, away);
 
       const leader = await demands.leader();
       cluster.disconnect(asksLeader ? cluster.except(away, leader)[0] : leader);

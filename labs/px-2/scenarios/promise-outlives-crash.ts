@@ -43,7 +43,7 @@ export default scenario(
     goals: ["recovery", "succession", proposalAfterRestart, leadsAfterCrash],
     servers: 3,
     network: reliable,
-    promises: ["disconnect", "hold", "crash", "restart", "crash within", "pause"],
+    faults: ["disconnect", "hold", "crash", "restart", "crash within", "pause"],
   },
   async (stage) => {
     const { cluster, demands } = stage;

@@ -30,7 +30,7 @@ export default scenario(
     goals: ["succession", laggardLeads],
     servers: 3,
     network: reliable,
-    promises: ["disconnect"],
+    faults: ["disconnect"],
   },
   async ({ cluster, demands }) => {
     for (let round = 0; round < 3; round++) {

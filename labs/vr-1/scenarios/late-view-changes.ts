@@ -32,7 +32,7 @@ export default scenario(
     goals: ["succession", oldViewChange, repeatedStart],
     servers: 5,
     network: reliable,
-    promises: ["disconnect", "hold", "cut", "echo", "duplicate"],
+    faults: ["disconnect", "hold", "cut", "echo", "duplicate"],
   },
   async (stage) => {
     const { cluster, demands } = stage;

@@ -42,7 +42,7 @@ export default scenario(
     goals: ["succession", olderLeads, newerLeads, secondAttempt],
     servers: 3,
     network: reliable,
-    promises: ["disconnect"],
+    faults: ["disconnect"],
   },
   async (stage) => {
     const { cluster, demands } = stage;

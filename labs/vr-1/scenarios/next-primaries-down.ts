@@ -20,7 +20,7 @@ export default scenario(
     goals: ["succession", skipsTwo],
     servers: 7,
     network: reliable,
-    promises: ["disconnect"],
+    faults: ["disconnect"],
   },
   async (stage) => {
     const { cluster, demands } = stage;

@@ -41,7 +41,7 @@ export default scenario(
     goals: ["succession", afterItsLog, lostOperation],
     servers: 3,
     network: reliable,
-    promises: ["hold", "disconnect", "lose"],
+    faults: ["hold", "disconnect", "lose"],
   },
   async (stage) => {
     const { cluster, demands } = stage;

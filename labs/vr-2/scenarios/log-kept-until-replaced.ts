@@ -46,7 +46,7 @@ export default scenario(
     goals: ["succession", noStateTransfer],
     servers: 5,
     network: reliable,
-    promises: ["disconnect", "partition", "cut", "hold", "pause"],
+    faults: ["disconnect", "partition", "cut", "hold", "pause"],
   },
   async ({ cluster, demands }) => {
     await demands.agree("set a");

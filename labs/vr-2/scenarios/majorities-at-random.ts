@@ -24,7 +24,7 @@ export default scenario(
     goals: ["recovery", "succession"],
     servers: 3,
     network: reliable,
-    promises: ["disconnect", "hold", "crash", "restart", "lose"],
+    faults: ["disconnect", "hold", "crash", "restart", "lose"],
   },
   async (stage) => {
     const { cluster, demands } = stage;

@@ -36,7 +36,7 @@ export default scenario(
     goals: ["recovery", asksOutdated("an earlier"), asksOutdated("a later")],
     servers: 3,
     network: reliable,
-    promises: ["disconnect", "cut", "crash", "restart"],
+    faults: ["disconnect", "cut", "crash", "restart"],
   },
   async ({ cluster, demands }) => {
     for (const hearsBoth of cluster.dice.shuffle([true, false])) {

@@ -25,7 +25,7 @@ export default scenario(
     goals: ["recovery", "succession", changeDuringRecovery],
     servers: 5,
     network: reliable,
-    promises: ["disconnect", "crash", "restart"],
+    faults: ["disconnect", "crash", "restart"],
   },
   async (stage) => {
     const { cluster, demands } = stage;

@@ -30,7 +30,7 @@ export default scenario(
     goals: ["recovery", "succession", fromFormerLife],
     servers: 3,
     network: reliable,
-    promises: ["disconnect", "hold", "crash", "restart", "lose"],
+    faults: ["disconnect", "hold", "crash", "restart", "lose"],
   },
   async ({ cluster, demands }) => {
     await demands.agree("set a");

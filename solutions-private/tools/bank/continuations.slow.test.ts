@@ -6,11 +6,16 @@ import { findScenario, labPart } from "../../../tester/course/registry";
 import { parseToken } from "../../../tester/course/token";
 import { LoadedProgram } from "../../../tester/engine/realm/realm";
 import { Randomness } from "../../../tester/engine/sim/random";
-import { CONTINUATION_NAMES, printEdits, type ContinuationName, type Sequel } from "../../../tester/engine/trace/edit";
+import {
+  CONTINUATION_NAMES,
+  printEdits,
+  type ContinuationName,
+  type ContinuationAudit,
+} from "../../../tester/engine/trace/edit";
 import { auditNote } from "../../../tester/report/audit-note";
-import { sequelOf } from "../../../tester/run/continuation/place";
+import { continuationAuditOf } from "../../../tester/run/continuation/place";
 import { begunIn } from "../../../tester/run/continuation/continuations";
-import { goalsOfSequel } from "../../../tester/run/continuation/goals";
+import { goalsOfAudit } from "../../../tester/run/continuation/goals";
 import { perform } from "../../../tester/run/perform";
 import { runOnce, type Run } from "../../../tester/run/run";
 import { Budget } from "../../../tester/run/search/budget";
@@ -85,7 +90,7 @@ async function passing(source: Changed, test: string) {
   const { outcome, trace } = await runOnce(program, scenario, 1, "");
   expect(outcome.verdict).toBe("pass");
   const dice = new Randomness(1).stream("sequels");
-  const draw = (names: readonly ContinuationName[]) => sequelOf(trace.events, scenario, dice, names)!;
+  const draw = (names: readonly ContinuationName[]) => continuationAuditOf(trace.events, scenario, dice, names)!;
   const play = (names: readonly ContinuationName[]) => runOnce(program, scenario, 1, printEdits([draw(names)]));
   return { program, play };
 }
@@ -136,11 +141,14 @@ test.each([
   for (const names of [0, 1, 2].map((i) => CONTINUATION_NAMES.slice(i * third, (i + 1) * third))) {
     const { outcome, trace, edited } = await play([...names, "silence"]);
     expect(outcome.verdict).toBe("pass");
-    expect(begunIn(trace.events, edited.last("sequel") as Sequel).names).toEqual([...names, "silence"]);
+    expect(begunIn(trace.events, edited.last("continuation") as ContinuationAudit).names).toEqual([
+      ...names,
+      "silence",
+    ]);
   }
 });
 
-test("a test reports the goals of its sequels", async () => {
+test("a test reports the goals of its audits", async () => {
   const { program } = await passing(REFERENCE, "2b/basic-agreement");
   const run = { lab: "2b", scenario: "basic-agreement", seed: 1, edits: "", trace: "never", followsUp: true } as const;
   const { auditGoals } = (await perform(program, run)).outcome;
@@ -154,7 +162,7 @@ test("a pair is missed if its messages arrive without its change", async () => {
   const { play } = await passing(REFERENCE, "2b/basic-agreement");
   // Lab 2B has neither snapshots nor crashes.
   const { trace, edited } = await play(["stale-growth", "stale-compaction", "stale-installation", "stale-restart"]);
-  const results = goalsOfSequel(trace.events, edited.last("sequel") as Sequel);
+  const results = goalsOfAudit(trace.events, edited.last("continuation") as ContinuationAudit);
   expect(results.map((own) => own.map(({ isReached }) => isReached))).toEqual([
     [true, true],
     [false, false],
@@ -173,7 +181,9 @@ test("a pair is missed if one kind of held answer never arrives", async () => {
       ? { ...each, kind: "noreply" as const, to: each.from }
       : each,
   );
-  const results = [trace.events, without].map((events) => goalsOfSequel(events, edited.last("sequel") as Sequel));
+  const results = [trace.events, without].map((events) =>
+    goalsOfAudit(events, edited.last("continuation") as ContinuationAudit),
+  );
   expect(results.map(([[, late]]) => late.isReached)).toEqual([true, false]);
 });
 
@@ -256,7 +266,10 @@ test("a failure says what the tester did, and its token replays and shrinks", as
 test("a token names only the continuations that began before the failure", async () => {
   const { play } = await passing(DEAF_TO_HEARTBEATS, "2b/basic-agreement");
   const { trace, edited } = await firstFailure(() => play(["half-caught-up", "silence", "long-outage"]));
-  expect(begunIn(trace.events, edited.last("sequel") as Sequel).names).toEqual(["half-caught-up", "silence"]);
+  expect(begunIn(trace.events, edited.last("continuation") as ContinuationAudit).names).toEqual([
+    "half-caught-up",
+    "silence",
+  ]);
 });
 
 test("a test plays continuations unless the course switches them off", async () => {

@@ -3,6 +3,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { join, posix } from "node:path";
 import { kitRoot, projectRoot } from "../../base/kit-root";
 import { UsageError } from "../../base/usage-error";
+import { dependenciesOf } from "../../course/lab-part";
 import { isLab, labPart, labNames } from "../../course/registry";
 import { filesAt } from "../course/lab-files";
 import type { Release } from "../course/release";
@@ -20,7 +21,7 @@ export function isStudents(path: string): boolean {
 
 export function withDependencies(labs: readonly string[]): string[] {
   const all = new Set(labs);
-  for (const lab of all) for (const below of labPart(lab).standsOn.filter(isLab)) all.add(below);
+  for (const lab of all) for (const below of dependenciesOf(labPart(lab)).filter(isLab)) all.add(below);
   return [...all].sort();
 }
 

@@ -130,7 +130,9 @@ export function surfaceOf(root: string): Entry[] {
   return entries.filter(({ name, isExported }) => isExported || !names.has(name));
 }
 
-export function apiPage(entries: readonly Entry[]): string {
+export function apiPage(all: readonly Entry[]): string {
+  const deprecated = all.filter(({ comment }) => comment.includes("@deprecated"));
+  const entries = all.filter((entry) => !deprecated.includes(entry));
   const section = (title: string, some: readonly Entry[]): string[] => [
     `## ${title}`,
     ...some.flatMap(({ name, comment, code }) => [`### ${name}`, comment, `\`\`\`ts\n${code}\n\`\`\``]),
@@ -140,6 +142,7 @@ export function apiPage(entries: readonly Entry[]): string {
     "# The API: raftlab/kit",
     "`make docs` generates this page from the code, and a test compares the two, so every API change appears here.\n" +
       "Start with [a test](a-test.md), [a law](a-law.md) or [a lab part](a-lab.md).",
+    `These [old names](../reference/stability.md#old-names) still work: ${deprecated.map(({ name }) => `\`${name}\``).join(", ")}.`,
     "<!-- prettier-ignore-start -->",
     ...section(
       "Functions and values",

@@ -41,7 +41,7 @@ test("the glossary has at most 45 words, each once", () => {
 
 test("docs/extending/api.md matches the API of raftlab/kit, and every export has a comment", () => {
   const surface = surfaceOf(root);
-  expect(surface.map(({ name }) => name)).toEqual(expect.arrayContaining(["scenario", "gradeClass", "Happening"]));
+  expect(surface.map(({ name }) => name)).toEqual(expect.arrayContaining(["scenario", "gradeClass", "EventData"]));
   expectPage(join(root, "docs", "extending", "api.md"), apiPage(surface));
   expect(surface.filter(({ comment }) => comment === "").map(({ name }) => name)).toEqual([]);
 });

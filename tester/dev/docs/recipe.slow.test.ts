@@ -20,7 +20,7 @@ const SEVERED = `import { reliable, scenario } from "raftlab/kit";
 
 export default scenario(
   "severed",
-  { points: 2, shows: ["election"], servers: 3, network: reliable, promises: ["sever"] },
+  { points: 2, shows: ["election"], servers: 3, network: reliable, faults: ["sever"] },
   async ({ cluster }) => {
     cluster.sever(0, 1);
     await cluster.campaign(2, 7);

@@ -1,4 +1,4 @@
-import type { Happening } from "../trace/event";
+import type { EventData } from "../trace/event";
 import { Budget, type BudgetName } from "./budget";
 import { echoing, planned, playExactly, type Behaviour } from "./lone-cluster.fixture";
 
@@ -12,8 +12,8 @@ test.each<[BudgetName, number, string, string]>([
   ["logBytes", 4_000_000, "characters printed within one second", "prints"],
   ["events", 200_000, "events in one run", "restarts itself"],
 ])("the budget %s allows %i %s, and records one overrun", (name, limit, unit, hint) => {
-  const recorded: Happening[] = [];
-  const meter = new Budget(2, (happening) => void recorded.push(happening))[name];
+  const recorded: EventData[] = [];
+  const meter = new Budget(2, (event) => void recorded.push(event))[name];
   meter.spend(limit, 999_999);
   if (name !== "events") meter.spend(limit, 1_000_000);
   expect(recorded).toEqual([]);

@@ -201,7 +201,7 @@ async function printed(members: string, story: (cluster: ClusterEngine) => Promi
     unreachableMaxMs: 6_999,
     edits: new Edits(),
     realm: () => new Realm(program),
-    record: (happening) => void trace.record(cluster.sim.nowUs, happening),
+    record: (event) => void trace.record(cluster.sim.nowUs, event),
   });
   void cluster.bootAll();
   void story(cluster).then(() => cluster.stop());

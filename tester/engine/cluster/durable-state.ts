@@ -1,5 +1,5 @@
 /** The state that survives a simulated power cut. It is rebuilt from the trace, so that a new cluster can continue the run. */
-import type { EventOf, Happening, NodeId, TraceEvent } from "../trace/event";
+import type { EventOf, EventData, NodeId, TraceEvent } from "../trace/event";
 import { partOf } from "../trace/turns";
 import { Server } from "./server";
 
@@ -64,7 +64,7 @@ function add(event: TraceEvent, durable: DurableState): void {
  * listed first, because the laws expect that crash right after the server's last completed effect.
  * @param events the trace, which must include the rest of the interrupted turn
  */
-export function crashesAfter(events: readonly TraceEvent[], n: number, size: number): Happening[] {
+export function crashesAfter(events: readonly TraceEvent[], n: number, size: number): EventData[] {
   const up = new Map<NodeId, number>();
   for (let i = 0; i <= n; i++) {
     const event = events[i];

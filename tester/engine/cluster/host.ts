@@ -98,7 +98,7 @@ export class Host implements Nodes {
       sim,
       record,
       dice: randomness.stream("stalls", 0, 0, 0),
-      only: edits.last("sequel")?.only,
+      only: edits.last("continuation")?.only,
       turn: (server, event) => this.turn(server, event),
     });
     if (options.durable !== undefined) this.inherit(options.durable);

@@ -3,7 +3,7 @@ import { parseEdits } from "../trace/edit";
 import { Edits } from "../trace/edits";
 import { even, reliable } from "../net/profile";
 import type { Boot, Effect as RealEffect, EventIn, Mailbox } from "../realm/mailbox";
-import type { EventOf, Happening, NodeId, TraceEvent } from "../trace/event";
+import type { EventOf, EventData, NodeId, TraceEvent } from "../trace/event";
 import { EffectChecker } from "../realm/effects";
 import { Trace } from "../trace/trace";
 import { ClusterEngine, type ClusterOptions } from "./cluster";
@@ -93,14 +93,14 @@ export class LoneCluster {
       unreachableMaxMs: 6_999,
       ...options,
       edits: new Edits(parseEdits(edits)),
-      record: (happening) => this.record(happening),
+      record: (event) => this.record(event),
       realm: () => Object.assign(new FakeRealm(behaviour, hear), mailbox),
     });
   }
 
-  private record(happening: Happening): void {
-    this.trace.record(this.cluster.sim.nowUs, happening);
-    if (happening.kind === "unmet" || happening.kind === "overrun") this.end();
+  private record(event: EventData): void {
+    this.trace.record(this.cluster.sim.nowUs, event);
+    if (event.kind === "unmet" || event.kind === "overrun") this.end();
   }
 
   private end(): void {
@@ -123,7 +123,7 @@ export class LoneCluster {
   }
 
   /** Returns the events of one kind, optionally for one server only. */
-  events<K extends Happening["kind"]>(kind: K, server?: NodeId): EventOf<K>[] {
+  events<K extends EventData["kind"]>(kind: K, server?: NodeId): EventOf<K>[] {
     const isOf = (event: TraceEvent): boolean =>
       event.kind === kind && (server === undefined || ("server" in event && event.server === server));
     return this.trace.events.filter(isOf) as EventOf<K>[];

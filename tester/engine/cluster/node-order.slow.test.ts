@@ -61,9 +61,9 @@ async function simulated(loaded: Bootable, program: Step[], { seed, edits, pause
     unreachableMaxMs: 6_999,
     edits: new Edits(parseEdits(edits)),
     realm: () => loaded.realm(),
-    record: (happening) => {
-      if (happening.kind === "throw") throw new Error(happening.error.text);
-      if (happening.kind === "log") history.push(JSON.parse(happening.text) as Entry);
+    record: (event) => {
+      if (event.kind === "throw") throw new Error(event.error.text);
+      if (event.kind === "log") history.push(JSON.parse(event.text) as Entry);
     },
   });
   const story = async (): Promise<void> => {

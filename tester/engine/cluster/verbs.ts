@@ -8,7 +8,7 @@ import type { CrashPlan } from "./process";
  * A scenario's code runs between events, never during one.
  *
  * `hold`, `deliverAgain` and `crashWithin` need the simulator. A scenario that uses one of them must list that fault in its
- * `promises`, so that it isn't run on real processes.
+ * `faults`, so that it isn't run on real processes.
  */
 export interface Cluster extends ClusterView {
   // ---- waiting and steering ----

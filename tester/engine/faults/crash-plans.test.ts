@@ -10,9 +10,9 @@ import {
   beforeAnswer,
   beforeSave,
   betweenSaves,
-  betweenSaveAndWord,
+  betweenSaveAndSend,
   betweenSends,
-  betweenWordAndSave,
+  betweenSendAndSave,
   drawCrash,
   firstOf,
 } from "./crash-plans";
@@ -26,12 +26,12 @@ const arm: RealmEffect = ["arm", 1, 1_000];
 test.each([
   ["beforeSave", beforeSave, [arm, save, answer], 1],
   ["beforeSave lets pass", beforeSave, [arm, answer], undefined],
-  ["betweenSaveAndWord", betweenSaveAndWord, [arm, save, answer], 2],
-  ["betweenSaveAndWord takes the save that a word follows", betweenSaveAndWord, [answer, save, arm, send(1)], 2],
-  ["betweenSaveAndWord lets pass", betweenSaveAndWord, [answer, save, arm], undefined],
-  ["betweenWordAndSave", betweenWordAndSave, [send(1), send(2), save], 1],
-  ["betweenWordAndSave with nothing between", betweenWordAndSave, [answer, save], 1],
-  ["betweenWordAndSave lets pass", betweenWordAndSave, [save, answer], undefined],
+  ["betweenSaveAndSend", betweenSaveAndSend, [arm, save, answer], 2],
+  ["betweenSaveAndSend takes the save that a send follows", betweenSaveAndSend, [answer, save, arm, send(1)], 2],
+  ["betweenSaveAndSend lets pass", betweenSaveAndSend, [answer, save, arm], undefined],
+  ["betweenSendAndSave", betweenSendAndSave, [send(1), send(2), save], 1],
+  ["betweenSendAndSave with nothing between", betweenSendAndSave, [answer, save], 1],
+  ["betweenSendAndSave lets pass", betweenSendAndSave, [save, answer], undefined],
   ["betweenSaves", betweenSaves, [arm, save, answer, save], 2],
   ["betweenSaves lets pass", betweenSaves, [save, answer], undefined],
   ["afterAnswer", afterAnswer, [answer, save, arm], 3],
@@ -45,8 +45,8 @@ test.each([
   ["betweenSends", betweenSends, [save, send(1), send(2)], 2],
   ["betweenSends lets pass", betweenSends, [save, send(1)], undefined],
   ["beforeSave as the first effect", beforeSave, [save], 0],
-  ["betweenSaveAndWord skips other effects", betweenSaveAndWord, [save, arm, answer], 1],
-  ["betweenWordAndSave skips other effects", betweenWordAndSave, [arm, answer, arm, save], 2],
+  ["betweenSaveAndSend skips other effects", betweenSaveAndSend, [save, arm, answer], 1],
+  ["betweenSendAndSave skips other effects", betweenSendAndSave, [arm, answer, arm, save], 2],
   ["answeredUnsaved needs a reply", answeredUnsaved, [arm], undefined],
   ["answeredUnsaved accepts any earlier save", answeredUnsaved, [arm, save, answer], undefined],
   ["afterSnapshot", afterSnapshot("old"), [saveSnapshot("new"), answer], 1],
@@ -66,8 +66,8 @@ test("every kind of crash plan is sometimes chosen", () => {
   const drawn = Array.from({ length: 200 }, () => drawCrash(dice));
   const plans = [
     beforeSave,
-    betweenSaveAndWord,
-    betweenWordAndSave,
+    betweenSaveAndSend,
+    betweenSendAndSave,
     betweenSaves,
     afterSave,
     afterAnswer,
@@ -95,7 +95,7 @@ test("a save before the crash is on disk, and later effects are dropped", async 
     (given) =>
       given[0]?.[0] === "save" ? plan(given) : undefined;
   expect(await after(waits(beforeSave))).toEqual([undefined, 0]);
-  expect(await after(waits(betweenSaveAndWord))).toEqual(["new", 0]);
+  expect(await after(waits(betweenSaveAndSend))).toEqual(["new", 0]);
   expect(await after(waits(afterSave))).toEqual(["new", 1]);
 });
 
@@ -123,7 +123,7 @@ test("a random plan may crash after 0–40 effects", () => {
 
 test.each([
   ["beforeSave", beforeSave, [save, save], 0],
-  ["betweenSaveAndWord", betweenSaveAndWord, [save, save, answer], 1],
+  ["betweenSaveAndSend", betweenSaveAndSend, [save, save, answer], 1],
   ["betweenSaves", betweenSaves, [save, save, save], 1],
   ["betweenSends", betweenSends, [answer, send(0), send(1), send(2)], 2],
   ["answeredUnsaved", answeredUnsaved, [answer, save, answer], 3],

@@ -12,13 +12,13 @@ export const beforeSave: CrashPlan = (effects) => {
 };
 
 /** Crashes between a save and a later request or reply, in the next event that has both. */
-export const betweenSaveAndWord: CrashPlan = (effects) => {
+export const betweenSaveAndSend: CrashPlan = (effects) => {
   const save = effects.findIndex((effect, i) => isSave(effect) && effects.slice(i + 1).some(isMessage));
   return save < 0 ? undefined : save + 1;
 };
 
 /** Crashes between a request or reply and a later save, in the next event that has both. */
-export const betweenWordAndSave: CrashPlan = (effects) => {
+export const betweenSendAndSave: CrashPlan = (effects) => {
   const message = effects.findIndex((effect, i) => isMessage(effect) && effects.slice(i + 1).some(isSave));
   return message < 0 ? undefined : message + 1;
 };
@@ -95,8 +95,8 @@ export function afterEffects(count: number): CrashPlan {
 export function drawCrash(dice: ScenarioDice): CrashPlan {
   const plans = [
     beforeSave,
-    betweenSaveAndWord,
-    betweenWordAndSave,
+    betweenSaveAndSend,
+    betweenSendAndSave,
     betweenSaves,
     afterSave,
     afterAnswer,
@@ -121,3 +121,9 @@ function isAnswer([kind]: Effect): boolean {
 function isMessage(effect: Effect): boolean {
   return isSend(effect) || isAnswer(effect);
 }
+
+/** @deprecated The old name of `betweenSaveAndSend`. */
+export const betweenSaveAndWord: typeof betweenSaveAndSend = betweenSaveAndSend;
+
+/** @deprecated The old name of `betweenSendAndSave`. */
+export const betweenWordAndSave: typeof betweenSendAndSave = betweenSendAndSave;

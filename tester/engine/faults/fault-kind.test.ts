@@ -1,26 +1,26 @@
-import { FAULT_VERBS, type FaultVerb, type Happening, type TraceEvent } from "../trace/event";
+import { FAULT_VERBS, type FaultVerb, type EventData, type TraceEvent } from "../trace/event";
 import { FAULT_KINDS, faultsIn } from "./fault-kind";
 
 /** Counts the faults in these events, which are 1 ms apart unless `afterUs` is given. */
-function count(...happenings: (Happening & { afterUs?: number })[]): object {
+function count(...given: (EventData & { afterUs?: number })[]): object {
   let atUs = 0;
-  const events = happenings.map(({ afterUs = 1_000, ...happening }, n): TraceEvent => {
+  const events = given.map(({ afterUs = 1_000, ...event }, n): TraceEvent => {
     atUs += afterUs;
-    return { ...happening, n, atUs };
+    return { ...event, n, atUs };
   });
   return Object.fromEntries(faultsIn(events));
 }
 
-const send: Happening = { kind: "send", server: 0, to: 1, call: 7, method: "m", args: "[]" };
+const send: EventData = { kind: "send", server: 0, to: 1, call: 7, method: "m", args: "[]" };
 const deliver = { kind: "deliver", server: 1, from: 0, call: 7, copy: 0 } as const;
-const held: Happening = { kind: "held", call: 7, part: "request", from: 0, to: 1 };
+const held: EventData = { kind: "held", call: 7, part: "request", from: 0, to: 1 };
 
 test("a quiet run has no faults", () => {
   expect(count({ kind: "boot", server: 0, incarnation: 1 }, send, deliver, { kind: "end" })).toEqual({});
 });
 
 test("each kind of fault is recognized from its event", () => {
-  const fault = (verb: FaultVerb): Happening => ({ kind: "fault", verb, fault: 1, text: "" }) as Happening;
+  const fault = (verb: FaultVerb): EventData => ({ kind: "fault", verb, fault: 1, text: "" }) as EventData;
   const counted = count(
     ...FAULT_VERBS.map(fault),
     held,

@@ -1,7 +1,7 @@
 import { reliable } from "../net/profile";
 import { NETWORK_FAULTS, type NodeId, type TraceEvent } from "../trace/event";
 
-/** The kinds of fault that can appear in a trace. A scenario lists the kinds that it causes in its `promises`. */
+/** The kinds of fault that can appear in a trace. A scenario lists the kinds that it causes in its `faults`. */
 export const FAULT_KINDS = [
   ...NETWORK_FAULTS,
   /** A hold intercepts a message. */
@@ -24,7 +24,7 @@ export const FAULT_KINDS = [
 /** A kind of fault that a scenario can promise. */
 export type FaultKind = (typeof FAULT_KINDS)[number];
 
-/** Counts the faults of each kind in a trace, so that a test can check the scenarios' `promises`. */
+/** Counts the faults of each kind in a trace, so that a test can check the scenarios' `faults`. */
 export function faultsIn(events: readonly TraceEvent[]): Map<FaultKind, number> {
   const counts = new Map<FaultKind, number>();
   const delays = new Delays();

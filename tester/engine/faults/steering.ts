@@ -26,7 +26,7 @@ export const ARRIVAL_MS = 4;
 export const SAVED_MS = 50;
 
 /** Whether the sender initiated the message, rather than responding to one. Use it as a selector's `where`. */
-export function isUnasked({ isAnswer }: Message): boolean {
+export function isUnsolicited({ isAnswer }: Message): boolean {
   return !isAnswer;
 }
 
@@ -53,7 +53,7 @@ async function campaign(cluster: Cluster, wanted: NodeId): Promise<void> {
   for (let attempt = 0; attempt < ATTEMPTS && !leads(); attempt++) {
     const { term } = cluster.server(wanted);
     for (const other of others) cluster.pause(other);
-    await untilItAsks(cluster, wanted);
+    await untilRequestFrom(cluster, wanted);
     await cluster.sleep(ARRIVAL_MS);
     for (const other of others) cluster.resume(other);
     if (cluster.server(wanted).term === term) return campaignWithPreVote(cluster, wanted);
@@ -69,7 +69,10 @@ async function campaignWithPreVote(cluster: Cluster, wanted: NodeId): Promise<vo
   const candidate = cluster.server(wanted);
   const isDeposed = (id: NodeId): boolean => cluster.server(id).isLeader && cluster.server(id).term < candidate.term;
   const others = cluster.except(wanted);
-  const requests = cluster.hold({ from: others, where: (message) => isUnasked(message) && !isDeposed(message.from) });
+  const requests = cluster.hold({
+    from: others,
+    where: (message) => isUnsolicited(message) && !isDeposed(message.from),
+  });
   await cluster.waitUpTo(CAMPAIGN_WITHIN_MS, () => candidate.isLeader);
   const { links } = engineOf(cluster).network;
   const isInTheWay = (id: NodeId): boolean => cluster.server(id).isLeader && links.isOpen(wanted, id);
@@ -110,8 +113,8 @@ export async function untilNotDeposed(cluster: Cluster, id: NodeId): Promise<voi
 }
 
 /** Waits until the server's election timer expires. From then on, it no longer follows any leader. */
-export async function untilItAsks(cluster: Cluster, id: NodeId): Promise<void> {
-  const asked = cluster.capture({ from: id, to: cluster.except(id), where: isUnasked });
+export async function untilRequestFrom(cluster: Cluster, id: NodeId): Promise<void> {
+  const asked = cluster.capture({ from: id, to: cluster.except(id), where: isUnsolicited });
   await cluster.reach("the server's election timer expires", () => asked.seen.length > 0, CAMPAIGN_WITHIN_MS);
   asked.close();
 }
@@ -137,3 +140,9 @@ export async function committed<T extends Pick<Started, "index">>(
     own === undefined || engine.hasApplied(leader, own.index, canonicalOf(own.command));
   return cluster.mark(mark, (await engine.until(isApplied, withinMs)) && isItsCommand()) ? taken : undefined;
 }
+
+/** @deprecated The old name of `isUnsolicited`. */
+export const isUnasked: typeof isUnsolicited = isUnsolicited;
+
+/** @deprecated The old name of `untilRequestFrom`. */
+export const untilItAsks: typeof untilRequestFrom = untilRequestFrom;

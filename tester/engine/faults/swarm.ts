@@ -29,7 +29,7 @@ const KINDS = [
 const CRASHES = ["crash", "crash mid-event", "crash after commit", "crash all"] as const;
 type Kind = (typeof KINDS)[number] | (typeof CRASHES)[number];
 
-/** The faults that `swarm` injects even if `crashes` is off. List them in a scenario's `promises`. */
+/** The faults that `swarm` injects even if `crashes` is off. List them in a scenario's `faults`. */
 export const SWARM_FAULTS = [
   "disconnect",
   "partition",

@@ -1,7 +1,7 @@
 /** The context in which an episode of a random walk runs, and the steps that several episodes share. */
 import type { ClusterEngine } from "../cluster/cluster";
 import type { NodeId } from "../trace/event";
-import { isUnasked } from "./steering";
+import { isUnsolicited } from "./steering";
 import { ELECTION_MS, HEARTBEAT_MS, ROUND_TRIP_MS, type Walker } from "./walk-moves";
 
 /** The features that a lab part has in addition to elections. */
@@ -73,7 +73,7 @@ export async function campaign(cluster: ClusterEngine, id: NodeId, waiting: read
   const server = cluster.server(id);
   if (server.isLeader) await cluster.reachEditable("an old leader steps down", () => !server.isLeader, HEARTBEAT_MS);
   for (const other of waiting) cluster.pause(other);
-  const asked = cluster.capture({ from: id, to: cluster.except(id), where: isUnasked });
+  const asked = cluster.capture({ from: id, to: cluster.except(id), where: isUnsolicited });
   await cluster.reachEditable("the chosen server starts an election", () => asked.seen.length > 0, 2 * ELECTION_MS);
   asked.close();
   if (waiting.length > 0) await cluster.sleep(ROUND_TRIP_MS / 2);

@@ -1,6 +1,6 @@
 import { Randomness } from "../sim/random";
 import { Simulator } from "../sim/simulator";
-import type { EventOf, Happening, NodeId } from "../trace/event";
+import type { EventOf, EventData, NodeId } from "../trace/event";
 import { Calls } from "./calls";
 import { Edits } from "../trace/edits";
 import { reliable, type NetworkProfile } from "./profile";
@@ -18,7 +18,7 @@ class Callers {
   readonly up = new Map<NodeId, number>([0, 1, 2].map((node) => [node, 1]));
   readonly requests: { node: NodeId; request: number; args: string; atUs: number }[] = [];
   readonly settled: Settled[] = [];
-  readonly recorded: (Happening & { atUs: number })[] = [];
+  readonly recorded: (EventData & { atUs: number })[] = [];
   readonly calls: Calls;
   held = 0;
   /** The request handler. */
@@ -27,7 +27,7 @@ class Callers {
   constructor(profile: Partial<NetworkProfile> = {}, seed = 1) {
     this.calls = new Calls(
       this.sim,
-      (happening) => void this.recorded.push({ atUs: this.sim.nowUs, ...happening }),
+      (event) => void this.recorded.push({ atUs: this.sim.nowUs, ...event }),
       {
         incarnation: (node) => this.up.get(node),
         held: () => void this.held++,
@@ -56,7 +56,7 @@ class Callers {
 
   losses(): string[] {
     return this.recorded
-      .filter((h): h is EventOf<"lose"> & Happening => h.kind === "lose")
+      .filter((h): h is EventOf<"lose"> & EventData => h.kind === "lose")
       .map((h) => `${h.part} ${h.why}`);
   }
 }
@@ -166,7 +166,7 @@ test("a duplicate is handled twice and settles once: the second reply is late", 
   expect(callers.requests).toHaveLength(2);
   expect(callers.settled).toMatchObject([{ reply: "1" }]);
   expect(callers.losses()).toEqual(["reply late"]);
-  const copies = callers.recorded.filter((h): h is EventOf<"deliver"> & Happening => h.kind === "deliver");
+  const copies = callers.recorded.filter((h): h is EventOf<"deliver"> & EventData => h.kind === "deliver");
   expect(copies).toMatchObject([
     { call: 1, copy: 0 },
     { call: 1, copy: 1 },

@@ -1,6 +1,6 @@
 import { Randomness } from "../sim/random";
 import { Simulator } from "../sim/simulator";
-import type { Happening, LossReason } from "../trace/event";
+import type { EventData, LossReason } from "../trace/event";
 import { parseEdits, printEdits } from "../trace/edit";
 import { Edits } from "../trace/edits";
 import type { Message } from "./message";
@@ -14,7 +14,7 @@ class Wire {
   readonly arrived: string[] = [];
   readonly atUs: number[] = [];
   readonly lost: LossReason[] = [];
-  readonly recorded: Happening[] = [];
+  readonly recorded: EventData[] = [];
   readonly network: Network;
   readonly edits: Edits;
 
@@ -27,7 +27,7 @@ class Wire {
       held: () => undefined,
       lose: (_: Message, why: LossReason): void => void this.lost.push(why),
     };
-    const record = (happening: Happening): void => void this.recorded.push(happening);
+    const record = (event: EventData): void => void this.recorded.push(event);
     this.edits = new Edits(parseEdits(edits));
     this.network = new Network(this.sim, record, receiver, new Randomness(1), profile, 6_999_000, this.edits);
   }

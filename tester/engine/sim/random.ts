@@ -35,7 +35,7 @@ export interface Streams {
   search: [];
   /** The choice of the events at which a run is audited, and of the majority for each audit. */
   audits: [];
-  /** The choice of continuations to run after a run, and of their starting points. */
+  /** The choice of continuations to run after a run, and of their starting points. Renaming a stream changes its values. */
   sequels: [];
   /** Whether a thread is stalled, and until when: trap, window, and the number of the pass through that window. */
   stalls: [number, number, number];

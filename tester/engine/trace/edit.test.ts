@@ -21,7 +21,10 @@ const EXAMPLES: { [Kind in Edit["kind"]]: [text: string, edit: Edit & { kind: Ki
   moves: ["ux2_a", { kind: "moves", moves: [{ kind: "crash", node: 2 }, { kind: "heal" }] }],
   powerCut: ["a412.2-0-1", { kind: "powerCut", n: 412, members: [2, 0, 1] }],
   isolation: ["i412.2", { kind: "isolation", n: 412, members: [2] }],
-  sequel: ["q412.7.second-reign.loss", { kind: "sequel", n: 412, draw: 7, names: ["second-reign", "loss"] }],
+  continuation: [
+    "q412.7.second-reign.loss",
+    { kind: "continuation", n: 412, draw: 7, names: ["second-reign", "loss"] },
+  ],
 };
 
 test("each kind of edit round-trips through parsing and printing", () => {

@@ -90,8 +90,8 @@ export interface Audit {
 }
 
 /** An audit that runs a sequence of continuations (prepared fault schedules). */
-export interface Sequel {
-  kind: "sequel";
+export interface ContinuationAudit {
+  kind: "continuation";
   /** The number of the last unchanged event. */
   n: number;
   /** Seeds all random choices of the continuations. */
@@ -127,7 +127,7 @@ export type Edit =
   /** Manual moves from the playground. Only the scenario in course/by-hand.ts performs them. */
   | { kind: "moves"; moves: readonly Move[] }
   | Audit
-  | Sequel;
+  | ContinuationAudit;
 
 export type EditOf<Kind extends Edit["kind"]> = Edit & { kind: Kind };
 
@@ -152,7 +152,7 @@ const FORMS: Readonly<Record<Edit["kind"], string>> = {
   moves: "u{moves}",
   powerCut: "a{n}.{members}",
   isolation: "i{n}.{members}",
-  sequel: "q{n}.{draw}.{names}{only}",
+  continuation: "q{n}.{draw}.{names}{only}",
 };
 
 interface Field {
@@ -237,12 +237,12 @@ export function ofKind<Kind extends Edit["kind"]>(edits: readonly Edit[], ...kin
   return edits.filter((edit): edit is EditOf<Kind> => kinds.includes(edit.kind as Kind));
 }
 
-export function isAudit(edit: Edit): edit is Audit | Sequel {
-  return edit.kind === "powerCut" || edit.kind === "isolation" || edit.kind === "sequel";
+export function isAudit(edit: Edit): edit is Audit | ContinuationAudit {
+  return edit.kind === "powerCut" || edit.kind === "isolation" || edit.kind === "continuation";
 }
 
 export function hasStalls(edit: Edit): boolean {
-  return edit.kind === "sequel" && edit.names.includes("stalls");
+  return edit.kind === "continuation" && edit.names.includes("stalls");
 }
 
 export function isSameEdit(a: Edit, b: Edit): boolean {

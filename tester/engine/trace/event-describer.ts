@@ -7,7 +7,7 @@ import {
   nameOf,
   type EventOf,
   type Fault,
-  type Happening,
+  type EventData,
   type NodeId,
   type TraceEvent,
 } from "./event";
@@ -46,7 +46,7 @@ interface Words<Event> {
   sentence?: (event: Event, describer: EventDescriber) => string | undefined;
 }
 
-type Vocabulary = { readonly [K in Happening["kind"]]: Words<EventOf<K>> };
+type Vocabulary = { readonly [K in EventData["kind"]]: Words<EventOf<K>> };
 
 const TESTERS = {
   label: ({ text }: { text: string }) => text,

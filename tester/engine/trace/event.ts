@@ -112,7 +112,7 @@ export type Fault =
   | { verb: "echo"; count: number; everyMs: number };
 
 /** A recorded fault. `fault` is its number in the run (from 1, counting pauses and crashes too), or 0 for a repair. */
-export type FaultHappening = { kind: "fault"; verb: FaultVerb; fault: number; text: string } & Fault;
+export type FaultEventData = { kind: "fault"; verb: FaultVerb; fault: number; text: string } & Fault;
 
 /** The requirements that a scenario can place on a cluster. Their messages are in laws/demands.ts. */
 export const DEMAND_NAMES = [
@@ -139,7 +139,7 @@ export const DEMAND_NAMES = [
 export type DemandName = (typeof DEMAND_NAMES)[number];
 
 /** The content of an event, without its number and time. */
-export type Happening =
+export type EventData =
   /**
    * The first event of every trace. It lists all inputs of the run except the submission. `shows` lists the situations that the
    * run must reach before it ends (laws/points.ts).
@@ -180,7 +180,7 @@ export type Happening =
    */
   | { kind: "stall"; server: NodeId; stall: number; place: string; did: string[]; next: string }
   | { kind: "unstall"; server: NodeId; stall: number }
-  | FaultHappening
+  | FaultEventData
   /** The caller sends a request. */
   | { kind: "send"; server: NodeId; to: NodeId; call: number; method: string; args: JsonText }
   /** A message didn't arrive. */
@@ -252,10 +252,10 @@ export type Happening =
   | { kind: "end" };
 
 /** One event of a trace. `n` counts from 0 without gaps. */
-export type TraceEvent = { n: number; atUs: number } & Happening;
+export type TraceEvent = { n: number; atUs: number } & EventData;
 
 /** The events of one kind. */
-export type EventOf<K extends Happening["kind"]> = Extract<TraceEvent, { kind: K }>;
+export type EventOf<K extends EventData["kind"]> = Extract<TraceEvent, { kind: K }>;
 
 /** Returns a node's display name: S0, S1, … for servers, and C0, C1, … for clerks. */
 export function nameOf(node: NodeId, servers: number): Shown {
@@ -271,3 +271,6 @@ export function methodName(method: string): string {
 export function secondsOf(us: number): Shown {
   return line`${fixed(us / 1_000_000, 3)} s`;
 }
+
+/** @deprecated The old name of `EventData`. */
+export type Happening = EventData;

@@ -1,12 +1,12 @@
 /** Converts faults to text and back. A stored trace has only the text, so its wording is part of the format. */
 import { counted } from "../../base/text/counted";
-import { nameOf, type Fault, type FaultHappening, type FaultVerb, type Happening, type NodeId } from "./event";
+import { nameOf, type Fault, type FaultEventData, type FaultVerb, type EventData, type NodeId } from "./event";
 
 /**
  * Returns the fault as a trace records it.
  * @param number the fault's number in its run, or 0 for a repair
  */
-export function recordedFault(fault: Fault, number: number, servers: number): FaultHappening {
+export function recordedFault(fault: Fault, number: number, servers: number): FaultEventData {
   const names = (nodes: readonly NodeId[]): string => nodes.map((node) => nameOf(node, servers)).join(", ");
   return { kind: "fault", ...fault, fault: number, text: textOf(fault, names) };
 }
@@ -35,7 +35,7 @@ function textOf(fault: Fault, names: (nodes: readonly NodeId[]) => string): stri
 }
 
 /** Restores a stored fault's fields from its text. Returns undefined if the text doesn't match the verb. */
-export function withFault<Stored extends Happening>(stored: Stored, servers: number): Stored | undefined {
+export function withFault<Stored extends EventData>(stored: Stored, servers: number): Stored | undefined {
   if (stored.kind !== "fault") return stored;
   const fault = faultIn(stored, servers);
   return fault && { ...stored, ...fault };

@@ -1,9 +1,9 @@
 import { anyLine } from "./codec";
-import type { Happening } from "./event";
+import type { EventData } from "./event";
 import { frequentEvent, frequentLine } from "./frequent";
 
 /** Fields are in recorded order. No two fields have the same value. */
-const HAPPENINGS: Happening[] = [
+const EVENTS: EventData[] = [
   { kind: "fire", server: 1, timer: 2 },
   { kind: "arm", server: 1, timer: 2, delayUs: 3 },
   { kind: "disarm", server: 1, timer: 2 },
@@ -14,8 +14,8 @@ const HAPPENINGS: Happening[] = [
   { kind: "apply", server: 1, index: 2, command: '"c"' },
 ];
 
-test.each(HAPPENINGS)("$kind is made and written as any other event would be", (happening) => {
-  const event = { n: 7, atUs: 8, ...happening };
-  expect(Object.entries(frequentEvent(7, 8, happening)!)).toEqual(Object.entries(event));
+test.each(EVENTS)("$kind is made and written as any other event would be", (data) => {
+  const event = { n: 7, atUs: 8, ...data };
+  expect(Object.entries(frequentEvent(7, 8, data)!)).toEqual(Object.entries(event));
   expect(frequentLine(event)).toBe(anyLine(event));
 });

@@ -2,9 +2,9 @@
  * Fast paths that create and encode the most frequent kinds of event. They return undefined for other kinds. A spread or a loop
  * would be several times slower. Fields must be in recorded order; a test checks the output against the general functions.
  */
-import type { Happening, TraceEvent } from "./event";
+import type { EventData, TraceEvent } from "./event";
 
-export function frequentEvent(n: number, atUs: number, it: Happening): TraceEvent | undefined {
+export function frequentEvent(n: number, atUs: number, it: EventData): TraceEvent | undefined {
   switch (it.kind) {
     case "fire":
       return { n, atUs, kind: "fire", server: it.server, timer: it.timer };

@@ -1,7 +1,7 @@
 /** Creates the first event of a trace, for tests. */
-import { TRACE_FORMAT, type Happening } from "./event";
+import { TRACE_FORMAT, type EventData } from "./event";
 
-type Run = Extract<Happening, { kind: "run" }>;
+type Run = Extract<EventData, { kind: "run" }>;
 
 /** Returns a `run` event for three Raft servers. `fields` overrides the defaults. */
 export function runEvent(fields: Partial<Run> = {}): Run {

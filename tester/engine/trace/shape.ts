@@ -1,5 +1,5 @@
 /** Validates the shape of an event, so that readers can rely on it even if the trace is untrusted. */
-import { DEMAND_NAMES, ERROR_CODES, FAULT_VERBS, TRACE_FORMAT, type Happening } from "./event";
+import { DEMAND_NAMES, ERROR_CODES, FAULT_VERBS, TRACE_FORMAT, type EventData } from "./event";
 import { parametersOf, perMethod } from "./method-calls";
 import type { ArgumentForms } from "./replica-methods";
 
@@ -52,7 +52,7 @@ const verb = oneOf(...FAULT_VERBS);
 const ARGUMENTS: Record<keyof ArgumentForms, Fits> = { number: count, string: text, boolean: flag, Json: text };
 
 /** The fields of each kind of event. Extra fields are ignored. */
-const FIELDS: { readonly [K in Happening["kind"]]: Readonly<Record<string, Fits>> } = {
+const FIELDS: { readonly [K in EventData["kind"]]: Readonly<Record<string, Fits>> } = {
   run: {
     format: oneOf(TRACE_FORMAT),
     lab: text,
@@ -117,7 +117,7 @@ const FIELDS: { readonly [K in Happening["kind"]]: Readonly<Record<string, Fits>
   end: {},
 };
 
-export const EVENT_KINDS = Object.keys(FIELDS) as readonly Happening["kind"][];
+export const EVENT_KINDS = Object.keys(FIELDS) as readonly EventData["kind"][];
 
 const STAMP = { n: count, atUs: count };
 
@@ -131,5 +131,5 @@ export function formatVersionError({ format }: { format?: unknown }): string | u
 export function isEvent(value: unknown): boolean {
   if (!fieldsFit(value, STAMP)) return false;
   const { kind } = value as { kind?: unknown };
-  return typeof kind === "string" && Object.hasOwn(FIELDS, kind) && fieldsFit(value, FIELDS[kind as Happening["kind"]]);
+  return typeof kind === "string" && Object.hasOwn(FIELDS, kind) && fieldsFit(value, FIELDS[kind as EventData["kind"]]);
 }

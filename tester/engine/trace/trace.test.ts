@@ -1,16 +1,16 @@
-import type { Happening } from "./event";
+import type { EventData } from "./event";
 import { runEvent } from "./run-event.fixture";
 import { firstDifference, Trace } from "./trace";
 
-function traceOf(...happenings: Happening[]): Trace {
+function traceOf(...events: EventData[]): Trace {
   const trace = new Trace();
-  for (const [i, happening] of happenings.entries()) trace.record(i * 10, happening);
+  for (const [i, event] of events.entries()) trace.record(i * 10, event);
   return trace;
 }
 
-const BOOT: Happening = { kind: "boot", server: 0, incarnation: 1 };
-const STEP: Happening = { kind: "step", text: "one\ntwo" };
-const APPLY: Happening = { kind: "apply", server: 0, index: 1, command: '{"a":[null]}' };
+const BOOT: EventData = { kind: "boot", server: 0, incarnation: 1 };
+const STEP: EventData = { kind: "step", text: "one\ntwo" };
+const APPLY: EventData = { kind: "apply", server: 0, index: 1, command: '{"a":[null]}' };
 
 test("events are numbered from 0 and can be parsed back from their lines", () => {
   const trace = traceOf(BOOT, STEP, APPLY);

@@ -1,12 +1,12 @@
 import { sha256 } from "../../base/platform/sha256";
 import { decode, encode } from "./codec";
-import { TRACE_FORMAT, type Happening, type TraceEvent } from "./event";
+import { TRACE_FORMAT, type EventData, type TraceEvent } from "./event";
 import { withFault } from "./fault-text";
 import { frequentEvent } from "./frequent";
 import { isEvent, formatVersionError } from "./shape";
 
 /** Appends an event to the current run's trace, at the current time. */
-export type Recorder = (happening: Happening) => void;
+export type Recorder = (data: EventData) => void;
 
 /** The chunk size for hashing, in characters. V8 flattens a string quickly only if it fits in the CPU cache. */
 const HASHED_AT_ONCE = 16_384;
@@ -31,9 +31,9 @@ export class Trace {
   /** Whether the trace was upgraded from an older format. If so, its hash differs from the hash of the original text. */
   isMigrated = false;
 
-  record(atUs: number, happening: Happening): TraceEvent {
+  record(atUs: number, data: EventData): TraceEvent {
     const n = this.events.length;
-    const event = frequentEvent(n, atUs, happening) ?? { n, atUs, ...happening };
+    const event = frequentEvent(n, atUs, data) ?? { n, atUs, ...data };
     this.events.push(event);
     return event;
   }

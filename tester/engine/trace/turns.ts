@@ -1,5 +1,5 @@
 /** Splits a trace into turns. A turn is one input to a node, plus the effects that it caused. */
-import type { EventOf, Happening, NodeId, TraceEvent } from "./event";
+import type { EventOf, EventData, NodeId, TraceEvent } from "./event";
 import { perMethod } from "./method-calls";
 
 /** How each kind of event relates to turns: a trigger starts a turn, an effect happens in it, and an error ends it early. */
@@ -36,7 +36,7 @@ const PARTS = {
   fault: "other",
   unmet: "other",
   end: "other",
-} as const satisfies { readonly [K in Happening["kind"]]: "trigger" | "effect" | "error" | "other" };
+} as const satisfies { readonly [K in EventData["kind"]]: "trigger" | "effect" | "error" | "other" };
 
 export function partOf({ kind }: TraceEvent): (typeof PARTS)[keyof typeof PARTS] {
   return PARTS[kind];

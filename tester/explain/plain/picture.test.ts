@@ -1,8 +1,8 @@
-import type { Happening } from "../../engine/trace/event";
+import type { EventData } from "../../engine/trace/event";
 import { Trace } from "../../engine/trace/trace";
 import { pictureOf } from "../pictures";
 
-const HAPPENINGS: Happening[] = [
+const EVENTS: EventData[] = [
   { kind: "boot", server: 0, incarnation: 1 },
   { kind: "state", server: 0, term: 4, isLeader: true },
   { kind: "apply", server: 0, index: 2, command: "1" },
@@ -13,7 +13,7 @@ test("a protocol without its own picture gets a generic one based on the interfa
   const picture = pictureOf("a-later-one");
   const servers = picture.servers(2);
   const trace = new Trace();
-  for (const happening of HAPPENINGS) servers.take(trace.record(0, happening), []);
+  for (const event of EVENTS) servers.take(trace.record(0, event), []);
   const [first, second] = servers.states;
   expect(first).toMatchObject({ isUp: true, isCut: true, role: { value: "leader" }, term: { value: 4 } });
   expect(picture.factsOf(first, String).map(({ name, text }) => [name, text.value])).toEqual([

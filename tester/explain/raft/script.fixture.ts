@@ -13,7 +13,7 @@
  * - `variants a | b` runs the case once for each variant, and `(x|y)` gives each variant its own text.
  * - `rules` prints the broken rules, and `diagnose LAW show=broken,story,facts` prints parts of the diagnosis.
  */
-import type { Happening, NodeId } from "../../engine/trace/event";
+import type { EventData, NodeId } from "../../engine/trace/event";
 import { parseJson } from "../../engine/trace/json-text";
 import type { Broken } from "../diagnosis";
 import { brokenRules, diagnose } from "./diagnose";
@@ -109,7 +109,7 @@ class Player {
       for (const line of lines) this.play(line.replace(/\$(\w+)/g, (_, key: string) => s.text(key)));
     },
     wait: (s) => Array.from({ length: s.number("ms") }, () => this.trace.record({ kind: "step", text: "" })),
-    event: (s, server) => this.trace.record({ kind: s.words[0], server, ...s.fields() } as Happening),
+    event: (s, server) => this.trace.record({ kind: s.words[0], server, ...s.fields() } as EventData),
     fire: (s, server) => this.trace.record({ kind: "fire", server, timer: s.number("timer", "1") }),
     crash: (_, server) => this.trace.record({ kind: "crash", server, incarnation: 1, kept: 0, cut: 0 }),
     restart: (_, id) => this.trace.restart(id),
@@ -122,7 +122,7 @@ class Player {
     "save-text": (s, id) => this.trace.saveText(id, s.words[1], s.fields().snapshot as string | undefined),
     start: (s, server) =>
       this.trace.record({ kind: "start", server, command: JSON.stringify(valueOf(s.text("command"))) }),
-    started: (s, server) => this.trace.record({ kind: "started", server, isLeader: true, ...s.fields() } as Happening),
+    started: (s, server) => this.trace.record({ kind: "started", server, isLeader: true, ...s.fields() } as EventData),
     apply: (s, id) =>
       s.words.slice(1).map((index) => this.trace.apply(id, Number(index), valueOf(s.text("command", index)))),
     vote: (s, from, to) =>

@@ -1,6 +1,6 @@
 /** Builds traces by hand for tests, using the paper's terms. Each event happens 1 ms after the previous one. */
 import type { Violation } from "../../laws/violation";
-import type { Happening, NodeId, TraceEvent } from "../../engine/trace/event";
+import type { EventData, NodeId, TraceEvent } from "../../engine/trace/event";
 import { runEvent } from "../../engine/trace/run-event.fixture";
 import { Trace } from "../../engine/trace/trace";
 
@@ -34,8 +34,8 @@ export class TraceBuilder {
     return this.trace.events;
   }
 
-  record(happening: Happening): TraceEvent {
-    return this.trace.record(this.trace.events.length * 1_000, happening);
+  record(event: EventData): TraceEvent {
+    return this.trace.record(this.trace.events.length * 1_000, event);
   }
 
   /** Fires the server's election timer, which starts a new turn. */

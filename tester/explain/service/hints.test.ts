@@ -1,12 +1,12 @@
 import type { Violation } from "../../laws/violation";
 import type { Explanation } from "../diagnosis";
-import type { EventOf, Happening } from "../../engine/trace/event";
+import type { EventOf, EventData } from "../../engine/trace/event";
 import { runEvent } from "../../engine/trace/run-event.fixture";
 import { Trace } from "../../engine/trace/trace";
 import { explainRun } from "./explain-service";
 
 const CLERK = 3;
-const UNMET: Happening = { kind: "unmet", demand: "operation", servers: [CLERK], expected: "", got: "" };
+const UNMET: EventData = { kind: "unmet", demand: "operation", servers: [CLERK], expected: "", got: "" };
 
 /** Builds a trace of key/value clients and the entries that servers apply. Each append is identified by its value. */
 class Clients {

@@ -1,24 +1,24 @@
-import type { Happening } from "../../engine/trace/event";
+import type { EventData } from "../../engine/trace/event";
 import { runEvent } from "../../engine/trace/run-event.fixture";
 import { Trace } from "../../engine/trace/trace";
 import { brokenRules } from "./diagnose";
 import { picture } from "./picture";
 
 /** Returns the rules that a run of three replicas breaks. */
-function brokenIn(...happenings: Happening[]): string[] {
+function brokenIn(...events: EventData[]): string[] {
   const trace = new Trace();
-  const boots = [0, 1, 2].map((server): Happening => ({ kind: "boot", server, incarnation: 1 }));
-  for (const each of [runEvent({ protocol: "vr", servers: 3 }), ...boots, ...happenings]) trace.record(0, each);
+  const boots = [0, 1, 2].map((server): EventData => ({ kind: "boot", server, incarnation: 1 }));
+  for (const each of [runEvent({ protocol: "vr", servers: 3 }), ...boots, ...events]) trace.record(0, each);
   return brokenRules(trace.events).map(({ rule }) => rule);
 }
 
-const asks = (server: number, view: number, call: number): Happening => {
+const asks = (server: number, view: number, call: number): EventData => {
   const args = JSON.stringify({ view, replica: server });
   return { kind: "send", server, to: 0, call, method: "Replica.startViewChange", args };
 };
 
 /** Replica 2 receives an operation of view 0, and replies with PrepareOK. */
-const prepared = (call: number): Happening[] => [
+const prepared = (call: number): EventData[] => [
   { kind: "send", server: 0, to: 2, call, method: "Replica.prepare", args: '{"view":0,"opNumber":1}' },
   { kind: "answer", server: 2, to: 0, call, reply: '{"view":0,"opNumber":1}' },
 ];
@@ -29,7 +29,7 @@ test("a view's primary follows from its number", () => {
 });
 
 test("a replica that has requested a view must not reply in an earlier one, even after a crash", () => {
-  const crash: Happening[] = [
+  const crash: EventData[] = [
     { kind: "crash", server: 2, incarnation: 1, kept: 0, cut: 0 },
     { kind: "boot", server: 2, incarnation: 2 },
   ];
@@ -39,14 +39,14 @@ test("a replica that has requested a view must not reply in an earlier one, even
 });
 
 /** Replica 1 sends its log for a view. */
-const sendsLog = (to: number, view: number, call: number): Happening => {
+const sendsLog = (to: number, view: number, call: number): EventData => {
   const args = JSON.stringify({ view, replica: 1, lastNormalView: 0, opNumber: 0, commitNumber: 0 });
   return { kind: "send", server: 1, to, call, method: "Replica.doViewChange", args };
 };
 
 test("sending a log only to a non-primary breaks a rule, but broadcasting it doesn't", () => {
-  const asked = [asks(0, 3, 1), asks(2, 3, 2)].map((each) => ({ ...each, to: 1 }) as Happening);
-  const heard: Happening[] = [0, 2].map((from, i) => ({ kind: "deliver", server: 1, from, call: i + 1, copy: 0 }));
+  const asked = [asks(0, 3, 1), asks(2, 3, 2)].map((each) => ({ ...each, to: 1 }) as EventData);
+  const heard: EventData[] = [0, 2].map((from, i) => ({ kind: "deliver", server: 1, from, call: i + 1, copy: 0 }));
   expect(brokenIn(...asked, ...heard, sendsLog(2, 3, 3), sendsLog(2, 3, 4))).toEqual(["primary-by-turns"]);
   expect(brokenIn(...asked, ...heard, sendsLog(2, 3, 3), sendsLog(0, 3, 4), sendsLog(2, 3, 5))).toEqual([]);
 });
@@ -70,13 +70,13 @@ test("a recovering replica must wait for f + 1 replies, including the primary's,
 /** Replica 1 learns that operations up to 3 are committed, and executes an operation as primary of view 1. */
 const executesFirst = (index: number, before: number[]): string[] => {
   const args = JSON.stringify({ view: 1, replica: 2, lastNormalView: 0, opNumber: 4, commitNumber: 3 });
-  const executed = before.map((each): Happening => ({ kind: "apply", server: 1, index: each, command: `"${each}"` }));
+  const executed = before.map((each): EventData => ({ kind: "apply", server: 1, index: each, command: `"${each}"` }));
   return brokenIn(
     { kind: "send", server: 0, to: 1, call: 1, method: "Replica.commit", args: '{"view":0,"commitNumber":9}' },
     { kind: "deliver", server: 1, from: 0, call: 1, copy: 0 },
     ...executed,
-    ...([0, 2] as const).map((from, i): Happening => ({ ...asks(from, 1, 2 + i), to: 1 }) as Happening),
-    ...([0, 2] as const).map((from, i): Happening => ({ kind: "deliver", server: 1, from, call: 2 + i, copy: 0 })),
+    ...([0, 2] as const).map((from, i): EventData => ({ ...asks(from, 1, 2 + i), to: 1 }) as EventData),
+    ...([0, 2] as const).map((from, i): EventData => ({ kind: "deliver", server: 1, from, call: 2 + i, copy: 0 })),
     { kind: "send", server: 2, to: 1, call: 4, method: "Replica.doViewChange", args },
     { kind: "deliver", server: 1, from: 2, call: 4, copy: 0 },
     { kind: "apply", server: 1, index, command: `"${index}"` },
@@ -90,12 +90,12 @@ test("reports a new primary that drops or re-executes committed operations", () 
 });
 
 test("replying to Recovery during a view change is flagged, unless StartView arrived during a pause", () => {
-  const recovery: Happening[] = [
+  const recovery: EventData[] = [
     { kind: "send", server: 0, to: 2, call: 9, method: "Replica.recovery", args: '{"nonce":7}' },
     { kind: "deliver", server: 2, from: 0, call: 9, copy: 0 },
     { kind: "answer", server: 2, to: 0, call: 9, reply: '{"nonce":7,"view":1}' },
   ];
-  const begun: Happening[] = [
+  const begun: EventData[] = [
     { kind: "pause", server: 2 },
     { kind: "send", server: 1, to: 2, call: 1, method: "Replica.startView", args: '{"view":1,"opNumber":0}' },
     { kind: "deliver", server: 2, from: 1, call: 1, copy: 0 },
@@ -128,14 +128,14 @@ describe("correct code isn't flagged", () => {
     method: string,
     args: object,
     reply?: object,
-  ): Happening[] => [
+  ): EventData[] => [
     { kind: "send", server: from, to, call: number, method: `Replica.${method}`, args: JSON.stringify(args) },
     { kind: "deliver", server: to, from, call: number, copy: 0 },
     { kind: "answer", server: to, to: from, call: number, reply: JSON.stringify(reply ?? null) },
   ];
-  const returns = (number: number, from: number): Happening => ({ kind: "return", server: 2, from, call: number });
-  const restart: Happening = { kind: "boot", server: 2, incarnation: 2 };
-  const recovery = (number: number, to: number, view: number): Happening[] =>
+  const returns = (number: number, from: number): EventData => ({ kind: "return", server: 2, from, call: number });
+  const restart: EventData = { kind: "boot", server: 2, incarnation: 2 };
+  const recovery = (number: number, to: number, view: number): EventData[] =>
     call(number, 2, to, "recovery", {}, { view });
   const recovered = [restart, ...recovery(1, 0, 0), returns(1, 0), ...recovery(2, 1, 0), returns(2, 1)];
 
@@ -177,12 +177,12 @@ describe("correct code isn't flagged", () => {
   });
 
   test("the commit-number has another name", () => {
-    const apply: Happening = { kind: "apply", server: 2, index: 1, command: '"a"' };
+    const apply: EventData = { kind: "apply", server: 2, index: 1, command: '"a"' };
     expect(brokenIn(...call(1, 0, 2, "commit", { view: 0, upTo: 1 }), apply)).toEqual([]);
   });
 
   test("DoViewChange has another name", () => {
-    const leads: Happening = { kind: "state", server: 1, term: 1, isLeader: true };
+    const leads: EventData = { kind: "state", server: 1, term: 1, isLeader: true };
     expect(brokenIn(...call(1, 2, 1, "sendLog", { view: 1 }), leads)).toEqual([]);
   });
 });

@@ -12,7 +12,7 @@ import { inheritedFields, findScenario } from "../../course/registry";
 import { firstEvent } from "../../run/playthrough";
 import { printedBefore, storyOf } from "../../run/story";
 import { verdictOfLawResult } from "../../run/verdict";
-import type { EventOf, Happening } from "../../engine/trace/event";
+import type { EventOf, EventData } from "../../engine/trace/event";
 import { Trace } from "../../engine/trace/trace";
 import { Lateness } from "../lateness";
 import { headOf, readRecord, type LiveFacts, type RecordedHead } from "./record";
@@ -34,7 +34,7 @@ function scenarioOf(facts: LiveFacts): ScenarioInfo {
   return (facts.scenario !== undefined && findScenario(facts.lab, facts.scenario)) || placeholderScenario(facts);
 }
 
-function headEvent({ facts, program }: RunHead): Happening {
+function headEvent({ facts, program }: RunHead): EventData {
   const { seed, servers } = facts;
   return firstEvent(scenarioOf(facts), { seed, edits: "", servers }, program);
 }
@@ -45,20 +45,20 @@ export function lawsFor(head: RunHead): ReturnType<typeof judgeRun> {
   return judgeRun(protocolOf(head.program.protocol), scenarioOf(head.facts).laws ?? [], run);
 }
 
-function* eventsOf(file: string): Generator<{ atUs: number; happening: Happening }> {
+function* eventsOf(file: string): Generator<{ atUs: number; data: EventData }> {
   const converter = new TraceConverter();
   let atUs = 0;
   for (const line of readRecord(file)) {
-    if (line.kind === "head") yield { atUs, happening: headEvent(line) };
-    else for (const happening of converter.tell(line)) yield { atUs: (atUs = line.atUs), happening };
+    if (line.kind === "head") yield { atUs, data: headEvent(line) };
+    else for (const data of converter.tell(line)) yield { atUs: (atUs = line.atUs), data };
   }
-  yield { atUs, happening: { kind: "end" } };
+  yield { atUs, data: { kind: "end" } };
 }
 
 export function traceOfRecord(file: string, last = Infinity): Trace {
   const trace = new Trace();
-  for (const { atUs, happening } of eventsOf(file)) {
-    trace.record(atUs, happening);
+  for (const { atUs, data } of eventsOf(file)) {
+    trace.record(atUs, data);
     if (trace.events.length >= last) break;
   }
   return trace;
@@ -95,8 +95,8 @@ export interface Judged {
 const LATE_MS = 100;
 
 /** Makes the verdict unknown if the machine was busy and the run only missed a demand or never showed the tested behavior. */
-function forgiven(breach: LawResult, happening: Happening, lateUs: number): LawResult {
-  const isDemand = happening.kind === "unmet" || breach.law === showsItsPoint.name;
+function forgiven(breach: LawResult, data: EventData, lateUs: number): LawResult {
+  const isDemand = data.kind === "unmet" || breach.law === showsItsPoint.name;
   const lateMs = Math.round(lateUs / 1_000);
   if (!isDemand || lateMs < LATE_MS) return breach;
   return { ...breach, unknown: `the machine was busy: a timer or a message was ${lateMs} ms late` };
@@ -117,25 +117,25 @@ export function judgeRecord(file: string): Judged {
     rpcs: 0,
     commits: 0,
   };
-  for (const { atUs, happening } of eventsOf(file)) {
-    const event = { n: judged.events++, atUs, ...happening };
+  for (const { atUs, data } of eventsOf(file)) {
+    const event = { n: judged.events++, atUs, ...data };
     judged.virtualUs = atUs;
-    count(judged, happening);
-    lateness.see(atUs, happening);
+    count(judged, data);
+    lateness.see(atUs, data);
     const breach = law(event);
     if (breach === undefined) continue;
-    judged.breach = forgiven(breach, happening, lateness.worstUs);
+    judged.breach = forgiven(breach, data, lateness.worstUs);
     break;
   }
   return judged;
 }
 
-function count(judged: Judged, happening: Happening): void {
-  if (happening.kind === "ok") judged.answered++;
-  else if (happening.kind === "invoke") judged.asked++;
-  else if (happening.kind === "crash") judged.crashes++;
-  else if (happening.kind === "send") judged.rpcs++;
-  else if (happening.kind === "apply") judged.commits = Math.max(judged.commits, happening.index);
+function count(judged: Judged, data: EventData): void {
+  if (data.kind === "ok") judged.answered++;
+  else if (data.kind === "invoke") judged.asked++;
+  else if (data.kind === "crash") judged.crashes++;
+  else if (data.kind === "send") judged.rpcs++;
+  else if (data.kind === "apply") judged.commits = Math.max(judged.commits, data.index);
 }
 
 /** The maximum number of events in a run that can be displayed. A longer trace doesn't fit in memory. */

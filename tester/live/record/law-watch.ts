@@ -55,8 +55,8 @@ export class LawWatch {
       if (last !== undefined) lines.push(last as Recorded);
     }
     for (const line of this.before(untilUs)) {
-      for (const happening of this.converter.tell(line)) {
-        const breach = this.law({ n: this.events++, atUs: line.atUs, ...happening });
+      for (const event of this.converter.tell(line)) {
+        const breach = this.law({ n: this.events++, atUs: line.atUs, ...event });
         if (breach !== undefined) return breach;
       }
     }

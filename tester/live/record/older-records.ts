@@ -1,6 +1,6 @@
 /** Records of versions up to 0.4 state some facts only in words. These functions add the fields that hold those facts now. */
 import type { Effect, ThrownHow } from "../../engine/realm/mailbox";
-import type { Happening } from "../../engine/trace/event";
+import type { EventData } from "../../engine/trace/event";
 
 const CODES: readonly { how: ThrownHow; start: string; code: ThrownHow }[] = [
   { how: "misuse", start: 'called "', code: "no-handler" },
@@ -15,7 +15,7 @@ export function upgradedEffect(effect: Effect): Effect {
   return [kind, found?.code ?? how, text, ...rest];
 }
 
-export function upgradedAction(action: Happening): Happening {
+export function upgradedAction(action: EventData): EventData {
   if (action.kind === "step" && /^the test ends early(:| after it missed)/.test(action.text))
     return { ...action, endsEarly: true };
   if (action.kind === "unmet" && /(^a leader of|"by) half of the cluster/.test(action.expected))

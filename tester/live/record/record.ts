@@ -6,7 +6,7 @@ import type { Program } from "../../engine/realm/program";
 import type { Effect, EventIn } from "../../engine/realm/mailbox";
 import { sha256 } from "../../base/platform/sha256";
 import { withFile } from "../../base/machine-error";
-import type { Happening, NodeId } from "../../engine/trace/event";
+import type { EventData, NodeId } from "../../engine/trace/event";
 import { withFault } from "../../engine/trace/fault-text";
 import { withGaps } from "../frame";
 import { upgradedAction, upgradedEffect } from "./older-records";
@@ -33,7 +33,7 @@ export interface RecordedTurn {
 export interface RecordedAction {
   kind: "deed";
   atUs: number;
-  happening: Happening;
+  happening: EventData;
   /** For a lost message, the RPC's ID. */
   call?: string | undefined;
 }

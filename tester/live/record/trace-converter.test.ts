@@ -1,8 +1,8 @@
-import type { Happening } from "../../engine/trace/event";
+import type { EventData } from "../../engine/trace/event";
 import type { Recorded, RecordedTurn } from "./record";
 import { TraceConverter } from "./trace-converter";
 
-function converted(...lines: Recorded[]): Happening[] {
+function converted(...lines: Recorded[]): EventData[] {
   const converter = new TraceConverter();
   return lines.flatMap((line) => [...converter.tell(line)]);
 }

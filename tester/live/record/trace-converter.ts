@@ -2,7 +2,7 @@
 import { utf8Bytes } from "../../base/platform/utf8";
 import type { Effect } from "../../engine/realm/mailbox";
 import { thrownOf } from "../../engine/realm/thrown";
-import type { Happening, NodeId } from "../../engine/trace/event";
+import type { EventData, NodeId } from "../../engine/trace/event";
 import { recordOf } from "../../engine/trace/method-calls";
 import type { Recorded, RecordedAction, RecordedTurn } from "./record";
 import { answerOf } from "../../engine/cluster/clerk";
@@ -32,7 +32,7 @@ export class TraceConverter {
   private readonly operations = new Map<string, { operation: number; isInJson: boolean }>();
   private readonly nodes = new Map<NodeId, Known>();
 
-  *tell(line: Recorded): Iterable<Happening> {
+  *tell(line: Recorded): Iterable<EventData> {
     if (line.kind === "deed") {
       const converted = this.action(line);
       if (converted !== undefined) yield converted;
@@ -46,7 +46,7 @@ export class TraceConverter {
     known.cut = effects.length - kept;
   }
 
-  private action({ happening, call: key }: RecordedAction): Happening | undefined {
+  private action({ happening, call: key }: RecordedAction): EventData | undefined {
     if (happening.kind === "lose") {
       const call = this.calls.get(key!);
       return call && { ...happening, call: call.number };
@@ -56,7 +56,7 @@ export class TraceConverter {
     return cut === 0 ? happening : { ...happening, kept, cut };
   }
 
-  private trigger({ node: server, event, call: key, incarnation }: RecordedTurn): Happening {
+  private trigger({ node: server, event, call: key, incarnation }: RecordedTurn): EventData {
     switch (event[0]) {
       case "boot":
         this.nodes.set(server, { incarnation: incarnation!, requests: new Map(), kept: 0, cut: 0 });
@@ -88,13 +88,13 @@ export class TraceConverter {
     }
   }
 
-  private invoke(server: NodeId, own: number, request: ClerkRequest): Happening {
+  private invoke(server: NodeId, own: number, request: ClerkRequest): EventData {
     const operation = this.operations.size + 1;
     this.operations.set(this.keyOf(server, own), { operation, isInJson: request.args !== undefined });
     return { kind: "invoke", server, operation, ...request };
   }
 
-  private effect(server: NodeId, effect: Effect): Happening {
+  private effect(server: NodeId, effect: Effect): EventData {
     switch (effect[0]) {
       case "send": {
         const [, own, to, method, args] = effect;
@@ -142,7 +142,7 @@ export class TraceConverter {
   }
 }
 
-function savedBy(server: NodeId, [, state, snapshot]: Extract<Effect, ["save", ...unknown[]]>): Happening {
+function savedBy(server: NodeId, [, state, snapshot]: Extract<Effect, ["save", ...unknown[]]>): EventData {
   const snapshotBytes = snapshot === undefined ? undefined : utf8Bytes(snapshot);
   return { kind: "save", server, state, sizeBytes: utf8Bytes(state), snapshot, snapshotBytes };
 }

@@ -8,12 +8,12 @@ import {
   heard,
   state,
   tell,
-  type TimedHappening,
+  type TimedEventData,
   wordsOf,
 } from "../../laws/made-trace.fixture";
 import { begunByAMajority } from "./begun-by-a-majority";
 
-const violationIn = (...events: TimedHappening[]): object | undefined =>
+const violationIn = (...events: TimedEventData[]): object | undefined =>
   wordsOf(findViolation(events, [begunByAMajority]));
 
 test("view 0 needs no majority, but later views do", () => {
@@ -32,14 +32,14 @@ test("an unsolicited message shows that another replica has joined the view", ()
 });
 
 test("a crash may hide that a replica joined the view", () => {
-  const cut: TimedHappening = { kind: "crash", server: 2, incarnation: 1, kept: 1, cut: 3 };
+  const cut: TimedEventData = { kind: "crash", server: 2, incarnation: 1, kept: 1, cut: 3 };
   const [says, arrives] = tell(2, 1);
   expect(violationIn(fire(2), says, cut, arrives, boot(2), state(1, 1, true))).toBeUndefined();
 });
 
 test("a primary must hear from two of four others after they have joined the view", () => {
-  const joins = (replica: number): TimedHappening[] => [fire(replica), state(replica, 1, false)];
-  const begun = (...events: TimedHappening[]) =>
+  const joins = (replica: number): TimedEventData[] => [fire(replica), state(replica, 1, false)];
+  const begun = (...events: TimedEventData[]) =>
     violationAmongFive(begunByAMajority, [...joins(2), ...tell(2, 1), ...events, state(1, 1, true)]);
   expect(begun(...joins(3), ...tell(3, 1))).toBeUndefined();
   expect(begun(crashMidTurn(3), boot(3), ...tell(3, 1))).toBeUndefined();

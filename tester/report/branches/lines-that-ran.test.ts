@@ -1,6 +1,6 @@
 import { HUNT_FILE } from "../../engine/realm/entries";
 import { raftWith } from "../../engine/realm/lone-server.fixture";
-import type { Happening, TraceEvent } from "../../engine/trace/event";
+import type { EventData, TraceEvent } from "../../engine/trace/event";
 import { withLent } from "../../submission/lent";
 import { listingsOf } from "../timeline/listings";
 import { linesOfFailure } from "./failure-lines";
@@ -119,9 +119,9 @@ test("a page stores each list of lines once and marks no line that never ran", a
 });
 
 test("messages queued during a pause and turns interrupted by a crash remain separate turns", () => {
-  const deliver = (call: number): Happening => ({ kind: "deliver", server: 0, from: 1, call, copy: 0 });
-  const answer = (call: number): Happening => ({ kind: "answer", server: 0, to: 1, call, reply: "1" });
-  const happenings: Happening[] = [
+  const deliver = (call: number): EventData => ({ kind: "deliver", server: 0, from: 1, call, copy: 0 });
+  const answer = (call: number): EventData => ({ kind: "answer", server: 0, to: 1, call, reply: "1" });
+  const given: EventData[] = [
     { kind: "boot", server: 0, incarnation: 1 },
     { kind: "pause", server: 0 },
     deliver(1),
@@ -130,7 +130,7 @@ test("messages queued during a pause and turns interrupted by a crash remain sep
     answer(1),
     { kind: "crash", server: 0, incarnation: 1, kept: 0, cut: 1 },
   ];
-  const events = happenings.map((each, n): TraceEvent => ({ ...each, n, atUs: 0 }));
+  const events = given.map((each, n): TraceEvent => ({ ...each, n, atUs: 0 }));
   const turns = loggedTurns(
     events,
     [0, 5, 6].map((n) => ({ n, server: 0, fields: "{}", ran: `,${n}` })),

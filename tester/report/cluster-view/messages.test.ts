@@ -1,10 +1,10 @@
-import type { Happening } from "../../engine/trace/event";
+import type { EventData } from "../../engine/trace/event";
 import { Trace } from "../../engine/trace/trace";
 import { MessageTracker, type Message } from "./messages";
 
-function found(happenings: Happening[]): Message[] {
+function found(events: EventData[]): Message[] {
   const trace = new Trace();
-  for (const happening of happenings) trace.record(trace.events.length, happening);
+  for (const event of events) trace.record(trace.events.length, event);
   const tracker = new MessageTracker();
   for (const event of trace.events) tracker.see(event);
   return tracker.found.sort((a, b) => a.sent - b.sent);

@@ -1,5 +1,5 @@
 /** Builds short runs for tests, event by event. */
-import type { Fault, Happening, TraceEvent } from "../../engine/trace/event";
+import type { Fault, EventData, TraceEvent } from "../../engine/trace/event";
 import { recordedFault } from "../../engine/trace/fault-text";
 import { runEvent } from "../../engine/trace/run-event.fixture";
 import { Trace } from "../../engine/trace/trace";
@@ -25,8 +25,8 @@ export class Run {
   }
 
   /** Records the events, and returns the number of the last one. */
-  add(...happenings: Happening[]): number {
-    for (const happening of happenings) this.trace.record(this.atUs, happening);
+  add(...events: EventData[]): number {
+    for (const event of events) this.trace.record(this.atUs, event);
     return this.events.length - 1;
   }
 

@@ -1,18 +1,14 @@
 import { raftServers, type RaftState } from "../../explain/raft/server-tracker";
-import type { Fault, Happening } from "../../engine/trace/event";
+import type { Fault, EventData } from "../../engine/trace/event";
 import { recordedFault } from "../../engine/trace/fault-text";
 import type { Inspected } from "../../engine/trace/inspected";
 import { Trace } from "../../engine/trace/trace";
 import { StatesOverTime } from "./states";
 
 /** Returns a function that gives the servers' states after each event. `inspected` holds the inspected fields. */
-function after(
-  happenings: Happening[],
-  inspected: Inspected[] = [],
-  servers = 2,
-): (place: number) => readonly RaftState[] {
+function after(events: EventData[], inspected: Inspected[] = [], servers = 2): (place: number) => readonly RaftState[] {
   const trace = new Trace();
-  for (const happening of happenings) trace.record(trace.events.length, happening);
+  for (const event of events) trace.record(trace.events.length, event);
   const history = new StatesOverTime(raftServers(servers));
   for (const event of trace.events)
     history.take(
@@ -22,10 +18,10 @@ function after(
   return (place) => history.at(place) as readonly RaftState[];
 }
 
-const boot = (server: number, incarnation = 1): Happening => ({ kind: "boot", server, incarnation });
+const boot = (server: number, incarnation = 1): EventData => ({ kind: "boot", server, incarnation });
 const termsOf = ({ log: { value } }: RaftState) => value?.entries.slice(0, value.length).map(({ term }) => term);
 
-const ELECTION: Happening[] = [
+const ELECTION: EventData[] = [
   boot(0),
   boot(1),
   { kind: "state", server: 1, term: 0, isLeader: false },
@@ -84,9 +80,9 @@ test("inspected fields take precedence over values inferred from messages", () =
 });
 
 describe("logs read from inspected fields", () => {
-  const logs = (inspected: readonly string[], happenings: Happening[] = inspected.map(() => boot(0))) =>
+  const logs = (inspected: readonly string[], events: EventData[] = inspected.map(() => boot(0))) =>
     after(
-      happenings,
+      events,
       inspected.map((fields, n) => ({ n, server: 0, fields })),
     );
 
@@ -108,7 +104,7 @@ describe("logs read from inspected fields", () => {
   test("a log starts after its snapshot, and is unknown if no field gives the snapshot index", () => {
     const covers = logs(['{"lastIncludedIndex":9,"log":[0,{"term":3,"command":1}]}']);
     expect(covers(0)[0].log.value).toMatchObject({ first: 10, length: 1 });
-    const snapshot: Happening = { kind: "snapshot", server: 0, index: 9, snapshot: "" };
+    const snapshot: EventData = { kind: "snapshot", server: 0, index: 9, snapshot: "" };
     const unknown = after(
       [boot(0), snapshot, { kind: "end" }],
       [
@@ -122,9 +118,9 @@ describe("logs read from inspected fields", () => {
 
 test("a crashed server keeps its last state, and a restarted server shows its saved state", () => {
   const saved = JSON.stringify({ currentTerm: 1, votedFor: 0, log: [{ term: 1, command: "x" }] });
-  const save: Happening = { kind: "save", server: 0, state: saved, sizeBytes: saved.length };
-  const crash: Happening = { kind: "crash", server: 0, incarnation: 1, kept: 0, cut: 0 };
-  const empty: Happening = { kind: "save", server: 0, state: '{"votedFor":null,"log":[]}', sizeBytes: 1 };
+  const save: EventData = { kind: "save", server: 0, state: saved, sizeBytes: saved.length };
+  const crash: EventData = { kind: "crash", server: 0, incarnation: 1, kept: 0, cut: 0 };
+  const empty: EventData = { kind: "save", server: 0, state: '{"votedFor":null,"log":[]}', sizeBytes: 1 };
   const at = after([boot(0), empty, save, crash, boot(0, 2)]);
   expect(at(3)[0].isUp).toBe(false);
   expect(termsOf(at(3)[0])).toEqual([1]);

@@ -1,11 +1,11 @@
 import { runEvent } from "../../engine/trace/run-event.fixture";
-import type { Happening } from "../../engine/trace/event";
+import type { EventData } from "../../engine/trace/event";
 import { Trace } from "../../engine/trace/trace";
 import { rowsOf } from "./rows";
 import { ALL, spansOf } from "../../engine/trace/turns";
 
 const TRACE = new Trace();
-const at = (atUs: number, ...happenings: Happening[]) => happenings.forEach((each) => TRACE.record(atUs, each));
+const at = (atUs: number, ...events: EventData[]) => events.forEach((each) => TRACE.record(atUs, each));
 at(0, runEvent({ servers: 2 }));
 at(10, { kind: "boot", server: 0, incarnation: 1 }, { kind: "arm", server: 0, timer: 1, delayUs: 9_000 });
 at(10, { kind: "boot", server: 1, incarnation: 1 });

@@ -2,7 +2,7 @@
 import { tokenIn, type Scenario } from "../../course/scenario";
 import type { Bootable } from "../../engine/realm/mailbox";
 import { Randomness, type Stream } from "../../engine/sim/random";
-import { hasStalls, printEdits, type Audit, type Edit, type Sequel } from "../../engine/trace/edit";
+import { hasStalls, printEdits, type Audit, type Edit, type ContinuationAudit } from "../../engine/trace/edit";
 import type { TraceEvent } from "../../engine/trace/event";
 import { stallsIn } from "../../engine/trace/stalls";
 import { missedGoals, type GoalResult } from "../../laws/goals/goal";
@@ -10,9 +10,9 @@ import { protocolOf } from "../../protocols/protocols";
 import { languageOf } from "../../submission/languages";
 import { raceAfter } from "../continuation/stalls/lone-server";
 import { begunIn } from "../continuation/continuations";
-import { goalsOfSequel } from "../continuation/goals";
-import { sequelOf } from "../continuation/place";
-import { sequelsOf, stallsOf, stillOpen, type Chain } from "../continuation/plan";
+import { goalsOfAudit } from "../continuation/goals";
+import { continuationAuditOf } from "../continuation/place";
+import { chainsOf, stallsOf, stillOpen, type Chain } from "../continuation/plan";
 import { Playthrough, type RunOptions } from "../playthrough";
 import { confirmFailure, type Run } from "../run";
 import { auditsOf, type AuditOptions } from "./choose";
@@ -20,7 +20,7 @@ import { withFewestStalls } from "./fewest-stalls";
 import { auditsOfGroups } from "./group-audit";
 
 /**
- * The fraction of runs that are audited at a random event, in a course without continuations. Otherwise, sequels end in such
+ * The fraction of runs that are audited at a random event, in a course without continuations. Otherwise, those end in such
  * losses. If `powerFails` is "anywhere", every run is audited, because a power cut needs no replay.
  */
 const SAMPLED_RUNS_PPM = 500_000;
@@ -28,7 +28,7 @@ const SAMPLED_RUNS_PPM = 500_000;
 /** The fraction of runs with groups that are audited, with or without a crash. It is lower because an audit replays the run. */
 const SAMPLED_RUNS_OF_GROUPS_PPM = 250_000;
 
-/** The maximum number of sequels that try to reach a continuation's goals. */
+/** The maximum number of audits that try to reach a continuation's goals. */
 const ATTEMPTS = 8;
 
 /** The audits of one seed of one test. They are a pure function of the submission, the test and the seed. */
@@ -36,7 +36,7 @@ export class Auditor {
   count = 0;
   /** The token of an audit with stalls that ended early. */
   unfinished: string | undefined;
-  /** The goals of the planned sequels that have passed. */
+  /** The goals of the planned continuation audits that have passed. */
   readonly goals: GoalResult[] = [];
   private readonly dice: Stream;
 
@@ -66,10 +66,10 @@ export class Auditor {
     return this.sample === undefined ? this.playPlan(events, edits) : undefined;
   }
 
-  /** Plays the test's share of its lab part's sequels. Returns the first one that doesn't pass, if any. */
+  /** Plays the test's share of its lab part's continuation audits. Returns the first one that doesn't pass, if any. */
   async playPlan(events: readonly TraceEvent[], edits: readonly Edit[]): Promise<Run | undefined> {
     const dice = new Randomness(this.seed).stream("sequels").restart(events.length);
-    for (const chain of sequelsOf(this.scenario, this.seed)) {
+    for (const chain of chainsOf(this.scenario, this.seed)) {
       const failed = await this.pursue(chain, events, edits, dice);
       if (failed !== undefined) return failed;
     }
@@ -84,12 +84,12 @@ export class Auditor {
     dice: Stream,
   ): Promise<Run | undefined> {
     for (let attempt = 0, names = chain; attempt < ATTEMPTS && names.length > 0; attempt++) {
-      const sequel = sequelOf(events, this.scenario, dice, names);
-      if (sequel === undefined) return undefined;
-      const played = await this.play(sequel, events, edits);
-      const failed = await this.judge(played, sequel, edits, this.powerFails(events));
+      const audit = continuationAuditOf(events, this.scenario, dice, names);
+      if (audit === undefined) return undefined;
+      const played = await this.play(audit, events, edits);
+      const failed = await this.judge(played, audit, edits, this.powerFails(events));
       if (failed !== undefined) return failed;
-      const results = goalsOfSequel(played.trace.events, sequel);
+      const results = goalsOfAudit(played.trace.events, audit);
       this.goals.push(...results.flat());
       const missed = missedGoals(this.goals);
       names = stillOpen(
@@ -101,16 +101,16 @@ export class Auditor {
   }
 
   /**
-   * Repeats a sequel's continuations on a run whose edits have changed. The edits have shifted the sequel's starting event, so
+   * Repeats an audit's continuations on a run whose edits have changed. The edits have shifted the audit's starting event, so
    * this tries `sample` random starting events.
    */
   async continueLike(
-    { draw, names, only }: Sequel,
+    { draw, names, only }: ContinuationAudit,
     events: readonly TraceEvent[],
     edits: readonly Edit[],
   ): Promise<Run | undefined> {
     for (let i = 0; i < (this.sample ?? 1); i++) {
-      const drawn = sequelOf(events, this.scenario, this.dice, names);
+      const drawn = continuationAuditOf(events, this.scenario, this.dice, names);
       const failed =
         drawn &&
         (await this.make(i % 2 === 0 ? { ...drawn, draw, only } : drawn, events, edits, this.powerFails(events)));
@@ -126,17 +126,17 @@ export class Auditor {
     if (scenario.abilities?.race !== undefined) return this.makeWithStalls(raceAfter(events), edits);
     const dice = new Randomness(seed).stream("sequels").restart(events.length, 1);
     for (const chain of stallsOf(scenario, seed)) {
-      const sequel = sequelOf(events, scenario, dice, chain);
-      const failed = sequel && (await this.makeWithStalls(sequel, edits));
+      const audit = continuationAuditOf(events, scenario, dice, chain);
+      const failed = audit && (await this.makeWithStalls(audit, edits));
       if (failed !== undefined) return failed;
     }
     return undefined;
   }
 
-  /** Plays a sequel with stalls. If it fails, returns a run with as few of them as possible. */
-  private async makeWithStalls(sequel: Sequel, before: readonly Edit[]): Promise<Run | undefined> {
+  /** Plays an audit with stalls. If it fails, returns a run with as few of them as possible. */
+  private async makeWithStalls(audit: ContinuationAudit, before: readonly Edit[]): Promise<Run | undefined> {
     const { loaded, scenario, seed, options } = this;
-    const failing = await withFewestStalls(sequel, async (tried) => {
+    const failing = await withFewestStalls(audit, async (tried) => {
       const edits = printEdits([...before, tried]);
       const played = new Playthrough(loaded, scenario, seed, edits, options);
       this.count++;
@@ -152,7 +152,7 @@ export class Auditor {
     const { dice } = this;
     if (this.scenario.groups !== undefined)
       return auditsOfGroups(events, this.sample ?? Number(dice.chance(SAMPLED_RUNS_OF_GROUPS_PPM)), dice);
-    const isSampled = (): boolean => !this.scenario.abilities?.sequels && dice.chance(SAMPLED_RUNS_PPM);
+    const isSampled = (): boolean => !this.scenario.abilities?.continuationRounds && dice.chance(SAMPLED_RUNS_PPM);
     const sample = this.sample ?? Number(powerFails === "anywhere" || isSampled());
     return auditsOf(events, { powerFails, sample, after: 0 }, dice);
   }
@@ -168,17 +168,17 @@ export class Auditor {
   }
 
   private async make(
-    audit: Audit | Sequel,
+    audit: Audit | ContinuationAudit,
     events: readonly TraceEvent[],
     before: readonly Edit[],
     powerFails: AuditOptions["powerFails"],
   ): Promise<Run | undefined> {
-    if (audit.kind === "sequel" && hasStalls(audit)) return this.makeWithStalls(audit, before);
+    if (audit.kind === "continuation" && hasStalls(audit)) return this.makeWithStalls(audit, before);
     return this.judge(await this.play(audit, events, before), audit, before, powerFails);
   }
 
   private async play(
-    audit: Audit | Sequel,
+    audit: Audit | ContinuationAudit,
     events: readonly TraceEvent[],
     before: readonly Edit[],
   ): Promise<Playthrough> {
@@ -192,7 +192,7 @@ export class Auditor {
   /** Returns the audit's run if it has failed, or else a power cut within it that fails. */
   private async judge(
     played: Playthrough,
-    audit: Audit | Sequel,
+    audit: Audit | ContinuationAudit,
     before: readonly Edit[],
     powerFails: AuditOptions["powerFails"],
   ): Promise<Run | undefined> {
@@ -200,7 +200,7 @@ export class Auditor {
     // The token and the failure must name only the continuations that actually started.
     const editsUpTo = (n: number): Edit[] => [
       ...before,
-      audit.kind === "sequel" ? begunIn(played.trace.events.slice(0, n + 1), audit) : audit,
+      audit.kind === "continuation" ? begunIn(played.trace.events.slice(0, n + 1), audit) : audit,
     ];
     if (played.violation !== undefined)
       return confirmFailure(loaded, scenario, seed, printEdits(editsUpTo(Infinity)), options);

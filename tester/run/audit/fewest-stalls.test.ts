@@ -1,4 +1,4 @@
-import { parseEdits, printEdits, type Sequel } from "../../engine/trace/edit";
+import { parseEdits, printEdits, type ContinuationAudit } from "../../engine/trace/edit";
 import { withFewestStalls } from "./fewest-stalls";
 
 const ALL = [1, 2, 3, 4, 5, 6, 7, 8, 9];
@@ -11,8 +11,9 @@ test.each<[string, Fails, string]>([
   ["one stall or another timing", (only, n) => only.includes(4) || n > 29, "q49.7.stalls.0"],
   ["one stall and the right timing", (only, n) => only.includes(8) && (only.includes(1) || n > 9), "q29.7.stalls.8"],
 ])("reduces a failure that needs %s", async (_, fails, edits) => {
-  const found = await withFewestStalls(parseEdits("q9.7.stalls")[0] as Sequel, async ({ only = ALL, ...sequel }) =>
-    fails(only, sequel.n) ? { ...sequel, only } : undefined,
+  const found = await withFewestStalls(
+    parseEdits("q9.7.stalls")[0] as ContinuationAudit,
+    async ({ only = ALL, ...audit }) => (fails(only, audit.n) ? { ...audit, only } : undefined),
   );
   expect(printEdits([found!])).toBe(edits);
   expect(parseEdits(edits)).toEqual([found]);

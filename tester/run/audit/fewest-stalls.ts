@@ -1,11 +1,11 @@
 /** Reduces a failing audit's stalls to those that it needs, so that the report can name the window at fault. */
-import { printEdits, type Sequel } from "../../engine/trace/edit";
+import { printEdits, type ContinuationAudit } from "../../engine/trace/edit";
 
-/** A sequel that fails, with the stalls that happen in it. */
-type Failing = Sequel & { only: readonly number[] };
+/** An audit that fails, with the stalls that happen in it. */
+type Failing = ContinuationAudit & { only: readonly number[] };
 
-/** Plays a sequel. Returns undefined if it passes. */
-type Play = (sequel: Sequel) => Promise<Failing | undefined>;
+/** Plays an audit. Returns undefined if it passes. */
+type Play = (audit: ContinuationAudit) => Promise<Failing | undefined>;
 
 /** The maximum number of runs for removing chunks of stalls. */
 const TRIES_MAX = 30;
@@ -13,9 +13,9 @@ const TRIES_MAX = 30;
 /** The last few stalls are also tried alone and in pairs, from this many starting points that are this many events apart. */
 const [SHIFTS, SHIFT_EVENTS] = [9, 20];
 
-/** Returns undefined if the sequel passes. */
-export async function withFewestStalls(sequel: Sequel, play: Play): Promise<Failing | undefined> {
-  const first = await play(sequel);
+/** Returns undefined if the audit passes. */
+export async function withFewestStalls(audit: ContinuationAudit, play: Play): Promise<Failing | undefined> {
+  const first = await play(audit);
   return first && withoutAny(await withOtherTiming(await withoutChunks(first, play), play), play);
 }
 

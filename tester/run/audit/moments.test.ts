@@ -1,19 +1,19 @@
-import type { Happening } from "../../engine/trace/event";
+import type { EventData } from "../../engine/trace/event";
 import { runEvent } from "../../engine/trace/run-event.fixture";
 import { Trace } from "../../engine/trace/trace";
 import { momentsIn, SYMPTOMS } from "./moments";
 
-const save = (server: number, state: string): Happening => ({ kind: "save", server, state, sizeBytes: state.length });
-const start = (server: number, command: string): Happening => ({ kind: "start", server, command });
-const apply = (server: number, index: number, command: string): Happening => ({
+const save = (server: number, state: string): EventData => ({ kind: "save", server, state, sizeBytes: state.length });
+const start = (server: number, command: string): EventData => ({ kind: "start", server, command });
+const apply = (server: number, index: number, command: string): EventData => ({
   kind: "apply",
   server,
   index,
   command,
 });
-const leads = (server: number, term: number): Happening => ({ kind: "state", server, term, isLeader: true });
+const leads = (server: number, term: number): EventData => ({ kind: "state", server, term, isLeader: true });
 
-function call(number: number, from: number, to: number, args: string, reply: string): Happening[] {
+function call(number: number, from: number, to: number, args: string, reply: string): EventData[] {
   return [
     { kind: "send", server: from, to, call: number, method: "Raft.any", args },
     { kind: "deliver", server: to, from, call: number, copy: 0 },
@@ -22,9 +22,9 @@ function call(number: number, from: number, to: number, args: string, reply: str
 }
 
 /** Returns the suspicious moments of a three-server trace, each as its kind and its preferred servers. */
-function symptoms(happenings: Happening[], mustSave = true) {
+function symptoms(events: EventData[], mustSave = true) {
   const trace = new Trace();
-  for (const happening of [runEvent({}), leads(0, 1), ...happenings]) trace.record(0, happening);
+  for (const event of [runEvent({}), leads(0, 1), ...events]) trace.record(0, event);
   const found = momentsIn(trace.events, mustSave).filter(({ kind }) => (SYMPTOMS as readonly string[]).includes(kind));
   return found.map(({ kind, wanted }) => `${kind}: ${wanted.join(" ")}`);
 }
@@ -45,9 +45,9 @@ test.each([
 });
 
 test("an unreadable save is known to lack commands that were started after it", () => {
-  const happenings = [save(0, "W10="), start(0, `"a"`), save(1, "WyJhIl0="), apply(0, 1, `"a"`)];
-  expect(symptoms(happenings)).toEqual(["applied an entry that few servers had saved: 0 2"]);
-  expect(symptoms(happenings, false)).toEqual([]);
+  const events = [save(0, "W10="), start(0, `"a"`), save(1, "WyJhIl0="), apply(0, 1, `"a"`)];
+  expect(symptoms(events)).toEqual(["applied an entry that few servers had saved: 0 2"]);
+  expect(symptoms(events, false)).toEqual([]);
 });
 
 test("acknowledging an unsaved entry is suspicious, but rejecting it is not", () => {

@@ -2,7 +2,7 @@
  * Checks that a snapshot doesn't make a log look newer than it is. A server installs a snapshot from a leader of a later term,
  * and gets nothing after it. It then asks for the votes of servers that have more committed entries, but none from that term.
  */
-import { isUnasked, SAVED_MS } from "../../engine/faults/steering";
+import { isUnsolicited, SAVED_MS } from "../../engine/faults/steering";
 import { ELECTION_MS, HEARTBEAT_MS, ROUND_TRIP_MS } from "../../engine/faults/walk-moves";
 import type { NodeId } from "../../engine/trace/event";
 import { compact, electAmong, keepOnly } from "./pairs/repair";
@@ -56,7 +56,7 @@ async function campaignTwice(stage: Stage, members: readonly NodeId[]): Promise<
   // A former leader's requests pass, because it may refuse all candidates until an answer deposes it.
   const rivalry = cluster.hold({
     from: voters,
-    where: (message) => isUnasked(message) && !cluster.server(message.from).isLeader,
+    where: (message) => isUnsolicited(message) && !cluster.server(message.from).isLeader,
   });
   for (const id of voters) cluster.resume(id);
   await cluster.sleep(HEARTBEAT_MS + ROUND_TRIP_MS);

@@ -5,7 +5,7 @@
 import type { Scenario } from "../../course/scenario";
 import type { ClusterEngine } from "../../engine/cluster/cluster";
 import { reliable } from "../../engine/net/profile";
-import type { ContinuationName, Sequel } from "../../engine/trace/edit";
+import type { ContinuationName, ContinuationAudit } from "../../engine/trace/edit";
 import type { Group, TraceEvent } from "../../engine/trace/event";
 import { absentFollower, absentLeader } from "./absence";
 import { bareSnapshot } from "./bare-snapshot";
@@ -194,7 +194,7 @@ export const CONTINUATIONS: Readonly<Record<ContinuationName, Continuation>> = {
   },
 };
 
-/** Returns the groups that a continuation can target. A sequel's `draw`, modulo their number, selects one. */
+/** Returns the groups that a continuation can target. An audit's `draw`, modulo their number, selects one. */
 export function replicatedGroups(groups: readonly Group[]): Group[] {
   return groups.filter(({ isPlain, servers }) => !isPlain && servers.length >= SERVERS_MIN);
 }
@@ -202,8 +202,12 @@ export function replicatedGroups(groups: readonly Group[]): Group[] {
 /** Continuations need this many servers. With fewer, a majority is the whole cluster, so no server can be left out. */
 export const SERVERS_MIN = 3;
 
-/** Plays a sequel's continuations in order, in place of the rest of the scenario. */
-export async function playSequel(cluster: ClusterEngine, { draw, names }: Sequel, past: Past): Promise<void> {
+/** Plays an audit's continuations in order, in place of the rest of the scenario. */
+export async function playContinuations(
+  cluster: ClusterEngine,
+  { draw, names }: ContinuationAudit,
+  past: Past,
+): Promise<void> {
   const groups = cluster.groups && replicatedGroups(cluster.groups);
   const servers = groups === undefined ? cluster.servers : (groups[draw % groups.length]?.servers ?? []);
   const isRace = past.scenario.abilities?.race !== undefined && names.every((name) => name === "stalls");
@@ -227,13 +231,13 @@ function endCutOffClients(cluster: ClusterEngine, { events }: Past): void {
     if (!cluster.servers.some((id) => cluster.network.links.isOpen(client, id))) cluster.crash(client);
 }
 
-/** Returns the sequel without the continuations that haven't started within these events. */
-export function begunIn(events: readonly TraceEvent[], sequel: Sequel): Sequel {
-  return { ...sequel, names: sequel.names.slice(0, Math.max(1, startsIn(events, sequel).length)) };
+/** Returns the audit without the continuations that haven't started within these events. */
+export function begunIn(events: readonly TraceEvent[], audit: ContinuationAudit): ContinuationAudit {
+  return { ...audit, names: audit.names.slice(0, Math.max(1, startsIn(events, audit).length)) };
 }
 
-/** Returns the numbers of the events at which the sequel's continuations start. */
-export function startsIn(events: readonly TraceEvent[], { names }: Sequel): number[] {
+/** Returns the numbers of the events at which the audit's continuations start. */
+export function startsIn(events: readonly TraceEvent[], { names }: ContinuationAudit): number[] {
   const steps = new Set(names.map(stepOf));
   return events.filter((event) => event.kind === "step" && steps.has(event.text)).map(({ n }) => n);
 }

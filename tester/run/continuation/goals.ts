@@ -1,5 +1,5 @@
 /** The goals of each continuation. Only what happens while the continuation plays counts toward them. */
-import type { ContinuationName, Sequel } from "../../engine/trace/edit";
+import type { ContinuationName, ContinuationAudit } from "../../engine/trace/edit";
 import type { EventOf, TraceEvent } from "../../engine/trace/event";
 import { goal, resultsOfGoals, type Goal, type GoalResult } from "../../laws/goals/goal";
 import { IndexedRun, type RunView } from "../../laws/goals/run-view";
@@ -79,11 +79,11 @@ const GOALS: Readonly<Partial<Record<ContinuationName, readonly Goal[]>>> = {
   reboot: [goal("servers restart", (run) => run.all("boot").some(({ incarnation }) => incarnation > 1))],
 };
 
-/** Returns the goals of each continuation of a sequel, in the order of its names. One that never began has missed its goals. */
-export function goalsOfSequel(events: readonly TraceEvent[], sequel: Sequel): GoalResult[][] {
+/** Returns the goals of each continuation of an audit, in the order of its names. One that never began has missed its goals. */
+export function goalsOfAudit(events: readonly TraceEvent[], audit: ContinuationAudit): GoalResult[][] {
   const run = new IndexedRun(events);
-  const starts = startsIn(events, sequel);
-  return sequel.names.map((name, i) =>
+  const starts = startsIn(events, audit);
+  return audit.names.map((name, i) =>
     resultsOfGoals(GOALS[name] ?? [], during(run, starts[i] ?? Infinity, starts[i + 1] ?? Infinity)),
   );
 }

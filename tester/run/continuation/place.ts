@@ -1,31 +1,31 @@
 /** Chooses the event from which a passing run is continued. */
 import type { Scenario } from "../../course/scenario";
 import type { Stream } from "../../engine/sim/random";
-import type { ContinuationName, Sequel } from "../../engine/trace/edit";
+import type { ContinuationName, ContinuationAudit } from "../../engine/trace/edit";
 import type { EventOf, TraceEvent } from "../../engine/trace/event";
 import { groupsIn } from "../../engine/trace/groups";
 import { replicatedGroups, SERVERS_MIN } from "./continuations";
 import { DRAW_MAX } from "./stage";
 
-/** A sequel starts at one of this many first moments. Continuations create their own situations, so they need little history. */
+/** An audit starts at one of this many first moments. Continuations create their own situations, so they need little history. */
 const EARLY_MOMENTS = 12;
 
-/** Returns a sequel that plays these continuations from a random event, or undefined if the run can't be continued. */
-export function sequelOf(
+/** Returns an audit that plays these continuations from a random event, or undefined if the run can't be continued. */
+export function continuationAuditOf(
   events: readonly TraceEvent[],
   scenario: Scenario,
   dice: Stream,
   names: readonly ContinuationName[],
-): Sequel | undefined {
+): ContinuationAudit | undefined {
   const run = events[0] as EventOf<"run">;
   if (run.servers < SERVERS_MIN) return undefined;
   // Nothing can be required of a server that the scenario has killed.
   const alive = events.slice(0, events.find(({ kind }) => kind === "kill")?.n);
   const place = scenario.groups === undefined ? placeInCluster(alive, dice, names[0]) : placeInGroup(alive, dice);
-  return place && { kind: "sequel", ...place, names };
+  return place && { kind: "continuation", ...place, names };
 }
 
-type Place = Pick<Sequel, "n" | "draw">;
+type Place = Pick<ContinuationAudit, "n" | "draw">;
 
 /**
  * Picks the starting event, after all servers have booted. It is an early one, because the run must be replayed up to the event.

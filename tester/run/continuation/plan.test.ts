@@ -1,9 +1,9 @@
 import { currentCourse, useCourse } from "../../course/course";
 import { findScenario, scenariosOf, useScope } from "../../course/registry";
-import { sequelsOf, stallsOf, stillOpen } from "./plan";
+import { chainsOf, stallsOf, stillOpen } from "./plan";
 
 const course = currentCourse();
-const sharesIn = (lab: string) => scenariosOf(lab).map((test) => sequelsOf(test, 1));
+const sharesIn = (lab: string) => scenariosOf(lab).map((test) => chainsOf(test, 1));
 const namesIn = (lab: string) => sharesIn(lab).flat(2);
 
 afterEach(() => {
@@ -19,11 +19,11 @@ test.each(["all", "go-labs"])("under the scope %s, a part gets the pairs that it
 });
 
 test("under a service, only a test that restarts servers gets a reboot", () => {
-  const hosts = scenariosOf("3a").filter((test) => sequelsOf(test, 1).flat().includes("reboot"));
-  expect(hosts.map(({ promises }) => promises?.includes("restart"))).toEqual([true]);
+  const hosts = scenariosOf("3a").filter((test) => chainsOf(test, 1).flat().includes("reboot"));
+  expect(hosts.map(({ faults }) => faults?.includes("restart"))).toEqual([true]);
 });
 
-test("a part skips the basic sequels of a part that it stands on", () => {
+test("a part skips the basic audits of a part that it depends on", () => {
   expect(["2b", "2c", "3a", "3b"].filter((lab) => namesIn(lab).includes("long-outage"))).toEqual(["2b", "3a"]);
 });
 
@@ -34,11 +34,11 @@ test("clerk requests are never duplicated under the go-labs scope", () => {
   expect(repeating()).toBe(0);
 });
 
-test("the sequels of a test with 0 points go to other tests", () => {
+test("the audits of a test with 0 points go to other tests", () => {
   const before = namesIn("2b").sort();
   const changed = { ...course, tests: { "2b/basic-agreement": { points: 0 } } };
   useCourse(() => changed);
-  expect(sequelsOf(findScenario("2b", "basic-agreement")!, 1)).toEqual([]);
+  expect(chainsOf(findScenario("2b", "basic-agreement")!, 1)).toEqual([]);
   expect(namesIn("2b").sort()).toEqual(before);
 });
 
@@ -50,9 +50,9 @@ test("a course without continuations plays only stalls", () => {
 });
 
 test("the seeds of a test without goals take turns", () => {
-  const host = scenariosOf("5b").find((test) => sequelsOf(test, 1).length > 1)!;
-  const share = sequelsOf(host, 1);
-  expect(share.map((_, seed) => sequelsOf({ ...host, goals: [] }, seed))).toEqual(share.map((chain) => [chain]));
+  const host = scenariosOf("5b").find((test) => chainsOf(test, 1).length > 1)!;
+  const share = chainsOf(host, 1);
+  expect(share.map((_, seed) => chainsOf({ ...host, goals: [] }, seed))).toEqual(share.map((chain) => [chain]));
 });
 
 test("another attempt plays only the parts with an open goal", () => {

@@ -1,10 +1,10 @@
-/** Lists the sequels that a lab part plays, and deals them to the tests that count. */
-import type { Scenario } from "../../course/scenario";
+/** Lists the continuation audits that a lab part plays, and deals them to the tests that count. */
+import { faultsOf, type Scenario } from "../../course/scenario";
 import type { ContinuationName } from "../../engine/trace/edit";
 import { CONTINUATIONS, SERVERS_MIN } from "./continuations";
 import { compacts, hasLog, restarts, survivesCrashes } from "./setting";
 
-/** The continuations of one sequel. The last one demands progress. */
+/** The continuations of one audit. The last one demands progress. */
 export type Chain = readonly ContinuationName[];
 
 interface Plan {
@@ -12,7 +12,7 @@ interface Plan {
   small: readonly Chain[];
   /** Five servers are needed for a minority that has a leader and a follower. */
   large: readonly Chain[];
-  /** A lab part skips these if it stands on a part with the same plan. */
+  /** A lab part skips these if it depends on a part with the same plan. */
   basic: readonly Chain[];
 }
 
@@ -77,7 +77,7 @@ const SERVICE: Plan = {
   basic: [["late-replies", "silence", "echoed-requests", "loss"], ["absent-leader", "silence"], ["long-outage"]],
 };
 
-/** Only the first continuation of a sequel meets a controller's operation. */
+/** Only the first continuation of an audit meets a controller's operation. */
 const GROUPS: Plan = {
   small: [
     ["lost-requests", "silence"],
@@ -107,12 +107,12 @@ const STALLS: Plan = {
 
 const BEST_WITH_SNAPSHOTS: Chain = ["caught-up", "returning-leader", "slow-service"];
 
-/** Returns the sequels that follow a passing run of this test. */
-export function sequelsOf(test: Scenario, seed: number): Chain[] {
+/** Returns the audits that follow a passing run of this test. */
+export function chainsOf(test: Scenario, seed: number): Chain[] {
   const plan = planOf(test);
   const isAlike = (other: Scenario): boolean => other.role === test.role && planOf(other) === plan;
   const isLater = hostsAmong(test.relatives?.().earlier).some(isAlike);
-  return shareOf(test, seed, isLater ? { ...plan, basic: [] } : plan, test.abilities?.sequels ?? 0);
+  return shareOf(test, seed, isLater ? { ...plan, basic: [] } : plan, test.abilities?.continuationRounds ?? 0);
 }
 
 function planOf(test: Scenario): Plan {
@@ -120,7 +120,7 @@ function planOf(test: Scenario): Plan {
   return test.service.hasGroups ? GROUPS : SERVICE;
 }
 
-/** Returns the sequels with stalls that follow a passing run of this test, if the program has threads. */
+/** Returns the audits with stalls that follow a passing run of this test, if the program has threads. */
 export function stallsOf(test: Scenario, seed: number): Chain[] {
   return shareOf(test, seed, STALLS, 1);
 }
@@ -140,15 +140,15 @@ function shareOf(test: Scenario, seed: number, plan: Plan, times: number): Chain
   return share.filter((_, i) => i % turns === seed % turns);
 }
 
-/** Returns the tests that may play sequels. Students must get the same deal as the grader, so hidden tests are a last resort. */
+/** Returns the tests that may play audits. Students must get the same deal as the grader, so hidden tests are a last resort. */
 function hostsAmong(tests: readonly Scenario[] = []): Scenario[] {
   const hosts = tests.filter(
-    (test) => test.abilities?.isAudited && sizeOf(test) >= SERVERS_MIN && !test.promises?.includes("kill"),
+    (test) => test.abilities?.isAudited && sizeOf(test) >= SERVERS_MIN && !faultsOf(test).includes("kill"),
   );
   return preferring(hosts, ({ isHidden }) => !isHidden);
 }
 
-/** Gives each sequel to the fitting test that has the fewest so far. A tie goes to the earlier test. */
+/** Gives each audit to the fitting test that has the fewest so far. A tie goes to the earlier test. */
 function deal(plan: Plan, times: number, hosts: readonly Scenario[]): Map<string, Chain[]> {
   const shares = new Map(hosts.map(({ name }) => [name, [] as Chain[]]));
   const load = ({ name }: Scenario): number => shares.get(name)!.length;

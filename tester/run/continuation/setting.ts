@@ -1,5 +1,5 @@
 /** What a test's settings allow a continuation to do. */
-import type { Scenario } from "../../course/scenario";
+import { faultsOf, type Scenario } from "../../course/scenario";
 import { familyOf } from "../../protocols/family";
 
 export function hasLog({ service, abilities }: Scenario): boolean {
@@ -16,8 +16,8 @@ export function sendsBareSnapshots(test: Scenario): boolean {
 }
 
 /** Whether the test itself restarts servers. */
-export function restarts({ promises = [] }: Scenario): boolean {
-  return promises.includes("restart");
+export function restarts(test: Scenario): boolean {
+  return faultsOf(test).includes("restart");
 }
 
 /** Whether the test or its lab part requires a program to survive crashes. */

@@ -232,7 +232,7 @@ class ClerkWorkload implements Workload {
     return Math.min(2, groups.length) * Math.max(...eachMs) + entries * BACKUP_PER_ENTRY_MS;
   }
 
-  /** Counts the clerks' requests since the sequel began. Each may have left an entry in the log of a leader that was cut off. */
+  /** Counts the clerks' requests since the audit began. Each may have left an entry in the log of a leader that was cut off. */
   private requestsDelivered(): number {
     const isOfClerk = (event: TraceEvent): boolean => event.kind === "deliver" && event.from >= this.cluster.size;
     return this.events.slice(this.begunAt).filter(isOfClerk).length;

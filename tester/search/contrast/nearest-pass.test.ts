@@ -2,14 +2,14 @@ import type { RunSize } from "../../run/run-size";
 import type { RunReply, RunRequest } from "../../run/child/child-messages";
 import { runEvent } from "../../engine/trace/run-event.fixture";
 import { parseEdits } from "../../engine/trace/edit";
-import type { Happening } from "../../engine/trace/event";
+import type { EventData } from "../../engine/trace/event";
 import { Trace } from "../../engine/trace/trace";
 import { contrastTo } from "./nearest-pass";
 
 const NAME = { lab: "2a", scenario: "s", seed: 7, edits: "" };
 const RUN_SIZE = { dispensable: parseEdits("f1,c1,f2,f3") } as unknown as RunSize;
 
-function traceOf(edits: string, last: Happening): string {
+function traceOf(edits: string, last: EventData): string {
   const trace = new Trace();
   trace.record(0, runEvent({ scenario: "s", edits }));
   for (const fault of [1, 2, 3]) {
@@ -27,7 +27,7 @@ function traceOf(edits: string, last: Happening): string {
 }
 
 /** A run passes if `passes` returns true for it. */
-async function contrastWhere(passes: (request: RunRequest) => boolean, last: Happening = { kind: "end" }) {
+async function contrastWhere(passes: (request: RunRequest) => boolean, last: EventData = { kind: "end" }) {
   const asked: string[] = [];
   const run = (request: RunRequest): Promise<RunReply> => {
     if (request.runSize) return Promise.resolve(failed);
@@ -52,7 +52,7 @@ test("tries nearby seeds next, and reports nothing if the servers behave the sam
 });
 
 test("no fault is removed for an unmet demand, because the demand may depend on it", async () => {
-  const unmet: Happening = { kind: "unmet", demand: "leader", servers: [], expected: "", got: "" };
+  const unmet: EventData = { kind: "unmet", demand: "leader", servers: [], expected: "", got: "" };
   const { asked } = await contrastWhere(() => false, unmet);
   expect(asked.filter((each) => each.startsWith("7"))).toEqual([]);
 });

@@ -80,8 +80,8 @@ function failingOf(reply: RunReply | undefined, asked: readonly Edit[]): Failing
 
 /** A reader must think through every stall, so fewer stalls matter more than a shorter run. */
 function stallCount({ edits }: Failing): number {
-  const sequel = ofKind(edits, "sequel").find(hasStalls);
-  return sequel === undefined ? 0 : (sequel.only?.length ?? Number.MAX_SAFE_INTEGER);
+  const audit = ofKind(edits, "continuation").find(hasStalls);
+  return audit === undefined ? 0 : (audit.only?.length ?? Number.MAX_SAFE_INTEGER);
 }
 
 function isSmaller(one: Failing, other: Failing): boolean {

@@ -9,7 +9,7 @@ import {
   start,
   started,
   state,
-  type TimedHappening,
+  type TimedEventData,
   wordsOf,
 } from "../../../laws/made-trace.fixture";
 import { dialects } from "../../protocols";
@@ -21,7 +21,7 @@ import { renamed } from "./renamed";
 import { tieBreaker } from "./tie-breaker";
 
 /** Returns the violation of the dialect's changed rule in a trace. */
-function violationIn({ laws, changed }: Dialect, ...events: TimedHappening[]): object | undefined {
+function violationIn({ laws, changed }: Dialect, ...events: TimedEventData[]): object | undefined {
   return wordsOf(
     findViolation(
       events,
@@ -55,7 +55,7 @@ describe("terms grow by three", () => {
   });
 
   test("a lagging server may skip terms, and a crash may hide one", () => {
-    const cut: TimedHappening = { kind: "crash", server: 1, incarnation: 1, kept: 1, cut: 2 };
+    const cut: TimedEventData = { kind: "crash", server: 1, incarnation: 1, kept: 1, cut: 2 };
     expect(violationIn(byThrees, state(1, 3, false), state(1, 6, true), state(2, 6, false))).toBeUndefined();
     expect(violationIn(byThrees, state(1, 3, false), cut, boot(1), state(2, 9, false))).toBeUndefined();
   });
@@ -73,7 +73,7 @@ test("a server may follow, but not lead, in a term that another server owns", ()
 });
 
 describe("a leader begins its term with a no-op", () => {
-  const takes = (server: number, index: number, term: number, command = `"c${index}"`): TimedHappening[] => [
+  const takes = (server: number, index: number, term: number, command = `"c${index}"`): TimedEventData[] => [
     start(server, command),
     started(server, index, term),
   ];
@@ -106,7 +106,7 @@ describe("a leader begins its term with a no-op", () => {
 });
 
 test("the tie-breaker law reports only unmet demands on the half of the cluster with S0", () => {
-  const unmet = (isTie?: true): TimedHappening => ({
+  const unmet = (isTie?: true): TimedEventData => ({
     kind: "unmet",
     demand: "leader",
     servers: [0, 1],
@@ -123,7 +123,7 @@ test("the tie-breaker law reports only unmet demands on the half of the cluster 
 });
 
 describe("messages use the course's names", () => {
-  const send = (method: string, args: object): TimedHappening => ({
+  const send = (method: string, args: object): TimedEventData => ({
     kind: "send",
     server: 0,
     to: 1,
@@ -131,7 +131,7 @@ describe("messages use the course's names", () => {
     method,
     args: JSON.stringify(args),
   });
-  const answer = (reply: object): TimedHappening => ({
+  const answer = (reply: object): TimedEventData => ({
     kind: "answer",
     server: 1,
     to: 0,
@@ -173,7 +173,7 @@ test("only a crash in mid-turn excuses a skipped multiple of three", () => {
 });
 
 test("only a command that certainly came first in its term needs a no-op", () => {
-  const applied = (...events: TimedHappening[]) =>
+  const applied = (...events: TimedEventData[]) =>
     violationIn(noOps, start(0, "3"), apply(1, 2, "2"), ...events, apply(1, 3, "3"));
   expect(applied(started(0, 3, 1), started(0, 3, 2))).toMatchObject({ got: "2" });
   expect(applied(started(0, 2, 1, false), started(0, 3, 1))).toMatchObject({ got: "2" });
@@ -198,7 +198,7 @@ test.each([
 });
 
 test("the half with S0 must commit too", () => {
-  const unmet: TimedHappening = { kind: "unmet", demand: "agreement", servers: [], expected: "", got: "", isTie: true };
+  const unmet: TimedEventData = { kind: "unmet", demand: "agreement", servers: [], expected: "", got: "", isTie: true };
   expect(violationIn(tieBreaker, unmet)).toMatchObject({ what: expect.stringContaining("commits nothing") });
 });
 
@@ -219,7 +219,7 @@ test("reordered keys don't hide a missing no-op", () => {
   expect(violationIn(noOps, ...events)).toMatchObject({ got: "nothing" });
 });
 
-test.each<[string, TimedHappening[]]>([
+test.each<[string, TimedEventData[]]>([
   ["an empty object comes first", [apply(0, 1, "{}")]],
   ["another server restarts", [apply(0, 1, "1"), boot(1)]],
 ])("a no-op is still missing if %s", (_, before) => {

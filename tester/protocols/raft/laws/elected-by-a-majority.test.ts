@@ -11,11 +11,11 @@ import {
   stall,
   state,
   tell,
-  type TimedHappening,
+  type TimedEventData,
   wordsOf,
 } from "../../../laws/made-trace.fixture";
 
-const violationIn = (...events: TimedHappening[]): object | undefined =>
+const violationIn = (...events: TimedEventData[]): object | undefined =>
   wordsOf(findViolation(events, [electedByAMajority]));
 
 const NOBODY = {
@@ -58,7 +58,7 @@ test("a request sent in the turn that increments the term counts", () => {
 });
 
 test("requests and later votes count even if a crash interrupted the start of the candidacy", () => {
-  const cut: TimedHappening = { kind: "crash", server: 1, incarnation: 1, kept: 1, cut: 3 };
+  const cut: TimedEventData = { kind: "crash", server: 1, incarnation: 1, kept: 1, cut: 3 };
   const [asks, arrives] = tell(1, 2);
   expect(
     violationIn(fire(1), asks, cut, arrives, boot(1), state(1, 4, false), ...tell(2, 1), state(1, 4, true)),
@@ -78,12 +78,12 @@ test("a leader needs a new election for the next term", () => {
 });
 
 describe("at the end of a run", () => {
-  const comes = (server: number): TimedHappening => state(server, 4, false);
-  const reign = (term: number, toS2: TimedHappening[]): TimedHappening[] => {
+  const comes = (server: number): TimedEventData => state(server, 4, false);
+  const reign = (term: number, toS2: TimedEventData[]): TimedEventData[] => {
     return [fire(1), state(1, term, false), ...toS2, state(2, term, false), ...heard(1, 2), state(1, term, true)];
   };
-  const byClock = (term: number): TimedHappening[] => reign(term, [fire(2)]);
-  const byVote = (term: number): TimedHappening[] => reign(term, tell(1, 2));
+  const byClock = (term: number): TimedEventData[] => reign(term, [fire(2)]);
+  const byVote = (term: number): TimedEventData[] => reign(term, tell(1, 2));
   // Nobody votes in term 5, so the verdict depends on term 4.
   const elects = [...tell(2, 1), state(1, 4, true), ...byClock(5), END];
 
@@ -128,7 +128,7 @@ describe("at the end of a run", () => {
   });
 
   test("a crash may hide how a server entered its term and how others learned of it", () => {
-    const cut: TimedHappening = { kind: "crash", server: 0, incarnation: 1, kept: 1, cut: 3 };
+    const cut: TimedEventData = { kind: "crash", server: 0, incarnation: 1, kept: 1, cut: 3 };
     const [asks, arrives] = tell(0, 2);
     expect(
       violationIn(fire(0), asks, cut, arrives, comes(2), fire(1), comes(1), ...tell(1, 2), ...elects),
@@ -153,24 +153,24 @@ test("a crash doesn't make earlier replies count for a later term", () => {
   expect(violationIn(crashMidTurn(1), boot(1), state(1, 3, false), ...heard(1, 2), state(1, 4, true))).toEqual(NOBODY);
 });
 
-test.each<[string, TimedHappening[]]>([
+test.each<[string, TimedEventData[]]>([
   ["nothing else happens", []],
   ["the voter restarts in that term", [crash(2), boot(2), state(2, 4, false)]],
   ["the voter crashes in mid-turn", [crashMidTurn(2), boot(2), state(2, 4, false)]],
   ["another server forgets the term", [crash(0), boot(0), state(0, 3, false)]],
 ])("two terms that the voter entered on its own are no elections if %s", (_, between) => {
-  const enters = (term: number): TimedHappening[] => [fire(1), state(1, term, false), fire(2), state(2, term, false)];
-  const wins = (term: number): TimedHappening[] => [...heard(1, 2), state(1, term, true)];
+  const enters = (term: number): TimedEventData[] => [fire(1), state(1, term, false), fire(2), state(2, term, false)];
+  const wins = (term: number): TimedEventData[] => [...heard(1, 2), state(1, term, true)];
   expect(violationIn(...enters(4), ...between, ...wins(4), ...enters(5), ...wins(5), END)).toMatchObject({
     got: "fewer",
   });
 });
 
-test.each<[string, TimedHappening[]]>([
+test.each<[string, TimedEventData[]]>([
   ["the candidate, while S0 entered it silently", [state(0, 4, false), ...tell(1, 2)]],
   ["a turn that a crash cut short", [crashMidTurn(0), ...tell(0, 2)]],
 ])("a voter that never sends a request may learn the term from %s", (_, learns) => {
-  const reign = (term: number, events: TimedHappening[]): TimedHappening[] => [
+  const reign = (term: number, events: TimedEventData[]): TimedEventData[] => [
     fire(1),
     state(1, term, false),
     ...events,
@@ -194,7 +194,7 @@ describe.each([
   [2, 0],
 ])("S%i, the only voter,", (voter, other) => {
   /** S1 leads terms 4 and 5. `before` gives the events just before the voter enters a term. */
-  const reigns = (before: (term: number) => TimedHappening[]): TimedHappening[] =>
+  const reigns = (before: (term: number) => TimedEventData[]): TimedEventData[] =>
     [4, 5].flatMap((term) => [
       fire(1),
       state(1, term, false),
@@ -204,7 +204,7 @@ describe.each([
       state(1, term, true),
     ]);
 
-  test.each<[string, (term: number) => TimedHappening[]]>([
+  test.each<[string, (term: number) => TimedEventData[]]>([
     ["learns from the candidate", (term) => [state(other, term, false), ...tell(1, voter)]],
     ["enters with a request", () => [fire(voter), ...tell(voter, other)]],
     ["restarts in", () => [crash(voter), boot(voter)]],

@@ -1,10 +1,10 @@
-import { crash, crashMidTurn, state, type TimedHappening } from "../../../laws/made-trace.fixture";
+import { crash, crashMidTurn, state, type TimedEventData } from "../../../laws/made-trace.fixture";
 import { RevealedTerms } from "./revealed-terms";
 
 let calls = 0;
 
 /** A reply that arrives. */
-function reply(term: unknown, { server = 0, to = 1, method = "vote" } = {}): TimedHappening[] {
+function reply(term: unknown, { server = 0, to = 1, method = "vote" } = {}): TimedEventData[] {
   const call = ++calls;
   return [
     { kind: "send", server: to, to: server, call, method, args: "null" },
@@ -13,7 +13,7 @@ function reply(term: unknown, { server = 0, to = 1, method = "vote" } = {}): Tim
   ];
 }
 
-test.each<[string, TimedHappening[], number]>([
+test.each<[string, TimedEventData[], number]>([
   ["a reply to a peer", [...reply(3), state(0, 3, false)], 3],
   ["a reply to itself", [...reply(3, { to: 0 }), state(0, 3, false)], 2],
   ["a reply to a clerk", [...reply(3, { to: 3 }), state(0, 3, false)], 2],

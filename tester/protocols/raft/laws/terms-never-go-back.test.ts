@@ -5,12 +5,12 @@ import {
   crashMidTurn,
   stall,
   state,
-  type TimedHappening,
+  type TimedEventData,
   wordsOf,
 } from "../../../laws/made-trace.fixture";
 import { termsNeverGoBack } from "./terms-never-go-back";
 
-const answer = (server: number, atMs: number): TimedHappening => ({
+const answer = (server: number, atMs: number): TimedEventData => ({
   kind: "answer",
   server,
   to: 0,
@@ -46,7 +46,7 @@ test("a crash may lose a term that no other server has seen", () => {
 let calls = 100;
 
 /** A server replies to a request, and the reply arrives. */
-function answers(server: number, reply: unknown): TimedHappening[] {
+function answers(server: number, reply: unknown): TimedEventData[] {
   const [call, to] = [++calls, (server + 1) % 3];
   return [
     { kind: "send", server: to, to: server, call, method: "Raft.x", args: "null" },
@@ -57,7 +57,7 @@ function answers(server: number, reply: unknown): TimedHappening[] {
 }
 
 describe("a term sent just before a crash", () => {
-  const lives = (...events: TimedHappening[]): object | undefined => wordsOf(violationIn(events, [termsNeverGoBack]));
+  const lives = (...events: TimedEventData[]): object | undefined => wordsOf(violationIn(events, [termsNeverGoBack]));
   const before = [state(2, 4, false), ...answers(2, { era: 4, ok: true }), state(2, 5, false)];
   const after = [crash(2), boot(2), state(2, 4, false)];
 
@@ -134,7 +134,7 @@ test.each([
   expect(wordsOf(violationIn(events, [termsNeverGoBack]))).toEqual(words);
 });
 
-test.each<[string, TimedHappening[]]>([
+test.each<[string, TimedEventData[]]>([
   ["a stall", [stall(2)]],
   ["a restart that reports no state", [crash(2), boot(2)]],
 ])("a revealed term must survive a crash after %s", (_, between) => {

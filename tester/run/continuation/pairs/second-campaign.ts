@@ -1,5 +1,5 @@
 /** The change in which a candidate's votes become stale, because it runs again. */
-import { isUnasked, SAVED_MS } from "../../../engine/faults/steering";
+import { isUnsolicited, SAVED_MS } from "../../../engine/faults/steering";
 import { ELECTION_MS, ROUND_TRIP_MS } from "../../../engine/faults/walk-moves";
 import type { Message } from "../../../engine/net/message";
 import type { NodeId } from "../../../engine/trace/event";
@@ -39,7 +39,7 @@ export const secondCampaign: Change = async (stage, leader) => {
 async function asksInSameTerm({ cluster }: Stage, candidate: NodeId, voters: readonly NodeId[]): Promise<boolean> {
   const { term } = cluster.server(candidate);
   for (const id of voters) cluster.pause(id);
-  const asked = cluster.capture({ from: candidate, to: voters, where: isUnasked });
+  const asked = cluster.capture({ from: candidate, to: voters, where: isUnsolicited });
   await cluster.waitUpTo(2 * ELECTION_MS, () => asked.seen.length > 0);
   asked.close();
   return cluster.server(candidate).term === term;
@@ -47,7 +47,7 @@ async function asksInSameTerm({ cluster }: Stage, candidate: NodeId, voters: rea
 
 /** Lets the voters answer, but not campaign, until the candidate enters a new term. */
 async function passPreVote(stage: Stage, candidate: NodeId, voters: readonly NodeId[]): Promise<void> {
-  const rivalry = stage.cluster.hold({ from: voters, where: isUnasked });
+  const rivalry = stage.cluster.hold({ from: voters, where: isUnsolicited });
   for (const id of voters) stage.cluster.resume(id);
   await untilNewTerm(stage, candidate);
   rivalry.drop();

@@ -1,5 +1,5 @@
 /** The episodes of a round with stalls. Each makes threads run into a trap, and then causes what their stalls wait for. */
-import { isUnasked } from "../../../engine/faults/steering";
+import { isUnsolicited } from "../../../engine/faults/steering";
 import { ELECTION_MS, HEARTBEAT_MS, ROUND_TRIP_MS } from "../../../engine/faults/walk-moves";
 import type { NodeId } from "../../../engine/trace/event";
 import { stretch } from "../caught-up";
@@ -176,7 +176,7 @@ export async function leaderAgain(stage: Stage, leader: NodeId, traps: Traps): P
 /** Pauses the voters until this server sends a request. Its election timer may be stalled, so this ends stalls until then. */
 async function insistOnElection({ cluster }: Stage, id: NodeId, voters: readonly NodeId[]): Promise<void> {
   const { term } = cluster.server(id);
-  const asked = cluster.capture({ from: id, where: isUnasked });
+  const asked = cluster.capture({ from: id, where: isUnsolicited });
   const hasBegun = (): boolean => asked.seen.length > 0 || cluster.server(id).term > term;
   for (const other of voters) cluster.pause(other);
   for (let ms = 0; ms < 2 * ELECTION_MS && !(await cluster.until(hasBegun, HEARTBEAT_MS)); ms += HEARTBEAT_MS)

@@ -1,7 +1,7 @@
 /** Stalls on a server without replicas. A write and a read are stalled in each window, while the same write overtakes them. */
 import { ROUND_TRIP_MS } from "../../../engine/faults/walk-moves";
 import type { Race } from "../../../course/scenario";
-import type { Sequel } from "../../../engine/trace/edit";
+import type { ContinuationAudit } from "../../../engine/trace/edit";
 import type { TraceEvent } from "../../../engine/trace/event";
 import type { Stage } from "../stage";
 import { COMMAND_LABEL } from "../workload";
@@ -11,8 +11,8 @@ import { Sweep } from "./sweep";
 const OPERATIONS_MS = 1_000;
 
 /** Returns the audit for a passing run. It starts at the first operation, since it needs no history. */
-export function raceAfter(events: readonly TraceEvent[]): Sequel {
-  return { kind: "sequel", n: events.find(({ kind }) => kind === "invoke")!.n, draw: 1, names: ["stalls"] };
+export function raceAfter(events: readonly TraceEvent[]): ContinuationAudit {
+  return { kind: "continuation", n: events.find(({ kind }) => kind === "invoke")!.n, draw: 1, names: ["stalls"] };
 }
 
 export async function stallLoneServer(stage: Stage, race: Race): Promise<void> {

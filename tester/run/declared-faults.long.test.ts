@@ -51,8 +51,8 @@ async function ratesOf(
 }
 
 test("most scenarios declare the faults that they inject", () => {
-  const promising = all.filter(({ promises = [] }) => promises.length > 0);
-  expect(promising.length).toBeGreaterThan(all.length / 2);
+  const declaring = all.filter(({ faults = [] }) => faults.length > 0);
+  expect(declaring.length).toBeGreaterThan(all.length / 2);
 });
 
 if (!existsSync(REFERENCE)) {
@@ -70,12 +70,12 @@ if (!existsSync(REFERENCE)) {
   test.each(all.map((scenario) => [`${scenario.lab}/${scenario.name}`, scenario] as const))(
     "%s injects the faults that it declares, and declares those that it injects",
     async (_, scenario) => {
-      const { promises = [], lab } = scenario;
+      const { faults = [], lab } = scenario;
       const rates = await ratesOf(scenario, await referenceFor(lab));
       // When another protocol reuses a test, there may be no message to hold or repeat.
       const isBorrowed = all.find(({ body }) => body === scenario.body) !== scenario;
-      const missing = isBorrowed ? [] : promises.filter((kind) => !rates.has(kind));
-      const undeclared = [...rates.keys()].filter((kind) => rates.get(kind)! > OFTEN && !promises.includes(kind));
+      const missing = isBorrowed ? [] : faults.filter((kind) => !rates.has(kind));
+      const undeclared = [...rates.keys()].filter((kind) => rates.get(kind)! > OFTEN && !faults.includes(kind));
       const isInDoubt = missing.length + undeclared.length > 0;
       const later = isInDoubt ? await ratesOf(scenario, await referenceFor(lab), MORE_SEEDS) : rates;
       const broken = missing.filter((kind) => !later.has(kind));
