@@ -107,7 +107,7 @@ format: $(INSTALLED)
 	@npm run --silent format
 
 docs: build
-	@GOLDEN=write $(KIT) tester/dev/docs/generated tester/build/handout/promises
+	@GOLDEN=write $(KIT) tester/dev/docs/generated tester/build/handout/quoted-limits
 
 messages: build
 	@MESSAGES=.raftlab/messages.md $(KIT) tester/dev/docs/messages
