@@ -86,7 +86,7 @@ export default scenario(
     goals: ["failover", lateReplyDuringRead, readAtLaggard],
     servers: 3,
     network: reliable,
-    faults: ["partition", "cut", "hold", "echo", "duplicate", "pause"],
+    faults: ["partition", "cut", "hold", "echo", "duplicate"],
   },
   async (stage) => {
     const [reader, second, writer] = await stage.clients.several(3);

@@ -32,7 +32,7 @@ export default scenario(
     goals: ["succession", oldViewChange, repeatedStart],
     servers: 5,
     network: reliable,
-    faults: ["disconnect", "hold", "cut", "echo", "duplicate"],
+    faults: ["disconnect", "hold", "cut", "echo", "duplicate", "lose"],
   },
   async (stage) => {
     const { cluster, demands } = stage;
