@@ -179,7 +179,7 @@ function addTestCommand(raftlab: Command): void {
       "--protocol <name>",
       "the submission's protocol, if it differs from the lab's; use \"plain\" to check only the laws that all protocols share",
     )
-    .option("--name <text>", "only tests whose name contains this text")
+    .option("--name <text>", "only tests with this text in their name or title")
     .option("--beyond", "only the ungraded tests that go beyond your course")
     .option("--seeds <seeds>", "quick, grade, a number of seeds (50) or a range (1..1000) (default: quick)")
     .option("--seed <n>", "only this seed")

@@ -27,7 +27,7 @@ import { runHere } from "../rerun";
 
 /** The raw command-line options of `raftlab test`. */
 export interface TestOptions extends SubmissionAsked {
-  /** Run only tests whose name contains this text. */
+  /** Run only tests with this text in their name or title. */
   name?: string;
   protocol?: string;
   seeds?: string;
