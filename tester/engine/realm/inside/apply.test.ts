@@ -16,6 +16,10 @@ test.each([
   ["{ index: 0, command: 1 }", "applyCh.send: index must be an integer from 1 to 2^53 - 1, but is 0"],
   ["{ index: 1.5, command: 1 }", "applyCh.send: index must be an integer from 1 to 2^53 - 1, but is 1.5"],
   ["{ command: 1 }", "applyCh.send: index must be an integer from 1 to 2^53 - 1, but is undefined"],
+  [
+    "{ snapshot: undefined, snapshotIndex: 1, snapshotTerm: 1 }",
+    "applyCh.send: snapshot must be a string, but is undefined",
+  ],
   ["null", "applyCh.send needs an ApplyMsg, but got null"],
   [
     "{ snapshot: '', snapshotIndex: 1, snapshotTerm: -1 }",

@@ -37,7 +37,8 @@ export function onApply(msg: unknown): void {
     throw misuse(`applyCh.send needs an ApplyMsg, but got ${show(msg)}`);
   }
   const { index, command, snapshot, snapshotIndex, snapshotTerm } = msg as Record<string, unknown>;
-  if (snapshot !== undefined) return applySnapshot(snapshot, snapshotIndex, snapshotTerm);
+  const isSnapshot = snapshot !== undefined || (index === undefined && snapshotIndex !== undefined);
+  if (isSnapshot) return applySnapshot(snapshot, snapshotIndex, snapshotTerm);
   checkIndex("index", index);
   const json = toJson(command, `command passed to applyCh.send at index ${index as number}`, "command");
   emit("apply", index as number, json);
