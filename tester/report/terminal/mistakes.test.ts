@@ -23,7 +23,7 @@ test("tests that throw at one line count as one mistake, and those that throw el
 
 test("failed audits aren't counted as lost tests", () => {
   const all = [failed("a", [], 5), failed("b", [], 5)];
-  expect(mistakeSentences(all[0], all, 80)).toEqual(["This failure only caps your score at 80."]);
+  expect(mistakeSentences(all[0], all, 80)).toEqual(["This failure caps your score at 80."]);
 });
 
 test("a partial score allows for a cap from the tests that didn't run", () => {

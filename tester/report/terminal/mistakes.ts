@@ -15,7 +15,7 @@ function testsFail({ length }: readonly unknown[]): Shown {
 }
 
 function ownSentence(first: ExplainedResult, same: readonly ExplainedResult[], cap: number): Shown {
-  if (same.length === 0) return line`This failure only caps your score at ${cap}.`;
+  if (same.length === 0) return line`This failure caps your score at ${cap}.`;
   return hasKnownCause(first)
     ? line`This one mistake fails ${counted(same.length, "test")}${pointsOf(same)}.`
     : line`${testsFail(same)} in this way${pointsOf(same)}.`;
