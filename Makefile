@@ -65,7 +65,7 @@ watch-mine: build
 replay: build ## repeat a run exactly: TOKEN=2a/x/7
 	@$(RAFTLAB) replay "$(TOKEN)" $(IMPL_OPTION) $(if $(VERBOSE),--verbose --env "VERBOSE=$(VERBOSE)") $(addprefix --env ,$(GO_ENV))
 
-fixed: build ## check whether a change fixed a failure: TOKEN=2a/x/7
+fixed: build ## check whether a change fixed the last failure
 	@$(RAFTLAB) fixed "$(TOKEN)" $(IMPL_OPTION)
 
 hint: build ## give one more hint about the last failure

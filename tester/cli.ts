@@ -57,7 +57,8 @@ const EXIT_CODES = `
 Exit codes: 0 passed; 1 failed, not started or bad usage; 2 unknown or
 interrupted; 3 an error in raftlab or the machine.`;
 
-const FIXED_EXIT_CODES = `
+const FIXED_NOTES = `
+Without a token, it checks the last failure that you were shown.
 Exit codes: 0 fixed; 1 masked, unchanged or broken elsewhere, or bad usage; 2 no
 answer or interrupted; 3 an error in raftlab or the machine.`;
 
@@ -299,10 +300,10 @@ function addLinkCommand(raftlab: Command): void {
 }
 
 function addFixedCommand(raftlab: Command): void {
-  aboutRun(raftlab, "fixed", "check whether your edit fixed a failure or only hid it")
+  aboutRun(raftlab, "fixed", "check whether your edit fixed a failure or only hid it", "[token]")
     .option(...jobsOf("runs"))
     .option("--json <file>", `write the result to a file${see("docs/reference/json.md")}`)
-    .addHelpText("after", FIXED_EXIT_CODES)
+    .addHelpText("after", FIXED_NOTES)
     .action(exitsWith(() => load.fixed().fixed));
 }
 

@@ -1,5 +1,14 @@
+/** Turns an error in the submission's code into a violation, and recognizes the same error in another run. */
 import { nameOf, type EventOf } from "../engine/trace/event";
 import type { Law } from "./law";
+
+const THREW = "threw ";
+const REJECTED = "has an unhandled rejection: ";
+
+/** Identifies an error across runs and edits. Ignores the numbers in `what`, and whether the caller was async. */
+export function errorKey(what: string): string {
+  return what.replace(REJECTED, THREW).replace(/\d+/g, "0");
+}
 
 /** Fails a run on any error in the submission: an exception, an unhandled rejection, a misuse of the interface, or a stub. */
 export const submissionErrors: Law = {
@@ -21,7 +30,7 @@ export const submissionErrors: Law = {
       const caller = sends.get(current.get(event.server) ?? -1);
       const name = nameOf(event.server, servers);
       const speaker = code === "no-handler" && caller ? nameOf(caller.server, servers) : name;
-      const verb = how === "throw" ? "threw " : how === "rejection" ? "has an unhandled rejection: " : "";
+      const verb = how === "throw" ? THREW : how === "rejection" ? REJECTED : "";
       const colon = verb === "" && speaker === name && code !== "no-such-method" ? ": " : " ";
       const what = todo === undefined ? `${speaker}${colon}${verb}${text}` : text.replace(/^Todo: /, "");
       const often = usualCauseOf(text, unanswered.get(event.server) === event.atUs);

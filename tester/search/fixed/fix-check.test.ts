@@ -83,3 +83,17 @@ test("inconclusive if the old code passes or the lab part was interrupted", asyn
   expect(await ask(never, never)).toMatchObject({ why: "passed before" });
   expect(await ask(always, never, { isInterrupted: true })).toEqual({ why: "stopped" });
 });
+
+test("unchanged: an async function threw the error before, and a handler throws it now", async () => {
+  const throws = (what: string) => () => {
+    const violation = { ...VIOLATION, what, frames: ["at Log.at (log.ts:16:5)"] };
+    return Promise.resolve({ outcome: outcomeWith({ ...NAME, verdict: "fail", violation }) } as RunReply);
+  };
+  const answerAfter = async (what: string) => {
+    const before = throws("S0 has an unhandled rejection: Error: no entry");
+    const labPart = () => Promise.resolve(suiteWith([resultWith([outcomeOf(NAME, never)])]));
+    return (await checkFix(NAME, undefined, { before, after: throws(what), labPart })).answer;
+  };
+  expect(await answerAfter("S1 threw Error: no entry")).toBe("unchanged");
+  expect(await answerAfter("S1 threw Error: no snapshot")).toBe("broken elsewhere");
+});

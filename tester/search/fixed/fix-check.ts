@@ -2,6 +2,7 @@
 import { KitFault, MachineFault } from "../../base/fault";
 import type { RunName } from "../../course/run-name";
 import { isAudit, parseEdits } from "../../engine/trace/edit";
+import { errorKey } from "../../laws/submission-errors";
 import type { RunReply, RunRequest } from "../../run/child/child-messages";
 import type { RunOutcome } from "../../run/outcome";
 import type { ScenarioResult, SuiteResult } from "../../run/result";
@@ -98,8 +99,8 @@ function isJudged({ verdict }: RunOutcome): boolean {
   return verdict === "pass" || verdict === "fail";
 }
 
-/** Whether two runs violate the same law. Numbers in exceptions are ignored, because any code change shifts line numbers. */
+/** Whether two runs violate the same law, and with the same error if the code threw one. */
 function isSameViolation({ violation: a }: RunOutcome, { violation: b, verdict }: RunOutcome): boolean {
   if (a === undefined || b === undefined || verdict !== "fail" || a.law !== b.law) return false;
-  return a.frames.length === 0 || a.what.replace(/\d+/g, "0") === b.what.replace(/\d+/g, "0");
+  return a.frames.length === 0 || errorKey(a.what) === errorKey(b.what);
 }

@@ -59,7 +59,7 @@ watch-mine: $(INSTALLED)
 replay: $(INSTALLED) ## repeat a run exactly: TOKEN=2a/x/7
 	@$(RAFTLAB) replay "$(TOKEN)" $(IMPL_OPTION) $(if $(VERBOSE),--verbose --env "VERBOSE=$(VERBOSE)") $(addprefix --env ,$(GO_ENV))
 
-fixed: $(INSTALLED) ## check whether a change fixed a failure: TOKEN=2a/x/7
+fixed: $(INSTALLED) ## check whether a change fixed the last failure
 	@$(RAFTLAB) fixed "$(TOKEN)" $(IMPL_OPTION)
 
 hint: $(INSTALLED) ## give one more hint about the last failure

@@ -125,3 +125,8 @@ test("an open entry isn't run as if the student had submitted no code", () => {
   const labs = [{ ...FAULT_LAB, isOpen: true as const, because: "Remove one." }];
   expect(() => gradedCopy(out, { ...GRADE, labs, submissionHash: hashOf([]) })).toThrow("no graded files. Remove one.");
 });
+
+test("--grades needs a token, since the last failure shown may be another submission's", async () => {
+  const command = new Command("fixed").argument("[token]").setOptionValue("grades", ["grades", "ada"]);
+  await expect(useGradedRun(command)).rejects.toThrow("With --grades, add the token of a run");
+});

@@ -43,6 +43,8 @@ export async function useGradedRun(command: Command): Promise<void> {
   const [folder, called, ...more] = command.opts<SubmissionAsked>().grades!;
   if (called === undefined || more.length > 0)
     throw new UsageError("--grades takes two arguments: the grades folder and the submission's name.");
+  if (command.registeredArguments[0].name() === "token" && command.processedArgs[0] === undefined)
+    throw new UsageError("With --grades, add the token of a run, such as 2a/initial-election/7.");
   if (command.getOptionValueSource("impl") === "cli") tell(["--grades chooses the files, so --impl is ignored."]);
   const name = submissionCalled(folder, called);
   const { grades = [], provenance } = readableGrades(folder) ?? {};

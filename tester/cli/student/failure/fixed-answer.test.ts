@@ -20,8 +20,16 @@ test("a `masked` result names the run that still fails", () => {
 });
 
 test("a run that now breaks a different law isn't reported as passing", () => {
-  const now = { ...FAILED, violation: { ...VIOLATION, title: "Terms only grow" } };
+  const now = { ...FAILED, violation: { ...VIOLATION, law: "terms-grow", title: "Terms only grow" } };
   expect(said({ ...FOUND, answer: "broken elsewhere", now, shows: now })).toContain(
     "2a/initial-election/7 breaks another law now: Terms only grow.",
   );
+});
+
+test("a different error under the same law isn't called another law", () => {
+  const now = { ...FAILED, violation: { ...VIOLATION, what: "S0 threw Error: no snapshot." } };
+  expect(answerText({ ...FOUND, answer: "broken elsewhere", now, shows: now }, "starter", false)).toContain(
+    "7 fails with another error now: S0 threw Error: no snapshot. No run had the original error, but",
+  );
+  expect(said({ ...FOUND, answer: "masked", now, shows: FAILED })).toContain("7 fails with another error now, but");
 });

@@ -35,15 +35,21 @@ const HEAD = {
 function sentenceFor({ answer, failed, now, shows, runs }: Finding): Shown {
   const [token, law] = [shownLine(failed.token), titleIn(failed)];
   const isPassing = now.verdict === "pass" || now.edits !== failed.edits;
-  const state = isPassing ? line`${token} passes now` : line`${token} breaks another law now`;
+  const isSameLaw = (run: RunOutcome): boolean => run.violation?.law === failed.violation?.law;
+  const fails = (run: RunOutcome): Shown =>
+    isSameLaw(run) ? line`fails with another error` : line`breaks another law`;
+  const state = isPassing ? line`${token} passes now` : line`${token} ${fails(now)} now`;
   switch (answer) {
     case "unchanged":
       return line`${token} still breaks the same law: ${law}.`;
     case "masked":
       return line`${state}, but ${shownLine(shows!.token)} still breaks the same law: ${law}.`;
     case "broken elsewhere": {
-      const other = shows === now ? state : line`${state}, but ${shownLine(shows!.token)} breaks another law`;
-      return line`${other}: ${titleIn(shows!)}. No run broke the original law (${law}), but the new failure may hide the old one. Fix this failure next.`;
+      const other = shows === now ? state : line`${state}, but ${shownLine(shows!.token)} ${fails(shows!)}`;
+      const difference = isSameLaw(shows!)
+        ? line`${shownLine(shows!.violation!.what.replace(/\.$/, ""))}. No run had the original error`
+        : line`${titleIn(shows!)}. No run broke the original law (${law})`;
+      return line`${other}: ${difference}, but the new failure may hide the old one. Fix this failure next.`;
     }
     case "fixed":
       return line`${state}. No similar run fails, and all tests of Lab ${labName(failed.lab)} pass with as many seeds as grading uses (${counted(runs, "run")} in total).`;

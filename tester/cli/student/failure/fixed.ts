@@ -7,6 +7,7 @@ import { chooseRun } from "../../choose";
 import { chooseJobs } from "../../../run/jobs";
 import { interruptSignal } from "../../interrupt";
 import { answerText, whyNoAnswer } from "./fixed-answer";
+import { chooseFailure } from "./last-shown";
 import { failuresFolder, keptFailure } from "../../kept-failure";
 import { writeJson } from "../../output";
 import { paintOfOutput, say, widthOfOutput } from "../../say";
@@ -23,16 +24,17 @@ interface FixedOptions extends SubmissionAsked {
   json?: string;
 }
 
-/** Runs `raftlab fixed TOKEN`, which checks whether an edit fixed the failure. Returns the exit code. */
-export async function fixed(text: string, options: FixedOptions): Promise<number> {
-  const { run, scenario } = chooseRun(text);
+/** Runs `raftlab fixed [TOKEN]`, which checks whether an edit fixed the failure. Returns the exit code. */
+export async function fixed(text: string | undefined, options: FixedOptions): Promise<number> {
+  const failure = chooseFailure(text, options.impl);
+  const { run, scenario } = chooseRun(failure.token);
   const token = tokenOf(run);
-  const impl = submissionFolder(options, run.protocol);
+  const impl = submissionFolder({ ...options, impl: failure.impl }, run.protocol);
   const jobs = chooseJobs(options.jobs);
   const kept = keptFailure(token);
   if (kept === undefined) {
     throw new UsageError(
-      `The tester has no saved failure for ${text}. First test or replay the failing code. Then fix it and run this command again.`,
+      `The tester has no saved failure for ${failure.token}. First test or replay the failing code. Then fix it and run this command again.`,
     );
   }
   const width = widthOfOutput();

@@ -5,7 +5,7 @@ import { withRunReport } from "../../../explain/explain";
 import { FORGETFUL, inspected } from "../../../report/branches/lines.fixture";
 import { FAILED } from "../../../run/result.fixture";
 import { hintsFor } from "./hints";
-import { keepLastShown, lastShown } from "./last-shown";
+import { chooseFailure, keepLastShown, lastShown } from "./last-shown";
 import { HINTS_FILE, takeHint } from "./taken-hints";
 
 const folder = mkdtempSync(join(tmpdir(), "hints-"));
@@ -59,4 +59,12 @@ test("the last failure shown is remembered with its folder", () => {
   const failure = { token: "vr-1/x/1+a7.2-0", impl: "starter/vr" };
   keepLastShown(failure, folder);
   expect(lastShown(folder)).toEqual(failure);
+});
+
+test("without a token, a command takes the last failure shown, and its folder unless another is given", () => {
+  const project = join(folder, "project");
+  keepLastShown({ token: "2a/x/1", impl: "mine" }, project);
+  expect(chooseFailure("", "starter", project)).toEqual({ token: "2a/x/1", impl: "mine" });
+  expect(chooseFailure(undefined, "other", project)).toEqual({ token: "2a/x/1", impl: "other" });
+  expect(chooseFailure("2a/y/2", "starter", project)).toEqual({ token: "2a/y/2", impl: "starter" });
 });

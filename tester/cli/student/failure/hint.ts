@@ -10,13 +10,13 @@ import { line, paragraph, shownLine } from "../../../base/text/shown";
 import { runAgain } from "../../rerun";
 import { chooseRun } from "../../choose";
 import { hintsFor, type Hints } from "./hints";
-import { lastShown } from "./last-shown";
+import { chooseFailure } from "./last-shown";
 import { paintOfOutput, say, widthOfOutput } from "../../say";
 import { submissionFolder, type SubmissionAsked } from "../../submission";
 import { HUNT_FILE } from "../../../engine/realm/entries";
 import { areHintsAllowed, HINTS_FILE, takeHint } from "./taken-hints";
 import { UsageError } from "../../../base/usage-error";
-import { DEFAULT_IMPL, replayCommand } from "../../../report/run-commands";
+import { replayCommand } from "../../../report/run-commands";
 import { languageIn } from "../../../submission/sources";
 import { withRunReport } from "../../../explain/explain";
 
@@ -45,14 +45,13 @@ function printHints(token: string, impl: string, { rule, event, hints }: Hints):
   say(paragraph([...lines.map((text) => fitted(text, widthOfOutput())), ...command]));
 }
 
-/** Without a token, uses the last failure shown, and by default its folder. `make hint` passes an empty token. */
 export async function hint(text: string | undefined, options: SubmissionAsked): Promise<number> {
   if (!areHintsAllowed())
     throw new UsageError("Your course doesn't allow hints. docs/students/debugging.md explains how to find a bug.");
-  const failure = text ? { token: text, impl: options.impl } : lastShown();
+  const failure = chooseFailure(text, options.impl);
   const chosen = chooseRun(failure.token);
   const token = tokenOf(chosen.run);
-  const impl = submissionFolder(options.impl === DEFAULT_IMPL ? failure : options, chosen.run.protocol);
+  const impl = submissionFolder(failure, chosen.run.protocol);
   if (existsSync(join(impl, HUNT_FILE)))
     throw new UsageError(`${impl} is a bug hunt (it contains ${HUNT_FILE}), and bug hunts have no hints.`);
   const { problems, scenarios } = await runAgain(chosen, impl, "failed");

@@ -1,4 +1,4 @@
-/** Remembers the failure that the student saw last, so that `raftlab hint` needs no token. */
+/** Remembers the failure that the student saw last, so that `raftlab hint` and `raftlab fixed` need no token. */
 import { existsSync, readFileSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
 import { projectRoot } from "../../../base/kit-root";
@@ -8,6 +8,7 @@ import { parsedJson } from "../../../base/text/json";
 import { UsageError } from "../../../base/usage-error";
 import { writeWholeFile } from "../../../base/whole-file";
 import { parseToken } from "../../../course/token";
+import { DEFAULT_IMPL } from "../../../report/run-commands";
 
 interface ShownFailure {
   token: string;
@@ -31,4 +32,11 @@ export function lastShown(project = projectRoot()): ShownFailure {
     throw new UsageError("There is no recent failure. Run the tests first, or add the token of a failure.");
   const near = relative(process.cwd(), impl).replaceAll("\\", "/") || ".";
   return { token, impl: near.startsWith("..") ? impl : near };
+}
+
+/** Without a token, returns the last failure shown, and by default its folder. Make passes an empty token if it has none. */
+export function chooseFailure(token: string | undefined, impl: string, project = projectRoot()): ShownFailure {
+  if (token) return { token, impl };
+  const last = lastShown(project);
+  return impl === DEFAULT_IMPL ? last : { ...last, impl };
 }
