@@ -76,7 +76,9 @@ function outlastChange(run: RunView, hasChanged: HasChanged, fate: Held["fate"])
     const owed = held.filter(
       (each) => each.fate !== "dropped" && each.n > first.sent.n && hasChanged(run, { ...first, sent: each.sent }),
     );
-    return owed.every(({ kind }) => stale.some((each) => each.kind === kind));
+    // If a program's change takes longer than a call may, then no reply can outlast it.
+    const possible = owed.filter((each) => each.fate !== "expired" || hasChanged(run, each));
+    return possible.every(({ kind }) => stale.some((each) => each.kind === kind));
   });
 }
 
