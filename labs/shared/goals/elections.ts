@@ -93,9 +93,15 @@ export const loserHearsWinner = goal(
   sharesTerms,
 );
 
+/** The leader's vote can decide only if the request was held, and no server can tell the candidate of a later term. */
 export const leaderIsAsked = goal(
-  "a vote request reaches the leader of its term",
-  (run) => lateVoteRequests(run).some((each) => each.before.isLeader && isCurrent(each)),
+  "a delayed vote request reaches the current leader of its term",
+  (run) => {
+    const held = new Set(run.all("held").map(({ call }) => call));
+    const isLatest = ({ n, sender }: Delivery): boolean =>
+      run.all("state").every((each) => each.n > n || each.term <= sender.term);
+    return lateVoteRequests(run).some((each) => each.before.isLeader && held.has(each.request.call) && isLatest(each));
+  },
   sharesTerms,
 );
 
