@@ -224,6 +224,16 @@ describe("agree", () => {
     expect(starts).toEqual(['"x 1"', '"x 1"']);
   });
 
+  test("reports only the first and the last of many attempts", async () => {
+    const plans = { ...LED, 1: [...LED[1], [900, state(2, true)], [1_200, state(3, true)]] } as Plans;
+    let term = 0;
+    expect(await unmet(plans, (demands) => demands.agree("x"), { onStart: () => [started(1, ++term)] })).toMatchObject({
+      got: expect.stringMatching(
+        /^start accepted it 3 times, first at index 1 in term 1 and last at index 1 in term 3; /,
+      ),
+    });
+  });
+
   test("retries on a leader of a higher term, even if the old leader hasn't stepped down", async () => {
     const plans = { ...LED, 1: [...LED[1], [900, state(2, true)]] } as Plans;
     let starts = 0;

@@ -434,8 +434,7 @@ export class Demands {
     const { cluster } = this;
     const whom = needed === members.length ? cluster.name(...members) : `${needed} of ${cluster.name(...members)}`;
     const expected = `${whom} apply ${brief(JSON.stringify(command))} within ${limitMs} ms`;
-    const taken = attempts.map(({ index, term }) => `index ${index} in term ${term}`).join(", then at ");
-    const start = taken === "" ? "no leader accepted the command" : `start accepted it at ${taken}`;
+    const start = attemptsText(attempts);
     const wanted = canonicalOf(command);
     const behind = members.filter((id) => !attempts.some((a) => this.holders([id], a.index, wanted).length > 0));
     const isTie = (this.isHalf(members) && behind.length === members.length) || undefined;
@@ -461,4 +460,11 @@ export class Demands {
       `${this.cluster.name(id)} applied up to index ${this.cluster.server(id).applied}`;
     return servers.map(one).join(", ");
   }
+}
+
+function attemptsText(attempts: readonly Started[]): string {
+  const places = attempts.map(({ index, term }) => `index ${index} in term ${term}`);
+  if (places.length === 0) return "no leader accepted the command";
+  if (places.length <= 2) return `start accepted it at ${places.join(", then at ")}`;
+  return `start accepted it ${places.length} times, first at ${places[0]} and last at ${places.at(-1)!}`;
 }
