@@ -5,9 +5,10 @@ import { dirname, join } from "node:path";
 import { kitRoot } from "../base/kit-root";
 import course3 from "./files/0.3/course.json";
 import course4 from "./files/0.4/course.json";
+import course5 from "./files/0.5/course.json";
 
 const COMMITS = { "0.1": "dee4477", "0.2": "c199cce4", "0.3": "fb025b1c", "0.4": "7326c468" };
-const COURSES = { "0.3": course3, "0.4": course4 };
+const COURSES = { "0.3": course3, "0.4": course4, "0.5": course5 };
 const cwd = kitRoot();
 
 /** A shallow clone lacks the released commits. */
