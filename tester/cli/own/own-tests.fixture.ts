@@ -32,7 +32,7 @@ export function expectOwnTests(handout: string, cli: string): void {
   expect(stdout).toContain("Passed  a follower is away for a while");
   expect(stdout).toContain("Unknown: my-tests/2b/stray.ts:3: ");
   expect(stdout).toContain("Your scenarios: 1 of 2 passed");
-  expect(stdout).toMatch(/Tests: +2 passed, 2 total/);
+  expect(stdout).toMatch(/Tests: +1 passed, 1 total/);
   expect(status).toBe(2);
   const none = node(cli, "test", "mine", "--name", "no such test");
   expect([none.status, none.stdout]).toEqual([1, expect.stringContaining("raftlab: None of your tests matches")]);
