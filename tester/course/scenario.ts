@@ -1,7 +1,7 @@
 /** Defines a scenario: the settings and steps of one test. */
 import type { Goal } from "../laws/goals/goal";
 import type { Law } from "../laws/law";
-import { POINTS, type Point } from "../laws/points";
+import { BEHAVIORS, type Behavior } from "../laws/behaviors";
 import type { Clients } from "../engine/cluster/clients";
 import type { ClusterSetting } from "../engine/cluster/cluster";
 import type { Cluster } from "../engine/cluster/verbs";
@@ -27,12 +27,12 @@ export interface ScenarioData extends ClusterSetting {
    * The behaviors that a run must show in order to pass, so that a program that does nothing fails. It is empty for a scenario
    * that isn't a test, such as a benchmark.
    */
-  shows: readonly Point[];
+  shows: readonly Behavior[];
   /**
    * What a run must reach to have tested anything. A name such as `"election"` is required, as in `shows`. A `goal()` may be
    * missed. A test with goals ends as soon as its runs have reached them, unless `quick` or `grade` sets a number of seeds.
    */
-  goals?: readonly (Point | Goal)[];
+  goals?: readonly (Behavior | Goal)[];
   /** Marks the counterpart of a test in the classic Go labs. */
   classic?: true;
   /** The number of seeds in the quick tier. For a test without goals, the default is 5, or 3 in an audited lab part. */
@@ -164,19 +164,19 @@ export function canBeReal(test: ScenarioData & Pick<Scenario, "service">): boole
   return !measuresSpeed && !faultsOf(test).some((fault) => STEERED.includes(fault));
 }
 
-const isPoint = (value: unknown): value is Point => typeof value === "string" && Object.hasOwn(POINTS, value);
+const isBehavior = (value: unknown): value is Behavior => typeof value === "string" && Object.hasOwn(BEHAVIORS, value);
 const isGoal = (value: unknown): boolean => isObject(value) && TITLE.fits(value.name) && FUNCTION.fits(value.isReached);
 
 const GOALS = listOf(
-  `goals made with goal(), or values from ${Object.keys(POINTS).join(", ")}`,
-  (each) => isPoint(each) || isGoal(each),
+  `goals made with goal(), or values from ${Object.keys(BEHAVIORS).join(", ")}`,
+  (each) => isBehavior(each) || isGoal(each),
 );
 
 const FIELDS: Readonly<Partial<Record<keyof ScenarioData, Rule>>> = {
   points: { wanted: "a number of at least 0", fits: (value) => Number.isFinite(value) && (value as number) >= 0 },
   summary: optional(TITLE),
   goals: optional(GOALS),
-  shows: listOf(`values from ${Object.keys(POINTS).join(", ")}`, isPoint),
+  shows: listOf(`values from ${Object.keys(BEHAVIORS).join(", ")}`, isBehavior),
   servers: COUNT,
   groups: optional(
     listOf(
@@ -215,7 +215,7 @@ export function scenario(
 function withShows(settings: ScenarioData | ScenarioWithGoals): ScenarioData {
   const data = settings as ScenarioData;
   if (!isObject(settings) || !Array.isArray(data.goals)) return data;
-  return { ...data, shows: [...new Set([data.shows ?? [], data.goals.filter(isPoint)].flat())] };
+  return { ...data, shows: [...new Set([data.shows ?? [], data.goals.filter(isBehavior)].flat())] };
 }
 
 function checkGroups(title: string, { servers, groups }: ScenarioData): void {

@@ -1,9 +1,9 @@
 import type { Law } from "./law";
-import { POINTS, type Point, type PointWords } from "./points";
+import { BEHAVIORS, type Behavior, type BehaviorCheck } from "./behaviors";
 
 /** Returns {@link showsItsPoint} for a protocol that describes or detects some behaviors differently. */
-export function showsPoints(points: Readonly<Record<Point, PointWords>>): Law {
-  return { ...showsItsPoint, fold: foldOf(points) };
+export function showsBehaviors(behaviors: Readonly<Record<Behavior, BehaviorCheck>>): Law {
+  return { ...showsItsPoint, fold: foldOf(behaviors) };
 }
 
 /**
@@ -17,24 +17,26 @@ export const showsItsPoint: Law = {
   source: "",
   isSafety: false,
   kinds: ["boot", "state", "start", "started", "apply", "save", "invoke", "ok", "step", "end"],
-  fold: foldOf(POINTS),
+  fold: foldOf(BEHAVIORS),
 };
 
-function foldOf(points: Readonly<Record<Point, PointWords>>): Law["fold"] {
+function foldOf(behaviors: Readonly<Record<Behavior, BehaviorCheck>>): Law["fold"] {
   return (run, _before, majority) => {
     const shows = run.shows ?? [];
     const hasReplicas = run.facts.groups?.some(({ isPlain }) => isPlain === undefined) ?? true;
     // A replicated service must order its writes through the log, so the run must also show agreement.
     const isServed = run.role !== "raft" && shows.length > 0 && hasReplicas;
     const owed = run.edits === "" ? [...shows, ...(isServed ? ["agreement"] : [])] : [];
-    const folds = new Map(owed.map((point) => [point as Point, points[point as Point].fold(majority)]));
+    const folds = new Map(
+      owed.map((behavior) => [behavior as Behavior, behaviors[behavior as Behavior].fold(majority)]),
+    );
     let earlyEnd: string | undefined;
     return (event) => {
       if (event.kind === "step" && event.endsEarly) earlyEnd = event.text;
-      for (const [point, shows] of folds) if (shows(event)) folds.delete(point);
+      for (const [behavior, shows] of folds) if (shows(event)) folds.delete(behavior);
       if (event.kind !== "end" || folds.size === 0) return undefined;
       const [missing] = folds.keys();
-      const { source, what, expected } = points[missing];
+      const { source, what, expected } = behaviors[missing];
       const doubt = earlyEnd === undefined ? {} : { unknown: `${what} That may be because ${earlyEnd}` };
       return { servers: [], source, what, expected, got: "none", point: missing, ...doubt };
     };

@@ -2,11 +2,11 @@ import { runEvent } from "../engine/trace/run-event.fixture";
 import { demands } from "../laws/demands";
 import { keyValueLaw } from "../laws/key-value-law";
 import { apply, violationIn, save, state, type TimedEventData } from "../laws/made-trace.fixture";
-import { POINTS, type Point } from "../laws/points";
+import { BEHAVIORS, type Behavior } from "../laws/behaviors";
 import { breaksSafety } from "../laws/safety";
 import { lawsOf, majorityIn, protocolIn, protocolOf, protocols } from "./protocols";
-import { points as pxPoints } from "./px/points";
-import { points as vrPoints } from "./vr/points";
+import { behaviors as pxBehaviors } from "./px/behaviors";
+import { behaviors as vrBehaviors } from "./vr/behaviors";
 
 const namesOf = (protocol: string): string[] => lawsOf(protocolOf(protocol), [keyValueLaw]).map(({ name }) => name);
 const everyLaw = () => protocols.flatMap((protocol) => lawsOf(protocol, [keyValueLaw]));
@@ -111,23 +111,23 @@ test("a trace's protocol decides what a majority is", () => {
 });
 
 test.each([
-  ["Raft", POINTS],
-  ["VR", vrPoints],
-  ["Paxos", pxPoints],
-])("%s describes each behavior, and cites its own paper", (paper, points) => {
-  expect(Object.keys(points)).toEqual(Object.keys(POINTS));
-  for (const { source, what, expected } of Object.values(points))
+  ["Raft", BEHAVIORS],
+  ["VR", vrBehaviors],
+  ["Paxos", pxBehaviors],
+])("%s describes each behavior, and cites its own paper", (paper, behaviors) => {
+  expect(Object.keys(behaviors)).toEqual(Object.keys(BEHAVIORS));
+  for (const { source, what, expected } of Object.values(behaviors))
     expect(`${source}|${what}|${expected}`).toMatch(new RegExp(`^${paper} .+\\|.+ this run\\.\\|.`));
 });
 
 test("in Viewstamped Replication, any saved checkpoint is compaction", () => {
-  const shows = vrPoints.compaction.fold(majorityIn([{ n: 0, atUs: 0, ...runEvent() }]));
+  const shows = vrBehaviors.compaction.fold(majorityIn([{ n: 0, atUs: 0, ...runEvent() }]));
   const events: TimedEventData[] = [save(0), { kind: "snapshot", server: 0, index: 1, snapshot: "s" }, save(0, "s")];
   expect(events.map((event) => shows({ n: 1, atUs: 1, ...event }))).toEqual([false, false, true]);
 });
 
 test("every other behavior is detected as in Raft", () => {
-  const own = (points: typeof vrPoints) =>
-    (Object.keys(POINTS) as Point[]).filter((name) => points[name].fold !== POINTS[name].fold);
-  expect([own(vrPoints), own(pxPoints)]).toEqual([["compaction"], []]);
+  const own = (behaviors: typeof vrBehaviors) =>
+    (Object.keys(BEHAVIORS) as Behavior[]).filter((name) => behaviors[name].fold !== BEHAVIORS[name].fold);
+  expect([own(vrBehaviors), own(pxBehaviors)]).toEqual([["compaction"], []]);
 });

@@ -142,7 +142,7 @@ export type DemandName = (typeof DEMAND_NAMES)[number];
 export type EventData =
   /**
    * The first event of every trace. It lists all inputs of the run except the submission. `shows` lists the situations that the
-   * run must reach before it ends (laws/points.ts).
+   * run must reach before it ends (laws/behaviors.ts).
    */
   | {
       kind: "run";

@@ -1,4 +1,4 @@
-/** How late a submission is, and what that costs. */
+/** Describes a submission's late days and penalty, which deadline.ts computes. */
 import * as z from "zod";
 import type { DateLocale } from "./parse-date";
 

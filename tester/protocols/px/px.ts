@@ -1,11 +1,11 @@
 /** Multi-Paxos, as described by Lamport and by van Renesse and Altinbuken. Changes in this folder can affect verdicts. */
 import { onlyStartedCommandsOr } from "../../laws/only-started-commands";
-import { showsPoints } from "../../laws/shows-its-point";
+import { showsBehaviors } from "../../laws/shows-its-point";
 import type { Protocol } from "../protocol";
 import { electedByAMajority } from "../raft/laws/elected-by-a-majority";
 import { lawWords } from "./law-words";
 import { messageWords } from "./message-words";
-import { points } from "./points";
+import { behaviors } from "./behaviors";
 import { replica } from "./replica";
 
 /** The command that a new leader proposes for an empty slot. It is applied like any other command. */
@@ -22,7 +22,7 @@ export const px: Protocol = {
     noOps: "A new leader fills slots that have no command with no-ops (Paxos Made Simple §3).",
   },
   topics: { prepare: "vote", accept: "log", decide: "log" },
-  laws: [electedByAMajority, onlyStartedCommandsOr(NO_OP), showsPoints(points)],
+  laws: [electedByAMajority, onlyStartedCommandsOr(NO_OP), showsBehaviors(behaviors)],
   lawWords,
   words: messageWords,
 };

@@ -1,10 +1,10 @@
 /** Viewstamped Replication (Liskov and Cowling 2012). Changes in this folder can affect verdicts. */
 import { begunByAMajority } from "./begun-by-a-majority";
-import { showsPoints } from "../../laws/shows-its-point";
+import { showsBehaviors } from "../../laws/shows-its-point";
 import type { Protocol } from "../protocol";
 import { lawWords } from "./law-words";
 import { messageWords } from "./message-words";
-import { points } from "./points";
+import { behaviors } from "./behaviors";
 import { replica } from "./replica";
 
 export const vr: Protocol = {
@@ -20,7 +20,7 @@ export const vr: Protocol = {
       "(VR §4, §4.2).",
   },
   topics: { startViewChange: "vote", doViewChange: "vote", startView: "vote", prepare: "log", commit: "log" },
-  laws: [begunByAMajority, showsPoints(points)],
+  laws: [begunByAMajority, showsBehaviors(behaviors)],
   lawWords,
   words: messageWords,
 };

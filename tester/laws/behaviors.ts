@@ -4,7 +4,7 @@ import type { Majority } from "../engine/trace/majority";
 import { isWrite } from "../engine/trace/operations";
 
 /** A behavior that a test exercises, such as an election. A run passes only if it shows that behavior. */
-export interface PointWords {
+export interface BehaviorCheck {
   /** The section of the paper. */
   source: string;
   /** The message for a run that didn't show the behavior. */
@@ -15,7 +15,7 @@ export interface PointWords {
 }
 
 /** All behaviors by name. Each is detected from events that every correct program produces, regardless of its method names. */
-export const POINTS = {
+export const BEHAVIORS = {
   election: {
     source: "Raft §5.2",
     what: "No leader was elected in this run.",
@@ -96,10 +96,10 @@ export const POINTS = {
       };
     },
   },
-} as const satisfies { [point: string]: PointWords };
+} as const satisfies { [behavior: string]: BehaviorCheck };
 
 /** The name of a behavior that a test can require, such as an election. A run passes only if it shows that behavior. */
-export type Point = keyof typeof POINTS;
+export type Behavior = keyof typeof BEHAVIORS;
 
 /** Tracks each entry from the term in which a leader accepted it until a majority has applied it. */
 class Agreements {

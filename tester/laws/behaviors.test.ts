@@ -1,11 +1,11 @@
 import type { TraceEvent } from "../engine/trace/event";
 import { Majority } from "../engine/trace/majority";
 import { apply, boot, crash, invoke, ok, save, start, started, state, type TimedEventData } from "./made-trace.fixture";
-import { POINTS, type Point } from "./points";
+import { BEHAVIORS, type Behavior } from "./behaviors";
 
 /** Whether a run of three servers shows the given behavior. */
-function shows(point: Point, ...events: readonly TimedEventData[]): boolean {
-  const isShown = POINTS[point].fold(new Majority(3, undefined));
+function shows(behavior: Behavior, ...events: readonly TimedEventData[]): boolean {
+  const isShown = BEHAVIORS[behavior].fold(new Majority(3, undefined));
   return events.map((event, n) => isShown({ n, atUs: n, ...event } as TraceEvent)).includes(true);
 }
 

@@ -1,32 +1,32 @@
 /** The behaviors that runs must show, in Viewstamped Replication terms. */
-import { POINTS, type Point, type PointWords } from "../../laws/points";
+import { BEHAVIORS, type Behavior, type BehaviorCheck } from "../../laws/behaviors";
 
-export const points: Readonly<Record<Point, PointWords>> = {
+export const behaviors: Readonly<Record<Behavior, BehaviorCheck>> = {
   election: {
-    ...POINTS.election,
+    ...BEHAVIORS.election,
     source: "VR §4",
     what: "No replica became primary in this run.",
     expected: "a primary",
   },
   "re-election": {
-    ...POINTS["re-election"],
+    ...BEHAVIORS["re-election"],
     source: "VR §4.2",
     what: "There was no view change in this run.",
     expected: "two replicas that are primary, one after the other",
   },
   agreement: {
-    ...POINTS.agreement,
+    ...BEHAVIORS.agreement,
     source: "VR §4.1",
     expected: "an operation that a majority of the replicas executes",
   },
   succession: {
-    ...POINTS.succession,
+    ...BEHAVIORS.succession,
     source: "VR §4.2",
     what: "The replicas agreed only on operations from a single view in this run.",
     expected: "operations from two views, each executed by a majority of the replicas",
   },
   recovery: {
-    ...POINTS.recovery,
+    ...BEHAVIORS.recovery,
     source: "VR §4.3",
     expected: "a replica that executes an operation, crashes, recovers, and executes an operation afterward",
   },
@@ -37,9 +37,9 @@ export const points: Readonly<Record<Point, PointWords>> = {
     expected: "a replica that saves the service's snapshot",
     fold: () => (event) => event.kind === "save" && event.snapshot !== undefined,
   },
-  service: { ...POINTS.service, source: "VR §4.1" },
+  service: { ...BEHAVIORS.service, source: "VR §4.1" },
   failover: {
-    ...POINTS.failover,
+    ...BEHAVIORS.failover,
     source: "VR §4.2",
     what: "Clients got answers in only one view in this run.",
     expected: "writes that are answered in one view, and then in another",
