@@ -179,3 +179,8 @@ test.each([
 test("a Lab 5 scenario without groups is reported as an error in its file", () => {
   expect(() => ownScenarios(projectWith({ "5a/x.ts": fileWith("") }))).toThrow('needs the "groups" setting');
 });
+
+test("a scenario may have goals, as its type says", async () => {
+  const outcome = await outcomeOf(fileWith("await demands.leader();", `goals: ["re-election"]`));
+  expect(outcome.violation?.law).toBe("shows-its-point");
+});
