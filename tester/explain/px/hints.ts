@@ -3,7 +3,7 @@ import type { Violation } from "../../laws/violation";
 import type { Finding } from "../finding";
 import { COMMAND_DEMANDS, isAboutProgress } from "../ranking";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
-import { points } from "../../protocols/px/points";
+import { behaviors } from "../../protocols/px/behaviors";
 import { leadersAtEnd, RECENT_US, type RunView } from "../run-view";
 import { serviceHints } from "../service/hints";
 import { sentForeignSnapshot } from "../foreign-snapshot";
@@ -31,7 +31,7 @@ const DUEL = 5;
 export function suspicions(run: RunView, violation: Violation, watch: Watch): Finding<RuleName>[] {
   const { events } = run;
   const { n, atUs, servers, what } = violation;
-  const law = what === points.compaction.what ? "state-size" : violation.law;
+  const law = what === behaviors.compaction.what ? "state-size" : violation.law;
   const hint = (rule: RuleName, who: NodeId[], words: string): Finding<RuleName>[] => {
     return [{ rule, n, atUs, servers: who, what: words, isHint: true }];
   };
