@@ -19,6 +19,7 @@ export const NEW_DEFAULTS = {
   stalls: "0.5",
   "stable-leader": "0.5",
   "absent-store": "0.5",
+  "late-penalty": "0.5",
   packed: "0.5",
 } as const satisfies Record<string, DefaultsRelease>;
 

@@ -1,6 +1,6 @@
 import { bounds, grading, playground, raft, tests } from "../../raftlab.config";
 import { scenariosOf } from "../course/registry";
-import { objectionToSettings, withSettings } from "./settings";
+import { courseSettings, objectionToSettings, withSettings } from "./settings";
 
 const SETTINGS = { bounds, raft, tests, grading, playground };
 
@@ -56,4 +56,13 @@ test("command-line options override the settings", () => {
     timelines: grading.pages.timelines,
   });
   expect(withSettings({ labs: ["2A"] }).labs).toEqual(["2A"]);
+});
+
+test("the course's late penalty applies to a deadline from the command line", () => {
+  const penalty = jest.replaceProperty(courseSettings().grading.late, "percentADay", 10);
+  const penalties = [{}, { due: "2026-10-31" }, { due: "2026-10-31", latePenalty: 5 }].map((each) =>
+    withSettings(each),
+  );
+  penalty.restore();
+  expect(penalties).toMatchObject([{ latePenalty: 0 }, { latePenalty: 10 }, { latePenalty: 5 }]);
 });

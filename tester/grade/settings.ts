@@ -14,7 +14,7 @@ import { exportsOfSource } from "./course-code";
 import { kitRoot, SETTINGS_FILE } from "../base/kit-root";
 import { dialects } from "../protocols/protocols";
 import { courseSafetyCap, everyTestOf, isLab, labNames, scenariosOf } from "../course/registry";
-import { RELEASES } from "../course/defaults";
+import { hasDefault, RELEASES } from "../course/defaults";
 import { SCOPES } from "../course/scope";
 import type { Bounds, DefaultsRelease, Grading, RaftRules, Scope, TestSettings } from "../settings";
 import { chooseScenarios } from "../course/choose-tests";
@@ -147,12 +147,13 @@ export function withSettings<T extends Choices>(options: T, zone?: Zone): T & De
   const labsDue = options.hunt === undefined ? chooseScenarios(labs) : [];
   const times = labsDue.flatMap(({ lab }) => late.due[lab] ?? []);
   const due = times.sort((a, b) => momentFrom(b, { zone })! - momentFrom(a, { zone })!).at(0);
+  const hasPenalty = due !== undefined || (options.due !== undefined && hasDefault("late-penalty"));
   return {
     labs,
     credit,
     safetyCap: courseSafetyCap() ?? "none",
     ...pages,
-    latePenalty: due === undefined ? 0 : late.percentADay,
+    latePenalty: hasPenalty ? late.percentADay : 0,
     ...(due === undefined ? {} : { due }),
     ...options,
   };
