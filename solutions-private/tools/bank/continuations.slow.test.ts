@@ -13,6 +13,7 @@ import {
   type ContinuationAudit,
 } from "../../../tester/engine/trace/edit";
 import { auditNote } from "../../../tester/report/audit-note";
+import { Auditor } from "../../../tester/run/audit/auditor";
 import { continuationAuditOf } from "../../../tester/run/continuation/place";
 import { begunIn } from "../../../tester/run/continuation/continuations";
 import { goalsOfAudit } from "../../../tester/run/continuation/goals";
@@ -283,4 +284,29 @@ test("a test plays continuations unless the course switches them off", async () 
   useCourse(() => ({ ...course, continuations: false }));
   const { outcome } = await perform(program, { ...run, seed }).finally(() => useCourse(() => course));
   expect(outcome.verdict).toBe("pass");
+});
+
+test("a program gets the same audits if it prints", async () => {
+  const printing = changed(REFERENCE, {
+    find: "  requestVote(args: RequestVoteArgs): RequestVoteReply {",
+    replace: "  requestVote(args: RequestVoteArgs): RequestVoteReply {\n    console.log(args.term);",
+  });
+  const auditsOf = async (program: Changed) => {
+    const play = jest.spyOn(Auditor.prototype as unknown as { play: (audit: object) => unknown }, "play");
+    const request = {
+      lab: "2a",
+      scenario: "re-election",
+      seed: 1,
+      edits: "",
+      trace: "never",
+      followsUp: true,
+    } as const;
+    await perform(new LoadedProgram(await buildProgram(program, "raft")), request);
+    const audits = play.mock.calls.map(([audit]) => ({ ...audit, n: 0 }));
+    play.mockRestore();
+    return audits;
+  };
+  const silent = await auditsOf(REFERENCE);
+  expect(silent).not.toEqual([]);
+  expect(await auditsOf(printing)).toEqual(silent);
 });

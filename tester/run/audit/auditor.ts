@@ -15,7 +15,7 @@ import { continuationAuditOf } from "../continuation/place";
 import { chainsOf, stallsOf, stillOpen, type Chain } from "../continuation/plan";
 import { Playthrough, type RunOptions } from "../playthrough";
 import { confirmFailure, type Run } from "../run";
-import { auditsOf, type AuditOptions } from "./choose";
+import { auditsOf, lengthWithoutPrints, type AuditOptions } from "./choose";
 import { withFewestStalls } from "./fewest-stalls";
 import { auditsOfGroups } from "./group-audit";
 
@@ -57,7 +57,7 @@ export class Auditor {
    */
   async audit(events: readonly TraceEvent[], edits: readonly Edit[]): Promise<Run | undefined> {
     // All tests use the same seeds, so mix in the run's length to get different random choices.
-    this.dice.restart(events.length);
+    this.dice.restart(lengthWithoutPrints(events));
     const powerFails = this.powerFails(events);
     for (const audit of this.choose(events, powerFails)) {
       const failed = await this.make(audit, events, edits, powerFails);
@@ -68,7 +68,7 @@ export class Auditor {
 
   /** Plays the test's share of its lab part's continuation audits. Returns the first one that doesn't pass, if any. */
   async playPlan(events: readonly TraceEvent[], edits: readonly Edit[]): Promise<Run | undefined> {
-    const dice = new Randomness(this.seed).stream("sequels").restart(events.length);
+    const dice = new Randomness(this.seed).stream("sequels").restart(lengthWithoutPrints(events));
     for (const chain of chainsOf(this.scenario, this.seed)) {
       const failed = await this.pursue(chain, events, edits, dice);
       if (failed !== undefined) return failed;
@@ -124,7 +124,7 @@ export class Auditor {
     const { scenario, loaded, seed } = this;
     if (!languageOf(loaded.program)?.hasThreads) return undefined;
     if (scenario.abilities?.race !== undefined) return this.makeWithStalls(raceAfter(events), edits);
-    const dice = new Randomness(seed).stream("sequels").restart(events.length, 1);
+    const dice = new Randomness(seed).stream("sequels").restart(lengthWithoutPrints(events), 1);
     for (const chain of stallsOf(scenario, seed)) {
       const audit = continuationAuditOf(events, scenario, dice, chain);
       const failed = audit && (await this.makeWithStalls(audit, edits));

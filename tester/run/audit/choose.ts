@@ -56,3 +56,8 @@ function membersOf({ kind, wanted, unwanted }: Moment, servers: number, size: nu
   // A server whose state has just changed may reveal a bug either as a candidate or as a voter, so vary who campaigns first.
   return kind === "new term" || kind === "snapshot" ? dice.shuffle(majority) : majority;
 }
+
+/** Audits seed their random choices with this count, so that adding a print doesn't make a failure go away. */
+export function lengthWithoutPrints(events: readonly TraceEvent[]): number {
+  return events.filter(({ kind }) => kind !== "log").length;
+}
