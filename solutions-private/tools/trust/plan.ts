@@ -22,7 +22,7 @@ import { shuffled } from "./order";
 import type { Series } from "./schedule";
 
 /** The first seed. The tests were tuned on low seeds, so high ones better represent a class's hidden seeds. */
-const BASE = 1_270_001;
+const BASE = 2_290_001;
 
 /** The number of tests in one sample of a correct program. With fewer, starting processes would take most of the time. */
 const TESTS_PER_SAMPLE = 40;
