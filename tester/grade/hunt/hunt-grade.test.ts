@@ -48,6 +48,12 @@ describe("counting changed lines", () => {
     expect(changedLines(PROGRAM, impl)).toBe(0);
   });
 
+  test("wrapping a call, an object or a list doesn't count", () => {
+    const before = `${PROGRAM}console.log(1, { a: 1, b: [2, 3] });\n`;
+    write("raft.ts", `${PROGRAM}console.log(\n1,\n{\n/* first */\na: 1,\nb: [\n2,\n3,\n],\n},\n);\n`);
+    expect(changedLines(before, impl)).toBe(0);
+  });
+
   test("changed, added and removed lines count, including in imported files", () => {
     write("raft.ts", PROGRAM.replace("return 1", "return 2"));
     expect(changedLines(PROGRAM, impl)).toBe(1);

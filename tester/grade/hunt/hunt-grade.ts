@@ -5,7 +5,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { counted } from "../../base/text/counted";
-import { buildSync, type BuildOptions } from "esbuild";
+import { buildSync, transformSync, type BuildOptions } from "esbuild";
 import { labName } from "../../report/terminal/test-lines";
 import { HUNT_FILE } from "../../run/gate/compile";
 import { NODE_SPECIFIERS } from "../../engine/realm/node-modules/names";
@@ -31,9 +31,11 @@ function linesOf(program: Pick<BuildOptions, "entryPoints" | "stdin">): string[]
     format: "esm",
     target: "es2022",
     legalComments: "none",
+    minifyWhitespace: true,
     logLevel: "silent",
   });
-  return outputFiles[0].text.split("\n").filter((line) => !/^\s*(\/\/.*)?$/.test(line));
+  // esbuild keeps the source's line breaks in calls and literals, so print the program again from a single line.
+  return transformSync(outputFiles[0].text).code.trimEnd().split("\n");
 }
 
 /** Returns a submission's compiled lines. It compiles a copy with exact import paths, so that esbuild can resolve them. */
