@@ -15,7 +15,7 @@ const NO_LAWS = [
   "law",
   "laws",
   "made-trace.fixture",
-  "points",
+  "behaviors",
   "safety",
   "violation",
 ];
