@@ -275,9 +275,9 @@ class RoleSuite {
     if (!isWanted || trace === undefined || shown === undefined) return result;
     if (!this.inspections.has(shown.token) && !this.options.needsOnlyScore?.())
       this.inspections.set(shown.token, result.states ?? (await this.statesOf(shown)));
-    const { branches = languageOf(this.program!)?.functionsOf(this.program!), texts } = this.program!;
+    const { branches = languageOf(this.program!)?.functionsOf(this.program!), probes, texts } = this.program!;
     const states = this.inspections.get(shown.token);
-    return states === undefined ? result : { ...result, states, code: { branches, texts } };
+    return states === undefined ? result : { ...result, states, code: { branches, probes, texts } };
   }
 
   private async statesOf({ lab, scenario, seed, edits, traceHash }: RunOutcome): Promise<Inspected[] | undefined> {

@@ -328,11 +328,11 @@ export class Host implements Nodes {
   private endTurn(server: Process, realm: Mailbox, event: EventIn): void | Promise<void> {
     const effects = realm.collect();
     // Collect coverage before performing the effects, because they may end in a crash that discards the realm.
-    const ran = this.options.inspected && realm.ran?.();
+    const path = this.options.inspected && { ran: realm.ran?.(), probed: realm.probed?.() || undefined };
     if (this.isIdle(server, effects)) this.effect(server, effects[0]);
     else if (effects.length > 0) this.perform(server, event, effects);
     if (this.stalls.isOn) this.stalls.afterTurn(server, event, effects);
-    if (this.options.inspected !== undefined) this.inspect(server.id, server.realm === realm ? realm : undefined, ran);
+    if (path !== undefined) this.inspect(server.id, server.realm === realm ? realm : undefined, path);
     return this.options.afterEvent();
   }
 
@@ -343,10 +343,10 @@ export class Host implements Nodes {
     return effect[0] === "arm" && effect[1] > lastTimer;
   }
 
-  private inspect(server: NodeId, realm: Mailbox | undefined, ran: string | undefined): void {
+  private inspect(server: NodeId, realm: Mailbox | undefined, path: Pick<Inspected, "ran" | "probed">): void {
     const fields = realm?.inspect?.() || "{}";
     const printedAt = realm?.printedAt?.() ?? [];
-    this.options.inspected!({ server, fields, ran, ...(printedAt.length > 0 && { printedAt }) });
+    this.options.inspected!({ server, fields, ...path, ...(printedAt.length > 0 && { printedAt }) });
   }
 
   private perform(server: Process, event: EventIn, effects: readonly Effect[]): void {

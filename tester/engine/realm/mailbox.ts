@@ -126,6 +126,8 @@ export interface Mailbox {
   branches?(): string;
   /** In an inspected realm, returns the branches that have run since the last call, in order and without repeats: `,7,9,8`. */
   ran?(): string;
+  /** In an inspected realm, returns the evaluations of probes since the last call, in the form of `Inspected.probed`. */
+  probed?(): string;
   /** Called when the realm's server crashes, just before the host discards the realm. */
   ended?: (() => void) | undefined;
   /** Set by the host. A realm with threads calls it in each window, and holds the thread if it returns a stall's number, not 0. */

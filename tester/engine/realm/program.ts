@@ -23,10 +23,22 @@ export interface Branch {
   within?: number | undefined;
 }
 
+/** An expression whose evaluations an inspected run reports. */
+export interface Probe {
+  /** A `read` is a variable, a field or a call's result. A `test` is a whole condition. A `wait` may suspend its task. */
+  kind: "read" | "test" | "wait";
+  file: string;
+  line: number;
+  /** The expression, on one line: `this.nextIndex[peer]`. */
+  text: string;
+}
+
 /** The data needed to show which lines of a program ran. */
 export interface Code {
   /** The branches that the script records, by number. Absent in a debugger's script and in older recordings. */
   branches?: Branch[] | undefined;
+  /** The probes that an inspected run reports, by number. */
+  probes?: Probe[] | undefined;
   /** The source of each file that a report may quote. The course's own files and all files of a bug hunt are left out. */
   texts?: Record<string, string> | undefined;
 }

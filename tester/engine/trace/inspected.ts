@@ -17,4 +17,15 @@ export interface Inspected {
   printedAt?: string[] | undefined;
   /** The numbers of the branches that ran, in order and without repeats: `,7,9,8`. */
   ran?: string | undefined;
+  /**
+   * The turn's evaluations of probes, in order, one per line: the probe's number, a space, and the result.
+   * - A read gives its value as a student would write it, in at most 60 characters: `12 -1`, `12 {term: 2, success: false}`.
+   * - A test gives `true` or `false`, after the reads of its condition.
+   * - A wait gives `+` and an id when it begins, and `-` and that id when it ends. An id is unique within a realm. If it is known
+   *   what the wait is for, that follows: `14 +7 reply 5` for the realm's RPC 5, `14 +7 wait 6` for the task that is in wait 6,
+   *   or one of `timer`, `lock`, `channel` and `condition`.
+   *
+   * A busy turn or a long run may leave out reads and tests, but never waits.
+   */
+  probed?: string | undefined;
 }

@@ -56,6 +56,7 @@ const inspected = z.object({
   fields: z.string(),
   printedAt: z.array(text()).optional(),
   ran: text().optional(),
+  probed: z.string().optional(),
 }) satisfies z.ZodType<Inspected>;
 
 const reply = z.object({
