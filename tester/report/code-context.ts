@@ -30,11 +30,13 @@ export function codeContextOf(result: Inspection): CodeContext {
   if (!Object.keys(code.texts ?? {}).some((file) => IMPORTABLE.test(file)))
     return { printed: printedBefore(runReport, withoutKitWarnings(events)), functions: functionsIn(result) };
   const printed = printedBefore(runReport, events);
-  const hit = locate(runReport, { events, code, lines: new RunLines(events, states, code) });
+  const lines = new RunLines(events, states, code);
+  const hit = locate(runReport, { events, code, lines });
   const place = hit && placeAt(code, hit.line.file, hit.line.line);
   if (hit === undefined || place === undefined) return { printed };
   const when = `on ${nameOf(hit.turn.server, runReport.run.stats.servers)} at ${secondsOf(events[hit.n].atUs)}`;
-  return { printed, site: { ...place, n: hit.n, when, above: hit.above, column: hit.column, ...noteOf(hit) } };
+  const values = lines.valuesOf(hit.turn, hit.line);
+  return { printed, site: { ...place, n: hit.n, when, above: hit.above, column: hit.column, values, ...noteOf(hit) } };
 }
 
 function noteOf({ note, line }: Hit): Pick<Site, "note" | "isOfCondition"> {

@@ -18,8 +18,8 @@ export class BranchLog implements Bootable {
     this.firstUs = (loaded.program.branches ?? []).map(() => NEVER);
   }
 
-  realm(): Mailbox {
-    const realm = this.loaded.realm();
+  realm(isInspected?: boolean): Mailbox {
+    const realm = this.loaded.realm(isInspected);
     this.realms.add(realm);
     const { ended } = realm;
     // Collect a realm's branches as soon as it ends, so that its memory is freed as in any other run.

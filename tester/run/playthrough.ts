@@ -23,6 +23,7 @@ import { protocolOf } from "../protocols/protocols";
 import { languageOf } from "../submission/languages";
 import { playAudit } from "./audit/takeover";
 import { walkedTest } from "./search/walked-test";
+import { InspectionLog } from "./inspection-log";
 import { play } from "./play";
 import { EXTENSION_EVENTS, BYTES_AN_EVENT, EXTENSIONS_MAX } from "./limits";
 import { storyNamed } from "../stories/library";
@@ -184,7 +185,7 @@ export class Playthrough {
   }
 
   private newRealm(): Mailbox {
-    const realm = this.loaded.realm();
+    const realm = this.loaded.realm(this.options.states !== undefined);
     if (realm.release !== undefined) this.realmsToRelease.push(realm);
     return realm;
   }
@@ -262,6 +263,7 @@ export class Playthrough {
   private newCluster(edits: Edits, durable: DurableState | undefined): ClusterEngine {
     const { loaded, scenario, seed, servers, trace, record } = this;
     const { watch, around = (realm) => realm, states } = this.options;
+    const inspection = states && new InspectionLog(states);
     const { role = "raft" } = scenario;
     return new ClusterEngine({
       ...scenario,
@@ -281,7 +283,7 @@ export class Playthrough {
       unreachableMaxMs: unreachableMaxMs(role),
       differences: protocolOf(loaded.program.protocol).differences,
       voting: protocolOf(loaded.program.protocol).voting,
-      inspected: states && ((seen) => states.push({ n: trace.events.length - 1, ...seen })),
+      inspected: inspection && ((seen) => inspection.add({ n: trace.events.length - 1, ...seen })),
     });
   }
 }

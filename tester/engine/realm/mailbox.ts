@@ -162,8 +162,8 @@ export interface Bootable {
     readonly liberties?: readonly Liberty[] | undefined;
     readonly branches?: readonly unknown[] | undefined;
   };
-  /** Creates a realm that contains the program but hasn't booted yet. */
-  realm(): Mailbox;
+  /** Creates a realm that contains the program but hasn't booted yet. An inspected one reports its probes. */
+  realm(isInspected?: boolean): Mailbox;
 }
 
 /** Whether the effect is visible to another node, the service or the disk. Only these effects make distinct crash points. */

@@ -55,6 +55,8 @@ export interface Program extends Code {
   script: string;
   /** The script's source map, as JSON. Its sources are named by the compiler's `sourceName`. */
   map: string;
+  /** The same script with probes, for inspected runs. It makes the same run, but more slowly. */
+  inspected?: Pick<Program, "script" | "map"> | undefined;
   /** The submission's own files, relative to its folder, sorted. */
   files: string[];
   /** The SHA-256 of the files' names and contents, in hex. */

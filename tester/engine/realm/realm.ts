@@ -23,6 +23,7 @@ interface EntryPoints {
   busyFrames(): string;
   branches(): string;
   ran(): string;
+  probed(): string;
   rejected(reason: unknown): void;
   writeStack: StackWriter;
 }
@@ -42,14 +43,17 @@ function loadKitScripts(): { inside: Script; takeEntryPoints: Script } {
 export class LoadedProgram implements Bootable {
   readonly script: Script;
   readonly reader: EffectReader;
+  private withProbes: LoadedProgram | undefined;
 
   constructor(readonly program: Program) {
     this.script = new Script(program.script, { filename: SUBMISSION_NAME });
     this.reader = new EffectReader(program);
   }
 
-  realm(): Realm {
-    return new Realm(this);
+  realm(isInspected = false): Realm {
+    const { program } = this;
+    if (!isInspected || program.inspected === undefined) return new Realm(this);
+    return new Realm((this.withProbes ??= new LoadedProgram({ ...program, ...program.inspected })));
   }
 }
 
@@ -109,6 +113,10 @@ export class Realm implements Mailbox {
 
   ran(): string {
     return this.entryPoints.ran();
+  }
+
+  probed(): string {
+    return this.entryPoints.probed();
   }
 
   /** Calls an entry point with the realm's stack writer installed, since the submission's code may run. */

@@ -1,8 +1,9 @@
 /** Finds which of the submission's lines ran during a given event, using the branches logged during an inspected run. */
-import type { Branch, Code } from "../../engine/realm/program";
+import type { Branch, Code, Probe } from "../../engine/realm/program";
 import { placeIn, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import type { Inspected } from "../../engine/trace/inspected";
 import { loggedTurns, type LoggedTurn } from "./logged-turns";
+import { executionsOf, reportsIn, valuesIn, type Report, type Value } from "./probed";
 import { isSameFunction, type ListedLine } from "./ran-line";
 
 /** A line that ran. */
@@ -20,6 +21,8 @@ export interface RanEvent {
   name: string;
   lines: RanLine[];
 }
+
+export type SourceLine = Pick<RanLine, "file" | "line">;
 
 const RARE_MAX = 3;
 
@@ -39,6 +42,7 @@ interface Tested {
 export class RunLines {
   private readonly turns: ReadonlyMap<number, LoggedTurn>;
   private readonly branches: readonly Branch[];
+  private readonly probes: readonly Probe[];
   private readonly texts: ReadonlyMap<string, string[]>;
   /** The number of turns in which each branch ran. */
   private readonly counts = new Map<Branch, number>();
@@ -47,8 +51,11 @@ export class RunLines {
   /** The `file:line` of every line where a statement starts. */
   private readonly statements: ReadonlySet<string>;
   private readonly known = new Map<string, RanLine[]>();
+  private parsed: { turn: LoggedTurn; reports: Report[] } | undefined;
 
-  constructor(events: readonly TraceEvent[], states: readonly Inspected[], { branches = [], texts = {} }: Code) {
+  constructor(events: readonly TraceEvent[], states: readonly Inspected[], code: Code) {
+    const { branches = [], probes = [], texts = {} } = code;
+    this.probes = probes;
     this.turns = loggedTurns(events, states);
     this.branches = branches;
     this.texts = new Map(Object.entries(texts).map(([file, text]) => [file, text.split(LINE_BREAK)]));
@@ -75,6 +82,37 @@ export class RunLines {
     const key = `${ran} ${frames.join()}`;
     if (!this.known.has(key)) this.known.set(key, beforeThrow(this.listed(this.branchesIn(ran)), frames));
     return this.known.get(key)!;
+  }
+
+  /** Returns what the probes reported in a turn. Consecutive calls for one turn are cheap. */
+  reportsOf(turn: LoggedTurn): Report[] {
+    if (this.parsed?.turn !== turn) this.parsed = { turn, reports: reportsIn(turn.probed, this.probes) };
+    return this.parsed.reports;
+  }
+
+  /** Returns each execution, in a turn, of the statement that starts or continues at a line. */
+  executionsOf(turn: LoggedTurn, place: SourceLine): Report[][] {
+    const last = this.lastLineOf(place);
+    const isOwn = ({ probe: { kind, file, line } }: Report): boolean =>
+      kind !== "wait" && file === place.file && line >= place.line && line <= last;
+    return executionsOf(this.reportsOf(turn).filter(isOwn));
+  }
+
+  /** Returns the values that a line read in a turn: by default, the last time that it ran. */
+  valuesOf(turn: LoggedTurn, place: SourceLine, execution = this.executionsOf(turn, place).at(-1)): Value[] {
+    const source = this.texts.get(place.file)?.slice(place.line - 1, this.lastLineOf(place)) ?? [];
+    return valuesIn(execution ?? [], source.join("\n"));
+  }
+
+  /** Returns the last of the further indented lines that continue a line. */
+  private lastLineOf({ file, line }: SourceLine): number {
+    const source = this.texts.get(file) ?? [];
+    const indentOf = (number: number): number => source[number - 1]?.search(/\S/) ?? -1;
+    const continues = (next: number): boolean =>
+      !this.statements.has(`${file}:${next}`) && indentOf(next) > indentOf(line);
+    let last = line;
+    while (continues(last + 1)) last++;
+    return last;
   }
 
   /** Returns the branches listed in `ran`, except those in files that must not be quoted. */

@@ -8,6 +8,8 @@ export interface LoggedTurn {
   trigger: TraceEvent | undefined;
   /** See {@link Inspected.ran}. */
   ran: string;
+  /** See {@link Inspected.probed}. */
+  probed: string;
   /** The stack of the error that ended the turn, if any. */
   frames: readonly string[];
 }
@@ -32,11 +34,11 @@ export function loggedTurns(events: readonly TraceEvent[], states: readonly Insp
     const node = "server" in event ? nodes.get(event.server) : undefined;
     if (node !== undefined) take(node, event);
     for (; next < states.length && states[next].n <= event.n; next++) {
-      const { server, ran = "" } = states[next];
+      const { server, ran = "", probed = "" } = states[next];
       const open = nodes.get(server);
       const [trigger, effects = []] = [open?.triggers.shift(), open?.effects.splice(0)];
       const frames = effects.flatMap((effect) => (effect.kind === "throw" ? effect.error.frames : []));
-      const turn = { server, trigger, ran, frames };
+      const turn = { server, trigger, ran, probed, frames };
       for (const { n } of trigger === undefined ? effects : [trigger, ...effects]) turns.set(n, turn);
     }
   }

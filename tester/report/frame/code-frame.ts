@@ -9,6 +9,10 @@ import type { Site } from "./site";
 
 /** The maximum height of a frame, including its heading. */
 const FRAME_ROWS = 20;
+/** Limits on the values under the marked line: their number, their rows, and their distance from the gutter. */
+const VALUES_MAX = 6;
+const VALUE_ROWS = 2;
+const VALUES_INDENT = 10;
 
 interface FrameOptions {
   /** The submission's folder, as the user typed it. */
@@ -69,8 +73,8 @@ function rowsFrom(site: Site, first: number, last: number, { width, paint }: Fra
   return rows.flatMap((row, i) => {
     const pieces = folded(row, width);
     if (i !== at) return pieces.map(safe);
-    const under = noted(pieces.length > 1 ? markerUnder(pieces) : marker, site.note, width);
-    return [...pieces.map(safe).map(paint.strong), paint.bad(safe(under))];
+    const under = annotated(pieces.length > 1 ? markerUnder(pieces) : marker, site, width);
+    return [...pieces.map(safe).map(paint.strong), ...under.map(safe).map(paint.bad)];
   });
 }
 
@@ -87,6 +91,21 @@ function folded(row: string, width: number): string[] {
 function markerUnder(pieces: readonly string[]): string {
   const [margin] = /^[^|]*\| */.exec(pieces[0])!;
   return margin.replace(/[^|]/g, " ").padEnd(Math.max(...pieces.map(columnsOf)), "^");
+}
+
+/** Returns the marker with its note and the values. Values that don't fit beside the marker get rows of their own. */
+function annotated(marker: string, { note, values = [] }: Site, width: number): string[] {
+  const texts = values.slice(0, VALUES_MAX).map(({ text, value }) => escaped(`${text} = ${value}`) as string);
+  const whole = `${marker} ${note}: ${texts.join(", ")}`;
+  if (texts.length > 0 && columnsOf(whole) <= width) return [whole];
+  const margin = marker.slice(0, Math.min(marker.indexOf("^"), marker.indexOf("|") + VALUES_INDENT));
+  const rows: string[] = [];
+  for (const text of texts) {
+    const joined = `${rows.at(-1)}, ${text}`;
+    if (rows.length > 0 && columnsOf(joined) <= width) rows[rows.length - 1] = joined;
+    else rows.push(margin + text);
+  }
+  return [noted(marker, note, width), ...rows.slice(0, VALUE_ROWS)];
 }
 
 /** Puts the note after the marker, which shrinks to make room. If that isn't enough, the note goes before the marker. */

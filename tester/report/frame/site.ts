@@ -1,6 +1,7 @@
 /** The place in a submission that a code frame shows. */
 import type { Branch, Code } from "../../engine/realm/program";
 import { LINE_BREAK } from "../branches/lines-that-ran";
+import type { Value } from "../branches/probed";
 
 export interface Site {
   /** Relative to the submission's folder. */
@@ -19,6 +20,8 @@ export interface Site {
   /** A fact about the marked line, such as "this was true". */
   note: string;
   isOfCondition?: boolean;
+  /** The values that the marked line read. */
+  values?: readonly Value[] | undefined;
 }
 
 export type Place = Pick<Site, "file" | "source" | "within" | "line">;

@@ -8,6 +8,7 @@ import type { AnyNode, Function as FunctionNode, Identifier, IfStatement, Node, 
 import type { Branch } from "../../engine/realm/program";
 import type { Positions } from "../../engine/realm/source-map";
 import { childrenOf, type Insertion } from "./insertions";
+import { isExportList, isQuoted } from "./syntax";
 
 /** The maximum number of recorded branches. QuickJS allows 65,535 variables per function, and a typical Raft needs about 200. */
 const BRANCHES_MAX = 10_000;
@@ -16,16 +17,6 @@ const LEAVES = /^(Return|Throw|Break|Continue)Statement$/;
 const WAITS = /^(Await|Yield)Expression$/;
 const SIMPLE = /^(ExpressionStatement|VariableDeclaration)$/;
 const LOOP = /^(While|DoWhile|For|ForIn|ForOf)Statement$/;
-
-/** Whether V8 quotes this field in errors such as `(a || b).c is not a function`. Code inserted there would show in the trace. */
-function isQuoted(node: AnyNode, field: string): boolean {
-  if (field === "callee" || field === "tag") return true;
-  if (node.type === "VariableDeclarator") return node.id.type.endsWith("Pattern");
-  if (node.type === "AssignmentExpression" || node.type === "AssignmentPattern")
-    return node.left.type.endsWith("Pattern");
-  if (node.type === "YieldExpression") return node.delegate;
-  return node.type === "SpreadElement" || (node.type === "ForOfStatement" && field === "right");
-}
 
 /** Returns the kind of branch that starts at this field of a node, if any. */
 function kindAt(node: AnyNode, field: string, child: Node): Branch["kind"] | undefined {
@@ -66,11 +57,6 @@ function nameIn(node: AnyNode): string | undefined {
   const isNaming = node.type === "CallExpression" && (node.callee as Identifier).name?.startsWith("__name");
   const name = isNaming ? node.arguments[1] : "key" in node ? node.key : "id" in node ? node.id : undefined;
   return name?.type === "Literal" ? String(name.value) : (name as Identifier | undefined)?.name;
-}
-
-/** Whether a node is esbuild's list of exports, which has a generated function for each export. */
-function isExportList(node: AnyNode): boolean {
-  return node.type === "CallExpression" && node.callee.type === "Identifier" && /^__export\d*$/.test(node.callee.name);
 }
 
 export class BranchNotes {

@@ -6,7 +6,7 @@ import { decodedMappings, encodedMappings, TraceMap, type EncodedSourceMap } fro
 import { parse, type Comment } from "acorn";
 
 /** A script, and the JSON of its source map. */
-interface Mapped {
+export interface Mapped {
   script: string;
   map: string;
 }

@@ -27,14 +27,14 @@ import { sha256 } from "../../base/platform/sha256";
 import { kitRoot } from "../../base/kit-root";
 import type { Compiled, Problem } from "./problem";
 import type { Program } from "../../engine/realm/program";
-import { withoutComments } from "./comments";
+import { withoutComments, type Mapped } from "./comments";
 import { instrument } from "./instrument";
 
 export type { Origin } from "../sources";
 export type { Role } from "../../engine/realm/entries";
 export type { Compiled } from "./problem";
 
-type Script = Pick<Program, "script" | "map" | "branches">;
+type Script = Pick<Program, "script" | "map" | "inspected" | "branches" | "probes">;
 
 const API = "raftlab";
 const ENTRY = "raftlab-entry";
@@ -58,18 +58,18 @@ const HIDE_FUNCTIONS = `Object.defineProperty(Function.prototype,"toString",{val
  * returns their exports, the classes they must export, and a setter for the step count. The script is strict, as modules are.
  */
 function scriptOf(
-  modules: string,
-  sourceMap: string,
+  modules: Mapped,
   replica: ReplicaClass,
-  service?: ServiceInterface,
-  isSecret = false,
+  service: ServiceInterface | undefined,
+  shown: ReadonlySet<string>,
+  isSecret: boolean,
 ): Script {
-  const bare = withoutComments({ script: modules, map: sourceMap });
-  const { text, map, name, branches } = instrument(bare.script, bare.map, isSecret);
+  const { counted, probed, name, branches, probes } = instrument(withoutComments(modules), shown, isSecret);
   const notes = branches.map((_, number) => `var ${name}${number}=${name}From;`).join("");
-  const before = `"use strict";{let ${name}=0;globalThis[Symbol.for("raftlab.load")]((${name}Over,${name}Ran,${name}From) => {${isSecret ? HIDE_FUNCTIONS : ""}${notes}`;
+  const before = `"use strict";{let ${name}=0;globalThis[Symbol.for("raftlab.load")]((${name}Over,${name}Ran,${name}From,${name}Probe) => {${isSecret ? HIDE_FUNCTIONS : ""}${notes}`;
   const after = `return submission;},${JSON.stringify(replica)},(steps) => {${name}=steps;},${JSON.stringify(service)});}`;
-  return { script: before + nodeCodeFor(text) + text + after, map, branches };
+  const wrapped = ({ script, map }: Mapped): Mapped => ({ script: before + nodeCodeFor(script) + script + after, map });
+  return { ...wrapped(counted), inspected: wrapped(probed), branches, probes };
 }
 
 /** Like {@link scriptOf}, but without instrumentation, so that a debugger stops only in the student's own code. */
@@ -234,11 +234,11 @@ export async function compile(
     const service = role === "raft" ? undefined : { ...role, languages: undefined };
     const map = outputs.find(({ path }) => path.endsWith(".map"))!.text;
     const isSecret = [...files.values()].some(isLent);
-    const script = isDebugged
-      ? uncountedScriptOf(modules, map, replica, service)
-      : scriptOf(modules, map, replica, service, isSecret);
     const isHunt = sources.named(HUNT_FILE) !== undefined || undefined;
     const texts = Object.fromEntries([...files].filter(([, text]) => !isHunt && !isLent(text) && !isGivenFile(text)));
+    const script = isDebugged
+      ? uncountedScriptOf(modules, map, replica, service)
+      : scriptOf({ script: modules, map }, replica, service, new Set(Object.keys(texts)), isSecret);
     const own = { files: [...files.keys()].sort(), hash: hashOf(files), texts };
     return {
       ok: true,

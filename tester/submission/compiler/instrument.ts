@@ -1,17 +1,20 @@
-/** Instruments a compiled script to count its steps and record its branches. */
+/** Instruments a compiled script to count its steps and record its branches. A second copy, for inspected runs, also has probes. */
 import { parse } from "acorn";
-import type { Branch } from "../../engine/realm/program";
+import type { Branch, Probe } from "../../engine/realm/program";
 import { Positions, withShifts } from "../../engine/realm/source-map";
 import { BranchNotes } from "./branch-notes";
-import { withInsertions } from "./insertions";
+import type { Mapped } from "./comments";
+import { withInsertions, type Insertion } from "./insertions";
+import { Probes } from "./probes";
 import { stepCounts } from "./step-count";
 
 interface Instrumented {
-  text: string;
-  map: string;
+  counted: Mapped;
+  probed: Mapped;
   /** The name of the step counter. It is the prefix of all other inserted names, and appears nowhere in the submission. */
   name: string;
   branches: Branch[];
+  probes: Probe[];
 }
 
 /**
@@ -20,12 +23,22 @@ interface Instrumented {
  */
 const QUOTED_CHARS = 128;
 
-/** @param isSecret if true, errors must not reveal any part of a function except its parameters */
-export function instrument(script: string, map: string, isSecret = false): Instrumented {
+/**
+ * @param shown the files that a report may quote
+ * @param isSecret if true, errors must not reveal any part of a function except its parameters
+ */
+export function instrument({ script, map }: Mapped, shown: ReadonlySet<string>, isSecret = false): Instrumented {
   let name = isSecret ? "$steps".padEnd(QUOTED_CHARS, "_") : "$steps";
   while (script.includes(name)) name += "$";
   const tree = parse(script, { ecmaVersion: 2022, locations: true });
-  const { branches, insertions } = new BranchNotes(tree, name, new Positions(map));
-  const { text, shifts } = withInsertions(script, [...insertions, ...stepCounts(tree, script, name)]);
-  return { text, map: withShifts(map, shifts), name, branches };
+  const positions = new Positions(map);
+  const notes = new BranchNotes(tree, name, positions);
+  const probing = new Probes(tree, script, name, positions, shown);
+  const counting = [...notes.insertions, ...stepCounts(tree, script, name)];
+  const inserting = (insertions: Insertion[]): Mapped => {
+    const { text, shifts } = withInsertions(script, insertions);
+    return { script: text, map: withShifts(map, shifts) };
+  };
+  const probed = inserting([...counting, ...probing.insertions]);
+  return { counted: inserting(counting), probed, name, branches: notes.branches, probes: probing.probes };
 }

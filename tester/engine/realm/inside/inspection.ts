@@ -24,6 +24,8 @@ const SIZES_MAX = 12;
 /** All proxies that the submission has created. There is no other way to distinguish a proxy from its target. */
 const proxies = new WeakSet<object>();
 
+export const isProxy = (value: object): boolean => weakHas(proxies, value);
+
 const { revocable: newRevocable } = Proxy;
 
 /** Starts recording new proxies. Call it before the submission's modules run. */
@@ -46,7 +48,7 @@ export function watchProxies(): void {
 }
 
 /** Returns an own data property, or undefined if the property is missing or is an accessor. */
-function dataOf(holder: object, name: string | number): { value: unknown } | undefined {
+export function dataOf(holder: object, name: string | number): { value: unknown } | undefined {
   const found = getOwnPropertyDescriptor(holder, name);
   return found !== undefined && hasOwn(found, "value") ? (found as { value: unknown }) : undefined;
 }

@@ -14,6 +14,7 @@ import { setNow } from "./clock";
 import { takePlaces } from "./console";
 import { installGlobals } from "./globals";
 import { effectsAsJson, outbox, takeEffects } from "./outbox";
+import { takeProbed } from "./probes";
 import { serve, settle } from "./rpc";
 import { writeStack, type CallSite } from "./stack";
 import { notedBranches, resetSteps, takeRan } from "./steps";
@@ -76,6 +77,7 @@ const entryPoints = {
   busyFrames,
   branches: notedBranches,
   ran: takeRan,
+  probed: takeProbed,
   /** Called for a rejected promise that still has no handler at the end of its turn. */
   rejected(reason: unknown): void {
     reportError("rejection", reason);

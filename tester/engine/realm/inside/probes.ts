@@ -1,0 +1,76 @@
+/** The kit's side of the probes that compiler/probes.ts adds to an inspected script. `Inspected.probed` describes the result. */
+import { bare, follow, inherits, PromiseBuiltin } from "./builtins";
+import { isProxy } from "./inspection";
+import { markEffects, outbox } from "./outbox";
+import { valueText } from "./value-text";
+
+/** How often a probe reports in one turn, which is enough for two loops over the peers. Its last evaluation is reported too. */
+const REPORTS_MAX = 16;
+
+const PromisePrototype = PromiseBuiltin.prototype;
+
+let reported = "";
+let counts = bare<number>();
+/** The probes that have exceeded their limit in this turn, and the last value of each. */
+let busy = bare<number>();
+let busyCount = 0;
+let lastValues = bare<unknown>();
+let lastWait = 0;
+
+function report(probe: number, result: string): void {
+  if (result !== "") reported += probe + " " + result + "\n";
+}
+
+function evaluated(probe: number, value: unknown): void {
+  const count = (counts[probe] = (counts[probe] ?? 0) + 1);
+  if (count <= REPORTS_MAX) return report(probe, valueText(value));
+  if (count === REPORTS_MAX + 1) busy[busyCount++] = probe;
+  lastValues[probe] = value;
+}
+
+function isPromise(value: unknown): boolean {
+  return typeof value === "object" && value !== null && !isProxy(value) && inherits(value, PromisePrototype);
+}
+
+/** Says what a wait is for, judging by the last request or timer that its operand created. */
+function objectOf(mark: number): string {
+  for (let i = markEffects() - 1; i >= mark; i--) {
+    const effect = outbox[i]!;
+    if (effect[0] === "send") return " reply " + effect[1];
+    if (effect[0] === "arm") return " timer";
+  }
+  return "";
+}
+
+/** The functions that the script calls. Each returns the value that it is given. */
+export const probe = {
+  read(number: number, value: unknown): unknown {
+    evaluated(number, value);
+    return value;
+  },
+  test(number: number, value: unknown): unknown {
+    evaluated(number, !!value);
+    return value;
+  },
+  mark: markEffects,
+  /** `mark` is the position in the outbox before the operand was evaluated. */
+  wait(number: number, mark: number, value: unknown): unknown {
+    if (!isPromise(value)) return value;
+    const id = ++lastWait;
+    const end = (): void => report(number, "-" + id);
+    report(number, "+" + id + objectOf(mark));
+    void follow(value, end, end);
+    return value;
+  },
+};
+
+export function takeProbed(): string {
+  for (let i = 0; i < busyCount; i++) report(busy[i]!, valueText(lastValues[busy[i]!]));
+  const taken = reported;
+  reported = "";
+  counts = bare();
+  busy = bare();
+  busyCount = 0;
+  lastValues = bare();
+  return taken;
+}
