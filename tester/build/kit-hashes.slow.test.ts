@@ -65,9 +65,9 @@ test("code that doesn't affect grades changes no verdict hash", async () => {
   edit("tester/course/explored.ts", "ACTIVE_MS = 800", "ACTIVE_MS = 900");
   for (const path of ["course/by-hand", "run/own/own-test", "submission/type-check/promise-warnings"])
     edit(`tester/${path}.ts`, /$/, "export const more = 1;");
-  const { stories } = before;
+  const { ungraded } = before;
   expect((await changed()).filter((name) => name !== "explanations")).toEqual([]);
-  expect(before.stories).not.toBe(stories);
+  expect(before.ungraded).not.toBe(ungraded);
 });
 
 test("another version of the type checker changes the hashes of all lab parts", async () => {

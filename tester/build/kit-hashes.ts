@@ -21,11 +21,11 @@ const JUDGING =
 const LEFT_OUT = ["tester/base/outputs.ts", "tester/base/kit-root.ts"];
 
 /** Scenarios that no graded test uses: those for `explore`, the playground and students' own tests. */
-const STORIES = ["tester/course/explored.ts", "tester/course/by-hand.ts", "tester/course/own-scenario.ts"];
+const UNGRADED_SCENARIOS = ["tester/course/explored.ts", "tester/course/by-hand.ts", "tester/course/own-scenario.ts"];
 
 /** Files that match JUDGING but don't affect grades. Anything that only they import is excluded too. */
 const NOT_AFFECTING_GRADES = [
-  ...STORIES,
+  ...UNGRADED_SCENARIOS,
   "tester/run/coverage.ts",
   "tester/run/library.ts",
   "tester/submission/type-check/promise-warnings.ts",
@@ -112,8 +112,8 @@ class KitHasher {
     return Promise.all([hashed(open), hashed(hidden.map((name) => `hidden/${name}`))]);
   }
 
-  stories(): Promise<string> {
-    const roots = STORIES.map((path) => join(this.kit, path));
+  ungraded(): Promise<string> {
+    const roots = UNGRADED_SCENARIOS.map((path) => join(this.kit, path));
     return this.hash(roots, () => false);
   }
 
@@ -174,6 +174,6 @@ export async function hashKit(kit: string, parts: readonly LabFiles[] = findLabs
       },
     ]),
   );
-  const [stories, explanations] = [await hasher.stories(), await hasher.explanations()];
-  return { kit: hashOf(engine, labs, seedsOf(kit, parts, tests)), labs, stories, explanations };
+  const [ungraded, explanations] = [await hasher.ungraded(), await hasher.explanations()];
+  return { kit: hashOf(engine, labs, seedsOf(kit, parts, tests)), labs, ungraded, explanations };
 }

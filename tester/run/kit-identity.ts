@@ -12,7 +12,7 @@ export interface KitHashes {
   /** Two hashes per lab part. `open` has the same value in the students' handout, and `graded` also covers the hidden tests. */
   labs: Readonly<Record<string, { open: string; graded: string }>>;
   /** Covers the scenarios that no lab part lists, such as the one for `explore`. They don't affect grades. */
-  stories: string;
+  ungraded: string;
   /** Covers the code that describes and draws failures during grading. It affects no verdict. Absent if the kit can't grade. */
   explanations?: string | undefined;
 }

@@ -54,10 +54,10 @@ export async function exploreProgram(
 ): Promise<{ coverage: Coverage; isComplete: boolean; wallMs: number }> {
   const name = `${bounds.lab}-${bounds.servers}-${bounds.deviations}-${bounds.within}-${bounds.seed}-${program.hash.slice(0, 12)}`;
   const file = join(projectRoot(), BUILT, "explore", `${name}.jsonl`);
-  const { kit, stories } = kitHashes();
+  const { kit, ungraded } = kitHashes();
   const journal = searchJournal(
     file,
-    { ...bounds, kit: `${kit} ${stories}`, submission: program.hash },
+    { ...bounds, kit: `${kit} ${ungraded}`, submission: program.hash },
     options.isFresh,
   );
   if (journal.size > 0) options.resumes(journal.size);

@@ -48,9 +48,12 @@ export function cluesIn(files: readonly SubmittedFile[]): Clues {
   };
 }
 
-/** Returns the closest skeleton. A Raft that has the interface for snapshots can be tested with them, whatever its skeleton. */
 export function skeletonOf(files: readonly SubmittedFile[]): Skeleton {
-  const clues = cluesIn(files);
+  return closestSkeleton(cluesIn(files));
+}
+
+/** A Raft that has the interface for snapshots can be tested with them, whatever its skeleton. */
+function closestSkeleton(clues: Clues): Skeleton {
   const closest = SKELETONS.find((each) => each.fits(clues))!;
   const skeleton = asksToInstall(clues) ? { ...closest, installsAtOnce: false } : closest;
   const hasMore = takesSnapshots(clues) && skeleton.persister !== undefined;
@@ -89,7 +92,8 @@ export function targetOf(
   files: readonly SubmittedFile[],
   tests: readonly TestNeeds[] = [],
 ): { target: GoTarget } | { gap: string } {
-  const [skeleton, clues] = [skeletonOf(files), cluesIn(files)];
+  const clues = cluesIn(files);
+  const skeleton = closestSkeleton(clues);
   const name = role === "raft" ? role : role.name;
   const table = role === "raft" ? undefined : (role.languages?.go as GoService | undefined);
   if (table !== undefined && skeleton.parts.includes("services")) {
@@ -111,8 +115,9 @@ function storeOf({ allows }: Skeleton, clues: Clues): { target: GoTarget } | { g
 }
 
 export function courseEditionOf(files: readonly SubmittedFile[]): CourseEdition {
-  const skeleton = skeletonOf(files);
-  const isKnown = missingNames(skeleton, cluesIn(files)).length === 0;
+  const clues = cluesIn(files);
+  const skeleton = closestSkeleton(clues);
+  const isKnown = missingNames(skeleton, clues).length === 0;
   return {
     title: isKnown ? skeleton.title : "an unknown skeleton",
     numbering: skeleton.numbering,

@@ -35,6 +35,13 @@ export interface GoPackage {
   embedded?: [pattern: string, files: SubmittedFile[]][];
 }
 
+/** A place where a submission uses a name, a package or a syntax that this Go may lack. */
+export interface Use {
+  file: string;
+  line: number;
+  name: string;
+}
+
 export interface GoPlan {
   /** Each package comes after those that it imports. The last is the kit's package main. */
   packages: GoPackage[];
@@ -48,7 +55,7 @@ export interface GoPlan {
   data: SubmittedFile[];
   problems: Problem[];
   /** The imports that this Go's standard library lacks, but that a newer one may have. */
-  unknown: { file: string; line: number; name: string }[];
+  unknown: Use[];
   /** Why the kit can't build this submission. It completes the sentence "raftlab …". */
   gap?: string;
   skeleton: Skeleton;

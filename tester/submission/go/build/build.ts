@@ -18,7 +18,7 @@ import { cluesIn, targetOf, type GoTarget } from "../edition";
 import { functionsIn, plainSymbol } from "../functions";
 import { gapSentence } from "../gaps";
 import { hasCourseFields, type Outline } from "../outline";
-import { planOf, type GoPackage, type GoPlan, type GoWorld } from "../plan";
+import { planOf, type GoPackage, type GoPlan, type GoWorld, type Use } from "../plan";
 import { recordedVersion } from "../recorded-version";
 import { optionalClassesOf, withoutClasses } from "../service-table";
 import { exportedIn, unknownSkeleton } from "../unknown-skeleton";
@@ -218,8 +218,6 @@ function blameKit(errors: readonly Problem[], { sources }: GoPlan, go: Toolchain
   });
   if (gap !== undefined) throw new KitGap(gap);
 }
-
-type Use = GoPlan["unknown"][number];
 
 function isAbout(error: Problem, { file, line, name }: Use): boolean {
   return error.file === file && error.line === line && error.text.includes(name.split(/[. ]/).at(-1)!);

@@ -5,6 +5,7 @@ import { KitGap, MachineFault, type KitFault } from "../../../base/fault";
 import { distance } from "../../../base/usage-error";
 import type { Problem } from "../../compiler/problem";
 import type { SubmittedFile } from "../../taken";
+import type { Use } from "../plan";
 import { isPublicPath, type Toolchain } from "./toolchain";
 
 /** The names that Go 1.25 and 1.26 add, and that look like typos of older ones. Go lists its additions in its `api` folder. */
@@ -35,7 +36,7 @@ export function unknownSyntaxIn(
   errors: readonly Problem[],
   language: number | undefined,
   { minor }: Pick<Toolchain, "minor">,
-): { file: string; line: number; name: string } | undefined {
+): Use | undefined {
   if (language === undefined || language <= Math.max(minor, MINOR_KNOWN)) return undefined;
   const { file, line = 0, text } = errors.find((error) => !MISTAKE.test(error.text)) ?? {};
   return file === undefined ? undefined : { file, line, name: `what may be a feature of Go 1.${language} (${text})` };
@@ -46,7 +47,7 @@ export function newerSyntaxIn(
   errors: readonly Problem[],
   files: readonly SubmittedFile[],
   { minor }: Pick<Toolchain, "minor">,
-): { file: string; line: number; name: string } | undefined {
+): Use | undefined {
   for (const { file = "", line = 0, text } of errors) {
     const source = files.find(({ name }) => name === file)?.text.split("\n")[line - 1] ?? "";
     const found = SYNTAX.find(({ since, error, code }) => minor < since && error.test(text) && code.test(source));
@@ -83,7 +84,7 @@ export function mayBecomeStandard({ root }: Pick<Toolchain, "root">, path: strin
  * @param course the version that the course has recorded, such as `1.26.3`
  */
 export function notInThisGo(
-  { file, line, name }: { file: string; line: number; name: string },
+  { file, line, name }: Use,
   { version, minor }: Pick<Toolchain, "version" | "minor">,
   course: string | undefined,
 ): KitFault {
