@@ -5,6 +5,10 @@ import { whyOpen, type Grade, type GradesFile, type LabGrade } from "./result";
 const BY_HAND = "The instructor graded this submission by hand.";
 const WITHDRAWN = "Only its shard has a total for it. To settle this, enter a total in this folder's adjustments too.";
 
+/** What the terminal and the class report advise for a lab part that the kit can't test in some submissions. */
+export const UNSUPPORTED_ADVICE =
+  "To grade a submission by hand, enter its total in adjustments.csv. To drop the lab part for the whole class, leave it out of --labs.";
+
 export function isHandGraded({ because }: LabGrade): boolean {
   return because === BY_HAND;
 }

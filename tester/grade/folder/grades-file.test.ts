@@ -9,7 +9,7 @@ test("the command suggests a retry only where it can help", () => {
   expect(lines[0]).toMatch(/^0 submissions graded/);
   expect(lines.slice(1)).toEqual([
     "ada has no grade yet. Run the same command again to retry.",
-    "bob has no grade: raftlab can't test Lab 2C in this submission. Grading again won't help. grades.csv has the reason. To grade it by hand, enter its total in adjustments.csv.",
+    "bob has no grade: raftlab can't test Lab 2C in this submission. Grading again won't help. grades.csv has the reason. To grade a submission by hand, enter its total in adjustments.csv. To drop the lab part for the whole class, leave it out of --labs.",
   ]);
 });
 

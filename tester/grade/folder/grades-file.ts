@@ -18,6 +18,7 @@ import { line, shownLine, type Shown } from "../../base/text/shown";
 import { parseStored } from "../../base/text/stored";
 import { UsageError } from "../../base/usage-error";
 import { parsedJson } from "../../base/text/json";
+import { UNSUPPORTED_ADVICE } from "../hand-graded";
 import type { Listener } from "../listener";
 import { counted } from "../../base/text/counted";
 import { hasAllPoints } from "../sheet";
@@ -65,5 +66,5 @@ function whyUngraded(grade: Grade): Shown {
   if (labs === "" && reason !== undefined)
     return line`${name} has no grade yet. Run the same command again once this is resolved: ${shownLine(reason)}`;
   if (labs === "") return line`${name} has no grade yet. Run the same command again to retry.`;
-  return line`${name} has no grade: raftlab can't test Lab ${labs} in this submission. Grading again won't help. grades.csv has the reason. To grade it by hand, enter its total in adjustments.csv.`;
+  return line`${name} has no grade: raftlab can't test Lab ${labs} in this submission. Grading again won't help. grades.csv has the reason. ${shownLine(UNSUPPORTED_ADVICE)}`;
 }

@@ -1,4 +1,5 @@
 import { FAULT_LAB, FULL_GRADE, gradeOf, MIXED_GRADE, UNJUDGED_GRADE } from "../../grade.fixture";
+import { UNSUPPORTED_ADVICE } from "../../hand-graded";
 import type { Grade } from "../../result";
 import { classPage } from "../class-page";
 import { nextSection, type FolderFacts } from "./next-section";
@@ -15,15 +16,15 @@ test.each<[string, Grade[], FolderFacts]>([
   ["Settle the open entries. / Grade again,", [OPEN], {}],
   ["Settle the open entries. / Grade again,", [FULL_GRADE], { waiting: 1 }],
   ["Keep one submission for each student. / Grade again,", [TWICE], {}],
-  ["Leave Lab 2C out of --labs. / Grade again,", [UNSUPPORTED], {}],
+  ["Decide about Lab 2C. / Grade again,", [UNSUPPORTED], {}],
   ["Check the class folder.", [], {}],
 ])("the next steps follow from the facts: %s", (steps, grades, facts) => {
   const bold = [...nextSection(grades, facts).matchAll(/<b>(.*?)<\/b>/g)];
   expect(bold.map(([, step]) => step.replace(/<[^>]*>/g, "")).join(" / ")).toBe(steps);
 });
 
-test("a lab part that one submission can't take needn't be dropped for the class", () => {
-  expect(nextSection([FULL_GRADE, UNSUPPORTED], {})).toContain("adjustments.csv");
+test("a lab part that the kit can't test gets the same advice as in the terminal", () => {
+  expect(nextSection([FULL_GRADE, UNSUPPORTED], {})).toContain(UNSUPPORTED_ADVICE);
 });
 
 test("only the submissions that a retry can help are counted for it", () => {

@@ -2,6 +2,7 @@
 import { counted } from "../../../base/text/counted";
 import { listed } from "../../../base/text/shown";
 import { escape } from "../../../report/markup";
+import { UNSUPPORTED_ADVICE } from "../../hand-graded";
 import { LEDGER_FILE } from "../../intake/ledger";
 import { isGraded, unsupportedLabs, whyOpen, type Grade } from "../../result";
 
@@ -28,7 +29,7 @@ ${steps.length === 1 ? `<p>${steps[0]}</p>` : `<ol>\n${steps.map((step) => `<li>
 function stepsToFinish(grades: readonly Grade[], { shard, waiting = 0 }: FolderFacts): string[] {
   if (grades.length === 0 && shard === undefined)
     return ["<b>Check the class folder.</b> The grader found no submission in it."];
-  const decisions = [...settleOpen(grades, waiting), ...chooseAmongSeveral(grades), ...leaveOutUnsupported(grades)];
+  const decisions = [...settleOpen(grades, waiting), ...chooseAmongSeveral(grades), ...settleUnsupported(grades)];
   const retried = grades.filter(needsRetry).length;
   if (decisions.length === 0 && retried === 0) return [];
   const why =
@@ -62,13 +63,13 @@ function chooseAmongSeveral(grades: readonly Grade[]): string[] {
   ];
 }
 
-function leaveOutUnsupported(grades: readonly Grade[]): string[] {
+function settleUnsupported(grades: readonly Grade[]): string[] {
   const affected = grades.map(unsupportedLabs).filter((labs) => labs.length > 0);
   if (affected.length === 0) return [];
   const labs = [...new Set(affected.flat())].sort();
   const [names, them] = [escape(listed(labs)), labs.length === 1 ? "it" : "them"];
   return [
-    `<b>Leave ${labs.length === 1 ? "Lab" : "Labs"} ${names} out of <code>--labs</code>.</b> raftlab can’t test ${them} in ${counted(affected.length, "submission")}. To keep ${them} for the rest of the class, enter those totals in <code>adjustments.csv</code> instead.`,
+    `<b>Decide about ${labs.length === 1 ? "Lab" : "Labs"} ${names}.</b> raftlab can’t test ${them} in ${counted(affected.length, "submission")}. ${UNSUPPORTED_ADVICE}`,
   ];
 }
 
