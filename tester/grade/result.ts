@@ -182,6 +182,8 @@ const gradeSchema = z.strictObject({
   students: z.array(studentSchema).optional(),
   /** Absent if the submission was on time. */
   lateness: latenessSchema.optional(),
+  /** When a late submission was made and when it was due, after any extension. Both are in ISO 8601, in the class's zone. */
+  times: z.object({ submitted: z.string(), due: z.string() }).optional(),
   adjustments: z.array(adjustmentSchema).optional(),
   /** The weight of each lab part in the total, where it differs from 100. */
   worth: z.record(z.string(), z.number().positive()).optional(),

@@ -48,6 +48,6 @@ export function pinned<T extends Rules>(rules: T, dueMs: number | undefined, zon
   return others as T;
 }
 
-export function instantOf(ms: number, zone: Zone): string {
-  return DateTime.fromMillis(ms, { zone }).toISO({ suppressMilliseconds: true })!;
+export function instantOf(ms: number, zone: Zone | undefined): string {
+  return DateTime.fromMillis(ms, zone && { zone }).toISO({ suppressMilliseconds: true })!;
 }

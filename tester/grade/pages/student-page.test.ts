@@ -96,3 +96,10 @@ test("a warning appears once and as text, unless it comes from a hidden test", (
   expect(page.match(/\.go:\d+|<b>\.go|<i>/g)).toEqual([".go:30"]);
   expect(studentPage(FULL_GRADE, OPTIONS)).not.toContain("Warnings");
 });
+
+test("a late student's page has the two times that the late days were counted from", () => {
+  const times = { submitted: "2026-12-09T04:00:00Z", due: "2026-12-07T23:59:59.999-08:00" };
+  expect(studentPage({ ...FULL_GRADE, times }, { ...OPTIONS, showHidden: false, impl: undefined })).toContain(
+    "made on 2026-12-09 at 04:00:00 (UTC). It was due on 2026-12-07 at 23:59:59 (UTC-08:00).",
+  );
+});

@@ -32,6 +32,7 @@ export function studentPage(all: Grade, options: StudentPageOptions): string {
     ...noGradeSection(grade, { isInstructor }),
     ...(hasResults ? [totalTable(labs, sheet)] : []),
     ...otherNotes(grade, sheet).map((note) => `<p>${isolated(note)}</p>`),
+    ...timesLine(grade),
     ...(submissionHash === "" || !hasResults ? [] : [hashLine(submissionHash)]),
   ];
   const main = [
@@ -55,6 +56,17 @@ function otherNotes(grade: Grade, sheet: GradeSheet): string[] {
     ...(isUnsettled(grade) ? grade.students!.map(severalSubmissionsInWords) : []),
   ]);
   return grade.notes.filter((note) => !stated.has(note));
+}
+
+function timesLine({ times }: Grade): string[] {
+  if (times === undefined) return [];
+  const [submitted, due] = [times.submitted, times.due].map((time) => escape(timeInWords(time)));
+  return [`<p class="faint">The submission counts as made on ${submitted}. It was due on ${due}.</p>`];
+}
+
+/** Turns `2026-12-07T23:59:59.999-08:00` into `2026-12-07 at 23:59:59 (UTC-08:00)`. */
+function timeInWords(time: string): string {
+  return time.replace(/T([\d:]+)(?:\.\d+)?Z?(.*)/, " at $1 (UTC$2)");
 }
 
 function hashLine(hash: string): string {

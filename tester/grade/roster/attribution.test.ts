@@ -1,3 +1,4 @@
+import { FixedOffsetZone } from "luxon";
 import { attribute } from "./attribution";
 import { gradeOf, labWith, testWith } from "../grade.fixture";
 import { gradesCsv } from "../formats/grades-csv";
@@ -142,4 +143,14 @@ test.each(["2026-12-08 12:00", "2026-12-12 12:00"])("the roster's time replaces 
   const roster = new Roster("login,submitted\nal1,2026-12-10 12:00\n", RULE);
   const { grades } = attribute([gradeOf("al1")], [held("al1", time)], { late: RULE, roster });
   expect(grades[0].lateness?.days).toBe(3);
+});
+
+test("a late grade records the submission's time and the student's own deadline, in the class's zone", () => {
+  const late = { dueMs: Date.parse("2026-12-08T07:59:00Z"), percentADay: 10, zone: FixedOffsetZone.instance(-480) };
+  const handedIn = [held("at3", "2026-12-11 12:00 Z"), held("al1", "2026-12-01 12:00 Z")];
+  const grades = handedIn.map(({ name }) => gradeOf(name));
+  expect(attribute(grades, handedIn, { late, roster: ROSTER }).grades.map(({ times }) => times)).toEqual([
+    { submitted: "2026-12-11T04:00:00-08:00", due: "2026-12-10T23:59:00-08:00" },
+    undefined,
+  ]);
 });

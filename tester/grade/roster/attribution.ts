@@ -8,7 +8,7 @@ import type { Enrolled, Roster } from "./roster";
 import { type Student, severalSubmissionsInWords } from "./student";
 import { NEAR_MS } from "./table/time-column";
 import { Teams, type Ownership } from "./teams";
-import { longestExtension, timingOf } from "./timing";
+import { lateTimesOf, longestExtension, timingOf } from "./timing";
 import { unusedCells } from "./unused-cells";
 import { latenessInWords, type Lateness } from "../../score/corrections";
 import { LAB_POINTS } from "../../score/rules";
@@ -82,7 +82,8 @@ export function attribute(
   return {
     grades: grades.map((grade) => {
       const { students, timing } = byName.get(grade.submission)!;
-      return withStudents(withCircumstances(grade, timing.lateness, worth), students.map(studentOf));
+      const counted = { ...withCircumstances(grade, timing.lateness, worth), ...lateTimesOf(timing, late) };
+      return withStudents(counted, students.map(studentOf));
     }),
     absent: roster?.students.filter((student) => !byStudent.has(student)).map(studentOf),
     strangers: roster === undefined ? [] : namesOf(({ owners }) => owners.length === 0),

@@ -21,6 +21,11 @@ export function extendedTo(extension: string, dueMs: number, zone?: Zone): numbe
   return moment;
 }
 
+/** Returns a student's own deadline. An extension never makes it earlier. */
+export function deadlineWith(extension: string, dueMs: number, zone?: Zone): number {
+  return Math.max(dueMs, extendedTo(extension, dueMs, zone));
+}
+
 interface Submitted {
   /** The platform marked the submission as late. */
   isLate?: boolean;
@@ -31,8 +36,7 @@ interface Submitted {
 /** Returns undefined if the submission was on time. */
 export function latenessOf({ isLate, submittedAtMs, extension }: Submitted, rule: LateRule): Lateness | undefined {
   if (submittedAtMs === undefined || rule.dueMs === undefined) return isLate ? { percent: 0 } : undefined;
-  // An extension never makes the deadline earlier.
-  const deadline = Math.max(rule.dueMs, extendedTo(extension, rule.dueMs, rule.zone));
+  const deadline = deadlineWith(extension, rule.dueMs, rule.zone);
   const countedMs = submittedAtMs - (rule.graceMinutes ?? 0) * MINUTE_MS;
   let days = Math.max(0, Math.floor((countedMs - deadline) / (24 * HOUR_MS)) - 1);
   while (daysAfter(deadline, days, rule.zone) < countedMs) days++;

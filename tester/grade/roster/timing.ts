@@ -1,6 +1,8 @@
 /** Chooses the submission time and the extension that count, among those of the platform and of a team's members. */
 import type { HandedIn } from "../intake/handed-in";
-import { extendedTo, latenessOf } from "./deadline";
+import type { Grade } from "../result";
+import { instantOf } from "../rules";
+import { deadlineWith, extendedTo, latenessOf } from "./deadline";
 import type { LateRule } from "./lateness";
 import type { Times } from "./table/times";
 import type { Lateness } from "../../score/corrections";
@@ -13,6 +15,14 @@ export interface Timing extends Times {
 
 export function daysLate({ submittedAtMs, extension }: Times, rule: LateRule): number | undefined {
   return latenessOf({ submittedAtMs, extension }, rule)?.days;
+}
+
+/** Returns the two times that the late days were counted from, so that a late student can check them. */
+export function lateTimesOf(timing: Timing, { dueMs, zone }: LateRule): Pick<Grade, "times"> {
+  const { lateness, submittedAtMs, extension } = timing;
+  if (lateness === undefined || submittedAtMs === undefined || dueMs === undefined) return {};
+  const due = instantOf(deadlineWith(extension, dueMs, zone), zone);
+  return { times: { submitted: instantOf(submittedAtMs, zone), due } };
 }
 
 export function longestExtension(team: readonly Times[], { dueMs = 0, zone }: LateRule): string {
