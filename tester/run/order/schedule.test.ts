@@ -4,7 +4,9 @@ import type { RunRequest } from "../child/child-messages";
 import type { RunOutcome } from "../outcome";
 import { outcomeWith, VIOLATION } from "../result.fixture";
 import type { Runner } from "../runner";
+import { COMES_TO_ITS_END } from "../scenario-error";
 import { runSuiteWith, type SuiteOptions } from "../suite";
+import { notExercisedIn } from "./schedule";
 
 let requests: RunRequest[] = [];
 
@@ -36,6 +38,15 @@ async function suiteOf(outcomeOf: (test: number, seed: number) => Partial<RunOut
 test.each([1, 2, 8])("with %i workers, each test runs until its goal or the limit", async (jobs) => {
   const results = await suiteOf((test, seed) => ({ goals: [{ name: "", isReached: seed === test }] }), { jobs });
   expect(results.map(({ runs }) => runs.map(({ seed }) => seed).join(""))).toEqual(["1", "12", "123", "1234", "1234"]);
+  expect(results.map(({ earned }) => earned)).toEqual([10, 10, 10, 10, 10]);
+});
+
+test("a run that ends early doesn't end its test, and a test with only such runs isn't exercised", async () => {
+  const marks = [{ name: COMES_TO_ITS_END, reached: 0, missed: 1 }];
+  const goals = [{ name: "a vote is late", isReached: true }];
+  const results = await suiteOf((test, seed) => ({ goals, marks: seed < test ? marks : [] }), {});
+  expect(results.map(({ runs }) => runs.length)).toEqual([1, 2, 3, 4, 4]);
+  expect(results.map(({ runs }) => notExercisedIn(runs)).slice(3)).toEqual([[], ["a vote is late", COMES_TO_ITS_END]]);
   expect(results.map(({ earned }) => earned)).toEqual([10, 10, 10, 10, 10]);
 });
 

@@ -1,19 +1,27 @@
 /** Decides from a test's runs so far whether it needs another. The answer doesn't depend on timing or on other tests. */
 import type { Schedule } from "../../course/tiers";
-import { missedGoals } from "../../laws/goals/goal";
+import { missedGoals, type GoalResult } from "../../laws/goals/goal";
 import type { RunOutcome } from "../outcome";
+import { COMES_TO_ITS_END } from "../scenario-error";
 import { isFailure } from "../../score/run";
 
-type Goals = Pick<RunOutcome, "goals" | "auditGoals">;
+type Goals = Pick<RunOutcome, "goals" | "auditGoals" | "marks">;
+
+/** Returns the results of a test's own goals. A run that ended early skipped its last demands, so it has reached none. */
+function ownGoals({ goals = [], marks = [] }: Goals): GoalResult[] {
+  const isComplete = marks.every(({ name }) => name !== COMES_TO_ITS_END);
+  const all = [...goals, { name: COMES_TO_ITS_END, isReached: true }];
+  return all.map(({ name, isReached }) => ({ name, isReached: isReached && isComplete }));
+}
 
 /** Whether the test itself has a goal that none of these runs reached. Its audits do their own retrying. */
 export function hasOpenGoal(runs: readonly Goals[]): boolean {
-  return missedGoals(runs.flatMap(({ goals = [] }) => goals)).length > 0;
+  return missedGoals(runs.flatMap(ownGoals)).length > 0;
 }
 
 /** Returns the goals of a test and of its audits that none of these runs reached. */
 export function notExercisedIn(runs: readonly Goals[]): string[] {
-  return missedGoals(runs.flatMap(({ goals = [], auditGoals = [] }) => [...goals, ...auditGoals]));
+  return missedGoals(runs.flatMap((run) => [...ownGoals(run), ...(run.auditGoals ?? [])]));
 }
 
 /**

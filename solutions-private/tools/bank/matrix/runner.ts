@@ -49,7 +49,7 @@ export async function play(
   const { until, without, ownRunsOnly, kit, signal } = settings;
   const played: Played = { cells: [], kills: 0, cpuMs: 0, runs: 0 };
   const cells = new Map<string, Cell>();
-  const goals = new Map<Cell, Pick<RunOutcome, "goals">[]>();
+  const goals = new Map<Cell, Pick<RunOutcome, "goals" | "marks">[]>();
   const isNeeded = ({ isRetry }: PlannedRun, cell: Cell): boolean =>
     !isOver(played, until) && !isSettled(cell, until) && (!isRetry || hasOpenGoal(goals.get(cell)!));
   const child = settings.child ?? new WarmChild(kit);
@@ -65,7 +65,7 @@ export async function play(
       const followsUp = ownRunsOnly ? undefined : true;
       const ending = await child.run(program, { lab, scenario, seed, edits: "", trace: "never", followsUp, without });
       if (ending.kind === "stopped") return undefined;
-      if (ending.kind === "reply") goals.get(cell)!.push({ goals: ending.reply.outcome.goals });
+      if (ending.kind === "reply") goals.get(cell)!.push(ending.reply.outcome);
       enter(endOf(ending, without !== undefined), asked, cell, played);
     }
   } finally {
