@@ -330,6 +330,7 @@ function addSearchCommands(raftlab: Command): void {
     .description("try every small deviation from a fault-free run")
     .argument("<lab>", "2a to 2d, vr-1, vr-2, px-1 or px-2; servers also crash in 2c, 2d, vr-2 and px-2")
     .option("--impl <path>", IMPL, DEFAULT_IMPL)
+    .option("--protocol <name>", "the submission's dialect of Raft, if it differs from the course's")
     .option("--servers <n>", "number of servers", "3")
     .option("--deviations <n>", "maximum number of deviations in one schedule", "2")
     .option("--within <n>", "deviate only within the first n events of the run", "100")

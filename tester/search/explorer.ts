@@ -57,7 +57,7 @@ export async function exploreProgram(
   const { kit, ungraded } = kitHashes();
   const journal = searchJournal(
     file,
-    { ...bounds, kit: `${kit} ${ungraded}`, submission: program.hash },
+    { ...bounds, kit: `${kit} ${ungraded}`, submission: program.hash, protocol: program.protocol },
     options.isFresh,
   );
   if (journal.size > 0) options.resumes(journal.size);

@@ -5,7 +5,7 @@ import { failureText } from "../../report/failure";
 import { progressOn } from "../../report/terminal/progress";
 import { EXIT } from "../../run/outcome";
 import { labPart, labNames, protocolOfLab } from "../../course/registry";
-import { chooseSeed, integerIn } from "../choose";
+import { chooseProtocol, chooseSeed, integerIn } from "../choose";
 import { checkLab, scenarioNamed } from "../../course/choose-tests";
 import { chooseJobs } from "../../run/jobs";
 import { compiledFor } from "../compiled-program";
@@ -18,6 +18,7 @@ import { exploreProgram, type Bounds, type Coverage } from "../../search/explore
 
 /** The raw command-line options of `raftlab explore`. */
 interface ExploreOptions extends SubmissionAsked {
+  protocol?: string;
   servers: string;
   deviations: string;
   within: string;
@@ -52,8 +53,9 @@ function boundsOf(lab: string, options: ExploreOptions): Bounds {
 /** Runs `raftlab explore LAB`, which tries every schedule that deviates only a few times from the fault-free one. */
 export async function explore(lab: string, options: ExploreOptions): Promise<number> {
   const bounds = boundsOf(lab, options);
-  const impl = submissionFolder(options, protocolOfLab(lab));
-  const program = await compiledFor(lab, impl, protocolOfLab(lab));
+  const protocol = chooseProtocol(options.protocol) ?? protocolOfLab(lab);
+  const impl = submissionFolder(options, protocol);
+  const program = await compiledFor(lab, impl, protocol);
   if (program === undefined) return EXIT.fail;
   const progress = progressOn(process.stderr);
   const { coverage, isComplete, wallMs } = await exploreProgram(program, bounds, {

@@ -105,6 +105,14 @@ test("a token runs in the student's dialect", async () => {
   expect((await replay(`plain:${PASSED}`)).said).toContain("graded in the dialect other");
 });
 
+test.each(["test", "explore"])("%s runs in the student's dialect", async (name) => {
+  record({ submissions: [{ name: "ada", hash: "", dialect: "other" }] });
+  const command = new Command(name).argument("<lab>").option("--grades <words...>");
+  await useGradedRun(command.parse(["2a", "--grades", out, "ada"], { from: "user" }));
+  expect(takeAsides().join("\n")).not.toContain("dialect");
+  expect(command.opts().protocol).toBe("other");
+});
+
 test("a failed test's token is given first, whichever seed is asked for", async () => {
   record();
   expect((await replay("2a/re-election/1")).said).toContain(`The graded run is ${FAILED}.`);
