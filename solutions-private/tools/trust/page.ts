@@ -31,7 +31,7 @@ function defectsText(evidence: Evidence): string {
   const all = defectsIn(evidence);
   const more = all.length > DEFECTS_SHOWN ? [`${all.length - DEFECTS_SHOWN} more`] : [];
   const lines = [...all.slice(0, DEFECTS_SHOWN), ...more].map((line) => `- ${line}\n`);
-  return `\`${EVIDENCE_FILE}\` lists each case${all.length === 0 ? ".\n" : `. These are defects of the kit:\n\n${lines.join("")}`}`;
+  return `\`${EVIDENCE_FILE}\` has these counts, and names any run or program behind an error${all.length === 0 ? ".\n" : `. These are defects of the kit:\n\n${lines.join("")}`}`;
 }
 
 function firstSightText({ method, sets }: FirstSight): string {
