@@ -103,7 +103,8 @@ function useDialect(command: Command, dialect: string | undefined, labs: readonl
   const run = parseToken(token);
   const named = run?.protocol ?? (command.getOptionValue("protocol") as string | undefined);
   if (named === undefined && run !== undefined) command.processedArgs[0] = `${dialect}:${token}`;
-  else if (named === undefined && ["test", "explore"].includes(command.name())) command.setOptionValue("protocol", dialect);
+  else if (named === undefined && ["test", "explore"].includes(command.name()))
+    command.setOptionValue("protocol", dialect);
   else if (named !== dialect)
     tell([`This submission was graded in the dialect ${dialect}. A graded run's token starts with "${dialect}:".`]);
 }
