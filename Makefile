@@ -14,29 +14,21 @@
 #   TOKEN=2a/x/7      the run for make replay, make fixed or make hint
 
 .DEFAULT_GOAL := help
-# With its built-in rules, make would spend half a second looking for ways to rebuild the sources.
 MAKEFLAGS += --no-print-directory --no-builtin-rules
 
 export SEED SEEDS TEST IMPL PROTOCOL FIRST ALL BEYOND SHRINK VERBOSE
 # Other tools also set GO_ENV in the environment, so accept it only on the command line.
 GO_ENV :=
 
-BIN := node_modules
-JEST := node $(BIN)/jest/bin/jest.js
-RAFTLAB := node --require=./.raftlab/cached-start.js .raftlab/cli.js
 IMPL_OPTION = $(if $(IMPL),--impl "$(IMPL)")
 PROTOCOL_OPTION = $(if $(PROTOCOL),--protocol "$(PROTOCOL)")
 
-# Folders are included because their timestamp changes when a file is added or removed.
-SOURCES := $(shell find tester labs \( -name '*.ts' -o -name '*.css' -o -name '*.json' -o -name '*.go' \) ! -name '*.test.ts'; find labs -type d)
+# A stamp file, because npm doesn't touch node_modules if nothing in it changes.
 INSTALLED := node_modules/.raftlab-installed
-NPM_CI := npm ci --include=dev --ignore-scripts --no-audit --no-fund
-BUILT := .raftlab/built
-BUILD := npm run --silent build
 # The lab parts in labs/, plus their labs: 2a, 2b and 2.
 PARTS := $(shell ls labs/*/lab.ts | sed -E 's|labs/(.*)/.*|\1|; p; s/([0-9])[a-z]$$|-[0-9]$$/\1/' | sort -u)
 
-.PHONY: help test-mine watch-mine build clean live progress replay fixed hint list submit-check
+.PHONY: help test-mine watch-mine packages build clean live progress replay fixed hint list submit-check
 
 # Prints the help lines for the lab parts.
 PARTS_HELP = awk 'FNR == 1 { split(FILENAME, path, "/"); sub("\# ", ""); print "  make test-" path[2] "\t" $$0 }' \
@@ -53,53 +45,41 @@ help:
 	@sed -n 's/^#   \([A-Z]*=.*\)/  \1/p' Makefile
 
 # Another course may number these labs differently. In that case, raftlab prints the right target.
-$(addprefix test-,$(sort $(PARTS) 3 3a 3b 3c 3d 4 4a 4b)): test-%: build
+$(addprefix test-,$(sort $(PARTS) 3 3a 3b 3c 3d 4 4a 4b)): test-%: packages
 	@$(RAFTLAB) test $* --variables
 
-test-mine: build ## run your own tests in my-tests/
+test-mine: packages ## run your own tests in my-tests/
 	@$(RAFTLAB) test mine --variables
 
-watch-mine: build
+watch-mine: packages
 	@$(RAFTLAB) test mine --watch
 
-replay: build ## repeat a run exactly: TOKEN=2a/x/7
+replay: packages ## repeat a run exactly: TOKEN=2a/x/7
 	@$(RAFTLAB) replay "$(TOKEN)" $(IMPL_OPTION) $(if $(VERBOSE),--verbose --env "VERBOSE=$(VERBOSE)") $(addprefix --env ,$(GO_ENV))
 
-fixed: build ## check whether a change fixed the last failure
+fixed: packages ## check whether a change fixed the last failure
 	@$(RAFTLAB) fixed "$(TOKEN)" $(IMPL_OPTION)
 
-hint: build ## give one more hint about the last failure
+hint: packages ## give one more hint about the last failure
 	@$(RAFTLAB) hint "$(TOKEN)" $(IMPL_OPTION)
 
-$(PARTS:%=watch-%): watch-%: build
+$(PARTS:%=watch-%): watch-%: packages
 	@$(RAFTLAB) test $* --watch
 
-progress: build ## show your points in all labs so far
+progress: packages ## show your points in all labs so far
 	@$(RAFTLAB) progress $(IMPL_OPTION) $(PROTOCOL_OPTION)
 
-list: build ## list all tests, with points and seeds
+list: packages ## list all tests, with points and seeds
 	@$(RAFTLAB) list $(IMPL_OPTION)
 
-live: build ## run your servers as real processes, and use them with curl
+live: packages ## run your servers as real processes, and use them with curl
 	@$(RAFTLAB) live $(IMPL_OPTION) $(PROTOCOL_OPTION)
 
-submit-check: build ## check that the grader will accept your files
+submit-check: packages ## check that the grader will accept your files
 	@$(RAFTLAB) submit-check $(IMPL_OPTION) $(PROTOCOL_OPTION)
 
 clean: ## delete the pages and logs of failed runs
 	@rm -rf .raftlab/failures
 
-build: $(BUILT)
-
-$(BUILT): $(SOURCES) raftlab.config.ts package.json
-	@$(BUILD)
-	@touch $@
-
-# Uses a stamp file, because npm doesn't touch node_modules if nothing in it changes. The first attempt uses npm's cache,
-# which is much faster. If the cache is stale, the second attempt asks the registry.
-$(INSTALLED): package-lock.json
-	@echo 'Installing the packages in package-lock.json ...' >&2
-	@$(NPM_CI) --prefer-offline --loglevel=silent >/dev/null || $(NPM_CI) --loglevel=error >/dev/null
-	@touch $@
-
+# The rest defines RAFTLAB, which starts the command, and the targets `packages` and `build`.
 include tester/kit.mk

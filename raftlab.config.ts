@@ -1,4 +1,4 @@
-/** The settings of your course. docs/instructors/settings.md explains them. Run `make build` after a change. */
+/** The settings of your course. docs/instructors/settings.md explains them. */
 import type { Bounds, DefaultsRelease, Grading, RaftRules, Scope, TestSettings } from "./tester/settings";
 
 /**

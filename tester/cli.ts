@@ -585,7 +585,7 @@ export function main(): void {
 }
 
 /** Runs the command. In a course folder, it uses the kit that was built for that course. Help and `init` need no course. */
-function start(): void {
+export function start(): void {
   const [first = "help", ...rest] = process.argv.slice(2);
   const isPlain =
     ["help", "init"].includes(first) || [first, ...rest].some((word) => /^(-[hV]|--help|--version)$/.test(word));

@@ -29,11 +29,11 @@ export function raftlab(...args: readonly string[]): number {
   return run(process.execPath, [builtPath("cli.js"), ...args]);
 }
 
-/** Runs the kit's suites whose paths match `pattern`, including their long tests. */
+/** Runs the kit's suites whose paths match `pattern`, including the long ones. */
 export function runSuites(pattern: string, variables: Variables = {}, node = process.execPath): number {
   const jest = ["node_modules/jest/bin/jest.js", "--config", "tester/jest.config.json", "--watchman=false"];
   const suites = ["--testPathIgnorePatterns", "/node_modules/", "--testPathPatterns", pattern];
-  return run(node, [...jest, ...suites], { WHOLE: "1", ...variables });
+  return run(node, [...jest, ...suites], variables);
 }
 
 export async function buildAndRun(name: OutputName, args: readonly string[], variables?: Variables): Promise<number> {

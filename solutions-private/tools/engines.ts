@@ -1,4 +1,4 @@
-/** `make engines`: checks that QuickJS and the Node versions from `npm run nodes` produce the same traces as this Node. */
+/** `npm run tools -- engines`: checks that QuickJS and the Node versions from `npm run nodes` produce the same traces as this Node. */
 import { execFileSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { join } from "node:path";

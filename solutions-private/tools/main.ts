@@ -275,7 +275,7 @@ function addOldNames(tools: Command): void {
     );
   replaced("pictures", 'the tool "reading"', writeReading);
   replaced("recording", 'the tool "scenes"', writeScenes);
-  replaced("bench-site", "the playground's tests", () => runSuites("build/site\\.slow"));
+  replaced("bench-site", "the playground's tests", () => runSuites("build/site\\.whole"));
   old("seeds")
     .allowUnknownOption()
     .allowExcessArguments()

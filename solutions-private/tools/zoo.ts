@@ -12,6 +12,6 @@ export function runZoo(): number {
   const steps = nodes.flatMap((node) => ["none", "process", "strict"].map((sandbox) => ({ node, sandbox })));
   return inTurn(steps, ({ node, sandbox }) => {
     say(`${node}, sandbox ${sandbox}`);
-    return runSuites("hostile/zoo\\..*test", { SANDBOX: sandbox }, node);
+    return runSuites("hostile/zoo\\..*long", { SANDBOX: sandbox }, node);
   });
 }

@@ -13,6 +13,8 @@ test("config files and scripts refer only to built files listed in OUTPUTS", () 
     "package.json",
     "Makefile",
     "tester/kit.mk",
+    "tester/build/raftlab.cjs",
+    "tester/dev/checks.cjs",
     "labs/jest.config.json",
     ".vscode/launch.json",
     "tester/build/gradescope/setup.sh",

@@ -13,10 +13,10 @@ export const SITE_PARTS = `${BUILT}/site-parts`;
 export type Runner = "node" | "realm" | "submission" | "page";
 
 /**
- * A set of files that are built or shipped together: the instructor's repository (`kit`), the students' handout, the npm package
- * that a packed handout installs, the Gradescope bundle, or the website's shared files.
+ * A set of files that are built or shipped together: the instructor's repository (`kit`), the npm package that a
+ * handout installs, the Gradescope bundle, or the website's shared files.
  */
-export type Place = "kit" | "handout" | "package" | "gradescope" | "site";
+export type Place = "kit" | "package" | "gradescope" | "site";
 
 /** One build output. If no distribution includes it, it is built on demand. */
 export interface Output {
@@ -26,14 +26,13 @@ export interface Output {
   shippedIn: readonly Place[];
 }
 
-const EVERYWHERE = ["kit", "handout", "package", "gradescope"] as const;
-const FOR_STUDENTS = ["kit", "handout", "package"] as const;
+const EVERYWHERE = ["kit", "package", "gradescope"] as const;
+const FOR_STUDENTS = ["kit", "package"] as const;
 const FOR_GRADERS = ["kit", "gradescope"] as const;
 
 const TABLE = {
   // Running tests, and checking a submission before it runs.
   "cli.js": { entry: "tester/cli.ts", runner: "node", shippedIn: EVERYWHERE },
-  "front.js": { entry: "tester/old-front.ts", runner: "node", shippedIn: ["kit", "handout"] },
   "cached-start.js": { entry: "tester/base/platform/cached-start.ts", runner: "node", shippedIn: FOR_STUDENTS },
   "child.js": { entry: "tester/run/child/child.ts", runner: "node", shippedIn: EVERYWHERE },
   "watcher.js": { entry: "tester/run/child/watcher.ts", runner: "node", shippedIn: EVERYWHERE },
@@ -56,7 +55,6 @@ const TABLE = {
   // The labs' jest suites.
   "lab.js": { entry: "tester/cli/jest/lab.ts", runner: "node", shippedIn: FOR_STUDENTS },
   "environment.js": { entry: "tester/cli/jest/environment.ts", runner: "node", shippedIn: FOR_STUDENTS },
-  "reporter.js": { entry: "tester/cli/jest/reporter.ts", runner: "node", shippedIn: ["kit", "handout"] },
   "sequencer.js": { entry: "tester/cli/jest/sequencer.ts", runner: "node", shippedIn: FOR_STUDENTS },
   "no-match-reporter.js": { entry: "tester/cli/own/no-match-reporter.ts", runner: "node", shippedIn: FOR_STUDENTS },
   "api.js": { entry: "tester/api.ts", runner: "node", shippedIn: FOR_STUDENTS },
@@ -104,11 +102,11 @@ export const OUTPUTS: Readonly<Record<OutputName, Output>> = TABLE;
 
 /** The packages that stay in node_modules instead of being bundled, each with the distributions besides the kit that need it. */
 export const EXTERNALS: Readonly<Record<string, readonly Place[]>> = {
-  "cli-progress": ["handout", "package", "gradescope"],
-  esbuild: ["handout", "package", "gradescope"],
-  typescript: ["handout", "package", "gradescope"],
-  "jest-environment-node": ["handout"],
-  "@jest/test-sequencer": ["handout"],
+  "cli-progress": ["package", "gradescope"],
+  esbuild: ["package", "gradescope"],
+  typescript: ["package", "gradescope"],
+  "jest-environment-node": [],
+  "@jest/test-sequencer": [],
   bullmq: [],
   "fs-native-extensions": [],
   "highlight.js": [],

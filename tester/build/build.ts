@@ -2,10 +2,11 @@
 import { join } from "node:path";
 import { buildOutputs } from "./bundling";
 import { notesOnLabs } from "./course/lab-files";
+import { markBuilt, sourceState } from "./fresh.cjs";
 import { keepUnpacked } from "./installed/unpacked";
 import { OUTPUTS, outputsOf, type OutputName, type Place } from "../base/outputs";
 
-const PLACES: readonly string[] = ["kit", "handout", "package", "gradescope"] satisfies Place[];
+const PLACES: readonly string[] = ["kit", "package", "gradescope"] satisfies Place[];
 
 function namesFor(word: string): OutputName[] {
   if (PLACES.includes(word)) return outputsOf(word as Place);
@@ -14,9 +15,12 @@ function namesFor(word: string): OutputName[] {
 }
 
 async function build(kit: string, words: readonly string[]): Promise<void> {
+  // Taken first, so that an edit during the build leaves it stale.
+  const state = sourceState(kit);
   await buildOutputs(kit, words.flatMap(namesFor));
   if (!words.includes("kit")) return;
   keepUnpacked(kit);
+  markBuilt(kit, state);
   for (const note of notesOnLabs(kit)) process.stderr.write(`Note: ${note}\n`);
 }
 

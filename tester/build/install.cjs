@@ -1,25 +1,33 @@
 /**
  * Installs a checkout's packages in two steps. `node install.cjs first` installs those that the labs and the demo need, and
- * `rest` installs all others. This file is plain JavaScript because it runs before any package is installed. Every version and
+ * `rest` installs all that are missing. This file is plain JavaScript because it runs before any package is installed. Every version and
  * checksum comes from package-lock.json.
  */
 const { spawnSync } = require("node:child_process");
 const { copyFileSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } = require("node:fs");
 const { join } = require("node:path");
-const { lockFor, NEVER_LOADED, only } = require("./lock-part.cjs");
+const { lockFor, only } = require("./lock-part.cjs");
 
 const KIT = join(__dirname, "..", "..");
 
-/** The Makefile checks for these two marker files. */
+/** Marks an installation that has only had the first step. The Makefile checks for it too. */
 const FIRST_MARK = join(KIT, "node_modules", ".raftlab-first");
-const WHOLE_MARK = join(KIT, "node_modules", ".raftlab-installed");
 
 /** Dependencies that the labs and the demo don't load. Optional and development packages are deferred too, except for TOOLS. */
 const LATER = /^(@types\/.*|node-xlsx)$/;
 const TOOLS = ["jest", "ts-jest", "ts-node", "@types/jest"];
 
-/** Packages that jest never loads for the labs: those that a handout omits, and the schemas of jest's configuration. */
-const LEFT_OUT = new RegExp(`${NEVER_LOADED.source}|^@sinclair/typebox$`);
+/**
+ * Dependencies of jest and ts-jest that plain tests never load, about a third of all packages: Babel, the coverage tools, ts-jest's
+ * configuration generator, and the schemas of jest's configuration.
+ */
+const LEFT_OUT =
+  /^(@babel\/(core|generator|types|plugin-.*)|babel-.*|istanbul-.*|v8-to-istanbul|handlebars|@sinclair\/typebox)$/;
+
+/** @param {string} path relative to the kit */
+function read(path) {
+  return JSON.parse(readFileSync(join(KIT, path), "utf8"));
+}
 
 /** Returns the part of a lock file that the first step installs. Its entry `""` is the manifest. */
 function firstLock(lock) {
@@ -45,7 +53,6 @@ function npm(verb, cwd) {
 /** Installs in a temporary folder, because npm rejects a lock file that doesn't match the package.json next to it. */
 function installFirst() {
   process.stderr.write("Installing the packages that the labs need ...\n");
-  const read = (name) => JSON.parse(readFileSync(join(KIT, name), "utf8"));
   const lock = firstLock(read("package-lock.json"));
   const folder = join(KIT, ".raftlab", "install");
   mkdirSync(folder, { recursive: true });
@@ -65,16 +72,24 @@ function installFirst() {
   return true;
 }
 
+/** Whether npm's record of node_modules has every package of a lock file. An optional one may be for another system. */
+function hasAll(record, lock) {
+  return Object.entries(lock.packages).every(([path, { version, optional }]) => {
+    const found = record.packages[path];
+    return path === "" || (found === undefined ? optional : found.version === version);
+  });
+}
+
 function installRest() {
-  if (!existsSync(FIRST_MARK)) return true;
-  process.stderr.write("Installing the other packages in package-lock.json ...\n");
-  // `npm ci` would first delete the installed packages, leaving none if the network is down.
-  if (!npm("install --no-save", KIT)) return false;
+  const [record, isPartial] = ["node_modules/.package-lock.json", existsSync(FIRST_MARK)];
+  if (!isPartial && existsSync(join(KIT, record)) && hasAll(read(record), read("package-lock.json"))) return true;
+  process.stderr.write(`Installing the ${isPartial ? "other " : ""}packages in package-lock.json ...\n`);
+  // `npm ci` would first delete the packages of the first step, leaving none if the network is down.
+  if (!npm(isPartial ? "install --no-save" : "ci", KIT)) return false;
   rmSync(FIRST_MARK, { force: true });
-  writeFileSync(WHOLE_MARK, "");
   return true;
 }
 
-module.exports = { firstLock };
+module.exports = { firstLock, hasAll };
 
 if (require.main === module && !(process.argv[2] === "first" ? installFirst() : installRest())) process.exitCode = 1;

@@ -3,19 +3,22 @@ import { createRequire } from "node:module";
 import { join } from "node:path";
 import { kitRoot } from "../base/kit-root";
 import { EXTERNALS, OUTPUTS, outputsOf, packagesFor } from "../base/outputs";
-import { lockFor, NEVER_LOADED, type LockFile } from "./lock-part.cjs";
+import { type LockFile } from "./lock-part.cjs";
 import { closureOf, packagesIn } from "./sources";
 
-const { firstLock } = createRequire(__filename)("./install.cjs") as { firstLock: (lock: LockFile) => LockFile };
+const { firstLock, hasAll } = createRequire(__filename)("./install.cjs") as {
+  firstLock: (lock: LockFile) => LockFile;
+  hasAll: (record: object, lock: object) => boolean;
+};
 const whole = JSON.parse(readFileSync(join(kitRoot(), "package-lock.json"), "utf8")) as LockFile;
-const { "": top, ...first } = firstLock(whole).packages;
+const { "": _, ...first } = firstLock(whole).packages;
 const has = (name: string): boolean => `node_modules/${name}` in first;
 
 test("the first install step has the packages needed to build the kit and tools and run the labs", () => {
   const entries = [...outputsOf("kit"), "tools.js" as const].map((name) => OUTPUTS[name].entry);
   const imported = packagesIn(kitRoot(), closureOf(kitRoot(), ["tester/build/build.ts", ...entries]));
   const bundled = [...imported].filter((name) => `node_modules/${name}` in whole.packages && !(name in EXTERNALS));
-  const loaded = [...packagesFor("handout"), "ts-node", "jest", "fs-native-extensions"];
+  const loaded = [...packagesFor("package"), "ts-node", "jest", "fs-native-extensions"];
   expect([...bundled, ...loaded].filter((name) => !has(name))).toEqual([]);
 });
 
@@ -23,9 +26,16 @@ test("the first install step omits the editor, the linter and the browser driver
   expect(["codemirror", "esbuild-wasm", "oxlint", "prettier", "playwright-core", "bullmq"].filter(has)).toEqual([]);
 });
 
-test("the first install step takes its packages from the lock file, as a handout does", () => {
-  const dependencies = { ...top.dependencies, ...top.optionalDependencies };
-  const leftOut = new RegExp(`${NEVER_LOADED.source}|^@sinclair/typebox$`);
-  const { "": _, ...expected } = lockFor({ dependencies }, whole, leftOut).packages;
-  expect(first).toEqual(expected);
+test("the first install step takes its versions from the lock file", () => {
+  expect(Object.keys(first).filter((path) => first[path].version !== whole.packages[path].version)).toEqual([]);
+});
+
+test.each([
+  [{ a: { version: "1" } }, true],
+  [{ a: { version: "1" }, b: { version: "1" } }, false],
+  [{ a: { version: "2" } }, false],
+  [{ b: { version: "2" } }, false],
+])("with %j installed, nothing is missing: %s", (packages, expected) => {
+  const lock = { packages: { "": {}, a: { version: "1" }, b: { version: "2", optional: true } } };
+  expect(hasAll({ packages }, lock)).toBe(expected);
 });

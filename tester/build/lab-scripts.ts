@@ -6,6 +6,9 @@ import { findLabs } from "./course/lab-files";
 
 type Scripts = Readonly<Record<string, string>>;
 
+/** The script that starts the command, relative to the kit. */
+export const LAUNCHER = "tester/build/raftlab.cjs";
+
 /** Matches the names of the lab scripts: `test-2a`, `test-2`, `watch-2a`, `test-vr-1`. */
 const LAB_SCRIPT = /^(pretest|test|watch)-/;
 
@@ -14,29 +17,33 @@ export function labParts(root: string): string[] {
 }
 
 /** Returns these parts plus the labs that they belong to: `2` for `2a`, and `vr` for `vr-1`. The Makefile uses the same rule. */
-export function withWholeLabs(parts: readonly string[]): string[] {
+function withWholeLabs(parts: readonly string[]): string[] {
   return [...new Set([...parts, ...parts.map((part) => part.replace(/(\d)[a-z]$|-\d$/, "$1"))])].sort();
 }
 
-/** In the jest patterns, `./` keeps jest from also matching the names of the folders above the kit. */
-function scriptsOf(parts: readonly string[]): Scripts {
-  const tests = withWholeLabs(parts).flatMap((name) => [
-    [`pretest-${name}`, "npm run --silent build"],
-    [`test-${name}`, `npm run --silent jest:labs -- ./labs/${name}`],
+/** Returns the scripts that test these lab parts and the student's own tests. `raftlab` is the command that starts the tester. */
+export function labScripts(parts: readonly string[], raftlab: string): Scripts {
+  const tests = [...withWholeLabs(parts), "mine"].map((name) => [
+    `test-${name}`,
+    `${raftlab} test ${name} --variables`,
   ]);
-  const watches = parts.map((part) => [`watch-${part}`, `npm run --silent watch -- ${part}`]);
-  const mine = [
-    ["pretest-mine", "npm run --silent build"],
-    ["test-mine", "node .raftlab/cli.js test mine --variables"],
-    ["watch-mine", "npm run --silent watch -- mine"],
-  ];
-  return Object.fromEntries([...tests, ...watches, ...mine]) as Scripts;
+  const watches = [...parts, "mine"].map((name) => [`watch-${name}`, `${raftlab} test ${name} --watch`]);
+  return Object.fromEntries([...tests, ...watches]) as Scripts;
+}
+
+/** Returns the `pretest-…` scripts, which all run `command`. They remain only because released versions have them. */
+export function labHooks(parts: readonly string[], command: string): Scripts {
+  return Object.fromEntries([...withWholeLabs(parts), "mine"].map((name) => [`pretest-${name}`, command]));
 }
 
 /** Returns `scripts` with its lab scripts replaced by those for these lab parts, which come last. */
 export function withLabScripts(parts: readonly string[], scripts: Scripts): Scripts {
   const others = Object.entries(scripts).filter(([name]) => !LAB_SCRIPT.test(name));
-  return { ...Object.fromEntries(others), ...scriptsOf(parts) };
+  return {
+    ...Object.fromEntries(others),
+    ...labScripts(parts, `node ${LAUNCHER}`),
+    ...labHooks(parts, "node tester/build/fresh.cjs"),
+  };
 }
 
 function rewrite(root: string): void {

@@ -1,11 +1,5 @@
 /** Reduces a lock file to some of its packages. It is plain JavaScript, because install.cjs runs before any installation. */
 
-/**
- * Dependencies of jest and ts-jest that the labs never load, about a third of all packages: Babel (ts-jest compiles the tests),
- * the coverage tools (submissions run in separate processes), and ts-jest's configuration generator.
- */
-const NEVER_LOADED = /^(@babel\/(core|generator|types|plugin-.*)|babel-.*|istanbul-.*|v8-to-istanbul|handlebars)$/;
-
 function only(record, isKept) {
   return record && Object.fromEntries(Object.entries(record).filter(([name]) => isKept(name)));
 }
@@ -38,4 +32,4 @@ function lockFor(top, { lockfileVersion, packages }, leftOut = /^$/) {
   return { lockfileVersion, packages: Object.fromEntries([...kept].sort(([a], [b]) => (a < b ? -1 : 1))) };
 }
 
-module.exports = { lockFor, NEVER_LOADED, only };
+module.exports = { lockFor, only };

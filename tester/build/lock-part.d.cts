@@ -12,8 +12,6 @@ interface LockedPackage {
   optionalDependencies?: Readonly<Record<string, string>>;
 }
 
-export const NEVER_LOADED: RegExp;
-
 /** Returns the members of a record for which `isKept` is true. */
 export function only<T>(record: Readonly<Record<string, T>>, isKept: (name: string) => boolean): Record<string, T>;
 

@@ -5,7 +5,7 @@ import { inScratchFolder } from "../base/platform/scratch-folder";
 import { versionDifference } from "../submission/course-version";
 import { go } from "../submission/go/language";
 import { releaseOf } from "./course/release";
-import { commonFilesOf } from "./handout/contents";
+import { readableFilesOf } from "./handout/contents";
 import { newCourse } from "./installed/new-course";
 import { devContainerOf, versionFiles } from "./version-files";
 
@@ -22,7 +22,7 @@ function inCourse(recorded: string | undefined, check: (course: string) => void)
 }
 
 test("a new course, a handout and both dev containers have the recorded Go", () => {
-  const handout = commonFilesOf(releaseOf(kitRoot(), ["2a"]));
+  const handout = readableFilesOf(releaseOf(kitRoot(), ["2a"]), { packed: true });
   const files = [newCourse(kitRoot(), "1"), handout].map((each) => String(each.get(".go-version")));
   expect(files).toEqual([`${KITS}\n`, `${KITS}\n`]);
   const path = ".devcontainer/devcontainer.json";

@@ -59,9 +59,7 @@ longTest("student text is escaped by make test-2a and by jest's default reporter
     "--runInBand",
   ];
   const env = { IMPL: SPOOF, TEST: "initial", SHRINK: "0" };
-  const own = await runNode([...jest, "--reporters", "./.raftlab/reporter.js", "--testPathPatterns", "labs/2a/"], {
-    env,
-  });
+  const own = await raftlab(["test", "2a", "--variables"], { env });
   expect(own.stdout).toContain("\\u001b[2J");
   expectHarmless(own);
   expectHarmless(await runNode([...jest, "--testPathPatterns", "labs/2a/"], { env }));

@@ -18,7 +18,6 @@ import {
 import { showSeeds, type SeedChoice } from "../course/tiers";
 import { exitCodeOf, verdictOf } from "../run/verdict";
 import { writeTyped } from "../base/typed-path";
-import type { ReportChoice } from "./jest/lab-options";
 import { pageParts } from "../report/page-parts";
 import { line, shown, type Shown } from "../base/text/shown";
 import { paintOfOutput, print, sayAside, takeAsides, widthOfOutput } from "./say";
@@ -28,7 +27,7 @@ import { firstGapIn } from "./order/unwritten";
 import { isInEdition, numbersIn } from "../course/editions";
 import type { CourseEdition } from "../submission/language";
 import { editionAt } from "./course-numbers";
-import { SuiteOutput } from "./suite-output";
+import { SuiteOutput, type SuiteOutputOptions } from "./suite-output";
 import { withRunReports } from "../explain/explain";
 import { failuresFolder } from "./kept-failure";
 import { hintsFor } from "./student/failure/hints";
@@ -46,7 +45,11 @@ export interface Screen {
 const MAKES_LINE = line`make: *** [Makefile:56: test-2a] Error 1`;
 
 /** Creates a report on standard output, with a progress line on a terminal. A failure is sized to fit `screen`. */
-export function terminalReport(impl: string, choice: ReportChoice, screen?: Screen): SuiteOutput {
+export function terminalReport(
+  impl: string,
+  choice: Pick<SuiteOutputOptions, "verbose" | "printsAll">,
+  screen?: Screen,
+): SuiteOutput {
   const width = widthOfOutput();
   const edition = editionAt(impl);
   return new SuiteOutput({

@@ -32,7 +32,6 @@ export const MODULES: Readonly<Record<string, string>> = {
   "build/": "bundles, the kit's hashes, handouts and the site",
   "cli/": "the commands: options and printing",
   "cli.ts": "the list of commands",
-  "old-front.ts": "the entry point for the Makefiles of older handouts",
   "dev/": "fuzzing, and checks of the docs and the imports; not shipped",
   "released/": "the names and files of each release, and tests that they still work",
 };
@@ -60,7 +59,6 @@ const LEAF = /^tester\/(history|live|playground)\//;
 /** Files that load one of the kit's built files by path. The rules treat that as an import of the built file's entry point. */
 const LOADS_BUILT: Readonly<Record<string, OutputName>> = {
   "tester/cli.ts": "instructors.js",
-  "tester/old-front.ts": "cli.js",
   "tester/cli/instructor/site.ts": "site.js",
   "tester/cli/library/load-library.ts": "library.js",
   "tester/build/installed/delegate.ts": "course-kit.js",

@@ -1,14 +1,35 @@
-import { execFileSync } from "node:child_process";
+import { spawnSync } from "node:child_process";
 import { kitRoot } from "../base/kit-root";
 
-test.each(["Makefile", "tester/build/handout/packed/Makefile"])(
-  "%s takes GO_ENV only from its command line",
-  (file) => {
-    const env = { PATH: process.env.PATH, GO_ENV: "development" };
-    const dryRun = ["-n", "-f", file, "-o", "build", "-o", "node_modules/.raftlab-installed", "replay", "TOKEN=2a/x/7"];
-    const replay = (...more: string[]): string =>
-      execFileSync("make", [...dryRun, ...more], { cwd: kitRoot(), env, encoding: "utf8" });
-    expect(replay()).not.toContain("--env");
-    expect(replay("GO_ENV=A=1 B=2")).toContain("--env A=1 --env B=2");
-  },
-);
+const ENV = { PATH: process.env.PATH, GO_ENV: "development" };
+
+/** Runs make without installing or building anything. */
+function make(...words: string[]): { stdout: string; stderr: string } {
+  const { stdout, stderr } = spawnSync("make", ["-o", "packages", "-o", "build", ...words], {
+    cwd: kitRoot(),
+    env: ENV,
+    encoding: "utf8",
+  });
+  return { stdout, stderr };
+}
+
+test("the Makefile takes GO_ENV only from its command line", () => {
+  const replay = (...more: string[]): string => make("-n", "replay", "TOKEN=2a/x/7", ...more).stdout;
+  expect(replay()).toContain('replay "2a/x/7"');
+  expect(replay()).not.toContain("--env");
+  expect(replay("GO_ENV=A=1 B=2")).toContain("--env A=1 --env B=2");
+});
+
+test.each([
+  [["class", "OUT=Zoë's class"], `npm run tools -- class "Zoë's class"`, "tools class Zoë's class"],
+  [
+    ["fakes", "SEEDS=3"],
+    "npx raftlab mutants --base 1 --fakes --seeds 3",
+    "raftlab mutants --base 1 --fakes --seeds 3",
+  ],
+])("the old target %j names its replacement, and runs it", (words, replacement, run) => {
+  expect(make(...words, "TOOLS=echo tools", "RAFTLAB=echo raftlab")).toEqual({
+    stdout: `${run}\n`,
+    stderr: `make ${words[0]} is an old name of: ${replacement}\n`,
+  });
+});

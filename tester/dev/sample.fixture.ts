@@ -1,21 +1,25 @@
-/** Test sampling: CI runs a fixed sample of similar cases. `make test-long` sets WHOLE and runs all of them. */
+/**
+ * Lets a suite have a short form and a whole form. The short form runs a fixed sample of similar cases. The whole form is
+ * NAME.whole.long.test.ts, which only imports the suite.
+ */
 
-const IS_WHOLE = process.env.WHOLE !== undefined;
+/** Whether the running file is a long suite. The runner of `make mutate-judge` sets no path. */
+export const IS_LONG = expect.getState().testPath?.endsWith(".long.test.ts") ?? false;
 
-/** Returns every `oneIn`th item, starting with the first, or all items in `make test-long`. */
-export function sampleOf<T>(all: readonly T[], oneIn: number): T[] {
-  return IS_WHOLE ? [...all] : all.filter((_, i) => i % oneIn === 0);
+/** Returns every `oneIn`th item, starting with the first. A long suite gets every `longOneIn`th. */
+export function sampleOf<T>(all: readonly T[], oneIn: number, longOneIn = 1): T[] {
+  return all.filter((_, i) => i % (IS_LONG ? longOneIn : oneIn) === 0);
 }
 
-/** Returns the number of cases to run: `all` in `make test-long`, and `all / oneIn` rounded up otherwise. */
+/** Returns the number of cases to run: `all` in a long suite, and `all / oneIn` rounded up otherwise. */
 export function shareOf(all: number, oneIn: number): number {
-  return IS_WHOLE ? all : Math.ceil(all / oneIn);
+  return IS_LONG ? all : Math.ceil(all / oneIn);
 }
 
-/** Declares a slow test that only `make test-long` runs. CI has other tests for the same command. */
-export const longTest = IS_WHOLE ? test : test.skip;
+/** Declares a slow test that only the whole form runs. CI has other tests for the same command. */
+export const longTest = IS_LONG ? test : test.skip;
 
 /** Like {@link longTest}, for all tests that `define` declares. */
 export function longTests(define: () => void): void {
-  (IS_WHOLE ? describe : describe.skip)("in make test-long", define);
+  (IS_LONG ? describe : describe.skip)("in make test-long", define);
 }

@@ -46,7 +46,8 @@ describe.each(["0.1", "0.2", "0.3", "0.4", "0.5"])("version %s", (version) => {
       cwd: kitRoot(),
       encoding: "utf8",
     });
-    expect(without(names.targets, rules.match(/^[a-z][\w-]*(?=:)/gm)!)).toEqual([]);
+    // The lists of 0.3 and 0.4 also name the folder `labs`, which was only a prerequisite.
+    expect(without(names.targets, [...rules.match(/^[a-z][\w-]*(?=:)/gm)!, "labs"])).toEqual([]);
   });
 
   test("its npm scripts, exports and tests still exist", () => {

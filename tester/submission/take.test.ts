@@ -46,7 +46,7 @@ test("files in subfolders are collected only if lab files import them, directly 
     "package.json (not a .ts file)",
     "px/ (a folder that nothing imports from)",
     "util/deep/timer.js (JavaScript: submit the .ts file)",
-    "util/timer.test.ts (a test: it runs only in my-tests/)",
+    "util/timer.test.ts (a test: only jest runs it)",
   ]);
 });
 
@@ -100,6 +100,6 @@ test.each([
 
 test("a test next to raft.ts is ignored, and my-tests/ isn't mistaken for the submission", () => {
   const found = taken({ "raft.ts": "", "raft.test.ts": `import "@jest/globals";` });
-  expect([namesOf(found), found.ignored]).toEqual([["raft.ts"], ["raft.test.ts (a test: it runs only in my-tests/)"]]);
+  expect([namesOf(found), found.ignored]).toEqual([["raft.ts"], ["raft.test.ts (a test: only jest runs it)"]]);
   expect(placeOf(new MemoryTree({ "lab/raft.ts": "", "my-tests/3a/server.ts": "" }), "raft").folder).toEqual(["lab"]);
 });

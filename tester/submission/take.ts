@@ -3,7 +3,7 @@
  * from subfolders. The tests, `submit-check`, the playground and the grader all see exactly these files. A folder without an
  * entry file may hold a submission in another language, which has its own rules.
  */
-import { archiveEnding, folded, isPortable, isSimple, isTestFile, OWN_FOLDER, showName } from "./file-name";
+import { archiveEnding, folded, isPortable, isSimple, isTestFile, showName } from "./file-name";
 import { IMPORTABLE, meantBy, ownPath, specifiersIn } from "./imports";
 import { languageOfFiles, LANGUAGES } from "./languages";
 import { Listing, type Listed } from "./listing";
@@ -48,7 +48,7 @@ function whyNot({ name, kind }: Listed): string | undefined {
 
 function whyUnused(name: string): string {
   if (name.endsWith(".json")) return NOT_TYPESCRIPT;
-  if (isTestFile(name)) return `a test: it runs only in ${OWN_FOLDER}/`;
+  if (isTestFile(name)) return "a test: only jest runs it";
   return name.endsWith("js") ? "JavaScript: submit the .ts file" : "nothing imports it";
 }
 

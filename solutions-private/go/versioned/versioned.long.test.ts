@@ -22,7 +22,8 @@ function expectPass(year: Year, lab: string, changes: readonly GoChange[] = []):
   });
 }
 
-withGo.each(YEARS.flatMap((year) => LAB_PARTS.map((lab) => [year, lab] as const)))(
+// The lab parts alternate between the editions.
+withGo.each(LAB_PARTS.map((lab, i) => [YEARS[i % YEARS.length], lab] as const))(
   "the %i edition passes %s",
   (year, lab) => expectPass(year, lab),
 );

@@ -18,7 +18,7 @@ afterAll(() => {
 /** Tests two programs at a time. Each gets its own compilation and run. */
 const atOnce = pLimit(2);
 
-/** The sampling rate within each kind and outcome, since neighbors in the list are similar. `make zoo` runs them all. */
+/** The sampling rate within each kind and outcome, since neighbors in the list are similar. `npm run tools -- zoo` runs them all. */
 const ONE_IN = 3;
 
 /** Returns one line for each program that doesn't end as expected. */

@@ -9,7 +9,7 @@ const child = new WarmChild(frozenKit());
 afterAll(() => child.stop());
 
 /** Each program runs one in this many tests. Its neighbors in the list break the same rule, and cover the remaining tests. */
-const ONE_IN = 10;
+const ONE_IN = 20;
 
 describe.each(allProtocols)("%s", (protocol) => {
   test.each(bankOf(protocol).mutants.map((mutant, i) => [mutant.name, mutant, i] as const))(

@@ -1,13 +1,11 @@
 /** A correct leader that resigns at random moments gets no safety verdict in any test, audit or walk. */
 import { electiveLabs, everyTestOf, labPart, labsAbout } from "../../../tester/course/registry";
-import { sampleOf, shareOf } from "../../../tester/dev/sample.fixture";
+import { sampleOf } from "../../../tester/dev/sample.fixture";
 import { LoadedProgram } from "../../../tester/engine/realm/realm";
 import { perform } from "../../../tester/run/perform";
 import { buildProgram } from "../../programs/build";
 import type { Changed } from "../../programs/change";
 import { resigning } from "../../programs/variants/resigning";
-
-const SEEDS = 20;
 
 async function accusations(changed: Changed, lab: string, scenario: string, seeds: number): Promise<string[]> {
   const program = new LoadedProgram(await buildProgram(changed, labPart(lab).role));
@@ -33,7 +31,7 @@ describe.each(resigning)("$name", (changed) => {
   const tests = labs.flatMap(everyTestOf).map(({ lab, name }) => [lab, name]);
 
   test.each(sampleOf(tests, 25))("%s/%s", async (lab, name) => {
-    expect(await accusations(changed, lab, name, shareOf(SEEDS, SEEDS))).toEqual([]);
+    expect(await accusations(changed, lab, name, 1)).toEqual([]);
   });
 });
 

@@ -43,7 +43,7 @@ export function writeClass(folder: string): number {
 
 export function writeClassTo(folder: string): number {
   if (folder === "" || existsSync(folder))
-    throw new UsageError("Specify a new folder for the class: make class OUT=../class");
+    throw new UsageError("Specify a new folder for the class: npm run tools -- class ../class");
   say(`${writeClass(folder)} submissions in ${folder}.`);
   return EXIT.pass;
 }

@@ -8,7 +8,7 @@ import { kitOf } from "../../../tester/build/site";
 import { releaseOf } from "../../../tester/build/course/release";
 import { closureOf } from "../../../tester/build/sources";
 import { kitRoot } from "../../../tester/base/kit-root";
-import { handoutOf } from "../../../tester/build/handout/contents";
+import { readableFilesOf } from "../../../tester/build/handout/contents";
 import { allMutants } from "../../programs/bank";
 import { LeakSearch, SAME_SHAPE, tokensOf, type Leak, type FileText } from "./search";
 import { secrets } from "./secrets";
@@ -48,7 +48,7 @@ const ALLOWED: readonly { path: string; excerpt: string; because: string }[] = [
 const all = secrets();
 const search = new LeakSearch(all);
 const release = releaseOf(kitRoot());
-const handout: FileText[] = [...handoutOf(release)].map(([path, bytes]) => ({
+const handout: FileText[] = [...readableFilesOf(release, { packed: false })].map(([path, bytes]) => ({
   path,
   text: bytes.toString("utf8"),
 }));
@@ -72,7 +72,7 @@ function leaksIn(files: readonly FileText[]): Leak[] {
 
 /** Returns the kinds of leak that are found when `text` is added to a page for students. */
 function planted(text: string): Leak["kind"][] {
-  const page = handout.find(({ path }) => path === "tester/run/toy.fixture.ts")!;
+  const page = handout.find(({ path }) => path === "tester/run/playthrough.ts")!;
   return [...new Set(search.find([{ path: page.path, text: `${page.text}\n${text}\n` }]).map(({ kind }) => kind))];
 }
 

@@ -1,6 +1,6 @@
 /**
  * A small executable specification of Raft's safety properties (Ongaro and Ousterhout 2014, Figure 3 and §5). It checks a whole
- * trace and shares no code with tester/laws. `make oracle` compares the two.
+ * trace and shares no code with tester/laws. `npm run tools -- oracle` compares the two.
  */
 import { isDeepStrictEqual } from "node:util";
 import type { EventOf, JsonText, NodeId, TraceEvent } from "../../../tester/engine/trace/event";

@@ -1,4 +1,4 @@
-/** `make reading`: regenerates the messages and pictures of docs/students/reading-a-failure.md, and the README's animation. */
+/** `npm run tools -- reading`: regenerates the messages and pictures of docs/students/reading-a-failure.md, and the README's animation. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { Browser } from "playwright-core";

@@ -11,7 +11,7 @@ const text = readFileSync(join(kitRoot(), PAGE), "utf8");
 const fileOf = (picture: string) => join(kitRoot(), dirname(PAGE), picture);
 
 longTest(
-  "the messages and the animation are what `make reading` writes",
+  "the messages and the animation are what `npm run tools -- reading` writes",
   async () => {
     const messages: string[] = [];
     for (const failure of FAILURES) {

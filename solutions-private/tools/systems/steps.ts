@@ -42,14 +42,9 @@ const doctor: Step = async () => {
   return `the control run passes: ${[...printed.matchAll(/^(\w+) +passed/gm)].map(([, sandbox]) => sandbox).join(", ")}`;
 };
 
-/** Runs Lab 2A through jest, like `npm run test-2a`. */
+/** Runs Lab 2A as `npm run test-2a` does. */
 const test: Step = async (setting) => {
-  const { scripts } = kitManifest(kitRoot());
-  const args = [
-    join("node_modules", "jest", "bin", "jest.js"),
-    ...scripts["jest:labs"].split(" ").slice(1),
-    "./labs/2a",
-  ];
+  const [, ...args] = kitManifest(kitRoot()).scripts["test-2a"].split(" ");
   const printed = await new Command(args, { IMPL: studentsFolder(setting, "test") }).ends();
   assert.match(printed, /100 of 100 points/);
   return "Lab 2A has 100 of 100 points";

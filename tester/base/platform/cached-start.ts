@@ -9,7 +9,7 @@ const [, path = "", command = ""] = process.argv;
 const program = basename(path, ".js");
 
 /** Each command calls different functions, so it gets its own cache. So does each Node setup, or V8 would reject the code. */
-const use = program === "cli" && /^[a-z-]{1,20}$/.test(command) ? command : program;
+const use = /^(cli|raftlab(\.cjs)?)$/.test(program) && /^[a-z-]{1,20}$/.test(command) ? command : program;
 const engine = `${process.version}-${process.arch}-${process.execArgv.length}`;
 const cache = new CodeCache(join(projectRoot(), BUILT, "cache", `${use}-${engine}.code`));
 

@@ -2,145 +2,120 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { projectRoot } from "../../base/kit-root";
-import { OUTPUTS, outputsOf, packagesFor } from "../../base/outputs";
-import { UsageError } from "../../base/usage-error";
-import type { Contents } from "../../base/written-folder";
-import { insideFiles } from "../inside-files";
-import { filesAt } from "../course/lab-files";
-import type { Release } from "../course/release";
-import { withLabScripts } from "../lab-scripts";
-import { lockFor, NEVER_LOADED, only } from "../lock-part.cjs";
-import { kitLock, kitManifest, type KitManifest } from "../runtime-lock";
-import { closureOf, packagesIn } from "../sources";
-import { devContainerOf, versionFiles } from "../version-files";
-import { firstLab, readmeOf, readingsOf } from "./readings";
-import {
-  DESCRIPTION,
-  FIELDS_LEFT_OUT,
-  KIT_TARGETS,
-  OWN_SCRIPTS,
-  OWN_TARGETS,
-  READ_LATER,
-  SCRIPTS,
-  TAKEN,
-  TOOLS,
-} from "./selection";
-import { starterOf } from "./starter";
+import { builtPath, OUTPUTS, outputsOf } from "../../base/outputs";
 import { jsonFile } from "../../base/text/json";
+import type { Contents } from "../../base/written-folder";
+import { DECLARATIONS } from "../../submission/type-check/declarations";
+import { filesAt } from "../course/lab-files";
+import { LAB_LIST } from "../course/lab-list";
+import type { Release } from "../course/release";
+import { insideFiles } from "../inside-files";
+import { LAUNCHER } from "../lab-scripts";
+import { closureOf } from "../sources";
+import { devContainerOf, versionFiles } from "../version-files";
+import type { HandoutForm } from "./earlier";
+import { manifestsOf } from "./manifest";
+import { firstLab, readmeOf, readingsOf } from "./readings";
+import { FORWARDER, INSTALLED, NAMING_CLI, NAMING_TESTER, TAKEN, withInstalledPaths } from "./selection";
+import { starterOf } from "./starter";
+import { testerPackageOf } from "./tester-package";
 
-/** Returns the tester's settings for package.json. `hints` says whether students may ask for hints. */
-export function settingsOf(hints: boolean): { raftlab?: { hints: false } } {
-  return hints ? {} : { raftlab: { hints: false } };
-}
+/** A path in the handout, and its contents. */
+type HandoutFile = readonly [path: string, data: string | Buffer];
 
-/** Returns the handout's package.json. `files` are the kit's files that the handout includes. */
-function manifestOf({ root, labs }: Release, files: ReadonlySet<string>, hints: boolean): KitManifest {
-  const kit = kitManifest(root);
-  const needed = new Set([...packagesIn(root, files), ...packagesFor("handout"), ...TOOLS]);
-  const labPackages = packagesIn(
-    root,
-    [...files].filter((file) => file.startsWith("labs/")),
-  );
-  const strange = [...labPackages].find((name) => !(name in kit.dependencies));
-  if (strange !== undefined)
-    throw new UsageError(`A file in labs/ imports the package ${strange}, which a handout doesn't install.`);
-  // A handout also needs tools such as jest. A course never runs them, so the kit lists them only as development dependencies.
-  const installable = {
-    ...kit.dependencies,
-    ...only(kit.devDependencies, (name) => TOOLS.some((tool) => tool === name)),
-  };
-  return {
-    ...(Object.fromEntries(Object.entries(kit).filter(([name]) => !FIELDS_LEFT_OUT.includes(name))) as typeof kit),
-    description: DESCRIPTION,
-    scripts: withLabScripts(labs, { ...only(kit.scripts, (name) => SCRIPTS.test(name)), ...OWN_SCRIPTS }),
-    dependencies: Object.fromEntries(Object.entries(only(installable, (name) => needed.has(name))).sort()),
-    ...settingsOf(hints),
-  };
-}
-
-function lockOf(root: string, { name, version, license, dependencies, bin, engines }: KitManifest): object {
-  const top = { name, version, license, dependencies, bin, engines };
-  const { lockfileVersion, packages } = lockFor(top, kitLock(root), NEVER_LOADED);
-  return { name, version, lockfileVersion, requires: true, packages };
-}
-
-function tsconfigOf(root: string): object {
-  const config = JSON.parse(readFileSync(join(root, "tsconfig.json"), "utf8")) as {
-    include: string[];
-    exclude: string[];
-  };
-  const stays = (path: string) => !path.startsWith("solutions-private") && !path.startsWith("tester/run/");
-  return { ...config, include: config.include.filter(stays), exclude: config.exclude.filter(stays) };
-}
-
-function jestConfigOf(root: string): object {
-  const config = JSON.parse(readFileSync(join(root, "tester/jest.config.json"), "utf8")) as { testMatch: string[] };
-  const testMatch = config.testMatch.filter((path) => !path.includes("solutions-private"));
-  // Drop the setup that needs tester/dev/ or the library. A handout includes neither, and has only one of the kit's suites.
-  const setupFiles = ["<rootDir>/tester/load-course.ts"];
-  return {
-    ...config,
-    testMatch,
-    setupFiles,
-    testEnvironment: undefined,
-    globalSetup: undefined,
-    workerGracefulExitTimeout: undefined,
-  };
-}
-
-function makefileOf(root: string): string {
-  const text = readFileSync(join(root, "Makefile"), "utf8");
-  if (text.split(KIT_TARGETS).length !== 2)
-    throw new Error(`the Makefile must contain the line "${KIT_TARGETS.trim()}" exactly once`);
-  return text.replace(KIT_TARGETS, OWN_TARGETS);
-}
+/** The Makefile's line that includes the maintainers' targets. A handout has the students' targets in its place. */
+const KIT_TARGETS = "include tester/kit.mk\n";
+const OWN_TARGETS = "tester/build/handout/handout.mk";
 
 const TASKS = ".vscode/tasks.json";
 
+/** Lets an editor resolve the imports of the labs' tests. The jest suites import a bundle, which has no types. */
+const LABS_CONFIG = { extends: "../my-tests/tsconfig.json", include: ["**/*.ts"], exclude: ["**/*.test.ts"] };
+
+function textIn(root: string, path: string): string {
+  return readFileSync(join(root, path), "utf8");
+}
+
+function copiesOf(root: string, paths: Iterable<string>): HandoutFile[] {
+  return [...paths].map((path) => [path, readFileSync(join(root, path))]);
+}
+
+function makefileOf(root: string): string {
+  const parts = textIn(root, "Makefile").split(KIT_TARGETS);
+  if (parts.length !== 2) throw new Error(`the Makefile must contain the line "${KIT_TARGETS.trim()}" exactly once`);
+  return parts.join(textIn(root, OWN_TARGETS));
+}
+
 function tasksOf(release: Release): string {
-  const tasks = JSON.parse(readFileSync(join(release.root, TASKS), "utf8")) as { inputs: object[] };
+  const tasks = JSON.parse(textIn(release.root, TASKS)) as { inputs: object[] };
   return jsonFile({ ...tasks, inputs: [{ ...tasks.inputs[0], options: release.labs, default: firstLab(release) }] });
 }
 
+/** Returns the jest suite of a lab part. */
+function suiteOf(lab: string): HandoutFile {
+  const tester = `../../${INSTALLED}/${builtPath("lab.js")}`;
+  return [`labs/${lab}/${lab}.test.ts`, `import { lab } from "${tester}";\n\nlab("${lab}");\n`];
+}
+
+/** Returns the files for make, jest and editors. */
+function toolFilesOf(release: Release): HandoutFile[] {
+  const { root, labs } = release;
+  return [
+    ...versionFiles(projectRoot()),
+    devContainerOf(root, projectRoot()),
+    ...NAMING_TESTER.map((path): HandoutFile => [path, withInstalledPaths(textIn(root, path))]),
+    ...labs.map(suiteOf),
+    [TASKS, tasksOf(release)],
+    ["Makefile", makefileOf(root)],
+    ["labs/tsconfig.json", jsonFile(LABS_CONFIG)],
+    // An editor looks here for the tests that starter/tsconfig.json excludes.
+    ["tsconfig.json", jsonFile({ extends: "./my-tests/tsconfig.starter.json" })],
+  ];
+}
+
+/** Returns the paths of the public tests and laws, and of the files in labs/ that they import. */
+function labSources({ root, texts }: Release): string[] {
+  return [...closureOf(root, [LAB_LIST], texts, "labs/")].filter((path) => path !== LAB_LIST);
+}
+
+/** Returns the sources from which the students' tester is built. */
+function testerSourcesOf({ root, texts }: Release): HandoutFile[] {
+  const programs = outputsOf("package").filter((name) => OUTPUTS[name].runner !== "build");
+  const sources = closureOf(root, [...programs.map((name) => OUTPUTS[name].entry), ...DECLARATIONS], texts);
+  return [...copiesOf(root, [...sources, ...insideFiles(root), LAUNCHER, FORWARDER]), ...texts];
+}
+
+function contentsOf(files: readonly HandoutFile[]): Map<string, Buffer> {
+  return new Map(files.map(([path, data]) => [path, Buffer.from(data)]));
+}
+
 /**
- * Returns the files that the source handout and the packed handout share.
+ * Returns a handout's files, except for the tester's package and the two files that install it.
  * @throws UsageError if the starter contains a solution
  */
-export function commonFilesOf(release: Release): Map<string, Buffer> {
+export function readableFilesOf(release: Release, { packed }: Pick<HandoutForm, "packed">): Contents {
   const { root } = release;
-  const taken = [...TAKEN.flatMap((path) => filesAt(root, path)), ...starterOf(release)];
-  const files = new Map([
-    ...taken.map((path): [string, Buffer] => [path, readFileSync(join(root, path))]),
+  const taken = [...TAKEN.flatMap((path) => filesAt(root, path)), ...starterOf(release), ...labSources(release)];
+  const contents = contentsOf([
+    ...copiesOf(root, taken),
+    ...(packed ? [] : testerSourcesOf(release)),
     ...readingsOf(release),
+    ...toolFilesOf(release),
+    ["README.md", readmeOf(release)],
   ]);
-  for (const [path, text] of [...versionFiles(projectRoot()), devContainerOf(root, projectRoot())])
-    files.set(path, Buffer.from(text));
-  files.set(TASKS, Buffer.from(tasksOf(release)));
-  return files.set("README.md", Buffer.from(readmeOf(release)));
-}
-
-/** Returns the jest suite of a lab part. `tester` is the module that defines it, relative to the handout's root. */
-export function suiteOf(lab: string, tester = "tester/cli/jest/lab"): [path: string, text: string] {
-  return [`labs/${lab}/${lab}.test.ts`, `import { lab } from "../../${tester}";\n\nlab("${lab}");\n`];
-}
-
-/** Returns every file of a handout that includes the tester's sources. @throws UsageError if the starter contains a solution */
-export function handoutOf(release: Release, { hints } = { hints: true }): Contents {
-  const { root, labs, texts } = release;
-  const contents = commonFilesOf(release);
-  const entries = outputsOf("handout").map((name) => OUTPUTS[name].entry);
-  const sources = closureOf(root, [...entries, ...READ_LATER], texts);
-  for (const file of sources) contents.set(file, Buffer.from(texts.get(file) ?? readFileSync(join(root, file))));
-  for (const file of insideFiles(root)) contents.set(file, readFileSync(join(root, file)));
-  const manifest = manifestOf(release, sources, hints);
-  const written = [
-    ...labs.map((lab) => suiteOf(lab)),
-    ["Makefile", makefileOf(root)],
-    ["package.json", jsonFile(manifest)],
-    ["package-lock.json", jsonFile(lockOf(root, manifest))],
-    ["tsconfig.json", jsonFile(tsconfigOf(root))],
-    ["tester/jest.config.json", jsonFile(jestConfigOf(root))],
-  ];
-  for (const [path, text] of written) contents.set(path, Buffer.from(text));
+  const cli = builtPath("cli.js");
+  for (const path of NAMING_CLI)
+    contents.set(path, Buffer.from(String(contents.get(path)).replaceAll(cli, `${INSTALLED}/${cli}`)));
   return contents;
+}
+
+/** Returns every file of a handout. @throws UsageError if the starter contains a solution */
+export async function handoutOf(release: Release, form: HandoutForm): Promise<Contents> {
+  const readable = readableFilesOf(release, form);
+  const tester = await testerPackageOf(release);
+  return contentsOf([
+    ...readable,
+    [tester.fileName, tester.bytes],
+    ...Object.entries(manifestsOf(release, tester, form)),
+  ]);
 }

@@ -16,7 +16,7 @@ const packed = handoutWith({ "raftlab-0.3.0.tgz": "", "package.json": '{ "raftla
 
 test("--force keeps the lab parts, the form and the hints of a handout", () => {
   expect(withEarlier(packed, { force: true })).toEqual({ before: ["2a"], asked: ["2a"], packed: true, hints: false });
-  const plain = handoutWith({ "package.json": "{}" });
+  const plain = handoutWith({ "package.json": "{}", "raftlab-0.6.0.tgz": "", "tester/cli.ts": "" });
   expect(withEarlier(plain, { force: true })).toMatchObject({ packed: false, hints: true });
 });
 

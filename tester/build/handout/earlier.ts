@@ -15,12 +15,17 @@ export interface HandoutOptions {
   hints?: boolean;
 }
 
-interface HandoutChoice {
+export interface HandoutForm {
+  /** Whether the handout has only the tester's package, without its sources. */
+  packed: boolean;
+  /** Whether students may ask for hints. */
+  hints: boolean;
+}
+
+interface HandoutChoice extends HandoutForm {
   /** The lab parts that the folder already has. */
   before: string[];
   asked: string[];
-  packed: boolean;
-  hints: boolean;
 }
 
 function hadHints(out: string): boolean {
@@ -38,7 +43,7 @@ export function withEarlier(out: string, { labs, force, packed, hints }: Handout
   return {
     before,
     asked: labs === undefined && force && before.length > 0 ? before : labsFrom(labs),
-    packed: packed ?? (isHandout ? / {2}raftlab-.+\.tgz$/m.test(sums) : hasDefault("packed")),
+    packed: packed ?? (isHandout ? !/ {2}tester\//.test(sums) : hasDefault("packed")),
     hints: hints ?? (!isHandout || hadHints(out)),
   };
 }

@@ -18,10 +18,12 @@ import { strFromU8, unzipSync } from "fflate";
 import { kitRoot } from "../../base/kit-root";
 import { SITE, SITE_PARTS } from "../../base/outputs";
 import { runNode } from "../../cli/command.fixture";
+import { IS_LONG } from "../../dev/sample.fixture";
 import type { Provenance } from "../../grade/provenance";
 import type { Grade } from "../../grade/result";
 import { folderWith } from "../course/course.fixture";
 import { filesAt } from "../course/lab-files";
+import { LAUNCHER } from "../lab-scripts";
 import { lockFor } from "../lock-part.cjs";
 import { kitLock } from "../runtime-lock";
 import { siteParts } from "../site-parts";
@@ -48,7 +50,7 @@ function shell(cwd: string, command: string, more: NodeJS.ProcessEnv = {}): stri
 
 /** Runs the command that is installed in a folder. */
 function installed(folder: string, args: string, cwd = folder) {
-  return runNode([join(folder, "node_modules/raftlab/.raftlab/cli.js"), ...args.split(" ")], { cwd });
+  return runNode([join(folder, "node_modules/raftlab", LAUNCHER), ...args.split(" ")], { cwd });
 }
 
 /** Returns a page's first TypeScript block, whose first line names its file. */
@@ -85,10 +87,10 @@ function repository(): Source {
   // npm fetches the repository three times, and git would compress it again each time.
   shell(folder, "git init -q && git config core.compression 0 && git config pack.window 0");
   // Commit the site's assets, so that the clone doesn't have to build them. Only `make test-long` tests that build.
-  const built = process.env.WHOLE === undefined ? `${git} add -f ${SITE_PARTS} &&` : "";
+  const built = IS_LONG ? "" : `${git} add -f ${SITE_PARTS} &&`;
   shell(kitRoot(), `${git} add -A && ${built} ${git} commit -qm kit`);
   const spec = `git+${pathToFileURL(folder).href}#${shell(folder, "git rev-parse HEAD").trim()}`;
-  if (process.env.WHOLE !== undefined) return { args: spec };
+  if (IS_LONG) return { args: spec };
   // npm installs all development packages in its clone, which is slow, so only `make test-long` does that. Otherwise an npm
   // variable marks them as installed, and the clone finds this checkout's packages in a folder above the cache.
   const above = folderWith({});

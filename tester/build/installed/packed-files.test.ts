@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
 import { builtPath, OUTPUTS } from "../../base/outputs";
 import { folderWith } from "../course/course.fixture";
-import { READ_LATER, TAKEN } from "../handout/selection";
+import { FORWARDER, NAMING_TESTER, TAKEN } from "../handout/selection";
 import { closureOf, packagesIn } from "../sources";
 import { manifestIn } from "./find-course";
 import { packedFiles } from "./packed-files";
@@ -19,12 +19,7 @@ test("the package has no private files, and no programs built from them", () => 
 test("its only tests and fixtures are those that students get", () => {
   expect(
     packed.filter((file) => /\.(test|fixture)\.ts$/.test(file) && !/^labs\/([\w-]+)\/\1\.test/.test(file)),
-  ).toEqual([
-    "my-tests/scenarios.test.ts",
-    "tester/cli/command.fixture.ts",
-    "tester/run/toy.fixture.ts",
-    "tester/smoke.test.ts",
-  ]);
+  ).toEqual(["my-tests/scenarios.test.ts"]);
 });
 
 test("its only submissions are the starters", () => {
@@ -36,7 +31,7 @@ test("its only submissions are the starters", () => {
 
 test("it includes the files needed to build a handout", () => {
   const isPacked = (path: string) => packed.some((file) => file === path || file.startsWith(`${path}/`));
-  expect([...TAKEN, ...READ_LATER].filter((path) => !isPacked(path))).toEqual([".gitignore", ".npmrc"]);
+  expect([...TAKEN, ...NAMING_TESTER, FORWARDER].filter((path) => !isPacked(path))).toEqual([".gitignore", ".npmrc"]);
 });
 
 test("a course installs few packages, and they are enough for the types of raftlab/kit", () => {

@@ -17,6 +17,10 @@ import { dirname, join, posix } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { parseTar } from "nanotar";
 import { kitRoot } from "../../base/kit-root";
+import { INSTALLED } from "../../build/handout/selection";
+import { LAUNCHER } from "../../build/lab-scripts";
+import type { LockFile } from "../../build/lock-part.cjs";
+import { kitLock } from "../../build/runtime-lock";
 import { raftlab, runNode } from "../command.fixture";
 import { expectOwnTests } from "../own/own-tests.fixture";
 import { longTest } from "../../dev/sample.fixture";
@@ -99,10 +103,7 @@ test("the handout excludes private files, the kit's own tests and instructor mat
   ).toEqual([]);
   expect(paths.filter((path) => path.startsWith("docs/") && !path.startsWith("docs/students/"))).toEqual([]);
   const tests = paths.filter((path) => path.endsWith(".test.ts"));
-  expect(tests.filter((path) => !path.startsWith("labs/"))).toEqual([
-    "my-tests/scenarios.test.ts",
-    "tester/smoke.test.ts",
-  ]);
+  expect(tests.filter((path) => !path.startsWith("labs/"))).toEqual(["my-tests/scenarios.test.ts"]);
   // submit-check and doctor need these files.
   expect(paths.filter((path) => /^tester\/grade\/(?!intake\/)/.test(path)).sort()).toEqual([
     "tester/grade/execute/control.ts",
@@ -145,21 +146,43 @@ test("pages refer only to pages, commands and files that exist", () => {
   expect(unmade(["nowhere"])).toContain("No rule to make target");
 });
 
-test("the handout installs under half of the original 443 packages, and no development tools", () => {
-  const { packages } = JSON.parse(textOf("package-lock.json")) as { packages: Record<string, { optional?: boolean }> };
-  const names = Object.keys(packages).filter((path) => path !== "" && !packages[path].optional);
-  expect(names.length).toBeLessThan(443 / 2);
+test("the handout's lock file is complete, and has no development tools", () => {
+  const { packages } = JSON.parse(textOf("package-lock.json")) as LockFile;
+  const names = Object.keys(packages);
+  const needed = Object.values(packages).flatMap(({ dependencies }) => Object.keys(dependencies ?? {}));
+  expect(needed.filter((name) => !names.some((path) => path.endsWith(`node_modules/${name}`)))).toEqual([]);
+  // An entry that omits one of its dependencies would pass the check above, but not `npm ls`.
+  const whole = kitLock(kitRoot()).packages;
+  for (const path of names.filter((each) => each !== "" && each in whole))
+    expect(packages[path].dependencies).toEqual(whole[path].dependencies);
   expect(
     names.filter((name) => /\/(oxlint|prettier|fast-check|csv-\w+|xmllint-wasm|playwright-core)$/.test(name)),
   ).toEqual([]);
   // The lock file must include the binaries for other platforms.
   for (const machine of ["darwin-arm64", "linux-x64", "win32-x64"])
     expect(packages[`node_modules/@esbuild/${machine}`]).toBeDefined();
-  expect(textOf("package-lock.json")).not.toContain('"resolved"');
+  expect(textOf("package-lock.json")).not.toMatch(/"resolved": "(?!file:)/);
 });
 
-/** Uses the kit's packages instead of fetching them with npm. */
-test("the packed tester is one file that runs from node_modules, and writes its output elsewhere", async () => {
+/** Installs a handout as `npm ci` would. Its packages are the kit's, at the same versions, so it links to those. */
+function install(handout: string): void {
+  const tarball = readdirSync(handout).find((name) => name.endsWith(".tgz"))!;
+  for (const { name, data } of parseTar(gunzipSync(readFileSync(join(handout, tarball))))) {
+    const path = join(handout, name.replace(/^package/, INSTALLED));
+    mkdirSync(dirname(path), { recursive: true });
+    writeFileSync(path, data!);
+  }
+  const { packages } = JSON.parse(readFileSync(join(handout, "package-lock.json"), "utf8")) as LockFile;
+  const isAtHand = (path: string) => path !== "" && existsSync(join(kitRoot(), path));
+  for (const path of Object.keys(packages).filter((each) => isAtHand(each) && !each.includes("/node_modules/"))) {
+    mkdirSync(dirname(join(handout, path)), { recursive: true });
+    symlinkSync(join(kitRoot(), path), join(handout, path), "junction");
+  }
+}
+
+const NOT_STARTED = "Not started: you still have to write the constructor of Raft for Lab 2A.";
+
+test("the tester is one file that runs from node_modules, and writes its output elsewhere", async () => {
   const packed = join(scratch, "packed");
   expect(await raftlab(["handout", packed, "--no-hints"])).toMatchObject({ code: 0 });
   expect(JSON.parse(readFileSync(join(packed, "package.json"), "utf8"))).toMatchObject({ raftlab: { hints: false } });
@@ -170,62 +193,34 @@ test("the packed tester is one file that runs from node_modules, and writes its 
     const programs = readFileSync(join(packed, path), "utf8").match(/[\w./]*\.raftlab\/cli\.js/g);
     expect(programs?.filter((each) => !each.includes("node_modules/raftlab/"))).toEqual([]);
   }
-  const lock = JSON.parse(readFileSync(join(packed, "package-lock.json"), "utf8")) as {
-    packages: Record<string, object>;
-  };
-  const isAtHand = (path: string) => existsSync(join(kitRoot(), path));
-  const names = Object.keys(lock.packages).filter((path) => path !== "" && path !== "node_modules/raftlab");
-  expect(names.filter((path) => /\/(ts-node|ts-jest|@babel\/core|oxlint)$/.test(path))).toEqual([]);
-  expect(names).toEqual(
-    expect.arrayContaining(["node_modules/@esbuild/darwin-arm64", "node_modules/@esbuild/win32-x64"]),
-  );
-  expect(JSON.stringify(lock)).not.toContain(`"resolved":"http`);
+  // --no-packed only adds files, and the old scripts in package.json.
+  const sums = readFileSync(join(packed, "SHA256SUMS"), "utf8").split("\n");
+  const changed = sums.filter((row) => !textOf("SHA256SUMS").includes(row));
+  expect(changed).toEqual([expect.stringMatching(/ package\.json$/)]);
 
-  const [tarball] = files.filter((path) => path.endsWith(".tgz"));
-  const installed = join(packed, "node_modules", "raftlab");
-  for (const { name, data } of parseTar(gunzipSync(readFileSync(join(packed, tarball))))) {
-    const path = join(installed, name.replace(/^package\//, ""));
-    mkdirSync(dirname(path), { recursive: true });
-    writeFileSync(path, data!);
-  }
-  for (const path of names.filter((each) => isAtHand(each) && !each.includes("/node_modules/"))) {
-    mkdirSync(dirname(join(packed, path)), { recursive: true });
-    symlinkSync(join(kitRoot(), path), join(packed, path), "junction");
-  }
-  const env = { ...process.env, TEST: "election", SEED: "3", HOME: packed, USERPROFILE: packed, IMPL: "~/starter" };
-  const command = [join(installed, builtPath("cli.js")), "test", "--part-by-part", "--variables"];
-  const { stdout } = spawnSync(process.execPath, command, { cwd: packed, env, encoding: "utf8" });
-  expect(stdout).toContain("Not started: you still have to write the constructor of Raft for Lab 2A.");
+  install(packed);
+  const env = { TEST: "election", SEED: "3", HOME: packed, USERPROFILE: packed, IMPL: "~/starter" };
+  const launcher = join(INSTALLED, LAUNCHER);
+  const { stdout } = await runNode([launcher, "test", "--part-by-part", "--variables"], { cwd: packed, env });
+  expect(stdout).toContain(NOT_STARTED);
   expect(stdout).toContain(" not run (not selected)");
   expect(stdout.match(/Not started: you/g)).toHaveLength(1);
   expect(existsSync(join(packed, BUILT, "latest.json"))).toBe(true);
   const compiler = join(kitRoot(), "node_modules", "typescript", "bin", "tsc");
-  expect(spawnSync(process.execPath, [compiler, "--noEmit", "-p", "starter"], { cwd: packed })).toMatchObject({
-    status: 0,
-  });
+  expect(await runNode([compiler, "--noEmit", "-p", "starter"], { cwd: packed })).toMatchObject({ code: 0 });
   const native = join(kitRoot(), "node_modules/typescript-native/bin/tsc");
   expect(await runNode([native, "-p", "labs"], { cwd: packed })).toMatchObject({ stdout: "", code: 0 });
   await expectPlainJest(packed);
-  expectOwnTests(packed, command[0]);
+  expectOwnTests(packed, launcher);
 });
 
-/** Uses the kit's packages instead of running `npm ci`. They include all of the handout's packages, at the same versions. */
-test("in another folder, the handout builds, passes its own check, and tests Lab 2A", async () => {
-  symlinkSync(join(kitRoot(), "node_modules"), join(out, "node_modules"), "junction");
-  const npm = (...words: string[]) => {
-    const command = process.platform === "win32" ? "npm.cmd" : "npm";
-    const shell = process.platform === "win32";
-    return spawnSync(command, ["run", "--silent", ...words], { cwd: out, encoding: "utf8", shell, env: bare });
-  };
-  const { FORCE_COLOR: _, ...env } = process.env;
-  const bare = { ...env, NO_COLOR: "1" };
-  expect(npm("check")).toMatchObject({ status: 0 });
-  // Both scripts begin with the same build, so it runs only once.
+test("with the sources, the commands in the Makefiles of released handouts still work", async () => {
+  install(out);
   const { scripts } = JSON.parse(textOf("package.json")) as { scripts: Record<string, string> };
-  expect(scripts["pretest-2a"]).toBe(scripts["precheck"]);
-  const lab = npm("--ignore-scripts", "test-2a");
-  expect(lab.stdout).toContain("Not started: you still have to write the constructor of Raft for Lab 2A.");
-  expect(lab.status).toBe(1);
-  await expectPlainJest(out);
-  expectOwnTests(out, builtPath("cli.js"));
+  expect(await runNode(scripts.build.split(" ").slice(1), { cwd: out })).toMatchObject({ code: 0 });
+  for (const words of [".raftlab/front.js 2a", ".raftlab/cli.js test 2a --variables"]) {
+    const args = ["--require=./.raftlab/cached-start.js", ...words.split(" ")];
+    const { stdout, code } = await runNode(args, { cwd: out, env: { TEST: "initial", SEED: "1" } });
+    expect([stdout, code]).toEqual([expect.stringContaining(NOT_STARTED), 1]);
+  }
 });

@@ -6,7 +6,6 @@ import { updateFolder, type KeptFile } from "../../base/written-folder";
 import { releaseOf } from "../../build/course/release";
 import { handoutOf } from "../../build/handout/contents";
 import { withEarlier, type HandoutOptions } from "../../build/handout/earlier";
-import { packedHandoutOf } from "../../build/handout/packed";
 import { isStudents, withDependencies } from "../../build/handout/starter";
 import { labNames, scenariosOf } from "../../course/registry";
 import { EXIT } from "../../run/outcome";
@@ -43,7 +42,7 @@ export async function handout(out: string, options: HandoutOptions): Promise<num
   const { before, asked, ...choice } = withEarlier(out, options);
   const release = releaseOf(kitRoot(), [...before, ...asked]);
   const isNextStep = before.length > 0 && release.labs.length > before.length;
-  const contents = await (choice.packed ? packedHandoutOf : handoutOf)(release, choice);
+  const contents = await handoutOf(release, choice);
   const { hash, kept } = updateFolder(out, contents, { force: options.force || isNextStep, isGivenOnce: isStudents });
   const size = Math.round([...contents.values()].reduce((sum, { length }) => sum + length, 0) / 1_024);
   say(line`${shownLine(out)}: ${contents.size} files, ${size} KiB. Try it there: make check, make test.`);

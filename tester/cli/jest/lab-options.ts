@@ -1,4 +1,4 @@
-/** Reads the options of `npm run test-2a` from environment variables. An empty variable counts as unset. */
+/** Reads the options of a lab's jest suite from environment variables. An empty variable counts as unset. */
 import { expandTilde } from "../../base/platform/tilde";
 import { DEFAULT_IMPL } from "../../report/run-commands";
 import { chooseSeed, chooseSeeds, protocolFor } from "../choose";
@@ -7,21 +7,14 @@ import { chooseJobs } from "../../run/jobs";
 import { endOf } from "../../run/order/early-stop";
 import { beyondIn, chooseScope } from "../choose-scope";
 import { checkImpl } from "../submission";
-import type { SuiteOutputOptions } from "../suite-output";
 import type { StudentSuite } from "../order/student-suite";
 
 export interface LabOptions extends Omit<StudentSuite, "keepGoing"> {
   scenarios: Scenario[];
 }
 
-export type ReportChoice = Pick<SuiteOutputOptions, "verbose" | "printsAll">;
-
 function isOn(text: string | undefined): boolean {
   return Boolean(text) && text !== "0";
-}
-
-export function reportChoice({ VERBOSE, ALL }: NodeJS.ProcessEnv): ReportChoice {
-  return { verbose: isOn(VERBOSE), printsAll: isOn(ALL) };
 }
 
 /** @throws UsageError */

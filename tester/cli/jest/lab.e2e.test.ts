@@ -1,4 +1,6 @@
-/** Tests a lab part through make, which calls the command, and through jest, as `npm run test-2a` does. */
+/** Tests a lab part with the variables of make and npm, and through jest. */
+import { kitRoot } from "../../base/kit-root";
+import { cachedStart } from "../../run/sandbox/launch";
 import { Folders, toyRaft } from "../../run/toy.fixture";
 import { runNode, type Printed } from "../command.fixture";
 import { longTest } from "../../dev/sample.fixture";
@@ -8,20 +10,12 @@ afterAll(() => folders.remove());
 
 const JEST = ["node_modules/jest/bin/jest.js", "--config", "labs/jest.config.json", "--watchman=false", "--runInBand"];
 
-const CACHED = "--require=./.raftlab/cached-start.js";
-const byMake = (lab: string): string[] => [CACHED, ".raftlab/cli.js", "test", lab, "--variables"];
-const byOldMakefile = (lab: string): string[] => [CACHED, ".raftlab/front.js", lab];
-const byJest = (lab: string): string[] => [
-  ...JEST,
-  "--reporters",
-  "./.raftlab/reporter.js",
-  "--testPathPatterns",
-  `labs/${lab}/`,
-];
+// The launcher would rebuild the kit if a source were edited while the suites run, so these tests start what it starts.
+const byMake = (lab: string): string[] => [...cachedStart(kitRoot()), ".raftlab/cli.js", "test", lab, "--variables"];
 
 /** Runs a lab part's tests. Masks wall-clock times in the output, since they differ from run to run. */
-async function testLab(env: NodeJS.ProcessEnv, lab = "2a", command = byMake): Promise<Printed> {
-  const printed = await runNode(command(lab), { env: { SHRINK: "0", ...env } });
+async function testLab(env: NodeJS.ProcessEnv, lab = "2a"): Promise<Printed> {
+  const printed = await runNode(byMake(lab), { env: { SHRINK: "0", ...env } });
   return { ...printed, stdout: printed.stdout.replace(/in \d+\.\d s/g, "in _ s") };
 }
 
@@ -46,15 +40,6 @@ test("a failure is reported once", async () => {
   expect(stdout.match(/FAILED/g)).toHaveLength(1);
   expect(stdout).not.toContain("not passed:");
   expect(code).toBe(1);
-});
-
-test("jest and the Makefile of an earlier handout print the same lines", async () => {
-  const env = { IMPL: folders.add(LEADER), TEST: "cluster of", SEED: "4" };
-  const underMake = await testLab(env);
-  expect(underMake.stdout).toMatch(/^FAILED /m);
-  expect(underMake.stdout).toMatch(/^Lab 2A: [1-9]\d* of 100 points so far/m);
-  expect(await testLab(env, "2a", byJest)).toEqual(underMake);
-  expect(await testLab(env, "2a", byOldMakefile)).toEqual(underMake);
 });
 
 test("type errors are printed alone, and jest exits with one failing test", async () => {
@@ -103,16 +88,14 @@ test.each([
 });
 
 longTest("bad input is rejected with a one-line error inside jest too", async () => {
-  const { stdout, code } = await testLab({ SEEDS: "some" }, "2a", byJest);
-  expect(stdout).toMatch(/^raftlab: "some" is not a valid choice of seeds\. /);
+  const { stderr, code } = await runNode([...JEST, "--testPathPatterns", "labs/2a/"], { env: { SEEDS: "some" } });
+  expect(stderr).toContain('"some" is not a valid choice of seeds. ');
   expect(code).toBe(1);
 });
 
 longTest("when interrupted, it prints the results so far and exits", async () => {
   const env = { NO_COLOR: "1", IMPL: folders.add(LEADER), SEEDS: "1..1000000", TEST: "l", ALL: "1", SHRINK: "0" };
-  for (const args of [byMake("2a"), byJest("2a")]) {
-    const { stdout, code } = await runNode(args, { env, when: "FAILED" });
-    expect(stdout).toMatch(/stopped early\n/);
-    expect(code).toBe(1);
-  }
+  const { stdout, code } = await runNode(byMake("2a"), { env, when: "FAILED" });
+  expect(stdout).toMatch(/stopped early\n/);
+  expect(code).toBe(1);
 });

@@ -1,4 +1,4 @@
-/** Runs a lab part as a jest suite, for `npm run test-2a` and for editors. */
+/** Runs a lab part as a jest suite, for `npx jest` and for editors. */
 import "../../load-course";
 import { codeContextOf } from "../../report/code-context";
 import { testNote } from "../../report/test-note";
@@ -9,7 +9,7 @@ import { problemsText } from "../../report/problems";
 import type { Problem, ScenarioResult } from "../../run/result";
 import { shown } from "../../base/text/shown";
 import { labOptions, type LabOptions } from "./lab-options";
-import { abortRequests, NAME_PATTERN, SKIP_REST, messages, REPORTED_PREFIX, type SuiteMessage } from "./channel";
+import { NAME_PATTERN, SKIP_REST } from "./channel";
 import { runForStudent } from "../order/student-suite";
 import { keepLatest } from "../latest-results";
 import { UsageError } from "../../base/usage-error";
@@ -19,22 +19,21 @@ import { failing, NEVER_MS } from "./failing";
 /** A test's result, or the reason why there is none. */
 type Answer = ScenarioResult | { problems: Problem[] } | { fault: string };
 
-function publish(message: SuiteMessage): void {
-  messages.publish(message);
-}
+const PREFIX = "not passed:";
+
+/** jest shows only the tests' results. */
+const SILENT = { warnings() {}, progress() {}, early() {}, endPart() {}, compared() {} };
 
 /** Starts the requested scenarios in child processes as soon as it is constructed. The jest tests only await the results. */
 class LabRun {
   private readonly answers = new Map<string, Promise<Answer>>();
   private readonly settle = new Map<string, (answer: Answer) => void>();
-  private readonly controller = new AbortController();
   readonly ended: Promise<void>;
 
   constructor(private readonly asked: LabOptions) {
     for (const { name } of asked.scenarios) {
       this.answers.set(name, new Promise((resolve) => this.settle.set(name, resolve)));
     }
-    abortRequests.subscribe(() => this.controller.abort());
     // Every promise must be settled no matter what goes wrong, or jest would hang.
     this.ended = this.run().finally(() => this.settleAll({ fault: "this test was not run" }));
   }
@@ -44,28 +43,15 @@ class LabRun {
   }
 
   private async run(): Promise<void> {
-    const { signal } = this.controller;
-    publish({ impl: this.asked.impl });
     const suite = await runForStudent(
-      { ...this.asked, keepGoing: false, signal },
+      { ...this.asked, keepGoing: false },
       {
-        problems: (problems) => {
-          publish((report) => report.problems(problems));
-          this.settleAll({ problems: [...problems] });
-        },
-        warnings: (warnings) => publish((report) => report.warnings(warnings)),
-        early: (failure) => publish((report) => report.early(failure)),
-        scenario: (result) => {
-          publish((report) => report.scenario(result));
-          this.settle.get(result.scenario)?.(result);
-        },
-        endPart: () => publish((report) => report.endPart()),
-        compared: (result) => publish((report) => report.compared(result)),
-        progress: (done, total) => publish((report) => report.progress(done, total)),
+        ...SILENT,
+        problems: (problems) => this.settleAll({ problems: [...problems] }),
+        scenario: (result) => this.settle.get(result.scenario)?.(result),
       },
     );
     keepLatest(suite);
-    publish((report) => report.end(suite));
     this.settleAll({ fault: suite.fault ?? "this test was not run" });
   }
 
@@ -79,14 +65,14 @@ function reportOf(result: ExplainedResult, impl: string): string {
   return [testNote(result.shown!) ?? [], text].flat().join("\n");
 }
 
-/** Throws unless the test passed. Only jest's default reporter shows the message; ours has already printed the failure. */
+/** Throws unless the test passed. */
 function expectPass(answer: Answer, impl: string): void {
   const paint = paintFor(false);
   if ("problems" in answer) {
     Reflect.set(globalThis, Symbol.for(SKIP_REST), true);
-    throw failing(`${REPORTED_PREFIX} the code has errors\n${problemsText(answer.problems, impl, paint)}`);
+    throw failing(`${PREFIX} the code has errors\n${problemsText(answer.problems, impl, paint)}`);
   }
-  if ("fault" in answer) throw failing(`${REPORTED_PREFIX} ${shown(answer.fault)}`);
+  if ("fault" in answer) throw failing(`${PREFIX} ${shown(answer.fault)}`);
   const { verdict, shown: run, lab, scenario } = answer;
   if (verdict === "pass") return;
   const violation = run?.violation;
@@ -97,7 +83,7 @@ function expectPass(answer: Answer, impl: string): void {
         ? reportOf(withRunReport(answer), impl)
         : "";
   // Reword lines that start with "at": jest would take them for stack frames, and print the named file's lines unescaped.
-  throw failing(`${REPORTED_PREFIX} ${lab}/${scenario}: ${verdict}\n${text.replace(/^(\s+)at /gm, "$1in ")}`);
+  throw failing(`${PREFIX} ${lab}/${scenario}: ${verdict}\n${text.replace(/^(\s+)at /gm, "$1in ")}`);
 }
 
 /** Returns the tests that match jest's name pattern, so that the ones that jest will skip aren't run. */

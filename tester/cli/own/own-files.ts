@@ -7,6 +7,7 @@ import { checkLab, chooseScenarios, scenarioNamed, type Scenario } from "../../c
 import { NAME } from "../../course/definition";
 import { OWN_FOLDER, OWN_PREFIX } from "../../course/own-scenario";
 import { everyTestOf, isLab, labNames } from "../../course/registry";
+import { DEFAULT_IMPL } from "../../report/run-commands";
 import { loadOwnTest } from "../../run/own/own-test";
 import { isTestFile } from "../../submission/file-name";
 import { compileOwn } from "./compile-own";
@@ -36,9 +37,10 @@ export function ownFilesIn(folder: string): string[] {
   return filesBelow(folder, ".");
 }
 
-/** Returns the student's jest tests, relative to the project's folder. */
+/** Returns the student's jest tests, including those beside the code, relative to the project's folder. */
 export function ownJestFiles(root = projectRoot()): string[] {
-  return filesBelow(root, OWN_FOLDER).filter((file) => isTestFile(file) && file !== SCENARIO_SUITE);
+  const files = [OWN_FOLDER, DEFAULT_IMPL].flatMap((folder) => filesBelow(root, folder));
+  return files.filter((file) => isTestFile(file) && file !== SCENARIO_SUITE);
 }
 
 function isTestOfCourse(lab: string, name: string): boolean {

@@ -13,7 +13,12 @@ export default myScenario("stray", { servers: 1, seeds: [4] }, async ({ cluster 
 });
 `;
 
-const BESIDE = `import { test } from "@jest/globals";\ntest("beside", () => undefined);\n`;
+const HALF = "export function half(n: number): number {\n  return n / 2;\n}\n";
+
+/** Returns a unit test beside the student's code, which calls `half` with this argument. */
+function unitTest(argument: string): string {
+  return `import { half } from "./half.ts";\ntest("beside", () => expect(half(${argument})).toBe(2));\n`;
+}
 
 /** @param cli the path of the handout's command, relative to the handout */
 export function expectOwnTests(handout: string, cli: string): void {
@@ -27,17 +32,18 @@ export function expectOwnTests(handout: string, cli: string): void {
   );
   cpSync(join(kitRoot(), "solutions-private/reference"), join(handout, "starter"), { recursive: true });
   writeFileSync(join(handout, "my-tests/2b/stray.ts"), STRAY);
-  writeFileSync(join(handout, "starter/raft.test.ts"), BESIDE);
+  writeFileSync(join(handout, "starter/half.ts"), HALF);
+  writeFileSync(join(handout, "starter/half.test.ts"), unitTest("4"));
   const { stdout, status } = node(cli, "test", "mine", "--jobs", "1");
   expect(stdout).toContain("Passed  a follower is away for a while");
   expect(stdout).toContain("Unknown: my-tests/2b/stray.ts:3: ");
   expect(stdout).toContain("Your scenarios: 1 of 2 passed");
-  expect(stdout).toMatch(/Tests: +1 passed, 1 total/);
+  expect(stdout).toMatch(/Tests: +2 passed, 2 total/);
   expect(status).toBe(2);
   const none = node(cli, "test", "mine", "--name", "no such test");
   expect([none.status, none.stdout]).toEqual([1, expect.stringContaining("raftlab: None of your tests matches")]);
   const tsc = join(kitRoot(), "node_modules/typescript-native/bin/tsc");
-  for (const project of ["starter", "my-tests"]) expect(node(tsc, "-p", project).stdout).toBe("");
+  for (const project of ["starter", "my-tests", "."]) expect(node(tsc, "-p", project).stdout).toBe("");
   const { scripts } = JSON.parse(readFileSync(join(handout, "package.json"), "utf8")) as {
     scripts: { explorer: string };
   };
@@ -50,4 +56,11 @@ export function expectOwnTests(handout: string, cli: string): void {
   );
   expect(stderr).not.toContain("Warning");
   expect(JSON.parse(json)).toMatchObject({ numPassedTests: 2, success: true });
+
+  // This call would give the right result, so only a type check can fail it.
+  writeFileSync(join(handout, "starter/wrong.test.ts"), unitTest('"4"'));
+  const covered = node("node_modules/jest/bin/jest.js", "--coverage", "--testPathPatterns", "(half|wrong).test");
+  expect(covered.stderr).toMatch(/wrong\.test\.ts.*TS2345/);
+  expect(covered.stderr).toMatch(/Test Suites: +1 failed, 1 passed/);
+  expect(covered.stdout).toMatch(/half\.ts +\| +100 /);
 }

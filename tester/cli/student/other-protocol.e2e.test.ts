@@ -20,7 +20,7 @@ test("submit-check takes the protocol's starter, for the service too", async () 
 const withMake = spawnSync("make", ["--version"]).status === 0 ? test : test.skip;
 
 withMake.each(["progress", "submit-check", "live"])("make %s forwards PROTOCOL", (target) => {
-  const { stdout } = spawnSync("make", ["-n", "-o", "build", target, "PROTOCOL=vr"], {
+  const { stdout } = spawnSync("make", ["-n", "-o", "packages", target, "PROTOCOL=vr"], {
     cwd: kitRoot(),
     encoding: "utf8",
   });

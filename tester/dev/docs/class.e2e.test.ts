@@ -16,7 +16,7 @@ afterAll(() => rmSync(scratch, { recursive: true }));
 
 const read = (page: string): string => readFileSync(join(kitRoot(), "docs", "instructors", page), "utf8");
 const blocksOf = (page: string) =>
-  shellBlocksOf(read(page)).filter(({ notRun }) => notRun === "tester/dev/docs/class.slow.test.ts tests it");
+  shellBlocksOf(read(page)).filter(({ notRun }) => notRun === "tester/dev/docs/class.e2e.test.ts tests it");
 const tableOf = (page: string): string => /^```csv\n([^`]+)/m.exec(read(page))![1];
 
 const [grading, ...restOfGrading] = blocksOf("grading.md");

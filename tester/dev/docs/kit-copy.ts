@@ -3,6 +3,7 @@ import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, write
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
+import { markBuilt, sourceState } from "../../build/fresh.cjs";
 
 const LEFT_OUT = ["node_modules", ".git", ".raftlab", "solutions-private"];
 
@@ -29,7 +30,7 @@ export class KitCopy {
     for (const name of own) cpSync(join(kitRoot(), ".raftlab", name), join(this.root, ".raftlab", name));
     rmSync(join(this.root, "node_modules", ".raftlab-installed"), { force: true });
     writeFileSync(join(this.root, "node_modules", ".raftlab-installed"), "");
-    writeFileSync(join(this.root, ".raftlab", "built"), "");
+    markBuilt(this.root, sourceState(this.root));
   }
 
   remove(): void {

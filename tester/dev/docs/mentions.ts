@@ -13,7 +13,7 @@ function isCreatedByReader(page: string, path: string): boolean {
 export function pathsIn(page: string): string[] {
   const prose = page.replace(/^```[\s\S]*?^```/gm, "").replace(/\]\([^)]*\)/g, "]");
   return [...prose.matchAll(PATH)]
-    .map(([path]) => path.replace(/\/(?!README|UPDATE)[A-Z]{2,}.*|\.+$/, ""))
+    .map(([path]) => path.replace(/\/(?!README)[A-Z]{2,}.*|\.+$/, ""))
     .filter((path) => !isCreatedByReader(page, path));
 }
 

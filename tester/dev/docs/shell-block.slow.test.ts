@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
 import { KitCopy } from "./kit-copy";
 import { pagesOf } from "../../build/doc-page";
-import { sampleOf } from "../sample.fixture";
+import { IS_LONG, sampleOf } from "../sample.fixture";
 import { isShown, shellBlocksOf } from "./shell-block";
 
 jest.setTimeout(300_000);
@@ -24,11 +24,11 @@ const printed = new Map<string, string>();
 /** Commands that take seconds to start, each with a faster equivalent. The slow form runs once, and the fast form after that. */
 const DETOURS: [RegExp, string][] = [
   [/^npx raftlab /, "node .raftlab/cli.js "],
-  // make starts jest, which starts the command. The command reads the same variables.
+  // make only starts the command, which reads the same variables.
   [/^make test-(\w+(?:-\d)?) (.*=.*)$/, "$2 node .raftlab/cli.js test $1 --variables"],
 ];
-// npx rebuilds the kit, so only `make test-long` runs it.
-const gone = new Set(process.env.WHOLE === undefined ? [DETOURS[0][1]] : []);
+// npx is slow to start, so only `make test-long` runs it.
+const gone = new Set(IS_LONG ? [] : [DETOURS[0][1]]);
 
 function withoutDetour(command: string): string {
   const detour = DETOURS.find(([pattern]) => pattern.test(command));

@@ -1,5 +1,5 @@
 /**
- * `make fuzz` runs a number of cases from a seed, on all boundaries or on one. It resumes an interrupted run if the kit hasn't
+ * `npm run tools -- fuzz` runs a number of cases from a seed, on all boundaries or on one. It resumes an interrupted run if the kit hasn't
  * changed. `node fuzz.js judge SEED BOUNDARY` is the child process that runs the cases.
  */
 import "../../load-course";

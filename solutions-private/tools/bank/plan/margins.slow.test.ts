@@ -7,13 +7,15 @@ import { buggyEntries, catcherOf, storedCatchers } from "./margins";
 
 /** CI runs one in this many mutants of each lab part. */
 const ONE_IN = 100;
+/** The same for `make test-long`. `npm run tools -- margins` takes all mutants. */
+const LONG_ONE_IN = 5;
 
 const catchers = storedCatchers();
 
 test.each([...groupBy(buggyEntries(), ({ tests }) => tests[0].lab)])(
   "a grade catches the bugs of %s",
   async (_, all) => {
-    const survivors = await mapEntries(sampleOf(all, ONE_IN), 1, async (entry, run) =>
+    const survivors = await mapEntries(sampleOf(all, ONE_IN, LONG_ONE_IN), 1, async (entry, run) =>
       (await catcherOf(entry, run, "1", catchers[entry.name] ?? [])) === undefined ? [entry.name] : [],
     );
     expect(survivors.flat()).toEqual([]);

@@ -1,0 +1,24 @@
+import { rmSync, utimesSync } from "node:fs";
+import { join } from "node:path";
+import { folderWith } from "./course/course.fixture";
+import { isStale, markBuilt, sourceState } from "./fresh.cjs";
+
+const FILES = { "tester/run/run.ts": "a", "labs/2a/lab.ts": "b", "raftlab.config.ts": "c", ".raftlab/cli.js": "" };
+
+test("a checkout that was never built is stale", () => expect(isStale(folderWith(FILES))).toBe(true));
+
+test.each<[string, boolean, (kit: string) => unknown]>([
+  ["no change", false, () => undefined],
+  ["a new suite", false, (kit) => folderWith({ "tester/run/run.test.ts": "" }, kit)],
+  ["an edit in starter/", false, (kit) => folderWith({ "starter/raft.ts": "" }, kit)],
+  ["an edit of the settings", true, (kit) => folderWith({ "raftlab.config.ts": "cc" }, kit)],
+  ["a new hidden test", true, (kit) => folderWith({ "labs/2a/hidden/x.ts": "" }, kit)],
+  ["a removed file", true, (kit) => rmSync(join(kit, "labs/2a/lab.ts"))],
+  ["an older file of the same size", true, (kit) => utimesSync(join(kit, "tester/run/run.ts"), 1, 1)],
+  ["an installation", true, (kit) => folderWith({ "node_modules/.package-lock.json": "{}" }, kit)],
+])("after %s, the build is stale: %s", (_, expected, change) => {
+  const kit = folderWith(FILES);
+  markBuilt(kit, sourceState(kit));
+  change(kit);
+  expect(isStale(kit)).toBe(expected);
+});

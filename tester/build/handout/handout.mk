@@ -1,0 +1,23 @@
+RAFTLAB := node node_modules/raftlab/tester/build/raftlab.cjs
+NPM_CI := npm ci --ignore-scripts --no-audit --no-fund
+
+.PHONY: test check
+
+test: packages ## test the lab parts in order, until one fails
+	@$(RAFTLAB) test --part-by-part --variables
+
+check: packages ## type-check starter/, and check that the grader accepts it
+	@$(RAFTLAB) submit-check
+	@node node_modules/typescript/bin/tsc --noEmit -p starter
+
+# The tester is already built. Only handouts with its sources have this script.
+build: packages
+	@npm run --silent --if-present build
+
+packages: $(INSTALLED)
+
+# The first attempt uses npm's cache, which is much faster. If the cache is stale, the second attempt asks the registry.
+$(INSTALLED): package-lock.json
+	@echo 'Installing the packages in package-lock.json ...' >&2
+	@$(NPM_CI) --prefer-offline --loglevel=silent >/dev/null || $(NPM_CI) --loglevel=error >/dev/null
+	@touch $@

@@ -1,0 +1,75 @@
+/** Generates a handout's package.json and its lock file. The packages are pinned to the versions that the kit was tested with. */
+import { jsonFile } from "../../base/text/json";
+import type { Release } from "../course/release";
+import { labHooks, labScripts } from "../lab-scripts";
+import { lockFor } from "../lock-part.cjs";
+import { kitLock, kitManifest, versionsOf, type KitManifest } from "../runtime-lock";
+import type { HandoutForm } from "./earlier";
+import { DESCRIPTION, FORWARDER, INSTALLED, withInstalledPaths } from "./selection";
+import type { TesterPackage } from "./tester-package";
+
+type Scripts = Record<string, string>;
+
+/** The packages for the student's own jest tests and the editor's test view. */
+const FOR_JEST = ["@types/jest", "@types/node", "jest", "ts-jest"];
+
+const TYPES = "tsc --noEmit -p starter";
+
+function scriptsOf(labs: readonly string[], kit: KitManifest): Scripts {
+  const commands = ["replay", "fixed", "hint", "live", "submit-check"];
+  return {
+    check: `raftlab submit-check && ${TYPES}`,
+    test: "raftlab test --part-by-part --variables",
+    ...labScripts(labs, "raftlab"),
+    explorer: kit.scripts.explorer,
+    ...Object.fromEntries(commands.map((name) => [name, `raftlab ${name}`])),
+  };
+}
+
+/** Returns the scripts of released handouts that built the tester from its sources. A handout with sources keeps them working. */
+function oldScriptsOf(labs: readonly string[], kit: KitManifest): Scripts {
+  const build = `node ${FORWARDER}`;
+  const builds = ["build", "build:host", "build:inside", "build:page"];
+  const hooks = ["prepare", "precheck", "preexplorer", "prelab", "pretest"];
+  return {
+    types: TYPES,
+    watch: "raftlab test --watch",
+    lab: kit.scripts["jest:labs"],
+    "jest:labs": kit.scripts["jest:labs"],
+    "jest:kit": "raftlab doctor",
+    ...Object.fromEntries([...builds, ...hooks].map((name) => [name, build])),
+    ...labHooks(labs, build),
+  };
+}
+
+/** Returns the configuration of `npx jest`, without the tester's own suites. */
+function jestConfigOf({ jest }: KitManifest): unknown {
+  const projects = jest.projects.filter((path) => !path.includes("/tester/"));
+  return JSON.parse(withInstalledPaths(JSON.stringify({ ...jest, projects })));
+}
+
+/** Returns the texts of both files, keyed by path. */
+export function manifestsOf(
+  { root, labs }: Release,
+  { locked }: TesterPackage,
+  form: HandoutForm,
+): Record<string, string> {
+  const [kit, whole] = [kitManifest(root), kitLock(root)];
+  const tools = versionsOf(FOR_JEST, whole);
+  const title = { name: "raft-labs", version: "1.0.0" };
+  const needs = { license: kit.license, engines: kit.engines, dependencies: { ...tools, raftlab: locked.resolved } };
+  const manifest = {
+    ...title,
+    private: true,
+    description: DESCRIPTION,
+    scripts: { ...scriptsOf(labs, kit), ...(!form.packed && oldScriptsOf(labs, kit)) },
+    ...needs,
+    overrides: kit.overrides,
+    jest: jestConfigOf(kit),
+    ...(!form.hints && { raftlab: { hints: false } }),
+  };
+  const others = lockFor({ dependencies: { ...locked.dependencies, ...tools } }, whole).packages;
+  const packages = { ...others, "": { ...title, ...needs }, [INSTALLED]: locked };
+  const lock = { ...title, lockfileVersion: whole.lockfileVersion, requires: true, packages };
+  return { "package.json": jsonFile(manifest), "package-lock.json": jsonFile(lock) };
+}

@@ -1,0 +1,44 @@
+/** Packs the students' tester as one npm tarball. Its files have no timestamps, so the same kit always gives the same bytes. */
+import { createHash } from "node:crypto";
+import { readFileSync } from "node:fs";
+import { basename, join } from "node:path";
+import { outputsOf, packagesFor } from "../../base/outputs";
+import { jsonFile } from "../../base/text/json";
+import { DECLARATIONS } from "../../submission/type-check/declarations";
+import { bundled, shippedPath } from "../bundling";
+import type { Release } from "../course/release";
+import { insideFiles } from "../inside-files";
+import { LAUNCHER } from "../lab-scripts";
+import { kitLock, kitManifest, versionsOf } from "../runtime-lock";
+import { packageTarball } from "../tarball";
+import { declarationsOf } from "./declarations";
+import { DESCRIPTION } from "./selection";
+
+export interface TesterPackage {
+  fileName: string;
+  bytes: Buffer;
+  /** The package's entry in a lock file. */
+  locked: { resolved: string; dependencies: Readonly<Record<string, string>> };
+}
+
+export async function testerPackageOf(release: Release): Promise<TesterPackage> {
+  const { root } = release;
+  const { version, license, engines, bin, exports: all } = kitManifest(root);
+  const dependencies = versionsOf(packagesFor("package"), kitLock(root));
+  const exports = { ".": all["."], "./package.json": "./package.json" };
+  const manifest = { name: "raftlab", version, description: DESCRIPTION, license, engines, bin, exports, dependencies };
+  // Build again, because the kit's own build includes all lab parts and the hidden tests.
+  const built = await bundled(root, outputsOf("package"), { plugins: [release.plugin] }, release.parts);
+  const copied = ["LICENSE", LAUNCHER, ...DECLARATIONS, ...insideFiles(root)];
+  const bytes = packageTarball([
+    ["package.json", jsonFile(manifest)],
+    ...copied.map((path) => [path, readFileSync(join(root, path))] as const),
+    ...declarationsOf(release),
+    ...built.map(({ path, contents }) => [shippedPath(basename(path)), contents] as const),
+  ]);
+  const fileName = `raftlab-${version}.tgz`;
+  // A later handout may reuse the version number. The checksum still changes the lock file, so `make` installs the new tester.
+  const integrity = `sha512-${createHash("sha512").update(bytes).digest("base64")}`;
+  const locked = { version, resolved: `file:${fileName}`, integrity, license, dependencies, bin, engines };
+  return { fileName, bytes, locked };
+}

@@ -1,0 +1,37 @@
+/** Checks that a suite's file name decides which commands run it. */
+import { existsSync, readFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import { join } from "node:path";
+import { kitRoot } from "../base/kit-root";
+import { kitManifest } from "../build/runtime-lock";
+import { sourcesUnder } from "./import-rules";
+
+const { jestOptions } = createRequire(__filename)("./checks.cjs") as { jestOptions: (task: string) => string[] };
+const textOf = (path: string): string => readFileSync(join(kitRoot(), path), "utf8");
+
+test.each([
+  ["check", ["a"]],
+  ["test", ["a", "a.e2e"]],
+  ["test-all", ["a", "a.e2e", "a.slow"]],
+  ["slow", ["a.slow"]],
+  ["long", ["a.long", "a.whole.long"]],
+])("the task %s runs %j", (task, expected) => {
+  const [, ignored] = /^--testPathIgnorePatterns=(.*)$/m.exec(jestOptions(task).join("\n"))!;
+  const names = ["a", "a.e2e", "a.slow", "a.long", "a.whole.long"];
+  expect(names.filter((name) => !new RegExp(ignored).test(`tester/${name}.test.ts`))).toEqual(expected);
+});
+
+test.each(["check", "test"])("make and npm give %s the same task", (name) => {
+  expect(kitManifest(kitRoot()).scripts[name]).toBe(`node tester/dev/checks.cjs ${name}`);
+  expect(textOf("tester/kit.mk")).toMatch(new RegExp(`^${name}:.*\\n\\t@\\$\\(CHECKS\\) \\$@$`, "m"));
+});
+
+test("every suite that runs a sample has a whole form", () => {
+  const suites = ["tester", "solutions-private"].flatMap((folder) => sourcesUnder(kitRoot(), folder));
+  const sampled = suites.filter(
+    (path) => /(?<!\.long)\.test\.ts$/.test(path) && /\/sample\.fixture";/.test(textOf(path)),
+  );
+  const wholeFormOf = (path: string): string => path.replace(/(\.e2e|\.slow)?\.test\.ts$/, ".whole.long.test.ts");
+  expect(sampled.length).toBeGreaterThan(0);
+  expect(sampled.map(wholeFormOf).filter((path) => !existsSync(join(kitRoot(), path)))).toEqual([]);
+});
