@@ -44,6 +44,10 @@ export interface Screen {
 
 const MAKES_LINE = line`make: *** [Makefile:56: test-2a] Error 1`;
 
+function rowsAfter({ footer = MAKES_LINE, parts }: Screen, width: number): number {
+  return rowsOf([footer], width) + parts - 1;
+}
+
 /** Creates a report on standard output, with a progress line on a terminal. A failure is sized to fit `screen`. */
 export function terminalReport(
   impl: string,
@@ -59,7 +63,8 @@ export function terminalReport(
     paint: paintOfOutput(),
     width,
     ...(screen && {
-      rowsTaken: () => rowsOf([...takeAsides(), screen.footer ?? MAKES_LINE], width) + screen.parts - 1,
+      rowsTaken: () => rowsOf(takeAsides(), width) + rowsAfter(screen, width),
+      rowsAfter: rowsAfter(screen, width),
       gapIn: (lab) => firstGapIn(impl, lab),
     }),
     testCount: (lab) => scenariosOf(lab).length,

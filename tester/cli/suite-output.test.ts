@@ -80,19 +80,21 @@ test("the most basic failure is shown with one command, and one line counts all 
   const text = printed(suiteWith([PASSED_RESULT, failed("long", 900), failed("short", 90), PASSED_RESULT]));
   expect(text).toBe(`FAILED  long (Lab 2A, seed 7)
 
+  Last events:
+    0.911 s  S0 becomes leader of term 3
+    1.190 s  S1 votes for S2 in term 3
+
+  What the servers printed:
+    1.203 s  S2: won with 2 votes
+
+  Replay:    npx raftlab replay 2a/long/7
+
+  Often: votedFor isn't kept for the whole term.
+
   Broken law: At most one leader per term (Raft §5.2), at 1.204 s, S0 and S2
   S2 became leader of term 3, which S0 has led since 0.911 s.
     expected  one leader in term 3
     got       S0 and S2
-
-  Last events:
-    0.911 s  S0 becomes leader of term 3
-    1.190 s  S1 votes for S2 in term 3
-    1.203 s  S2 prints: won with 2 votes
-
-  Often: votedFor isn't kept for the whole term.
-
-  Replay:    npx raftlab replay 2a/long/7
 
 2 tests fail in this way (40 points). See all with ALL=1 or --all.
 Lab 2A: 40 of 100 points so far
@@ -119,9 +121,11 @@ test.each([
   expect(text).toMatch(/\nLab 2A: 0 of 100 points so far\n$/);
 });
 
-test("warnings are printed first, and only if a test fails", () => {
+test("warnings are printed next to the diagnosis, and only if a test fails", () => {
   const warnings = [{ file: "raft.ts", line: 1, column: 2, text: "warning: nothing waits here" }];
-  expect(printed(suiteWith([FAILED_RESULT]), { warnings })).toMatch(/^starter\/raft.ts:1:2 - warning: nothing waits/);
+  expect(printed(suiteWith([FAILED_RESULT]), { warnings })).toMatch(
+    /^starter\/raft.ts:1:2 - warning: nothing waits.*\n.*\n {2}Broken law/m,
+  );
   expect(printed(suiteWith([PASSED_RESULT]), { warnings })).not.toContain("warning");
 });
 

@@ -1,10 +1,10 @@
 /** Turns a test's result into a row of the page's list of tests. */
 import { counted } from "../base/text/counted";
-import { paragraph } from "../base/text/shown";
+import { line, paragraph } from "../base/text/shown";
 import type { ExplainedResult } from "../explain/explain";
 import { traceOf } from "../explain/parsed-trace";
 import { codeContextOf } from "../report/code-context";
-import { briefFailure, briefFoot } from "../report/brief-failure";
+import { briefBackground, briefCommands, briefEnding } from "../report/brief-failure";
 import { logSection } from "../report/failure";
 import { DEFAULT_IMPL } from "../report/run-commands";
 import { notStartedText } from "../report/terminal/not-started";
@@ -30,6 +30,10 @@ export function rowOf(result: ExplainedResult, width: number): TestRow {
   }
   if (verdict === "unknown") return { name, verdict, note: run.reason ?? "", report: run.token };
   const options = { impl: DEFAULT_IMPL, paint, width, codeContext: codeContextOf(result) };
-  const report = paragraph([...briefFailure(runReport!, options, Infinity), ...briefFoot(run.token, options).replay]);
+  // A pane shows the top of a text, so the diagnosis and the code come first here.
+  const ending = briefEnding(runReport!, options, Infinity).slice(1);
+  const background = briefBackground(runReport!, options, Infinity);
+  const apart = background[0] === "" ? background : [line``, ...background];
+  const report = paragraph([...ending, ...apart, ...briefCommands(run.token, options)]);
   return { name, verdict, note: run.violation?.title ?? "", report };
 }

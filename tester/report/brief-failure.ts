@@ -1,10 +1,14 @@
-/** Fits a failure report into a given number of rows: the test, what went wrong, the events before, and the code. */
+/**
+ * Fits a failure report into a given number of rows. A terminal scrolls, so the report ends with what matters most: the diagnosis
+ * and the code. `replay` and the timeline show everything that is left out.
+ */
 import { counted } from "../base/text/counted";
 import { line, shownLine, type Shown } from "../base/text/shown";
 import type { RunReport, Failure } from "../explain/run-report";
 import { auditNote } from "./audit-note";
+import { bestSentences } from "./best-sentence";
 import { causeLines, codeSection, itemLine, stormLines, violationLines, type FailureOptions } from "./failure";
-import { storyPart } from "./brief-story";
+import { printsPart, storyPart } from "./brief-story";
 import { replayCommand } from "./run-commands";
 import { clipped, rowsOf, shared, type Part } from "./terminal/rows";
 import { WIDTH } from "./terminal/width";
@@ -73,56 +77,79 @@ function attached(part: Part): Part {
   return (rows) => part(rows + 1).slice(1);
 }
 
-/** The cause is a certain diagnosis, or else the story of the stalls, or else the facts. */
-function causeParts(
-  failure: NonNullable<RunReport["failure"]>,
-  blamesStalls: boolean,
+/** Returns the sections that explain a failure. `best` has its best sentences, and the others have the rest. */
+function explanationParts(
+  run: RunReport["run"],
+  failure: Failure,
   options: FailureOptions,
-): Record<"cause" | "moreFacts" | "guess", Part> {
+): Record<"best" | "law" | "rule" | "facts", Part> & { lawRows: number; isLong: boolean } {
   const { width = WIDTH } = options;
-  const isCertain = failure.origin?.isCertain === true;
-  const [seen, storm] = [failure.facts.map((fact) => line`  ${fact}`), stormLines(failure, options)];
-  const facts = blamesStalls ? storm : [...seen, ...storm];
-  const cause = blamesStalls ? textWithEnding(seen, width) : text(isCertain ? causeLines(failure) : facts, width);
-  const moreFacts = text(isCertain || blamesStalls ? facts : [], width);
-  const guess = attached(text(isCertain ? [] : causeLines(failure), width));
-  return { cause, moreFacts, guess };
+  const { source, sentences } = bestSentences({ run, failure });
+  const indented = (lines: readonly Shown[]): Shown[] => lines.map((each) => line`  ${each}`);
+  const otherFacts = indented(failure.facts.filter((fact) => !sentences.includes(fact)));
+  const facts = text([...otherFacts, ...stormLines(failure, options)], width);
+  const { law, leastRows: lawRows } = lawPart(failure, options);
+  const parts = { law, rule: text(causeLines(failure), width), facts, lawRows, isLong: source === "stalls" };
+  if (source === "law" || source === "rule") return { ...parts, best: parts[source], [source]: () => [] };
+  return { ...parts, best: (source === "stalls" ? textWithEnding : text)(indented(sentences), width) };
 }
 
-/** Returns the failure report in at most `rows` rows. `replay` and the timeline show everything that is left out. */
-export function briefFailure({ run, failure }: RunReport, options: FailureOptions, rows: number): Shown[] {
+/** The diagnosis gets this many rows before the code gets any. */
+const DIAGNOSIS_ROWS = 4;
+/** The rows that a frame needs for its heading, its marker and 12 lines of code. */
+const FRAME_ROWS = 14;
+/** A story of stalls makes sense only as a whole, so it may leave the frame as few rows as this. */
+const SHORT_FRAME_ROWS = 7;
+/** A frame with fewer rows than this needs the row of the blank line above it. */
+const SPACED_FRAME_ROWS = 17;
+
+/** Returns the code in at most `rows` rows. */
+function codeLines(options: FailureOptions, rows: number): Shown[] {
+  const [spaced, tight] = [codeSection(options, rows), codeSection(options, rows + 1).slice(1)];
+  return rows > SPACED_FRAME_ROWS || spaced.length > tight.length ? spaced : tight;
+}
+
+/** Returns the end of the report, which is a blank line and at most `rows` rows: the diagnosis, and then the code. */
+export function briefEnding({ run, failure }: RunReport, options: FailureOptions, rows: number): Shown[] {
   if (failure === undefined) return [];
+  const { best, isLong } = explanationParts(run, failure, options);
+  const forCode = Math.min(codeLines(options, Infinity).length, isLong ? SHORT_FRAME_ROWS : FRAME_ROWS);
+  const diagnosis = best(1 + Math.max(rows - forCode, Math.min(rows, DIAGNOSIS_ROWS)));
+  return [...diagnosis, ...codeLines(options, rows + 1 - diagnosis.length)];
+}
+
+/**
+ * Returns the rest of the report in at most `rows` rows. The sections that matter more are closer to its end.
+ * @param commands the lines of {@link briefCommands}
+ */
+export function briefBackground(
+  { run, failure }: RunReport,
+  options: FailureOptions,
+  rows: number,
+  commands: readonly Shown[] = [],
+): Shown[] {
+  if (failure === undefined) return [...commands];
   const { width = WIDTH } = options;
-  const blamesStalls = run.stalls !== undefined && failure.origin === undefined;
-  const { cause, moreFacts, guess } = causeParts(failure, blamesStalls, options);
+  const { law, lawRows, rule, facts } = explanationParts(run, failure, options);
   const notes = [testNote(run), auditNote(run)].flatMap((note) => (note === undefined ? [] : [line`  ${note}`]));
   const test = attached(text(notes, width));
-  const { law: lawAlone, leastRows } = lawPart(failure, options);
-  // An error thrown by the student's code explains itself, so it comes first.
-  const isThrown = failure.violation.frames.length > 0;
-  const isConsequence = !isThrown && failure.origin?.isCertain === true && failure.origin.isNews;
-  const law = isConsequence ? attached(lawAlone) : lawAlone;
-  const code: Part = (rows) => codeSection(options, rows);
   const evidence = list(line`What the clients did:`, failure.violation.evidence ?? [], options);
-  const story = storyPart(failure, options);
+  const [story, prints] = [storyPart(failure, options), printsPart(failure, options)];
   const waiting = list(line`At the end:`, failure.facts.length > 0 ? [] : failure.waiting, options);
   const hidden = list(line`Not seen:`, failure.hidden, options);
   const advice = whole([failure.often, failure.readAgain], width);
-  const top = isThrown ? [law, cause] : [cause, law];
-  const parts = [test, ...top, moreFacts, guess, evidence, story, waiting, hidden, code, advice];
+  const copied: Part = () => commands;
+  const parts = [test, story, prints, waiting, hidden, copied, advice, evidence, law, rule, facts];
   const claims = [
-    [law, isConsequence ? 3 : leastRows],
-    [cause, blamesStalls ? rows : 8],
+    [copied, Infinity],
+    [law, lawRows],
     [test, 5],
-    [guess, 6],
-    [code, 10],
+    [rule, 6],
     [story, 5],
-    [code, 15],
     [evidence, 6],
-    [story, 6],
-    [moreFacts, 5],
-    [law, Math.max(leastRows, 10)],
-    [code, 18],
+    [facts, 5],
+    [story, 7],
+    [law, Math.max(lawRows, 10)],
     [evidence, 10],
     [advice, 6],
     [story, 10],
@@ -134,13 +161,10 @@ export function briefFailure({ run, failure }: RunReport, options: FailureOption
 /** The maximum number of rows for a command or a path. We never insert line breaks into them, because users copy them. */
 const COPIED_ROWS = 4;
 
-/** Returns the replay command and the timeline's path. Both show the full failure. */
-export function briefFoot(
-  token: string,
-  { impl, timeline, width = WIDTH }: FailureOptions,
-): Record<"replay" | "page", Shown[]> {
+/** Returns a blank line, the replay command and the timeline's path. Both show the full failure. */
+export function briefCommands(token: string, { impl, timeline, width = WIDTH }: FailureOptions): Shown[] {
   const fits = (text: Shown): boolean => rowsOf([text], width) <= COPIED_ROWS;
   const [replay, shortReplay] = [impl, "FOLDER"].map((folder) => line`  Replay:    ${replayCommand(token, folder)}`);
   const page = timeline === undefined ? [] : [line`  Timeline:  ${shownLine(timeline)}`];
-  return { replay: [EMPTY, fits(replay) ? replay : shortReplay], page: page.filter(fits) };
+  return [EMPTY, fits(replay) ? replay : shortReplay, ...page.filter(fits)];
 }

@@ -1,54 +1,70 @@
-/** Fits the events that led to a failure, and the servers' output, into one list in the order of time. */
+/** Fits the events that led to a failure, and the servers' output, into a number of rows. The events get their rows first. */
 import { line, shown, type Shown } from "../base/text/shown";
 import type { Failure } from "../explain/run-report";
-import { itemLine, storyOf, type FailureOptions } from "./failure";
+import { itemLine, logSection, storyOf, type FailureOptions } from "./failure";
 import { rowsOf, type Part } from "./terminal/rows";
+import { printLine, type Print } from "./terminal/server-logs";
 import { WIDTH } from "./terminal/width";
 
 const PRINTS_MAX = 8;
 
-/** A line that starts with its time. The lines with the lowest ranks are kept. */
+/** A line of the list. The list is in the order of `n`, which is an event's number if that is known. */
 interface Item {
+  n: number;
   text: Shown;
-  rank: number;
 }
 
-/** Causes come before consequences. The mistake itself ranks low, because the report has already quoted it. */
+/** Causes come before consequences. The mistake itself ranks low, because the report quotes it anyway. */
 function rankOf(distance: number): number {
   return distance < 0 ? -distance - 1 : 2 + distance;
 }
 
-/** Ranks the events by their distance from the first mistake, or else from the end. */
-function eventsOf(failure: Failure): Item[] {
+/** Returns the events, starting with those that are closest to the first mistake, or else to the end. */
+function rankedEvents(failure: Failure): Item[] {
   const { story, origin } = failure;
   const [, texts] = storyOf(failure);
+  const items = texts.map((text, i) => ({ n: story.at(i)?.n ?? i, text }));
   const mistake = story.findIndex(({ n }) => n === origin?.n);
-  if (mistake === -1) return texts.map((text, i) => ({ text, rank: texts.length - 1 - i }));
-  return texts.map((text, i) => ({ text, rank: rankOf(i - mistake) }));
+  if (mistake === -1) return items.toReversed();
+  return [...items.keys()].sort((a, b) => rankOf(a - mistake) - rankOf(b - mistake)).map((i) => items[i]);
 }
 
-function printsOf(printed: readonly string[]): Item[] {
-  return printed
-    .slice(-PRINTS_MAX)
-    .map((text, i, all) => ({ text: shown(text.replace(": ", " prints: ")), rank: 2 * (all.length - i) - 1.5 }));
+/** Returns the prints that can be placed among the events, which takes the event numbers of both. */
+function printsInStory({ story }: Failure, { codeContext }: FailureOptions): Print[] | undefined {
+  return story.length === 0 ? undefined : codeContext?.printed?.slice(-PRINTS_MAX);
 }
 
-export function storyPart(failure: Failure, { codeContext, paint, width = WIDTH }: FailureOptions): Part {
-  const items = [...printsOf(codeContext?.printed ?? failure.logs), ...eventsOf(failure)];
-  const inOrder = items.toSorted((a, b) => parseFloat(a.text) - parseFloat(b.text));
+/** Returns the list of events. If all of them fit, the latest prints fill the remaining rows. */
+export function storyPart(failure: Failure, options: FailureOptions): Part {
+  const { paint, width = WIDTH } = options;
+  const events = rankedEvents(failure);
+  const prints = (printsInStory(failure, options) ?? [])
+    .map(({ n, at, server, text }) => ({ n, text: shown(`${at}  ${server} prints: ${text}`) }))
+    .reverse();
   const [heading] = storyOf(failure);
   return (rows) => {
-    const kept = new Map<Item, Shown>();
-    for (const item of items.toSorted((a, b) => a.rank - b.rank)) {
-      kept.set(item, itemLine(item.text, width));
-      if (rowsOf([...kept.values()], width) + 2 > rows) kept.delete(item);
-    }
-    if (kept.size === 0) return [];
-    const extent = kept.size < items.length ? line` (${kept.size} of ${items.length} lines)` : "";
-    return [
-      line``,
-      line`  ${heading}${extent}:`,
-      ...inOrder.flatMap((item) => kept.get(item) ?? []).map(paint.speaker),
-    ];
+    const kept: Item[] = [];
+    const add = (items: readonly Item[]): void => {
+      for (const { n, text } of items) {
+        kept.push({ n, text: itemLine(text, width) });
+        const texts = kept.map((each) => each.text);
+        if (rowsOf(texts, width) + 2 > rows) kept.pop();
+      }
+    };
+    add(events);
+    if (kept.length === events.length) add(prints);
+    if (kept.length === 0) return [];
+    const all = events.length + prints.length;
+    const extent = kept.length < all ? line` (${kept.length} of ${all} lines)` : "";
+    const inOrder = kept.sort((a, b) => a.n - b.n).map(({ text }) => paint.speaker(text));
+    return [line``, line`  ${heading}${extent}:`, ...inOrder];
   };
+}
+
+/** Returns a list of the latest prints, unless they are among the events. */
+export function printsPart(failure: Failure, options: FailureOptions): Part {
+  const { codeContext, paint, width = WIDTH } = options;
+  const logs = printsInStory(failure, options) ? [] : (codeContext?.printed?.map(printLine) ?? failure.logs);
+  const lists = Array.from({ length: PRINTS_MAX }, (_, i) => logSection(logs, paint, width, i + 1));
+  return (rows) => lists.findLast((lines) => rowsOf(lines, width) <= rows) ?? [];
 }

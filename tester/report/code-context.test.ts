@@ -1,14 +1,15 @@
 import { FORGETFUL, inspected } from "./branches/lines.fixture";
 import { conditionNote } from "./branches/ran-line";
-import { briefFailure } from "./brief-failure";
+import { briefBackground, briefEnding } from "./brief-failure";
 import { codeContextOf } from "./code-context";
 import { paintFor } from "./terminal/paint";
 
 test("the screen has the test, the mistake, the events with the prints, and the line that did it", async () => {
   const result = await inspected(FORGETFUL.replace("this.forgot = true", 'console.log("oops")'));
   const options = { impl: "starter", paint: paintFor(false), codeContext: codeContextOf(result) };
-  expect(briefFailure(result.runReport!, options, 27).join("\n")).toMatch(
-    /initial-election\.ts[^]*Broken first[^]*S\d prints: oops[^]*in tick[^]*> 22 \| +this\.term = 0;/,
+  expect(briefBackground(result.runReport!, options, 20).join("\n")).toMatch(/initial-election\.ts[^]*S\d: oops/);
+  expect(briefEnding(result.runReport!, options, 20).join("\n")).toMatch(
+    /goes back[^]*in tick[^]*> 22 \| +this\.term = 0;/,
   );
 });
 
@@ -44,7 +45,7 @@ test("what servers print after the violation is left out", async () => {
     'begin() {\nconsole.log("early");\nsetTimeout(() => { console.log("late"); this.missing(); }, 500);\n}',
   );
   result.runReport!.run.violation!.atUs = 400_000;
-  expect(codeContextOf(result).printed!.at(-1)).toContain("early");
+  expect(codeContextOf(result).printed!.at(-1)!.text).toContain("early");
 });
 
 test("in another language, a warning is the kit's, and isn't shown as the program's output", async () => {
@@ -53,7 +54,9 @@ test("in another language, a warning is the kit's, and isn't shown as the progra
   );
   result.runReport!.run.violation!.atUs = 400_000;
   const printed = [result.code!, { ...result.code!, texts: {} }].map((code) =>
-    codeContextOf({ ...result, code }).printed!.join(),
+    codeContextOf({ ...result, code })
+      .printed!.map(({ text }) => text)
+      .join(),
   );
   expect(printed).toEqual([expect.stringContaining("early"), ""]);
 });

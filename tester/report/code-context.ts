@@ -10,15 +10,15 @@ import { conditionNote } from "./branches/ran-line";
 import { locate } from "./frame/locate";
 import type { Hit } from "./frame/search";
 import { placeAt, type Site } from "./frame/site";
-import { printedIn } from "./terminal/server-logs";
+import { printsIn, type Print } from "./terminal/server-logs";
 
 export interface CodeContext {
   /** `n` is the number of the event in which the marked line ran. */
   site?: (Site & { n: number }) | undefined;
   /** The functions that ran in the finding's events, for a language whose lines aren't recorded. */
   functions?: { when: string; names: string[] }[];
-  /** What the server with the first mistake had printed by then, or else all output up to the violation if more follows. */
-  printed?: string[] | undefined;
+  /** What the server with the first mistake had printed by then, or else all output up to the violation. */
+  printed?: Print[] | undefined;
 }
 
 type Inspection = Pick<ExplainedResult, "runReport" | "trace" | "states" | "code">;
@@ -56,13 +56,11 @@ function printedBefore(
   { run, failure, diagnosis }: NonNullable<Inspection["runReport"]>,
   all: TraceEvent[],
 ): CodeContext["printed"] {
-  const printedIf = (isKept: (log: EventOf<"log">) => boolean): string[] =>
-    printedIn({ events: all.filter((event) => event.kind !== "log" || isKept(event)) });
+  const printedIf = (isKept: (log: EventOf<"log">) => boolean): Print[] =>
+    printsIn({ events: all.filter((event) => event.kind !== "log" || isKept(event)) });
   const first = failure?.origin && diagnosis!.broken[0];
   const own = first ? printedIf(({ server, atUs }) => server === first.servers[0] && atUs <= first.atUs) : [];
   if (own.length > 0) return own;
   // A history is checked when the run ends, which may be long after the violation.
-  const endUs = run.violation!.atUs;
-  const hasLater = all.some(({ kind, atUs }) => kind === "log" && atUs > endUs);
-  return hasLater ? printedIf(({ atUs }) => atUs <= endUs) : undefined;
+  return printedIf(({ atUs }) => atUs <= run.violation!.atUs);
 }

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import type { Diagnosis } from "../explain/diagnosis";
 import { runReportOf } from "../explain/run-report";
 import { auditNote } from "./audit-note";
-import { briefFailure } from "./brief-failure";
+import { briefBackground, briefEnding } from "./brief-failure";
 import { failureText, logSection } from "./failure";
 import { timelineReport } from "./timeline/page-content";
 import { paintFor } from "./terminal/paint";
@@ -139,11 +139,11 @@ test("long output is cut to its last lines with a note, and long lines are trunc
 });
 
 test.each([
-  [12, "This run is an audit"],
+  [4, "This run is an audit"],
   [25, "cut the power"],
 ])("in %i rows, an audit with many faults says: %s", (rows, words) => {
   const audit = { ...FAILED, edits: "q9.7.second-reign.loss,a20.0-1", auditedAtUs: 1_000 };
-  const lines = briefFailure(runReportOf(audit), plain, rows);
+  const lines = briefBackground(runReportOf(audit), plain, rows);
   expect(lines.join(" ").replace(/ +/g, " ")).toContain(words);
   expect(lines.length).toBeLessThanOrEqual(rows);
 });
@@ -181,12 +181,12 @@ test("each server has its own color", () => {
 });
 
 test.each([
-  [26, 3],
-  [14, 1],
+  [20, 3],
+  [8, 1],
 ])("in %i rows, a story of three stalls keeps %i of them whole, and its ending", (rows, whole) => {
   const ending = "Without these delays, the run passes.";
   const stalls = [...Array<string>(3).fill(`${"word ".repeat(65)}END`), ending];
-  const lines = briefFailure(runReportOf({ ...FAILED, stalls }), { ...plain, width: 80 }, rows);
+  const lines = briefEnding(runReportOf({ ...FAILED, stalls }), { ...plain, width: 80 }, rows).slice(1);
   expect(lines.filter((each) => each.endsWith("END"))).toHaveLength(whole);
   expect(lines).toContain(`  ${ending}`);
   expect(lines.length).toBeLessThanOrEqual(rows);

@@ -8,8 +8,8 @@ import { bankOf, sourcesOf } from "../../programs/bank";
 import type { Mutant } from "../../programs/change";
 
 const COLUMNS = 80;
-/** The screen has 36 rows, and make prints the last one. */
-const ROWS_MAX = 35;
+/** The screen has 44 rows, and make prints the last one. */
+const ROWS_MAX = 43;
 const LONG_PATH = "Documents/university/distributed-systems-fall-term/labs/my-second-attempt";
 
 /** The first mutant of each lab part. */
@@ -37,7 +37,7 @@ test.each(sampleOf(MUTANTS, MUTANTS.length))(
     const lines = printed.trimEnd().split("\n");
     const rows = lines.reduce((sum, each) => sum + Math.max(1, Math.ceil(each.length / COLUMNS)), 0);
     expect(printed.match(/^FAILED/gm)).toHaveLength(1);
-    expect(printed.match(/npx raftlab/g)).toHaveLength(1);
+    expect(printed.match(/npx raftlab replay/g)).toHaveLength(1);
     expect(lines.at(-1)).toMatch(/^Lab \S+: (about )?\d+ of 100 points/);
     expect(rows).toBeLessThanOrEqual(ROWS_MAX);
   },

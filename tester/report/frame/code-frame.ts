@@ -13,6 +13,8 @@ const FRAME_ROWS = 20;
 const VALUES_MAX = 6;
 const VALUE_ROWS = 2;
 const VALUES_INDENT = 10;
+/** Long lines are cut rather than wrapped, if a frame would otherwise have fewer lines than this. */
+const LINES_WANTED = 12;
 
 interface FrameOptions {
   /** The submission's folder, as the user typed it. */
@@ -28,7 +30,11 @@ export function codeFrame(site: Site, options: FrameOptions, rows = FRAME_ROWS):
   const headingWith = (path: Shown): Shown => line`  ${path}:${site.line}${name}, ${shownLine(when)}`;
   const whole = headingWith(pathIn(options.impl, file));
   const heading = clipped([columnsOf(whole) > options.width ? headingWith(shownLine(file)) : whole], 2, options.width);
-  const frames = rangesOf(site).map(([first, last]) => [...heading, ...rowsFrom(site, first, last, options)]);
+  // A longer frame is better. Among those of one length, it is better to wrap the lines further from the marked one, too.
+  const frames = rangesOf(site).flatMap(([first, last], others) => {
+    const reaches = others < LINES_WANTED ? [0, 1, 2, 4, Infinity] : [Infinity];
+    return reaches.map((reach) => [...heading, ...rowsFrom(site, first, last, { ...options, reach })]);
+  });
   return frames.findLast(({ length }) => length <= Math.min(rows, FRAME_ROWS)) ?? [];
 }
 
@@ -58,7 +64,13 @@ function spanIn(text: string, { source, line: marked, column, isOfCondition }: S
   return [opening[0].length, end];
 }
 
-function rowsFrom(site: Site, first: number, last: number, { width, paint }: FrameOptions): Shown[] {
+/** Wraps the long lines within `reach` lines of the marked one, and cuts the others. */
+function rowsFrom(
+  site: Site,
+  first: number,
+  last: number,
+  { width, paint, reach }: FrameOptions & { reach: number },
+): Shown[] {
   const texts = site.source.slice(first - 1, last).map((text) => cutShown(escaped(text.trimEnd()), CODE_MAX));
   const indent = Math.min(...texts.filter(Boolean).map((text) => text.search(/\S/)));
   const at = site.line - first;
@@ -71,7 +83,7 @@ function rowsFrom(site: Site, first: number, last: number, { width, paint }: Fra
   // Wrapping may create text that CI reads as a command. Escaping that widens the row, so cut it again.
   const safe = (row: string): Shown => cutTo(shownLine(row), width);
   return rows.flatMap((row, i) => {
-    const pieces = folded(row, width);
+    const pieces = Math.abs(i - at) <= reach ? folded(row, width) : [row];
     if (i !== at) return pieces.map(safe);
     const under = annotated(pieces.length > 1 ? markerUnder(pieces) : marker, site, width);
     return [...pieces.map(safe).map(paint.strong), ...under.map(safe).map(paint.bad)];

@@ -2,8 +2,12 @@
 import { line, type Shown } from "../../base/text/shown";
 import { columnsOf, cutTo, fitted } from "./fitted";
 
-/** The height of one screen, which is the most that a lab part's report may use. */
+/** The most rows that a lab part's report may use, unless it shows a failure. */
 export const SCREEN_ROWS = 36;
+/** The most rows for a report that shows a failure. */
+export const FAILURE_ROWS = 44;
+/** The height of a small terminal. It still shows a failure's diagnosis and code when the shell's prompt returns. */
+export const SMALL_SCREEN_ROWS = 24;
 
 /** Counts rows, including the extra rows that the terminal uses to wrap a long line such as a command. */
 export function rowsOf(texts: readonly Shown[], width: number): number {

@@ -11,7 +11,7 @@ import { testCommand } from "../run-commands";
 import { fitted } from "./fitted";
 import { notExercisedLines } from "./marks";
 import { mistakeSentences } from "./mistakes";
-import { clipped, rowsOf } from "./rows";
+import { clipped } from "./rows";
 import { WIDTH } from "./width";
 import { labName, labTitle, type Numbers } from "./test-lines";
 import type { Paint } from "./paint";
@@ -29,8 +29,6 @@ export interface SummaryOptions {
   testCount?: ((lab: string) => number) | undefined;
   /** The failed or not-started test that the student should look at first. */
   first?: ExplainedResult | undefined;
-  /** Whether `raftlab hint` has something to add to this failure's report. */
-  hasHint?: ((failure: ExplainedResult) => boolean) | undefined;
   after?: ((lab: string) => string | undefined) | undefined;
   /** The lab numbers of the student's course, if it uses a different handout. */
   numbers?: Numbers | undefined;
@@ -173,11 +171,16 @@ export function summaryText(suite: SuiteResult, options: SummaryOptions): Shown 
 }
 
 const OTHERS_ROWS = 2;
-/** The maximum height of {@link briefSummary} for one lab part, including the blank line before it. */
-export const BRIEF_SUMMARY_ROWS = 1 + OTHERS_ROWS + 1;
+/** The height of {@link briefSummary} for one lab part. It starts with a blank line if it has a row to spare. */
+export const BRIEF_SUMMARY_ROWS = { least: 2, most: 1 + OTHERS_ROWS + 1 };
 
 /** Says where the missing points went. */
-function othersLines(suite: SuiteResult, results: readonly ExplainedResult[], options: SummaryOptions): Shown[] {
+function othersLines(
+  suite: SuiteResult,
+  results: readonly ExplainedResult[],
+  options: SummaryOptions,
+  rows: number,
+): Shown[] {
   const { first, width = WIDTH } = options;
   const others = suite.scenarios.filter(({ lab, scenario }) => lab !== first!.lab || scenario !== first!.scenario);
   const count = (verdict: Verdict, words: Shown): Shown[] => {
@@ -199,21 +202,18 @@ function othersLines(suite: SuiteResult, results: readonly ExplainedResult[], op
     ...(counts.length === 0 ? [] : [line`Other tests: ${joined(counts, ", ")}.`]),
   ];
   const withAdvice = clipped([joined([...sentences, line`See all with ALL=1 or --all.`], " ")], Infinity, width);
-  if (hasMore && withAdvice.length <= OTHERS_ROWS) return withAdvice;
-  return sentences.length === 0 ? [] : clipped([joined(sentences, " ")], OTHERS_ROWS, width);
-}
-
-const HINT_OFFER = line`For a hint: npx raftlab hint`;
-
-/** Adds the offer of a hint, if there is one and the command fits on a line. */
-function withHintOffer(lines: Shown[], { first, hasHint, width = WIDTH }: SummaryOptions): Shown[] {
-  const offered =
-    lines.length < OTHERS_ROWS ? [...lines, HINT_OFFER] : lines.with(-1, line`${lines.at(-1)!} ${HINT_OFFER}`);
-  return rowsOf(offered, width) <= OTHERS_ROWS && hasHint?.(first!) ? offered : lines;
+  if (hasMore && withAdvice.length <= rows) return withAdvice;
+  const forms = sentences.map((_, i) => clipped([joined(sentences.slice(0, i + 1), " ")], Infinity, width));
+  return forms.findLast(({ length }) => length <= rows) ?? clipped(sentences.slice(0, 1), rows, width);
 }
 
 /** Returns the summary that follows the first failure: what it and the other failures cost, then the points. */
-export function briefSummary(suite: SuiteResult, results: readonly ExplainedResult[], options: SummaryOptions): Shown {
+export function briefSummary(
+  suite: SuiteResult,
+  results: readonly ExplainedResult[],
+  options: SummaryOptions,
+  rows: number,
+): Shown {
   const { scenarios } = suite;
   const { first, paint, width = WIDTH } = options;
   const counting = countedOf(suite, options);
@@ -223,5 +223,6 @@ export function briefSummary(suite: SuiteResult, results: readonly ExplainedResu
   // If the printed failure came from an earlier suite of the same command, this suite's summary gets only one row.
   if (scenarios.every(({ lab }) => lab !== first!.lab))
     return paragraph(clipped([joined([...scores, ...notRun(suite, options)], ", ")], 1, width));
-  return paragraph([line``, ...withHintOffer(othersLines(suite, results, options), options), ...scores]);
+  const others = othersLines(suite, results, options, rows > OTHERS_ROWS ? OTHERS_ROWS : 1);
+  return paragraph([...(others.length + 1 < rows ? [line``] : []), ...others, ...scores]);
 }

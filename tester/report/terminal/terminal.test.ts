@@ -4,12 +4,14 @@ import { shown } from "../../base/text/shown";
 import { runReportOf } from "../../explain/run-report";
 import type { ExplainedResult } from "../../explain/explain";
 import { FAILED, PASSED_RESULT, resultWith, suiteWith, VIOLATION } from "../../run/result.fixture";
+import { FORGETFUL, inspected } from "../branches/lines.fixture";
 import { paintFor } from "./paint";
 import { TerminalReport, type TerminalOptions } from "./terminal";
 
 const WIDTH = 80;
 /** The 36th row is reserved for make's last line. */
 const ROWS_MAX = 35;
+const FAILURE_ROWS_MAX = 43;
 
 function rowsOf(text: string): number {
   const lines = text.trimEnd().split("\n");
@@ -46,7 +48,7 @@ function failureOf({ a, b, c, d, lines, frames, isHint }: Texts): ExplainedResul
   return { ...resultWith([run], { title: b, scenario: "failing", verdict: "fail", earned: 0 }), runReport };
 }
 
-test("a failure takes at most 36 rows, with passed tests, warnings and long paths", () => {
+test("a failure takes at most 44 rows, with passed tests, warnings and long paths", () => {
   const property = fc.property(texts, many, path, path, (text, warnings, impl, page) => {
     const passed = Array.from({ length: 40 }, () => ({ ...PASSED_RESULT, points: 1, earned: 1, runReport: undefined }));
     const results = [...passed, failureOf(text), failureOf(text)];
@@ -62,7 +64,7 @@ test("a failure takes at most 36 rows, with passed tests, warnings and long path
       hasHint: () => true,
       testCount: () => 99,
     });
-    expect(rowsOf(screen)).toBeLessThanOrEqual(ROWS_MAX);
+    expect(rowsOf(screen)).toBeLessThanOrEqual(FAILURE_ROWS_MAX);
     expect(screen.match(/^FAILED|^ {2}Broken law: word|^ {2}Replay: |^Lab 2A: 40 of 100 points so far$/gm)).toEqual(
       expect.arrayContaining(["FAILED", "  Broken law: word", "  Replay: ", "Lab 2A: 40 of 100 points so far"]),
     );
@@ -81,8 +83,19 @@ test.each([true, false])("a hint is offered only if there is one: %s", (hasHint)
   expect(printed(tellShortFailure, { hasHint: () => hasHint }).includes("npx raftlab hint")).toBe(hasHint);
 });
 
-test("a timeline that couldn't be written isn't mentioned", () => {
-  expect(printed(tellShortFailure, { timelineOf: () => "a.html", draw: () => undefined })).not.toContain("a.html");
+const LONG_LINES = `this.term = 0;${`\nthis.padding = "${"x ".repeat(50)}";`.repeat(20)}`;
+
+test("a terminal of 24 rows still shows the diagnosis and 12 lines of code at the end", async () => {
+  const found = await inspected(FORGETFUL.replace("this.term = 0;", LONG_LINES));
+  const failure = { ...resultWith([found.runReport!.run], { verdict: "fail", earned: 0 }), ...found };
+  const tell = (report: TerminalReport): void => {
+    report.result(failure);
+    report.end(suiteWith([failure], { leftOut: 3 }));
+  };
+  // Make's error line and the prompt take two rows.
+  const screen = printed(tell, { rowsAfter: 1 }).trimEnd().split("\n").slice(-22).join("\n");
+  expect(screen).toMatch(/^ {2}Broken law: [^]*> 22 \|[^]*\nLab 2A: /);
+  expect(screen.match(/^[ >]+\d+ \|/gm)!.length).toBeGreaterThanOrEqual(12);
 });
 
 function passing(lab: string, count: number): ExplainedResult[] {
@@ -120,7 +133,7 @@ test("an earlier lab part that passes takes one row of the same screen", () => {
     // The command reserves a row for the points of each additional lab part.
     const screen = printedSuite([...earlier, ...last], undefined, { rowsTaken: () => 2 });
     expect(screen).toMatch(/^Passed {2}40 tests of Lab 1A\n\n(Lab 2A|FAILED)/);
-    expect(rowsOf(screen)).toBeLessThanOrEqual(ROWS_MAX);
+    expect(rowsOf(screen)).toBeLessThanOrEqual(last.includes(failure) ? FAILURE_ROWS_MAX : ROWS_MAX);
   }
 });
 
@@ -136,7 +149,7 @@ test("a story that is too long keeps its last events, and says that it is cut", 
   const story = Array.from({ length: 60 }, (_, i) => `event ${i + 1}`);
   const run = { ...FAILED, story };
   const failure = { ...resultWith([run], { verdict: "fail" }), runReport: runReportOf(run) };
-  expect(printed((report) => report.result(failure))).toMatch(/Last events \(\d+ of 61 lines\):\n[^]* {4}event 60\n/);
+  expect(printed((report) => report.result(failure))).toMatch(/Last events \(\d+ of 60 lines\):\n[^]* {4}event 60\n/);
 });
 
 test("a repeat failure that is reported early remains the only one shown in full", () => {

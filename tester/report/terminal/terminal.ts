@@ -7,7 +7,7 @@ import { line, paragraph, shownLine, type Shown } from "../../base/text/shown";
 import { firstToFix } from "../../explain/first-to-fix";
 import { traceOf } from "../../explain/parsed-trace";
 import { codeContextOf } from "../code-context";
-import { briefFailure, briefFoot } from "../brief-failure";
+import { briefBackground, briefCommands, briefEnding } from "../brief-failure";
 import { comparedLines, failureText, logSection, type FailureOptions } from "../failure";
 import { testNote } from "../test-note";
 import { notStartedText, type Gap } from "./not-started";
@@ -16,7 +16,7 @@ import { printedIn } from "./server-logs";
 import { problemsText, warningsText } from "../problems";
 import { runWarnings, untriedLocks } from "../run-warnings";
 import { noProgress, type Progress } from "./progress";
-import { clipped, rowsOf, SCREEN_ROWS } from "./rows";
+import { clipped, FAILURE_ROWS, rowsOf, SCREEN_ROWS, SMALL_SCREEN_ROWS } from "./rows";
 import { BRIEF_SUMMARY_ROWS, briefSummary, summaryText, type SummaryOptions } from "./summary";
 import { groupedLines, labName, passedCount, passedLine, passedTable, tableHead } from "./test-lines";
 import { WIDTH } from "./width";
@@ -30,7 +30,11 @@ export interface TerminalOptions extends Omit<SummaryOptions, "first"> {
   printsAll?: boolean | undefined;
   /** Returns the rows used by other output. If given, the report fits on one screen, unless `verbose` or `printsAll` is set. */
   rowsTaken?: (() => number) | undefined;
+  /** How many of those rows come after the report. */
+  rowsAfter?: number | undefined;
   progress?: Progress;
+  /** Whether `raftlab hint` has something to add to this failure's report. */
+  hasHint?: ((failure: ExplainedResult) => boolean) | undefined;
   /** Whether the course has a playground with this lab part. */
   isOnline?: (lab: string) => boolean;
   /** Writes the timeline of a failure that is being printed. Returns the page's path, if there is one. */
@@ -45,6 +49,10 @@ export interface TerminalOptions extends Omit<SummaryOptions, "first"> {
 
 /** The maximum number of rows for warnings and the "Not started" message. */
 const PREFACE_ROWS = 7;
+/** The rows that are kept for the broken law, however long the paths and the warnings are. */
+const LAW_ROWS = 5;
+const PROMPT_ROWS = 1;
+const HINT_OFFER = line`  Hint:      npx raftlab hint`;
 
 /** Prints the first failure to fix as soon as it is known, and the other results at the requested level of detail. */
 export class TerminalReport {
@@ -62,6 +70,8 @@ export class TerminalReport {
   private readonly printedTokens = new Set<string | undefined>();
   /** The number of lab parts that passed. Each uses one row of the screen. */
   private partsPassed = 0;
+  /** The rows that a small terminal has for the summary, below the first failure's diagnosis and code. */
+  private summaryRows = Infinity;
   private heldWarnings: readonly Problem[] = [];
   /** Whether the next text needs no blank line before it. */
   private isAfterBlankLine = true;
@@ -129,7 +139,8 @@ export class TerminalReport {
     const below = [...warnings, ...untried, ...(note === undefined ? [] : [note]), ...summary];
     this.closePart(below);
     for (const text of below) this.paragraph(text);
-    if (suite.scenarios.length > 0 && isAfterFailure) this.print(briefSummary(suite, this.failures, options));
+    if (suite.scenarios.length > 0 && isAfterFailure)
+      this.print(briefSummary(suite, this.failures, options, this.summaryRows));
     if (suite.fault !== undefined) this.fault(suite.fault, suite.faultCause);
     this.tabled = undefined;
     this.progressLine.clear();
@@ -184,9 +195,10 @@ export class TerminalReport {
     const warnings = isGap || this.heldWarnings.length === 0 ? [] : [warningsText(this.heldWarnings, impl, this.width)];
     const gapText = gap === undefined ? [] : [notStartedText(gap, impl, paintFor(false), this.width)];
     const preface = clipped([...gapText, ...warnings], this.isBrief ? PREFACE_ROWS : Infinity, this.width);
-    if (preface.length > 0) this.paragraph(paragraph(preface.map(paint.doubt)));
+    const painted = preface.map(paint.doubt);
+    if (preface.length > 0 && (isGap || !this.isBrief)) this.paragraph(paragraph(painted));
     if (isGap) return;
-    if (this.isBrief) this.failedBriefly(first, preface.length === 0 ? 0 : preface.length + 1);
+    if (this.isBrief) this.failedBriefly(first, painted);
     else this.failed(first);
     this.options.remember?.(first);
   }
@@ -209,15 +221,20 @@ export class TerminalReport {
     this.print(failureText(result.runReport!, { ...this.failureOptions(result), timeline, isOnline }));
   }
 
-  /** Prints a shortened failure, leaving room for the summary that follows the last test. */
-  private failedBriefly(result: ExplainedResult, rowsAbove: number): void {
-    const options = { ...this.failureOptions(result), timeline: this.options.timelineOf?.(result) };
-    const { replay, page } = briefFoot(result.shown!.token, options);
-    const rowsBelow = rowsOf([...replay, ...page], this.width) + BRIEF_SUMMARY_ROWS;
-    const rows = this.freeRows() - rowsAbove - this.head(result) - rowsBelow;
-    this.print(paragraph([...briefFailure(result.runReport!, options, rows), ...replay]));
+  /** Prints a shortened failure, leaving room for the summary that follows the last test. Warnings go next to the diagnosis. */
+  private failedBriefly(result: ExplainedResult, warnings: readonly Shown[]): void {
+    const { rowsAfter = 0, timelineOf, hasHint, draw } = this.options;
+    const options = { ...this.failureOptions(result), timeline: timelineOf?.(result) };
+    const commands = [...briefCommands(result.shown!.token, options), ...(hasHint?.(result) ? [HINT_OFFER] : [])];
+    const rows = this.freeRows(FAILURE_ROWS) - this.head(result) - warnings.length - BRIEF_SUMMARY_ROWS.most;
+    const lastRows = SMALL_SCREEN_ROWS - rowsAfter - PROMPT_ROWS;
+    const endingRows = Math.min(lastRows - BRIEF_SUMMARY_ROWS.least, rows - rowsOf(commands, this.width) - LAW_ROWS);
+    const [blank, ...ending] = briefEnding(result.runReport!, options, endingRows);
+    const background = briefBackground(result.runReport!, options, rows - 1 - ending.length, commands);
+    this.summaryRows = lastRows - warnings.length - ending.length;
+    this.print(paragraph([...background, blank, ...warnings, ...ending]));
     // Writing the page takes longer than the rest of the report, so it comes last.
-    if (this.options.draw?.(result) !== undefined && page.length > 0) this.print(paragraph(page));
+    draw?.(result);
   }
 
   /** Prints a failure's heading, and returns its height in rows. */
@@ -237,9 +254,9 @@ export class TerminalReport {
     return { impl, paint, smaller, contrast, width: this.width, codeContext: codeContextOf(result) };
   }
 
-  private freeRows(): number {
+  private freeRows(all = SCREEN_ROWS): number {
     const above = this.partsPassed === 0 ? 0 : this.partsPassed + 1;
-    return SCREEN_ROWS - above - this.options.rowsTaken!();
+    return all - above - this.options.rowsTaken!();
   }
 
   /** Prints text preceded by a blank line, unless it is the first output or a blank line was just printed. */

@@ -1,0 +1,21 @@
+/** Chooses the sentences that explain a failure best. The terminal puts them above the code frame, and the page at its top. */
+import type { Shown } from "../base/text/shown";
+import type { RunReport } from "../explain/run-report";
+
+export interface BestSentences {
+  /** The part of the failure that they come from. `rule` is the first broken or suspected rule, and `law` is the violation. */
+  source: "law" | "rule" | "stalls" | "facts";
+  /** The most important one comes first. */
+  sentences: readonly Shown[];
+}
+
+/** Prefers an error of the student's code, which explains itself. Then come a proof, observations, a guess and the violation. */
+export function bestSentences({ run, failure }: Required<Pick<RunReport, "run" | "failure">>): BestSentences {
+  const { violation, origin, facts } = failure;
+  const law = { source: "law", sentences: [violation.what] } as const;
+  const rule = origin?.isNews === true ? ({ source: "rule", sentences: [origin.what] } as const) : law;
+  if (violation.frames.length > 0) return law;
+  if (origin?.isCertain === true) return rule;
+  if (facts.length === 0) return rule;
+  return { source: run.stalls !== undefined && origin === undefined ? "stalls" : "facts", sentences: facts };
+}
