@@ -8,12 +8,19 @@ interface Kind {
   perhaps?: string;
   fact?: string;
   safety?: string;
+  throws?: true;
+  isAudit?: true;
   variant?: "unsaved-vote";
 }
 
-function failure({ certain, perhaps, fact, safety, variant }: Kind): ExplainedResult {
-  const violation = { ...VIOLATION, law: safety ?? "elects-in-time" };
-  const shown = { ...FAILED, violation, ...(safety !== undefined && { breaksSafety: true as const }) };
+function failure({ certain, perhaps, fact, safety, variant, throws, isAudit }: Kind): ExplainedResult {
+  const violation = { ...VIOLATION, law: throws ? "submission" : (safety ?? "elects-in-time") };
+  const shown = {
+    ...FAILED,
+    violation,
+    followUps: isAudit && 1,
+    ...(safety !== undefined && { breaksSafety: true as const }),
+  };
   const rule = certain ?? perhaps;
   const event = { source: "", servers: [0], n: 1, atUs: 0, what: "S0 errs" };
   const isHint = certain === undefined || undefined;
@@ -23,42 +30,39 @@ function failure({ certain, perhaps, fact, safety, variant }: Kind): ExplainedRe
   return { ...resultWith([shown], { verdict: "fail" }), runReport };
 }
 
-const PASSED = withRunReport(PASSED_RESULT);
-const passes = (count: number): ExplainedResult[] => Array.from({ length: count }, () => PASSED);
+/** Returns passing tests whose runs have this many events each. */
+function passes(count: number, events = 0): ExplainedResult[] {
+  const shown = { ...PASSED_RESULT.shown!, stats: { ...FAILED.stats, events } };
+  return Array.from({ length: count }, () => withRunReport({ ...PASSED_RESULT, shown }));
+}
 
 test.each<[string, Kind, Kind, number]>([
-  ["has no cause", {}, { certain: "a" }, 0],
-  ["has a certain cause", { certain: "a" }, { certain: "a" }, 0],
-  ["has a counted fact", { perhaps: "a", fact: "Nobody voted." }, { certain: "a" }, 0],
-  ["suspects another rule", { perhaps: "a" }, { certain: "b" }, 0],
-  ["suspects what a later one only suspects", { perhaps: "a" }, { perhaps: "a" }, 0],
-  ["suspects what a later one proves", { perhaps: "a" }, { certain: "a" }, 1],
-  ["breaks the same law of safety", { safety: "x" }, { safety: "x", certain: "a" }, 1],
-  ["breaks another law of safety", { safety: "x" }, { safety: "y", certain: "a" }, 0],
-])("the most basic failure %s", (_, basic, later, chosen) => {
+  ["an error comes before a broken law", { certain: "a" }, { throws: true }, 1],
+  ["a test's own run comes before an audit", { certain: "a", isAudit: true }, {}, 1],
+  ["it does so even if the audit throws", { throws: true, isAudit: true }, {}, 1],
+  ["an audit that throws comes before other audits", { isAudit: true }, { throws: true, isAudit: true }, 1],
+  ["a known cause comes before an unknown one", { perhaps: "a" }, { certain: "b" }, 1],
+  ["the earlier of two known causes comes first", { certain: "a" }, { certain: "b" }, 0],
+  ["the earlier of two unknown causes comes first", { fact: "Nobody voted." }, { perhaps: "a" }, 0],
+])("%s", (_, basic, later, chosen) => {
   const failures = [failure(basic), failure(later)];
-  expect(firstToFix([PASSED, failures[0], PASSED, failures[1]])).toBe(failures[chosen]);
+  expect(firstToFix([...passes(1), failures[0], ...passes(1), failures[1]])).toBe(failures[chosen]);
 });
 
-test("only an uncertain diagnosis is held back, and for at most ten tests", () => {
-  const [plain, doubtful, proof] = [failure({}), failure({ perhaps: "a" }), failure({ certain: "a" })];
-  expect(firstToFix([plain], false)).toBe(plain);
-  expect(firstToFix([doubtful, ...passes(9)], false)).toBeUndefined();
-  expect(firstToFix([doubtful, ...passes(9), proof], false)).toBe(proof);
-  expect(firstToFix([doubtful, ...passes(10)], false)).toBe(doubtful);
-  expect(firstToFix([doubtful, ...passes(10), proof])).toBe(doubtful);
+test.each<[string, Kind, number]>([
+  ["an error", { throws: true }, 0],
+  ["a broken law", { certain: "a" }, 5],
+  ["a suspected cause", { perhaps: "a" }, 10],
+  ["an audit", { certain: "a", isAudit: true }, -1],
+])("%s waits only for the results that may be simpler", (_, kind, count) => {
+  const first = failure(kind);
+  const later = passes(30, 1_000);
+  expect(later.findIndex((_, i) => firstToFix([first, ...later.slice(0, i)], false) === first)).toBe(count);
 });
 
 test("a todo in a more basic test takes priority over any failure", () => {
   const gap = withRunReport(resultWith([{ ...FAILED, verdict: "not-started" }], { verdict: "not-started" }));
   expect(firstToFix([gap, failure({ certain: "a" })], false)).toBe(gap);
-});
-
-test("a failed audit yields to a test's own failure, unless only the audit shows the cause", () => {
-  const [certain, unclear] = [failure({ certain: "a" }), failure({})];
-  const audit = { ...certain, shown: { ...certain.shown!, followUps: 1 } };
-  expect(firstToFix([audit, PASSED, certain])).toBe(certain);
-  expect(firstToFix([audit, unclear, { ...audit }])).toBe(audit);
 });
 
 test("an unsaved vote and an unsaved entry don't count as one mistake", () => {

@@ -1,33 +1,56 @@
 /** Chooses the failure that a student reads first. Tests are listed in the order in which students implement the features. */
-import type { ExplainedResult } from "./explain";
+import { isStuck } from "../run/order/early-stop";
+import type { Candidates } from "../run/order/first-failure";
+import { bySimplicity, isOwnError } from "../run/order/simplicity";
 import { isFailedFollowUp } from "../score/run";
+import { sumBy } from "../base/sum";
+import { withRunReport, type ExplainedResult } from "./explain";
 
-/** How many later tests to search for proof of a suspected cause. Unlike a time limit, a count is deterministic. */
+/** How many events of later runs to search for a simpler failure. Unlike a time limit, a count is deterministic. */
+const LOOK_AHEAD_EVENTS = 5_000;
+/** How many later results to search for proof of a suspected cause. */
 const LOOK_AHEAD = 10;
 
+/** Sorts the easiest failure to fix first: the simpler kind of run, and then one whose cause is known. */
+export function byEaseOfFixing(a: ExplainedResult, b: ExplainedResult): number {
+  return bySimplicity(a.shown!, b.shown!) || Number(hasKnownCause(b)) - Number(hasKnownCause(a));
+}
+
 /**
- * Returns the first test that fails or reaches a `todo`. If its cause is uncertain, prefers a later test that proves the cause.
- * If only its audit fails, prefers a later test that fails by itself.
+ * Returns the easiest failure to fix, and the earliest among equals. A test that reaches a `todo` before any fails comes first.
  * @param results the results of one lab part, in order
- * @param isAll whether all results are in. If not, returns undefined while later results could change the choice.
+ * @param isAll whether all results are in. If not, returns undefined while later results are worth waiting for.
  */
 export function firstToFix(results: readonly ExplainedResult[], isAll = true): ExplainedResult | undefined {
   const index = results.findIndex(({ verdict }) => verdict === "fail" || verdict === "not-started");
   const first = results[index] as ExplainedResult | undefined;
-  if (first === undefined || !(isInDoubt(first) || isFollowUp(first))) return first;
-  const later = results.slice(index + 1, index + 1 + LOOK_AHEAD);
-  const isClearer = (each: ExplainedResult): boolean =>
-    (isInDoubt(first) && explains(each, first)) || (isFollowUp(first) && isPlainer(each, first));
-  return later.find(isClearer) ?? (isAll || later.length === LOOK_AHEAD ? first : undefined);
+  if (first?.verdict !== "fail") return first;
+  const [best] = results.filter(({ verdict }) => verdict === "fail").sort(byEaseOfFixing);
+  return isAll || isGoodEnough(best, results.slice(index + 1)) ? best : undefined;
 }
 
-function isFollowUp({ shown }: ExplainedResult): boolean {
-  return shown !== undefined && isFailedFollowUp(shown);
+/** An audit is shown only if no test fails by itself. A broken law waits briefly, because an error usually ends many tests. */
+function isGoodEnough(best: ExplainedResult, later: readonly ExplainedResult[]): boolean {
+  if (isFailedFollowUp(best.shown!)) return false;
+  if (isOwnError(best.shown!) || isStuck(best)) return true;
+  if (isInDoubt(best) && later.length < LOOK_AHEAD) return false;
+  return sumBy(later, ({ shown }) => shown?.stats.events ?? 0) >= LOOK_AHEAD_EVENTS;
 }
 
-/** A test's own run is easier to follow than an audit, unless only the audit shows the cause. */
-function isPlainer(result: ExplainedResult, audit: ExplainedResult): boolean {
-  return result.verdict === "fail" && !isFollowUp(result) && (hasKnownCause(result) || !hasKnownCause(audit));
+/** Makes the same choice while a suite is still running, and asks for no more runs than it needs. */
+export async function firstAmong({ failure, isRepeated, others }: Candidates): Promise<ExplainedResult | undefined> {
+  const seen = [withRunReport(failure)];
+  // A test without points is optional. It waits for the results of the others.
+  if (failure.points === 0) return isRepeated ? seen[0] : undefined;
+  const runs = others[Symbol.asyncIterator]();
+  while (firstToFix(seen, false) === undefined) {
+    const next = await runs.next();
+    if (next.done) break;
+    seen.push(withRunReport(next.value));
+  }
+  const best = firstToFix(seen)!;
+  // Another test's audit may show the cause. If this one failed last time, it was the best of them.
+  return isFailedFollowUp(best.shown!) && !hasKnownCause(best) && !isRepeated ? undefined : best;
 }
 
 /** Whether a failure's cause is unproven, but a later failure with the same suspected rule or safety law could prove it. */

@@ -11,12 +11,13 @@ import { machineSentence } from "../base/machine-error";
 import type { RunReply, RunRequest } from "./child/child-messages";
 import { addRun, noCoverage, type Coverage } from "./coverage";
 import { earlySteps, type EarlyRun, type EarlyStep } from "./order/early-runs";
+import { FirstFailure, type Chooser } from "./order/first-failure";
 import { longTestsBefore } from "./order/long-runs";
 import type { Problem, ScenarioResult, SuiteResult } from "./result";
 import { courseRules, labPart, protocolOfLab, scenariosOf } from "../course/registry";
 import { UNCONFINED, type Confinement } from "./sandbox/sandbox";
 import { verifyChecksum } from "./gate/checksum";
-import { scheduleFor, type Schedule, type SeedChoice } from "../course/tiers";
+import { AUDITED_QUICK_SEEDS, scheduleFor, type Schedule, type SeedChoice } from "../course/tiers";
 import { Typecheck, type TypecheckOptions } from "./gate/typecheck";
 import { addSpareSeeds, Tally, type Planned } from "./order/tally";
 import type { Runner } from "./runner";
@@ -50,8 +51,10 @@ export interface SuiteOptions {
   scheduleOf?: (scenario: Planned) => Schedule;
   /** The schedule edits for every run, or `""` for none. Passing runs get follow-ups only if this is absent. */
   edits?: string;
-  /** Runs to execute first, in this order. The listener is notified of the first one that fails. */
+  /** Runs to execute first, in this order. */
   early?: readonly EarlyRun[];
+  /** Picks the failure for the listener's `early`, once an early run or a test has failed. */
+  chooseFirst?: Chooser | undefined;
   jobs: number;
   /** Whether to run a scenario's remaining seeds after one fails. */
   keepGoing: boolean;
@@ -96,9 +99,7 @@ export interface SuiteListener {
   problems?(problems: Problem[]): void;
   /** Called before any result, if the type check finds likely mistakes. */
   warnings?(warnings: Problem[]): void;
-  /** Called ahead of `early`, to prepare its report. It must show nothing, because the type check may still fail. */
-  prepareEarly?(failure: ScenarioResult): void;
-  /** Called with the first early run that fails. */
+  /** Called with the failure that `chooseFirst` picks, before the result of any failed test. */
   early?(failure: ScenarioResult, program: Program): void;
   scenario?(result: ScenarioResult, program: Program): void;
   /** Called again for a failed scenario, with the runs that explain it. */
@@ -124,7 +125,8 @@ class RoleSuite {
   /** Set once an early run's result will stop the suite, so that further early runs would be wasted. */
   private isEarlyCut = false;
   private earlyFailure: ScenarioResult | undefined;
-  private readonly earlyReported = deferred<void>();
+  private readonly first: FirstFailure;
+  private readonly typechecked = deferred<void>();
   private readonly rules: PartRules;
   /** Whether the suite does all the runs that the scale asks for: spare seeds, and the audits after a failed one. */
   private readonly takesSpares: boolean;
@@ -147,11 +149,22 @@ class RoleSuite {
     const stopsAt = keepGoing ? "nothing" : options.seeds.kind === "tier" ? "lost points" : "any failure";
     this.rules = rules;
     this.takesSpares = rules.safetyCap === "scale" && options.seeds.kind === "tier" && options.seeds.tier === "grade";
+    const showsSimplest = options.scheduleOf === undefined && !this.takesSpares;
     this.tallies = scenarios.map((each) => {
       const takesSpares = this.takesSpares && each.points > 0;
-      return new Tally(each, scheduleOf(each), { rules, stopsAt, notesSituations, takesSpares });
+      return new Tally(each, scheduleOf(each), { rules, stopsAt, notesSituations, takesSpares, showsSimplest });
     });
     this.early = earlySteps(options.early ?? [], this.tallies);
+    this.first = new FirstFailure({
+      tallies: this.tallies,
+      early: this.early,
+      choose: options.chooseFirst,
+      // With a user's own seeds, a failed audit ends its test, so only the first seed is sure to run.
+      seedsMax: options.seeds.kind === "tier" ? AUDITED_QUICK_SEEDS : 1,
+      runAlone: (tally, seed) => this.runAlone(tally, seed),
+      endsAfter: options.endsAfter ?? (() => false),
+      report: (failure) => this.reportEarly(failure),
+    });
   }
 
   /** Runs the scenarios. Returns the submission's compile errors, in which case there are no results. */
@@ -191,14 +204,13 @@ class RoleSuite {
     if (this.options.signal?.aborted) return [];
     this.runner = this.options.runner ?? this.options.newRunner(compiled.program, confinement);
     const work = this.work(typecheck);
-    const early = this.findEarlyFailure(work);
-    // Avoid unhandled rejections if these fail before they are awaited below.
-    void Promise.allSettled([work, early]);
+    // Avoid an unhandled rejection if it fails before it is awaited below.
+    void Promise.allSettled([work]);
     const problems = (await typecheck?.problems) ?? [];
     if (problems.length > 0) return problems;
     const warnings = (await typecheck?.warnings()) ?? [];
     if (warnings.length > 0) this.listener.warnings?.(warnings);
-    this.reportEarly(await early);
+    this.typechecked.resolve();
     await this.reportResults(work);
     return [];
   }
@@ -209,6 +221,7 @@ class RoleSuite {
       const gap = this.opensPart(i) ? gapInLab(this.program!, tally.scenario.lab) : undefined;
       if (gap !== undefined) throw new KitGap(gap);
       await Promise.race([tally.ended, work]);
+      await Promise.race([this.first.settled(), work]);
       const result = await this.inspected(tally.result());
       this.results.push(result);
       this.listener.scenario?.(result, this.program!);
@@ -223,21 +236,12 @@ class RoleSuite {
     return this.tallies[index - 1]?.scenario.lab !== this.tallies[index].scenario.lab;
   }
 
-  private async findEarlyFailure(work: Promise<void>): Promise<ScenarioResult | undefined> {
-    for (const { tally, reply } of this.early) {
-      const answer = await Promise.race([reply, work]);
-      if (!answer || answer.outcome.verdict !== "fail") continue;
-      const failure = await this.inspected(tally.resultOf(answer));
-      this.listener.prepareEarly?.(failure);
-      return failure;
-    }
-    return undefined;
-  }
-
-  private reportEarly(failure: ScenarioResult | undefined): void {
+  private async reportEarly(chosen: ScenarioResult): Promise<void> {
+    const failure = await this.inspected(chosen);
+    await this.typechecked.promise;
+    if (this.options.signal?.aborted) return;
     this.earlyFailure = failure;
-    if (failure !== undefined) this.listener.early?.(failure, this.program!);
-    this.earlyReported.resolve();
+    this.listener.early?.(failure, this.program!);
   }
 
   /** Explains one of a lab part's failures by comparing it with other runs. */
@@ -334,7 +338,7 @@ class RoleSuite {
   private *earlySteps(): Generator<Step> {
     for (const early of this.early) {
       const next = this.isEarlyCut ? undefined : early.tally.take(early.position);
-      if (next === undefined) early.settle(undefined);
+      if (next === undefined) early.isDone = true;
       else yield { tally: early.tally, ...next, early };
     }
   }
@@ -345,14 +349,13 @@ class RoleSuite {
       const reply = await this.runSeed(tally, seed);
       const needsMore = tally.put(position, reply);
       const isRetried = needsMore && reply?.outcome.verdict === "pass";
-      if (!isRetried) early?.settle(reply);
+      if (early !== undefined && !isRetried) Object.assign(early, { isDone: true, reply });
       if (reply === undefined) return;
       if (early !== undefined && this.options.endsAfter?.(tally.resultOf(reply))) this.isEarlyCut = true;
       this.forgoSparesIfLast(tally);
       this.reportProgress();
       step = needsMore ? { tally, ...tally.take()!, early: isRetried ? early : undefined } : undefined;
-      // Leave this worker's core and child process free to inspect and explain the failure.
-      if (early !== undefined && reply.outcome.verdict === "fail") await this.earlyReported.promise;
+      await this.first.afterRun();
       step ??= steps.next().value;
     }
   }
@@ -405,6 +408,16 @@ class RoleSuite {
       throw error;
     } finally {
       if (hasBegun) tally.stop();
+    }
+  }
+
+  /** Executes a seed without follow-ups, and outside its test's result. Returns undefined if the suite was canceled. */
+  private async runAlone(tally: Tally, seed: number): Promise<RunReply | undefined> {
+    try {
+      return await this.runner!.run({ ...this.requestOf(tally, seed), followsUp: undefined, branches: undefined });
+    } catch (error) {
+      if (error instanceof GivenUp) return undefined;
+      throw error;
     }
   }
 

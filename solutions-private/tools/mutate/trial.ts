@@ -98,7 +98,7 @@ export class Trial {
       if (firstToFix(results, false) !== undefined || this.cpuMs > capMs) break;
       const failure = await this.firstOf(runs.filter((run) => run.lab === lab && run.scenario === test.name));
       if (failure !== undefined) capMs = Math.min(capMs, this.cpuMs + LOOKAHEAD_MS);
-      // `firstToFix` looks a fixed number of tests past the first failure, so passing tests must be in the list too.
+      // `firstToFix` counts the tests after the first failure, so passing tests must be in the list too.
       results.push(
         failure ??
           withRunReport(new Tally(test, { seeds: [] }, { rules: { credit: "all" }, stopsAt: "any failure" }).result()),

@@ -8,6 +8,7 @@ import { sha256 } from "../../base/platform/sha256";
 import { writeWholeFile } from "../../base/whole-file";
 import type { ScenarioResult } from "../../run/result";
 import type { EarlyRun } from "../../run/order/early-runs";
+import { bySimplicity } from "../../run/order/simplicity";
 
 function fileOf(impl: string, project: string): string {
   return join(project, BUILT, "cache", "failed", `${sha256([resolve(impl)]).slice(0, 16)}.json`);
@@ -26,7 +27,10 @@ export function lastFailures(impl: string, project = projectRoot()): EarlyRun[] 
   }
 }
 
-/** Saves the failures among `results`, with `first` in front. Keeps older ones that weren't rerun. Ignores write errors. */
+/**
+ * Saves the failures among `results`, simplest first. Keeps older ones that weren't rerun. Ignores write errors.
+ * @param first the failure that the student saw. Its lab part goes in front, and it comes first among its equals.
+ */
 export function keepLastFailures(
   impl: string,
   results: readonly ScenarioResult[],
@@ -40,9 +44,11 @@ export function keepLastFailures(
         each.verdict === "fail" || (each.lacks !== "audits" && each.runs.some((run) => run.seed === seed));
       return each.lab === lab && each.scenario === name && isDecided;
     });
-  const isFirst = ({ lab, scenario }: ScenarioResult): number =>
-    Number(lab === first?.lab && scenario === first.scenario);
-  const failed = results.filter(({ verdict }) => verdict === "fail").sort((a, b) => isFirst(b) - isFirst(a));
+  const isFirst = ({ scenario }: ScenarioResult): number => Number(scenario === first?.scenario);
+  const failures = results.filter(({ verdict }) => verdict === "fail");
+  const own = failures.filter(({ lab }) => lab === first?.lab);
+  own.sort((a, b) => bySimplicity(a.shown!, b.shown!) || isFirst(b) - isFirst(a));
+  const failed = [...own, ...failures.filter((each) => !own.includes(each))];
   const runs = failed.map(({ lab, scenario, shown }) => ({ lab, name: scenario, seed: shown!.seed }));
   const text = JSON.stringify([...runs, ...before.filter(isOpen)]);
   unlessRefused(() => {

@@ -149,7 +149,7 @@ test("a story that is too long keeps its last events, and says that it is cut", 
   const story = Array.from({ length: 60 }, (_, i) => `event ${i + 1}`);
   const run = { ...FAILED, story };
   const failure = { ...resultWith([run], { verdict: "fail" }), runReport: runReportOf(run) };
-  expect(printed((report) => report.result(failure))).toMatch(/Last events \(\d+ of 60 lines\):\n[^]* {4}event 60\n/);
+  expect(printed((report) => report.early(failure))).toMatch(/Last events \(\d+ of 60 lines\):\n[^]* {4}event 60\n/);
 });
 
 test("a repeat failure that is reported early remains the only one shown in full", () => {

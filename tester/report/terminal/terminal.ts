@@ -82,6 +82,10 @@ export class TerminalReport {
     this.isBrief = options.rowsTaken !== undefined && !options.verbose && !options.printsAll;
   }
 
+  get firstToFix(): ExplainedResult | undefined {
+    return this.first;
+  }
+
   progress(done: number, total: number): void {
     this.progressLine.update(done, total);
   }
@@ -125,6 +129,7 @@ export class TerminalReport {
   /** Prints the output held back until the end of a lab part. In one-screen mode, passed tests wait until `end`. */
   endPart(): void {
     if (this.first === undefined) this.choose(true);
+    else if (this.options.printsAll && this.part.includes(this.first)) this.chooseAmongPrinted();
     if (!this.isBrief) this.closePart();
   }
 
@@ -180,10 +185,20 @@ export class TerminalReport {
 
   /** Prints the first failure to fix, if known. A `beyond` test is chosen only if no required test in its lab part fails. */
   private choose(isAll: boolean): void {
+    const first = this.firstInPart(isAll);
+    if (first !== undefined) this.printFirst(first);
+  }
+
+  private firstInPart(isAll: boolean): ExplainedResult | undefined {
     const counted = this.part.filter(({ lab, scenario }) => !this.options.beyond?.(lab).includes(scenario));
     const mayBeBeyond = isAll || counted.length === 0;
-    const first = firstToFix(counted, isAll) ?? (mayBeBeyond ? firstToFix(this.part, isAll) : undefined);
-    if (first !== undefined) this.printFirst(first);
+    return firstToFix(counted, isAll) ?? (mayBeBeyond ? firstToFix(this.part, isAll) : undefined);
+  }
+
+  /** With `printsAll`, failures appear in the order of the tests, and the summary names the one to fix first. */
+  private chooseAmongPrinted(): void {
+    this.first = this.firstInPart(true)!;
+    if (this.first.verdict === "fail") this.options.remember?.(this.first);
   }
 
   private printFirst(first: ExplainedResult): void {
@@ -191,7 +206,7 @@ export class TerminalReport {
     this.first = first;
     const isGap = first.verdict === "not-started";
     // If the lab part's first and most basic test fails, also mention a remaining `todo`, even though no run reached it.
-    const gap = isGap ? first.shown?.violation : first === this.part[0] ? gapIn?.(first.lab) : undefined;
+    const gap = isGap ? first.shown?.violation : this.part.at(0)?.verdict === "fail" ? gapIn?.(first.lab) : undefined;
     const warnings = isGap || this.heldWarnings.length === 0 ? [] : [warningsText(this.heldWarnings, impl, this.width)];
     const gapText = gap === undefined ? [] : [notStartedText(gap, impl, paintFor(false), this.width)];
     const preface = clipped([...gapText, ...warnings], this.isBrief ? PREFACE_ROWS : Infinity, this.width);

@@ -2,11 +2,13 @@ import "../../load-course";
 import fc from "fast-check";
 import type { Program } from "../../engine/realm/program";
 import type { EarlyRun } from "./early-runs";
+import type { Chooser } from "./first-failure";
 import { outcomeWith } from "../result.fixture";
 import type { Runner } from "../runner";
 import { runSuiteWith, type SuiteOptions } from "../suite";
 
 const NAMES = ["a", "b", "c"];
+const leading: Chooser = ({ failure, isRepeated }) => Promise.resolve(isRepeated ? failure : undefined);
 const MISSED = [{ name: "a goal", isReached: false }];
 
 /** Runs three tests with three seeds each, failing the runs in `failing`. Returns the run order and the results. */
@@ -27,7 +29,7 @@ async function suiteOf(failing: readonly string[], more: Partial<SuiteOptions>, 
   const scenarios = names.map((name) => ({ lab: "2a", name, title: name, points: 1 }));
   const plan = { impl: "", scenarios, seeds: { kind: "count", count: 3 }, base: 1, jobs: 1, keepGoing: false } as const;
   const suite = await runSuiteWith(
-    { ...plan, gated: {} as Program, newRunner: () => runner, ...more },
+    { ...plan, gated: {} as Program, newRunner: () => runner, chooseFirst: leading, ...more },
     {
       early: ({ shown }) => {
         reported.push(shown!.token);

@@ -6,8 +6,9 @@ import type { RunOutcome } from "../outcome";
 import type { ScenarioCard, ScenarioResult } from "../result";
 import { judged, worstVerdict } from "../verdict";
 import { nextSeed } from "./schedule";
+import { bySimplicity } from "./simplicity";
 import { endsTest, SEEDS_AFTER_FAILURE, seedsMinAfter, spareSeed, seedsOfEndedTest } from "./spare-seeds";
-import { isFailure, costsTest } from "../../score/run";
+import { isFailedFollowUp, isFailure, costsTest } from "../../score/run";
 import { scoreTest, type TestScore } from "../../score/test-score";
 import type { PartRules } from "../../score/rules";
 
@@ -26,6 +27,8 @@ interface TallyOptions {
   notesSituations?: boolean | undefined;
   /** Whether the test waits for the rest of its lab part, and then runs the scale's spare seeds. */
   takesSpares?: boolean | undefined;
+  /** Whether a later seed is shown if it fails in a simpler way. It must then have a trace, and be no secret. */
+  showsSimplest?: boolean | undefined;
 }
 
 /** Gives spare seeds to the tests of each lab part whose runs so far call for them. Returns whether any test has more to run. */
@@ -86,6 +89,20 @@ export class Tally {
   positionOf(seed: number): number {
     const { seeds, retries = [] } = this.schedule;
     return retries.includes(seed) ? seeds.length - 1 : seeds.indexOf(seed);
+  }
+
+  /** Returns at most `count` of the seeds that always run. */
+  firstSeeds(count: number): number[] {
+    return this.schedule.seeds.slice(0, count);
+  }
+
+  /** Returns a seed's run before any audits, if it has finished and is still at hand. */
+  ownRunOf(seed: number): RunReply | undefined {
+    const position = this.schedule.seeds.indexOf(seed);
+    const outcome = this.outcomes[position] as RunOutcome | undefined;
+    if (outcome?.verdict === "pass") return { outcome };
+    const isKept = outcome?.verdict === "fail" && !isFailedFollowUp(outcome) && this.shown?.position === position;
+    return isKept ? this.shown!.reply : undefined;
   }
 
   /** Hands out the seed at a position, by default the next one. Returns undefined if it is already taken or isn't needed. */
@@ -187,14 +204,14 @@ export class Tally {
     return this.options.stopsAt === "any failure" ? isFailure(run) : costsTest(run, this.options.rules);
   }
 
-  /** Prefers a run that costs the test its points, then the worse verdict, then the public or the earlier seed. */
+  /** Prefers a run that costs the test its points, then the worse verdict, the simpler failure, and the public or earlier seed. */
   private isWorseThanShown(position: number, run: RunOutcome): boolean {
     if (this.shown === undefined) return true;
     const before = this.shown.reply.outcome;
     if (this.isDecisive(run) !== this.isDecisive(before)) return this.isDecisive(run);
-    if (run.verdict === before.verdict)
-      return position < this.shown.position || run.seed === this.schedule.afterFailure;
-    return worstVerdict([run.verdict, before.verdict]) === run.verdict;
+    if (run.verdict !== before.verdict) return worstVerdict([run.verdict, before.verdict]) === run.verdict;
+    const order = this.options.showsSimplest ? bySimplicity(run, before) : 0;
+    return order === 0 ? position < this.shown.position || run.seed === this.schedule.afterFailure : order < 0;
   }
 
   /** Returns a provisional result from a single run. */

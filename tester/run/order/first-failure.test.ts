@@ -1,0 +1,62 @@
+import "../../load-course";
+import type { Program } from "../../engine/realm/program";
+import { firstAmong } from "../../explain/first-to-fix";
+import type { RunRequest } from "../child/child-messages";
+import type { RunOutcome } from "../outcome";
+import { FAILED, outcomeWith, VIOLATION } from "../result.fixture";
+import type { Runner } from "../runner";
+import { runSuiteWith, type SuiteOptions } from "../suite";
+
+type Ending = "pass" | "audit" | "law" | "error";
+
+function outcomeOf(ending: Ending, { scenario, seed, followsUp }: RunRequest): RunOutcome {
+  const run = { token: `${scenario}/${seed}`, seed, stats: { ...FAILED.stats, events: 2_000 } };
+  if (ending === "pass" || (ending === "audit" && !followsUp)) return outcomeWith({ ...run, verdict: "pass" });
+  const violation = { ...VIOLATION, law: ending === "error" ? "submission" : "agreement", frames: ["at raft.ts:1:1"] };
+  return { ...FAILED, ...run, violation, followUps: ending === "audit" ? 1 : undefined };
+}
+
+/** Runs one test for each ending, named by its position. Returns the failure that is shown, and the runs made until then. */
+async function suiteOf(endings: readonly Ending[], more: Partial<SuiteOptions> = {}) {
+  const made: string[] = [];
+  let shown: { token: string; after: string } | undefined;
+  const runner: Runner = {
+    run: (request) => {
+      made.push(`${request.scenario}${request.followsUp ? "+audits" : ""}`);
+      return Promise.resolve({ outcome: outcomeOf(endings[Number(request.scenario)], request) });
+    },
+    beside: () => runner,
+    close: () => undefined,
+  };
+  const scenarios = endings.map((_, i) => ({ lab: "2a", name: String(i), title: "", points: 1 }));
+  const plan = { impl: "", scenarios, seeds: { kind: "count", count: 1 }, base: 1, jobs: 1, keepGoing: false } as const;
+  const suite = await runSuiteWith(
+    { ...plan, gated: {} as Program, newRunner: () => runner, chooseFirst: firstAmong, ...more },
+    { early: (failure) => (shown = { token: failure.shown!.token, after: made.join(" ") }) },
+  );
+  expect(suite.fault).toBeUndefined();
+  return { shown, results: suite.scenarios };
+}
+
+test.each<[Ending[], string, string]>([
+  [["pass", "error", "law"], "1/1", "0+audits 1+audits"],
+  [["audit", "pass", "error", "law"], "2/1", "0+audits 1 2"],
+  [["audit", "audit", "pass"], "0/1", "0+audits 1 2"],
+  [["law", "pass", "error"], "2/1", "0+audits 1 2"],
+  [["law", "pass", "pass", "pass", "error"], "0/1", "0+audits 1 2 3"],
+])("tests that end in %j show %s after the runs %s", async (endings, token, after) => {
+  const { shown, results } = await suiteOf(endings);
+  expect(shown).toEqual({ token, after });
+  expect(results).toEqual((await suiteOf(endings, { chooseFirst: undefined })).results);
+  expect((await suiteOf(endings, { jobs: 4 })).shown?.token).toBe(token);
+});
+
+test("an audit that failed last time yields to an earlier test that now fails by itself", async () => {
+  const { shown } = await suiteOf(["pass", "error", "audit"], { early: [{ lab: "2a", name: "2", seed: 1 }] });
+  expect(shown).toEqual({ token: "1/1", after: "2+audits 0 1" });
+});
+
+test("a suite that stops at its first failure looks no further", async () => {
+  const { shown } = await suiteOf(["law", "error"], { endsAfter: ({ verdict }) => verdict === "fail" });
+  expect(shown).toEqual({ token: "0/1", after: "0+audits" });
+});

@@ -1,0 +1,14 @@
+/** Orders failed runs by how easy they are to understand. explain/first-to-fix.ts breaks ties with the diagnosis. */
+import { submissionErrors } from "../../laws/submission-errors";
+import { isFailedFollowUp } from "../../score/run";
+import type { RunOutcome } from "../outcome";
+
+/** Whether the submission's own error ended the run, such as an uncaught exception. */
+export function isOwnError({ violation }: RunOutcome): boolean {
+  return violation?.law === submissionErrors.name;
+}
+
+/** Sorts the simplest failure first. A test's own run comes before an audit or a walk, and then an error before a broken law. */
+export function bySimplicity(a: RunOutcome, b: RunOutcome): number {
+  return Number(isFailedFollowUp(a)) - Number(isFailedFollowUp(b)) || Number(isOwnError(b)) - Number(isOwnError(a));
+}
