@@ -6,8 +6,7 @@ import { planLabs, type LabPlan } from "../../../tester/grade/plan";
 import type { LabGrade } from "../../../tester/grade/result";
 import { REPEATED_RUNS } from "../../../tester/grade/execute/repetition";
 import { runUnit } from "../../../tester/grade/execute/unit";
-import { WaitingPools } from "../../../tester/grade/execute/waiting-pools";
-import { Pool } from "../../../tester/run/child/pool";
+import { WaitingChildren } from "../../../tester/grade/execute/waiting-children";
 import { kitRoot } from "../../../tester/base/kit-root";
 import { gate } from "../../../tester/run/suite";
 import { scenariosOf } from "../../../tester/course/registry";
@@ -43,9 +42,15 @@ async function graded(impl: string, lab: LabPlan): Promise<LabGrade> {
   const gated = await gate(impl, "raft", confinement);
   if ("problems" in gated) throw new Error(JSON.stringify(gated.problems));
   const { signal } = new AbortController();
-  const pools = new WaitingPools((program) => new Pool(program, 1, confinement));
-  const done = await runUnit(impl, gated.program, lab, { jobs: 1, timeoutMs: 200_000, confinement, signal }, pools);
-  pools.close();
+  const children = new WaitingChildren(1, confinement);
+  const done = await runUnit(
+    { impl, hash: impl },
+    gated.program,
+    lab,
+    { jobs: 1, timeoutMs: 200_000, confinement, signal },
+    children,
+  );
+  children.close();
   return done!.result;
 }
 

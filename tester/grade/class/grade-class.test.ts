@@ -4,13 +4,13 @@ import { currentCourse } from "../../course/course";
 import { tokenOf } from "../../course/token";
 import { programOf, raftWith } from "../../engine/realm/lone-server.fixture";
 import type { RunRequest } from "../../run/child/child-messages";
-import { Pool } from "../../run/child/pool";
 import type { RunOutcome } from "../../run/outcome";
 import { outcomeWith, VIOLATION } from "../../run/result.fixture";
+import { Pool } from "../../run/child/pool";
 import { UNCONFINED } from "../../run/sandbox/sandbox";
 import { LocalExecutor } from "../execute/local";
 import { runUnit } from "../execute/unit";
-import { WaitingPools } from "../execute/waiting-pools";
+import { WaitingChildren } from "../execute/waiting-children";
 import { folderWith } from "../folder/files.fixture";
 import { gradesFileIn } from "../folder/grades-file";
 import { noListener } from "../listener";
@@ -40,18 +40,18 @@ function outcomeOf({ lab, scenario, seed, edits }: RunRequest): RunOutcome {
 }
 
 const compiling = programOf({ "raft.ts": raftWith("") });
-const pools = new WaitingPools((program) => new Pool(program, 1, UNCONFINED));
+const children = new WaitingChildren(1, UNCONFINED);
 
 beforeEach(() => {
   scripted = {};
   jest.spyOn(Pool.prototype, "run").mockImplementation(async (request) => ({ outcome: outcomeOf(request) }));
   jest.spyOn(LocalExecutor.prototype, "execute").mockImplementation(async ({ impl }, lab) => {
-    const { result, cost } = (await runUnit(impl, await compiling, lab, CONDITIONS, pools))!;
+    const { result, cost } = (await runUnit({ impl, hash: impl }, await compiling, lab, CONDITIONS, children))!;
     return { result, cost };
   });
 });
 afterEach(() => jest.restoreAllMocks());
-afterAll(() => pools.close());
+afterAll(() => children.close());
 
 const totalsIn = (out: string): number[] => gradesFileIn(out).grades.map((grade) => sheetOf(grade).earned);
 const rosterWith = (text: string): string => join(folderWith({ "roster.csv": text }), "roster.csv");

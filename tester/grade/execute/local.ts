@@ -1,7 +1,6 @@
 /** Grades lab parts on this machine. */
 import { tmpdir } from "node:os";
 import { dirname } from "node:path";
-import { Pool } from "../../run/child/pool";
 import { labPart, protocolOfLab } from "../../course/registry";
 import { KitGap } from "../../base/fault";
 import { faultText, gapInLab, gate, type Gated } from "../../run/suite";
@@ -12,7 +11,7 @@ import type { LabPlan } from "../plan";
 import type { LabGrade } from "../result";
 import { programOf, reuseFor, withRest, type EarlierResult } from "./reuse";
 import { faultGrade, NO_COST, runUnit, ungraded, unsupportedGrade, type UnitConditions } from "./unit";
-import { WaitingPools } from "./waiting-pools";
+import { WaitingChildren } from "./waiting-children";
 import type { Language } from "../../submission/language";
 import { languageIn } from "../../submission/sources";
 import { controlReasonForProblems, ControlRuns } from "./control-runs";
@@ -25,12 +24,12 @@ const GATES_KEPT = 64;
 /** Grades lab parts in child processes. It compiles and checks a submission once for each role. */
 export class LocalExecutor {
   private readonly gates = new Map<string, Promise<Gated>>();
-  private readonly pools: WaitingPools;
+  private readonly children: WaitingChildren;
   private readonly controlsByLanguage = new Map<Language | undefined, ControlRuns>();
 
   /** Call {@link close} at the end, because child processes stay alive between lab parts. */
   constructor(private readonly conditions: UnitConditions) {
-    this.pools = new WaitingPools((program) => new Pool(program, conditions.jobs, conditions.confinement));
+    this.children = new WaitingChildren(conditions.jobs, conditions.confinement);
   }
 
   /**
@@ -42,7 +41,7 @@ export class LocalExecutor {
   }
 
   close(): void {
-    this.pools.close();
+    this.children.close();
   }
 
   /**
@@ -74,8 +73,8 @@ export class LocalExecutor {
     return again && { ...withRest(lab, kept, again), cost: again.cost };
   }
 
-  private async run({ impl }: Candidate, program: Program, lab: LabPlan): Promise<Done | undefined> {
-    const done = await runUnit(impl, program, lab, this.conditions, this.pools);
+  private async run({ impl, hash }: Candidate, program: Program, lab: LabPlan): Promise<Done | undefined> {
+    const done = await runUnit({ impl, hash }, program, lab, this.conditions, this.children);
     if (done?.controlReason !== undefined)
       await this.controlsFor(languageIn(impl)).recheck(done.controlReason, dirname(impl));
     // After a cancellation, the control run may not have finished, so the result can't be trusted.

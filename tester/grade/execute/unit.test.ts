@@ -7,7 +7,7 @@ import { outcomeWith, resultWith, suiteWith } from "../../run/result.fixture";
 import type { SuiteOptions } from "../../run/suite";
 import type { LabPlan } from "../plan";
 import type * as Unit from "./unit";
-import type { WaitingPools } from "./waiting-pools";
+import type { WaitingChildren } from "./waiting-children";
 
 const runSuite = jest.fn<Promise<SuiteResult>, [SuiteOptions]>();
 const fresh = jest.fn<ReturnType<FreshRuns>, []>();
@@ -19,12 +19,14 @@ const { runUnit } = jest.requireActual<typeof Unit>("./unit");
 const TEST = { lab: "2a", name: "initial-election", title: "initial election", points: 20, seeds: [7] };
 const PLAN: LabPlan = { lab: "2a", credit: "all", tests: [TEST] };
 const RUN = outcomeWith({ seed: 7, cpuMs: 10, logsLines: true });
-const POOLS = { use: (_: Program, work: () => unknown) => work() } as unknown as WaitingPools;
+const CHILDREN = {
+  use: (_hash: string, _program: Program, work: () => unknown) => work(),
+} as unknown as WaitingChildren;
 const confinement = {} as Unit.UnitConditions["confinement"];
 
 function grade(plan = PLAN, changes: Partial<Unit.UnitConditions> = {}) {
   const conditions = { jobs: 2, timeoutMs: 60_000, confinement, signal: new AbortController().signal, ...changes };
-  return runUnit("starter", {} as Program, plan, conditions, POOLS);
+  return runUnit({ impl: "starter", hash: "" }, {} as Program, plan, conditions, CHILDREN);
 }
 
 beforeEach(() => {
@@ -63,7 +65,13 @@ test.each([
   fresh.mockResolvedValue([failed]);
   const conditions = { jobs: 1, timeoutMs: 60_000, confinement, signal: new AbortController().signal };
   const program = { go: { functions: [] }, ...role } as unknown as Program;
-  const done = await runUnit("starter", program, { ...PLAN, tests: [{ ...TEST, points }] }, conditions, POOLS);
+  const done = await runUnit(
+    { impl: "starter", hash: "" },
+    program,
+    { ...PLAN, tests: [{ ...TEST, points }] },
+    conditions,
+    CHILDREN,
+  );
   expect(done?.result.status).toBe(status);
 });
 

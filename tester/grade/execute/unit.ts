@@ -16,7 +16,8 @@ import { scheduleOf, type LabPlan, type PlannedTest } from "../plan";
 import { afterRepetition, repeatSome, type Repetition } from "./repetition";
 import type { LabGrade, TestGrade } from "../result";
 import { outOfTime, testGrade } from "./test-grade";
-import type { WaitingPools } from "./waiting-pools";
+import type { WaitingChildren } from "./waiting-children";
+import type { Candidate } from "../intake/candidate";
 import { controlReasonForTests, type ControlReason } from "./control-runs";
 import { scorePart, type NamedTestScore } from "../../score/part-score";
 import type { PartRules } from "../../score/rules";
@@ -47,20 +48,20 @@ export interface UnitRun {
 
 /**
  * Grades one lab part of the submission in `impl`, which has already compiled.
- * @param pools provides the child processes, and keeps them for the next lab part
+ * @param children provides the child processes, and keeps them for the next lab part
  * @returns undefined if it was canceled
  */
 export async function runUnit(
-  impl: string,
+  { impl, hash }: Pick<Candidate, "impl" | "hash">,
   gated: Program,
   lab: LabPlan,
   conditions: UnitConditions,
-  pools: WaitingPools,
+  children: WaitingChildren,
 ): Promise<UnitRun | undefined> {
   const beganAtMs = performance.now();
   let cpuMs = 0;
   for (let attempts = 1; ; attempts++) {
-    const suite = await pools.use(gated, (runner) => runOnce({ impl, gated, runner }, lab, conditions));
+    const suite = await children.use(hash, gated, (runner) => runOnce({ impl, gated, runner }, lab, conditions));
     const repetition = await repetitionOf(suite, gated, lab, conditions);
     if (conditions.signal.aborted) return undefined;
     const runs = suite.scenarios.flatMap((scenario) => scenario.runs);

@@ -68,7 +68,7 @@ function withEarlier(killed: RunReply, earlier: RunReply): RunReply {
 export class Pool implements Runner {
   private readonly limit: pLimit.Limit;
   private readonly positions: Positions;
-  private idle: ChildRunner[] = [];
+  private readonly idle: ChildRunner[] = [];
   private readonly all = new Set<ChildRunner>();
   isClosed = false;
   /** Whether the last run exceeded a limit even in a fresh child. If so, the next one probably will too. */
@@ -97,13 +97,6 @@ export class Pool implements Runner {
       begins?.();
       return this.judge({ ...request, protocol: this.program.protocol });
     });
-  }
-
-  /** Kills the idle children that use more than `residentMb` of memory. */
-  dismissAbove(residentMb: number): void {
-    const large = this.idle.filter(({ keptMb }) => keptMb > residentMb);
-    this.idle = this.idle.filter((runner) => !large.includes(runner));
-    for (const runner of large) this.stopChild(runner);
   }
 
   close(): void {
