@@ -1,13 +1,24 @@
 import type { JsonText } from "./event";
 
-/** Caches the latest result, because several laws in a row canonicalize the same command. */
-let latest = { json: "{}", text: "{}" };
+/** Caches recent results, because several laws canonicalize a command each time that a server applies it. */
+const recent = new Map<JsonText, string>();
+let recentChars = 0;
+const RECENT_CHARS_MAX = 500_000;
 
 /** Returns the JSON with all object keys sorted. Two values are deeply equal if and only if their results are equal. */
 export function canonical(json: JsonText): string {
   if (!json.includes("{")) return json;
-  if (json !== latest.json) latest = { json, text: JSON.stringify(sorted(JSON.parse(json))) };
-  return latest.text;
+  return recent.get(json) ?? remember(json, JSON.stringify(sorted(JSON.parse(json))));
+}
+
+function remember(json: JsonText, text: string): string {
+  if (recentChars > RECENT_CHARS_MAX) {
+    recent.clear();
+    recentChars = 0;
+  }
+  recent.set(json, text);
+  recentChars += json.length;
+  return text;
 }
 
 export function canonicalOf(value: unknown): JsonText {
