@@ -11,7 +11,6 @@ import { mayBeNewer } from "../../tester/submission/go/build/newer-names";
 import type { Site } from "../../tester/submission/go/build/site";
 import { compiledPackages, GO_INSIDE, isStandard, toolchain } from "../../tester/submission/go/build/toolchain";
 import { GO_CONTROL_FILES } from "../../tester/submission/go/control";
-import { functionsIn, plainSymbol } from "../../tester/submission/go/functions";
 import type { Outline } from "../../tester/submission/go/outline";
 import { planOf } from "../../tester/submission/go/plan";
 import { asLent, isLent } from "../../tester/submission/lent";
@@ -83,26 +82,14 @@ withGo("scheduling points are at the callers of a lock's wrapper, and at uses of
   expect(text).toContain("raftlabWait(4,&rf.c)");
 });
 
-withGo("an outline has the top-level names, and the functions as the linker names them", async () => {
+withGo("an outline has the top-level names", async () => {
   const [outline] = await outlined({
     "src/raft/raft.go": `package raft
       var a, b = c(); const (d = 1; e); type Hook func() bool
-      func (rf *Raft) ticker(done func()) {
-        hooks := []func(){}
-        go func() { defer func() {}() }()
-        later := func() { done() }
-      }
+      func (rf *Raft) ticker() { later := func() {} }
       func größe() int { return 1 }`,
   });
   expect(outline.declared).toEqual(["a", "b", "d", "e", "Hook", "Raft.ticker", "größe"]);
-  const found = functionsIn(outline);
-  expect(found.map(({ symbol, branch }) => `${branch.line} ${branch.name} ${symbol}`)).toEqual([
-    "3 ticker submission_src_raft.Raft.ticker",
-    "5 ticker submission_src_raft.Raft.ticker.func1",
-    "6 ticker submission_src_raft.Raft.ticker.func2",
-    "8 größe submission_src_raft.gr__e",
-  ]);
-  expect(plainSymbol("submission_src_raft.__Raft_.ticker.func1.1")).toBe(found[1].symbol);
 });
 
 withGo("config.go keeps only the additions that the student uses, on their lines and with their imports", async () => {

@@ -6,8 +6,6 @@ import { findScenario, inScope, labPart } from "../../tester/course/registry";
 import { recordedVersion } from "../../tester/submission/go/recorded-version";
 import { loadProgram } from "../../tester/submission/load";
 import type { Bootable } from "../../tester/engine/realm/mailbox";
-import type { GoProgram } from "../../tester/engine/realm/go/program";
-import { RunLines } from "../../tester/report/branches/lines-that-ran";
 import type { Inspected } from "../../tester/engine/trace/inspected";
 import { compileIn } from "../../tester/run/gate/compile-in-child";
 import { runOnce, type Run } from "../../tester/run/run";
@@ -56,12 +54,6 @@ withGo("a run is identical in a reused instance, under inspection, and in anothe
   expect([first.outcome.verdict, again.outcome.traceHash]).toEqual(["pass", first.outcome.traceHash]);
   expect(other.outcome.stats).not.toEqual(first.outcome.stats);
   expect(states.map(({ fields }) => fields).join()).toMatch(/"role":"leader".*"log":\[\d+,\{"term":\d+,"command":"/);
-  const { go, texts } = program.program as GoProgram;
-  const ran = new RunLines(again.trace.events, states, { branches: go.functions, texts });
-  const vote = again.trace.events.find((event) => event.kind === "answer")!;
-  const names = ran.linesOf(ran.turnAt(vote.n)!).map(({ within }) => within.name);
-  expect(names).toEqual(expect.arrayContaining(["RequestVote", "persist"]));
-  expect(names).not.toContain("AppendEntries");
   const save = first.trace.events.find((event) => event.kind === "save")!;
   expect(Object.keys(JSON.parse(save.state) as object)).toEqual([
     "currentTerm",

@@ -3,8 +3,7 @@ import { nameOf, secondsOf, type EventOf, type TraceEvent } from "../engine/trac
 import type { ExplainedResult } from "../explain/explain";
 import { traceOf } from "../explain/parsed-trace";
 import { withoutKitWarnings } from "../run/story";
-import { IMPORTABLE } from "../submission/imports";
-import { linesOfFailure } from "./branches/failure-lines";
+import { languageOfFile } from "../submission/languages";
 import { RunLines } from "./branches/lines-that-ran";
 import { conditionNote } from "./branches/ran-line";
 import { locate } from "./frame/locate";
@@ -15,8 +14,6 @@ import { printsIn, type Print } from "./terminal/server-logs";
 export interface CodeContext {
   /** `n` is the number of the event in which the marked line ran. */
   site?: (Site & { n: number }) | undefined;
-  /** The functions that ran in the finding's events, for a language whose lines aren't recorded. */
-  functions?: { when: string; names: string[] }[];
   /** What the server with the first mistake had printed by then, or else all output up to the violation. */
   printed?: Print[] | undefined;
 }
@@ -27,9 +24,8 @@ export function codeContextOf(result: Inspection): CodeContext {
   const { runReport, trace, states, code } = result;
   if (runReport?.failure === undefined || !trace || !states || !code) return {};
   const { events } = traceOf(runReport.run, trace);
-  if (!Object.keys(code.texts ?? {}).some((file) => IMPORTABLE.test(file)))
-    return { printed: printedBefore(runReport, withoutKitWarnings(events)), functions: functionsIn(result) };
-  const printed = printedBefore(runReport, events);
+  const isTypeScript = Object.keys(code.texts ?? {}).every((file) => languageOfFile(file) === undefined);
+  const printed = printedBefore(runReport, isTypeScript ? events : withoutKitWarnings(events));
   const lines = new RunLines(events, states, code);
   const hit = locate(runReport, { events, code, lines });
   const place = hit && placeAt(code, hit.line.file, hit.line.line);
@@ -43,13 +39,6 @@ function noteOf({ note, line }: Hit): Pick<Site, "note" | "isOfCondition"> {
   if (note !== undefined) return { note };
   const outcome = conditionNote(line);
   return outcome === undefined ? { note: "this line ran" } : { note: outcome, isOfCondition: true };
-}
-
-function functionsIn(result: Inspection): NonNullable<CodeContext["functions"]> {
-  return linesOfFailure(result).map(({ name, atUs, lines }) => ({
-    when: `on ${name} at ${secondsOf(atUs)}`,
-    names: lines.map(({ file, line, within }) => `${within.name ?? "a function"} (${file}:${line})`),
-  }));
 }
 
 function printedBefore(

@@ -7,7 +7,6 @@ import type { RunReport, Failure } from "../explain/run-report";
 import { linkCommand, replayCommand } from "./run-commands";
 import type { CodeContext } from "./code-context";
 import { codeFrame } from "./frame/code-frame";
-import { clipped } from "./terminal/rows";
 import { auditNote } from "./audit-note";
 import { contrastLines } from "./contrast";
 import type { Paint } from "./terminal/paint";
@@ -98,17 +97,13 @@ export function storyOf({ story, before }: Failure): [Shown, readonly Shown[]] {
   return [line`What led to this`, story.map(({ atUs, text }) => line`${secondsOf(atUs)}  ${text}`)];
 }
 
-/** Returns a blank line and the code frame, or the functions that ran, in at most `rows` rows. */
+/** Returns a blank line and the code frame, in at most `rows` rows. */
 export function codeSection(
   { codeContext = {}, impl, paint, width = WIDTH }: FailureOptions,
   rows = Infinity,
 ): Shown[] {
-  const { site, functions = [] } = codeContext;
-  const lists = functions.map(
-    ({ when, names }) => line`  These functions ran ${shownLine(`${when}: ${names.join(", ")}`)}`,
-  );
-  const lines =
-    site === undefined ? clipped(lists, rows - 1, width) : codeFrame(site, { impl, paint, width }, rows - 1);
+  const { site } = codeContext;
+  const lines = site === undefined ? [] : codeFrame(site, { impl, paint, width }, rows - 1);
   return lines.length === 0 ? [] : [EMPTY, ...lines];
 }
 

@@ -1,8 +1,7 @@
 /** Runs scenarios on many seeds and aggregates the results. */
 import type { Role } from "../submission/compiler/compile";
 import type { Program } from "../engine/realm/program";
-import type { Inspected } from "../engine/trace/inspected";
-import type { RunOutcome } from "./outcome";
+import { Inspector, type Runnable } from "./inspector";
 import { compileIn } from "./gate/compile-in-child";
 import { languageOf } from "../submission/languages";
 import { deferred } from "../base/deferred";
@@ -131,8 +130,7 @@ class RoleSuite {
   /** Whether the suite does all the runs that the scale asks for: spare seeds, and the audits after a failed one. */
   private readonly takesSpares: boolean;
   private done = 0;
-  /** The servers' states by token. An early failure is reported twice, and shouldn't be rerun twice. */
-  private readonly inspections = new Map<string, Inspected[] | undefined>();
+  private inspector: Inspector | undefined;
   readonly results: ScenarioResult[] = [];
   hash: string | undefined;
   coverage: Coverage | undefined;
@@ -175,6 +173,7 @@ class RoleSuite {
       gated === undefined ? new Typecheck(impl, this.role, confinement.sandbox, { protocol, checker }) : undefined;
     const stop = () => {
       typecheck?.stop();
+      this.inspector?.close();
       this.runner?.close();
     };
     this.options.signal?.addEventListener("abort", stop);
@@ -187,6 +186,7 @@ class RoleSuite {
       if (error instanceof KitFault && this.options.signal?.aborted) return [];
       throw error;
     } finally {
+      this.inspector?.close();
       if (!isDone || this.options.runner === undefined) stop();
       this.options.signal?.removeEventListener("abort", stop);
     }
@@ -203,6 +203,7 @@ class RoleSuite {
     this.hash = compiled.program.hash;
     if (this.options.signal?.aborted) return [];
     this.runner = this.options.runner ?? this.options.newRunner(compiled.program, confinement);
+    this.inspector = new Inspector({ program: this.program, runner: this.runner }, () => this.instrumented());
     const work = this.work(typecheck);
     // Avoid an unhandled rejection if it fails before it is awaited below.
     void Promise.allSettled([work]);
@@ -271,27 +272,25 @@ class RoleSuite {
     return share * runs.reduce((sum, { cpuMs }) => sum + cpuMs, 0);
   }
 
-  /** Adds the servers' states for the shown run, repeating the run if they weren't recorded. */
+  /** Adds the servers' states and the code for the shown run, by repeating it. */
   private async inspected(result: ScenarioResult): Promise<ScenarioResult> {
     const { shown, trace, verdict } = result;
-    const { inspects } = this.options;
+    const { inspects, needsOnlyScore } = this.options;
     const isWanted = inspects === "all" || (inspects === "failed" && verdict === "fail");
     if (!isWanted || trace === undefined || shown === undefined) return result;
-    if (!this.inspections.has(shown.token) && !this.options.needsOnlyScore?.())
-      this.inspections.set(shown.token, result.states ?? (await this.statesOf(shown)));
-    const { branches = languageOf(this.program!)?.functionsOf(this.program!), probes, texts } = this.program!;
-    const states = this.inspections.get(shown.token);
-    return states === undefined ? result : { ...result, states, code: { branches, probes, texts } };
+    return needsOnlyScore?.() && !this.inspector!.has(shown)
+      ? result
+      : { ...result, ...(await this.inspector!.of(shown)) };
   }
 
-  private async statesOf({ lab, scenario, seed, edits, traceHash }: RunOutcome): Promise<Inspected[] | undefined> {
-    try {
-      const again = await this.runner!.run({ lab, scenario, seed, edits, trace: "never", inspects: true });
-      return again.outcome.traceHash === traceHash ? again.states : undefined;
-    } catch {
-      // The rerun was canceled or hit a machine error. The verdict stands, and the timeline omits the states.
-      return undefined;
-    }
+  /** Builds a program in another language again, to report what it does. Returns undefined if that fails, or its files have changed. */
+  private async instrumented(): Promise<Runnable | undefined> {
+    const { impl, protocol, signal, environment, confinement = UNCONFINED, newRunner } = this.options;
+    if (languageOf(this.program!) === undefined) return undefined;
+    const options = { protocol, signal, environment, isInstrumented: true };
+    const compiled = await compileIn(confinement.sandbox, impl, this.role, options);
+    if (!compiled.ok || compiled.program.hash !== this.hash) return undefined;
+    return { program: compiled.program, runner: newRunner(compiled.program, confinement) };
   }
 
   /** An early failure can't be reported until the type check ends, so one worker leaves its core to the check. */
@@ -381,11 +380,12 @@ class RoleSuite {
     };
     if (tally.isOnlyCounted(seed)) return { ...run, trace: "never" };
     const situations = (notesSituations && tally.needsSituations) || undefined;
+    const traceMax = traceAlways ? undefined : languageOf(this.program!)?.traceMax;
     return {
       ...run,
       trace: traceAlways ? "always" : "unless passed",
       ...(situations && { situations }),
-      ...this.languageOptions(),
+      ...(traceMax !== undefined && { traceMax }),
     };
   }
 
@@ -426,14 +426,6 @@ class RoleSuite {
     const known = [...this.results, ...(this.earlyFailure?.cappedBy ? [this.earlyFailure] : [])];
     const own = known.filter((each) => each.lab === lab);
     return areAuditsMoot(own, this.rules, Math.max(0, LAB_POINTS - sumBy(own, (test) => test.points)));
-  }
-
-  private languageOptions(): Pick<RunRequest, "inspects" | "traceMax"> {
-    const { inspects, traceAlways } = this.options;
-    const language = languageOf(this.program!);
-    if (language === undefined) return {};
-    const { inspectsEachRun, traceMax } = language;
-    return { ...(inspects && inspectsEachRun && { inspects: true }), ...(!traceAlways && { traceMax }) };
   }
 
   private reportProgress(): void {

@@ -1,7 +1,7 @@
 /** The interface for a language other than TypeScript. language-list.ts lists the implementations. */
 import type { ProtocolInterface, RoleInterface } from "../engine/realm/entries";
 import type { Bootable } from "../engine/realm/mailbox";
-import type { Branch, Program } from "../engine/realm/program";
+import type { Program } from "../engine/realm/program";
 import type { TraceEvent } from "../engine/trace/event";
 import type { Scope } from "../settings";
 import type { Compiled, Problem } from "./compiler/problem";
@@ -33,6 +33,8 @@ export interface BuildRequest {
   holdsToSkeleton?: boolean | undefined;
   /** Extra environment variables for the program, in addition to those of every run. */
   environment?: Readonly<Record<string, string>> | undefined;
+  /** Whether the program reports its branches and probes. Such a program only repeats a run, and is never graded. */
+  isInstrumented?: boolean | undefined;
 }
 
 /** What a test needs from a submission's skeleton. */
@@ -105,10 +107,6 @@ interface Running {
 }
 
 interface Inspecting {
-  /** Whether every run in a suite reads the servers' fields, because that is much faster than a second run. */
-  inspectsEachRun: boolean;
-  /** Returns the functions whose calls a program records in place of branches, indexed by number. */
-  functionsOf(program: Program): Branch[] | undefined;
   /** Adds language-specific details to a violation. */
   reword<T extends { law: string; what: string; expected: string; often: string }>(
     violation: T,

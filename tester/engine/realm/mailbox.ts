@@ -124,8 +124,11 @@ export interface Mailbox {
   busyFrames?(): string[];
   /** Returns each branch that has run, followed by the µs of its first run: `,7,1500,9,2100`. It runs no submission code. */
   branches?(): string;
-  /** In an inspected realm, returns the branches that have run since the last call, in order and without repeats: `,7,9,8`. */
-  ran?(): string;
+  /**
+   * In an inspected realm, returns the branches that have run since the last call, in order and without repeats: `,7,9,8`.
+   * Returns undefined if they aren't known.
+   */
+  ran?(): string | undefined;
   /** In an inspected realm, returns the evaluations of probes since the last call, in the form of `Inspected.probed`. */
   probed?(): string;
   /** Called when the realm's server crashes, just before the host discards the realm. */

@@ -1,5 +1,4 @@
 /** A line of the submission that ran in an event. The terminal and the pages show lists of them. */
-import { IMPORTABLE } from "../../submission/imports";
 
 export interface ListedLine {
   /** Relative to the submission's folder. */
@@ -23,13 +22,8 @@ const OUTCOMES = { true: "true", false: "false", both: "true, and also false" };
 
 /** Gives an outcome only if the line starts with its condition, so that it is clear what was true. */
 export function conditionNote({ text, outcome }: ListedLine): string | undefined {
-  if (outcome === undefined || !/^[\s}]*(else )?(if|while)\b/.test(text)) return undefined;
+  if (outcome === undefined || !/^[\s}]*(else )?(if|while|for(?! ?(await )?\()(?!.*;))\b/.test(text)) return undefined;
   // If the condition continues below, the part on this line may have had the other outcome.
-  const isOpen = text.split("(").length > text.split(")").length;
+  const isOpen = text.split("(").length > text.split(")").length || /(&&|\|\|)\s*(\/\/.*)?$/.test(text);
   return `${isOpen ? "the whole condition" : "this"} was ${OUTCOMES[outcome]}`;
-}
-
-/** Whether only the first line of each function is known, which is the case for languages other than TypeScript. */
-export function isOfFunctions(lines: readonly ListedLine[]): boolean {
-  return !IMPORTABLE.test(lines[0].file);
 }

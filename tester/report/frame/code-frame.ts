@@ -51,12 +51,18 @@ function escaped(code: string): Shown {
 }
 
 /** Returns where the marker starts and ends in an escaped line. */
-function spanIn(text: string, { source, line: marked, column, isOfCondition }: Site): [start: number, end: number] {
+function spanIn(
+  text: string,
+  { file, source, line: marked, column, isOfCondition }: Site,
+): [start: number, end: number] {
   if (column !== undefined) {
     const start = Math.min(escaped(source[marked - 1].slice(0, column - 1)).length, text.length - 1);
     return [start, start + 1];
   }
   const opening = isOfCondition ? /^[\s}]*(else )?(if|while) ?\((?=.)/.exec(text) : null;
+  // Go's conditions have no parentheses, and may follow a statement.
+  const inGo = isOfCondition ? /^([\s}]*(?:else )?(?:if|for) (?:[^;]*; )?)(.+?)( \{.*)?$/.exec(text) : null;
+  if (inGo !== null && file.endsWith(".go")) return [inGo[1].length, inGo[1].length + inGo[2].length];
   if (opening === null) return [text.search(/\S/), text.length];
   let end = opening[0].length;
   for (let depth = 0; end < text.length && (depth > 0 || text[end] !== ")"); end++)

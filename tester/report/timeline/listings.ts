@@ -3,12 +3,12 @@ import type { Code } from "../../engine/realm/program";
 import type { TraceEvent } from "../../engine/trace/event";
 import type { Inspected } from "../../engine/trace/inspected";
 import { LINE_BREAK, RunLines, type RanLine } from "../branches/lines-that-ran";
-import { conditionNote, isOfFunctions, isSameFunction } from "../branches/ran-line";
+import { conditionNote, isSameFunction } from "../branches/ran-line";
 import type { Listings, MarkedLine } from "./timeline-data";
 
 function marked(ran: RanLine, index: number, all: readonly RanLine[]): MarkedLine {
   const { file, line, within, rare } = ran;
-  const note = isOfFunctions(all) ? "this function ran" : conditionNote(ran);
+  const note = conditionNote(ran);
   const starts = isSameFunction(ran, all[index - 1]) ? undefined : (within.name ?? `line ${within.line}`);
   return { file, line, starts, note: note && rare && ran.outcome !== "both" ? `${note}, but usually isn't` : note };
 }

@@ -53,6 +53,7 @@ export async function buildInOtherLanguage(
     role,
     protocol: interfaceOf(options.protocol),
     environment: options.environment,
+    isInstrumented: options.isInstrumented,
     holdsToSkeleton: hasDefault("skeleton"),
   };
   return language?.build(files, order, new SandboxedToolRunner(`${language.name}'s build`, sandbox, options));

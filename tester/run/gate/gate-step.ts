@@ -19,6 +19,8 @@ export interface StepOptions {
   cpuLimitMs?: number;
   /** Extra environment variables for a program in another language. */
   environment?: Readonly<Record<string, string>> | undefined;
+  /** Whether a program in another language reports its branches and probes, as one in TypeScript always can. */
+  isInstrumented?: boolean | undefined;
 }
 
 /** A step's result, or the limit or crash that prevented a result. */

@@ -247,7 +247,6 @@ export class Tally {
       }),
       shown: this.shown?.reply.outcome,
       trace: this.shown?.reply.trace,
-      states: this.shown?.reply.states,
       isComplete,
       wallMs: this.spentMs,
     };

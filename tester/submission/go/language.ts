@@ -58,8 +58,6 @@ export const go: Language<"go"> = {
   waitsForService: true,
   hasThreads: true,
 
-  inspectsEachRun: true,
-  functionsOf: ({ go }: GoProgram) => go.functions,
   reword: withGoWarnings,
   doubtAbout,
   oftenRunsAway:

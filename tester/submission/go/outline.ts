@@ -17,11 +17,8 @@ export interface Outline extends SubmittedFile {
   declared: string[];
   /** The fields of named structs, such as `Persister.snapshot`. */
   fields: string[];
-  /**
-   * `lines` has the function's first line, and then that of each function literal directly inside it. `request` is the type of
-   * its first parameter if it has the signature of an RPC handler, and otherwise "".
-   */
-  functions: { name: string; lines: number[]; isVariadic: boolean; request: string }[];
+  /** `request` is the type of a function's first parameter if it has the signature of an RPC handler, and otherwise "". */
+  functions: { name: string; isVariadic: boolean; request: string }[];
 }
 
 export function declares(files: readonly Outline[], name: string): boolean {

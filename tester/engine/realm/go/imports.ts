@@ -6,14 +6,15 @@ import { ROOT, type Descriptors } from "./descriptors";
 import { fileImports } from "./file-imports";
 import { gobSize } from "./gob-size";
 import type { RawEffect } from "./protocol";
+import type { Note } from "./recorder";
 import { wasm, type Imports, type Module } from "./web-assembly";
 
 /** The state behind the imports, for one boot of a server. */
 export interface World {
   /** The string arguments of the current event. */
   texts: readonly string[];
-  /** Reads the clock, in nanoseconds from the start of the run. */
-  readClockNs(): number;
+  /** Reads the clock, in nanoseconds from the start of the run. `isAsked` means that it is known to be for the program. */
+  readClockNs(isAsked: boolean): number;
   /** How far the server's wall clock is ahead of the run's, in nanoseconds. */
   readonly skewNs: number;
   draw(bytes: number): Uint8Array;
@@ -31,6 +32,8 @@ export interface World {
   effect(kind: number, raw: RawEffect): void;
   /** Called at a scheduling point. Returns the number of a stall, or 0 if the goroutine may continue. */
   pass(point: number, goroutine: number): number;
+  /** Called only by an instrumented module. */
+  note?(note: Note, bytes: Buffer): void;
 }
 
 /** The WebAssembly instance that calls the imports. */
@@ -39,6 +42,8 @@ export interface Served {
   /** The instance's memory. The buffer is replaced whenever the memory grows. */
   readonly bytes: Buffer;
   readonly words: DataView;
+  /** Only in a module with clock-notes.ts. */
+  readonly isTimeAsked: { value: number } | undefined;
 }
 
 /** Thrown to end the event when the program exits. */
@@ -66,8 +71,10 @@ type Functions = Record<string, (...args: never[]) => number | void>;
 function clockAndRandom(served: Served): Functions {
   return {
     clock_time_get(clock: number, _precision: bigint, at: number) {
-      const { words, world } = served;
-      const low = world.readClockNs() + (clock === REAL_TIME ? ORIGIN_LOW + world.skewNs : 0);
+      const { words, world, isTimeAsked } = served;
+      const low = world.readClockNs(isTimeAsked?.value === 1) + (clock === REAL_TIME ? ORIGIN_LOW + world.skewNs : 0);
+      // time.Now reads the wall clock first, and then the monotonic one.
+      if (isTimeAsked !== undefined && clock !== REAL_TIME) isTimeAsked.value = 0;
       const carry = Math.floor(low / WORD);
       words.setUint32(at, low - carry * WORD, true);
       words.setUint32(at + 4, carry + (clock === REAL_TIME ? ORIGIN_HIGH : 0), true);
@@ -162,6 +169,7 @@ function mailbox(served: Served): Functions {
       served.world.effect(kind, [a, b, c, text(at, length), text(nextAt, nextLength)]);
     },
     pass: (point: number, goroutine: number) => served.world.pass(point, goroutine),
+    note: (...note: Note) => served.world.note?.(note, served.bytes),
     textSize: (position: number) => Buffer.byteLength(given(position)),
     readText: (position: number, at: number) => void served.bytes.write(given(position), at),
     gobSize: (at: number, length: number) => gobSize(text(at, length)),

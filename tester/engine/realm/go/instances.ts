@@ -1,5 +1,4 @@
 /** A pool of instances of one Go module. Resetting a used instance is much faster than creating a new one. */
-import { takeNotes } from "./function-notes";
 import { importsFor, type Served, type World } from "./imports";
 import type { Step } from "./protocol";
 import { wasm, type Module } from "./web-assembly";
@@ -15,10 +14,12 @@ interface Exports {
   _initialize(): void;
   step(kind: number, a: number, b: number, c: number, withStalls: number): number;
   review(): number;
+  isTimeAsked?: { value: number };
 }
 
 /** One instance of the module, which runs one server or clerk at a time. */
 export class Instance implements Served {
+  readonly isTimeAsked: Exports["isTimeAsked"];
   private readonly exports: Exports;
   private view: Buffer;
   private wordView: DataView;
@@ -28,6 +29,7 @@ export class Instance implements Served {
     public world: World,
   ) {
     this.exports = new wasm.Instance(module, importsFor(module, this)).exports as Exports;
+    this.isTimeAsked = this.exports.isTimeAsked;
     this.view = Buffer.from(this.exports.memory.buffer);
     this.wordView = new DataView(this.view.buffer);
   }
@@ -57,11 +59,6 @@ export class Instance implements Served {
     return this.exports.review();
   }
 
-  /** See {@link takeNotes}. */
-  ran(): string {
-    return takeNotes(this.exports);
-  }
-
   /** Delivers one event. Returns the id of the oldest call from the tester that is still blocked, or 0 if there is none. */
   step({ kind, numbers, texts }: Step, withStalls: boolean): number {
     this.world.texts = texts;
@@ -85,7 +82,6 @@ export class Instances {
       return fresh;
     }
     used.world = world;
-    used.ran();
     used.bytes.fill(0, this.pristine!.length).set(this.pristine!);
     return used;
   }

@@ -17,6 +17,7 @@ import type { GoProgram } from "./program";
 import { bootStep, DUMP, EFFECTS, GO_KILL_GRACE_US, nodeStep, stepOf, type Step, type RawEffect } from "./protocol";
 import { review } from "./review";
 import { crashOf, deadlockOf, stackOverflow } from "./stacks";
+import { Twin } from "./twin";
 import { wasm } from "./web-assembly";
 
 /** A call from the tester that blocks this long counts as a deadlock. It is reported before any time limit can expire. */
@@ -37,6 +38,7 @@ class Flood extends Error {}
 /** A compiled Go module, shared by the realms of many runs. */
 export class LoadedGo implements Bootable {
   readonly instances: Instances;
+  readonly twins: Instances | undefined;
   readonly checker: EffectChecker;
 
   constructor(readonly program: GoProgram) {
@@ -47,7 +49,8 @@ export class LoadedGo implements Bootable {
     if (foreign !== undefined)
       throw new Error(`it imports ${foreign.module}.${foreign.name}, which the tester doesn't provide`);
     this.instances = new Instances(module);
-    const { replica, service } = program;
+    const { replica, service, go } = program;
+    this.twins = go.twin === undefined ? undefined : new Instances(new wasm.Module(Buffer.from(go.twin, "base64")));
     // The skeleton names the type of a service's server.
     this.checker = new EffectChecker(replica.className, service && "any");
   }
@@ -72,6 +75,7 @@ class GoRealm implements Mailbox, World {
   /** Undefined before the boot, and after the program has ended. */
   private instance: Instance | undefined;
   private inspection: Inspection | undefined;
+  private twin: Twin | undefined;
   private diceKey = "";
   private draws = 0;
   /**
@@ -142,8 +146,12 @@ class GoRealm implements Mailbox, World {
     return (this.instance && this.inspection?.changes(this.instance.bytes)) ?? "";
   }
 
-  ran(): string {
-    return this.instance?.ran() ?? "";
+  ran(): string | undefined {
+    return this.twin?.isLost === false ? this.twin.recorder.ran() : undefined;
+  }
+
+  probed(): string {
+    return this.twin?.isLost === false ? this.twin.recorder.probed() : "";
   }
 
   review(): RunWarning[] {
@@ -158,24 +166,33 @@ class GoRealm implements Mailbox, World {
   }
 
   release(): void {
-    if (this.instance !== undefined) this.loaded.instances.giveBack(this.instance);
+    if (this.instance === undefined) return;
+    this.loaded.instances.giveBack(this.instance);
+    this.twin?.release(this.loaded.twins!);
     this.instance = undefined;
   }
 
   private boot(boot: Boot): void {
     this.diceKey = boot.dice.key;
     this.skewNs = this.draw(4).readUInt32LE() % SKEW_MAX_NS;
-    this.instance = this.loaded.instances.take(this);
-    this.instance.initialize();
-    const { service, hasOwnMessages } = this.loaded.program;
+    const { instances, twins, program } = this.loaded;
+    if (boot.isInspected && twins !== undefined) this.twin = new Twin(twins, program.probes ?? [], this);
+    this.instance = instances.take(this.twin?.watch(this) ?? this);
+    this.call((instance) => instance.initialize());
+    const { service, hasOwnMessages } = program;
     this.run(hasOwnMessages ? nodeStep(boot, service!) : bootStep(boot));
   }
 
   private run(step: Step): void {
     this.clock.idle(Infinity);
-    const waiting = this.instance?.step(step, this.chooseStall !== undefined) ?? 0;
+    const waiting = this.call((instance) => instance.step(step, this.chooseStall !== undefined)) ?? 0;
     if (waiting !== this.waiting) this.waitedNs = 0;
     this.waiting = waiting;
+  }
+
+  private call<Result>(call: (instance: Instance) => Result): Result | undefined {
+    const { instance, twin } = this;
+    return instance && (twin?.isLost === false ? twin.both(instance, this.nowUs, call) : call(instance));
   }
 
   /** Converts an error caused by the module to a failure, and rethrows any other error. */

@@ -3,6 +3,8 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { MachineFault } from "../../../base/fault";
 import type { Point } from "../../../engine/realm/go/points";
+import type { GoProbe } from "../../../engine/realm/go/program";
+import type { Branch } from "../../../engine/realm/program";
 import { asLent, isLent } from "../../lent";
 import type { SubmittedFile } from "../../taken";
 import { courseNamesIn } from "../course-names";
@@ -23,6 +25,9 @@ export interface Rewritten {
   texts: Record<string, string>;
   loops: Line[];
   points: Point[];
+  /** Only an instrumented rewrite has these two. */
+  branches?: Branch[];
+  probes?: GoProbe[];
   /** The names that this Go's standard library lacks, each with the members that its package or type does have. */
   unknown: (Line & { name: string; known: string[] })[];
 }
@@ -45,14 +50,22 @@ export async function outlinesOf(files: readonly SubmittedFile[], site: Site): P
 
 /**
  * @param compiled the import configuration of the packages that are already compiled
- * @param how a `plain` rewrite changes only the imports. If it compiles and the `full` one doesn't, the kit is at fault.
+ * @param how a `plain` rewrite changes only the imports. If it compiles and the `full` one doesn't, the kit is at fault. An
+ *   `instrumented` one is a full one in which the student's own files report what they do.
  */
-export function rewrite(plan: GoPlan, compiled: string, how: "full" | "plain", site: Site): Promise<Rewritten> {
+export function rewrite(
+  plan: GoPlan,
+  compiled: string,
+  how: "plain" | "full" | "instrumented",
+  site: Site,
+): Promise<Rewritten> {
   const { packages, isService } = plan;
   // A student can copy the marker. A course lends only the Raft under a service, so the marker exempts no other file from stalls.
   const lendable = packages.flatMap(({ isRaft, files }) => (isService && isRaft ? files : []));
   const lent = lendable.filter(({ text }) => isLent(text)).map(({ name }) => name);
-  return ask("rewrite", { packages, lent, compiled, isService, isPlain: how === "plain" }, site);
+  const own = how === "instrumented" ? plan.sources.filter((file) => !isLent(file.text) && !isCourseFile(file)) : [];
+  const noted = own.map(({ name }) => name);
+  return ask("rewrite", { packages, lent, noted, compiled, isService, isPlain: how === "plain" }, site);
 }
 
 /** @throws MachineFault if the adapter fails. It tolerates errors in the code, so the cause may be a full disk. */

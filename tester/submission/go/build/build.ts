@@ -7,15 +7,13 @@ import { dirname, join, posix } from "node:path";
 import { KitGap, MachineFault } from "../../../base/fault";
 import { kitRoot } from "../../../base/kit-root";
 import { inScratchFolder } from "../../../base/platform/scratch-folder";
-import { withFunctionNotes } from "../../../engine/realm/go/function-notes";
-import type { Branch, Program } from "../../../engine/realm/program";
+import { withClockNotes } from "../../../engine/realm/go/clock-notes";
 import type { GoProgram } from "../../../engine/realm/go/program";
 import { showProblem, type Compiled, type Problem } from "../../compiler/problem";
 import { checksumOf } from "../../compiler/checksum";
 import { isIncluded, MINOR_MIN } from "../constraints";
 import { ADDED } from "../course-files";
 import { cluesIn, targetOf, type GoTarget } from "../edition";
-import { functionsIn, plainSymbol } from "../functions";
 import { gapSentence } from "../gaps";
 import { hasCourseFields, type Outline } from "../outline";
 import { planOf, type GoPackage, type GoPlan, type GoWorld, type Use } from "../plan";
@@ -38,6 +36,9 @@ const NO_MAP = '{"version":3,"sources":[],"names":[],"mappings":""}';
 
 /** Since Go 1.23, a timer's channel never holds a stale value. Go 1.27 removes the setting that restores the old behavior. */
 const [FRESH_TIMERS, ONLY_FRESH_TIMERS] = [23, 27];
+
+/** Probes are generic functions. Go 1.21 has those, and is the last version in which older code keeps its meaning. */
+const FOR_PROBES = 21;
 
 /** The maximum number of characters that a message quotes from a loop. */
 const LOOP_MAX = 100;
@@ -98,21 +99,19 @@ async function ifBuilt(building: Promise<Compiled>): Promise<Compiled | undefine
 async function buildPlan(
   plan: GoPlan,
   target: GoTarget,
-  { role: demanded, protocol: { name, replica }, environment }: BuildRequest,
+  { role: demanded, protocol: { name, replica }, environment, isInstrumented }: BuildRequest,
   site: Site,
 ): Promise<Compiled> {
-  const { go, runner } = site;
+  const { go } = site;
   if (plan.gap !== undefined) throw new KitGap(gapSentence(plan.gap));
   if (plan.problems.length > 0) return { ok: false, problems: plan.problems };
   const packages = await compiledPackages(go, plan.standard);
   const rewritten = await rewrite(plan, packages, "full", site);
-  const key = checksumOf([
-    { name: go.version, contents: JSON.stringify([packages, plan.packages, plan.language, rewritten]) },
-  ]);
-  const kept = runner.isOwn ? keptModule(key) : undefined;
-  const module = kept ?? (await built(plan, rewritten, packages, site));
+  const module = await moduleOf(plan, rewritten, packages, site);
   if (Array.isArray(module)) return { ok: false, problems: module };
-  if (runner.isOwn && kept === undefined) keepModule(key, module);
+  const noted = isInstrumented ? await rewrite(plan, packages, "instrumented", site) : undefined;
+  const twin = noted && (await moduleOf(plan, noted, packages, site));
+  if (Array.isArray(twin)) return { ok: false, problems: twin };
   const own = plan.sources.filter(({ text }) => !isLent(text));
   const inGo = {
     version: go.version,
@@ -120,9 +119,11 @@ async function buildPlan(
     points: rewritten.points,
     skeleton: { title: plan.skeleton.title, parts: plan.skeleton.parts },
     environment,
+    twin: twin && withClockNotes(twin).toString("base64"),
   };
-  const { script, functions, texts } = noting(module, own);
-  const code = { script, map: NO_MAP, texts, go: { ...inGo, functions } };
+  const texts = Object.fromEntries(own.map(({ name, text }) => [name, text]));
+  const script = (twin === undefined ? module : withClockNotes(module)).toString("base64");
+  const code = { script, map: NO_MAP, texts, branches: noted?.branches, probes: noted?.probes, go: inGo };
   const service = demanded === "raft" ? undefined : demanded;
   const serving = { role: service?.name ?? "raft", service, hasOwnMessages: typeof target === "object" || undefined };
   const program: GoProgram = {
@@ -136,6 +137,18 @@ async function buildPlan(
   return { ok: true, program };
 }
 
+/** Builds the module, unless it is in the cache. */
+async function moduleOf(plan: GoPlan, rewritten: Rewritten, packages: string, site: Site): Promise<Buffer | Problem[]> {
+  const { go, runner } = site;
+  const key = checksumOf([
+    { name: go.version, contents: JSON.stringify([packages, plan.packages, plan.language, rewritten]) },
+  ]);
+  const kept = runner.isOwn ? keptModule(key) : undefined;
+  const module = kept ?? (await built(plan, rewritten, packages, site));
+  if (runner.isOwn && kept === undefined && !Array.isArray(module)) keepModule(key, module);
+  return module;
+}
+
 /** Returns the first line of each loop in these files, keyed by `file:line`. */
 function quotedLoops({ loops }: Rewritten, files: readonly Outline[]): Record<string, string> {
   const lines = new Map(files.map(({ name, text }) => [name, text.split("\n")]));
@@ -143,20 +156,6 @@ function quotedLoops({ loops }: Rewritten, files: readonly Outline[]): Record<st
   for (const { file, line } of loops)
     if (lines.has(file)) quoted[`${file}:${line}`] = lines.get(file)![line - 1].trim().slice(0, LOOP_MAX);
   return quoted;
-}
-
-/** Instruments the module to record which of the submission's functions run. */
-function noting(
-  module: Buffer,
-  files: readonly Outline[],
-): Pick<Program, "script" | "texts"> & { functions: Branch[] } {
-  const found = files.flatMap(functionsIn);
-  const numbers = new Map(found.map(({ symbol }, number) => [symbol, number]));
-  return {
-    script: withFunctionNotes(module, found.length, (name) => numbers.get(plainSymbol(name))).toString("base64"),
-    functions: found.map(({ branch }) => branch),
-    texts: Object.fromEntries(files.map(({ name, text }) => [name, text])),
-  };
 }
 
 function worldOf(go: Toolchain, { holdsToSkeleton }: BuildRequest): GoWorld {
@@ -235,12 +234,17 @@ function archiveOf({ scratch }: Site, position: number): string {
 }
 
 /** Compiles the packages in order, and returns the errors of the first that fails. */
-async function compileAll(plan: GoPlan, { texts }: Rewritten, compiled: string, site: Site): Promise<Problem[]> {
+async function compileAll(
+  plan: GoPlan,
+  { texts, branches }: Rewritten,
+  compiled: string,
+  site: Site,
+): Promise<Problem[]> {
   const { scratch, go } = site;
   const sources = join(scratch, "src");
   const own = plan.packages.map(({ path }, i) => `packagefile ${path}=${archiveOf(site, i)}\n`);
   const list = written(join(scratch, "packages"), compiled + own.join(""));
-  const language = `-lang=go1.${Math.min(plan.language ?? go.minor, go.minor)}`;
+  const language = `-lang=go1.${Math.min(Math.max(plan.language ?? go.minor, branches ? FOR_PROBES : 0), go.minor)}`;
   const options = [language, "-complete", "-nolocalimports", "-pack", "-dwarf=false", "-trimpath", sources];
   for (const [i, each] of plan.packages.entries()) {
     const paths = each.files

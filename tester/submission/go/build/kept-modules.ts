@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { projectRoot } from "../../../base/kit-root";
 import { BUILT } from "../../../base/outputs";
 
-const KEPT = 6;
+const KEPT = 8;
 
 function folder(): string {
   return join(projectRoot(), BUILT, "go", "modules");

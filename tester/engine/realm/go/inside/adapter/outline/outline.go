@@ -38,7 +38,6 @@ type Mention struct {
 // Function is a declared function or method.
 type Function struct {
 	Name       string `json:"name"`
-	Lines      []int  `json:"lines"`
 	IsVariadic bool   `json:"isVariadic"`
 	Request    string `json:"request"`
 }
@@ -115,20 +114,13 @@ func fields(tree *ast.File) []string {
 func functions(tree *ast.File) []Function {
 	found := []Function{}
 	for decl := range syntax.All[*ast.FuncDecl](tree) {
-		function := Function{Name: syntax.FunctionName(decl), Lines: []int{syntax.At(decl.Pos()).Line}}
+		function := Function{Name: syntax.FunctionName(decl)}
 		for _, parameter := range decl.Type.Params.List {
 			_, function.IsVariadic = parameter.Type.(*ast.Ellipsis)
 		}
 		if decl.Recv != nil && decl.Name.IsExported() && decl.Type.Params.NumFields() == 2 && decl.Type.Results == nil {
 			function.Request = types.ExprString(decl.Type.Params.List[0].Type)
 		}
-		ast.Inspect(decl, func(node ast.Node) bool {
-			_, isLiteral := node.(*ast.FuncLit)
-			if isLiteral {
-				function.Lines = append(function.Lines, syntax.At(node.Pos()).Line)
-			}
-			return !isLiteral
-		})
 		found = append(found, function)
 	}
 	return found

@@ -35,7 +35,7 @@ func (p *program) awaitApplies() {
 			if send, is := statement.(*ast.SendStmt); is && p.sendsApplyMsg(send) {
 				at := syntax.At(send.Arrow)
 				file.insertLast(send.Pos(), "{raftlabTo,raftlabMessage:=")
-				file.edits = append(file.edits, edit{send.Arrow, send.Arrow + 2, ","})
+				file.replaceRange(send.Arrow, send.Arrow+2, ",")
 				file.insertLast(send.End(), fmt.Sprintf(
 					";/*line :%d:%d*/raftlabN:=raftlabSending(raftlabTo);raftlabTo<-raftlabMessage;raftlabSent(raftlabN)}", at.Line, at.Column))
 			}

@@ -17,6 +17,8 @@ type Request struct {
 	IsPlain bool
 	// The names of the files that the course has lent to the submission.
 	Lent []string
+	// The names of the files that report their branches, values and waits.
+	Noted []string
 }
 
 // Package is one package of a build.
@@ -34,11 +36,11 @@ type File struct {
 	Imports            map[string]string
 	Replaces           []string
 
-	pkg              *Package
-	tree             *ast.File
-	isValid          bool
-	edits, lastEdits []edit
-	ending           string
+	pkg     *Package
+	tree    *ast.File
+	isValid bool
+	edits   []edit
+	ending  string
 }
 
 // Answer holds the rewritten files.
@@ -48,6 +50,7 @@ type Answer struct {
 	Loops   []Place           `json:"loops"`
 	Unknown []Unknown         `json:"unknown"`
 	Points  []Point           `json:"points"`
+	Notes
 }
 
 // Place is a line of a file.
@@ -58,7 +61,7 @@ type Place struct {
 
 // Program rewrites all files. It tolerates errors in them, which the compiler reports afterward.
 func Program(request Request) Answer {
-	answer := Answer{map[string]string{}, []Place{}, []Unknown{}, []Point{}}
+	answer := Answer{map[string]string{}, []Place{}, []Unknown{}, []Point{}, Notes{}}
 	parse(request.Packages)
 	if !request.IsPlain {
 		p := check(request)
@@ -76,6 +79,9 @@ func Program(request Request) Answer {
 			p.awaitApplies()
 			p.announceStatefulConstructors()
 			p.announceCounters()
+		}
+		if len(request.Noted) > 0 {
+			answer.Notes = p.addNotes(request.Noted)
 		}
 	}
 	for _, pkg := range request.Packages {

@@ -118,7 +118,7 @@ func (m *marker) markWait(statement ast.Stmt, cond ast.Expr) {
 	}
 	m.file.insert(at, m.pass(at, "wait", name)+";")
 	m.file.insertLast(at, fmt.Sprintf("raftlabWait(%d,%s", m.add(at, "wake", name), address))
-	m.file.edits = append(m.file.edits, edit{cond.End(), statement.End(), ")"})
+	m.file.replaceRange(cond.End(), statement.End(), ")")
 }
 
 // pass adds a point, and returns the call that reports it.

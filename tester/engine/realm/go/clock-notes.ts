@@ -1,16 +1,17 @@
 /**
- * Instruments a WebAssembly module to record which functions run. Each function sets one bit in a new global when it starts or
- * resumes. Go's memory, addresses and logic are unchanged, so runs aren't affected.
+ * Instruments a WebAssembly module to show which reads of the clock are the program's, and not the runtime's (twin.ts). Each
+ * function through which a program gets the time sets a new global. Go's memory, addresses and logic are unchanged, so runs aren't
+ * affected.
  *
  * The binary format: https://webassembly.github.io/spec/core/binary/modules.html
  */
 
 const SECTION = { custom: 0, imports: 2, globals: 6, exports: 7, code: 10 };
-const OP = { globalGet: 0x23, globalSet: 0x24, constant: 0x41, or: 0x72, shift: 0x74, end: 0x0b };
+const OP = { localGet: 0x20, globalSet: 0x24, constant: 0x41, isZero: 0x45, end: 0x0b };
 const [HEADER_BYTES, I32, MUTABLE, GLOBAL_EXPORT, FUNCTION_NAMES] = [8, 0x7f, 1, 3, 1];
 
-const BITS = 32;
-const EXPORTED = "raftlabRan";
+const EXPORTED = "isTimeAsked";
+const ASKING: readonly unknown[] = ["time.runtimeNow", "time.runtimeNano", "time.Sleep"];
 
 class Reader {
   at = 0;
@@ -49,14 +50,10 @@ function sized(bytes: Buffer): Buffer[] {
   return [Buffer.from(encoded(bytes.length)), bytes];
 }
 
-/** Appends items to a section that holds a vector. */
-function appended(section: Buffer, items: readonly number[][]): Buffer {
+/** Appends an item to a section that holds a vector. */
+function appended(section: Buffer, item: readonly number[]): Buffer {
   const reader = new Reader(section);
-  return Buffer.concat([
-    Buffer.from(encoded(reader.number() + items.length)),
-    reader.rest(),
-    Buffer.from(items.flat()),
-  ]);
+  return Buffer.concat([Buffer.from(encoded(reader.number() + 1)), reader.rest(), Buffer.from(item)]);
 }
 
 /** Returns the function indexes and names if this is the `name` section, and an empty list otherwise. */
@@ -67,62 +64,36 @@ function namesIn(custom: Buffer): [number, string][] {
   return Array.from({ length: list.number() }, () => [list.number(), list.sized().toString()]);
 }
 
-function withNote(body: Buffer, global: number, bit: number): Buffer {
+function withNote(body: Buffer, global: number): Buffer {
   const reader = new Reader(body);
   // Each group of local variables has a count and a type.
   for (let numbers = 2 * reader.number(); numbers > 0; numbers--) reader.number();
-  const mask = [OP.constant, 1, OP.constant, bit, OP.shift];
-  const note = [OP.globalGet, ...encoded(global), ...mask, OP.or, OP.globalSet, ...encoded(global)];
+  // A Go function's parameter is 0 when it starts, and not when it resumes.
+  const note = [OP.localGet, 0, OP.isZero, OP.globalSet, ...encoded(global)];
   return Buffer.concat([body.subarray(0, reader.at), Buffer.from(note), reader.rest()]);
 }
 
-/**
- * Returns the instrumented module.
- * @param module the output of Go's linker, which imports only functions
- * @param numberOf maps a function's name to its number, below `count`, or to undefined if it shouldn't be recorded
- */
-export function withFunctionNotes(
-  module: Buffer,
-  count: number,
-  numberOf: (name: string) => number | undefined,
-): Buffer {
+/** @param module the output of Go's linker, which imports only functions */
+export function withClockNotes(module: Buffer): Buffer {
   const sections = new Reader(module.subarray(HEADER_BYTES)).sections();
   const lengthOf = (wanted: number): number => new Reader(sections.find(({ id }) => id === wanted)!.bytes).number();
   const [imports, globals] = [lengthOf(SECTION.imports), lengthOf(SECTION.globals)];
   const names = new Map(sections.flatMap(({ id, bytes }) => (id === SECTION.custom ? namesIn(bytes) : [])));
-  const words = Array.from({ length: Math.ceil(count / BITS) }, (_, word) => word);
-  const exportOf = (word: number): number[] => [
-    ...Buffer.concat(sized(Buffer.from(EXPORTED + word))),
-    GLOBAL_EXPORT,
-    ...encoded(globals + word),
-  ];
+  const exported = [...Buffer.concat(sized(Buffer.from(EXPORTED))), GLOBAL_EXPORT, ...encoded(globals)];
   const noted = (code: Buffer): Buffer => {
     const reader = new Reader(code);
     const bodies = Array.from({ length: reader.number() }, (_, i) => {
-      const [body, number] = [reader.sized(), numberOf(names.get(imports + i) ?? "")];
-      return number === undefined ? body : withNote(body, globals + Math.floor(number / BITS), number % BITS);
+      const body = reader.sized();
+      return ASKING.includes(names.get(imports + i)) ? withNote(body, globals) : body;
     });
     return Buffer.concat([Buffer.from(encoded(bodies.length)), ...bodies.flatMap(sized)]);
   };
   const changed = (id: number, bytes: Buffer): Buffer => {
     const zero = [I32, MUTABLE, OP.constant, 0, OP.end];
-    if (id === SECTION.globals) return appended(bytes, Array<number[]>(words.length).fill(zero));
-    if (id === SECTION.exports) return appended(bytes, words.map(exportOf));
+    if (id === SECTION.globals) return appended(bytes, zero);
+    if (id === SECTION.exports) return appended(bytes, exported);
     return id === SECTION.code ? noted(bytes) : bytes;
   };
   const parts = sections.flatMap(({ id, bytes }) => [Buffer.of(id), ...sized(changed(id, bytes))]);
   return Buffer.concat([module.subarray(0, HEADER_BYTES), ...parts]);
-}
-
-/** Returns the numbers of the functions that have run in an instance since the last call: `,3,17`. */
-export function takeNotes(exports: object): string {
-  let ran = "";
-  for (let word = 0; EXPORTED + word in exports; word++) {
-    const global = (exports as Record<string, { value: number }>)[EXPORTED + word];
-    const bits = global.value;
-    if (bits === 0) continue;
-    global.value = 0;
-    for (let bit = 0; bit < BITS; bit++) if (bits & (1 << bit)) ran += `,${word * BITS + bit}`;
-  }
-  return ran;
 }

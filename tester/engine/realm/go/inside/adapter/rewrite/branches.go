@@ -1,0 +1,268 @@
+package rewrite
+
+import (
+	"fmt"
+	"go/ast"
+	"go/token"
+	"slices"
+	"strings"
+
+	"adapter/syntax"
+)
+
+// Branch is a part of the code that may or may not run. realm/program.ts documents the fields.
+type Branch struct {
+	Place
+	Kind      string `json:"kind"`
+	Name      string `json:"name,omitempty"`
+	DecidedAt int    `json:"decidedAt"`
+	Lines     []int  `json:"lines"`
+	MoreLines []int  `json:"moreLines,omitempty"`
+	Test      *Test  `json:"test,omitempty"`
+	Within    *int   `json:"within,omitempty"`
+
+	number int
+}
+
+// Test is the condition that selects a branch, and the value that it must have.
+type Test struct {
+	ID     token.Pos `json:"id"`
+	IsTrue bool      `json:"isTrue"`
+}
+
+// Notes lists what an instrumented program reports, by number.
+type Notes struct {
+	Branches []*Branch `json:"branches,omitempty"`
+	Probes   []Probe   `json:"probes,omitempty"`
+}
+
+// noter inserts the calls of the package raftlab/probe.
+type noter struct {
+	*sharing
+	Notes
+	file             *File
+	mayWait, mayLock func(ast.Node) bool
+	locks            map[ast.Node]string
+}
+
+// addNotes makes these files report their branches, values and waits. This must be the last rewrite, so that a note comes after
+// its statement's scheduling point.
+func (p *program) addNotes(names []string) Notes {
+	n := noter{sharing: p.sharing()}
+	files := slices.DeleteFunc(slices.Clone(p.files), func(file *File) bool { return !slices.Contains(names, file.Name) })
+	n.mayWait = p.reaching(func(node ast.Node) bool { return n.waitsFor(node) != "" })
+	n.mayLock = p.reaching(func(node ast.Node) bool { return strings.HasSuffix(n.waitsFor(node), "lock") })
+	n.locks = p.namedLocks(files)
+	for _, n.file = range files {
+		n.file.insert(n.file.tree.Name.End(), `;import raftlabProbe "raftlab/probe"`)
+		n.file.declare("var _ = raftlabProbe.Ran")
+		for _, decl := range n.file.tree.Decls {
+			n.declaration(decl)
+		}
+	}
+	return n.Notes
+}
+
+func (n *noter) declaration(decl ast.Decl) {
+	function, is := decl.(*ast.FuncDecl)
+	if !is {
+		n.code(decl, nil)
+	} else if function.Body != nil && !strings.HasPrefix(syntax.FunctionName(function), "Persister.") {
+		n.function(function, function.Body, nil).Name = function.Name.Name
+		// A function that only wraps a lock leaves it to its caller.
+		if n.wrappers[function] == "" {
+			n.followLocks(function.Type, function.Body)
+		}
+	}
+}
+
+func (n *noter) function(node ast.Node, body *ast.BlockStmt, within *Branch) *Branch {
+	own := n.add("function", node, node, within)
+	own.Lines = []int{own.Line}
+	n.block(body, own)
+	return own
+}
+
+func lineOf(at token.Pos) int {
+	return syntax.At(at).Line
+}
+
+func (n *noter) add(kind string, decision, code ast.Node, within *Branch) *Branch {
+	branch := &Branch{Place: Place{n.file.Name, lineOf(code.Pos())}, Kind: kind, DecidedAt: lineOf(decision.Pos()), Lines: []int{}}
+	if within != nil {
+		branch.Within = &within.number
+	}
+	branch.number, n.Branches = len(n.Branches), append(n.Branches, branch)
+	return branch
+}
+
+func (b *Branch) note() string {
+	return fmt.Sprintf("raftlabProbe.Ran(%d);", b.number)
+}
+
+// when sets the condition of a branch, unless it has none.
+func (b *Branch) when(condition ast.Expr, isTrue bool) *Branch {
+	if condition != nil {
+		b.Test = &Test{condition.End(), isTrue}
+	}
+	return b
+}
+
+func (n *noter) block(block *ast.BlockStmt, own *Branch) {
+	n.file.insert(block.Lbrace+1, own.note())
+	n.list(block.List, own)
+}
+
+// list starts a new branch after each statement that may leave the list or wait.
+func (n *noter) list(all []ast.Stmt, within *Branch) {
+	statements := slices.DeleteFunc(slices.Clone(all), isA[*ast.EmptyStmt])
+	for i, statement := range statements {
+		n.statementWait(statement)
+		otherwise := n.statement(statement, within)
+		hasWaited := isSimple(statement) && !n.leaves(statement) && n.mayWait(statement)
+		isFollowed := i < len(statements)-1 && !n.leaves(statement)
+		switch {
+		case otherwise != nil:
+			within = otherwise
+		case hasWaited || isFollowed && n.mayInterrupt(statement):
+			within = n.add("rest", statement, statement, within)
+			n.file.follow(statement, ";"+within.note())
+			// The line of a wait runs again when it ends.
+			if hasWaited {
+				within.MoreLines = []int{within.Line}
+			}
+		}
+	}
+}
+
+// statement returns the missing else of an if that ends by leaving, because that branch holds the statements that follow.
+// For any other statement, it returns nil.
+func (n *noter) statement(statement ast.Stmt, within *Branch) *Branch {
+	if line := lineOf(statement.Pos()); !isA[*ast.BlockStmt](statement) && !slices.Contains(within.Lines, line) {
+		within.Lines = append(within.Lines, line)
+	}
+	n.readsIn(statement)
+	switch statement := statement.(type) {
+	case *ast.BlockStmt:
+		n.list(statement.List, within)
+	case *ast.LabeledStmt:
+		n.statement(statement.Stmt, within)
+	case *ast.IfStmt:
+		return n.decision(statement, within)
+	case *ast.ForStmt:
+		n.header(within, statement.Init, statement.Cond, statement.Post)
+		n.block(statement.Body, n.add("block", statement, statement.Body, within).when(statement.Cond, true))
+	case *ast.RangeStmt:
+		n.header(within, statement.X)
+		n.block(statement.Body, n.add("block", statement, statement.Body, within))
+	case *ast.SwitchStmt:
+		n.header(within, statement.Init, statement.Tag)
+		n.cases(statement, statement.Body, within)
+	case *ast.TypeSwitchStmt:
+		n.header(within, statement.Init, statement.Assign)
+		n.cases(statement, statement.Body, within)
+	case *ast.SelectStmt:
+		n.cases(statement, statement.Body, within)
+	default:
+		n.code(statement, within)
+	}
+	return nil
+}
+
+func (n *noter) decision(statement *ast.IfStmt, within *Branch) (rest *Branch) {
+	n.header(within, statement.Init, statement.Cond)
+	n.block(statement.Body, n.add("block", statement, statement.Body, within).when(statement.Cond, true))
+	switch other := statement.Else.(type) {
+	case *ast.BlockStmt:
+		n.block(other, n.add("block", statement, other, within).when(statement.Cond, false))
+	case *ast.IfStmt:
+		own := n.add("block", statement, other, within).when(statement.Cond, false)
+		n.file.insert(other.Pos(), "{"+own.note())
+		n.statement(other, own)
+		n.file.close(other, "}")
+	default:
+		own := n.add("no else", statement, statement, within).when(statement.Cond, false)
+		n.file.close(statement, " else {"+own.note()+"}")
+		if body := statement.Body.List; len(body) > 0 && n.leaves(body[len(body)-1]) {
+			return own
+		}
+	}
+	return nil
+}
+
+func (n *noter) cases(statement ast.Stmt, body *ast.BlockStmt, within *Branch) {
+	for _, clause := range body.List {
+		own := n.add("block", statement, clause, within)
+		own.MoreLines = []int{own.Line}
+		n.file.insert(colonOf(clause)+1, own.note())
+		n.list(statementsOf(clause), own)
+	}
+}
+
+func colonOf(clause ast.Stmt) token.Pos {
+	if plain, is := clause.(*ast.CaseClause); is {
+		return plain.Colon
+	}
+	return clause.(*ast.CommClause).Colon
+}
+
+func (n *noter) header(within *Branch, parts ...ast.Node) {
+	for _, part := range parts {
+		if part != nil {
+			n.code(part, within)
+		}
+	}
+}
+
+// code handles a node whose only blocks are function literals. Outside of any function, within is nil.
+func (n *noter) code(tree ast.Node, within *Branch) {
+	inspectOwn(tree, func(node ast.Node) {
+		line := lineOf(node.Pos())
+		if within != nil && !slices.Contains(within.Lines, line) && !slices.Contains(within.MoreLines, line) {
+			within.MoreLines = append(within.MoreLines, line)
+		}
+		if literal, is := node.(*ast.FuncLit); is {
+			n.function(literal, literal.Body, within)
+			n.followLocks(literal.Type, literal.Body)
+		}
+	})
+}
+
+// inspectOwn visits the nodes of a tree, but not those inside a function literal, nor comments.
+func inspectOwn(tree ast.Node, visit func(ast.Node)) {
+	ast.Inspect(tree, func(node ast.Node) bool {
+		if node == nil || isA[*ast.CommentGroup](node) {
+			return false
+		}
+		visit(node)
+		return !isA[*ast.FuncLit](node)
+	})
+}
+
+func isA[Wanted ast.Node, Node ast.Node](node Node) bool {
+	_, is := any(node).(Wanted)
+	return is
+}
+
+func isSimple(statement ast.Stmt) bool {
+	switch statement.(type) {
+	case *ast.ExprStmt, *ast.AssignStmt, *ast.DeclStmt, *ast.SendStmt:
+		return true
+	}
+	return false
+}
+
+// leaves reports whether a node is a return, a break, a continue, a goto, a fallthrough or a panic.
+func (n *noter) leaves(node ast.Node) bool {
+	if plain, is := node.(*ast.ExprStmt); is {
+		call, is := ast.Unparen(plain.X).(*ast.CallExpr)
+		return is && n.builtin(call) == "panic"
+	}
+	return isA[*ast.ReturnStmt](node) || isA[*ast.BranchStmt](node)
+}
+
+// mayInterrupt reports whether the code after a statement may run in a later turn, or not at all.
+func (n *noter) mayInterrupt(statement ast.Stmt) (may bool) {
+	inspectOwn(statement, func(node ast.Node) { may = may || n.leaves(node) })
+	return may || !isA[*ast.GoStmt](statement) && !isA[*ast.DeferStmt](statement) && n.mayWait(statement)
+}

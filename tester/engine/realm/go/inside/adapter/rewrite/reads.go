@@ -1,0 +1,196 @@
+package rewrite
+
+import (
+	"fmt"
+	"go/ast"
+	"go/token"
+	"go/types"
+	"slices"
+	"strings"
+
+	"adapter/syntax"
+)
+
+// Probe is an expression whose evaluations the program reports. ../../../program.ts documents the fields.
+type Probe struct {
+	Place
+	Kind     string `json:"kind"`
+	Text     string `json:"text"`
+	Shape    *Shape `json:"shape,omitempty"`
+	WaitsFor string `json:"waitsFor,omitempty"`
+}
+
+// The built-in functions whose results are worth showing.
+var computing = []string{"len", "cap", "min", "max"}
+
+// addProbe returns the new probe's number.
+func (n *noter) addProbe(kind string, node ast.Node, shape *Shape) int {
+	from, to := syntax.At(node.Pos()), syntax.At(node.End())
+	text := strings.Join(strings.Fields(n.file.Text[from.Offset:to.Offset]), " ")
+	n.Probes = append(n.Probes, Probe{Place: Place{n.file.Name, from.Line}, Kind: kind, Text: text, Shape: shape})
+	return len(n.Probes) - 1
+}
+
+func (n *noter) report(kind string, expr ast.Expr) {
+	if shape := shapeOf(n.TypeOf(expr)); shape != nil {
+		n.file.wrap(expr, fmt.Sprintf("raftlabProbe.Read(%d,", n.addProbe(kind, expr, shape)), ")")
+	}
+}
+
+// readsIn handles the expressions of a statement, which may be nil, but not those in its blocks.
+func (n *noter) readsIn(statement ast.Stmt) {
+	switch statement := statement.(type) {
+	case *ast.ExprStmt:
+		n.expressionWait(statement.X)
+		n.parts(statement.X)
+	case *ast.AssignStmt:
+		n.parts(statement.Lhs...)
+		n.values(statement.Rhs...)
+	case *ast.DeclStmt:
+		for _, spec := range statement.Decl.(*ast.GenDecl).Specs {
+			if variables, is := spec.(*ast.ValueSpec); is {
+				n.values(variables.Values...)
+			}
+		}
+	case *ast.IncDecStmt:
+		n.parts(statement.X)
+	case *ast.SendStmt:
+		n.parts(statement.Chan)
+		n.values(statement.Value)
+	case *ast.ReturnStmt:
+		n.values(statement.Results...)
+	case *ast.GoStmt:
+		n.parts(statement.Call)
+	case *ast.DeferStmt:
+		n.parts(statement.Call)
+	default:
+		n.readsInHeader(statement)
+	}
+}
+
+func (n *noter) readsInHeader(statement ast.Stmt) {
+	switch statement := statement.(type) {
+	case *ast.IfStmt:
+		n.readsIn(statement.Init)
+		n.test(statement.Cond)
+	case *ast.ForStmt:
+		n.readsIn(statement.Init)
+		n.test(statement.Cond)
+	case *ast.RangeStmt:
+		n.values(statement.X)
+	case *ast.SwitchStmt:
+		n.readsIn(statement.Init)
+		n.values(statement.Tag)
+		for _, clause := range statement.Body.List {
+			for _, choice := range clause.(*ast.CaseClause).List {
+				if statement.Tag == nil {
+					n.test(choice)
+				} else {
+					n.values(choice)
+				}
+			}
+		}
+	}
+}
+
+func (n *noter) test(condition ast.Expr) {
+	if condition != nil && n.Types[condition].Value == nil {
+		n.report("test", condition)
+		n.values(condition)
+	}
+}
+
+// values handles expressions that are evaluated for their values. Some may be nil.
+func (n *noter) values(all ...ast.Expr) {
+	for _, expr := range all {
+		if expr = ast.Unparen(expr); expr == nil || !n.Types[expr].IsValue() || n.Types[expr].Value != nil {
+			continue
+		}
+		if n.isRead(expr) {
+			n.report("read", expr)
+		}
+		n.expressionWait(expr)
+		n.parts(expr)
+	}
+}
+
+func (n *noter) isRead(expr ast.Expr) bool {
+	switch expr := expr.(type) {
+	case *ast.Ident:
+		// The compiler may keep a local slice on the stack, unless it is passed on. That would change when the collector runs.
+		_, isSlice := n.underlying(expr).(*types.Slice)
+		return !isSlice && !n.Types[expr].IsNil()
+	case *ast.CallExpr:
+		return !n.isConversion(expr) && (n.builtin(expr) == "" || slices.Contains(computing, n.builtin(expr)))
+	case *ast.UnaryExpr:
+		return expr.Op == token.ARROW
+	}
+	return isA[*ast.SelectorExpr](expr) || isA[*ast.IndexExpr](expr) || isA[*ast.StarExpr](expr)
+}
+
+// parts handles the values inside expressions. It doesn't wrap the expressions themselves, which may have to stay addressable.
+func (n *noter) parts(all ...ast.Expr) {
+	for _, expr := range all {
+		switch expr := ast.Unparen(expr).(type) {
+		case *ast.SelectorExpr:
+			n.parts(expr.X)
+		case *ast.StarExpr:
+			n.parts(expr.X)
+		case *ast.TypeAssertExpr:
+			n.parts(expr.X)
+		case *ast.IndexExpr:
+			n.parts(expr.X)
+			n.values(expr.Index)
+		case *ast.SliceExpr:
+			n.parts(expr.X)
+			n.values(expr.Low, expr.High, expr.Max)
+		case *ast.UnaryExpr:
+			if expr.Op == token.AND {
+				n.parts(expr.X)
+			} else {
+				n.values(expr.X)
+			}
+		case *ast.BinaryExpr:
+			n.values(expr.X, expr.Y)
+		case *ast.CallExpr:
+			n.parts(expr.Fun)
+			n.arguments(expr)
+		case *ast.CompositeLit:
+			n.values(expr.Elts...)
+			for _, element := range expr.Elts {
+				if pair, is := element.(*ast.KeyValueExpr); is {
+					n.values(pair.Value)
+				}
+			}
+		}
+	}
+}
+
+func (n *noter) arguments(call *ast.CallExpr) {
+	switch name := n.builtin(call); {
+	// The compiler turns a loop that deletes each key into one call, which doesn't draw a random order.
+	case name == "delete" || n.isPrint(call):
+	case name == "len" || name == "cap":
+		n.parts(call.Args...)
+	default:
+		n.values(call.Args...)
+	}
+}
+
+// isPrint reports whether a function takes any number of values of any type.
+func (n *noter) isPrint(call *ast.CallExpr) bool {
+	signature, is := n.underlying(call.Fun).(*types.Signature)
+	if !is || !signature.Variadic() || n.builtin(call) != "" {
+		return false
+	}
+	rest, is := signature.Params().At(signature.Params().Len() - 1).Type().(*types.Slice)
+	return is && types.IsInterface(rest.Elem())
+}
+
+// builtin returns the name of the built-in function that a call calls, or "".
+func (n *noter) builtin(call *ast.CallExpr) string {
+	if function, is := n.object(call.Fun).(*types.Builtin); is {
+		return function.Name()
+	}
+	return ""
+}

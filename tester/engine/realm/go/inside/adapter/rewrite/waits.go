@@ -1,0 +1,167 @@
+package rewrite
+
+import (
+	"fmt"
+	"go/ast"
+	"go/token"
+	"go/types"
+	"slices"
+)
+
+// blockingCalls says what each library function waits for. ../../../waits.ts reads the words.
+var blockingCalls = map[string]string{
+	"(*raftlab/labrpc.ClientEnd).Call": "reply",
+	"time.Sleep":                       "timer",
+	"(*sync.Mutex).Lock":               "lock",
+	"(*sync.RWMutex).Lock":             "lock",
+	"(sync.Locker).Lock":               "lock",
+	"(*sync.RWMutex).RLock":            "shared lock",
+	"(*sync.Cond).Wait":                "condition",
+	"(*sync.WaitGroup).Wait":           "condition",
+}
+
+// waitsFor returns what a node itself may wait for, or "".
+func (n *noter) waitsFor(node ast.Node) string {
+	isOnChannel := false
+	switch node := node.(type) {
+	case *ast.CallExpr:
+		return blockingCalls[n.fullName(node.Fun)]
+	case *ast.SendStmt:
+		isOnChannel = true
+	case *ast.UnaryExpr:
+		isOnChannel = node.Op == token.ARROW
+	case *ast.RangeStmt:
+		_, isOnChannel = n.underlying(node.X).(*types.Chan)
+	case *ast.SelectStmt:
+		isOnChannel = !slices.ContainsFunc(node.Body.List, func(clause ast.Stmt) bool { return clause.(*ast.CommClause).Comm == nil })
+	}
+	if isOnChannel {
+		return "channel"
+	}
+	return ""
+}
+
+func (n *noter) addWait(node ast.Node) int {
+	number := n.addProbe("wait", node, nil)
+	n.Probes[number].WaitsFor = n.waitsFor(node)
+	return number
+}
+
+// hasOneValue reports whether an expression can be the argument of a function.
+func (n *noter) hasOneValue(expr ast.Expr) bool {
+	_, isTuple := n.TypeOf(expr).(*types.Tuple)
+	return !isTuple
+}
+
+// expressionWait handles a Call or a receive with one result.
+func (n *noter) expressionWait(expr ast.Expr) {
+	if expr = ast.Unparen(expr); n.waitsFor(expr) != "" && n.hasOneValue(expr) {
+		n.file.wrap(expr, fmt.Sprintf("raftlabProbe.After(raftlabProbe.Wait(%d),", n.addWait(expr)), ")")
+	}
+}
+
+// statementWait handles all other waits. The statement must be part of a list.
+func (n *noter) statementWait(whole ast.Stmt) {
+	statement := unlabeled(whole)
+	switch statement := statement.(type) {
+	case *ast.SelectStmt:
+		if n.waitsFor(statement) != "" {
+			n.selectWait(whole, statement)
+		}
+	case *ast.RangeStmt:
+		if n.waitsFor(statement) != "" {
+			n.rangeWait(whole, statement)
+		}
+	case *ast.IfStmt:
+		if operation := n.operationIn(statement.Init); operation != nil {
+			number := n.addWait(operation)
+			n.file.insert(statement.Pos(), waitNote(number))
+			n.file.wrap(statement.Cond, fmt.Sprintf("raftlabProbe.After(%d,", number), ")")
+		}
+	default:
+		if operation := n.operationIn(statement); operation != nil {
+			number := n.addWait(operation)
+			n.file.insert(statement.Pos(), n.beginning(number, operation))
+			n.file.follow(statement, ";"+wokeNote(number))
+		}
+	}
+}
+
+func unlabeled(statement ast.Stmt) ast.Stmt {
+	if labeled, is := statement.(*ast.LabeledStmt); is {
+		return unlabeled(labeled.Stmt)
+	}
+	return statement
+}
+
+// operationIn returns the wait of a simple statement if it has no result or two, and otherwise nil.
+func (n *noter) operationIn(statement ast.Stmt) ast.Node {
+	var expr ast.Expr
+	switch statement := statement.(type) {
+	case *ast.SendStmt:
+		return statement
+	case *ast.ExprStmt:
+		expr = ast.Unparen(statement.X)
+	case *ast.AssignStmt:
+		expr = ast.Unparen(statement.Rhs[0])
+	}
+	if expr == nil || n.waitsFor(expr) == "" || n.hasOneValue(expr) {
+		return nil
+	}
+	return expr
+}
+
+func waitNote(probe int) string {
+	return fmt.Sprintf("raftlabProbe.Wait(%d);", probe)
+}
+
+func wokeNote(probe int) string {
+	return fmt.Sprintf("raftlabProbe.Woke(%d);", probe)
+}
+
+// beginning returns the note that precedes an operation. It names the lock that the operation takes, if that is known.
+func (n *noter) beginning(probe int, operation ast.Node) string {
+	if lock := n.locks[operation]; lock != "" {
+		return fmt.Sprintf("raftlabProbe.WaitFor(%d,%s);", probe, lock)
+	}
+	return waitNote(probe)
+}
+
+func (n *noter) selectWait(whole ast.Stmt, statement *ast.SelectStmt) {
+	number := n.addWait(statement)
+	n.Probes[number].Text = "select"
+	n.file.insert(whole.Pos(), waitNote(number))
+	for _, clause := range statement.Body.List {
+		n.file.insert(colonOf(clause)+1, wokeNote(number))
+	}
+}
+
+// rangeWait begins the wait wherever the loop goes on to its next receive.
+func (n *noter) rangeWait(whole ast.Stmt, loop *ast.RangeStmt) {
+	number := n.addWait(loop)
+	n.Probes[number].Text = "range " + types.ExprString(loop.X)
+	n.file.insert(whole.Pos(), waitNote(number))
+	n.file.begin(loop.Body, wokeNote(number))
+	for _, jump := range continuesOf(whole, loop.Body) {
+		n.file.insert(jump.Pos(), waitNote(number))
+	}
+	n.file.insertAtEnd(loop.Body, waitNote(number))
+	n.file.follow(loop, ";"+wokeNote(number))
+}
+
+// continuesOf returns the continue statements that belong to a loop, which may have a label.
+func continuesOf(loop ast.Stmt, body *ast.BlockStmt) (found []*ast.BranchStmt) {
+	labeled, hasLabel := loop.(*ast.LabeledStmt)
+	var innerEnd token.Pos
+	inspectOwn(body, func(node ast.Node) {
+		if isA[*ast.ForStmt](node) || isA[*ast.RangeStmt](node) {
+			innerEnd = max(innerEnd, node.End())
+		}
+		if jump, is := node.(*ast.BranchStmt); is && jump.Tok == token.CONTINUE {
+			if jump.Label == nil && jump.Pos() > innerEnd || jump.Label != nil && hasLabel && jump.Label.Name == labeled.Label.Name {
+				found = append(found, jump)
+			}
+		}
+	})
+	return found
+}

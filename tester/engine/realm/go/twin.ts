@@ -1,0 +1,160 @@
+/**
+ * Runs the instrumented build of a server beside the graded one. Go's runtime reads the clock and draws random numbers for its own
+ * bookkeeping, and how often depends on the code, so a second build can't repeat a run by itself. The graded instance therefore
+ * makes the run, and its twin repeats each step with the times and stalls that the graded one got. The twin's notes count only as
+ * long as both have the same effects.
+ */
+import { Descriptors } from "./descriptors";
+import type { World } from "./imports";
+import type { Instance, Instances } from "./instances";
+import type { GoProbe } from "./program";
+import { EFFECTS, type RawEffect } from "./protocol";
+import { Recorder, type Note } from "./recorder";
+
+/** A time that the graded instance's program asked for, or the time at which all its goroutines were blocked. */
+interface Anchor {
+  atNs: number;
+  isIdle: boolean;
+}
+
+/** These effects hold addresses, which differ between the builds. */
+const WITH_ADDRESSES: readonly unknown[] = ["layout", "goroutines"];
+
+/** What the graded instance got and did in one step, in order. */
+class Script {
+  firstNs: number | undefined;
+  lastNs = 0;
+  readonly anchors: Anchor[] = [];
+  readonly draws: Uint8Array[] = [];
+  readonly stalls: number[] = [];
+  readonly effects: string[] = [];
+}
+
+export class Twin implements World {
+  readonly recorder: Recorder;
+  /** True once the twin has acted differently. It then stops. */
+  isLost = false;
+  texts: readonly string[] = [];
+  readonly files = new Descriptors();
+  readonly skewNs: number;
+  readonly environment: readonly string[];
+  private readonly instance: Instance;
+  private script = new Script();
+  /** The position in the script's anchors. */
+  private next = 0;
+  private effects: string[] = [];
+  private nowNs = 0;
+  private nowUs = 0;
+
+  constructor(instances: Instances, probes: readonly GoProbe[], graded: World) {
+    this.recorder = new Recorder(probes);
+    this.skewNs = graded.skewNs;
+    this.environment = graded.environment;
+    this.instance = instances.take(this);
+  }
+
+  /** Returns a world for the graded instance that also writes the script. */
+  watch(graded: World): World {
+    return Object.assign(Object.create(graded) as World, {
+      readClockNs: (isAsked: boolean) => {
+        const atNs = (this.script.lastNs = graded.readClockNs(isAsked));
+        this.script.firstNs ??= atNs;
+        if (isAsked) this.script.anchors.push({ atNs, isIdle: false });
+        return atNs;
+      },
+      idle: (delayNs: number) => {
+        this.script.anchors.push({ atNs: this.script.lastNs, isIdle: true });
+        graded.idle(delayNs);
+      },
+      draw: (bytes: number) => logged(this.script.draws, graded.draw(bytes)),
+      pass: (point: number, goroutine: number) => logged(this.script.stalls, graded.pass(point, goroutine)),
+      effect: (kind: number, raw: RawEffect) => {
+        this.script.effects.push(keyOf(kind, raw));
+        graded.effect(kind, raw);
+      },
+      write: graded.write.bind(graded),
+      logged: graded.logged.bind(graded),
+      sleep: graded.sleep.bind(graded),
+    });
+  }
+
+  /** Makes a call to the graded instance, and then the same call to the twin, even if the first one throws. */
+  both<Result>(graded: Instance, nowUs: number, call: (instance: Instance) => Result): Result {
+    this.script = new Script();
+    let hasCrashed = true;
+    try {
+      const result = call(graded);
+      hasCrashed = false;
+      return result;
+    } finally {
+      this.nowUs = nowUs;
+      this.isLost ||= this.crashesIn(call) !== hasCrashed || this.effects.join() !== this.script.effects.join();
+    }
+  }
+
+  release(instances: Instances): void {
+    if (!this.isLost) instances.giveBack(this.instance);
+  }
+
+  /** Gives the program the times of the script. The runtime gets times between those. */
+  readClockNs(isAsked: boolean): number {
+    const anchor = this.script.anchors.at(this.next);
+    if (anchor === undefined) return ++this.nowNs;
+    if (isAsked && !anchor.isIdle) this.next++;
+    return (this.nowNs = isAsked || anchor.isIdle ? anchor.atNs : Math.min(this.nowNs + 1, anchor.atNs));
+  }
+
+  idle(): void {
+    const { anchors } = this.script;
+    while (this.next < anchors.length && !anchors[this.next].isIdle) this.next++;
+    this.nowNs = anchors.at(this.next++)?.atNs ?? this.nowNs;
+  }
+
+  sleep(delayNs: number): void {
+    this.nowNs += delayNs;
+  }
+
+  draw(bytes: number): Uint8Array {
+    return this.script.draws.shift()?.subarray(0, bytes) ?? new Uint8Array(bytes);
+  }
+
+  pass(): number {
+    return this.script.stalls.shift() ?? 0;
+  }
+
+  effect(kind: number, raw: RawEffect): void {
+    const [name, isPeeking] = EFFECTS[kind]?.(...raw) ?? [];
+    if (name === "send") this.recorder.waits.sent(raw[0]);
+    if (name === "holdTimers") this.recorder.isMuted = isPeeking === true;
+    // The graded instance may have been stopped in a loop that never waits.
+    if (this.effects.length === this.script.effects.length) throw new Error("the twin has more effects");
+    this.effects.push(keyOf(kind, raw));
+  }
+
+  note(note: Note, bytes: Buffer): void {
+    this.recorder.note(note, bytes, this.nowUs);
+  }
+
+  write(): void {}
+
+  logged(): void {}
+
+  private crashesIn(call: (instance: Instance) => unknown): boolean {
+    [this.next, this.effects, this.nowNs] = [0, [], (this.script.firstNs ?? this.nowNs) - 1];
+    try {
+      call(this.instance);
+      return false;
+    } catch {
+      return true;
+    }
+  }
+}
+
+function logged<Item>(log: Item[], item: Item): Item {
+  log.push(item);
+  return item;
+}
+
+function keyOf(kind: number, raw: RawEffect): string {
+  return WITH_ADDRESSES.includes(EFFECTS[kind]?.(...raw)[0]) ? `${kind}` : `${kind} ${raw.join(" ")}`;
+}

@@ -1,0 +1,93 @@
+/** Reads a Go value from a module's memory, and writes it as a student would. No Go code executes, so the run isn't affected. */
+
+/** A Go type, as described by inside/adapter/rewrite/shapes.go. */
+export interface ValueShape {
+  kind: "bool" | "int" | "uint" | "float" | "duration" | "string" | "interface" | "pointer" | "slice" | "struct";
+  size: number;
+  elem?: ValueShape;
+  fields?: [name: string, offset: number, shape: ValueShape][];
+  /** The names of an integer type's constants, by value. */
+  names?: Record<string, string | undefined>;
+}
+
+/** The maximum length of a value, in characters. */
+const TEXT_MAX = 60;
+
+const WORD_BYTES = 8;
+
+/** Where the runtime's description of a type has its kind, and the kinds that are shown inside an interface (`reflect.Kind`). */
+const [KIND_AT, KIND_MASK] = [23, 31];
+const HELD: Readonly<Record<number, ValueShape | undefined>> = {
+  1: { kind: "bool", size: 1 },
+  2: { kind: "int", size: 8 },
+  6: { kind: "int", size: 8 },
+  24: { kind: "string", size: 16 },
+};
+
+/** Returns undefined if the value can't be shown. */
+export function valueText(bytes: Buffer, at: number, shape: ValueShape): string | undefined {
+  try {
+    const text = textOf(bytes, at, shape);
+    return text !== undefined && text.length > TEXT_MAX ? `${text.slice(0, TEXT_MAX - 1)}…` : text;
+  } catch {
+    // The submission controls its memory, so a pointer may be invalid.
+    return undefined;
+  }
+}
+
+function textOf(bytes: Buffer, at: number, shape: ValueShape): string | undefined {
+  switch (shape.kind) {
+    case "bool":
+      return `${bytes[at] !== 0}`;
+    case "int":
+    case "uint":
+      return integerText(bytes, at, shape);
+    case "float":
+      return `${bytes.readDoubleLE(at)}`;
+    case "duration":
+      return `${Math.round(Number(bytes.readBigInt64LE(at)) / 1e3) / 1e3}ms`;
+    case "struct":
+      return listText("{}", shape.fields!.length, (i) => {
+        const [name, offset, field] = shape.fields![i];
+        return `${name}: ${textOf(bytes, at + offset, field) ?? "…"}`;
+      });
+    default:
+      return indirectText(bytes, [bytes.readUInt32LE(at), at + WORD_BYTES], shape);
+  }
+}
+
+function integerText(bytes: Buffer, at: number, { kind, size, names }: ValueShape): string {
+  const small = (): number => (kind === "int" ? bytes.readIntLE(at, size) : bytes.readUIntLE(at, size));
+  const large = (): bigint => (kind === "int" ? bytes.readBigInt64LE(at) : bytes.readBigUInt64LE(at));
+  const digits = `${size === WORD_BYTES ? large() : small()}`;
+  return names?.[digits] ?? digits;
+}
+
+/** Handles a value whose first word is an address. A string, a slice and an interface have a second word. */
+function indirectText(bytes: Buffer, [first, secondAt]: number[], { kind, elem }: ValueShape): string | undefined {
+  if (first === 0) return kind === "string" ? '""' : "nil";
+  if (kind === "pointer") return `&${textOf(bytes, first, elem!) ?? "…"}`;
+  const second = bytes.readUInt32LE(secondAt);
+  if (kind === "string") return JSON.stringify(bytes.toString("utf8", first, first + Math.min(second, 4 * TEXT_MAX)));
+  if (kind === "interface") {
+    const held = HELD[bytes[first + KIND_AT] & KIND_MASK];
+    return held && textOf(bytes, second, held);
+  }
+  return sliceText(bytes, first, second, elem);
+}
+
+/** Gives only the length if the items don't fit. */
+function sliceText(bytes: Buffer, first: number, length: number, elem: ValueShape | undefined): string {
+  if (length === 0) return "[]";
+  const isBytes = elem?.kind === "uint" && elem.size === 1;
+  const items = elem && listText("[]", length, (i) => textOf(bytes, first + i * elem.size, elem) ?? "…");
+  if (!isBytes && items !== undefined && items.length <= TEXT_MAX) return items;
+  return `[${length} ${isBytes ? "byte" : "item"}${length === 1 ? "" : "s"}]`;
+}
+
+/** Stops as soon as the text is too long. */
+function listText([opening, closing]: string, count: number, itemAt: (i: number) => string): string {
+  let text = opening;
+  for (let i = 0; i < count && text.length <= TEXT_MAX; i++) text += `${i === 0 ? "" : ", "}${itemAt(i)}`;
+  return text + closing;
+}

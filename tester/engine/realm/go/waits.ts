@@ -1,0 +1,135 @@
+/** Follows where a server's goroutines wait, and who holds its locks. It writes the lines for waits in `Inspected.probed`. */
+import type { GoProbe } from "./program";
+
+/** A call of a function that may take a lock. */
+interface Call {
+  /** The line of its latest `return`, `break` or `continue`, or of its closing brace. 0 if it has passed none since it locked. */
+  exit: number;
+}
+
+/** The last time that a lock was taken. */
+interface Hold {
+  probe: number;
+  atUs: number;
+  goroutine: number;
+  call: Call | undefined;
+  /** The goroutine's outermost call. Once that has ended, another goroutine may have the same number. */
+  root: Call | undefined;
+}
+
+interface Wait {
+  probe: number;
+  goroutine: number;
+  /** The address of the lock that the goroutine will hold afterward, or 0. */
+  lock: number;
+  /** The realm's number for the RPC. */
+  rpc?: number;
+  /** Set once the wait is known to block. */
+  id?: number;
+  /** What the wait is for, as it was last reported. */
+  reason?: string;
+}
+
+export class Waits {
+  /** Each goroutine's unfinished waits, outermost first. There are several only while it evaluates the operands of one. */
+  private readonly open = new Map<number, Wait[]>();
+  /** The waits that the running goroutine has begun. They may still end without blocking. */
+  private fresh: Wait[] = [];
+  /** The waits that are blocked at a lock. */
+  private readonly queued = new Set<Wait>();
+  private readonly calls = new Map<number, Call[]>();
+  private readonly holds = new Map<number, Hold>();
+  private lastId = 0;
+
+  constructor(
+    private readonly probes: readonly (GoProbe | undefined)[],
+    private readonly report: (line: string) => void,
+  ) {}
+
+  begin(goroutine: number, probe: number, lock: number): void {
+    const wait = { probe, goroutine, lock };
+    this.fresh.push(wait);
+    push(this.open, goroutine, wait);
+  }
+
+  /** Notes that the running goroutine has sent an RPC. */
+  sent(rpc: number): void {
+    const wait = this.fresh.at(-1);
+    if (wait !== undefined) wait.rpc ??= rpc;
+  }
+
+  end(goroutine: number, probe: number, atUs: number): void {
+    if (!this.open.get(goroutine)?.some((each) => each.probe === probe)) return;
+    // An inner wait is still open only if it ended in a panic.
+    let wait: Wait;
+    do this.close((wait = pop(this.open, goroutine)!));
+    while (wait.probe !== probe);
+    if (wait.lock === 0) return;
+    const calls = this.calls.get(goroutine) ?? [];
+    const call = calls.at(-1);
+    if (call !== undefined) call.exit = 0;
+    // Several goroutines may hold a read lock.
+    if (this.probes[probe]?.waitsFor === "shared lock") this.holds.delete(wait.lock);
+    else this.holds.set(wait.lock, { probe, atUs, goroutine, call, root: calls[0] });
+  }
+
+  enter(goroutine: number): void {
+    push(this.calls, goroutine, { exit: 0 });
+  }
+
+  exit(goroutine: number, line: number): void {
+    const call = this.calls.get(goroutine)?.at(-1);
+    if (call !== undefined) call.exit = line;
+  }
+
+  leave(goroutine: number): void {
+    pop(this.calls, goroutine);
+  }
+
+  /** Reports the fresh waits, because their goroutine has stopped running. */
+  block(): void {
+    if (this.fresh.length === 0) return;
+    for (const wait of this.fresh) {
+      wait.id = ++this.lastId;
+      if (this.probes[wait.probe]?.waitsFor?.endsWith("lock")) this.queued.add(wait);
+      this.announce(wait);
+    }
+    this.fresh = [];
+  }
+
+  /** Reports a wait for a lock again if its holder has changed, or now waits elsewhere. */
+  endTurn(): void {
+    this.block();
+    for (const wait of this.queued) this.announce(wait);
+  }
+
+  private close(wait: Wait): void {
+    this.queued.delete(wait);
+    if (wait.id === undefined) this.fresh.splice(this.fresh.indexOf(wait), 1);
+    else this.report(`${wait.probe} -${wait.id}`);
+  }
+
+  private announce(wait: Wait): void {
+    const reason = this.reasonOf(wait);
+    if (reason !== wait.reason) this.report(`${wait.probe} +${wait.id} ${(wait.reason = reason)}`.trim());
+  }
+
+  private reasonOf(wait: Wait): string {
+    const waitsFor = this.probes[wait.probe]?.waitsFor ?? "";
+    if (waitsFor === "reply") return wait.rpc === undefined ? "" : `reply ${wait.rpc}`;
+    if (!this.queued.has(wait)) return waitsFor;
+    const hold = this.holds.get(wait.lock);
+    if (hold?.root === undefined) return "lock";
+    const hasEnded = this.calls.get(hold.goroutine)?.[0] !== hold.root;
+    const holderWait = hasEnded ? 0 : this.open.get(hold.goroutine)?.at(-1)?.id;
+    return holderWait === undefined ? "lock" : `lock ${holderWait} ${hold.probe} ${hold.atUs} ${hold.call!.exit}`;
+  }
+}
+
+function push<Item>(stacks: Map<number, Item[]>, goroutine: number, item: Item): void {
+  if (stacks.get(goroutine)?.push(item) === undefined) stacks.set(goroutine, [item]);
+}
+
+function pop<Item>(stacks: Map<number, Item[]>, goroutine: number): Item | undefined {
+  return stacks.get(goroutine)?.pop();
+}

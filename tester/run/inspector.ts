@@ -1,0 +1,62 @@
+/** Repeats a run to see what happened inside its servers: their fields, the lines that ran, their values and their waits. */
+import type { Program } from "../engine/realm/program";
+import type { RunOutcome } from "./outcome";
+import type { ScenarioResult } from "./result";
+import type { Runner } from "./runner";
+
+type Inspection = Required<Pick<ScenarioResult, "states" | "code">>;
+
+/** A program, and the runner that executes it. */
+export interface Runnable {
+  program: Program;
+  runner: Runner;
+}
+
+export class Inspector {
+  /** By token. An early failure is reported twice, and shouldn't be rerun twice. */
+  private readonly known = new Map<string, Promise<Inspection | undefined>>();
+  private instrumented: Promise<Runnable | undefined> | undefined;
+  private isClosed = false;
+
+  /** @param instrument builds the program again, in a language whose first build doesn't record its lines */
+  constructor(
+    private readonly graded: Runnable,
+    private readonly instrument: () => Promise<Runnable | undefined>,
+  ) {}
+
+  has({ token }: RunOutcome): boolean {
+    return this.known.has(token);
+  }
+
+  /** Returns undefined if the run can't be repeated. Its verdict stands, and the reports omit what is missing. */
+  of(run: RunOutcome): Promise<Inspection | undefined> {
+    if (!this.has(run)) this.known.set(run.token, this.inspect(run));
+    return this.known.get(run.token)!;
+  }
+
+  close(): void {
+    this.isClosed = true;
+    void this.instrumented?.then((built) => built?.runner.close());
+  }
+
+  private async inspect(run: RunOutcome): Promise<Inspection | undefined> {
+    if (this.isClosed) return undefined;
+    const instrumented = await (this.instrumented ??= this.instrument().catch(() => undefined));
+    return (instrumented && (await replayed(run, instrumented))) ?? replayed(run, this.graded);
+  }
+}
+
+async function replayed(run: RunOutcome, { program, runner }: Runnable): Promise<Inspection | undefined> {
+  const { lab, scenario, seed, edits, traceHash } = run;
+  const { branches, probes, texts } = program;
+  try {
+    const { outcome, states } = await runner.run({ lab, scenario, seed, edits, trace: "never", inspects: true });
+    if (states === undefined || outcome.traceHash !== traceHash) return undefined;
+    // If a turn's lines are missing, the last line or wait that is known of its server would mislead.
+    const isWhole = states.every(({ ran }) => ran !== undefined);
+    return { states, code: isWhole ? { branches, probes, texts } : { texts } };
+  } catch {
+    // The run was canceled, or hit a machine error.
+    return undefined;
+  }
+}
