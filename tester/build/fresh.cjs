@@ -12,7 +12,7 @@ const KIT = join(__dirname, "..", "..");
 const STAMP = ".raftlab/built";
 
 const FOLDERS = ["tester", "labs"];
-const SOURCE = /(?<!\.test)\.(ts|[cm]?js|css|json|go)$/;
+const SOURCE = /(?<!\.test|\.fixture)\.(ts|[cm]?js|css|json|go)$/;
 /** npm rewrites the last of these whenever it installs a package. */
 const FILES = ["raftlab.config.ts", "package.json", "package-lock.json", "node_modules/.package-lock.json"];
 

@@ -3,8 +3,12 @@ import { kitRoot } from "../../base/kit-root";
 import { UsageError } from "../../base/usage-error";
 import { siteParts } from "../site-parts";
 
-siteParts(kitRoot()).catch((error: Error) => {
-  process.stderr.write(`raftlab: ${error.message}\n`);
-  // Don't fail an installation that lacks the development packages. It can still grade.
-  if (!(error instanceof UsageError && process.argv.includes("--if-possible"))) process.exitCode = 1;
-});
+const isForNpm = process.argv.includes("--if-possible");
+
+// npx runs a checkout's `prepare` before every command. The commands that need the assets build them themselves.
+if (!isForNpm || process.env.npm_command !== "exec")
+  siteParts(kitRoot()).catch((error: Error) => {
+    process.stderr.write(`raftlab: ${error.message}\n`);
+    // Don't fail an installation that lacks the development packages. It can still grade.
+    if (!(error instanceof UsageError && isForNpm)) process.exitCode = 1;
+  });
