@@ -1,9 +1,9 @@
 /**
- * The jest transformer for the kit's own suites. It only strips types, as ts-jest would, but ten times faster. It doesn't hoist
+ * The jest transformer for every suite but those in starter/. It only strips types, as ts-jest would, but ten times faster. It doesn't hoist
  * `jest.mock` above the imports, so put that call in a module that is imported first.
  */
 import { dirname, join } from "node:path";
-import type { SyncTransformer, TransformedSource } from "@jest/transform";
+import type { SyncTransformer, TransformedSource, TransformOptions as JestOptions } from "@jest/transform";
 import { transformSync, version, type TransformOptions } from "esbuild";
 import { sha256 } from "../base/platform/sha256";
 import { findLabs } from "./course/lab-files";
@@ -24,8 +24,16 @@ function textAt(path: string, source: string): string {
   return path === join(kit, LAB_LIST) ? labList(findLabs(kit)) : source;
 }
 
+function transformed(source: string, path: string, { instrument }: JestOptions): TransformedSource {
+  const { code, map } = transformSync(textAt(path, source), { ...OPTIONS, sourcefile: path });
+  // The coverage tools ignore a source map that is still text.
+  return { code, map: instrument ? (JSON.parse(map) as NonNullable<TransformedSource["map"]>) : map };
+}
+
 const transformer: SyncTransformer = {
-  getCacheKey: (source, path) => sha256([version, JSON.stringify(OPTIONS), path, "\0", textAt(path, source)]),
-  process: (source, path): TransformedSource => transformSync(textAt(path, source), { ...OPTIONS, sourcefile: path }),
+  // jest caches the code after it has added the counters for coverage.
+  getCacheKey: (source, path, { instrument }) =>
+    sha256([version, JSON.stringify([OPTIONS, instrument]), path, "\0", textAt(path, source)]),
+  process: transformed,
 };
 export default transformer;

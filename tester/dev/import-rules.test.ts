@@ -78,7 +78,7 @@ test.each([
 });
 
 test("loading a built file by path counts as importing its entry point", () => {
-  expect(targetsOf("tester/old-front.ts", "require(path)")).toContain("tester/cli.ts");
+  expect(targetsOf("tester/cli.ts", "require(path)")).toContain("tester/cli/instructor/instructors.ts");
 });
 
 test("a run may not reach the registry, even through another file", () => {

@@ -13,7 +13,13 @@ export default myScenario("stray", { servers: 1, seeds: [4] }, async ({ cluster 
 });
 `;
 
-const HALF = "export function half(n: number): number {\n  return n / 2;\n}\n";
+/** A server's timers are numbers, so the last line has a type error only with Node's types. */
+const HALF = `export function half(n: number): number {
+  if (n < 0) throw new Error("negative");
+  return n / 2;
+}
+export const later = (): number => setTimeout(() => undefined, 1);
+`;
 
 /** Returns a unit test beside the student's code, which calls `half` with this argument. */
 function unitTest(argument: string): string {
@@ -43,7 +49,7 @@ export function expectOwnTests(handout: string, cli: string): void {
   const none = node(cli, "test", "mine", "--name", "no such test");
   expect([none.status, none.stdout]).toEqual([1, expect.stringContaining("raftlab: None of your tests matches")]);
   const tsc = join(kitRoot(), "node_modules/typescript-native/bin/tsc");
-  for (const project of ["starter", "my-tests", "."]) expect(node(tsc, "-p", project).stdout).toBe("");
+  for (const project of ["starter", "my-tests"]) expect(node(tsc, "-p", project).stdout).toBe("");
   const { scripts } = JSON.parse(readFileSync(join(handout, "package.json"), "utf8")) as {
     scripts: { explorer: string };
   };
@@ -62,5 +68,6 @@ export function expectOwnTests(handout: string, cli: string): void {
   const covered = node("node_modules/jest/bin/jest.js", "--coverage", "--testPathPatterns", "(half|wrong).test");
   expect(covered.stderr).toMatch(/wrong\.test\.ts.*TS2345/);
   expect(covered.stderr).toMatch(/Test Suites: +1 failed, 1 passed/);
-  expect(covered.stdout).toMatch(/half\.ts +\| +100 /);
+  expect(covered.stderr).not.toContain("WARN");
+  expect(covered.stdout).toMatch(/half\.ts .*\| 2 +\n/);
 }
