@@ -234,6 +234,12 @@ function aboutRun(raftlab: Command, name: string, description: string, token = "
     .option("--impl <path>", IMPL, DEFAULT_IMPL);
 }
 
+/** Returns a command's options, with `impl` only if the user gave it. */
+function withoutDefaultImpl(command: Command): object {
+  const options = command.optsWithGlobals();
+  return command.getOptionValueSource("impl") === "default" ? { ...options, impl: undefined } : options;
+}
+
 function addReplayCommand(raftlab: Command): void {
   aboutRun(raftlab, "replay", "repeat a run exactly")
     .option("--trace <file>", "write the run's trace, one event per line (JSONL)")
@@ -291,7 +297,7 @@ function addShrinkCommand(raftlab: Command): void {
 function addHintCommand(raftlab: Command): void {
   aboutRun(raftlab, "hint", "give the next hint about the cause of a failure", "[token]")
     .addHelpText("after", HINT_NOTES)
-    .action(exitsWith(() => load.hint().hint));
+    .action(exitsWith(() => load.hint().hint, withoutDefaultImpl));
 }
 
 function addLinkCommand(raftlab: Command): void {
@@ -306,7 +312,7 @@ function addFixedCommand(raftlab: Command): void {
     .option(...jobsOf("runs"))
     .option("--json <file>", `write the result to a file${see("docs/reference/json.md")}`)
     .addHelpText("after", FIXED_NOTES)
-    .action(exitsWith(() => load.fixed().fixed));
+    .action(exitsWith(() => load.fixed().fixed, withoutDefaultImpl));
 }
 
 function addSearchCommands(raftlab: Command): void {

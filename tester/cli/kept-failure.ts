@@ -36,7 +36,10 @@ function packed({ program, ...rest }: KeptFailure): Buffer {
 }
 
 /** Saves a failure under its token, and also under the token of any smaller failing run. Write errors are ignored. */
-export function keepFailure({ verdict, shown, smaller }: ScenarioResult, program: Program | undefined): void {
+export function keepFailure(
+  { verdict, shown, smaller }: Pick<ScenarioResult, "verdict" | "shown" | "smaller">,
+  program: Program | undefined,
+): void {
   if (verdict !== "fail" || shown === undefined || program === undefined) return;
   const written = packed({ format: "raftlab/failure/1", smaller: smaller?.token, program });
   unlessRefused(() => {

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { scenariosOf } from "../course/registry";
 import { labScore } from "../report/lab-scores";
-import { FAILED_RESULT, suiteWith } from "../run/result.fixture";
+import { FAILED, FAILED_RESULT, outcomeWith, resultWith, suiteWith } from "../run/result.fixture";
 import { keepLatest, LATEST_FILE, latestResults, storedScore } from "./latest-results";
 
 const project = mkdtempSync(join(tmpdir(), "project-"));
@@ -17,6 +17,23 @@ test("a results file truncated by a full disk doesn't prevent running tests", ()
 
   keepLatest(suiteWith([FAILED_RESULT], { impl: project }), project);
   expect(Object.values(latestResults(project, project))).toMatchObject([{ verdict: "fail" }]);
+});
+
+test("a failure stands until its seed passes or the code changes", () => {
+  const { scenario } = FAILED_RESULT;
+  const verdictAfter = (result: typeof FAILED_RESULT) => {
+    keepLatest(suiteWith([result], { impl: project }), project);
+    return latestResults(project, project)[`${result.lab}/${result.scenario}`].verdict;
+  };
+  const passing = (first: number) =>
+    resultWith(
+      Array.from({ length: 5 }, (_, i) => outcomeWith({ seed: first + i })),
+      { scenario },
+    );
+  const [others, same] = [passing(FAILED.seed + 1), passing(FAILED.seed)];
+  expect([FAILED_RESULT, others, same, FAILED_RESULT].map(verdictAfter)).toEqual(["fail", "fail", "pass", "fail"]);
+  writeFileSync(join(project, "raft.ts"), "export {};");
+  expect(verdictAfter(others)).toBe("pass");
 });
 
 test("stored results give the suite's final score, until a test runs again on its own", () => {

@@ -31,6 +31,8 @@ export interface LatestResult {
   /** The share of its points that the test earned, from 0 to 1. Files written by older versions lack this field and the next. */
   share?: number;
   lacks?: TestScore["lacks"];
+  /** The seed that failed, if any. */
+  failedSeed?: number | undefined;
 }
 
 /** A suite's result, with the hash of the compiled program that each lab part ran. */
@@ -79,7 +81,15 @@ function latestOf(
   const verdict = lacks === "audits" && result.verdict === "pass" ? "unknown" : result.verdict;
   const keepsPoints = verdict !== "pass" && earned > 0 && earned === points;
   const score = { share: points === 0 ? 0 : earned / points, lacks: lacksOf(result, suite), cappedBy, failedFamilies };
-  return { verdict, code, compiled, ...(keepsPoints && { keepsPoints }), ...score };
+  const failedSeed = verdict === "fail" ? result.shown?.seed : undefined;
+  return { verdict, code, compiled, failedSeed, ...(keepsPoints && { keepsPoints }), ...score };
+}
+
+/** Whether a stored failure still stands: the program is the same, and a better result only left out the seed that failed. */
+function stillFails(before: LatestResult | undefined, now: LatestResult, { runs }: ScenarioResult): boolean {
+  if (before?.failedSeed === undefined || runs.some(({ seed }) => seed === before.failedSeed)) return false;
+  const isSameProgram = before.code === now.code || (now.compiled !== undefined && before.compiled === now.compiled);
+  return isSameProgram && (now.verdict !== "fail" || now.share! > before.share!);
 }
 
 /** Returns the score that a stored result gives a test with these points. */
@@ -103,11 +113,12 @@ export function keepLatest({ impl, scenarios, compiled }: StudentResult, project
   unlessRefused(() => {
     const code = codeIn(impl);
     const results = read(file);
-    const own = conclusive.map(
-      (result) =>
-        [`${result.lab}/${result.scenario}`, latestOf(result, scenarios, code, compiled?.get(result.lab))] as const,
-    );
-    results[resolve(impl)] = { ...results[resolve(impl)], ...Object.fromEntries(own) };
+    const own = (results[resolve(impl)] ??= {});
+    for (const result of conclusive) {
+      const name = `${result.lab}/${result.scenario}`;
+      const now = latestOf(result, scenarios, code, compiled?.get(result.lab));
+      if (!stillFails(own[name], now, result)) own[name] = now;
+    }
     writeWholeFile(file, JSON.stringify({ format: FORMAT, results }));
   });
 }

@@ -30,7 +30,7 @@ import { editionAt } from "./course-numbers";
 import { SuiteOutput, type SuiteOutputOptions } from "./suite-output";
 import { withRunReports } from "../explain/explain";
 import { failuresFolder } from "./kept-failure";
-import { hintsFor } from "./student/failure/hints";
+import { hasHint } from "./student/failure/hints";
 import { keepLastShown } from "./student/failure/last-shown";
 import { areHintsAllowed } from "./student/failure/taken-hints";
 
@@ -74,7 +74,7 @@ export function terminalReport(
     beyond: (lab) => testsBeyond(lab).map(({ name }) => name),
     isOnline,
     remember: (failure) => keepLastShown({ token: failure.shown!.token, impl }),
-    hasHint: (failure) => (hintsFor(failure)?.hints.length ?? 0) > 0 && areHintsAllowed(),
+    hasHint: (failure) => areHintsAllowed() && hasHint(failure),
     progress: progressOn(process.stderr),
     failures: {
       folder: failuresFolder(),

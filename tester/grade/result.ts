@@ -106,6 +106,8 @@ const plainLabSchema = z.strictObject({
   hasHiddenTests: z.literal(true).optional(),
   /** Set on a fault if the kit can't test this lab part in this submission, so grading again won't help. */
   isUnsupported: z.literal(true).optional(),
+  /** Set with `isUnsupported` if the reason is a failed run that the kit may have caused. That run may have had a hidden seed. */
+  isInDoubt: z.literal(true).optional(),
   /** Set on a fault if the submission is open in the ledger. `because` is for the instructor, and may name other students. */
   isOpen: z.literal(true).optional(),
   /** Set with `isOpen`. Absent in older grades. */

@@ -1,6 +1,5 @@
 /** `raftlab search`: searches for failures for a given duration, resuming the previous search. */
 import { counted } from "../../base/text/counted";
-import { failureText } from "../../report/failure";
 import { progressOn } from "../../report/terminal/progress";
 import { EXIT } from "../../run/outcome";
 import { unseenText } from "../../run/thoroughness";
@@ -11,14 +10,14 @@ import { chooseJobs } from "../../run/jobs";
 import { compiledFor } from "../compiled-program";
 import { interruptSignal } from "../interrupt";
 import { writeJson } from "../output";
-import { paintOfOutput, say, widthOfOutput } from "../say";
+import { say, widthOfOutput } from "../say";
 import { submissionFolder, type SubmissionAsked } from "../submission";
 import { UsageError } from "../../base/usage-error";
 import { searchGuided, type GuidedResult } from "../../search/guided";
 import type { Suspicion } from "../../search/suspicions";
 import { fitted } from "../../report/terminal/fitted";
 import { replayCommand } from "../../report/run-commands";
-import { explain } from "../../explain/explain";
+import { showFound } from "./failure/show-found";
 
 export interface SearchOptions extends SubmissionAsked {
   minutes: string;
@@ -47,8 +46,8 @@ export async function search(names: readonly string[], options: SearchOptions): 
     progress: (spentMs) => progress.update(Math.round(spentMs / 1_000), Math.round(minutes * 60)),
   }).finally(() => progress.clear());
   if (result.failed !== undefined) {
-    const { outcome, trace } = result.failed;
-    say(line`${failureText(explain({ shown: outcome, trace }), { impl, paint: paintOfOutput() })}\n`);
+    await showFound(result.failed.outcome.token, impl);
+    say(line``);
   }
   if (result.failed === undefined) for (const each of result.suspicions) say(suspicionText(each, impl));
   say(shownLines(summaryOf(result)));

@@ -143,7 +143,7 @@ function unlessInDoubt(grade: LabGrade, plan: LabPlan, program: Program): LabGra
   const language = hasDefault("skeleton") && program.service !== undefined ? languageOf(program) : undefined;
   const counted = grade.tests.filter(({ points }) => points > 0);
   const [doubt] = counted.flatMap(({ failure }) => (failure && language?.doubtAbout(failure.violation.what)) ?? []);
-  return doubt === undefined ? grade : unsupportedGrade(plan, doubt);
+  return doubt === undefined ? grade : { ...unsupportedGrade(plan, doubt), isInDoubt: true };
 }
 
 /** Returns a lab part's result from the tests that have finished. The other tests count as unknown. */

@@ -28,14 +28,14 @@ function outcomeOf(run: RunName, behaviour: Behaviour): RunOutcome {
   });
 }
 
-function ask(before: Behaviour, after: Behaviour, suite: Partial<SuiteResult> = {}) {
+function ask(before: Behaviour | undefined, after: Behaviour, suite: Partial<SuiteResult> = {}) {
   const runSize = { dispensable: FAULTS, halvable: [] };
   const reply = (run: RunName, behaviour: Behaviour) =>
     Promise.resolve({ outcome: outcomeOf(run, behaviour), runSize } as unknown as RunReply);
   const test = (scenario: string) =>
     resultWith(Array.from({ length: 20 }, (_, i) => outcomeOf({ ...NAME, scenario, seed: i + 1 }, after)));
   return checkFix(NAME, undefined, {
-    before: (run) => reply(run, before),
+    before: before && ((run) => reply(run, before)),
     after: (run) => reply(run, after),
     labPart: () => Promise.resolve(suiteWith(["s", "other"].map(test), suite)),
   });
@@ -77,6 +77,12 @@ test("broken elsewhere: another test breaks a different law", async () => {
 
 test.each(["unknown", "not-started"])("inconclusive if a run of the lab part is %s", async (verdict) => {
   expect(await ask(always, inOtherTest(verdict))).toMatchObject({ why: "not judged", run: { verdict } });
+});
+
+test("without the old code, any failure may be the original one", async () => {
+  expect(await ask(undefined, never)).toMatchObject({ answer: "fixed" });
+  expect(await ask(undefined, always)).toMatchObject({ answer: "unchanged" });
+  expect(await ask(undefined, inOtherTest("a-law"))).toMatchObject({ answer: "masked", isSameCause: false });
 });
 
 test("inconclusive if the old code passes or the lab part was interrupted", async () => {

@@ -2,44 +2,56 @@
 import { KitFault, MachineFault } from "../../base/fault";
 import type { RunName } from "../../course/run-name";
 import { isAudit, parseEdits } from "../../engine/trace/edit";
-import { errorKey } from "../../laws/submission-errors";
+import { explain } from "../../explain/explain";
+import type { RunReport } from "../../explain/run-report";
 import type { RunReply, RunRequest } from "../../run/child/child-messages";
 import type { RunOutcome } from "../../run/outcome";
 import type { ScenarioResult, SuiteResult } from "../../run/result";
 import { isStuck } from "../../run/order/early-stop";
 import { batchesOf, search, type Strategy } from "../../run/search/search";
+import { passesWithoutItsStalls } from "./missed-stalls";
 import { neighboursOf } from "./neighbours";
+import { likenessOf, type Likeness } from "./same-cause";
 
 /**
- * `fixed`: every run passes. `masked`: the failed run ends differently now, but another run still violates the same law.
- * `unchanged`: the failed run fails as before. `broken elsewhere`: no run violates that law, but one violates another law, which
- * may hide the first.
+ * `fixed`: every run passes. `masked`: the failed run ends differently now, but another run fails in the original way.
+ * `unchanged`: the failed run fails as before. `broken elsewhere`: no run fails in the original way, but one violates another law
+ * or has another cause, which may hide the first.
  */
 export type Answer = "fixed" | "masked" | "unchanged" | "broken elsewhere";
 
 export interface Finding {
   answer: Answer;
-  /** The failed run with the old code. `now` is the same run with the new code. */
+  /** The failed run with the old code, or with the new code if the old is gone. `now` is the same run with the new code. */
   failed: RunOutcome;
   now: RunOutcome;
   /** A run in which the new code fails. It is absent if the failure is fixed. */
   shows?: RunOutcome;
+  /** Whether `shows` provably has the original cause. */
+  isSameCause?: boolean;
   /** The number of runs with the new code, not counting audits and walks. */
   runs: number;
 }
 
 export interface NoAnswer {
   answer?: undefined;
-  why: "passed before" | "not judged" | "stopped";
+  why: "passed before" | "other stalls" | "not judged" | "stopped";
   /** The run that passed with the old code, or that has no verdict. */
   run?: RunOutcome;
 }
 
 export interface Programs {
-  before(request: RunRequest): Promise<RunReply>;
+  /** Absent if the old code wasn't saved. Any failure may then be the original one. */
+  before?: ((request: RunRequest) => Promise<RunReply>) | undefined;
   after(request: RunRequest): Promise<RunReply>;
   /** Runs the whole lab part with the new code, on the grade tier's seeds. */
   labPart(endsAfter: (result: ScenarioResult) => boolean): Promise<SuiteResult>;
+}
+
+/** A run with the new code, compared with the original failure. */
+interface Tried {
+  run: RunOutcome;
+  likeness: Likeness;
 }
 
 /** The number of concurrent runs. It is constant, so that the answer doesn't depend on the machine. */
@@ -52,22 +64,28 @@ export async function checkFix(
   programs: Programs,
 ): Promise<Finding | NoAnswer> {
   // A failure that only an audit found can reappear only with audits enabled.
-  const request: RunRequest = { ...name, trace: "never", followsUp: parseEdits(name.edits).some(isAudit) || undefined };
-  const [old, edited] = await Promise.all([programs.before({ ...request, runSize: true }), programs.after(request)]);
+  const followsUp = parseEdits(name.edits).some(isAudit) || undefined;
+  const request: RunRequest = { ...name, trace: "unless passed", followsUp };
+  const { before = (asked) => programs.after({ ...asked, followsUp: undefined, trace: "always" }) } = programs;
+  const [old, edited] = await Promise.all([before({ ...request, runSize: true }), programs.after(request)]);
   const [failed, now] = [old.outcome, edited.outcome];
-  if (failed.verdict !== "fail") return { why: "passed before", run: failed };
+  if (programs.before !== undefined && failed.verdict !== "fail") return { why: "passed before", run: failed };
+  if (passesWithoutItsStalls(failed, old.trace)) return { why: "other stalls", run: failed };
   if (!isJudged(now)) return { why: "not judged", run: now };
-  // If the edits differ, the run itself passes now, and a different audit of it fails.
-  const answer = now.edits === failed.edits ? "unchanged" : "masked";
-  if (isSameViolation(failed, now)) return { answer, failed, now, shows: now, runs: 1 };
-  const runs = [now];
-  const ends = (run: RunOutcome): boolean =>
-    isSameViolation(failed, run) || (run.verdict === "fail" && isStuck({ shown: run }));
+  const original = reportOn(old);
+  const judge = (report: RunReport): Tried => {
+    const { run } = report;
+    const isAnyFailure = programs.before === undefined && run.verdict === "fail";
+    return { run, likeness: isAnyFailure ? "unknown" : likenessOf(original, report) };
+  };
+  const runs = [judge(reportOn(edited))];
   function* near(): Strategy {
     for (const some of batchesOf(neighboursOf(name, old.runSize, smaller), CONCURRENT_RUNS)) {
       if (runs.some(ends)) return;
       const replies = yield some.map((each) => ({ ...request, ...each }));
-      runs.push(...replies.flatMap((reply) => reply?.outcome ?? []).filter(({ verdict }) => verdict !== "unknown"));
+      runs.push(
+        ...replies.flatMap((reply) => (reply && reply.outcome.verdict !== "unknown" ? judge(reportOn(reply)) : [])),
+      );
     }
   }
   const { isComplete } = await search(near(), {
@@ -76,19 +94,35 @@ export async function checkFix(
   });
   if (!isComplete) return { why: "stopped" };
   if (runs.some(ends)) return answerFrom(failed, runs);
-  const suite = await programs.labPart((result) => result.runs.some(ends));
+  // Only the run that a test shows has a trace.
+  const triedIn = ({ runs, shown, trace }: ScenarioResult): Tried[] =>
+    runs.map((run) => judge(explain({ shown: run, trace: run === shown ? trace : undefined })));
+  const suite = await programs.labPart((result) => triedIn(result).some(ends));
   if (suite.fault !== undefined) throw new KitFault(suite.fault);
-  runs.push(...suite.scenarios.flatMap((result) => result.runs));
+  runs.push(...suite.scenarios.flatMap(triedIn));
   const found = answerFrom(failed, runs);
   const isWhole = suite.scenarios.length > 0 && !suite.isInterrupted;
   return isWhole || found.answer === "masked" ? found : { why: "stopped" };
 }
 
+function reportOn({ outcome, trace }: RunReply): RunReport {
+  return explain({ shown: outcome, trace });
+}
+
+function ends({ run, likeness }: Tried): boolean {
+  return likeness !== "different" || (run.verdict === "fail" && isStuck({ shown: run }));
+}
+
 /** Only a passing run shows that the law holds. A run that ends early may not have gotten far enough to violate it. */
-function answerFrom(failed: RunOutcome, runs: readonly RunOutcome[]): Finding | NoAnswer {
+function answerFrom(failed: RunOutcome, tried: readonly Tried[]): Finding | NoAnswer {
+  const runs = tried.map(({ run }) => run);
   const facts = { failed, now: runs[0], runs: runs.length };
-  const alike = runs.find((run) => isSameViolation(failed, run));
-  if (alike !== undefined) return { ...facts, answer: "masked", shows: alike };
+  const alike = tried.find(({ likeness }) => likeness !== "different");
+  if (alike !== undefined) {
+    // If the edits differ, the run itself passes now, and a different audit of it fails.
+    const answer = alike === tried[0] && alike.run.edits === failed.edits ? "unchanged" : "masked";
+    return { ...facts, answer, shows: alike.run, isSameCause: alike.likeness === "same" };
+  }
   const other = runs.find(({ verdict }) => verdict === "fail");
   if (other !== undefined) return { ...facts, answer: "broken elsewhere", shows: other };
   const open = runs.find((run) => !isJudged(run));
@@ -97,10 +131,4 @@ function answerFrom(failed: RunOutcome, runs: readonly RunOutcome[]): Finding | 
 
 function isJudged({ verdict }: RunOutcome): boolean {
   return verdict === "pass" || verdict === "fail";
-}
-
-/** Whether two runs violate the same law, and with the same error if the code threw one. */
-function isSameViolation({ violation: a }: RunOutcome, { violation: b, verdict }: RunOutcome): boolean {
-  if (a === undefined || b === undefined || verdict !== "fail" || a.law !== b.law) return false;
-  return a.frames.length === 0 || errorKey(a.what) === errorKey(b.what);
 }

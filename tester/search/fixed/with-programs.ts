@@ -19,18 +19,22 @@ export interface FixPlan {
   progress?: (done: number, total: number) => void;
 }
 
-export async function checkEdit(before: Program, after: Program, plan: FixPlan): Promise<Finding | NoAnswer> {
+export async function checkEdit(
+  before: Program | undefined,
+  after: Program,
+  plan: FixPlan,
+): Promise<Finding | NoAnswer> {
   const { failed, smaller, seeds, jobs, signal, progress = () => undefined } = plan;
   const turns = pLimit(jobs);
-  const [old, edited] = [new Pool(before, turns), new Pool(after, turns)];
-  const stop = (): void => [old, edited].forEach((pool) => pool.close());
+  const [old, edited] = [before && new Pool(before, turns), new Pool(after, turns)];
+  const stop = (): void => [old, edited].forEach((pool) => pool?.close());
   const { lab, protocol = protocolOfLab(lab) } = failed;
   const scenarios = scenariosOf(lab);
   const suite = { impl: "", gated: after, protocol, scenarios, seeds, base: 1, keepGoing: false };
   signal.addEventListener("abort", stop);
   try {
     return await checkFix(failed, smaller, {
-      before: (request) => old.run(request),
+      before: old && ((request) => old.run(request)),
       after: (request) => edited.run(request),
       labPart: (endsAfter) =>
         runSuiteWith({ ...suite, newRunner: () => edited, jobs, signal, endsAfter }, { progress }),

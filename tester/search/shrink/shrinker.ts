@@ -19,6 +19,7 @@ interface Failing {
 export interface Shrunk {
   /** The original run. It is undefined if the run violates no law, in which case there is nothing to shrink. */
   first: Failing | undefined;
+  /** The same as `first` if no smaller run was found. */
   best: Failing | undefined;
   token: string;
   runs: number;
@@ -67,7 +68,8 @@ export async function shrinkRun(
   const { reply, first } = shrinker;
   if (first === undefined)
     return { ...ended, first, best: undefined, token: reply.outcome.token, isComplete: false, reply };
-  const best = shrinker.smallest();
+  const smallest = shrinker.smallest();
+  const best = isEasierToRead(smallest, first) ? smallest : first;
   const token = tokenOf({ ...name, seed: best.reply.outcome.seed, edits: shortText(best.edits) });
   return { ...ended, first, best, token, reply };
 }
@@ -88,6 +90,17 @@ function stallCount({ edits }: Failing): number {
 function isSmaller(one: Failing, other: Failing): boolean {
   const difference = stallCount(one) - stallCount(other) || weightOf(one.runSize) - weightOf(other.runSize);
   return difference < 0 || (difference === 0 && one.edits.length < other.edits.length);
+}
+
+/** A run with fewer faults can still be longer. A run that only has shorter waits or fewer edits reads the same. */
+function isEasierToRead(one: Failing, other: Failing): boolean {
+  if (stallCount(one) < stallCount(other)) return true;
+  const counts = ["servers", "faults", "commands", "delivered"] as const;
+  return !isLonger(one, other) && counts.some((count) => one.runSize[count] < other.runSize[count]);
+}
+
+function isLonger(one: Failing, other: Failing): boolean {
+  return stallCount(one) >= stallCount(other) && one.runSize.delivered > other.runSize.delivered;
 }
 
 /**
@@ -126,8 +139,8 @@ class Shrinker {
   }
 
   smallest(): Failing {
-    const bests = this.bests.length > 0 ? this.bests : this.starts();
-    return bests.reduce((best, each) => (isSmaller(each, best) ? each : best));
+    const bests = (this.bests.length > 0 ? this.bests : this.starts()).filter((each) => !isLonger(each, this.first!));
+    return bests.reduce((best, each) => (isSmaller(each, best) ? each : best), this.first!);
   }
 
   private get best(): Failing {
@@ -211,7 +224,10 @@ class Shrinker {
       const failing = failingOf(replies[i], edits);
       // Check the size first, because comparing failures is slow. The best run only shrinks, so a larger run can be discarded.
       const counts =
-        failing !== undefined && isSmaller(failing, best) && this.isSameFailure(this.reply!, failing.reply);
+        failing !== undefined &&
+        isSmaller(failing, best) &&
+        !isLonger(failing, this.first!) &&
+        this.isSameFailure(this.reply!, failing.reply);
       tried.set(keyOf(edits), counts ? failing : undefined);
     }
     const found = candidates.map((edits) => (isOther(edits) ? tried.get(keyOf(edits)) : undefined));

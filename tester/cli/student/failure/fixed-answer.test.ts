@@ -11,12 +11,14 @@ test("a `fixed` result says what was run", () => {
   2A pass with as many seeds as grading uses (541 runs in total).`);
 });
 
-test("a `masked` result names the run that still fails", () => {
-  expect(said({ ...FOUND, answer: "masked", shows: { ...FAILED, token: "2a/re-election/3" } })).toBe(`Masked, not fixed.
-  2a/initial-election/7 passes now, but 2a/re-election/3 still breaks the same
-  law: At most one leader per term.
+test("a failure is called masked only if the other run has the same cause", () => {
+  const masked = { ...FOUND, answer: "masked", shows: { ...FAILED, token: "2a/re-election/3" } } as const;
+  expect(said({ ...masked, isSameCause: true })).toBe(`Masked, not fixed.
+  2a/initial-election/7 passes now, but 2a/re-election/3 has the same mistake,
+  and breaks the same law: At most one leader per term.
 
   Replay:    npx raftlab replay 2a/re-election/3`);
+  expect(said(masked)).toMatch(/^Still failing\.\n[^]*same\s+bug\s+or\s+another/);
 });
 
 test("a run that now breaks a different law isn't reported as passing", () => {
@@ -27,9 +29,12 @@ test("a run that now breaks a different law isn't reported as passing", () => {
 });
 
 test("a different error under the same law isn't called another law", () => {
-  const now = { ...FAILED, violation: { ...VIOLATION, what: "S0 threw Error: no snapshot." } };
-  expect(answerText({ ...FOUND, answer: "broken elsewhere", now, shows: now }, "starter", false)).toContain(
+  const failed = { ...FAILED, violation: { ...VIOLATION, law: "submission" } };
+  const now = { ...failed, violation: { ...failed.violation, what: "S0 threw Error: no snapshot." } };
+  expect(answerText({ ...FOUND, failed, answer: "broken elsewhere", now, shows: now }, "starter", false)).toContain(
     "7 fails with another error now: S0 threw Error: no snapshot. No run had the original error, but",
   );
-  expect(said({ ...FOUND, answer: "masked", now, shows: FAILED })).toContain("7 fails with another error now, but");
+  expect(said({ ...FOUND, failed, answer: "masked", now, shows: failed })).toContain(
+    "7 fails with another error now, but",
+  );
 });

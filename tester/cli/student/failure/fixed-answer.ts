@@ -4,12 +4,18 @@ import type { Finding, NoAnswer } from "../../../search/fixed/fix-check";
 import { hung } from "../../../report/terminal/fitted";
 import { labName } from "../../../report/terminal/test-lines";
 import { replayCommand } from "../../../report/run-commands";
+import { isOwnError } from "../../../run/order/simplicity";
 import type { RunOutcome } from "../../../run/outcome";
 import { line, paragraph, shownLine, type Shown } from "../../../base/text/shown";
+
+export function otherStallsText(token: string): Shown {
+  return line`No result: ${shownLine(token)} lists stalls that didn't happen, so this isn't the run that failed. Your code has changed, or the token is from an older tester. Run the test again.`;
+}
 
 export function whyNoAnswer({ run, why }: NoAnswer): Shown {
   if (run === undefined) return line`No result: you stopped the command.`;
   const [token, reason] = [shownLine(run.token), shownLine(run.reason ?? "")];
+  if (why === "other stalls") return otherStallsText(run.token);
   if (why === "passed before" && run.verdict === "unknown")
     return line`${token} has no verdict with the old code. ${reason}`;
   if (why === "passed before") return line`${token} also passes with the old code, so there is nothing to compare.`;
@@ -18,8 +24,9 @@ export function whyNoAnswer({ run, why }: NoAnswer): Shown {
 }
 
 export function answerText(found: Finding, impl: string, isSameCode: boolean, width = Infinity): Shown {
-  const { answer, shows } = found;
-  const lines = [line`${HEAD[answer]}`, hung(line`  ${sentenceFor(found)}`, width, 2)];
+  const { answer, shows, isSameCause } = found;
+  const head = answer === "masked" && !isSameCause ? line`Still failing.` : line`${HEAD[answer]}`;
+  const lines = [head, hung(line`  ${sentenceFor(found)}`, width, 2)];
   if (isSameCode) lines.push(line`  The code is the same as when it failed.`);
   if (shows !== undefined) lines.push(line``, line`  Replay:    ${replayCommand(shows.token, impl)}`);
   return paragraph(lines);
@@ -32,23 +39,33 @@ const HEAD = {
   "broken elsewhere": "Broken elsewhere.",
 } as const;
 
-function sentenceFor({ answer, failed, now, shows, runs }: Finding): Shown {
-  const [token, law] = [shownLine(failed.token), titleIn(failed)];
+/** Describes a failure that isn't the original one. */
+function otherFailure(run: RunOutcome, failed: RunOutcome): Record<"how" | "difference", Shown> {
+  if (run.violation?.law !== failed.violation?.law)
+    return { how: line`breaks another law`, difference: line`${titleIn(run)}. No run had the original failure` };
+  if (isOwnError(run)) {
+    const what = shownLine(run.violation!.what.replace(/\.$/, ""));
+    return { how: line`fails with another error`, difference: line`${what}. No run had the original error` };
+  }
+  return { how: line`fails for another reason`, difference: line`${titleIn(run)}. No run showed the original mistake` };
+}
+
+function sentenceFor({ answer, failed, now, shows, isSameCause, runs }: Finding): Shown {
+  const token = shownLine(failed.token);
   const isPassing = now.verdict === "pass" || now.edits !== failed.edits;
-  const isSameLaw = (run: RunOutcome): boolean => run.violation?.law === failed.violation?.law;
-  const fails = (run: RunOutcome): Shown =>
-    isSameLaw(run) ? line`fails with another error` : line`breaks another law`;
-  const state = isPassing ? line`${token} passes now` : line`${token} ${fails(now)} now`;
+  const state = isPassing ? line`${token} passes now` : line`${token} ${otherFailure(now, failed).how} now`;
   switch (answer) {
     case "unchanged":
-      return line`${token} still breaks the same law: ${law}.`;
-    case "masked":
-      return line`${state}, but ${shownLine(shows!.token)} still breaks the same law: ${law}.`;
+      return line`${token} still breaks the same law: ${titleIn(failed)}.`;
+    case "masked": {
+      const [other, law] = [shownLine(shows!.token), titleIn(shows!)];
+      return isSameCause
+        ? line`${state}, but ${other} has the same mistake, and breaks the same law: ${law}.`
+        : line`${state}, but ${other} breaks a law: ${law}. The tester can't tell whether this is the same bug or another.`;
+    }
     case "broken elsewhere": {
-      const other = shows === now ? state : line`${state}, but ${shownLine(shows!.token)} ${fails(shows!)}`;
-      const difference = isSameLaw(shows!)
-        ? line`${shownLine(shows!.violation!.what.replace(/\.$/, ""))}. No run had the original error`
-        : line`${titleIn(shows!)}. No run broke the original law (${law})`;
+      const { how, difference } = otherFailure(shows!, failed);
+      const other = shows === now && !isPassing ? state : line`${state}, but ${shownLine(shows!.token)} ${how}`;
       return line`${other}: ${difference}, but the new failure may hide the old one. Fix this failure next.`;
     }
     case "fixed":

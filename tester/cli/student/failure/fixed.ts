@@ -7,19 +7,18 @@ import { chooseRun } from "../../choose";
 import { chooseJobs } from "../../../run/jobs";
 import { interruptSignal } from "../../interrupt";
 import { answerText, whyNoAnswer } from "./fixed-answer";
-import { chooseFailure } from "./last-shown";
-import { failuresFolder, keptFailure } from "../../kept-failure";
+import { chooseFailure, keepLastShown, type FailureAsked } from "./last-shown";
+import { failuresFolder, keepFailure, keptFailure } from "../../kept-failure";
 import { writeJson } from "../../output";
 import { paintOfOutput, say, widthOfOutput } from "../../say";
-import { submissionFolder, type SubmissionAsked } from "../../submission";
-import { UsageError } from "../../../base/usage-error";
+import { submissionFolder } from "../../submission";
 import { checkEdit } from "../../../search/fixed/with-programs";
 import { problemsText } from "../../../report/problems";
 import { gate } from "../../../run/suite";
 import { keepToken } from "../../failure-files";
 
 /** The raw command-line options of `raftlab fixed`. */
-interface FixedOptions extends SubmissionAsked {
+interface FixedOptions extends FailureAsked {
   jobs?: string;
   json?: string;
 }
@@ -32,11 +31,6 @@ export async function fixed(text: string | undefined, options: FixedOptions): Pr
   const impl = submissionFolder({ ...options, impl: failure.impl }, run.protocol);
   const jobs = chooseJobs(options.jobs);
   const kept = keptFailure(token);
-  if (kept === undefined) {
-    throw new UsageError(
-      `The tester has no saved failure for ${failure.token}. First test or replay the failing code. Then fix it and run this command again.`,
-    );
-  }
   const width = widthOfOutput();
   const gated = await gate(impl, scenario.role ?? "raft", undefined, { protocol: run.protocol });
   if ("problems" in gated) {
@@ -45,9 +39,9 @@ export async function fixed(text: string | undefined, options: FixedOptions): Pr
   }
   const { program } = gated;
   const progress = progressOn(process.stderr);
-  const found = await checkEdit(kept.program, program, {
+  const found = await checkEdit(kept?.program, program, {
     failed: run,
-    smaller: kept.smaller === undefined ? undefined : parseToken(kept.smaller),
+    smaller: kept?.smaller === undefined ? undefined : parseToken(kept.smaller),
     seeds: { kind: "tier", tier: "grade" },
     jobs,
     signal: interruptSignal(),
@@ -57,8 +51,14 @@ export async function fixed(text: string | undefined, options: FixedOptions): Pr
     say(fitted(whyNoAnswer(found), width));
     return found.run?.verdict === "not-started" ? EXIT["not-started"] : EXIT.unknown;
   }
-  if (found.shows !== undefined) keepToken(found.shows.token, failuresFolder());
-  say(answerText(found, impl, kept.program.hash === program.hash, width));
+  if (found.shows !== undefined) {
+    keepToken(found.shows.token, failuresFolder());
+    // The run that still fails is the next one to fix. An unchanged failure keeps its saved code, and its smaller run.
+    if (kept === undefined || found.answer !== "unchanged")
+      keepFailure({ verdict: "fail", shown: found.shows }, program);
+    keepLastShown({ token: found.shows.token, impl });
+  }
+  say(answerText(found, impl, kept?.program.hash === program.hash, width));
   if (options.json !== undefined) writeJson(options.json, jsonOf(found));
   return found.answer === "fixed" ? EXIT.pass : EXIT.fail;
 }

@@ -4,6 +4,8 @@ import { join } from "node:path";
 import { withRunReport } from "../../../explain/explain";
 import { FORGETFUL, inspected } from "../../../report/branches/lines.fixture";
 import { FAILED } from "../../../run/result.fixture";
+import { handoutHint, numberedHint } from "./handout-hint";
+import { fieldsReadIn } from "./hinted-fields";
 import { hintsFor } from "./hints";
 import { chooseFailure, keepLastShown, lastShown } from "./last-shown";
 import { HINTS_FILE, takeHint } from "./taken-hints";
@@ -33,7 +35,24 @@ test("there is no hint if the report's frame already shows every change", async 
   expect(hintsFor(await inspected(MEMBERS))!.hints).toEqual([]);
 });
 
-test("there is no hint if the diagnosis is uncertain", () => {
+test.each(["needless-election", "no-candidate", "steps-down", "votes", "refusals", "unsaved-entry"])(
+  "the fact %s leads to one of the handout's hints",
+  (kind) => {
+    const diagnosis = { broken: [], facts: [{ kind, text: "" }], story: [], waiting: [], hidden: [], readAgain: "" };
+    expect(handoutHint(diagnosis, "raft")).toMatch(/ \(labs\/2.\/README.md, hint \d+\)$/);
+  },
+);
+
+test("a handout's hint is quoted whole, on one line", () => {
+  const handout = "## Steps\n\n2. No.\n\n## Hints\n\n1. One.\n2. See\n   [the table](a.md).\n3. Three.\n";
+  expect([2, 4].map((number) => numberedHint(handout, number))).toEqual(["See the table.", undefined]);
+});
+
+test("a marked line's fields leave out methods, assigned fields and what the tester provides", () => {
+  expect(fieldsReadIn("this.a = this.f(this.b[this.me], this.#c === this.b); // this.d")).toEqual(["b", "c"]);
+});
+
+test("there is no hint without a diagnosis", () => {
   expect(hintsFor(withRunReport({ shown: FAILED, trace: undefined }))).toBeUndefined();
 });
 
@@ -64,7 +83,8 @@ test("the last failure shown is remembered with its folder", () => {
 test("without a token, a command takes the last failure shown, and its folder unless another is given", () => {
   const project = join(folder, "project");
   keepLastShown({ token: "2a/x/1", impl: "mine" }, project);
-  expect(chooseFailure("", "starter", project)).toEqual({ token: "2a/x/1", impl: "mine" });
+  expect(chooseFailure("", undefined, project)).toEqual({ token: "2a/x/1", impl: "mine" });
+  expect(chooseFailure("", "starter", project)).toEqual({ token: "2a/x/1", impl: "starter" });
   expect(chooseFailure(undefined, "other", project)).toEqual({ token: "2a/x/1", impl: "other" });
-  expect(chooseFailure("2a/y/2", "starter", project)).toEqual({ token: "2a/y/2", impl: "starter" });
+  expect(chooseFailure("2a/y/2", undefined, project)).toEqual({ token: "2a/y/2", impl: "starter" });
 });

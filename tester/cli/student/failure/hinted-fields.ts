@@ -34,9 +34,17 @@ const FIELDS: Readonly<Partial<Record<RuleName, readonly string[]>>> = {
   "positions-count-the-snapshot": ["lastIncludedIndex", "lastIncludedTerm"],
 };
 
+const GIVEN = ["me", "peers", "persister", "applyCh"];
+
 /** Returns a rule's fields. The list is empty if the rule concerns no field or belongs to another protocol. */
 export function fieldsOf(rule: string): readonly string[] {
   return (FIELDS as Readonly<Record<string, readonly string[]>>)[rule] ?? [];
+}
+
+/** Returns the server's fields that a line reads. Its methods and what the tester gave it don't count. */
+export function fieldsReadIn(text: string): string[] {
+  const reads = text.replace(/\/\/.*/, "").matchAll(/\bthis\.#?(\w+)\b(?!\(|\s*=[^=])/g);
+  return [...new Set(Array.from(reads, ([, name]) => name))].filter((name) => !GIVEN.includes(name));
 }
 
 /** Returns a pattern for code that assigns one of these fields or modifies its array. */

@@ -1,21 +1,23 @@
 /** Works out the hints for a failure. Each one says something that the failure's report doesn't. */
 import { joined, line, shownLine, type Shown } from "../../../base/text/shown";
 import { nameOf, secondsOf, type TraceEvent } from "../../../engine/trace/event";
-import type { Broken } from "../../../explain/diagnosis";
 import type { ExplainedResult } from "../../../explain/explain";
 import { traceOf } from "../../../explain/parsed-trace";
 import { RunLines, type RanLine } from "../../../report/branches/lines-that-ran";
-import { codeContextOf } from "../../../report/code-context";
+import { codeContextOf, type CodeContext } from "../../../report/code-context";
 import { failureText } from "../../../report/failure";
 import { paintFor } from "../../../report/terminal/paint";
-import { changeOf, fieldsOf } from "./hinted-fields";
+import { protocolIn } from "../../../protocols/protocols";
+import { isOwnError } from "../../../run/order/simplicity";
+import { handoutHint } from "./handout-hint";
+import { changeOf, fieldsOf, fieldsReadIn } from "./hinted-fields";
 
 type Inspection = Pick<ExplainedResult, "runReport" | "trace" | "states" | "code">;
 
 export interface Hints {
-  /** The name of the rule that was broken first. */
+  /** The name of the rule that was certainly broken first, or else of the law. */
   rule: string;
-  /** The number of the event at which the rule is broken. */
+  /** The number of the event at which it is broken. */
   event: number;
   /** The lines of each hint, vaguest hint first. */
   hints: Shown[][];
@@ -24,43 +26,87 @@ export interface Hints {
 /** A line that changes a field, and the start of the last turn in which it ran. */
 type Change = RanLine & Pick<TraceEvent, "n" | "atUs">;
 
-const CHANGES_MAX = 6;
-
-/** Returns undefined unless the diagnosis is certain. */
-export function hintsFor(result: Inspection): Hints | undefined {
-  const { runReport } = result;
-  if (runReport?.diagnosis === undefined || runReport.failure?.origin?.isCertain !== true) return undefined;
-  const [broken] = runReport.diagnosis.broken;
-  const { rule, n: event, servers } = broken;
-  const fields = fieldsOf(rule);
-  if (fields.length === 0) return { rule, event, hints: [] };
-  const codeContext = codeContextOf(result);
-  const report = failureText(runReport, { impl: "", paint: paintFor(false), codeContext });
-  const names = joined(fields.map(shownLine), ", ");
-  const hints: Shown[][] = [];
-  if (!fields.some((field) => new RegExp(`\\b${field}\\b`).test(report)))
-    hints.push([line`Find every place in your code that reads or changes: ${names}.`]);
-  const changes = lastChanges(result, broken);
-  const isFramed = (each: Change): boolean =>
-    each.file === codeContext.site?.file && report.includes(` ${each.line} | `);
-  if (!changes.every(isFramed)) {
-    const server = shownLine(nameOf(servers[0], runReport.run.stats.servers));
-    const heading = line`These lines change a field that matters here (${names}). The mistake shows at event ${event}. Until then, ${server} last ran them at these times:`;
-    hints.push([heading, ...changes.flatMap(changeLines)]);
-  }
-  return { rule, event, hints };
+/** The fields that matter to a failure, on one server and up to one event. */
+interface Subject {
+  fields: readonly string[];
+  server: number;
+  n: number;
+  /** Whether the fields are those of a broken rule. Otherwise, the code frame's marked line reads them. */
+  isOfRule: boolean;
 }
 
-/** Returns the latest changes of the rule's fields on the blamed server, oldest turn first. */
-function lastChanges({ runReport, trace, states, code }: Inspection, broken: Broken): Change[] {
+const CHANGES_MAX = 6;
+
+/** Returns undefined if the run has no diagnosis. */
+export function hintsFor(result: Inspection): Hints | undefined {
+  const { failure, diagnosis } = result.runReport ?? {};
+  if (failure === undefined || diagnosis === undefined) return undefined;
+  const { law, n } = result.runReport!.run.violation!;
+  const { rule, n: event } = failure.origin?.isCertain ? diagnosis.broken[0] : { rule: law, n };
+  return { rule, event, hints: [...eachHint(result)] };
+}
+
+export function hasHint(result: Inspection): boolean {
+  return eachHint(result).next().done !== true;
+}
+
+/** Yields the hints, vaguest first. The later ones take longer to work out. */
+function* eachHint(result: Inspection): Generator<Shown[]> {
+  const { runReport, trace } = result;
+  if (runReport?.diagnosis === undefined || trace === undefined) return;
+  const { run, diagnosis, failure } = runReport;
+  const { events } = traceOf(run, trace);
+  const hasOtherHandout = events[0].kind === "run" && events[0].facts.hasOwnHandout;
+  // A guess about a rule doesn't help with an error that the code threw.
+  const isIrrelevant = hasOtherHandout || (isOwnError(run) && failure?.origin === undefined);
+  const question = isIrrelevant ? undefined : handoutHint(diagnosis, protocolIn(events).name);
+  if (question !== undefined) yield [question];
+  const codeContext = codeContextOf(result);
+  const subject = subjectOf(result, codeContext, events);
+  if (subject !== undefined) yield* fieldHints(result, subject, codeContext);
+}
+
+function subjectOf(
+  { runReport }: Inspection,
+  { site }: CodeContext,
+  events: readonly TraceEvent[],
+): Subject | undefined {
+  const broken = runReport!.failure?.origin?.isCertain ? runReport!.diagnosis!.broken[0] : undefined;
+  if (broken !== undefined && fieldsOf(broken.rule).length > 0)
+    return { fields: fieldsOf(broken.rule), server: broken.servers[0], n: broken.n, isOfRule: true };
+  const event = site && events[site.n];
+  if (site === undefined || event === undefined || !("server" in event) || event.server === undefined) return undefined;
+  const fields = fieldsReadIn(site.source[site.line - 1]);
+  return fields.length === 0 ? undefined : { fields, server: event.server, n: site.n, isOfRule: false };
+}
+
+function* fieldHints(result: Inspection, subject: Subject, codeContext: CodeContext): Generator<Shown[]> {
+  const { fields, n, isOfRule } = subject;
+  const report = failureText(result.runReport!, { impl: "", paint: paintFor(false), codeContext });
+  const names = joined(fields.map(shownLine), ", ");
+  if (isOfRule && !fields.some((field) => new RegExp(`\\b${field}\\b`).test(report)))
+    yield [line`Find every place in your code that reads or changes: ${names}.`];
+  const changes = lastChanges(result, subject);
+  const isFramed = (each: Change): boolean =>
+    each.file === codeContext.site?.file && report.includes(` ${each.line} | `);
+  if (changes.every(isFramed)) return;
+  const server = shownLine(nameOf(subject.server, result.runReport!.run.stats.servers));
+  const heading = isOfRule
+    ? line`These lines change a field that matters here (${names}). The mistake shows at event ${n}.`
+    : line`These lines change a field that the marked line reads (${names}). That line ran at event ${n}.`;
+  yield [line`${heading} Until then, ${server} last ran them at these times:`, ...changes.flatMap(changeLines)];
+}
+
+/** Returns the latest changes of the subject's fields, oldest turn first. */
+function lastChanges({ runReport, trace, states, code }: Inspection, { fields, server, n }: Subject): Change[] {
   if (!runReport || !trace || !states || !code) return [];
   const { events } = traceOf(runReport.run, trace);
   const run = new RunLines(events, states, code);
-  const pattern = changeOf(fieldsOf(broken.rule));
+  const pattern = changeOf(fields);
   const changes = new Map<string, Change>();
-  for (const event of events.slice(0, broken.n + 1)) {
+  for (const event of events.slice(0, n + 1)) {
     const turn = run.turnAt(event.n);
-    if (turn?.trigger !== event || turn.server !== broken.servers[0]) continue;
+    if (turn?.trigger !== event || turn.server !== server) continue;
     for (const ran of run.linesOf(turn))
       if (isChange(ran, pattern)) changes.set(`${ran.file}:${ran.line}`, { ...ran, n: event.n, atUs: event.atUs });
   }

@@ -9,6 +9,10 @@ import { UsageError } from "../../../base/usage-error";
 import { writeWholeFile } from "../../../base/whole-file";
 import { parseToken } from "../../../course/token";
 import { DEFAULT_IMPL } from "../../../report/run-commands";
+import type { SubmissionAsked } from "../../submission";
+
+/** The options of a command whose default submission is that of the last failure. */
+export type FailureAsked = Omit<SubmissionAsked, "impl"> & { impl?: string | undefined };
 
 interface ShownFailure {
   token: string;
@@ -35,8 +39,12 @@ export function lastShown(project = projectRoot()): ShownFailure {
 }
 
 /** Without a token, returns the last failure shown, and by default its folder. Make passes an empty token if it has none. */
-export function chooseFailure(token: string | undefined, impl: string, project = projectRoot()): ShownFailure {
-  if (token) return { token, impl };
+export function chooseFailure(
+  token: string | undefined,
+  impl: string | undefined,
+  project = projectRoot(),
+): ShownFailure {
+  if (token) return { token, impl: impl ?? DEFAULT_IMPL };
   const last = lastShown(project);
-  return impl === DEFAULT_IMPL ? last : { ...last, impl };
+  return { ...last, impl: impl ?? last.impl };
 }

@@ -17,6 +17,11 @@ import { breakpointChoice } from "./breakpoint-choice";
 import { submissionFolder, withSubmissionHash, type SubmissionAsked } from "../../submission";
 import { versionDifference } from "../../../submission/course-version";
 import { languageIn } from "../../../submission/sources";
+import { fitted } from "../../../report/terminal/fitted";
+import { EXIT } from "../../../run/outcome";
+import { passesWithoutItsStalls } from "../../../search/fixed/missed-stalls";
+import { otherStallsText } from "./fixed-answer";
+import { followingPrints } from "./moved-audits";
 import { runWithVariables, variablesOf } from "./with-variables";
 import { withRunReport } from "../../../explain/explain";
 
@@ -35,9 +40,11 @@ interface ReplayOptions extends SubmissionAsked {
 
 export async function replay(token: string, options: ReplayOptions): Promise<number> {
   if (isLiveRecord(token)) return replayRecord(token, options);
-  const chosen = chooseRun(token);
-  const { run } = chosen;
+  const named = chooseRun(token);
+  const { run } = named;
   const impl = submissionFolder(options, run.protocol);
+  // A replay that is compared with an earlier one must take its token literally.
+  const chosen = (options.grades ?? options.expect) === undefined ? await followingPrints(named, impl) : named;
   const expected = readExpected(options.expect ?? [], token);
   const choose = options.break === undefined ? undefined : breakpointChoice(options.break);
   // --grades compares the version with that of the grading instead.
@@ -45,12 +52,23 @@ export async function replay(token: string, options: ReplayOptions): Promise<num
   const isHere = options.inProcess || choose !== undefined;
   const ran = await (isHere ? runHere(chosen, impl, choose) : inChild(chosen, impl, options));
   const suite = withSubmissionHash(ran);
-  printRuns(suite, options.verbose);
+  const exitCode = printResult(suite, options);
   for (const text of runWarnings(suite, impl, widthOfOutput())) say(line`\n${paintOfOutput().doubt(text)}`);
   writeRun(suite, impl, options);
   printHashes(suite, expected, options.verbose ?? false);
   options.compareWithGrade?.(suite.scenarios);
   if (options.json !== undefined) writeResults(options.json, suite, seedsOf(chosen), run.seed);
+  return exitCode;
+}
+
+/** Returns the exit code. */
+function printResult(suite: SuiteResult, { verbose }: ReplayOptions): number {
+  const { shown: run, trace } = suite.scenarios[0] ?? {};
+  if (run !== undefined && passesWithoutItsStalls(run, trace)) {
+    say(fitted(otherStallsText(run.token), widthOfOutput()));
+    return EXIT.unknown;
+  }
+  printRuns(suite, verbose);
   return exitCodeOf(suite);
 }
 

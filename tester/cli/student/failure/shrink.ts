@@ -1,9 +1,7 @@
 import { counted } from "../../../base/text/counted";
 import { shrinkRun, type Shrunk } from "../../../search/shrink/shrinker";
 import { describeRunSize, remainingSteps } from "../../../search/shrink/describe-run";
-import { replayCommand } from "../../../report/run-commands";
-import { runReportOf } from "../../../explain/run-report";
-import { failureText } from "../../../report/failure";
+import { fitted } from "../../../report/terminal/fitted";
 import { progressOn } from "../../../report/terminal/progress";
 import type { RunReply } from "../../../run/child/child-messages";
 import { EXIT } from "../../../run/outcome";
@@ -13,15 +11,14 @@ import { chooseRun } from "../../choose";
 import { chooseJobs } from "../../../run/jobs";
 import { compiledFor } from "../../compiled-program";
 import { interruptSignal } from "../../interrupt";
-import { failuresFolder } from "../../kept-failure";
 import { writeJson } from "../../output";
-import { paintOfOutput, say } from "../../say";
+import { say, widthOfOutput } from "../../say";
 import { submissionFolder, type SubmissionAsked } from "../../submission";
 import { UsageError } from "../../../base/usage-error";
 import { withPool } from "../../../run/child/with-pool";
 import { Budget } from "../../../run/search/budget";
 import { cpuMs } from "../../../base/platform/cpu-clock";
-import { keepToken } from "../../failure-files";
+import { showFound } from "./show-found";
 
 /** The raw command-line options of `raftlab shrink`. */
 interface ShrinkOptions extends SubmissionAsked {
@@ -60,7 +57,7 @@ export async function shrink(token: string, options: ShrinkOptions): Promise<num
     say(line`Stopped before the original run finished.`);
     return EXIT.unknown;
   }
-  const code = report(shrunk, { impl, options, spentMs: budget.spent, isInterrupted: signal.aborted });
+  const code = await report(shrunk, { impl, options, spentMs: budget.spent, isInterrupted: signal.aborted });
   options.compareWithGrade?.([{ runs: [shrunk.reply.outcome] }]);
   return code;
 }
@@ -72,26 +69,16 @@ interface ReportContext {
   isInterrupted: boolean;
 }
 
-function report(shrunk: Shrunk, context: ReportContext): number {
-  const { impl, options } = context;
+async function report(shrunk: Shrunk, context: ReportContext): Promise<number> {
+  const { options } = context;
   const { first, best, reply } = shrunk;
   if (first === undefined || best === undefined) {
     say(whyNotShrunk(reply));
     return EXIT[reply.outcome.verdict];
   }
-  const paint = paintOfOutput();
-  keepToken(shrunk.token, failuresFolder());
-  // A very long run has no trace.
-  const { events } = Trace.parse(best.reply.trace ?? "");
-  const lines = [
-    failureText(runReportOf(best.reply.outcome), { impl, paint }),
-    line``,
-    line`  The smaller run, with ${counted(best.runSize.servers, "server")}:`,
-    ...remainingSteps(events, best.runSize.servers).map((each) => line`    ${shown(each)}`),
-    line``,
-    summaryOf(shrunk, context),
-  ];
-  say(paragraph(lines));
+  if (best === first)
+    say(fitted(line`No smaller run fails in the same way (${effortOf(shrunk, context)}).`, widthOfOutput()));
+  else await showSmaller(shrunk, context);
   if (options.json !== undefined) {
     const { token, runs, isComplete } = shrunk;
     const smaller = {
@@ -122,13 +109,25 @@ function whyNotShrunk({ outcome }: RunReply): Shown {
   return line`${token} was stopped because it took too much time or memory. Such a run can't be shrunk.`;
 }
 
-function summaryOf(shrunk: Shrunk, { impl, spentMs, isInterrupted }: ReportContext): Shown {
-  const { first, best, token, runs, isComplete } = shrunk;
-  const effort = line`${counted(runs, "run")}, ${fixed(spentMs / 1_000, 1)} s of CPU time`;
+function effortOf({ runs, isComplete }: Shrunk, { spentMs, isInterrupted }: ReportContext): Shown {
   const end = isComplete ? "" : isInterrupted ? "; interrupted" : "; stopped because the budget ran out";
-  return paragraph([
-    line`  Before:    ${shown(describeRunSize(first!.runSize))}`,
-    line`  Smaller:   ${shown(describeRunSize(best!.runSize))} (${effort}${end})`,
-    line`             ${replayCommand(token, impl)}`,
-  ]);
+  return line`${counted(runs, "run")}, ${fixed(spentMs / 1_000, 1)} s of CPU time${end}`;
+}
+
+async function showSmaller(shrunk: Shrunk, context: ReportContext): Promise<void> {
+  const { runSize, reply } = shrunk.best!;
+  // A very long run has no trace.
+  const steps = remainingSteps(Trace.parse(reply.trace ?? "").events, runSize.servers);
+  say(
+    paragraph([
+      line``,
+      line`  Before:    ${shown(describeRunSize(shrunk.first!.runSize))}`,
+      line`  Smaller:   ${shown(describeRunSize(runSize))} (${effortOf(shrunk, context)})`,
+      line``,
+      line`  The smaller run has ${counted(runSize.servers, "server")}${steps.length === 0 ? "." : ", and these steps:"}`,
+      ...steps.map((each) => line`    ${shown(each)}`),
+      line``,
+    ]),
+  );
+  await showFound(shrunk.token, context.impl);
 }

@@ -1,13 +1,11 @@
 /** Replays a run with extra environment variables for the servers. These usually enable logging and don't change the run. */
 import { line } from "../../../base/text/shown";
 import { UsageError } from "../../../base/usage-error";
-import { isAudit, parseEdits, printEdits, type Edit } from "../../../engine/trace/edit";
-import type { TraceEvent } from "../../../engine/trace/event";
-import { Trace } from "../../../engine/trace/trace";
 import type { SuiteResult } from "../../../run/result";
 import type { ChosenRun } from "../../choose";
 import { runAgain } from "../../rerun";
 import { sayAside } from "../../say";
+import { renumberedAudits } from "./moved-audits";
 
 type Variables = Readonly<Record<string, string>>;
 
@@ -41,24 +39,4 @@ export async function runWithVariables(
   if (after.verdict !== before.verdict || after.violation?.what !== before.violation?.what)
     sayAside(line`tester: The run ends differently without these variables.`);
   return suite;
-}
-
-/** Renumbers a token's audits. An audit refers to an event by number, and extra log lines shift those numbers. */
-async function renumberedAudits(
-  edits: string,
-  trace: string | undefined,
-  traceWith: (edits: string) => Promise<string | undefined>,
-): Promise<string> {
-  const all = parseEdits(edits);
-  const moved: Edit[] = all.filter((edit) => !isAudit(edit));
-  for (const audit of all.filter(isAudit).sort((a, b) => a.n - b.n)) {
-    const count = withoutLogs(trace).filter(({ n }) => n <= audit.n).length;
-    const n = withoutLogs(await traceWith(printEdits(moved)))[count - 1]?.n ?? audit.n;
-    moved.push({ ...audit, n });
-  }
-  return printEdits(moved);
-}
-
-function withoutLogs(trace: string | undefined): TraceEvent[] {
-  return trace === undefined ? [] : Trace.parse(trace).events.filter(({ kind }) => kind !== "log");
 }

@@ -31,7 +31,7 @@ test.each<[string, Grade, string]>([
     "won’t help",
   ],
   ["can’t test Lab 2C", faulty({ isUnsupported: true, hasHiddenTests: true }), "won’t help"],
-  ["can’t test Lab 2C", faulty({ isUnsupported: true, because: "its own copy of the global Bob." }), "won’t help"],
+  ["can’t test Lab 2C", faulty({ isUnsupported: true, isInDoubt: true, because: "Bob." }), "won’t help"],
   ["couldn’t read your upload", faulty({ isOpen: true, openKind: "unreadable" }), "ask you for your files"],
   ["which of the files", faulty({ isOpen: true, openKind: "files" }), "choose the files"],
   ["which is the newest", faulty({ isOpen: true, openKind: "attempts" }), "choose one"],

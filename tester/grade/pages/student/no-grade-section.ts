@@ -6,7 +6,6 @@
 import { groupBy } from "../../../base/group-by";
 import { few } from "../../../base/text/few";
 import { escape, isolated } from "../../../report/markup";
-import { LANGUAGES } from "../../../submission/languages";
 import type { OpenKind } from "../../intake/ledger";
 import { hasTotal, isUnsettled, noGradeWords, type Grade, type LabGrade } from "../../result";
 import { isAwaited } from "./losses";
@@ -106,8 +105,8 @@ function asSentence(text: string): string {
 }
 
 /** A doubt reveals a failed run, which may have had a hidden seed. The other reasons come from the student's files alone. */
-function hasPublicReason({ isUnsupported, hasHiddenTests, because = "" }: LabGrade): boolean {
-  return isUnsupported === true && !hasHiddenTests && LANGUAGES.every((each) => each.doubtAbout(because) === undefined);
+function hasPublicReason({ isUnsupported, hasHiddenTests, isInDoubt }: LabGrade): boolean {
+  return isUnsupported === true && !hasHiddenTests && !isInDoubt;
 }
 
 /** Returns the distinct reasons, as markup. */

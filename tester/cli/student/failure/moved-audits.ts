@@ -1,0 +1,54 @@
+/** Keeps an audit at its place when a program prints more or less. Its token counts events, and each printed line is one. */
+import { line, shownLine } from "../../../base/text/shown";
+import { tokenOf } from "../../../course/token";
+import type { Program } from "../../../engine/realm/program";
+import { isAudit, parseEdits, printEdits, type Edit } from "../../../engine/trace/edit";
+import type { TraceEvent } from "../../../engine/trace/event";
+import { Trace } from "../../../engine/trace/trace";
+import { withPool } from "../../../run/child/with-pool";
+import { gate } from "../../../run/suite";
+import type { ChosenRun } from "../../choose";
+import { interruptSignal } from "../../interrupt";
+import { keptFailure } from "../../kept-failure";
+import { sayAside } from "../../say";
+
+/** Returns the run that corresponds, with the code in `impl`, to a saved failure of an audit. Any other run stays the same. */
+export async function followingPrints(chosen: ChosenRun, impl: string): Promise<ChosenRun> {
+  const { run, scenario } = chosen;
+  const kept = parseEdits(run.edits).some(isAudit) ? keptFailure(tokenOf(run)) : undefined;
+  if (kept === undefined) return chosen;
+  const gated = await gate(impl, scenario.role ?? "raft", undefined, { protocol: run.protocol });
+  if ("problems" in gated || gated.program.hash === kept.program.hash) return chosen;
+  const plan = { jobs: 1, signal: interruptSignal() };
+  const traceOf = async (program: Program, edits: string): Promise<string | undefined> =>
+    (await withPool(program, plan, (execute) => execute({ ...run, edits, trace: "always" })))?.trace;
+  const before = await traceOf(kept.program, run.edits);
+  const edits = await renumberedAudits(run.edits, before, (each) => traceOf(gated.program, each));
+  if (edits === printEdits(parseEdits(run.edits))) return chosen;
+  const moved = { ...run, edits };
+  sayAside(line`tester: Your code prints other lines now, so this run's token is ${shownLine(tokenOf(moved))}.`);
+  return { ...chosen, run: moved };
+}
+
+/**
+ * Renumbers a token's audits for a program that prints other lines. An audit keeps its number if the run differs in other ways.
+ * @param trace the run of the original program
+ */
+export async function renumberedAudits(
+  edits: string,
+  trace: string | undefined,
+  traceWith: (edits: string) => Promise<string | undefined>,
+): Promise<string> {
+  const all = parseEdits(edits);
+  const moved: Edit[] = all.filter((edit) => !isAudit(edit));
+  for (const audit of all.filter(isAudit).sort((a, b) => a.n - b.n)) {
+    const before = withoutLogs(trace).filter(({ n }) => n <= audit.n);
+    const now = withoutLogs(await traceWith(printEdits(moved))).at(before.length - 1);
+    moved.push({ ...audit, n: now !== undefined && now.atUs === before.at(-1)?.atUs ? now.n : audit.n });
+  }
+  return printEdits(moved);
+}
+
+function withoutLogs(trace: string | undefined): TraceEvent[] {
+  return trace === undefined ? [] : Trace.parse(trace).events.filter(({ kind }) => kind !== "log");
+}
