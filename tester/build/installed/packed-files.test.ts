@@ -4,6 +4,7 @@ import { kitRoot } from "../../base/kit-root";
 import { builtPath, OUTPUTS } from "../../base/outputs";
 import { folderWith } from "../course/course.fixture";
 import { FORWARDER, NAMING_TESTER, TAKEN } from "../handout/selection";
+import { LAUNCHER } from "../lab-scripts";
 import { closureOf, packagesIn } from "../sources";
 import { manifestIn } from "./find-course";
 import { packedFiles } from "./packed-files";
@@ -32,6 +33,11 @@ test("its only submissions are the starters", () => {
 test("it includes the files needed to build a handout", () => {
   const isPacked = (path: string) => packed.some((file) => file === path || file.startsWith(`${path}/`));
   expect([...TAKEN, ...NAMING_TESTER, FORWARDER].filter((path) => !isPacked(path))).toEqual([".gitignore", ".npmrc"]);
+});
+
+test("it includes the launcher, and the built files that the launcher starts", () => {
+  const started = readFileSync(join(kitRoot(), LAUNCHER), "utf8").match(/\.raftlab\/[\w-]+\.js/g)!;
+  expect([LAUNCHER, ...started].filter((path) => !packed.includes(path))).toEqual([]);
 });
 
 test("a course installs few packages, and they are enough for the types of raftlab/kit", () => {
