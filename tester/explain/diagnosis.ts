@@ -26,8 +26,10 @@ export type Variant =
   | "has-entry"
   | "had-entry-at-boot"
   | "lost-snapshot"
+  | "same-hint"
   // A server makes no progress.
   | "commit-announced"
+  | "resent-entries"
   | "timer-cleared"
   | "no-timer"
   | "candidate-without-timer"
@@ -60,6 +62,10 @@ export interface Fact {
   text: string;
   /** The nodes whose code a frame may show. The first is the one that acted. */
   nodes?: NodeId[] | undefined;
+  /** The events that it is about, most relevant first. If something has stopped, they are the end and the last time it happened. */
+  at?: number[] | undefined;
+  /** The log index that it is about. */
+  index?: number | undefined;
   variant?: Variant | undefined;
 }
 

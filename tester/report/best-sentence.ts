@@ -1,6 +1,7 @@
 /** Chooses the sentences that explain a failure best. The terminal puts them above the code frame, and the page at its top. */
 import type { Shown } from "../base/text/shown";
 import type { RunReport } from "../explain/run-report";
+import type { CodeContext } from "./code-context";
 
 export interface BestSentences {
   /** The part of the failure that they come from. `rule` is the first broken or suspected rule, and `law` is the violation. */
@@ -10,12 +11,16 @@ export interface BestSentences {
 }
 
 /** Prefers an error of the student's code, which explains itself. Then come a proof, observations, a guess and the violation. */
-export function bestSentences({ run, failure }: Required<Pick<RunReport, "run" | "failure">>): BestSentences {
+export function bestSentences(
+  { run, failure }: Required<Pick<RunReport, "run" | "failure">>,
+  { stuck }: CodeContext = {},
+): BestSentences {
   const { violation, origin, facts } = failure;
   const law = { source: "law", sentences: [violation.what] } as const;
   const rule = origin?.isNews === true ? ({ source: "rule", sentences: [origin.what] } as const) : law;
   if (violation.frames.length > 0) return law;
   if (origin?.isCertain === true) return rule;
+  if (stuck !== undefined && origin === undefined) return { source: "facts", sentences: stuck };
   if (facts.length === 0) return rule;
   return { source: run.stalls !== undefined && origin === undefined ? "stalls" : "facts", sentences: facts };
 }

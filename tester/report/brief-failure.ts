@@ -3,11 +3,11 @@
  * and the code. `replay` and the timeline show everything that is left out.
  */
 import { counted } from "../base/text/counted";
-import { line, shownLine, type Shown } from "../base/text/shown";
+import { joined, line, shownLine, type Shown } from "../base/text/shown";
 import type { RunReport, Failure } from "../explain/run-report";
 import { auditNote } from "./audit-note";
 import { bestSentences } from "./best-sentence";
-import { causeLines, codeSection, itemLine, stormLines, violationLines, type FailureOptions } from "./failure";
+import { causeLines, codeSection, factsOf, itemLine, stormLines, violationLines, type FailureOptions } from "./failure";
 import { printsPart, storyPart } from "./brief-story";
 import { replayCommand } from "./run-commands";
 import { clipped, rowsOf, shared, type Part } from "./terminal/rows";
@@ -84,14 +84,16 @@ function explanationParts(
   options: FailureOptions,
 ): Record<"best" | "law" | "rule" | "facts", Part> & { lawRows: number; isLong: boolean } {
   const { width = WIDTH } = options;
-  const { source, sentences } = bestSentences({ run, failure });
+  const { source, sentences } = bestSentences({ run, failure }, options.codeContext);
   const indented = (lines: readonly Shown[]): Shown[] => lines.map((each) => line`  ${each}`);
-  const otherFacts = indented(failure.facts.filter((fact) => !sentences.includes(fact)));
+  const otherFacts = indented(factsOf(failure, options).filter((fact) => !sentences.includes(fact)));
   const facts = text([...otherFacts, ...stormLines(failure, options)], width);
   const { law, leastRows: lawRows } = lawPart(failure, options);
   const parts = { law, rule: text(causeLines(failure), width), facts, lawRows, isLong: source === "stalls" };
   if (source === "law" || source === "rule") return { ...parts, best: parts[source], [source]: () => [] };
-  return { ...parts, best: (source === "stalls" ? textWithEnding : text)(indented(sentences), width) };
+  const best =
+    source === "stalls" ? textWithEnding(indented(sentences), width) : text(indented([joined(sentences, " ")]), width);
+  return { ...parts, best };
 }
 
 /** The diagnosis gets this many rows before the code gets any. */

@@ -1,4 +1,5 @@
 /** Collects what an inspected run adds to a failure's report: the place in the code, and the output up to the mistake. */
+import { shownLine, type Shown } from "../base/text/shown";
 import { nameOf, secondsOf, type EventOf, type TraceEvent } from "../engine/trace/event";
 import type { ExplainedResult } from "../explain/explain";
 import { traceOf } from "../explain/parsed-trace";
@@ -9,11 +10,14 @@ import { conditionNote } from "./branches/ran-line";
 import { locate } from "./frame/locate";
 import type { Hit } from "./frame/search";
 import { placeAt, type Site } from "./frame/site";
+import { stuckIn } from "./stuck/stuck";
 import { printsIn, type Print } from "./terminal/server-logs";
 
 export interface CodeContext {
   /** `n` is the number of the event in which the marked line ran. */
   site?: (Site & { n: number }) | undefined;
+  /** For a lack of progress: who is stuck, where in the code, and which servers are absent. */
+  stuck?: Shown[] | undefined;
   /** What the server with the first mistake had printed by then, or else all output up to the violation. */
   printed?: Print[] | undefined;
 }
@@ -27,12 +31,19 @@ export function codeContextOf(result: Inspection): CodeContext {
   const isTypeScript = Object.keys(code.texts ?? {}).every((file) => languageOfFile(file) === undefined);
   const printed = printedBefore(runReport, isTypeScript ? events : withoutKitWarnings(events));
   const lines = new RunLines(events, states, code);
-  const hit = locate(runReport, { events, code, lines });
+  const recording = { events, code, lines };
+  const { hit: stuckAt, sentences } = stuckIn(runReport, recording) ?? {};
+  const stuck = sentences?.map(shownLine);
+  const hit = locate(runReport, recording, stuckAt);
   const place = hit && placeAt(code, hit.line.file, hit.line.line);
-  if (hit === undefined || place === undefined) return { printed };
+  if (hit === undefined || place === undefined) return { printed, stuck };
   const when = `on ${nameOf(hit.turn.server, runReport.run.stats.servers)} at ${secondsOf(events[hit.n].atUs)}`;
-  const values = lines.valuesOf(hit.turn, hit.line);
-  return { printed, site: { ...place, n: hit.n, when, above: hit.above, column: hit.column, values, ...noteOf(hit) } };
+  const values = lines.valuesOf(hit.turn, hit.line, hit.execution);
+  return {
+    printed,
+    stuck,
+    site: { ...place, n: hit.n, when, above: hit.above, column: hit.column, values, ...noteOf(hit) },
+  };
 }
 
 function noteOf({ note, line }: Hit): Pick<Site, "note" | "isOfCondition"> {

@@ -92,6 +92,11 @@ export function causeLines({ rule, origin }: Failure): Shown[] {
   return [...(rule.length === 0 ? [] : [line`  ${rule}`]), ...event];
 }
 
+/** Returns the facts of the trace, after those that say who is stuck where. */
+export function factsOf({ facts }: Failure, { codeContext }: Pick<FailureOptions, "codeContext">): Shown[] {
+  return [...new Set([...(codeContext?.stuck ?? []), ...facts])];
+}
+
 export function storyOf({ story, before }: Failure): [Shown, readonly Shown[]] {
   if (story.length === 0) return [line`Last events`, before];
   return [line`What led to this`, story.map(({ atUs, text }) => line`${secondsOf(atUs)}  ${text}`)];
@@ -109,7 +114,7 @@ export function codeSection(
 
 function failureLines(failure: Failure, audit: Shown | undefined, options: FailureOptions): Shown[] {
   const { paint, width = WIDTH } = options;
-  const { title, place, facts, waiting, hidden, logs } = failure;
+  const { title, place, waiting, hidden, logs } = failure;
   const { evidence = [] } = failure.violation;
   const { what, frames, compared } = violationLines(failure.violation, options);
   const [heading, story] = storyOf(failure);
@@ -122,7 +127,7 @@ function failureLines(failure: Failure, audit: Shown | undefined, options: Failu
     ...apart([what, ...frames, ...compared]),
     ...apart(stormLines(failure, options)),
     ...apart(audit === undefined ? [] : [line`  ${audit}`]),
-    ...apart([...causeLines(failure), ...facts.map((fact) => line`  ${fact}`)]),
+    ...apart([...causeLines(failure), ...factsOf(failure, options).map((fact) => line`  ${fact}`)]),
     // This list can be long, so it comes after the first broken rule.
     ...section(line`What the clients did:`, evidence, width),
     ...section(line`${heading}:`, story, width, paint.speaker),

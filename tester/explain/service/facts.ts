@@ -6,15 +6,9 @@ import { fieldsOf } from "../../engine/trace/json-text";
 import type { Violation } from "../../laws/violation";
 import type { Fact, Observation } from "../diagnosis";
 import { REFUSAL } from "./hints";
-import { textsIn, type Attempt, type Operation, type ServiceRun } from "./service-run";
-import { sumBy } from "../../base/sum";
-
-/** An RPC returns within 7 s, so a client that is silent for longer has stopped retrying. */
-const SILENCE_US = 8_000_000;
-/** A healthy server replies much sooner than this. */
-const SLOW_US = 3_000_000;
-/** A speed test measures at least this many operations. */
-const MEASURED = 20;
+import type { Attempt, Operation, ServiceRun } from "./service-run";
+import { slowOperations } from "./slow-operation";
+import { stuckOperation } from "./stuck-operation";
 
 /** Returns the facts, most useful first. */
 export function serviceFacts(run: ServiceRun, violation: Violation): Fact[] {
@@ -26,7 +20,7 @@ export function factsFrom(byKind: Record<string, Observation | undefined>): Fact
 }
 
 function observationsOf(run: ServiceRun, violation: Violation): Record<string, Observation | undefined> {
-  if (violation.law === "operation-speed") return { "time-spent": timeSpent(run) };
+  if (violation.law === "operation-speed") return slowOperations(run);
   if (violation.law === "state-size") return { "last-snapshot": lastSnapshot(run) };
   if (violation.law === "snapshot-size") return { "largest-field": largestField(run) };
   const subject = run.subjectOf(violation);
@@ -37,11 +31,7 @@ function observationsOf(run: ServiceRun, violation: Violation): Record<string, O
       "no-entry": noEntry(run, subject),
       retries: retries(run, subject),
     };
-  return {
-    "client-silent": silence(run, subject, violation),
-    "request-waits": longestWait(run, subject, violation),
-    "whom-it-asked": serversAsked(run, subject),
-  };
+  return stuckOperation(run, subject, violation);
 }
 
 function appliedAndMissed(run: ServiceRun, get: Operation): Observation | undefined {
@@ -76,82 +66,6 @@ function retries(run: ServiceRun, { invoke, attempts }: Operation): Observation 
   const fates = [lost > 0 && `${lost} never arrived`, arrived > 0 && `${arrived} arrived but got no reply`];
   return {
     text: `${run.name(invoke.server)} sent the same request ${times} times: ${fates.filter(Boolean).join(", and ")}.`,
-  };
-}
-
-/** Reports a client that stopped sending. The text says "in this test" because RPCs to nonexistent servers aren't traced. */
-function silence(run: ServiceRun, { invoke, ok }: Operation, { atUs }: Violation): Observation | undefined {
-  const last = run.between(invoke.server, invoke.n).findLast(({ kind }) => kind === "send") ?? invoke;
-  if (ok !== undefined || atUs - last.atUs < SILENCE_US) return undefined;
-  return {
-    text: `${run.name(invoke.server)} sent no request to any server in this test after ${secondsOf(last.atUs)}.`,
-    nodes: [invoke.server],
-  };
-}
-
-function longestWait(run: ServiceRun, { invoke, attempts }: Operation, { atUs }: Violation): Observation | undefined {
-  const waits = attempts.flatMap(({ send, arrival, answer }) => {
-    const own = arrival && run.between(arrival.server, arrival.n, answer?.n);
-    if (own === undefined || own.some(({ kind }) => ["crash", "pause", "resume", "kill"].includes(kind))) return [];
-    return { send, own, arrival: arrival!, waitUs: (answer?.atUs ?? atUs) - arrival!.atUs };
-  });
-  const [longest] = waits.sort((a, b) => b.waitUs - a.waitUs);
-  if (longest === undefined || longest.waitUs < SLOW_US) return undefined;
-  const { send, own, arrival, waitUs } = longest;
-  const [text] = textsIn(send.args).sort((a, b) => b.length - a.length);
-  const applied = own.find((event) => event.kind === "apply" && text !== undefined && event.command.includes(text));
-  const meanwhile =
-    applied === undefined ? "" : ` It applied an entry with ${brief(text, 24)} at ${secondsOf(applied.atUs)}.`;
-  const got = `${run.name(send.to)} received ${run.name(invoke.server)}'s request at ${secondsOf(arrival.atUs)}`;
-  return { text: `${got} and left it unanswered for ${secondsOf(waitUs)}.${meanwhile}` };
-}
-
-/** Reports which servers received an operation's last requests, and what a leader did with them. */
-function serversAsked(run: ServiceRun, { invoke, attempts }: Operation): Observation | undefined {
-  const recent = attempts.slice(Math.floor(attempts.length / 2));
-  if (recent.filter(({ send }) => run.hasLog(send.to)).length < 3) return undefined;
-  const requests = `last ${recent.length} requests for ${run.name(invoke.server)}'s ${invoke.op}`;
-  const last = recent.findLast(({ isAtLeader }) => isAtLeader);
-  if (last === undefined) return { text: `The ${requests} went to ${followersAsked(run, recent)}` };
-  const leader = last.send.to;
-  const own = recent.filter(({ send, isAtLeader }) => isAtLeader && send.to === leader);
-  const got = `${run.name(leader)} received ${own.length === recent.length ? "all" : own.length} of the ${requests} while it claimed to be leader`;
-  const successor = run.successorOf(leader, last.arrival!.n);
-  const replaced = successor === undefined ? "" : ` ${run.name(successor)} has replaced it as leader.`;
-  const entries = counted(run.appliesBetween(leader, own[0].arrival!.n).length, "entry", "entries");
-  return { text: `${got}. It applied ${entries} after the first of them, and ${lastAnswer(own)}.${replaced}` };
-}
-
-/** Names the followers that a client tried. With just one, omits "None reached a leader": the test may have forced that. */
-function followersAsked(run: ServiceRun, attempts: readonly Attempt[]): string {
-  const asked = [...new Set(attempts.map(({ send }) => send.to))].sort((a, b) => a - b);
-  if (asked.length > 1) return `${asked.map(run.name).join(", ")}. None reached a leader.`;
-  const applied = run.appliedBy(asked[0], Infinity);
-  return `${run.name(asked[0])}. It ${applied === undefined ? "" : `has applied up to index ${applied}, and `}${lastAnswer(attempts)}.`;
-}
-
-function lastAnswer(attempts: readonly Attempt[]): string {
-  const reply = attempts.findLast(({ answer }) => answer !== undefined)?.answer!.reply;
-  if (reply === undefined) return "never replied";
-  // Quote only the error code if there is one, because truncating the whole reply could cut it off.
-  const [error = reply] = /"Err[A-Z]\w*"/.exec(reply) ?? [];
-  return `last replied with ${brief(error, 40)}`;
-}
-
-function timeSpent(run: ServiceRun): Observation | undefined {
-  const spans = run.operations.slice(-MEASURED).flatMap(({ invoke, ok, endedBy }) => {
-    const applied = endedBy && run.appliesBetween(endedBy.answer.server, endedBy.arrival.n, endedBy.answer.n).at(-1);
-    if (ok === undefined || applied === undefined) return [];
-    return [
-      [endedBy!.send.atUs - invoke.atUs, applied.atUs - endedBy!.arrival.atUs, endedBy!.answer.atUs - applied.atUs],
-    ];
-  });
-  if (spans.length === 0) return undefined;
-  const [send, apply, answer] = [0, 1, 2].map((i) =>
-    (sumBy(spans, (span) => span[i]) / spans.length / 1_000).toFixed(1),
-  );
-  return {
-    text: `On average, the clerk took ${send} ms to send the request that succeeded. The server took ${apply} ms to apply an entry, and ${answer} ms more to reply.`,
   };
 }
 

@@ -203,9 +203,7 @@ test("reports a leader that applies an entry with a get's key but doesn't reply"
   clients.lead(0, true);
   clients.waitsForGet();
   expect(clients.facts("operation")).toEqual([
-    expect.stringMatching(
-      /^S0 received C0's request at .* and left it unanswered for 4\.002 s\. It applied an entry with "k"/,
-    ),
+    expect.stringMatching(/^S0 left C0's request unanswered for 4\.002 s\. It applied an entry for it/),
   ]);
 });
 
@@ -215,7 +213,7 @@ test("the clerk isn't blamed when a leader repeatedly rejects a get", () => {
   clients.refusedGet(8);
   expect(clients.found("operation")).not.toContain("clerk-tries-on");
   expect(clients.facts("operation")).toContain(
-    "S0 received all of the last 4 requests for C0's get while it claimed to be leader. It applied 0 entries after the first of them, and last replied with {}.",
+    "C0 waits for its get. S0 received 4 of its last 4 requests as leader, applied 0 entries meanwhile, and last replied with {}.",
   );
 });
 
@@ -248,14 +246,14 @@ describe("a get is stuck", () => {
     const clients = grouped();
     clients.lead(0, true);
     clients.unansweredGet(0, 0, 2);
-    expect(clients.facts("operation").at(-1)).toMatch(/^S0 received 4 of the last 6 requests for C0's get/);
+    expect(clients.facts("operation").at(-1)).toMatch(/ S0 received 4 of its last 6 requests as leader/);
   });
 
   test("a client that polls one follower isn't told that it missed the leader", () => {
     const clients = grouped();
     clients.unansweredGet(0, 0);
     expect(clients.facts("operation").at(-1)).toBe(
-      "The last 4 requests for C0's get went to S0. It has applied up to index 0, and never replied.",
+      "C0 waits for its get. Its last 4 requests went to S0, which has applied up to index 0, and never replied.",
     );
   });
 

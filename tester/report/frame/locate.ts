@@ -1,10 +1,10 @@
 /** Chooses the one line of a submission that a failure's code frame marks. */
 import { placeIn } from "../../engine/trace/event";
 import type { RunReport } from "../../explain/run-report";
-import type { Broken } from "../../explain/diagnosis";
+import type { Broken, Diagnosis, Fact } from "../../explain/diagnosis";
 import { protocolIn } from "../../protocols/protocols";
-import { FACT_LEADS, freshInstall, LAW_LEADS, RULE_LEADS } from "./raft-leads";
-import { Search, type Hit, type Locator, type Recording } from "./search";
+import { freshInstall, LAW_LEADS, RULE_LEADS } from "./raft-leads";
+import { Search, type Hit, type Recording } from "./search";
 import { SERVICE_FACT_LEADS, SERVICE_LAW_LEADS, SERVICE_RULE_LEADS } from "./service-leads";
 
 const BY_RULE = new Map(Object.entries({ ...RULE_LEADS, ...SERVICE_RULE_LEADS }));
@@ -13,22 +13,27 @@ const BY_LAW = new Map(Object.entries({ ...LAW_LEADS, ...SERVICE_LAW_LEADS }));
 /** A missing value in a function this short usually comes from its arguments. */
 const ACCESSOR_LINES = 3;
 
-/** Follows the strongest lead: a certain rule, then a stack, then facts and guesses, and last the law. */
-export function locate({ run, diagnosis, failure }: RunReport, recording: Recording): Hit | undefined {
+/**
+ * Follows the strongest lead: a certain rule, then a stack, then facts and guesses, and last the law.
+ * @param stuck the line at which the run is stuck, if it is
+ */
+export function locate({ run, diagnosis, failure }: RunReport, recording: Recording, stuck?: Hit): Hit | undefined {
   const { law, what, servers, n, frames } = run.violation!;
   const atEnd = new Search(recording, { nodes: servers, at: [n] });
   const { origin } = failure!;
   if (frames.length > 0 && !origin?.isCertain && !isRetryStorm(diagnosis)) return thrownAt(atEnd, frames, what);
-  if (protocolIn(recording.events).name !== "raft" || diagnosis === undefined || run.stalls) return undefined;
-  const byFact: Record<string, Locator> = origin?.isCertain
-    ? {}
-    : { ...SERVICE_FACT_LEADS, ...(!origin && FACT_LEADS) };
-  const fact = Object.keys(byFact)
-    .flatMap((kind) => diagnosis.facts?.find((each) => each.kind === kind) ?? [])
-    .at(0);
+  if (protocolIn(recording.events).name !== "raft" || diagnosis === undefined || run.stalls) return stuck;
+  const fact = origin?.isCertain ? undefined : serviceFactOf(diagnosis);
   if (fact !== undefined)
-    return byFact[fact.kind](new Search(recording, { variant: fact.variant, nodes: fact.nodes ?? [], at: [n] }));
-  return origin === undefined ? BY_LAW.get(law)?.(atEnd, run.violation!) : brokenAt(diagnosis.broken[0], recording);
+    return SERVICE_FACT_LEADS[fact.kind](new Search(recording, { ...fact, nodes: fact.nodes ?? [], at: [n] }));
+  if (origin === undefined) return stuck ?? BY_LAW.get(law)?.(atEnd, run.violation!);
+  return brokenAt(diagnosis.broken[0], recording, stuck);
+}
+
+function serviceFactOf({ facts = [] }: Diagnosis): Fact | undefined {
+  return Object.keys(SERVICE_FACT_LEADS)
+    .flatMap((kind) => facts.find((each) => each.kind === kind) ?? [])
+    .at(0);
 }
 
 /** In a storm of rejected requests, the line that exceeded the budget says little. */
@@ -36,8 +41,11 @@ function isRetryStorm(diagnosis: RunReport["diagnosis"]): boolean {
   return diagnosis?.facts?.some(({ kind }) => kind === "refusals") === true;
 }
 
-function brokenAt({ rule, variant, servers, n, ranAt = [n] }: Broken, recording: Recording): Hit | undefined {
-  return BY_RULE.get(rule)?.(new Search(recording, { variant, nodes: servers, at: ranAt }));
+/** If a rule leads nowhere, the place where the same server is stuck is the next best thing. */
+function brokenAt(broken: Broken, recording: Recording, stuck: Hit | undefined): Hit | undefined {
+  const { rule, variant, servers, n, ranAt = [n] } = broken;
+  const hit = BY_RULE.get(rule)?.(new Search(recording, { variant, nodes: servers, at: ranAt }));
+  return hit ?? (stuck?.turn.server === servers[0] ? stuck : undefined);
 }
 
 function hitAt(search: Search, frame: string | undefined, note: string): Hit | undefined {

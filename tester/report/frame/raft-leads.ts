@@ -1,10 +1,10 @@
-/** Says which action to look for, for each rule, fact and law of Raft. A lead that isn't listed gets no frame. */
+/** Says which action to look for, for each rule and law of Raft. A lead that isn't listed gets no frame. */
 import type { RuleName } from "../../explain/raft/rule";
 import { callbackOf, predicateOf, saverOf, sourceOfValue } from "./decisions";
 import type { ActionName } from "./actions";
 import type { Hit, LawLocator, Locator, Search } from "./search";
 
-const [VOTE, APPEND, INSTALL] = [/vote/i, /append/i, /snapshot/i];
+const INSTALL = /snapshot/i;
 
 const here =
   (...actions: ActionName[]): Locator =>
@@ -15,12 +15,12 @@ const latest =
   (search) =>
     search.latest(action);
 
-function shifted(hit: Hit | undefined, above: number): Hit | undefined {
+export function shifted(hit: Hit | undefined, above: number): Hit | undefined {
   return hit && { ...hit, above };
 }
 
 /** Moves a check into the predicate that it calls, if there is one. */
-function checked(search: Search, hit: Hit | undefined, subject: RegExp): Hit | undefined {
+export function checked(search: Search, hit: Hit | undefined, subject: RegExp): Hit | undefined {
   return predicateOf(search, hit, subject) ?? hit;
 }
 
@@ -28,11 +28,11 @@ const commits: Locator = (search) => sourceOfValue(search, search.latest("commit
 const setsMatch: Locator = (search) => shifted(sourceOfValue(search, search.latest("setsMatch")), 1);
 const comparesLogs: Locator = (search) =>
   predicateOf(search, search.here("passesLog"), /last/i) ?? search.here("comparesLogs");
-const restores: Locator = (search) => search.back("boot").here("decodes");
+export const restores: Locator = (search) => search.back("boot").here("decodes");
 const stores = here("changesLog", "readsEntries");
 
 /** A change that wasn't saved points to the change, unless the saved state leaves out what changed. */
-function unsaved(search: Search, field: RegExp, ...actions: ActionName[]): Hit | undefined {
+export function unsaved(search: Search, field: RegExp, ...actions: ActionName[]): Hit | undefined {
   const encoder = search.latest("encodes");
   const body = search.bodyOf(encoder);
   const hasSaved = search.effects().some(({ kind }) => kind === "save");
@@ -144,86 +144,12 @@ export const RULE_LEADS: Partial<Record<RuleName, Locator>> = {
   "requests-are-answered": here("anything"),
 };
 
-function refused(search: Search): Hit | undefined {
-  const leader = search.on(1);
-  if (search.is("impossible-entry")) return leader.latest("buildsAppend");
-  if (search.is("had-entry-at-boot")) return restores(search);
-  if (search.is("has-entry")) return checked(search, search.latest("checksPrevious"), /prev/i);
-  if (search.is("other-term", "lost-snapshot")) return undefined;
-  const change = search.back("crash").latest("changesLog");
-  const isUnsaved =
-    change &&
-    !search
-      .from(change.n)
-      .effects()
-      .some(({ kind }) => kind === "save");
-  if (isUnsaved) return unsaved(search.from(change.n), /./, "changesLog");
-  const reply = leader.past().find((event) => event.kind === "return" && event.from === search.lead.nodes[0]);
-  return (
-    leader.latest("assumesMatch") ??
-    leader.from(reply?.n).here("backsUp", "setsNext") ??
-    shifted(leader.latest("setsNext"), 0.2)
-  );
-}
-
-function notCommitted(leader: Search): Hit | undefined {
-  if (leader.is("commit-announced")) return notApplied(leader);
-  const reply = leader.back("return", APPEND);
-  return reply.here("countsCopies") ?? shifted(reply.here("setsMatch", "setsNext"), 0.4);
-}
-
-function notApplied(search: Search): Hit | undefined {
-  const commit = search.latest("commits");
-  if (commit === undefined) return search.latest("readsCommit");
-  const apply = search.latest("setsApplied");
-  return apply !== undefined && apply.n >= commit.n ? apply : shifted(commit, 0.5);
-}
-
-function silent(search: Search): Hit | undefined {
-  if (search.is("timer-cleared")) return search.latest("resetsTimer");
-  if (!search.is("no-timer", "candidate-without-timer")) return undefined;
-  const boot = search.back("boot");
-  if (search.back("arm").lead.at[0] < boot.lead.at[0]) return boot.here("anything");
-  return search.latest(search.is("candidate-without-timer") ? "campaigns" : "setsTerm");
-}
-
-const heardLeader: Locator = (search) => search.back("deliver", APPEND).here("checksTerm");
-
-/** If the function that sets the timer also clears it, then the handler didn't call that function. */
-function oldTimer(search: Search): Hit | undefined {
-  const hit = search.latest("setsTimeout");
-  return search.bodyOf(hit).includes("clearTimeout") ? heardLeader(search) : hit;
-}
-
 /** A ticker must check the role before an election. A timer is usually cleared when the server becomes leader. */
 function timedOutLeader(search: Search): Hit | undefined {
   if (search.here("campaigns") === undefined) return shifted(decided(search, search.here("follows")), 0.8);
   const caller = search.caller(search.here("campaigns"));
   return caller === undefined || search.bodyOf(caller).includes("setTimeout") ? search.latest("leads") : caller;
 }
-
-/** The leads for facts, by kind. The first kind that a run has decides. */
-export const FACT_LEADS: Record<string, Locator> = {
-  "old-timer": oldTimer,
-  "same-timeouts": latest("setsTimeout"),
-  "short-timeouts": latest("setsTimeout"),
-  "same-term": latest("campaigns"),
-  "one-by-one": (search) => search.back("send", VOTE).here("sends"),
-  "refused-vote": (search) => predicateOf(search, search.latest("passesLog"), /last/i) ?? search.latest("comparesLogs"),
-  "silent-server": silent,
-  "open-call": latest("pacesHeartbeats"),
-  "no-heartbeat": latest("pacesHeartbeats"),
-  "needless-election": heardLeader,
-  "start-refuses": (search) => search.back("start").here("anything"),
-  refusals: refused,
-  "same-snapshot": (search) => shifted(search.back("return", INSTALL).here("setsNext", "setsMatch", "checksTerm"), 0.4),
-  "not-sent": latest("offersEntries"),
-  "not-committed": notCommitted,
-  "commit-not-told": latest("tellsCommit"),
-  "not-applied": notApplied,
-  "no-compaction": (search) => search.back("snapshot").here("compacts", "anything"),
-  "misplaced-log": latest("compacts"),
-};
 
 export const LAW_LEADS: Record<string, LawLocator> = {
   "start-keeps-its-promise": (search) => (search.event?.kind === "started" ? search.here("anything") : undefined),

@@ -5,6 +5,7 @@ import type { Variant } from "../../explain/diagnosis";
 import type { Violation } from "../../laws/violation";
 import type { RanLine, RunLines } from "../branches/lines-that-ran";
 import type { LoggedTurn } from "../branches/logged-turns";
+import type { Report } from "../branches/probed";
 import { ACTIONS, type Action, type ActionName } from "./actions";
 import { placeAt } from "./site";
 
@@ -17,6 +18,10 @@ export interface Hit {
   above: number;
   column?: number | undefined;
   note?: string;
+  /** The execution of the line whose values to show, if it isn't the turn's last one. */
+  execution?: Report[] | undefined;
+  /** A sentence about what happens at this line. */
+  says?: string | undefined;
 }
 
 /** A broken rule, a fact or a violation. */
@@ -26,6 +31,7 @@ export interface Lead {
   nodes: readonly NodeId[];
   /** The events, most relevant first. */
   at: readonly number[];
+  index?: number | undefined;
 }
 
 export interface Recording {

@@ -52,8 +52,6 @@ export const SERVICE_FACT_LEADS: Record<string, Locator> = {
   "write-applied": (search) => search.latest("checksDuplicate"),
   "last-snapshot": (search) => search.latest("takesSnapshot"),
   "largest-field": (search) => search.latest("encodesService"),
-  "client-silent": (search) =>
-    search.back("return").lead.at[0] > search.back("send").lead.at[0] ? search.latest("asks") : undefined,
 };
 
 /** Points to the write if a get saw it twice. A get that is wrong all by itself saw a value that nobody wrote. */

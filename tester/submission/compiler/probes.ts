@@ -16,7 +16,7 @@ const TEXT_MAX = 200;
 
 const READS = /^(Identifier|(Member|Chain|Call)Expression)$/;
 /** The fields that hold a name or a target, and not a value. */
-const NO_VALUE = new Set(["id", "params", "param", "label", "meta", "superClass", "callee", "tag", "object"]);
+const NO_VALUE = new Set(["id", "params", "param", "label", "meta", "superClass", "callee", "tag", "object", "body"]);
 
 /** Whether the child in this field is evaluated for a value that the code then uses. */
 function isValue(node: AnyNode, field: string): boolean {

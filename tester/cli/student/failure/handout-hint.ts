@@ -11,7 +11,9 @@ const RULE_NEAR_FACT: Readonly<Record<string, string | undefined>> = {
   "needless-election": "timer-reset-by-the-right-things",
   "no-candidate": "candidate-tries-again",
   "steps-down": "leader-leads-on",
+  "old-timer": "timer-reset-by-the-right-things",
   votes: "majority-elects",
+  "few-votes": "majority-elects",
   refusals: "next-index-backs-up",
   "unsaved-entry": "saved-before-answered",
 };

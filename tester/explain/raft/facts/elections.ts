@@ -3,11 +3,10 @@ import { counted } from "../../../base/text/counted";
 import { secondsOf, type TraceEvent } from "../../../engine/trace/event";
 import { isTurn } from "../../../engine/trace/turns";
 import type { Fact } from "../../diagnosis";
-import { isBehind } from "../message";
-import { logEnd } from "../saved-state";
 import type { Seen, SeenCall } from "../seen";
 import { REPEATS_MIN, fact, LATELY, ms, type Ending } from "./ending";
 import { timersSince } from "./timers";
+import { voteFacts } from "./votes";
 
 /** How many elections must have the same timing to rule out coincidence, even if a coarse ticker rounds the timeouts. */
 const ELECTIONS = 6;
@@ -26,7 +25,7 @@ export function electionFacts(end: Ending): Fact[] {
     ...sameTerm(end, lately),
     ...oneByOne(end, lately),
     ...silent,
-    ...votes(end, lately),
+    ...voteFacts(end, asked),
   ];
 }
 
@@ -37,12 +36,15 @@ function nobodyAsks(end: Ending): Fact[] {
     return fact(
       "alone",
       `S0 is the only server, so it never gets a reply. It reached term ${term}, and ${end.up[0]?.isLeader ? "is the leader" : "isn't the leader"}`,
+      [0],
     );
   const why =
     timers === 0
       ? "No server ever set a timer"
       : `Timers fired ${counted(fired, "time")}, and the highest term is ${term}`;
-  return fact("no-candidate", `No server ever asked for a vote. ${why}`);
+  const { id } = end.up.at(0) ?? { id: 0 };
+  const at = [end.violation.n, end.last(id, "boot")?.n ?? 0];
+  return fact("no-candidate", `No server ever asked for a vote. ${why}`, [id], { at });
 }
 
 /** Returns the delay of each timer that started an election. */
@@ -138,28 +140,5 @@ function silence(end: Ending, server: Seen): Fact[] {
   const timers = timersSince(end, server, since);
   const variant =
     timers.variant === "no-timer" && !hasLed && stood.has(term) ? "candidate-without-timer" : timers.variant;
-  return fact("silent-server", `${text}. ${timers.text}`, [id], variant);
-}
-
-function votes(end: Ending, lately: readonly SeenCall[]): Fact[] {
-  const answered = lately.filter(({ reply, isReturned }) => isReturned && reply?.yes !== undefined);
-  const got = lately.filter(({ delivery }) => delivery !== undefined);
-  if (got.length >= REPEATS_MIN && !end.world.isOneWay && got.every(({ answer }) => answer === undefined))
-    return fact("no-reply", `Servers received ${got.length} vote requests ${LATELY} and replied to none`);
-  if (answered.length < REPEATS_MIN) return [];
-  const granted = answered.filter(({ reply }) => reply!.yes).length;
-  const count = `Candidates received ${counted(answered.length, "reply", "replies")} ${LATELY}, and ${granted === 0 ? "none" : granted} granted the vote`;
-  const refused = answered.find((call) => isFreeVoteRefused(end, call));
-  if (refused === undefined) return fact("votes", count);
-  const { send, request, delivery } = refused;
-  const example = `${end.name(send.to)} was in term ${delivery!.before.term} and refused to vote for ${end.name(send.server)} in term ${request!.term}`;
-  return [...fact("votes", count), ...fact("refused-vote", `${example}, although its own log wasn't ahead`, [send.to])];
-}
-
-/** Whether a server refuses to vote for an up-to-date candidate in a term that is new to the server. */
-function isFreeVoteRefused({ world }: Ending, { request, reply, delivery }: SeenCall): boolean {
-  if (request?.kind !== "vote" || reply?.yes !== false || delivery!.before.term >= request.term) return false;
-  const { disk } = delivery!.before;
-  if (!world.events.some(({ kind }) => kind === "start" || kind === "invoke")) return true;
-  return delivery!.isSettled && disk !== undefined && request.log !== undefined && !isBehind(request.log, logEnd(disk));
+  return fact("silent-server", `${text}. ${timers.text}`, [id], { variant, at: [end.violation.n, since.n] });
 }

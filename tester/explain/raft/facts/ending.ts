@@ -1,7 +1,7 @@
 /** A view of the end of a failed run, shared by the functions that collect facts. */
 import { nameOf, type EventOf, type NodeId, type TraceEvent } from "../../../engine/trace/event";
 import type { Violation } from "../../../laws/violation";
-import type { Fact, Variant } from "../../diagnosis";
+import type { Fact } from "../../diagnosis";
 import type { Seen, SeenCall } from "../seen";
 import type { World } from "../world";
 import { RECENT_US } from "../../run-view";
@@ -15,6 +15,7 @@ export class Ending {
   readonly calls: readonly SeenCall[];
   /** The servers that are up and not paused. */
   readonly up: readonly Seen[];
+  private returns: ReadonlyMap<number, TraceEvent> | undefined;
 
   constructor(
     readonly world: World,
@@ -44,6 +45,12 @@ export class Ending {
     );
   }
 
+  /** Returns the event at which a call's reply reached its sender. */
+  returnOf({ send }: SeenCall): TraceEvent | undefined {
+    this.returns ??= new Map(this.eventsOf("return").map((event) => [event.call, event]));
+    return this.returns.get(send.call);
+  }
+
   last(id: NodeId, ...kinds: TraceEvent["kind"][]): TraceEvent | undefined {
     return this.world.events.findLast(
       (event) => kinds.includes(event.kind) && "server" in event && event.server === id,
@@ -51,8 +58,13 @@ export class Ending {
   }
 }
 
-export function fact(kind: string, text: string, nodes?: NodeId[], variant?: Variant): Fact[] {
-  return [{ kind, text: `${text}.`, nodes, variant }];
+export function fact(
+  kind: string,
+  text: string,
+  nodes?: NodeId[],
+  more?: Pick<Fact, "at" | "index" | "variant">,
+): Fact[] {
+  return [{ kind, text: `${text}.`, nodes, ...more }];
 }
 
 export function ms(us: number): string {

@@ -42,7 +42,7 @@ function steppedDown(end: Ending, won: State, lost: State, { trigger }: Turn): F
   if (lost.term > won.term && trigger.kind !== "fire" && (term ?? Infinity) > won.term) return [];
   const stopped = `${end.name(won.server)} stopped leading term ${won.term} after ${ms(lost.atUs - won.atUs)}`;
   const entered = lost.term > won.term ? `, and entered term ${lost.term}` : "";
-  return fact("steps-down", `${stopped}, ${occasionOf(end, trigger, term)}${entered}`);
+  return fact("steps-down", `${stopped}, ${occasionOf(end, trigger, term)}${entered}`, [won.server], { at: [lost.n] });
 }
 
 function occasionOf(end: Ending, trigger: Trigger, term: number | undefined): string {
@@ -68,41 +68,26 @@ function challenged(end: Ending, won: State, lost: State, { trigger }: Turn): Fa
         ? `nothing to ${follower}`
         : `${counted(sent.length, "message")} to ${follower} and then nothing`;
     const text = `${leader}, sent ${what} for ${ms(gapUs)}. Then ${follower} started an election`;
-    return [...fact("no-heartbeat", text, [won.server]), ...openCall(end, won.server, lost)];
+    return fact("no-heartbeat", text, [won.server, lost.server], { at: [lost.n, (sent.at(-1)?.send ?? won).n] });
   }
   const heard = sent.findLast(({ delivery }) => delivery !== undefined && delivery.at.n < lost.n);
   if (heard === undefined) return [];
   const refused = heard.reply?.yes === false ? "rejected" : "received";
   const text = `${follower} started an election ${ms(lost.atUs - heard.delivery!.at.atUs)} after it ${refused} a message from ${leader}`;
-  return [...fact("needless-election", text, [lost.server]), ...oldTimer(end, trigger, heard)];
-}
-
-/** Reports a leader that seems blocked on an unanswered RPC to a server other than the follower that timed out. */
-function openCall(end: Ending, leader: NodeId, lost: State): Fact[] {
-  const own = end.calls.filter(({ send }) => send.server === leader && send.n < lost.n);
-  const { send, answer } = own.at(-1) ?? {};
-  if (send === undefined || send.to === lost.server || answer !== undefined || lost.atUs - send.atUs < GAP_US)
-    return [];
-  return fact(
-    "open-call",
-    `${end.name(leader)} had sent nothing since an RPC to ${end.name(send.to)} that got no reply`,
-    [leader],
-  );
+  const old = oldTimer(end, trigger, heard);
+  const [kind, whole] = old === undefined ? ["needless-election", text] : ["old-timer", `${text}. ${old}`];
+  return fact(kind, whole, [lost.server], { at: [trigger.n] });
 }
 
 /** Reports an election timer that was set before the leader's last message arrived. */
-function oldTimer(end: Ending, fire: EventOf<"fire">, { delivery }: SeenCall): Fact[] {
+function oldTimer(end: Ending, fire: EventOf<"fire">, { delivery }: SeenCall): string | undefined {
   const pending = pendingTimers(end, fire.server, fire.n);
   const timer = pending.find((each) => each.timer === fire.timer);
   // A timer shorter than `GAP_US` isn't an election timeout. It only polls to see whether an election is due.
-  if (timer === undefined || timer.delayUs < GAP_US || timer.n > delivery!.at.n) return [];
+  if (timer === undefined || timer.delayUs < GAP_US || timer.n > delivery!.at.n) return undefined;
   const alike = pending.filter(({ delayUs }) => delayUs >= GAP_US).length;
   // A single long timer that is never cleared may belong to a correct loop that sleeps and then checks a flag.
-  if (alike === 1 && end.eventsOf("disarm").length === 0) return [];
+  if (alike === 1 && end.eventsOf("disarm").length === 0) return undefined;
   const more = alike > 1 ? `. ${end.name(fire.server)} had ${alike} such timers pending` : "";
-  return fact(
-    "old-timer",
-    `Its ${ms(timer.delayUs)} timer was set before that message arrived, and was never cleared${more}`,
-    [fire.server],
-  );
+  return `Its ${ms(timer.delayUs)} timer was set before that message arrived, and was never cleared${more}`;
 }

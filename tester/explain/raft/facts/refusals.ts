@@ -1,4 +1,5 @@
 /** Counts the AppendEntries that a follower rejected, and quotes what it has saved or confirmed at prevLogIndex. */
+import { fieldsOf } from "../../../engine/trace/json-text";
 import type { Fact, Observation } from "../../diagnosis";
 import { endOf, type AppendRequest } from "../message";
 import { lastIndex, termOfEntry } from "../saved-state";
@@ -14,16 +15,17 @@ export function refusals(end: Ending, link: { follower: Seen; lately: readonly S
     (call): call is Refused => call.request?.kind === "append" && call.reply?.yes === false,
   );
   if (refused.length < REPEATS_MIN) return [];
-  const { send, request, reply } = refused.at(-1)!;
+  const { send, request, reply, delivery, answer } = refused.at(-1)!;
   const { prevLogIndex: prev, prevLogTerm } = request;
   const nodes = [follower.id, send.server];
+  const at = [delivery!.at.n];
   const count = `${end.name(follower.id)} rejected ${refused.length} AppendEntries from ${end.name(send.server)} ${LATELY}`;
   if (reply!.term !== undefined && reply!.term !== request.term)
     return fact(
       "refusals",
       `${count}. The requests had term ${request.term}, and it replied with term ${reply!.term}`,
       nodes,
-      "other-term",
+      { at, variant: "other-term" },
     );
   const same = refused.filter((call) => call.request.prevLogIndex === prev).length;
   if (same < REPEATS_MIN)
@@ -31,10 +33,16 @@ export function refusals(end: Ending, link: { follower: Seen; lately: readonly S
       "refusals",
       `${count}, while prevLogIndex went from ${refused[0].request.prevLogIndex} to ${prev}`,
       nodes,
+      { at },
     );
   const where = `${same === refused.length ? "all" : `${same} of them`} with prevLogIndex ${prev} (term ${prevLogTerm})`;
   const { text, variant } = ownEntry(end, follower, request);
-  return fact("refusals", `${count}, ${where}${text}`, nodes, variant);
+  const hints = Object.entries(fieldsOf(answer!.reply)).filter(([name]) => !/term/i.test(name));
+  const isSameHint = hints.some(([, value]) => typeof value === "number" && value > prev);
+  return fact("refusals", `${count}, ${where}${text}`, nodes, {
+    at,
+    variant: variant ?? (isSameHint ? "same-hint" : undefined),
+  });
 }
 
 function ownEntry(end: Ending, follower: Seen, { prevLogIndex: prev, prevLogTerm, term }: AppendRequest): Observation {

@@ -2,6 +2,7 @@
 import { counted } from "../../../base/text/counted";
 import { brief } from "../../../engine/trace/brief";
 import { canonical } from "../../../engine/trace/canonical";
+import { secondsOf } from "../../../engine/trace/event";
 import type { Fact } from "../../diagnosis";
 import { endOf } from "../message";
 import { appliedBy, type Seen, type SeenCall } from "../seen";
@@ -57,14 +58,14 @@ function notTaken(end: Ending, { id, term }: Seen): Fact[] {
 
 function noMessages(end: Ending, { leader, follower, sent, lately }: Link): Fact[] {
   const [from, to] = [end.name(leader.id), end.name(follower.id)];
-  if (!sent.some(({ send }) => end.isLate(send)))
-    return fact(
-      "no-heartbeat",
-      `${from} leads term ${leader.term}, but sent ${to} nothing ${sent.length === 0 ? "in that term" : LATELY}`,
-      [leader.id],
-    );
+  if (!sent.some(({ send }) => end.isLate(send))) {
+    const since = sent.at(-1)?.send ?? end.last(leader.id, "state")!;
+    const text = `${from}, leader of term ${leader.term}, has sent ${to} nothing since ${secondsOf(since.atUs)}`;
+    return fact("no-heartbeat", text, [leader.id, follower.id], { at: [end.violation.n, since.n] });
+  }
   if (lately.length < REPEATS_MIN || end.world.isOneWay || lately.some(({ answer }) => answer !== undefined)) return [];
-  return fact("no-reply", `${to} received ${lately.length} requests from ${from} ${LATELY} and replied to none`);
+  const text = `${to} received ${lately.length} requests from ${from} ${LATELY} and replied to none`;
+  return fact("no-reply", text, [follower.id], { at: [end.violation.n, lately[0].delivery!.at.n] });
 }
 
 function sameSnapshot(end: Ending, { leader, follower, lately }: Link): Fact[] {
@@ -123,17 +124,21 @@ function notApplied(end: Ending, leader: Seen, links: readonly Link[]): Fact[] {
     return fact(
       "alone",
       `S0 is the only server, so it never gets a reply. It accepted a command at index ${index}, but has applied only up to index ${applied}`,
+      [leader.id],
     );
   // Replicating an entry from an earlier term doesn't commit it (Raft §5.4.2).
   if (!sent.some(isOwn)) return [];
   const who = links.filter((_, i) => heard[i] >= index).map(({ follower }) => end.name(follower.id));
+  const confirmations = sent.filter((call) => call.isReturned && confirmedBy(call) >= index);
+  const firsts = links.flatMap(({ follower }) => confirmations.find(({ send }) => send.to === follower.id) ?? []);
+  const [lastReply] = firsts.map((call) => end.returnOf(call)!).sort((a, b) => b.n - a.n);
   const sentCommit = highest(sent, commitIn);
   const commit = Number.isNaN(sentCommit) ? "" : `, and its highest leaderCommit is ${sentCommit}`;
   return fact(
     "not-committed",
     `${who.join(" and ")} confirmed index ${index} to ${name}, leader of term ${leader.term}. ${name} has applied up to index ${applied}${commit}`,
     [leader.id],
-    sentCommit > applied ? "commit-announced" : undefined,
+    { index, at: [lastReply.n], variant: sentCommit > applied ? "commit-announced" : undefined },
   );
 }
 
@@ -154,6 +159,7 @@ function notOffered(end: Ending, { leader, follower, sent, lately }: Link): Fact
     return fact(
       "not-offered",
       `${has} its ${lately.length} requests to ${to} ${LATELY} ${offered === 0 ? "had no entries" : `went only up to index ${offered}`}`,
+      [leader.id],
     );
   const sentCommit = highest(lately, commitIn);
   return sentCommit < due
@@ -171,6 +177,7 @@ function followerBehind(end: Ending, { follower, lately }: Link): Fact[] {
     "not-applied",
     `${end.name(follower.id)} confirmed index ${confirmed} and received leaderCommit ${sentCommit}, but has applied only up to index ${appliedBy(follower)}`,
     [follower.id],
+    { at: [accepted.at(-1)!.delivery!.at.n] },
   );
 }
 

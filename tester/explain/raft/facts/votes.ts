@@ -1,0 +1,80 @@
+/** Says what became of the requests for votes in a cluster that has no leader. */
+import { groupBy } from "../../../base/group-by";
+import { counted } from "../../../base/text/counted";
+import { listed } from "../../../base/text/shown";
+import { nameOf } from "../../../engine/trace/event";
+import type { Fact } from "../../diagnosis";
+import { isBehind } from "../message";
+import { logEnd } from "../saved-state";
+import type { SeenCall } from "../seen";
+import { REPEATS_MIN, fact, LATELY, type Ending } from "./ending";
+
+export function voteFacts(end: Ending, asked: readonly SeenCall[]): Fact[] {
+  const lately = asked.filter(({ send }) => end.isLate(send));
+  const got = lately.filter(({ delivery }) => delivery !== undefined);
+  if (got.length >= REPEATS_MIN && !end.world.isOneWay && got.every(({ answer }) => answer === undefined)) {
+    const { send, delivery } = got[0];
+    const text = `${waitingIn(end, got[0])}. Servers received ${got.length} vote requests ${LATELY} and replied to none`;
+    return fact("no-reply", text, [send.to], { at: [end.violation.n, delivery!.at.n] });
+  }
+  const answered = lately.filter(({ reply, isReturned }) => isReturned && reply?.yes !== undefined);
+  if (answered.length < REPEATS_MIN) return [];
+  const granted = answered.filter(({ reply }) => reply!.yes).length;
+  const count = `Candidates received ${counted(answered.length, "reply", "replies")} ${LATELY}, and ${granted === 0 ? "none" : granted} granted the vote`;
+  const found = [...ignoredVotes(end, answered), ...refusedVote(end, answered), ...splitVotes(end, lately)];
+  const last = answered.findLast(({ reply }) => !reply!.yes) ?? answered.at(-1)!;
+  if (found.length > 0) return [found[0], ...fact("votes", count)];
+  return fact("few-votes", `${waitingIn(end, last)}. ${count}`, [last.send.to], { at: [last.delivery!.at.n] });
+}
+
+function waitingIn(end: Ending, { send, request }: SeenCall): string {
+  return `${end.name(send.server)} waits for votes in term ${request!.term}`;
+}
+
+/** Finds a candidate that received a majority of the votes while it was still in their term, but never led that term. */
+function ignoredVotes(end: Ending, answered: readonly SeenCall[]): Fact[] {
+  const isInTime = (call: SeenCall): boolean => {
+    const { n } = end.returnOf(call)!;
+    const state = end.eventsOf("state", call.send.server).findLast((each) => each.n < n);
+    return state?.term === call.request!.term && end.world.server(call.send.server).incarnation === call.incarnation;
+  };
+  const grants = answered.filter((call) => call.reply!.yes && !call.isProbe && isInTime(call));
+  for (const calls of groupBy(grants, ({ send, request }) => `${send.server} ${request!.term}`).values()) {
+    const [{ send, request }] = calls;
+    const voters = [...new Set(calls.map((call) => call.send.to))].filter((id) => id !== send.server);
+    const votes = Array.from(voters, () => 1);
+    if (end.world.reachedWith(votes) < 1 || end.world.server(send.server).led.has(request!.term)) continue;
+    const names = listed(voters.map((id) => nameOf(id, end.world.servers)));
+    const text = `${end.name(send.server)} got the ${voters.length === 1 ? "vote" : "votes"} of ${names} in term ${request!.term}, but didn't become leader`;
+    return fact("votes-ignored", text, [send.server], {
+      at: [Math.max(...calls.map((call) => end.returnOf(call)!.n))],
+    });
+  }
+  return [];
+}
+
+function refusedVote(end: Ending, answered: readonly SeenCall[]): Fact[] {
+  const refused = answered.find((call) => isFreeVoteRefused(end, call));
+  if (refused === undefined) return [];
+  const { send, delivery } = refused;
+  const text = `${end.name(send.to)} was in term ${delivery!.before.term} and refused, although its own log wasn't ahead`;
+  return fact("refused-vote", `${waitingIn(end, refused)}. ${text}`, [send.to], { at: [delivery!.at.n] });
+}
+
+/** Reports that all recent terms had several candidates. */
+function splitVotes(end: Ending, lately: readonly SeenCall[]): Fact[] {
+  const real = lately.filter(({ isProbe }) => !isProbe);
+  const terms = [...groupBy(real, ({ request }) => request!.term).values()].slice(1, -1);
+  if (terms.length < 2 || terms.some((calls) => new Set(calls.map(({ send }) => send.server)).size < 2)) return [];
+  const last = terms.at(-1)!.at(-1)!;
+  const text = `${waitingIn(end, last)}, but ${terms.length} terms in a row have had several candidates`;
+  return fact("split-votes", text, [last.send.server]);
+}
+
+/** Whether a server refuses to vote for an up-to-date candidate in a term that is new to the server. */
+function isFreeVoteRefused({ world }: Ending, { request, reply, delivery }: SeenCall): boolean {
+  if (request?.kind !== "vote" || reply?.yes !== false || delivery!.before.term >= request.term) return false;
+  const { disk } = delivery!.before;
+  if (!world.events.some(({ kind }) => kind === "start" || kind === "invoke")) return true;
+  return delivery!.isSettled && disk !== undefined && request.log !== undefined && !isBehind(request.log, logEnd(disk));
+}

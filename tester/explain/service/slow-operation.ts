@@ -1,0 +1,77 @@
+/** Finds where slow operations spend their time, by following each one backward from its return, message by message. */
+import { groupBy } from "../../base/group-by";
+import { sumBy } from "../../base/sum";
+import type { TraceEvent } from "../../engine/trace/event";
+import { isTurn, type Turn } from "../../engine/trace/turns";
+import type { Observation } from "../diagnosis";
+import type { Operation, ServiceRun } from "./service-run";
+
+/** A speed test measures at least this many operations. */
+const MEASURED = 20;
+
+/** A time in which an operation went no further until a timer fired. `from` is the last message that its node had received. */
+interface Delay {
+  step: keyof typeof STEPS;
+  from: TraceEvent;
+  fire: Turn["trigger"];
+  operation: Operation;
+}
+
+const STEPS = { clerk: "goes on", send: "sends the entry to the other servers", answer: "replies" };
+
+function delaysOf(run: ServiceRun, turns: ReadonlyMap<TraceEvent, Turn>, operation: Operation): Delay[] {
+  const { invoke, ok } = operation;
+  const delays: Delay[] = [];
+  let effect: TraceEvent | undefined = ok;
+  for (let turn = turns.get(ok!); turn !== undefined && turn.trigger.n > invoke.n;) {
+    const { trigger } = turn;
+    if (trigger.kind === "fire") {
+      const from = run.between(trigger.server, invoke.n - 1, trigger.n).findLast(isArrival);
+      if (from === undefined) break;
+      const step = trigger.server === invoke.server ? "clerk" : effect?.kind === "send" ? "send" : "answer";
+      delays.push({ step, from, fire: trigger, operation });
+      turn = turns.get(from);
+      continue;
+    }
+    const call = "call" in trigger ? run.view.calls.get(trigger.call) : undefined;
+    effect = trigger.kind === "return" ? call?.answer : call?.send;
+    turn = effect !== undefined && effect.n < trigger.n ? turns.get(effect) : undefined;
+  }
+  return delays;
+}
+
+function isArrival({ kind }: TraceEvent): boolean {
+  return kind === "deliver" || kind === "return" || kind === "noreply" || kind === "invoke";
+}
+
+const lengthOf = ({ from, fire }: Delay): number => fire.atUs - from.atUs;
+
+/** `at` has the timer's event and the arrival of the clerk's request. */
+export function slowOperations(run: ServiceRun): Record<string, Observation> {
+  const operations = run.operations.filter(({ ok }) => ok !== undefined).slice(-MEASURED);
+  if (operations.length === 0) return {};
+  const pairs = run.view.items
+    .filter(isTurn)
+    .flatMap((turn) => [turn.trigger, ...turn.effects].map((event) => [event, turn] as const));
+  const turns = new Map<TraceEvent, Turn>(pairs);
+  const steps = groupBy(
+    operations.flatMap((each) => delaysOf(run, turns, each)),
+    ({ step }) => step,
+  );
+  const [delays = []] = [...steps.values()].sort((a, b) => sumBy(b, lengthOf) - sumBy(a, lengthOf));
+  const mean = (total: number): string => `${Math.round((10 * total) / operations.length) / 10}`;
+  const totalUs = sumBy(operations, ({ invoke, ok }) => ok!.atUs - invoke.atUs);
+  const requests = sumBy(operations, ({ attempts }) => attempts.length);
+  const takes = `On average, an operation takes ${mean(totalUs / 1_000)} ms`;
+  const sends = requests > 1.5 * operations.length ? ` and ${mean(requests)} requests` : "";
+  const { invoke, endedBy } = operations.at(-1)!;
+  const last = delays.at(-1);
+  const waits =
+    last &&
+    `${run.name(last.fire.server)} spends ${mean(sumBy(delays, lengthOf) / 1_000)} ms of that waiting for a timer before it ${STEPS[last.step]}.`;
+  const text = [`${takes}${sends}.`, waits ?? []].flat().join(" ");
+  if (sends !== "") return { "many-requests": { text, nodes: [invoke.server], at: [(endedBy?.send ?? invoke).n] } };
+  if (last === undefined) return { "time-spent": { text } };
+  const at = [last.fire.n, (last.operation.endedBy?.arrival ?? last.from).n];
+  return { [last.step === "send" ? "sent-by-timer" : "timer-waited"]: { text, nodes: [last.fire.server], at } };
+}

@@ -1,0 +1,122 @@
+/** Says where an operation that took too long was stuck: in its clerk, or in a server. */
+import { counted } from "../../base/text/counted";
+import { brief } from "../../engine/trace/brief";
+import { secondsOf, type EventOf } from "../../engine/trace/event";
+import { fieldsOf } from "../../engine/trace/json-text";
+import type { Violation } from "../../laws/violation";
+import type { Observation } from "../diagnosis";
+import { REFUSAL } from "./hints";
+import type { Attempt, Operation, ServiceRun } from "./service-run";
+
+/** An RPC returns within 7 s, so a client that is silent for longer has stopped retrying. */
+const SILENCE_US = 8_000_000;
+/** A healthy server replies much sooner than this. */
+export const SLOW_US = 3_000_000;
+
+export function stuckOperation(
+  run: ServiceRun,
+  subject: Operation,
+  violation: Violation,
+): Record<string, Observation | undefined> {
+  const waits = longestWait(run, subject, violation);
+  const silent = silence(run, subject, violation);
+  return { "request-waits": waits, "client-silent": silent, ...serversAsked(run, subject) };
+}
+
+/** Reports a client that stopped sending. The text says "in this test" because RPCs to nonexistent servers aren't traced. */
+function silence(run: ServiceRun, { invoke, ok }: Operation, { n, atUs }: Violation): Observation | undefined {
+  const last = run.between(invoke.server, invoke.n).findLast(({ kind }) => kind === "send") ?? invoke;
+  if (ok !== undefined || atUs - last.atUs < SILENCE_US) return undefined;
+  return {
+    text: `${run.name(invoke.server)} sent no request to any server in this test after ${secondsOf(last.atUs)}.`,
+    nodes: [invoke.server],
+    at: [n, last.n],
+  };
+}
+
+/** Returns the entry of a request, if the server applied it before it replied. The entry holds the request's values. */
+function appliedFor(run: ServiceRun, { send, arrival, answer }: Attempt): EventOf<"apply"> | undefined {
+  const values = Object.values(fieldsOf(send.args)).filter((value) => !/^(get|put|append|)$/i.test(String(value)));
+  const texts = values.map((value) => JSON.stringify(value));
+  const applies = run.appliesBetween(send.to, arrival!.n, answer?.n);
+  return texts.length === 0 ? undefined : applies.find(({ command }) => texts.every((text) => command.includes(text)));
+}
+
+/** The events of a request on its server: its end, its arrival, and the apply of its entry if there is one. */
+function eventsOf(run: ServiceRun, attempt: Attempt, endN: number): number[] {
+  return [endN, attempt.arrival!.n, ...[appliedFor(run, attempt) ?? []].flat().map(({ n }) => n)];
+}
+
+function longestWait(run: ServiceRun, { invoke, attempts }: Operation, end: Violation): Observation | undefined {
+  const waits = attempts.flatMap((attempt) => {
+    const { arrival, answer } = attempt;
+    const own = arrival && run.between(arrival.server, arrival.n, answer?.n);
+    if (own === undefined || own.some(({ kind }) => ["crash", "pause", "resume", "kill"].includes(kind))) return [];
+    return { attempt, own, arrival: arrival!, waitUs: (answer ?? end).atUs - arrival!.atUs };
+  });
+  const [longest] = waits.sort((a, b) => b.waitUs - a.waitUs);
+  if (longest === undefined || longest.waitUs < SLOW_US) return undefined;
+  const { attempt, own, arrival, waitUs } = longest;
+  const applied = appliedFor(run, attempt);
+  const deposed = attempt.isAtLeader ? own.find(({ kind }) => kind === "state") : undefined;
+  const lost = deposed === undefined ? "" : ` It stopped being leader at ${secondsOf(deposed.atUs)}.`;
+  const meanwhile = applied === undefined ? lost : ` It applied an entry for it at ${secondsOf(applied.atUs)}.`;
+  const lastN = attempt.answer === undefined ? end.n : run.turnOf(attempt.answer)!.trigger.n - 1;
+  return {
+    text: `${run.name(arrival.server)} left ${run.name(invoke.server)}'s request unanswered for ${secondsOf(waitUs)}.${meanwhile}`,
+    nodes: [arrival.server],
+    at: eventsOf(run, attempt, Math.max(lastN, arrival.n)),
+  };
+}
+
+/** Reports which servers received an operation's last requests, and what a leader did with them. */
+function serversAsked(run: ServiceRun, { invoke, attempts }: Operation): Record<string, Observation> {
+  const recent = attempts.slice(Math.floor(attempts.length / 2));
+  if (recent.filter(({ send }) => run.hasLog(send.to)).length < 3) return {};
+  const clerk = invoke.server;
+  const waits = `${run.name(clerk)} waits for its ${invoke.op}.`;
+  const last =
+    recent.findLast(({ isAtLeader, answer }) => isAtLeader && answer) ?? recent.findLast((each) => each.isAtLeader);
+  if (last === undefined) {
+    const text = `${waits} Its last ${recent.length} requests went to ${followersAsked(run, recent)}`;
+    return { "no-leader-asked": { text, nodes: [clerk], at: [recent.at(-1)!.send.n] } };
+  }
+  const leader = last.send.to;
+  const own = recent.filter(({ send, isAtLeader }) => isAtLeader && send.to === leader);
+  const got = `${run.name(leader)} received ${own.length} of its last ${recent.length} requests as leader`;
+  const successor = run.successorOf(leader, last.arrival!.n);
+  const entries = counted(run.appliesBetween(leader, own[0].arrival!.n).length, "entry", "entries");
+  const text = `${waits} ${got}, applied ${entries} meanwhile, and ${lastAnswer(own)}.`;
+  const returned = run
+    .between(clerk, last.send.n)
+    .find((event) => event.kind === "return" && event.call === last.send.call);
+  if (successor !== undefined) {
+    const replaced = `${text} ${run.name(successor)} has replaced it as leader.`;
+    return { "no-leader-asked": { text: replaced, nodes: [clerk], at: [recent.at(-1)!.send.n] } };
+  }
+  if (returned !== undefined && !isRefusal(run, last, attempts))
+    return { "reply-not-taken": { text, nodes: [clerk], at: [returned.n] } };
+  return { "leader-refuses": { text, nodes: [leader], at: eventsOf(run, last, (last.answer ?? last.arrival!).n) } };
+}
+
+/** Whether a reply says that it failed, comes after a timeout, or is what the other servers say too. */
+function isRefusal(run: ServiceRun, { answer }: Attempt, others: readonly Attempt[]): boolean {
+  if (answer === undefined || REFUSAL.test(answer.reply) || run.turnOf(answer)?.trigger.kind === "fire") return true;
+  return others.some((other) => other.isAtLeader === false && other.answer?.reply === answer.reply);
+}
+
+/** Names the followers that a client tried. With just one, omits "None reached a leader": the test may have forced that. */
+function followersAsked(run: ServiceRun, attempts: readonly Attempt[]): string {
+  const asked = [...new Set(attempts.map(({ send }) => send.to))].sort((a, b) => a - b);
+  if (asked.length > 1) return `${asked.map(run.name).join(", ")}. None reached a leader.`;
+  const applied = run.appliedBy(asked[0], Infinity);
+  return `${run.name(asked[0])}, which ${applied === undefined ? "" : `has applied up to index ${applied}, and `}${lastAnswer(attempts)}.`;
+}
+
+function lastAnswer(attempts: readonly Attempt[]): string {
+  const reply = attempts.findLast(({ answer }) => answer !== undefined)?.answer!.reply;
+  if (reply === undefined) return "never replied";
+  // Quote only the error code if there is one, because truncating the whole reply could cut it off.
+  const [error = reply] = /"Err[A-Z]\w*"/.exec(reply) ?? [];
+  return `last replied with ${brief(error, 40)}`;
+}

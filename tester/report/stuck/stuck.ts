@@ -1,0 +1,31 @@
+/** Explains a run that made no progress: who is stuck, and where in the code. It says only what the recording shows. */
+import type { Fact } from "../../explain/diagnosis";
+import { absentServers } from "../../explain/absent-servers";
+import type { RunReport } from "../../explain/run-report";
+import { protocolIn } from "../../protocols/protocols";
+import { Search, type Hit, type Locator, type Recording } from "../frame/search";
+import { ELECTION_LEADS } from "./election-leads";
+import { OPERATION_LEADS } from "./operation-leads";
+import { REPLICATION_LEADS } from "./replication-leads";
+
+export interface Stuck {
+  hit: Hit | undefined;
+  /** What stopped or keeps repeating, where in the code, and which servers are absent. */
+  sentences: string[];
+}
+
+const RAFT_LEADS: Record<string, Locator> = { ...ELECTION_LEADS, ...REPLICATION_LEADS, ...OPERATION_LEADS };
+
+/** Follows the most telling fact. Returns undefined if no fact is about progress. */
+export function stuckIn({ run, diagnosis }: RunReport, recording: Recording): Stuck | undefined {
+  const leads = protocolIn(recording.events).name === "raft" ? RAFT_LEADS : OPERATION_LEADS;
+  const facts = Object.keys(leads).flatMap((kind) => diagnosis?.facts?.find((each) => each.kind === kind) ?? []);
+  const fact: Fact | undefined = facts.at(0);
+  if (fact === undefined || run.stalls) return undefined;
+  const { n } = run.violation!;
+  const { nodes = [], at = [n] } = fact;
+  const hit = leads[fact.kind](new Search(recording, { ...fact, nodes, at }));
+  const naming = nodes.length > 0 ? undefined : facts.find((each) => each.nodes !== undefined);
+  const absent = nodes.length > 0 ? absentServers(recording.events, at[0], nodes[0]) : undefined;
+  return { hit, sentences: [naming?.text, fact.text, hit?.says, absent].flatMap((text) => text ?? []) };
+}
