@@ -12,6 +12,8 @@ export interface Bench {
   impl?: string;
   /** The folder of a correct solution in Go. */
   go?: string;
+  /** A folder with a subfolder for each submission of a class. */
+  class?: string;
   /** The number of seeds per test when grading. Defaults to the number in the `grade` tier. */
   seeds?: string;
 }

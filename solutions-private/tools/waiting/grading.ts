@@ -2,7 +2,7 @@
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
-import { basename, dirname, join } from "node:path";
+import { basename, dirname, join, resolve } from "node:path";
 import { kitRoot } from "../../../tester/base/kit-root";
 import { GradeJournal } from "../../../tester/grade/execute/journal";
 import type { GradesFile } from "../../../tester/grade/result";
@@ -17,8 +17,8 @@ interface Grading {
   s: number;
   cpuS: number;
   out: string;
-  /** The first submission's score. */
-  points: number;
+  /** Each submission's score. */
+  points: string;
 }
 
 async function graded(
@@ -32,7 +32,7 @@ async function graded(
   const s = await command.until();
   if (command.exitCode !== 0) throw new Error(`raftlab grade printed in ${kit}:\n${command.text}`);
   const { grades } = JSON.parse(readFileSync(join(out, "grades.json"), "utf8")) as GradesFile;
-  return { s, cpuS: command.cpuS(), out, points: sheetOf(grades[0]).earned };
+  return { s, cpuS: command.cpuS(), out, points: grades.map((grade) => sheetOf(grade).earned).join(", ") };
 }
 
 /** Returns a lower bound on the wall time of all grading in the output folder: its CPU time divided by the number of cores. */
@@ -41,14 +41,22 @@ function floorIn(out: string): number {
   return cpuMs / 1_000 / availableParallelism();
 }
 
-/** Grades a submission in both kits. `out` is this kit's output folder. */
+/** Grades one test in both kits, to fill the caches that outlast a grading. */
+async function warmUp({ kits, scratch }: Bench, folder: string): Promise<void> {
+  await inBoth(kits, (kit) => {
+    const out = mkdtempSync(join(scratch, "grades-"));
+    return finished(raftlab("grade", folder, "--out", out, "--labs", "2a/initial-election"), kit);
+  });
+}
+
+/** Grades a folder of submissions in both kits. `out` is this kit's output folder. */
 async function gradeInBoth(
   bench: Bench,
   name: string,
-  impl: string,
+  folder: string,
   target: number,
 ): Promise<Figure & { out: string; floorS: number }> {
-  const [before, now] = await inBoth(bench.kits, (kit) => graded(bench, kit, dirname(impl)));
+  const [before, now] = await inBoth(bench.kits, (kit) => graded(bench, kit, folder));
   const note = `points: ${before.points} and ${now.points}`;
   const times = { values: [before.cpuS, now.cpuS] as const, wallS: now.s, floorS: floorIn(now.out) };
   return { what: `a grade of ${name}`, unit: "CPU s", target, ...times, note, out: now.out };
@@ -57,7 +65,7 @@ async function gradeInBoth(
 /** Also regrades the submission in this kit after a change to server.ts. */
 async function* gradesOf(bench: Bench, name: string, program: Changed | string): AsyncGenerator<Figure> {
   const impl = written(bench.scratch, program);
-  const now = await gradeInBoth(bench, name, impl, 0.55);
+  const now = await gradeInBoth(bench, name, dirname(impl), 0.9);
   yield now;
   edit(impl, "server.ts");
   const again = await graded(bench, bench.kits[1], dirname(impl), now.out);
@@ -73,19 +81,23 @@ async function* gradesOf(bench: Bench, name: string, program: Changed | string):
 }
 
 export async function* oneGrade(bench: Bench): AsyncGenerator<Figure | Skipped> {
+  await warmUp(bench, dirname(written(bench.scratch, REFERENCE)));
   yield* gradesOf(bench, "the reference", REFERENCE);
   if (bench.impl !== undefined) yield* gradesOf(bench, basename(bench.impl), bench.impl);
   else yield { what: "a grade of another solution", because: "set IMPL=DIR, preferably to a solution that polls" };
+}
+
+export async function* wholeClass(bench: Bench): AsyncGenerator<Figure | Skipped> {
+  if (bench.class === undefined) return yield { what: "a grade of a class", because: 'set ARGS="--class DIR"' };
+  await warmUp(bench, dirname(written(bench.scratch, REFERENCE)));
+  yield await gradeInBoth(bench, "a class", resolve(bench.class), 0.7);
 }
 
 /** A warm-up command first compiles Go's standard library for each kit. */
 export async function* gradeInGo(bench: Bench): AsyncGenerator<Figure | Skipped> {
   if (spawnSync("go", ["version"]).status !== 0) return yield { what: "a grade in Go", because: "Go isn't installed" };
   const impl = written(bench.scratch, join(kitRoot(), "solutions-private", "go", "reference"));
-  await inBoth(bench.kits, (kit) => {
-    const out = mkdtempSync(join(bench.scratch, "grades-"));
-    return finished(raftlab("grade", dirname(impl), "--out", out, "--labs", "2a/initial-election"), kit);
-  });
+  await warmUp(bench, dirname(impl));
   edit(impl, join("raft", "raft.go"));
-  yield await gradeInBoth(bench, "the reference in Go", impl, 0.75);
+  yield await gradeInBoth(bench, "the reference in Go", dirname(impl), 1);
 }

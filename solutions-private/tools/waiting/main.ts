@@ -7,19 +7,27 @@ import { UsageError } from "../../../tester/base/usage-error";
 import { EXIT } from "../../../tester/run/outcome";
 import { say, sayReplaced } from "../commands";
 import { type Bench, type Figure } from "./figure";
-import { gradeInGo, oneGrade } from "./grading";
-import { firstFailure, labInGo, labParts } from "./rows";
-import { comparedLine, headLine, pageTable } from "./tables";
+import { gradeInGo, oneGrade, wholeClass } from "./grading";
+import { firstFailure, kitTests, labInGo, labParts } from "./rows";
+import { comparedLine, HEAD_LINE, pageTable } from "./tables";
 import { finished } from "./timed";
 
 /** The baseline commit for the speed targets. */
-const BEFORE = "7326c468";
+const BEFORE = "22279ba5";
 
-const ROWS = { lab: labParts, failure: firstFailure, go: labInGo, grade: oneGrade, "go-grade": gradeInGo };
+const ROWS = {
+  lab: labParts,
+  failure: firstFailure,
+  go: labInGo,
+  grade: oneGrade,
+  class: wholeClass,
+  "go-grade": gradeInGo,
+  test: kitTests,
+};
 type RowName = keyof typeof ROWS;
 
 /** Maps the row names of earlier versions to their closest current equivalents. */
-const OLD_ROWS: Readonly<Record<string, RowName>> = { clone: "lab", seed: "lab", watch: "failure", class: "grade" };
+const OLD_ROWS: Readonly<Record<string, RowName>> = { clone: "lab", seed: "lab", watch: "failure" };
 
 export interface WaitingOptions extends Omit<Bench, "kits" | "scratch"> {
   /** A built checkout of the older commit, to use instead of a new clone. */
@@ -47,7 +55,9 @@ function rowNamed(name: string): RowName {
 /** Prints each row when it is done. The exit code is 0 even if a target is missed. */
 export async function measureWaiting(asked: readonly string[], options: WaitingOptions): Promise<number> {
   const names = new Set((asked.length === 0 ? Object.keys(ROWS) : asked).map(rowNamed));
-  const missing = [options.old, options.impl, options.go].find((folder) => folder !== undefined && !existsSync(folder));
+  const missing = [options.old, options.impl, options.go, options.class].find(
+    (folder) => folder !== undefined && !existsSync(folder),
+  );
   if (missing !== undefined) throw new UsageError(`There is no folder ${missing}.`);
   const scratch = mkdtempSync(join(tmpdir(), "raftlab-bench-"));
   process.once("exit", () => rmSync(scratch, { recursive: true, force: true, maxRetries: 3 }));
@@ -56,8 +66,9 @@ export async function measureWaiting(asked: readonly string[], options: WaitingO
     `Node ${process.versions.node}, ${availableParallelism()} x ${cpus()[0]?.model ?? "?"}`,
     `Times are medians: of ${options.rounds} rounds for a lab part, and of ${options.wrong} buggy programs for a failure.`,
     "CPU time covers the whole machine. The floor is the runs' CPU time divided by the number of cores.",
+    `The older kit is ${options.old ?? BEFORE}.`,
     "",
-    headLine(BEFORE),
+    HEAD_LINE,
   );
   const old = options.old === undefined ? await olderKit(scratch) : resolve(options.old);
   const bench = { ...options, scratch, kits: [old, kitRoot()] as const };

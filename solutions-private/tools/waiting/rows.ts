@@ -50,8 +50,34 @@ export async function* labParts(bench: Bench): AsyncGenerator<Figure> {
   for (const lab of ["2a", "3a"]) {
     const { impl, ...measured } = await ofReference(bench, lab);
     const floorS = await floorOf(bench.kits[1], bench.scratch, [lab, "--impl", impl]);
-    yield { what: `make test-${lab}`, unit: "s", target: 0.65, floorS, ...measured };
+    yield { what: `make test-${lab}`, unit: "s", target: 1, floorS, ...measured };
+    if (lab === "2a") yield await throughNpm(bench, impl, measured.values[1]);
   }
+}
+
+/** How much longer npm may take than make, in seconds. */
+const NPM_EXTRA_S = 1;
+
+/** Compares this kit's npm script with its make target, which took `makeS`. */
+async function throughNpm({ kits, rounds }: Bench, impl: string, makeS: number): Promise<Figure> {
+  const times: number[] = [];
+  while (times.length < rounds) {
+    edit(impl);
+    times.push((await finished(["npm", "run", "test-2a", "--", "--impl", impl], kits[1], ALL_POINTS)).s);
+  }
+  const [values, target] = [[makeS, median(times)] as const, (makeS + NPM_EXTRA_S) / makeS];
+  return { what: "npm run test-2a", unit: "s", target, values, note: "against this kit's make test-2a" };
+}
+
+/** Times the second of two runs of `make test`. The first one fills the caches of jest and the type checker. */
+export async function* kitTests({ kits }: Bench): AsyncGenerator<Figure> {
+  const [before, now] = await inBoth(kits, async (kit) => {
+    await finished(["make", "test"], kit);
+    const command = new Timed(["make", "test"], kit);
+    return { s: await command.until(), exitCode: command.exitCode };
+  });
+  const note = `exit codes: ${before.exitCode} and ${now.exitCode}`;
+  yield { what: "make test", unit: "s", target: 1.1, values: [before.s, now.s], note };
 }
 
 /** Tests a mutant twice, with an edit in between that doesn't fix it, and times the second command. */
@@ -79,7 +105,7 @@ export async function* firstFailure(bench: Bench): AsyncGenerator<Figure> {
   const caught = [0, 1].map((side) => all.filter((each) => each[side].isCaught).length);
   const figure = (what: string, field: "shownS" | "endedS"): Figure => {
     const [before, now] = [0, 1].map((side) => median(all.map((each) => each[side][field])));
-    return { what, unit: "s", target: 0.5, values: [before, now] };
+    return { what, unit: "s", target: 1, values: [before, now] };
   };
   yield figure("until the failure, after an edit", "shownS");
   yield { ...figure("until that command ends", "endedS"), note: `caught: ${caught.join(" and ")} of ${all.length}` };

@@ -12,15 +12,13 @@ function row(what: string, cells: readonly string[], end = ""): string {
   return `${what.padEnd(WHAT_CHARS)}${cells.map((cell) => cell.padStart(12)).join("")}  ${end}`.trimEnd();
 }
 
-export function headLine(before: string): string {
-  return row("", [before, "now", "ratio", "target"]);
-}
+export const HEAD_LINE = row("", ["before", "now", "ratio", "target"]);
 
 export function comparedLine(figure: Figure | Skipped): string {
   if ("because" in figure) return row(figure.what, [], `skipped: ${figure.because}`);
   const { what, unit, values, target, note } = figure;
   const ratio = values[1] / values[0];
-  const cells = [...values.map((value) => amount(value, unit)), ratio.toFixed(2), String(target)];
+  const cells = [...values.map((value) => amount(value, unit)), ratio.toFixed(2), target.toFixed(2)];
   const verdict = ratio <= target ? "met" : "MISSED";
   return row(what, cells, verdict) + (note === undefined ? "" : `\n  ${note}`);
 }
@@ -29,7 +27,7 @@ export function comparedLine(figure: Figure | Skipped): string {
 export function pageTable(figures: readonly Figure[]): string[] {
   const rows = figures.map(({ what, unit, values: [, now], wallS, floorS }) => {
     const [time, cpu] = unit === "CPU s" ? [amount(wallS, "s"), amount(now, "s")] : [amount(now, unit), ""];
-    return [what.replace(/make [\w-]+|server\.ts/, "`$&`"), time, amount(floorS, "s"), cpu];
+    return [what.replace(/(make|npm run) [\w-]+|server\.ts/, "`$&`"), time, amount(floorS, "s"), cpu];
   });
   return table(["what", "time", "floor", "CPU time"], rows).split("\n");
 }
