@@ -34,6 +34,7 @@ const TABLE = {
   // Running tests, and checking a submission before it runs.
   "cli.js": { entry: "tester/cli.ts", runner: "node", shippedIn: EVERYWHERE },
   "cached-start.js": { entry: "tester/base/platform/cached-start.ts", runner: "node", shippedIn: FOR_STUDENTS },
+  "sandboxed-start.js": { entry: "tester/base/platform/sandboxed-start.ts", runner: "node", shippedIn: FOR_GRADERS },
   "child.js": { entry: "tester/run/child/child.ts", runner: "node", shippedIn: EVERYWHERE },
   "watcher.js": { entry: "tester/run/child/watcher.ts", runner: "node", shippedIn: EVERYWHERE },
   "typecheck-child.js": {

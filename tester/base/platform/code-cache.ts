@@ -34,17 +34,27 @@ function entriesIn(file: string): Map<string, Entry> {
   return new Map();
 }
 
+/** Returns the path of the cache that a program reads in a sandbox. */
+export function sandboxCacheOf(program: string): string {
+  return `${program}-${process.version}.code`;
+}
+
 export class CodeCache {
   private readonly entries: Map<string, Entry>;
   /** The modules that weren't in the cache. */
   private readonly missed = new Map<string, { digest: string; script: Script }>();
 
-  constructor(private readonly file: string) {
+  /** @param nameOf returns the name under which a module is compiled and cached */
+  constructor(
+    private readonly file: string,
+    private readonly nameOf = (path: string): string => path,
+  ) {
     this.entries = entriesIn(file);
   }
 
   /** Compiles a script, using the cache if it has exactly this source. @throws SyntaxError */
-  script(text: string, filename: string): Script {
+  script(text: string, path: string): Script {
+    const filename = this.nameOf(path);
     const digest = digestOf(text).toString("hex");
     const entry = this.entries.get(filename);
     const cachedData = entry?.digest === digest ? entry.code : undefined;
@@ -63,7 +73,7 @@ export class CodeCache {
     const draft = `${this.file}.${process.pid}`;
     try {
       mkdirSync(dirname(this.file), { recursive: true });
-      writeFileSync(draft, Buffer.concat([digestOf(body), body]), { mode: 0o600 });
+      writeFileSync(draft, Buffer.concat([digestOf(body), body]), { mode: 0o644 });
       renameSync(draft, this.file);
     } catch {
       if (existsSync(draft)) rmSync(draft);

@@ -7,6 +7,11 @@ import { KitFault } from "../../base/fault";
 import { freshRuns } from "../../run/fresh-runs";
 import { GATE_CPU_LIMIT_MS } from "../../run/gate/gate-child";
 import { makeFolder } from "../../base/make-folder";
+import { kitRoot } from "../../base/kit-root";
+import { roleInterface } from "../../course/roles";
+import { checkCommand } from "../../run/gate/typecheck";
+import { runCommand } from "../../run/sandbox/child-command";
+import { fillSandboxCache } from "../../run/sandbox/sandbox-cache";
 import type { Confinement } from "../../run/sandbox/sandbox";
 import { gate } from "../../run/suite";
 import type { Program } from "../../engine/realm/program";
@@ -45,7 +50,9 @@ export async function runControl(conditions: ControlConditions): Promise<string 
   makeFolder(conditions.staging);
   const scratch = mkdtempSync(join(conditions.staging, ".control-"));
   try {
-    await run(await compiled(staged(scratch, conditions.language?.control ?? CONTROL_FILES), conditions), conditions);
+    const control = staged(scratch, conditions.language?.control ?? CONTROL_FILES);
+    if (conditions.language === undefined) fillCaches(control, conditions.confinement);
+    await run(await compiled(control, conditions), conditions);
     return undefined;
   } catch (error) {
     if (conditions.signal.aborted) return undefined;
@@ -71,6 +78,13 @@ function staged(scratch: string, texts: Readonly<Record<string, string>>): Stage
   if (problem !== undefined) throw new ControlFailure(`can't be copied here (${causeIn(problem)})`);
   stage(files, impl);
   return { impl, hash: hashOf(files) };
+}
+
+/** Prepares quick starts of the sandboxed children. The type check's cache gets the code that checking the control program uses. */
+function fillCaches({ impl }: Staged, { sandbox, limits }: Confinement): void {
+  if (sandbox.kind === "none") return;
+  fillSandboxCache(runCommand(kitRoot(), ["self-test"], limits));
+  fillSandboxCache(checkCommand("fresh", JSON.stringify(roleInterface("raft")), impl, { protocol: CONTROL_PROTOCOL }));
 }
 
 async function compiled({ impl, hash }: Staged, conditions: ControlConditions): Promise<Program> {

@@ -7,7 +7,7 @@ import type { Checked } from "../../submission/type-check/typecheck-child";
 import { interfaceOf } from "./compile";
 import { folderAt, GateStep, type StepResult, type StepOptions } from "./gate-step";
 import type { Problem } from "../result";
-import { typecheckCommand } from "../sandbox/child-command";
+import { typecheckCommand, type ChildCommand } from "../sandbox/child-command";
 import type { Sandbox } from "../sandbox/sandbox";
 import { roleInterface } from "../../course/roles";
 import { KitFault } from "../../base/fault";
@@ -60,15 +60,21 @@ export class Typecheck {
     const answer = isOwn && options.checker ? await options.checker.check({ role, protocol, folder }) : undefined;
     if (answer !== undefined) return { answer };
     if (this.isStopped) throw new KitFault("The type check was canceled.");
-    const [store, demanded, checksum] = [
-      isOwn ? "kept" : "fresh",
-      JSON.stringify(protocol),
-      checksumToArg(options.checksum),
-    ];
-    const commandFor = (word: string) => typecheckCommand(kitRoot(), [store, word, demanded, checksum], folder);
+    const commandFor = (word: string) => checkCommand(isOwn ? "kept" : "fresh", word, folder, options);
     this.step = new GateStep("The type check", commandFor, JSON.stringify(role), sandbox, options);
     return this.step.said;
   }
+}
+
+/** @param word the role's interface as JSON, or the word for a self-test */
+export function checkCommand(
+  store: "kept" | "fresh",
+  word: string,
+  folder: string,
+  options: StepOptions,
+): ChildCommand {
+  const args = [store, word, JSON.stringify(interfaceOf(options.protocol)), checksumToArg(options.checksum)];
+  return typecheckCommand(kitRoot(), args, folder);
 }
 
 function problemsOf(said: StepResult<Checked>): Problem[] {

@@ -3,6 +3,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { builtPath } from "../../base/outputs";
 import { packageFolder, packagePath } from "../../base/packages";
+import { sandboxCacheOf } from "../../base/platform/code-cache";
 import { neededVariables } from "../../base/platform/system";
 import type { ChildCommand } from "./child-command";
 import { keptAbilities } from "./kept-abilities";
@@ -62,22 +63,42 @@ function permissions({ reads, folder, starts }: ChildCommand, kit: string): stri
   ];
 }
 
-/** Returns the option that starts a program from V8's code cache. A sandboxed child never uses the cache. */
+/** Returns the option that starts a program from V8's code cache. A sandboxed child never reads that cache. */
 export function cachedStart(kit: string): string[] {
   const file = join(kit, builtPath("cached-start.js"));
   return existsSync(file) ? [`--require=${file}`] : [];
 }
 
-function nodeArguments(command: ChildCommand, kit: string, folder: string | undefined, isOpen: boolean): string[] {
-  const { script, args } = command;
+const SANDBOXED_START = builtPath("sandboxed-start.js");
+
+/** Lets a sandboxed command read its code cache, if it has one and the permission model will keep it from writing there. */
+function withSandboxCache(command: ChildCommand): ChildCommand {
+  const files = [SANDBOXED_START, sandboxCacheOf(builtPath(command.script))];
+  const isThere = files.every((path) => existsSync(join(command.kit, path)));
+  if (!isThere || permissionOption(abilities()) === undefined) return command;
+  return { ...command, reads: [...command.reads, ...files] };
+}
+
+/** Returns the program's path and its arguments. */
+function programWords({ script, args, folder }: ChildCommand, kit: string): string[] {
+  return [join(kit, builtPath(script)), ...args, ...(folder === undefined ? [] : [folder])];
+}
+
+function nodeArguments(command: ChildCommand, kit: string, isOpen: boolean): string[] {
   return [
     "--no-warnings",
     ...engineOptions(command, isOpen ? keptAbilities() : abilities()),
-    ...(isOpen ? cachedStart(kit) : permissions({ ...command, folder }, kit)),
-    join(kit, builtPath(script)),
-    ...args,
-    ...(folder === undefined ? [] : [folder]),
+    ...(isOpen ? cachedStart(kit) : permissions(command, kit)),
+    ...(command.reads.includes(SANDBOXED_START) ? [`--require=${join(kit, SANDBOXED_START)}`] : []),
+    ...programWords(command, kit),
   ];
+}
+
+/** Starts a command outside any sandbox, with the V8 options that it has inside one, so that it writes its cache for sandboxes. */
+export function cacheFillingLaunch(command: ChildCommand): Launch {
+  const { kit } = command;
+  const options = [...engineOptions(command, abilities()), `--require=${join(kit, SANDBOXED_START)}`];
+  return launch([process.execPath, ...options, ...programWords(command, kit)], environment(command, kit), false);
 }
 
 /** Returns the kernel's limits for a strict child. They catch anything that the parent doesn't notice in time. */
@@ -138,15 +159,16 @@ function bubblewrapArguments(command: ChildCommand, variables: NodeJS.ProcessEnv
   ];
 }
 
-export function launchOf(command: ChildCommand, sandbox: Sandbox): Launch {
+export function launchOf(asked: ChildCommand, sandbox: Sandbox): Launch {
+  const command = sandbox.kind === "none" ? asked : withSandboxCache(asked);
   const { kit, folder } = command;
   const env = environment(command, kit);
   if (sandbox.kind !== "strict") {
-    const args = nodeArguments(command, kit, folder, sandbox.kind === "none");
+    const args = nodeArguments(command, kit, sandbox.kind === "none");
     return launch([...parentDeathSignal(), process.execPath, ...args], env, false);
   }
   const { tools } = sandbox;
-  const inner = nodeArguments(command, INNER_KIT, folder && INNER_FOLDER, false);
+  const inner = nodeArguments({ ...command, folder: folder && INNER_FOLDER }, INNER_KIT, false);
   const bubbled = [
     tools.bwrap,
     ...bubblewrapArguments(command, environment(command, INNER_KIT), tools),

@@ -1,8 +1,9 @@
 /** Tests the operating system's sandbox without a realm. A stub of child.js plays a submission that has escaped its realm. */
-import { chmodSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { chmodSync, copyFileSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { kitRoot } from "../../base/kit-root";
 import { BUILT, builtPath } from "../../base/outputs";
 import { compile } from "../gate/compile";
 import { limitsOf } from "../limits";
@@ -11,6 +12,8 @@ import { ChildRunner, type Ending } from "../child/child-runner";
 import { NAMED, PROGRAM, REQUEST } from "../child/stub.fixture";
 import { Folders, toyRaft } from "../toy.fixture";
 import { Typecheck } from "../gate/typecheck";
+import { runCommand } from "./child-command";
+import { fillSandboxCache } from "./sandbox-cache";
 import type { Sandbox } from "./sandbox";
 import { findStrict } from "./self-test";
 
@@ -34,6 +37,7 @@ function kitWith(code: string): string {
   writeFileSync(
     join(kit, builtPath("child.js")),
     `const fs = require("fs");
+     if (process.argv[2] === "self-test") process.exit();
      const parent = new (require("net").Socket)({ fd: 3 });
      const say = (message) => parent.write(JSON.stringify(message) + "\\n");
      const can = (what) => { try { return what() ?? true; } catch (error) { return false; } };
@@ -46,9 +50,12 @@ function kitWith(code: string): string {
   return kit;
 }
 
-async function ask(code: string, sandbox: Sandbox): Promise<Ending> {
-  const confinement = { sandbox, limits: limitsOf(512) };
-  const runner = new ChildRunner(PROGRAM, "plain", { kit: kitWith(code), confinement });
+const LIMITS = limitsOf(512);
+
+async function ask(code: string, sandbox: Sandbox, prepare?: (kit: string) => void): Promise<Ending> {
+  const kit = kitWith(code);
+  prepare?.(kit);
+  const runner = new ChildRunner(PROGRAM, "plain", { kit, confinement: { sandbox, limits: LIMITS } });
   try {
     return await runner.run(REQUEST);
   } finally {
@@ -57,10 +64,15 @@ async function ask(code: string, sandbox: Sandbox): Promise<Ending> {
 }
 
 /** Returns a stub's findings, which it sends as a fault message. */
-async function outputOf(code: string, sandbox: Sandbox): Promise<Record<string, unknown>> {
+async function outputOf(
+  code: string,
+  sandbox: Sandbox,
+  prepare?: (kit: string) => void,
+): Promise<Record<string, unknown>> {
   const ending = await ask(
     `(async () => { const r = {}; ${code}; say({ kind: "fault", text: JSON.stringify(r) }); })()`,
     sandbox,
+    prepare,
   );
   if (ending.kind !== "fault") throw new Error(JSON.stringify(ending));
   return JSON.parse(ending.text) as Record<string, unknown>;
@@ -90,6 +102,29 @@ test("the process sandbox blocks files, subprocesses, threads and the host's env
   expect(await outputOf(FILES, { kind: "process" })).toEqual(expected);
   expect(readdirSync(root)).not.toContain("canary");
 });
+
+function fillCache(kit: string): void {
+  copyFileSync(join(kitRoot(), builtPath("sandboxed-start.js")), join(kit, builtPath("sandboxed-start.js")));
+  fillSandboxCache(runCommand(kit, ["self-test"], LIMITS));
+}
+
+const CACHE = `
+  const cache = __filename + "-" + process.version + ".code";
+  const cachedData = require("v8").deserialize(fs.readFileSync(cache).subarray(20)).get("child.js").code;
+  const text = require("module").wrap(fs.readFileSync(__filename, "utf8"));
+  r.isUsed = new Error().stack.includes(" child.js:");
+  r.isRejected = new (require("vm").Script)(text, { cachedData }).cachedDataRejected;
+  r.revealsPath = cachedData.includes(require("path").basename(__dirname));
+  r.writes = can(() => fs.appendFileSync(cache, "x"));
+  r.removes = can(() => fs.unlinkSync(cache));`;
+
+test.each([{ kind: "process" }, ...(strict === undefined ? [] : [strict])] as const)(
+  "$kind: a child starts from its code cache, and can't change it",
+  async (sandbox) => {
+    const expected = { isUsed: true, isRejected: false, revealsPath: false, writes: false, removes: false };
+    expect(await outputOf(CACHE, sandbox, fillCache)).toEqual(expected);
+  },
+);
 
 /** Tries every way that Node has to start a process, as a fork bomb would, and records in `r` which ones worked. */
 const FORKS = `

@@ -1,0 +1,14 @@
+/**
+ * Starts a program in a sandbox with code that V8 has compiled before: `node --require=sandboxed-start.js PROGRAM`.
+ *
+ * The sandbox allows no writing. The cache comes from a start outside it, without a submission (run/sandbox/sandbox-cache.ts).
+ */
+import { basename } from "node:path";
+import { CodeCache, requireThrough, sandboxCacheOf } from "./code-cache";
+
+// Modules go by their base names, because a sandbox changes their paths, and must not reveal the real ones.
+const cache = new CodeCache(sandboxCacheOf(process.argv[1]), basename);
+requireThrough(cache, () => true);
+
+const isSandboxed = "permission" in process;
+if (!isSandboxed) process.once("exit", () => cache.save());
