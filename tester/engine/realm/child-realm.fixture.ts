@@ -27,8 +27,9 @@ export async function effectsInChild(
 ): Promise<Effect[][]> {
   const program = await programOf({ "raft.ts": raftWith(members) });
   const input: ChildInput = { program, boot: {}, events };
-  const printed = execFileSync(process.execPath, [EXPOSE_STACK_WRITER, "--no-warnings", "-", JSON.stringify(input)], {
-    input: childProgram(),
+  const printed = execFileSync(process.execPath, [EXPOSE_STACK_WRITER, "--no-warnings", "-"], {
+    // The input may be too long for a real argument.
+    input: `process.argv[2] = ${JSON.stringify(JSON.stringify(input))};\n${childProgram()}`,
     cwd: kitRoot(),
     encoding: "utf8",
     env: { ...process.env, ...environment },

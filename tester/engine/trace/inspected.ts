@@ -11,6 +11,9 @@ export interface Inspected {
   /**
    * The changed fields, by name. `log` is `[kept, …entries]`: the number of unchanged entries, followed by the new ones. A custom
    * log class is reported as `logSizes`, which holds its numeric fields and `[length]` for each of its arrays.
+   *
+   * `all` lists every changed field of the server as text, such as `["Raft.votes", "Set(1) {2}"]`. The text is "" if the field
+   * no longer has a value to show.
    */
   fields: JsonText;
   /** The source position of each line printed during the turn: `raft.ts:12:3`, or "" if unknown. */

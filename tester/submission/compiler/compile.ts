@@ -236,9 +236,10 @@ export async function compile(
     const isSecret = [...files.values()].some(isLent);
     const isHunt = sources.named(HUNT_FILE) !== undefined || undefined;
     const texts = Object.fromEntries([...files].filter(([, text]) => !isHunt && !isLent(text) && !isGivenFile(text)));
+    const inspected = { ...replica, showsAllFields: !isSecret && !isHunt };
     const script = isDebugged
       ? uncountedScriptOf(modules, map, replica, service)
-      : scriptOf({ script: modules, map }, replica, service, new Set(Object.keys(texts)), isSecret);
+      : scriptOf({ script: modules, map }, inspected, service, new Set(Object.keys(texts)), isSecret);
     const own = { files: [...files.keys()].sort(), hash: hashOf(files), texts };
     return {
       ok: true,

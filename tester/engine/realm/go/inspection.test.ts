@@ -48,3 +48,22 @@ test("a log that is rebuilt in every event is read only occasionally, and its fi
   const reported = Array.from({ length: 100 }, () => memory.replace(2, []));
   expect(reported.join("")).toBe('{"log":[2]}');
 });
+
+test.each([
+  [true, '{"all":[["Raft.votes","3"],["Raft.seen","map of size 2"],["Raft.last.Term","7"]]}'],
+  [false, ""],
+])(
+  "all fields that can be read are reported as text only if the program has no secret: %s",
+  (showsAllFields, expected) => {
+    const fields = [
+      ["mu", 0, { kind: "struct", size: 8 }],
+      ["votes", 8, { kind: "int", size: 8 }],
+      ["seen", 16, { kind: "map", size: 8 }],
+      ["last", 24, { kind: "pointer", size: 8, elem: ENTRY }],
+    ];
+    const bytes = Buffer.from(new BigInt64Array([0n, 3n, 32n, 40n, 2n, 7n]).buffer);
+    const replica = { fields: [], log: "log", showsAllFields } as unknown as ReplicaClass;
+    const inspection = new Inspection([0, 0, 0, JSON.stringify({ kind: "struct", size: 32, fields })], replica);
+    expect([inspection.changes(bytes), inspection.changes(bytes)]).toEqual([expected, ""]);
+  },
+);

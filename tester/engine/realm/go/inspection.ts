@@ -1,5 +1,6 @@
 /** Reads a Go Raft's fields from its memory, for the visualization of a run. No Go code executes, so the run isn't affected. */
 import type { ReplicaClass } from "../entries";
+import { valueText, type ValueShape } from "./values";
 
 /** A Go type, as described by inside/realm/layout.go. */
 interface Shape {
@@ -20,10 +21,18 @@ interface Place {
 
 type Named = [name: string, place: Place];
 
+/** A field that is shown as text. `shape` is undefined for a map, which shows only its size. */
+interface Shown {
+  name: string;
+  at: number;
+  shape: ValueShape | undefined;
+}
+
 /** The locations of a Raft's fields and log, and the pointers that were followed to find them. */
 interface Places {
   fields: Named[];
   log: Place | undefined;
+  all: Shown[];
   pointers: [at: number, target: number][];
 }
 
@@ -46,8 +55,25 @@ const INTEGER = /^u?int\d*$/;
 const STRING: Shape = { kind: "string", size: 16 };
 const INT: Shape = { kind: "int", size: 8 };
 
+/** Converts a type for `valueText`. Returns undefined for a type that can't be shown, such as a mutex, a channel or a peer. */
+function valueShapeOf({ kind, size, elem, fields }: Shape): ValueShape | undefined {
+  if (INTEGER.test(kind)) return { kind: kind.startsWith("u") ? "uint" : "int", size };
+  if (kind === "bool" || kind === "string" || kind === "interface") return { kind, size };
+  if (kind === "float64") return { kind: "float", size };
+  if (kind === "slice" || kind === "pointer") {
+    const target = elem && valueShapeOf(elem);
+    return target && { kind, size, elem: target };
+  }
+  const shown = (fields ?? []).flatMap(([name, offset, field]): NonNullable<ValueShape["fields"]> => {
+    const shape = valueShapeOf(field);
+    return shape === undefined ? [] : [[name, offset, shape]];
+  });
+  return shown.length === 0 ? undefined : { kind: "struct", size, fields: shown };
+}
+
 export class Inspection {
   private readonly reported = new Map<string, string>();
+  private texts = new Map<string, string>();
   private reportedLog: string[] | undefined;
   private bytes: Buffer = Buffer.alloc(0);
   /** A copy of the log's array from the last read. */
@@ -66,8 +92,8 @@ export class Inspection {
     this.valuesLeft += VALUES_AN_EVENT;
     if (this.valuesLeft < 0) return "";
     try {
-      const { fields, log } = this.places();
-      const changed = [...this.changedFields(fields), ...this.changedLog(log)];
+      const { fields, log, all } = this.places();
+      const changed = [...this.changedFields(fields), ...this.changedLog(log), ...this.changedTexts(all)];
       return changed.length === 0 ? "" : `{${changed.join(",")}}`;
     } catch {
       // The submission controls the layout and the memory, so they may be invalid.
@@ -79,13 +105,43 @@ export class Inspection {
   private places(): Places {
     if (this.known?.pointers.every(([at, target]) => this.word(at) === target)) return this.known;
     const pointers: Places["pointers"] = [];
-    const all = this.fieldsOf({ at: this.layout[0], shape: JSON.parse(this.layout[3]) as Shape }, pointers);
+    const raft = { at: this.layout[0], shape: JSON.parse(this.layout[3]) as Shape };
+    const all = this.fieldsOf(raft, pointers);
     const fields = this.replica.fields.flatMap((name): Named[] => {
       const found = all.find(([own]) => own.toLowerCase() === name.toLowerCase());
       return found === undefined ? [] : [[name, found[1]]];
     });
     const log = all.find(([name, { shape }]) => LOG.test(name) && shape.kind === "slice")?.[1];
-    return (this.known = { fields, log, pointers });
+    return (this.known = { fields, log, pointers, all: this.replica.showsAllFields ? this.shownIn("Raft", raft) : [] });
+  }
+
+  /** Lists the fields to show as text. Those of a nested struct are listed one by one, and a sync/atomic type as its value. */
+  private shownIn(name: string, { at, shape }: Place): Shown[] {
+    const { kind, elem, fields } = shape;
+    if (kind === "pointer" && elem?.fields !== undefined && this.word(at) !== 0)
+      return this.shownIn(name, { at: this.word(at), shape: elem });
+    if (fields === undefined)
+      return kind === "map" || valueShapeOf(shape) ? [{ name, at, shape: valueShapeOf(shape) }] : [];
+    const isAtomic = fields[0]?.[0] === "_";
+    return fields
+      .filter(([own]) => own !== "persister")
+      .flatMap(([own, offset, of]) => this.shownIn(isAtomic ? name : `${name}.${own}`, { at: at + offset, shape: of }));
+  }
+
+  /** Returns the member `all` of `Inspected.fields`, if a field's text has changed. */
+  private changedTexts(all: readonly Shown[]): string[] {
+    const texts = new Map(
+      all.map(({ name, at, shape }) => [name, (shape ? valueText(this.bytes, at, shape) : this.mapText(at)) ?? ""]),
+    );
+    const gone = [...this.texts.keys()].filter((name) => !texts.has(name)).map((name) => [name, ""]);
+    const changed = [...gone, ...[...texts].filter(([name, text]) => text !== (this.texts.get(name) ?? ""))];
+    this.texts = texts;
+    return changed.length === 0 ? [] : [`"all":${JSON.stringify(changed)}`];
+  }
+
+  /** The layout of a map depends on the version of Go, but it always starts with the number of entries. */
+  private mapText(at: number): string {
+    return this.word(at) === 0 ? "nil" : `map of size ${this.word(this.word(at))}`;
   }
 
   private changedFields(fields: readonly Named[]): string[] {

@@ -158,15 +158,20 @@ function sizesJson(log: unknown): string {
 }
 
 /**
- * Returns the fields that changed since the last call, such as `{"currentTerm":2,"log":[1,{"term":2}]}`, or "" if none did. The
- * log is given as the number of unchanged entries, followed by the new ones.
+ * Returns the fields that changed since the last call, such as `{"currentTerm":2,"log":[1,{"term":2}]}`, or "" if none did.
+ * @param all the JSON of the member `all`, or "". `Inspected.fields` describes it.
  */
-export function inspect(replica: object): string {
-  if (weakHas(proxies, replica)) return "";
+export function inspect(replica: object | undefined, all: string): string {
+  const json = (replica === undefined || isProxy(replica) ? "" : membersOf(replica)) + (all && ',"all":' + all);
+  return json && "{" + slice(json, 1) + "}";
+}
+
+/** Returns the protocol's fields that have changed, each after a comma. */
+function membersOf(replica: object): string {
   const { fields, log: logField } = inspectedFields;
   let json = "";
   const add = (name: string, text: string): void => {
-    json += (json === "" ? "" : ",") + '"' + name + '":' + text;
+    json += ',"' + name + '":' + text;
   };
   for (let i = 0; i < fields.length; i++) {
     const name = fields[i]!;
@@ -184,5 +189,5 @@ export function inspect(replica: object): string {
     mapSet(reported, "logSizes", sizes);
     add("logSizes", sizes);
   }
-  return json === "" ? "" : "{" + json + "}";
+  return json;
 }

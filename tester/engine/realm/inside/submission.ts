@@ -17,6 +17,7 @@ import {
   put,
   realm,
 } from "./builtins";
+import { changedFields } from "./all-fields";
 import { onApply, onChannel } from "./apply";
 import { requireClass, requireMethods, requiredClass, isViolation, newViolation, type RequiredClass } from "./contract";
 import { markBoot, currentTimeUs } from "./clock";
@@ -57,6 +58,7 @@ let clerk: ClerkLike | undefined;
 let client: ClientClass;
 let killed = false;
 let isInspected = false;
+let showsAllFields = false;
 
 /** The objects that can receive RPCs, by class name. */
 const targets: Record<string, object> = create(null) as Record<string, object>;
@@ -80,6 +82,7 @@ export function installLoader(): void {
     field = demanded.field;
     openCallsTo(demanded.className, served && serverNamesOf(served), targets);
     setInspectedFields(demanded);
+    showsAllFields = own(demanded, "showsAllFields") === true;
     deleteProperty(realm, LOAD);
   };
   defineProperty(realm, LOAD, { configurable: true, value: receive });
@@ -287,9 +290,9 @@ export function askState(): void {
   }
 }
 
-/** Returns the replica's changed fields, or "" if the realm wasn't booted for inspection. */
+/** Returns the server's changed fields, or "" if none changed or the realm wasn't booted for inspection. */
 export function inspectReplica(): string {
-  return isInspected && replica !== undefined ? inspect(replica) : "";
+  return isInspected ? inspect(replica, showsAllFields ? changedFields(targets) : "") : "";
 }
 
 /** Validates an operation's result, and encodes it for the `done` effect. */

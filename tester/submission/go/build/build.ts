@@ -129,7 +129,7 @@ async function buildPlan(
   const program: GoProgram = {
     ...serving,
     protocol: name,
-    replica,
+    replica: { ...replica, showsAllFields: own.length === plan.sources.length },
     liberties: plan.skeleton.allows,
     ...code,
     ...identityOf(plan),

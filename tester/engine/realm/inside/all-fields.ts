@@ -1,0 +1,171 @@
+/** Reports all fields of a server as text, with the contents of collections and objects. It never runs the submission's code. */
+import { captureGetter, getPrototypeOf, isArray, keys, ObjectPrototype } from "./builtins";
+import { mapGet, mapSet, slice, stringify, uncurry, weakAdd, weakHas } from "./builtins";
+import { dataOf, isProxy } from "./inspection";
+import { valueText } from "./value-text";
+
+/** A list stops growing once its text is longer than this. Each level of nesting gets half as much. */
+const TEXT_MAX = 600;
+/** An array gets less, because it is often a long log that has a picture of its own. */
+const ARRAY_MAX = 120;
+const NAME_MAX = 60;
+const DEPTH_MAX = 3;
+const FIELDS_MAX = 100;
+
+/** The kit's channel of applied messages. It is compiled with the submission, so only its name identifies it. */
+const APPLY_CHANNEL = "ApplyChannel";
+
+type Entries = object;
+
+/** The captured methods of Map or Set. `size` and `entries` throw for any other object. */
+interface Collection {
+  name: string;
+  prototype: object;
+  size(collection: object): number;
+  entries(collection: object): Entries;
+  next(entries: Entries): { value: [key: unknown, value: unknown] };
+}
+
+function captureCollection(name: string, empty: Map<unknown, unknown> | Set<unknown>): Collection {
+  const prototype = getPrototypeOf(empty) as Set<unknown>;
+  const { next } = getPrototypeOf(empty.entries()) as { next: () => unknown };
+  return {
+    name,
+    prototype,
+    size: captureGetter(prototype, "size"),
+    entries: uncurry(prototype.entries),
+    next: uncurry(next),
+  };
+}
+
+const MAP = captureCollection("Map", new Map());
+const SET = captureCollection("Set", new Set());
+const { isView } = ArrayBuffer;
+
+/** The objects whose fields are listed one by one. A reference to one of them shows only its class. */
+const listed = new WeakSet<object>();
+
+const isReadable = (value: unknown): value is object => typeof value === "object" && value !== null && !isProxy(value);
+
+/** Whether a value is a peer, the persister or the channel of applied messages, judging by its method or its class. */
+function isOfKit(value: unknown): boolean {
+  if (!isReadable(value)) return false;
+  const method = dataOf(value, "call") ?? dataOf(value, "readRaftState") ?? dataOf(value, "send");
+  return getPrototypeOf(value) === ObjectPrototype
+    ? typeof method?.value === "function"
+    : classNameOf(value) === APPLY_CHANNEL;
+}
+
+/** Returns "" for a plain object, and for one whose class has no readable name. */
+function classNameOf(value: object): string {
+  const prototype: unknown = getPrototypeOf(value);
+  const maker =
+    isReadable(prototype) && prototype !== ObjectPrototype ? dataOf(prototype, "constructor")?.value : undefined;
+  const name = typeof maker === "function" && !isProxy(maker) ? dataOf(maker, "name")?.value : undefined;
+  return typeof name === "string" ? slice(name, 0, NAME_MAX) : "";
+}
+
+/** Joins the items that fit, and counts the others. */
+function listText(count: number, textMax: number, itemAt: (i: number) => string): string {
+  let text = "";
+  for (let i = 0; i < count; i++) {
+    if (text.length > textMax) return text + ", … " + (count - i) + " more";
+    text += (i === 0 ? "" : ", ") + itemAt(i);
+  }
+  return text;
+}
+
+function collectionText(kind: Collection, value: object, depth: number): string {
+  try {
+    const size = kind.size(value);
+    const entries = kind.entries(value);
+    const itemAt = (): string => {
+      const entry = kind.next(entries).value;
+      return (kind === MAP ? textOf(entry[0], depth + 1) + " => " : "") + textOf(entry[1], depth + 1);
+    };
+    return (
+      kind.name +
+      "(" +
+      size +
+      ")" +
+      (size === 0 || depth === DEPTH_MAX ? "" : " {" + listText(size, TEXT_MAX >> depth, itemAt) + "}")
+    );
+  } catch {
+    // The object only inherits from the class.
+    return "…";
+  }
+}
+
+function memberText(holder: object, name: string | number, depth: number): string {
+  const member = dataOf(holder, name);
+  return member === undefined ? "…" : textOf(member.value, depth + 1);
+}
+
+function objectText(value: object, depth: number): string {
+  const className = classNameOf(value);
+  if (isView(value) || weakHas(listed, value) || depth === DEPTH_MAX) return className || "{…}";
+  const names = keys(value);
+  if (names.length === 0) return className || "{}";
+  const itemAt = (i: number): string =>
+    slice(stringify(slice(names[i]!, 0, NAME_MAX)), 1, -1) + ": " + memberText(value, names[i]!, depth);
+  return (className && className + " ") + "{" + listText(names.length, TEXT_MAX >> depth, itemAt) + "}";
+}
+
+function textOf(value: unknown, depth: number): string {
+  if (!isReadable(value)) return typeof value === "function" ? "function" : valueText(value) || "…";
+  if (isArray(value)) {
+    if (depth === DEPTH_MAX) return "Array(" + value.length + ")";
+    return "[" + listText(value.length, ARRAY_MAX, (i) => memberText(value, i, depth)) + "]";
+  }
+  const prototype: unknown = getPrototypeOf(value);
+  if (prototype === MAP.prototype) return collectionText(MAP, value, depth);
+  return prototype === SET.prototype ? collectionText(SET, value, depth) : objectText(value, depth);
+}
+
+/** Returns "" for a function, a listed object, an object of the kit, or an array of those. */
+function fieldText(value: unknown): string {
+  const sample = isReadable(value) && isArray(value) ? dataOf(value, 0)?.value : value;
+  return typeof value === "function" || isOfKit(sample) || weakHas(listed, value as object) ? "" : textOf(value, 0);
+}
+
+/** A field as it was last reported. */
+interface Reported {
+  value: unknown;
+  text: string;
+}
+
+const reported = new Map<string, Reported>();
+
+/** Returns the field's pair of name and text after a comma, or "" if it hasn't changed. */
+function changeOf(name: string, value: unknown): string {
+  const last = mapGet(reported, name);
+  if (last !== undefined && last.value === value && typeof value !== "object") return "";
+  const text = fieldText(value);
+  mapSet(reported, name, { value, text });
+  return text === (last?.text ?? "") ? "" : ",[" + stringify(name) + "," + stringify(text) + "]";
+}
+
+function changesIn(className: string, owner: object): string {
+  const names = keys(owner);
+  let json = "";
+  for (let i = 0; i < names.length && i < FIELDS_MAX; i++) {
+    const field = dataOf(owner, names[i]!);
+    if (field !== undefined) json += changeOf(className + "." + slice(names[i]!, 0, NAME_MAX), field.value);
+  }
+  return json;
+}
+
+/**
+ * Returns the changed fields of a server's objects as JSON, in the form of `all` in `Inspected.fields`, or "" if none changed.
+ * @param owners the objects by class name
+ */
+export function changedFields(owners: Record<string, object>): string {
+  const classNames = keys(owners);
+  let json = "";
+  for (let i = 0; i < classNames.length; i++) weakAdd(listed, owners[classNames[i]!]!);
+  for (let i = 0; i < classNames.length; i++) {
+    const owner = owners[classNames[i]!]!;
+    if (!isProxy(owner)) json += changesIn(classNames[i]!, owner);
+  }
+  return json && "[" + slice(json, 1) + "]";
+}
