@@ -216,6 +216,7 @@ else
       await edit("// my own");
       await page.selectOption("#example", "late-error");
       expect(await run("initial-election", "1")).toContain("too late");
+      await page.locator(".cm-activeLine", { hasText: "too late" }).waitFor();
       for (const words of ["still fine", "too late"]) {
         await page.frameLocator("#timeline iframe").locator("#detail li", { hasText: words }).click();
         await page.locator(".cm-activeLine", { hasText: words }).waitFor();
@@ -225,6 +226,13 @@ else
       await page.waitForSelector(".cm-panel-lint >> text=Math.sin isn't exact");
       await page.selectOption("#example", "");
       expect(await page.innerText(".cm-content")).toBe("// my own");
+    });
+
+    test("a token with an unknown story gets one sentence", async () => {
+      await page.fill("#seeds", "2a/initial-election/1+q9.7.no-such-story");
+      await page.click("#run");
+      await page.waitForSelector("#state >> text=No tests ran.");
+      expect((await page.innerText("#report")).trim()).toMatch(/^"no-such-story" isn't [^\n]*\.$/);
     });
 
     longTest("an infinite loop is reported, and a run can be stopped", async () => {

@@ -78,8 +78,8 @@ export type FromSuite =
   | { kind: "text"; text: string }
   | { kind: "tests"; tests: readonly ListedTest[] }
   | { kind: "result"; row: TestRow }
-  /** Names the test that the student should look at first. */
-  | { kind: "first"; name: string }
+  /** Names the test that the student should look at first, and the line that its code frame marks. */
+  | { kind: "first"; name: string; site?: { file: string; line: number } | undefined }
   | { kind: "progress"; done: number; total: number }
   /** The timeline of the first failed test. If only one test ran, it is that test's timeline. */
   | { kind: "timeline"; token: string; page: string }

@@ -1,6 +1,8 @@
 /** The suite worker. It compiles the submission, distributes the runs to runner workers, and sends the results to the page. */
 import { rmSync, writeFileSync } from "node:fs";
 import { initialize, transform } from "esbuild";
+import { shownLines } from "../base/text/shown";
+import { codeContextOf } from "../report/code-context";
 import { pageParts } from "../report/page-parts";
 import { endOf } from "../run/order/early-stop";
 import { DEFAULT_IMPL } from "../report/run-commands";
@@ -13,6 +15,7 @@ import { compile, interfaceOf } from "../run/gate/compile";
 import { findScenario, labPart, protocolOfLab, scenariosOf } from "../course/registry";
 import { serviceFiles } from "../course/roles";
 import { runSuiteWith } from "../run/suite";
+import { checkEdits } from "../stories/library";
 import { MemoryTree } from "../submission/memory-tree";
 import { Sources } from "../submission/sources";
 import { drive } from "./hand/driver";
@@ -81,15 +84,28 @@ class ResultSender {
   private choose(result: ExplainedResult | undefined): void {
     if (this.first !== undefined || result === undefined) return;
     this.first = result;
-    tell({ kind: "first", name: result.scenario });
+    const { site } = codeContextOf(result);
+    tell({ kind: "first", name: result.scenario, site: site && { file: site.file, line: site.line } });
     if (result.verdict !== "pass" && result.verdict !== "fail") return;
     const page = pageOfRun(result, DEFAULT_IMPL, pageParts("timeline-page"));
     if (page !== undefined) tell({ kind: "timeline", token: result.shown!.token, page });
   }
 }
 
+/** Whether a token's edits are valid. If they aren't, it tells the user why. */
+function acceptsEdits(edits: string): boolean {
+  try {
+    checkEdits(edits);
+    return true;
+  } catch (error) {
+    tell({ kind: "text", text: `${shownLines((error as Error).message)}.` });
+    return false;
+  }
+}
+
 async function test(asked: TestRequest, assets: Assets): Promise<SuiteSummary | undefined> {
   const { files, lab, test: name, seeds, edits, columns } = asked;
+  if (!acceptsEdits(edits)) return undefined;
   rmSync(`/${DEFAULT_IMPL}`, { recursive: true });
   for (const [file, text] of Object.entries(files)) writeFileSync(`/${DEFAULT_IMPL}/${file}`, text);
   // A user who selects a single test gets its timeline even if it passes.

@@ -147,7 +147,7 @@ class Playground {
     if (message.kind === "text") return this.results.notes.add(message.text);
     if (message.kind === "tests") return this.results.list(message.tests);
     if (message.kind === "result") return this.results.show(message.row);
-    if (message.kind === "first") return this.results.open(message.name);
+    if (message.kind === "first") return this.showFirst(message);
     if (message.kind === "progress") return say(`${message.done} of ${message.total} runs done`);
     if (message.kind === "timeline")
       return this.side.draw(message.page, { token: message.token, files: this.asked!.files });
@@ -160,6 +160,12 @@ class Playground {
     // The kit's own tests compare these runs' trace hashes with the hashes that the command line produces.
     find("report").dataset["runs"] = JSON.stringify(ran?.runs ?? []);
     if (ran !== undefined) void this.showTypeErrors(this.asked!, ran.role);
+  }
+
+  /** Opens the first failure's report. The editor goes to its line, unless the user has changed the code since. */
+  private showFirst({ name, site }: Extract<FromSuite, { kind: "first" }>): void {
+    this.results.open(name);
+    if (site !== undefined && this.isCurrent) this.workspace.reveal(site.file, site.line);
   }
 
   /** Tests run without waiting for the type check, so warn the user if the grader would reject the code. */

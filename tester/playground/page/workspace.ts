@@ -58,6 +58,13 @@ export class Workspace {
     this.editor.open(name, this.files[name], line);
   }
 
+  /** Like {@link open}, but leaves the keyboard's focus where it is. */
+  reveal(name: string, line: number): void {
+    if (!(name in this.files)) return;
+    this.open(name);
+    this.editor.goTo(line);
+  }
+
   private get starter(): Files {
     return this.kit.starters[this.lab.starter];
   }
