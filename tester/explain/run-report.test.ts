@@ -48,9 +48,14 @@ test.each(CASES)("%s, %s: the terminal output includes everything on the page", 
   const runReport = runReportOf({ ...FAILED, violation }, diagnosis);
   const printed = failureText(runReport, { impl: "starter", paint: paintFor(false), width: 1_000 });
   const terminal = printed.replace("starter/raft.ts", "raft.ts");
-  const { headline, facts, data } = timelineReport({ runReport, events: trace.events, impl: "starter" });
+  const {
+    headline,
+    diagnosis: below,
+    facts,
+    data,
+  } = timelineReport({ runReport, events: trace.events, impl: "starter" });
   const marks = data.marks.filter(({ kind }) => kind === "cause" || kind === "suspect").map(({ text }) => text);
-  for (const text of [headline, ...facts, ...marks]) expect(terminal).toContain(text);
+  for (const text of [headline, ...below, ...facts, ...marks]) expect(terminal).toContain(text);
   expect(data.marks.at(-1)).toMatchObject({ n: 3, kind: "violation" });
   expect(headline).toBe(VIOLATION.what);
 });

@@ -69,8 +69,8 @@ const VOCABULARY: Vocabulary = {
   step: TESTERS,
   fault: TESTERS,
   unmet: {
-    label: ({ demand }) => `not met: ${demand}`,
-    line: ({ demand, expected, got }) => `not met: ${demand}; expected ${expected}; got ${got}`,
+    label: ({ expected }) => `✕ expected ${expected}`,
+    line: ({ expected, got }) => `THE TEST FAILS: expected ${expected}; got ${got}`,
   },
   end: { line: () => "the end" },
 

@@ -7,7 +7,8 @@ import type { Point } from "./sprite";
 const LABEL_PX = 44;
 /** At this width or more, a cluster without groups has its logs drawn beside its ring. */
 const BESIDE_MIN_PX = 610;
-const RING_PX = { least: 350, most: 440 };
+/** The width of a ring that has the logs beside it. A ring of up to three servers needs less. */
+const RING_PX = { few: 290, least: 340, most: 440 };
 const FRAME = { minPx: 176, gapPx: 8, headPx: 42 };
 /** The frame size for a group that is one server and runs no replica. This frame shares a row with the clients. */
 const SMALL_FRAME = { width: 88, height: 112 };
@@ -65,7 +66,8 @@ export class Layout {
     const { width } = this;
     const logsPx = this.contents.logsPx(group);
     const isBeside = logsPx > 0 && width >= BESIDE_MIN_PX;
-    const ringPx = isBeside ? Math.max(RING_PX.least, Math.min(RING_PX.most, width / 2)) : width;
+    const leastPx = group.servers.length <= 3 ? RING_PX.few : RING_PX.least;
+    const ringPx = isBeside ? Math.max(leastPx, Math.min(RING_PX.most, 0.45 * width)) : width;
     const ringEnd = this.placeRing(group.servers, { x: 0, y: 0, width: ringPx }, "large");
     const desksTop = isBeside ? Math.max(ringEnd, LABEL_PX + logsPx) : ringEnd;
     const end = this.placeDesks({ x: 0, y: desksTop + 4, width }, 2);

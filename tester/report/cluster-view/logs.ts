@@ -9,9 +9,9 @@ import type { Area } from "./layout";
 import type { LogRow, ServerLook } from "./moment";
 import { box, hued, path, text, type Disk, type Emphasis, type Shape, type Sprite } from "./sprite";
 
-const NAME_PX = 50;
+const NAME_PX = 46;
 const ROW_PX = 29;
-const CELL = { widthPx: 32, heightPx: 23 };
+const CELL = { widthPx: 29, heightPx: 23 };
 const HEAD_PX = 22;
 /** The search for the first conflict starts this many entries before the end of the shortest log. */
 const CONFLICT_MAX = 500;
@@ -36,13 +36,22 @@ function firstConflict(logs: readonly LogRow[]): number | undefined {
   return undefined;
 }
 
-/** Returns the log indices that get a column; 0 stands for a gap. If the logs are long, favors their ends and first conflict. */
-export function columnsOf(logs: readonly LogRow[], most: number, meant?: number): number[] {
+/**
+ * Returns the log indices that get a column; 0 stands for a gap. If the logs are long, it favors the entry that is `meant`, their
+ * ends and their first conflict.
+ * @param others further indices at issue, which come before the ends of the shorter logs
+ */
+export function columnsOf(
+  logs: readonly LogRow[],
+  most: number,
+  meant?: number,
+  others: readonly number[] = [],
+): number[] {
   // One extra column shows where the longest log ends.
   const last = Math.max(meant ?? 0, ...logs.map((log) => log.last + 1));
   if (last <= most) return Array.from({ length: most }, (_, i) => i + 1);
   const ends = logs.flatMap((log) => [log.last, Math.min(log.last, log.committed)]);
-  const anchors = [meant ?? last, last, firstConflict(logs) ?? last, ...ends].filter((index) => index > 0);
+  const anchors = [meant ?? last, last, firstConflict(logs) ?? last, ...others, ...ends].filter((index) => index > 0);
   const withGaps = (indices: Iterable<number>): number[] =>
     [...indices].sort((a, b) => a - b).flatMap((at, i, all) => (at > (all[i - 1] ?? 0) + 1 ? [0, at] : [at]));
   const chosen = new Set<number>();
@@ -60,6 +69,7 @@ export function columnsOf(logs: readonly LogRow[], most: number, meant?: number)
 export class GroupLogs {
   private readonly disk: { server: NodeId; log: LogRow; unsaved: number } | undefined;
   private readonly meant: number | undefined;
+  private readonly overdue: readonly number[];
 
   constructor(
     private readonly film: Film,
@@ -69,7 +79,8 @@ export class GroupLogs {
     const owner = servers.find(({ id }) => id === emphasis?.disk?.server);
     this.disk = owner && diskRowOf(owner.log, emphasis!.disk!);
     const isMeant = servers.some(({ id }) => emphasis?.nodes.includes(id));
-    this.meant = this.disk?.unsaved ?? (isMeant ? emphasis?.index : undefined);
+    this.overdue = servers.flatMap(({ id }) => emphasis?.overdue?.get(id) ?? []).sort((a, b) => a - b);
+    this.meant = this.disk?.unsaved ?? this.overdue.at(0) ?? (isMeant ? emphasis?.index : undefined);
   }
 
   get height(): number {
@@ -80,11 +91,20 @@ export class GroupLogs {
     const { servers, meant, disk } = this;
     const most = Math.max(3, Math.floor((width - NAME_PX) / CELL.widthPx));
     const logs = servers.map(({ log }) => log);
-    const columns = columnsOf(logs, most, meant);
+    // A leader compares the entry before a server's nextIndex.
+    const compared = servers.flatMap(({ progress }) => (progress?.next === undefined ? [] : progress.next - 1));
+    const columns = columnsOf(logs, most, meant, [...this.overdue, ...compared]);
     const x = left + (width - NAME_PX - most * CELL.widthPx) / 2;
     const head = columns.map((index, i) => {
       const className = index === meant ? "index meant" : "index";
-      return text(className, middleOf(i), 12, index === 0 ? "…" : index > 9_999 ? `…${index % 100}` : String(index));
+      // Two numbers of four digits would touch.
+      const isShortened = index > (columns[i - 1] ? 1_000 : 9_999);
+      return text(
+        className,
+        middleOf(i),
+        12,
+        index === 0 ? "…" : isShortened ? `…${String(index).slice(-2)}` : String(index),
+      );
     });
     const heading = text("row", 0, 12, logs.every(({ isApplied }) => isApplied) ? "applied" : "log");
     const rows = servers.flatMap((server) => [
@@ -99,13 +119,20 @@ export class GroupLogs {
   }
 
   private row({ id, isUp, role, log, progress }: ServerLook, columns: readonly number[]): Row {
-    const { film, meant, emphasis } = this;
+    const { film } = this;
     const name = isUp && role === "leader" ? `${film.name(id)} ★` : film.name(id);
     const shapes = [text("name row", 0, CELL.heightPx / 2, name), ...cellsOf(log, columns, logWordsOf(film).snapshot)];
     if (progress !== undefined) shapes.push(...progressOf(progress, columns));
-    const isMeant = this.disk === undefined ? emphasis?.nodes.includes(id) : id === this.disk.server;
-    if (meant !== undefined && isMeant === true) shapes.push(this.halo(columns));
+    const meant = this.meantOf(id);
+    if (meant !== undefined && columns.includes(meant)) shapes.push(this.halo(columns, meant));
     return { key: `log ${id}`, className: isUp ? "entries" : "entries down", shapes, label: rowLabel(film, id, log) };
+  }
+
+  /** Returns the index to highlight in a server's row. */
+  private meantOf(id: NodeId): number | undefined {
+    const { emphasis, disk, meant } = this;
+    if (emphasis?.overdue !== undefined) return emphasis.overdue.get(id);
+    return (disk === undefined ? emphasis?.nodes.includes(id) : id === disk.server) ? meant : undefined;
   }
 
   private diskRow(columns: readonly number[]): Row {
@@ -114,7 +141,7 @@ export class GroupLogs {
     const shapes = [
       text("row disk", 0, middle, "on disk"),
       ...cellsOf(log, columns, words.snapshot),
-      this.halo(columns),
+      this.halo(columns, unsaved),
     ];
     if (unsaved > log.last)
       shapes.push(path("missing", `M${middleOf(columns.indexOf(unsaved)) - 4} ${middle - 4}l8 8m0 -8l-8 8`));
@@ -122,8 +149,8 @@ export class GroupLogs {
     return { key: `disk ${server}`, className: "entries", shapes, label };
   }
 
-  private halo(columns: readonly number[]): Shape {
-    const left = leftOf(columns.indexOf(this.meant!)) - 2;
+  private halo(columns: readonly number[], index: number): Shape {
+    const left = leftOf(columns.indexOf(index)) - 2;
     return box(this.emphasis!.isBad ? "halo bad" : "halo", left, -2, CELL.widthPx + 1, CELL.heightPx + 4, 6);
   }
 }

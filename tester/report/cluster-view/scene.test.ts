@@ -174,3 +174,12 @@ test.each([
   const step: Step = { place: film.last, text: "", kind: "cause", disk: { server: 0, first: 1, terms } };
   expect(drawn(film, 400, step).get("disk 0")?.label).toBe(label);
 });
+
+test("the entry that wasn't applied in time keeps its column, however long the log is", () => {
+  const run = new Run();
+  for (let index = 1; index <= 300; index++)
+    for (const server of index <= 100 ? [0, 1, 2] : [0]) run.add({ kind: "apply", server, index, command: "1" });
+  const place = run.add({ kind: "unmet", demand: "agreement", servers: [1, 2], expected: "", got: "" });
+  const sprites = drawn(Film.of(run.events), 400, { place, text: "", kind: "violation", nodes: [1, 2] });
+  expect(textsOf(sprites.get("indices 0")!, "index meant")).toEqual(["101"]);
+});

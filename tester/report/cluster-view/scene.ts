@@ -112,7 +112,17 @@ export function emphasisOf(player: Player): Emphasis | undefined {
     isMessageBad: isBad && (isSent || event.kind === "ok"),
     index: "index" in event && event.index > 0 ? event.index : undefined,
     disk: step?.disk,
+    overdue: overdueEntries(player),
   };
+}
+
+/** Returns `Emphasis.overdue` if the run failed to reach agreement, and the player is at that step or where progress stopped. */
+function overdueEntries({ film, story, shownStep: step }: Player): Map<NodeId, number> | undefined {
+  const end = film.events[film.last];
+  const isAtEnd = step?.kind === "stuck" || step?.kind === "violation";
+  if (!isAtEnd || end.kind !== "unmet" || end.demand !== "agreement") return undefined;
+  const late = story.find(({ kind }) => kind === "violation")?.nodes?.filter((id) => id < film.servers) ?? [];
+  return new Map(late.map((id) => [id, film.applied.at(id, film.last).last + 1]));
 }
 
 /** Returns the event index of the message that an event sends, or else of the message that triggered its turn. */

@@ -43,6 +43,8 @@ export interface Emphasis {
   isMessageBad: boolean;
   index?: number | undefined;
   disk?: Disk | undefined;
+  /** For each server that didn't apply an entry in time, the index of the first such entry. */
+  overdue?: ReadonlyMap<NodeId, number> | undefined;
 }
 
 /** The log that a server has saved: the terms of its entries from index `first` on. */

@@ -35,6 +35,7 @@ const SIGNS: readonly [sign: string, what: string][] = [
   ["⌿ ┆ ┆", "cut off: shaded between dashed lines"],
   ["‖ ⁞ ⁞", "paused: shaded and dotted"],
   ["▨", "down: hatched"],
+  ["▸", "repeats, folded into one row: click to unfold"],
   ["○ ●", "commits; applies"],
   ["◆ ▲ ✕", "a key event; the cause; the violation"],
   ["~ ?", "inferred from messages; unknown"],
@@ -44,7 +45,7 @@ function list(pairs: readonly (readonly [string, string])[], isText: boolean): s
   return pairs.map(([a, b]) => `<dt>${isText ? `<kbd>${escape(a)}</kbd>` : a}</dt><dd>${escape(b)}</dd>`).join("\n");
 }
 
-function header({ token, headline, law, test, isFailure, facts, replay, data }: TimelineReport): string {
+function header({ token, headline, diagnosis, law, test, isFailure, facts, replay, data }: TimelineReport): string {
   const rest = [...facts, `Replay: ${replay}`].map((text) => `<p>${escape(text)}</p>`);
   const omitted =
     data.omitted === 0 ? "" : `<p>This run is long, so the page omits its first ${data.omitted} events.</p>`;
@@ -52,8 +53,9 @@ function header({ token, headline, law, test, isFailure, facts, replay, data }: 
   const link = site === undefined ? "" : `<button id="site">Show ${escape(site.file)}:${site.line}</button>`;
   return `<header>
 <h1>${isFailure ? '<span class="bad">✕</span>' : "✓"} ${escape(headline)}</h1>
-${test === "" ? "" : `<p id="test">${escape(test)}</p>`}
-${law === "" ? "" : `<p class="faint">Broken law: ${escape(law)}</p>`}${link}${omitted}
+${diagnosis.length === 0 ? "" : `<p id="diagnosis">${escape(diagnosis.join(" "))}</p>`}
+${law === "" ? "" : `<p id="law" class="faint">Broken law: ${escape(law)}</p>`}
+${link}${test === "" ? "" : `<p id="test" class="faint">${escape(test)}</p>`}${omitted}
 <details><summary class="faint">${escape(token)}, ${data.events.length} events</summary>
 ${rest.join("\n")}
 </details>
@@ -75,6 +77,7 @@ function controls({ term }: Numbers): string {
 <label>Messages <select id="method"><option value="">all</option></select></label>
 <label>${term[0].toUpperCase()}${term.slice(1)} <input id="term" type="number" min="0" placeholder="any"></label>
 <label><input id="timers" type="checkbox"> Timers</label>
+<label><input id="repeats" type="checkbox"> Repeats</label>
 </div>
 </div>`;
 }

@@ -4,6 +4,8 @@ import type { TraceEvent } from "../../engine/trace/event";
 import type { Inspected } from "../../engine/trace/inspected";
 import { LINE_BREAK, RunLines, type RanLine } from "../branches/lines-that-ran";
 import { conditionNote, isSameFunction } from "../branches/ran-line";
+import type { CodeContext } from "../code-context";
+import { lineValuesOf, valuesText } from "./line-values";
 import type { Listings, MarkedLine } from "./timeline-data";
 
 function marked(ran: RanLine, index: number, all: readonly RanLine[]): MarkedLine {
@@ -13,16 +15,20 @@ function marked(ran: RanLine, index: number, all: readonly RanLine[]): MarkedLin
   return { file, line, starts, note: note && rare && ran.outcome !== "both" ? `${note}, but usually isn't` : note };
 }
 
-/** Returns the listings for all events except the first `omitted`, or undefined if no line may be shown. */
+/**
+ * Returns the listings for all events except the first `omitted`, or undefined if no line may be shown.
+ * @param keyEvents the numbers of the events that need their values most
+ */
 export function listingsOf(
   events: readonly TraceEvent[],
   states: readonly Inspected[],
   code: Code,
   omitted: number,
-  site?: Listings["site"],
+  site?: CodeContext["site"],
+  keyEvents: readonly number[] = [],
 ): Listings | undefined {
   const run = new RunLines(events, states, code);
-  const all: Listings = { files: {}, lines: [], lists: [[]], ofEvents: [] };
+  const all: Omit<Listings, "values" | "valuesOfEvents"> = { files: {}, lines: [], lists: [[]], ofEvents: [] };
   const lineNumbers = new Map<string, number>();
   const listNumbers = new Map<readonly RanLine[], number>();
   const numberOfLine = (listed: MarkedLine): number => {
@@ -39,6 +45,11 @@ export function listingsOf(
     all.ofEvents.push(turn === undefined ? 0 : numberOfList(run.linesOf(turn)));
   }
   for (const { file } of all.lines) all.files[file] ??= code.texts![file].split(LINE_BREAK);
-  if (site !== undefined && site.n >= omitted) all.site = { file: site.file, line: site.line, n: site.n };
-  return all.lines.length === 0 ? undefined : all;
+  if (all.lines.length === 0) return undefined;
+  if (site !== undefined && site.n >= omitted)
+    all.site = { file: site.file, line: site.line, n: site.n, values: valuesText(site.values ?? []) };
+  return {
+    ...all,
+    ...lineValuesOf(run, events.slice(omitted), site === undefined ? keyEvents : [site.n, ...keyEvents]),
+  };
 }

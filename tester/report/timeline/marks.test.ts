@@ -60,7 +60,7 @@ test("a long story keeps ten steps, with the cause and the event that the last o
   }));
   run.add({ kind: "apply", server: 0, index: 1, command: '"b"' });
   const { texts, opening } = storyOf(run, { servers: [2, 0], expected: '"a"' }, { n: 4 }, lines);
-  expect(opening.kind).toBe("violation");
+  expect(opening.kind).toBe("cause");
   expect(texts).toHaveLength(10);
   expect(texts.slice(0, 3)).toEqual(["S1 errs", 'S2 applies index 1: "a"', "S1 is cut off"]);
   expect(texts.at(-1)).toBe('S0 applies index 1: "b". Expected: "a"');

@@ -1,6 +1,6 @@
 /** Chooses the events that the page marks. For a failure, they form a short story from the cause to the violation. */
 import { brief } from "../../engine/trace/brief";
-import { secondsOf, type DemandName, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
+import { secondsOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import { isWrite, formatResult } from "../../engine/trace/operations";
 import { isIdle, EventDescriber } from "../../engine/trace/event-describer";
 import type { RunReport, Failure } from "../../explain/run-report";
@@ -8,12 +8,11 @@ import { protocolIn } from "../../protocols/protocols";
 import { groupsIn } from "../../engine/trace/groups";
 import { callOf, actionOf, groupNote } from "../cluster-view/captions";
 import { STORY_MAX, type Mark } from "./timeline-data";
+import { TIMEOUTS } from "./wait";
 
 const STORY_MIN = 5;
 /** The minimum time without progress after which a run counts as stuck. */
 const STUCK_MIN_US = 1_000_000;
-/** The demands that fail by timing out. A quiet period is suspicious only if it precedes one of these failures. */
-const TIMEOUTS: readonly DemandName[] = ["leader", "same-term", "agreement", "operation", "longest-wait", "recovery"];
 const CAPTION_MAX = 300;
 
 /** The order of marks that belong to the same event. */

@@ -6,6 +6,10 @@ import { fileNameOf } from "../../cli/failure-files";
 import { runReportOf } from "../../explain/run-report";
 import { HUNT_FILE } from "../../engine/realm/entries";
 import { FORGETFUL, inspected } from "../branches/lines.fixture";
+import { line } from "../../base/text/shown";
+import { raftWith } from "../../engine/realm/lone-server.fixture";
+import { asLent } from "../../submission/lent";
+import { AllFields } from "./all-fields";
 import { timelinePage } from "./html";
 import { unpacked } from "./packing";
 import { timelineReport } from "./page-content";
@@ -34,7 +38,11 @@ const DIAGNOSIS: Diagnosis = {
 };
 
 test("with a diagnosis, the page marks the story, the broken rules and finally the violation", () => {
-  const { data, facts } = timelineReport({ runReport: runReportOf(outcome, DIAGNOSIS), events, impl: "starter" });
+  const { data, headline, diagnosis } = timelineReport({
+    runReport: runReportOf(outcome, DIAGNOSIS),
+    events,
+    impl: "starter",
+  });
   expect(data.marks.map(({ n, kind }) => [n, kind])).toEqual([
     [4, "event"],
     [5, "event"],
@@ -42,7 +50,8 @@ test("with a diagnosis, the page marks the story, the broken rules and finally t
     [450, "cause"],
     [events.length - 1, "violation"],
   ]);
-  expect(facts.join("\n")).toContain("Broken first: a server votes for at most one candidate");
+  expect(headline).toBe(`${DIAGNOSIS.broken[0].what}.`);
+  expect(diagnosis.join("\n")).toContain("Broken first: a server votes for at most one candidate");
 });
 
 test("without a diagnosis, the page marks turning points such as new leaders", () => {
@@ -69,6 +78,23 @@ test("the page names the test and holds the whole file, but no code of a bug hun
   expect(timelinePage(own, { script: "", style: "" })).toContain("labs/2a/scenarios/initial-election.ts");
   expect(own.data.listings!.files["raft.ts"].join("\n")).toContain(FORGETFUL);
   expect(hunt.data.listings).toBeUndefined();
+  expect([own, hunt].map(({ data }) => JSON.stringify(data).includes("Raft.ticks"))).toEqual([true, false]);
+});
+
+test("the page has no field of a lent Raft", async () => {
+  const result = await inspected(FORGETFUL, { "raft.ts": asLent(raftWith(FORGETFUL)) });
+  const report = timelineReport({ ...result, runReport: result.runReport!, impl: "starter" });
+  expect(JSON.stringify(report)).not.toContain("ticks");
+});
+
+test("the page has the values that an event's lines read, and the server's fields after it", async () => {
+  const result = await inspected(FORGETFUL);
+  const { data } = timelineReport({ ...result, runReport: result.runReport!, impl: "starter" });
+  const { values, valuesOfEvents } = data.listings!;
+  expect(values[valuesOfEvents.at(-1)!]).toContain("this.ticks = 3");
+  const fields = new AllFields(data.events, data.states);
+  expect(fields.at(result.runReport!.run.violation!.servers[0], data.events.length - 1).get("ticks")).toBe("3");
+  expect(fields.at(0, 0).size).toBe(0);
 });
 
 test("only the end of a run is kept if it is too long for a page", () => {
@@ -85,14 +111,21 @@ test("long tokens get short, distinct file names", () => {
   expect(fileNameOf("2a/x/7")).toBe("2a-x-7");
 });
 
-test("the page includes the facts from the diagnosis", () => {
+test("without a proof, the page leads with an observation", () => {
   const facts = [{ kind: "no-candidate", text: "No server ever asked for a vote." }];
   const report = timelineReport({
     runReport: runReportOf(outcome, { ...DIAGNOSIS, broken: [], facts }),
     events,
     impl: "starter",
   });
-  expect(JSON.stringify(report)).toContain(facts[0].text);
+  expect(report.headline).toBe(facts[0].text);
+  expect(report.law).toContain(outcome.violation!.what);
+});
+
+test("the page of a stuck run leads with who waits for whom", () => {
+  const stuck = [line`S2 has sent S1 nothing.`, line`It waits at raft.ts:141.`];
+  const report = timelineReport({ runReport, events, codeContext: { stuck }, impl: "starter" });
+  expect([report.headline, ...report.diagnosis]).toEqual(stuck);
 });
 
 test("the server's saved log is shown only if the cause involves persistence", () => {

@@ -10,13 +10,16 @@ import { type TraceEvent, placeIn } from "../../engine/trace/event";
 import type { Inspected } from "../../engine/trace/inspected";
 import type { RunReport, Failure } from "../../explain/run-report";
 import { auditNote } from "../audit-note";
+import { bestSentences } from "../best-sentence";
+import type { CodeContext } from "../code-context";
 import { replayCommand } from "../run-commands";
 import { testNote } from "../test-note";
 import { withParting } from "../contrast";
 import { ClientKinds } from "../cluster-view/client-kinds";
 import { listingsOf } from "./listings";
 import { marksOf } from "./marks";
-import { STORY_MAX, type Listings, type Mark, type TimelineReport } from "./timeline-data";
+import { STORY_MAX, type Mark, type TimelineReport } from "./timeline-data";
+import { waitUsOf } from "./wait";
 
 /** The maximum number of events on a page. In a longer run, the earliest events are dropped. */
 const EVENTS_MAX = 200_000;
@@ -31,7 +34,7 @@ export interface Drawn {
   states?: readonly Inspected[] | undefined;
   /** The source code whose lines the page may show. */
   code?: Code | undefined;
-  site?: Listings["site"];
+  codeContext?: CodeContext | undefined;
   contrast?: Contrast | undefined;
   /** The submission's folder, as the user typed it. */
   impl: string;
@@ -41,13 +44,32 @@ export interface Drawn {
 function factsOf(failure: Failure): Shown[] {
   const { violation, rule, often, waiting, hidden, readAgain, storm } = failure;
   const { what, expected, got, frames, evidence = [] } = violation;
-  const facts = [...(what.length > HEADLINE_MAX ? [what] : []), ...frames];
+  const facts = [what, ...frames];
   if (expected.length > 0) facts.push(line`expected  ${expected}`);
   if (got.length > 0) facts.push(line`got       ${got}`);
   facts.push(...evidence);
   if (storm !== undefined) facts.push(storm.what, ...storm.frames);
   facts.push(rule, ...failure.facts);
   return [...facts, ...waiting, ...hidden, often, readAgain].filter((text) => text.length > 0);
+}
+
+type Heading = Pick<TimelineReport, "headline" | "diagnosis" | "law" | "facts">;
+
+/** Divides a failure's text between the top of the page and the part that is folded away. */
+function headingOf(run: RunReport["run"], failure: Failure, codeContext: CodeContext, kinds: ClientKinds): Heading {
+  const { source, sentences } = bestSentences({ run, failure }, codeContext);
+  const { what } = failure.violation;
+  const [first, ...others] = sentences;
+  const headline = cutShown(source === "rule" ? line`${first}.` : first, HEADLINE_MAX);
+  const diagnosis = [...others, ...(failure.origin === undefined ? [] : [failure.rule])];
+  const seen = source === "law" || what.length > HEADLINE_MAX ? [] : [what];
+  const above = [headline, ...diagnosis, ...seen];
+  return {
+    headline: kinds.named(headline),
+    diagnosis: diagnosis.map((text) => kinds.named(text)),
+    law: kinds.named([line`${failure.title}, ${failure.place}`, ...seen].join(". ")),
+    facts: factsOf(failure).filter((text) => !above.includes(text)),
+  };
 }
 
 /** Attaches the server's saved log to a mark, if the mark's mistake involves persistence. */
@@ -64,7 +86,7 @@ function withDisk(mark: Mark, events: readonly TraceEvent[], { diagnosis }: RunR
 }
 
 export function timelineReport(
-  { runReport, events, states = [], code, site, contrast, impl }: Drawn,
+  { runReport, events, states = [], code, codeContext = {}, contrast, impl }: Drawn,
   eventsMax = EVENTS_MAX,
 ): TimelineReport {
   const { token, verdict, reason, stats } = runReport.run;
@@ -78,14 +100,15 @@ export function timelineReport(
   const marks = withParting(marksOf(events, runReport, most), contrast)
     .map((mark) => ({ ...mark, text: kinds.named(mark.text) }))
     .map((mark) => (isRaft ? withDisk(mark, events, runReport) : mark));
+  const keyEvents = marks.slice(-STORY_MAX).map(({ n }) => n);
   const ending = verdict === "pass" ? line`No law was broken` : shown(reason ?? verdict);
   return {
     token,
-    headline: failure === undefined ? ending : kinds.named(cutShown(failure.violation.what, HEADLINE_MAX)),
-    law: failure === undefined ? "" : line`${failure.title}, ${failure.place}`,
+    ...(failure === undefined
+      ? { headline: ending, diagnosis: [], law: "", facts: [] }
+      : headingOf(runReport.run, failure, codeContext, kinds)),
     test: failure === undefined ? "" : [auditNote(runReport.run), testNote(runReport.run)].filter(Boolean).join(" "),
     isFailure: verdict === "fail",
-    facts: failure === undefined ? [] : factsOf(failure),
     replay: replayCommand(token, impl),
     data: {
       protocol,
@@ -93,7 +116,8 @@ export function timelineReport(
       events: events.slice(omitted),
       states: known.filter(({ n, fields }) => n >= omitted && fields !== "{}"),
       sources: sourcesOf(events.slice(omitted), states),
-      listings: code && listingsOf(events, states, code, omitted, site),
+      listings: code && listingsOf(events, states, code, omitted, codeContext.site, keyEvents),
+      waitUs: waitUsOf(events),
       marks: marks.filter(({ n }) => n >= omitted),
       omitted,
     },

@@ -14,6 +14,7 @@ import { graveFaults } from "../accessibility.fixture";
 import { hasChromium, launchChromium, NO_CHROMIUM } from "../chromium";
 import { runReportOf } from "../../explain/run-report";
 import { FORGETFUL, inspected } from "../branches/lines.fixture";
+import { Run } from "../cluster-view/run.fixture";
 import { pageParts } from "../page-parts";
 import { pageOfRun } from "./run-page";
 import { timelinePage } from "./html";
@@ -24,8 +25,8 @@ import { longRun } from "./long-run.fixture";
 
 const EVENTS = 50_000;
 const SIZE_MAX_BYTES = 5_000_000;
-/** The budget is 75 kB for the timeline and 60 kB for the cluster view. */
-const EMPTY_MAX_BYTES = 135_000;
+/** The budget is 85 kB for the timeline and 60 kB for the cluster view. */
+const EMPTY_MAX_BYTES = 145_000;
 const ELEMENTS_MAX = 700;
 
 const folder = mkdtempSync(join(tmpdir(), "timeline-"));
@@ -196,12 +197,16 @@ if (!hasChromium) {
     expect(await page.locator("#source > :not(.ran) code").allTextContents()).toEqual(
       expect.arrayContaining(["  // <b>", "    this.term = 1;"]),
     );
+    expect(await page.locator("#source samp").allTextContents()).toContain("this.ticks = 3");
     expect(await page.evaluate("document.activeElement.scrollTop")).toBeGreaterThan(1_000);
     expect(await graveFaults(page)).toEqual([]);
     await page.keyboard.press("Home");
     expect(await notes()).toHaveLength(2);
     for (const key of ["Escape", "Home"]) await page.keyboard.press(key);
     expect(await notes()).toEqual([]);
+    await page.keyboard.press("v");
+    await page.getByRole("button", { name: "Servers" }).click();
+    expect(await page.locator(".fields[open] .changed").allInnerTexts()).toContain("ticks\t3");
     await page.close();
   });
 
@@ -244,7 +249,25 @@ if (!hasChromium) {
     await page.close();
   });
 
-  test("the cause is one click away from the violation", async () => {
+  test("repeats are one row until it is clicked", async () => {
+    const run = new Run();
+    run.idle(10);
+    const n = run.add({ kind: "unmet", demand: "calm", servers: [], expected: "calm", got: "" });
+    const outcome = { ...FAILED, violation: { ...VIOLATION, n }, stats: { ...FAILED.stats, servers: 3 } };
+    const file = join(folder, "repeats.html");
+    const report = timelineReport({ runReport: runReportOf(outcome), events: run.events, impl: "starter" });
+    writeFileSync(file, timelinePage(report, pageParts("timeline-page")));
+    const page = await open(file);
+    const heightPx = async () => (await page.locator("#space").boundingBox())!.height;
+    expect(await heightPx()).toBeLessThan(1_000);
+    // The fold is just above the last row.
+    const { x, y, height } = (await page.locator("#space").boundingBox())!;
+    await page.mouse.click(x + 300, y + height - 130);
+    expect(await heightPx()).toBeGreaterThan(10_000);
+    await page.close();
+  });
+
+  test("the page opens at a certain cause, which is one click away from the violation", async () => {
     const { events } = longRun(200, 3);
     const { n, atUs } = events[events.length - 1];
     const outcome = { ...FAILED, violation: { ...VIOLATION, n, atUs }, stats: { ...FAILED.stats, servers: 3 } };
@@ -256,6 +279,10 @@ if (!hasChromium) {
       timelinePage(timelineReport({ runReport, events, impl: "starter" }), pageParts("timeline-page")),
     );
     const page = await open(file);
+    expect(await page.locator("h1").textContent()).toBe("✕ S1 errs.");
+    expect(await page.locator(".cv-sentence").textContent()).toBe("S1 errs");
+    await page.keyboard.press("v");
+    await nextFrame(page);
     expect(await page.locator(".cv-heading").textContent()).toBe("✕ Broken law");
     await page.getByRole("button", { name: "▲ Cause" }).click();
     await nextFrame(page);

@@ -1,7 +1,9 @@
 import { runEvent } from "../../engine/trace/run-event.fixture";
 import type { EventData } from "../../engine/trace/event";
 import { Trace } from "../../engine/trace/trace";
+import { foldsOf } from "./folds";
 import { rowsOf } from "./rows";
+import { waitUsOf } from "./wait";
 import { ALL, spansOf } from "../../engine/trace/turns";
 
 const TRACE = new Trace();
@@ -33,4 +35,39 @@ test("each visible turn gets a row, and idle time adds a gap", () => {
 
 test("the time axis positions turns in milliseconds", () => {
   expect([...rowsOf(TURNS, () => true, "time").at]).toEqual([0, 0.01, 0.01, 9, 9, 9]);
+});
+
+test("the wait that failed the test is drawn to scale", () => {
+  const gapFor = (waitUs: number): number => {
+    const { at } = rowsOf(TURNS, () => true, "rows", { waitUs });
+    return at[3] - at[2] - 1;
+  };
+  expect([8_990, 17_980].map(gapFor)).toEqual([6, 3]);
+});
+
+test("the wait is measured only if the test failed for it", () => {
+  const unmet = {
+    n: TRACE.events.length,
+    atUs: 50_000,
+    kind: "unmet",
+    expected: "",
+    got: "",
+    servers: [] as number[],
+  } as const;
+  const waits = (["agreement", "calm"] as const).map((demand) => waitUsOf([...TRACE.events, { ...unmet, demand }]));
+  expect(waits).toEqual([41_000, undefined]);
+});
+
+test("repeats are folded after their first round, up to the next news", () => {
+  const looks = [..."ab".repeat(10), "c", ..."ab".repeat(3), undefined, ..."ab".repeat(7)];
+  expect(foldsOf(looks.keys(), (turn) => looks[turn])).toEqual([
+    { first: 2, last: 19, rows: 18 },
+    { first: 30, last: 41, rows: 12 },
+  ]);
+});
+
+test("folded turns share the height of one fold", () => {
+  const rows = rowsOf(TURNS, () => true, "rows", { folds: [{ first: 1, last: 4, rows: 4 }] });
+  expect([...rows.shown]).toEqual([0, 5]);
+  expect([...rows.at]).toEqual([1, 2, 2.5, 3, 3.5, 4.5]);
 });

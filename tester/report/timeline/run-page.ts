@@ -19,6 +19,6 @@ export function pageOfRun(
 ): string | undefined {
   if (runReport === undefined || trace === undefined) return undefined;
   const { events } = traceOf(runReport.run, trace);
-  const { site } = codeContextOf({ runReport, trace, states, code });
-  return timelinePage(timelineReport({ runReport, events, states, code, site, contrast, impl }), parts);
+  const codeContext = codeContextOf({ runReport, trace, states, code });
+  return timelinePage(timelineReport({ runReport, events, states, code, codeContext, contrast, impl }), parts);
 }

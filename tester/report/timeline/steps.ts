@@ -16,11 +16,12 @@ export function stepsOf({ marks, omitted, events }: TimelineData): (Step & { mar
 }
 
 /**
- * Returns the index of the step at which the page opens. That is the violation, which the headline describes. A run that
- * timed out or exceeded a limit has nothing to show at its end, so its page opens at the cause.
+ * Returns the index of the step at which the page opens. That is the one that the headline describes: an error, or else a certain
+ * cause, or else the violation. A run that timed out or exceeded a limit has nothing to show at its end, so any cause will do.
  */
 export function openingOf(steps: readonly Step[], events: readonly TraceEvent[]): number {
   const violation = steps.findIndex(({ kind }) => kind === "violation");
   const { kind } = events[steps[violation].place];
-  return kind === "unmet" || kind === "overrun" ? causeOf(steps) : violation;
+  const isProven = kind !== "throw" && steps.some((step) => step.kind === "cause");
+  return isProven || kind === "unmet" || kind === "overrun" ? causeOf(steps) : violation;
 }

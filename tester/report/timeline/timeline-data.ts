@@ -37,13 +37,19 @@ export interface Listings {
   /** All lines of each file in which something ran. */
   files: Record<string, string[]>;
   /** The line that the terminal's code frame marks, and the number of the event in which it ran. */
-  site?: (FileLine & { n: number }) | undefined;
+  site?: (FileLine & { n: number; values?: string | undefined }) | undefined;
   lines: MarkedLine[];
   /** Lists of indexes into `lines`. The first list is empty. */
   lists: number[][];
   /** An index into `lists` for each event of the page. */
   ofEvents: number[];
+  /** Lists of the values that an event's lines read, with one text for each line. The first list is empty. */
+  values: string[][];
+  /** An index into `values` for each event of the page, or {@link VALUES_LEFT_OUT}. */
+  valuesOfEvents: number[];
 }
+
+export const VALUES_LEFT_OUT = -1;
 
 /** The data that the page draws: the run and its analysis. It must be serializable as JSON. */
 export interface TimelineData {
@@ -58,20 +64,24 @@ export interface TimelineData {
   listings?: Listings | undefined;
   /** The marks in event order. Among the marks of one event, the violation comes last. */
   marks: Mark[];
+  /** The length of the wait that failed the test, if one did. */
+  waitUs?: number | undefined;
   /** The number of events that were dropped from the start because the run is too long for a page. */
   omitted: number;
 }
 
 export interface TimelineReport {
   token: string;
-  /** One sentence that describes the violation, or says that there was none. */
+  /** The sentence that explains the failure best, or that says that there was none. */
   headline: string;
-  /** The law that was broken, with the time and the servers, or "". */
+  /** The rest of the diagnosis, which stands below the headline. */
+  diagnosis: string[];
+  /** The law that was broken, with the time, the servers and what happened, or "". */
   law: string;
   /** What the failed test did, and where to read it, or "". */
   test: string;
   isFailure: boolean;
-  /** The lines that the terminal also prints for the failure, such as the expected result and the first mistake. */
+  /** The other lines that the terminal prints for the failure, such as the expected result. */
   facts: string[];
   replay: string;
   data: TimelineData;

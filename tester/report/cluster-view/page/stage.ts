@@ -3,6 +3,9 @@ import { shownLine } from "../../../base/text/shown";
 import type { Scene } from "../scene";
 import { rounded, type Shape, type Sprite, type Target } from "../sprite";
 
+/** A page may shrink the picture, but its text must stay readable. */
+const SCALE_MIN = 0.8;
+
 export function svgElement([tag, attributes, text]: Shape): SVGElement {
   const made = document.createElementNS("http://www.w3.org/2000/svg", tag);
   for (const [name, value] of Object.entries(attributes)) made.setAttribute(name, String(value));
@@ -29,7 +32,10 @@ export class Stage {
 
   draw({ width, height, layers }: Scene): void {
     const viewBox = `0 0 ${width} ${Math.ceil(height)}`;
-    if (viewBox !== this.viewBox) this.element.setAttribute("viewBox", (this.viewBox = viewBox));
+    if (viewBox !== this.viewBox) {
+      this.element.setAttribute("viewBox", (this.viewBox = viewBox));
+      this.element.style.minHeight = `${SCALE_MIN * height}px`;
+    }
     const before = this.drawn;
     this.drawn = new Map();
     layers.forEach((sprites, i) => {

@@ -45,11 +45,7 @@ export class Arrows {
   }
 
   private inView(): Message[] {
-    const { run, view } = this;
-    const { first, last } = view.turnsInView();
-    const visible = run
-      .messagesIn(first, last)
-      .filter((message) => message.from !== message.to && view.isVisible(message));
+    const visible = this.view.messagesInView();
     const step = Math.ceil(visible.length / MOST);
     return visible.filter((_, i) => i % step === 0);
   }
@@ -129,7 +125,7 @@ export class Arrows {
     const x = this.view.keptInView(x2, x2 > x1 ? x2 - 12 - width : x2 + 12, width);
     // Put the label above the arrowhead, to leave room for the receiver's notes. If the message never ends, put it below the last
     // row.
-    const box = space.claim({ x, y: message.end === undefined ? y2 + 17 : y2 - 18, width, height: 12 });
+    const box = space.claim({ x, y: message.end === undefined ? y2 + 17 : y2 - 19, width, height: 13 });
     if (box !== undefined) plate(pen, shown, box, lost === undefined ? colours.ink : colours.faint, colours.paper);
   }
 }

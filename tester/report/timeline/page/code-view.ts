@@ -1,7 +1,7 @@
 /** The panel that shows a whole source file, and marks the lines that ran in the selected event. */
 import { shownLine } from "../../../base/text/shown";
 import { button, element, find } from "../../element";
-import type { FileLine, Listings, MarkedLine } from "../timeline-data";
+import { VALUES_LEFT_OUT, type FileLine, type Listings, type MarkedLine } from "../timeline-data";
 
 function row(text: string, index: number): HTMLElement {
   const code = element("code", "", shownLine(text.replaceAll("\t", "  ")));
@@ -14,7 +14,7 @@ export class CodeView {
   private readonly source = find("source");
   private readonly files = find<HTMLSelectElement>("files");
   private shownFile: string | undefined;
-  private lines: readonly MarkedLine[] = [];
+  private lines: readonly (MarkedLine & { values: string | undefined })[] = [];
 
   constructor(private readonly listings: Listings) {
     for (const file of Object.keys(listings.files)) this.files.append(new Option(shownLine(file), file));
@@ -25,15 +25,23 @@ export class CodeView {
   }
 
   /** Shows the lines of the event at `place`. It scrolls to the failure's line if that ran, or else to the first line that ran. */
-  show(place: number, when: string): void {
-    const { lines, lists, ofEvents, site } = this.listings;
-    this.lines = lists[ofEvents[place]].map((index) => lines[index]);
+  show(place: number, when: string, isAtSite: boolean): void {
+    const { lines, lists, ofEvents, values, valuesOfEvents, site } = this.listings;
+    const isSite = ({ file, line }: FileLine): boolean => file === site?.file && line === site.line;
+    // A line may run several times in an event. For the failure's line, show the same time as the terminal does.
+    this.lines = lists[ofEvents[place]].map((index, i) => ({
+      ...lines[index],
+      values: (isAtSite && isSite(lines[index]) && site!.values) || values[valuesOfEvents[place]]?.[i],
+    }));
     const starts = this.lines.filter(({ starts }) => starts !== undefined);
     find("functions").replaceChildren(
       starts.length === 0 ? `${when}: no lines were recorded.` : `${when} ran:`,
       ...starts.map((each) => button(each.starts!, () => this.goTo(each))),
+      valuesOfEvents[place] === VALUES_LEFT_OUT
+        ? " This run is long, so only the events near the key events have values."
+        : "",
     );
-    const first = this.lines.find(({ file, line }) => file === site?.file && line === site.line) ?? this.lines.at(0);
+    const first = this.lines.find(isSite) ?? this.lines.at(0);
     if (first === undefined) this.draw(this.files.value);
     else this.goTo(first);
   }
@@ -54,10 +62,11 @@ export class CodeView {
       this.files.value = this.shownFile = file;
     }
     for (const [i, old] of [...source.children].entries()) if (old.hasAttributes()) old.replaceWith(row(texts[i], i));
-    for (const { line, note } of this.lines.filter((each) => each.file === file)) {
+    for (const { line, note, values } of this.lines.filter((each) => each.file === file)) {
       const marked = source.children[line - 1];
       marked.className = "ran";
       if (note !== undefined) marked.lastElementChild!.append(" ", element("em", "", note));
+      if (values) marked.lastElementChild!.append(" ", element("samp", "", values));
     }
   }
 }

@@ -110,10 +110,16 @@ export class Detail {
     return box;
   }
 
+  /** Returns the protocol's view of a server, followed by its other fields. */
+  private fieldsAt(node: number, place: number): Map<string, string> {
+    const facts = this.run.factsOf(this.run.history.at(place)[node], node);
+    const known = new Map(facts.map(({ name, text }) => [name, text.value ?? "?"]));
+    return new Map([...known, ...[...this.run.fields.at(node, place)].filter(([name]) => !known.has(name))]);
+  }
+
   private changes(node: number, first: number, last: number): HTMLElement[] {
-    const [before, after] = [this.run.history.at(first - 1)[node], this.run.history.at(last)[node]];
-    const earlier = new Map(this.run.factsOf(before, node).map(({ name, text }) => [name, text.value]));
-    const rows = this.run.factsOf(after, node).flatMap(({ name, text: { value = "?" } }) => {
+    const [earlier, later] = [first - 1, last].map((place) => this.fieldsAt(node, place));
+    const rows = [...later].flatMap(([name, value]) => {
       const cells = [earlier.get(name) ?? "?", "→", value];
       if (cells[0] === value) return [];
       return element("tr", "", element("th", "", name), ...cells.map((cell) => element("td", "", cell)));

@@ -10,7 +10,7 @@ import { ClusterView } from "../../cluster-view/page/cluster-view";
 import type { Action } from "../../cluster-view/page/menu";
 import type { Target } from "../../cluster-view/sprite";
 import { openingOf } from "../steps";
-import { serverTable } from "./server-table";
+import { fieldLists, serverTable } from "./server-table";
 import { CodeView } from "./code-view";
 import { Detail } from "./detail";
 import { keysOf } from "./keys";
@@ -113,13 +113,23 @@ class Timeline {
     const y = view.contentY(run.turnOf[choice.place]);
     const margin = Math.min(90, view.heightPx / 4);
     if (where === "centre" || y < frame.scrollTop + margin || y > frame.scrollTop + view.heightPx - margin) {
-      frame.scrollTop = y - view.heightPx * 0.62;
+      // A reader wants to see what led to an event, but what followed the end of progress.
+      frame.scrollTop = y - view.heightPx * (this.mark?.kind === "stuck" ? 0.1 : 0.62);
     }
     const x = view.x(run.turns[run.turnOf[choice.place]].node);
     if (x !== undefined && (x < GUTTER_PX || x > view.widthPx))
       frame.scrollLeft = x + view.scrollXPx - view.widthPx / 2;
     this.tell();
     this.redraw();
+  }
+
+  /** Unfolds the fold at a point of the canvas, or else selects what is there. */
+  private clickAt(x: number, y: number): void {
+    const { run, view } = this;
+    const fold = view.foldsInView().find((each) => view.extentOf(each)[0] <= y && y <= view.extentOf(each)[1]);
+    if (fold === undefined) return this.click(nearest(run, view, x, y));
+    this.choose({ place: run.turns[fold.first].first });
+    this.setFilter({ unfolded: [...view.filter.unfolded, fold.first] });
   }
 
   /** Selects a clicked event. Inside the playground, it also tells the editor which line printed or threw in that turn. */
@@ -138,11 +148,16 @@ class Timeline {
     if (this.cluster.player.mode === "paused") find("said").textContent = this.detail.spoken(choice.place);
     if (this.panel === "story") this.story.show(run.events[choice.place].n, mark);
     else if (this.panel === "detail") this.detail.show(choice);
-    else if (this.panel === "code") this.code?.show(choice.place, this.detail.heading(choice.place));
-    else find("servers").replaceChildren(serverTable(run, run.history.at(run.film.turnEnd(choice.place))));
+    else if (this.panel === "code") this.code?.show(choice.place, this.detail.heading(choice.place), this.isAtSite);
+    else this.showServers(run.film.turnEnd(choice.place));
+  }
+
+  private showServers(place: number): void {
+    find("servers").replaceChildren(serverTable(this.run, this.run.history.at(place)), ...fieldLists(this.run, place));
   }
 
   private open(panel: Panel): void {
+    if (panel !== this.panel) find("panel").scrollTop = 0;
     this.panel = panel;
     for (const tab of find("tabs").children) {
       const id = tab.getAttribute("aria-controls")!;
@@ -158,6 +173,13 @@ class Timeline {
     if (n !== undefined) this.choose({ place: this.run.placeOf(n) }, "centre");
     this.open("code");
     find("source").focus();
+  }
+
+  /** Whether the selected turn is the one that the failure's code frame shows. */
+  private get isAtSite(): boolean {
+    const { run, choice } = this;
+    const site = run.listings?.site;
+    return site !== undefined && run.turnOf[run.placeOf(site.n)] === run.turnOf[choice.place];
   }
 
   /** The mark whose caption the cluster view shows, or else the mark at the selected event. */
@@ -240,6 +262,8 @@ class Timeline {
     });
     const timers = find<HTMLInputElement>("timers");
     timers.addEventListener("change", () => this.setFilter({ timers: timers.checked }));
+    const repeats = find<HTMLInputElement>("repeats");
+    repeats.addEventListener("change", () => this.setFilter({ repeats: repeats.checked, unfolded: [] }));
     find("closer").addEventListener("click", () => this.zoom(1.5));
     find("wider").addEventListener("click", () => this.zoom(1 / 1.5));
     find("axis").addEventListener("click", () => this.setAxis());
@@ -263,9 +287,7 @@ class Timeline {
       this.overview.forget();
       this.redraw();
     });
-    this.canvas.addEventListener("click", (event) => {
-      this.click(nearest(this.run, this.view, event.offsetX, event.offsetY));
-    });
+    this.canvas.addEventListener("click", ({ offsetX, offsetY }) => this.clickAt(offsetX, offsetY));
     find("detail").addEventListener("click", (event) => {
       const item = (event.target as HTMLElement).closest("li");
       if (item?.dataset.place !== undefined) this.click({ place: Number(item.dataset.place) });

@@ -10,7 +10,7 @@ const LISTED_MAX = 40;
 /** The clickable list of marked events. */
 export class MarkList {
   private first = -1;
-  private current: Element | undefined;
+  private current: HTMLElement | undefined;
 
   constructor(
     private readonly run: Run,
@@ -21,6 +21,7 @@ export class MarkList {
       const button = (event.target as HTMLElement).closest("button");
       if (button !== null) onGo(run.marks[Number(button.dataset.mark)]);
     });
+    new ResizeObserver(() => this.reveal()).observe(list.parentElement!);
   }
 
   /** Returns the mark after or before the selected one. If none is selected, it searches from event `n`. */
@@ -46,7 +47,13 @@ export class MarkList {
     this.current = button;
     if (button === undefined) return;
     button.ariaCurrent = "true";
-    // Scroll only the list. On a phone, `scrollIntoView` would move the page away from the picture.
+    this.reveal();
+  }
+
+  /** Scrolls only the list. On a phone, `scrollIntoView` would move the page away from the picture. */
+  private reveal(): void {
+    const { list, current: button } = this;
+    if (button === undefined || list.hidden) return;
     const panel = list.parentElement!;
     const lowest = button.offsetTop + button.offsetHeight - panel.clientHeight;
     panel.scrollTop = Math.min(button.offsetTop, Math.max(panel.scrollTop, lowest));

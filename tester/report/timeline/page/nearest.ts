@@ -16,11 +16,10 @@ function distance(x: number, y: number, { x1, y1, x2, y2 }: Line): number {
 export function nearest(run: Run, view: View, x: number, y: number): Choice {
   const row = rowAt(run, view, x, y);
   if (row.distancePx <= REACH_PX) return { place: row.place };
-  const { first, last } = view.turnsInView();
   let best = { choice: { place: row.place } as Choice, distancePx: REACH_PX };
-  for (const message of run.messagesIn(first, last)) {
+  for (const message of view.messagesInView()) {
     const [x1, x2] = [view.x(message.from), view.x(message.to)];
-    if (x1 === undefined || x2 === undefined || x1 === x2 || !view.isVisible(message)) continue;
+    if (x1 === undefined || x2 === undefined) continue;
     const [y1, y2] = run.turnsOf(message).map((turn) => view.y(turn));
     const line = { x1, y1, x2, y2 };
     // A message's label is above its line, and can be clicked too.

@@ -1,10 +1,10 @@
 import type { NodeId } from "../../../engine/trace/event";
 import type { Palette } from "../../cluster-view/colours";
 import { FreeSpace } from "../../cluster-view/free-space";
-import { QUIET_US } from "../rows";
 import type { ServerState } from "../../../explain/server-state";
 import { Arrows } from "./arrows";
 import { colourOfTerm, fitting, FONT, line, plate, READABLE_PX, SMALL_FONT } from "./canvas";
+import { Periods } from "./periods";
 import { Remarks } from "./remarks";
 import type { Choice, Operation, Run } from "./run";
 import { GUTTER_PX, type View } from "./view";
@@ -20,6 +20,7 @@ const OPERATION_PX = 140;
 export class Painter {
   private readonly arrows: Arrows;
   private readonly remarks: Remarks;
+  private readonly periods: Periods;
   private hatch: CanvasPattern | null = null;
   private hatchOf: Palette | undefined;
 
@@ -30,6 +31,7 @@ export class Painter {
   ) {
     this.arrows = new Arrows(run, view, pen);
     this.remarks = new Remarks(run, view, pen);
+    this.periods = new Periods(run, view, pen);
   }
 
   draw(colours: Palette, choice: Choice): void {
@@ -46,11 +48,13 @@ export class Painter {
     this.arrows.draw(colours, choice);
     // The most important text claims its space first. Text that would cover other text is left out.
     const space = new FreeSpace();
+    this.instants(colours);
+    this.periods.draw(colours, space);
     this.remarks.banners(colours, space);
     this.earlierOperations(colours, space);
     this.remarks.turns(colours, space);
     this.arrows.labels(colours, choice, space);
-    this.instants(colours);
+    this.remarks.prints(colours, space);
     this.remarks.marks(colours, "signs");
   }
 
@@ -190,7 +194,7 @@ export class Painter {
     }
   }
 
-  /** Draws the time column, and the lengths of quiet periods. */
+  /** Draws the time column. */
   private instants(colours: Palette): void {
     const { pen, view, run } = this;
     pen.fillStyle = colours.paper;
@@ -204,10 +208,6 @@ export class Painter {
       const turn = view.rows.shown[i];
       const { atUs } = run.turns[turn];
       const y = view.y(turn);
-      const before = i === 0 ? undefined : run.turns[view.rows.shown[i - 1]].atUs;
-      if (view.axis === "rows" && view.rowPx >= READABLE_PX && before !== undefined && atUs - before > QUIET_US) {
-        this.quiet(y - view.rowPx * 0.95, atUs - before, colours);
-      }
       if (atUs === lastUs || y - lastY < 16) continue;
       pen.fillStyle = colours.faint;
       pen.font = FONT;
@@ -215,21 +215,5 @@ export class Painter {
       [lastY, lastUs] = [y, atUs];
     }
     pen.textAlign = "left";
-  }
-
-  private quiet(y: number, us: number, colours: Palette): void {
-    const { pen, view } = this;
-    pen.strokeStyle = colours.line;
-    pen.lineWidth = 1;
-    pen.setLineDash([2, 5]);
-    line(pen, GUTTER_PX - 8, y, view.widthPx, y);
-    pen.setLineDash([]);
-    pen.fillStyle = colours.faint;
-    pen.font = `italic ${SMALL_FONT}`;
-    pen.fillText(
-      us < 1_000_000 ? `${Math.round(us / 1_000)} ms ⋮` : `${(us / 1_000_000).toFixed(2)} s ⋮`,
-      GUTTER_PX - 14,
-      y,
-    );
   }
 }

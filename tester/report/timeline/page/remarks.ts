@@ -1,5 +1,5 @@
 import type { Palette } from "../../cluster-view/colours";
-import { boxAround, type FreeSpace } from "../../cluster-view/free-space";
+import { boxAround, type Box, type FreeSpace } from "../../cluster-view/free-space";
 import { notesOf, type Note } from "../notes";
 import { firstFrom } from "../../../base/first-from";
 import { isBad, type Mark } from "../timeline-data";
@@ -21,6 +21,8 @@ const WEIGHTS = { "turning point": 0, event: 1, stuck: 2, suspect: 2, cause: 2, 
 
 const NOTE_GAP_PX = 10;
 const NOTES_MAX = 8;
+/** A print is cut to the width of its lane, but not to less than this. */
+const PRINT_PX = 110;
 
 type Measured = Note & { widthPx: number };
 
@@ -35,6 +37,8 @@ function fontOf(kind: Note["kind"]): string {
 /** Draws the dots on the lanes, their notes, the tester's banners, and the marks. */
 export class Remarks {
   private readonly markTurns: Int32Array;
+  /** The prints of the turns in view, each with the box around its dot and its other notes. */
+  private unprinted: { notes: Note[]; beside: Box }[] = [];
 
   constructor(
     private readonly run: Run,
@@ -64,6 +68,7 @@ export class Remarks {
   /** Draws a dot for each turn of a node, and then the notes for which there is room. */
   turns(colours: Palette, space: FreeSpace): void {
     const { pen, view, run } = this;
+    this.unprinted = [];
     if (view.rowPx < READABLE_PX) return;
     const dots = this.inView().flatMap((turn) => {
       const { node, first } = run.turns[turn];
@@ -90,29 +95,66 @@ export class Remarks {
     return [...this.view.rows.shown.subarray(from, to).filter((_, i) => i % step === 0)];
   }
 
-  /** Draws a turn's notes to the right of its dot, or else to the left. A new role is highlighted in its term's color. */
+  /** Draws a turn's notes beside its dot, and sets its prints aside. A new role is highlighted in its term's color. */
   private notes(turn: number, x: number, y: number, colours: Palette, space: FreeSpace): void {
-    const { pen, view, run } = this;
+    const { view, run } = this;
     const { node, first, last } = run.turns[turn];
     const [before, after] = [first - 1, last].map((place) => run.history.at(place).at(node));
-    const notes = notesOf(run.events.slice(first, last + 1), run.describer, before, after);
-    if (notes.length === 0) return;
+    const all = notesOf(run.events.slice(first, last + 1), run.describer, before, after);
+    const notes = all.filter(({ kind }) => kind !== "print");
     const whole = this.measured(notes, Infinity, "text");
     const roomPx = Math.min(Math.max(LABEL_PX, view.lanePx - 16), Math.max(view.widthPx - x, x - GUTTER_PX) - 22);
-    const shown =
-      widthOfAll(whole) <= Math.min(roomPx, view.lanePx - 16) ? whole : this.measured(notes, roomPx, "short");
-    const width = widthOfAll(shown);
-    const sides = [x + 11, x - 11 - width].filter((left) => left >= GUTTER_PX && left + width <= view.widthPx);
-    const box = space.claim(...sides.map((left) => ({ x: left, y: y - 5, width, height: 16 })));
-    if (box === undefined) return;
+    const fits = widthOfAll(whole) <= Math.min(roomPx, view.lanePx - 16);
+    const dot = { x: x - 11, y: y - 6, width: 22, height: 16 };
+    // The message that started the turn has its label on the sender's side, so the notes prefer the other side.
+    const isFromRight = (run.messageAt(first)?.from ?? node) > node;
+    const box =
+      this.place(
+        fits ? whole : this.measured(notes, roomPx, "short"),
+        dot,
+        isFromRight,
+        colours,
+        space,
+        after?.term.value,
+      ) ?? dot;
+    const left = Math.min(box.x, dot.x);
+    const beside = { ...dot, x: left, width: Math.max(box.x + box.width, dot.x + dot.width) - left };
+    this.unprinted.push({ notes: all.filter(({ kind }) => kind === "print"), beside });
+  }
+
+  /** Draws the prints of the turns that `turns` has drawn. Call it last, so that they get only the space that is left. */
+  prints(colours: Palette, space: FreeSpace): void {
+    const roomPx = Math.max(PRINT_PX, this.view.lanePx - 16);
+    for (const { notes, beside } of this.unprinted)
+      this.place(this.measured(notes, roomPx, "text"), beside, false, colours, space);
+  }
+
+  /** Draws notes on one side of a box. Returns their own box, or undefined if there is no room. */
+  private place(
+    notes: readonly Measured[],
+    beside: Box,
+    prefersLeft: boolean,
+    colours: Palette,
+    space: FreeSpace,
+    term?: number,
+  ): Box | undefined {
+    const { pen, view } = this;
+    const width = widthOfAll(notes);
+    const sides = [beside.x + beside.width, beside.x - width].filter(
+      (left) => left >= GUTTER_PX && left + width <= view.widthPx,
+    );
+    if (prefersLeft) sides.reverse();
+    const box = width === 0 ? undefined : space.claim(...sides.map((x) => ({ ...beside, x, width })));
+    if (box === undefined) return undefined;
     let left = box.x;
-    for (const { text, kind, widthPx } of shown) {
+    for (const { text, kind, widthPx } of notes) {
       const own = { ...box, x: left, width: widthPx + 6 };
       pen.font = fontOf(kind);
-      if (kind === "role") plate(pen, text, own, colours.paper, colourOfTerm(colours, after?.term.value));
+      if (kind === "role") plate(pen, text, own, colours.paper, colourOfTerm(colours, term));
       else plate(pen, text, own, kind === "save" || kind === "print" ? colours.faint : colours.ink, colours.paper);
       left += widthPx + NOTE_GAP_PX;
     }
+    return box;
   }
 
   /** Returns the notes that fit into a width, in their full or their short form. */

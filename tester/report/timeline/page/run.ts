@@ -8,6 +8,8 @@ import type { Message } from "../../cluster-view/messages";
 import { Film } from "../../cluster-view/film";
 import type { StatesOverTime } from "../../cluster-view/states";
 import { Stretches, type Stretch } from "../../cluster-view/stretches";
+import { AllFields } from "../all-fields";
+import type { Fold } from "../folds";
 import { stepsOf } from "../steps";
 import type { Mark, TimelineData } from "../timeline-data";
 import { formatCall } from "../../../engine/trace/operations";
@@ -30,6 +32,10 @@ export interface Choice {
   message?: Message;
 }
 
+/** The events of a cluster that only keeps in touch, and those of them that say nothing about what it does. */
+const SILENT = new Set(["arm", "disarm", "fire", "noreply"]);
+const ROUTINE = new Set([...SILENT, "send", "deliver", "answer", "return", "lose", "save", "log"]);
+
 /** A run, with the lookup tables that the page needs. A "place" is an index into `events`. */
 export class Run {
   readonly events: readonly TraceEvent[];
@@ -39,11 +45,14 @@ export class Run {
   readonly describer: EventDescriber;
   readonly film: Film;
   readonly history: StatesOverTime;
+  readonly fields: AllFields;
   readonly operations: readonly Operation[];
   /** The servers, followed by the clerks. */
   readonly nodes: readonly NodeId[];
   readonly marks: readonly Mark[];
   readonly steps: ReturnType<typeof stepsOf>;
+  /** The turns of the marks and of the failure's line, which are never folded. */
+  private readonly keyTurns: ReadonlySet<number>;
   /** The messages, by the turns during which they are in flight. */
   private readonly flights = new Stretches<Stretch & { message: Message }>();
 
@@ -62,6 +71,9 @@ export class Run {
       this.flights.add({ from, until: to + 1, message });
     }
     this.history = this.film.states;
+    this.fields = new AllFields(data.events, data.states);
+    const keyEvents = [...data.marks, ...(data.listings?.site === undefined ? [] : [data.listings.site])];
+    this.keyTurns = new Set(keyEvents.map(({ n }) => this.turnOf[this.placeOf(n)]));
     this.operations = [...this.operationsOf(), ...this.stallsOf()];
     const most = this.events.reduce((max, event) => (event.kind === "boot" ? Math.max(max, event.server) : max), 0);
     this.nodes = Array.from({ length: Math.max(this.servers, most + 1) }, (_, node) => node);
@@ -74,6 +86,39 @@ export class Run {
 
   get listings(): TimelineData["listings"] {
     return this.data.listings;
+  }
+
+  get waitUs(): number | undefined {
+    return this.data.waitUs;
+  }
+
+  /** Returns what a turn's row looks like, in the form that `foldsOf` needs. */
+  lookOf(turn: number): string | undefined {
+    const { node, first, last } = this.turns[turn];
+    const events = this.events.slice(first, last + 1);
+    if (this.keyTurns.has(turn) || events.some(({ kind }) => !ROUTINE.has(kind))) return undefined;
+    const looks = events.flatMap(({ kind }, i) => (SILENT.has(kind) ? [] : this.lookAt(first + i)));
+    const state = this.history.at(last).at(node);
+    return looks.length === 0 ? "" : [node, state?.role.value, state?.commitIndex.value, ...looks].join();
+  }
+
+  private lookAt(place: number): string {
+    const [event, message] = [this.events[place], this.messageAt(place)];
+    if (message !== undefined) return `${event.kind} ${message.from} ${message.to} ${this.label(message)}`;
+    // Prints that differ only in a time or a counter are alike.
+    if (event.kind === "log") return event.text.replace(/\d+/g, "");
+    return event.kind === "save" ? `save ${event.sizeBytes}` : event.kind;
+  }
+
+  /** Counts the messages of a fold, starting with the most frequent: `200 × heartbeat t1, 100 × refused t1`. */
+  messagesSentIn({ first, last }: Fold): string {
+    const counts = new Map<string, number>();
+    for (const message of this.messagesIn(first, last).filter((each) => this.turnsOf(each)[0] >= first))
+      counts.set(this.label(message), (counts.get(this.label(message)) ?? 0) + 1);
+    return [...counts]
+      .sort(([, a], [, b]) => b - a)
+      .map(([label, count]) => `${count} × ${label}`)
+      .join(", ");
   }
 
   /** Returns the index of event number `n`, or the nearest index if that event was omitted. */

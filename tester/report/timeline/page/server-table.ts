@@ -1,4 +1,5 @@
 import type { Known, ServerState } from "../../../explain/server-state";
+import { nodeOf } from "../../../engine/trace/turns";
 import { element } from "../../element";
 import type { Run } from "./run";
 
@@ -22,4 +23,25 @@ export function serverTable(run: Run, states: readonly ServerState[]): HTMLEleme
   });
   const names = columns.map((i) => facts[0][i].name);
   return element("table", "", row("th", "", names), ...rows);
+}
+
+/** The servers whose lists the reader has opened or closed. The choice outlasts the selection. */
+const toggled = new Map<number, boolean>();
+
+/** Returns a list of all fields for each server. The list of the server that acts at `place` comes first, and is open. */
+export function fieldLists(run: Run, place: number): HTMLElement[] {
+  const acting = nodeOf(run.events[place]);
+  const servers = run.nodes.slice(0, run.servers).sort((a, b) => Number(b === acting) - Number(a === acting));
+  return servers.flatMap((id, i) => {
+    const [before, after] = [run.film.turnStart(place) - 1, place].map((each) => run.fields.at(id, each));
+    if (after.size === 0) return [];
+    const rows = [...after].map(([name, text]) =>
+      element("tr", text === before.get(name) ? "" : "changed", element("th", "", name), element("td", "", text)),
+    );
+    const summary = element("summary", "", `All fields of ${run.name(id)}`);
+    const list = element("details", "fields", summary, element("table", "", ...rows));
+    list.open = toggled.get(id) ?? i === 0;
+    summary.addEventListener("click", () => toggled.set(id, !list.open));
+    return list;
+  });
 }

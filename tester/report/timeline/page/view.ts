@@ -1,6 +1,7 @@
 import type { NodeId } from "../../../engine/trace/event";
 import { firstFrom } from "../../../base/first-from";
 import type { Message } from "../../cluster-view/messages";
+import { foldsOf, type Fold } from "../folds";
 import { rowsOf, type Axis, type Rows } from "../rows";
 import { ALL, type Span } from "../../../engine/trace/turns";
 import type { Run } from "./run";
@@ -12,7 +13,7 @@ const EDGE_PX = 40;
 const LANE_MIN_PX = 54;
 
 /** The zoom levels, in pixels per row or pixels per millisecond. */
-const SCALES = { rows: { usual: 30, most: 60 }, time: { usual: 24, most: 200 } } as const;
+const SCALES = { rows: { usual: 34, most: 60 }, time: { usual: 24, most: 200 } } as const;
 /** Browsers limit an element's height to about 16 million pixels. */
 const HEIGHT_MAX_PX = 8_000_000;
 
@@ -25,18 +26,30 @@ export interface Filter {
   words: string;
   /** Whether to show rows that have only timer events. */
   timers: boolean;
+  /** Whether to show all repeats. Otherwise they are folded, except for the folds that start at the turns in `unfolded`. */
+  repeats: boolean;
+  unfolded: readonly number[];
 }
 
 const NOISE = new Set(["arm", "disarm", "fire"]);
 
 /** The visible part of a run, and its coordinates on the canvas. */
 export class View {
-  filter: Filter = { hidden: new Set(), method: "", term: undefined, words: "", timers: false };
+  filter: Filter = {
+    hidden: new Set(),
+    method: "",
+    term: undefined,
+    words: "",
+    timers: false,
+    repeats: false,
+    unfolded: [],
+  };
   axis: Axis = "rows";
   /** Caches whether each message passes the filter, because this is checked on every frame. */
   private readonly passing = new Map<Message, boolean>();
   private scale: number = SCALES.rows.usual;
   rows!: Rows;
+  private folds: readonly Fold[] = [];
   lanes: readonly NodeId[] = [];
   widthPx = 800;
   heightPx = 600;
@@ -51,7 +64,12 @@ export class View {
   arrange(): void {
     this.passing.clear();
     this.lanes = this.run.nodes.filter((node) => !this.filter.hidden.has(node));
-    this.rows = rowsOf(this.run.turns, (turn) => this.isShown(turn), this.axis);
+    const { run, filter, axis } = this;
+    const isShown = (turn: Span): boolean => this.isShown(turn);
+    const isFolded = axis === "rows" && this.isUnfiltered && !filter.repeats;
+    const folds = isFolded ? foldsOf(rowsOf(run.turns, isShown, axis).shown, (turn) => run.lookOf(turn)) : [];
+    this.folds = folds.filter(({ first }) => !filter.unfolded.includes(first));
+    this.rows = rowsOf(run.turns, isShown, axis, { folds: this.folds, waitUs: run.waitUs });
     this.zoomTo(this.scale);
   }
 
@@ -144,7 +162,34 @@ export class View {
     return { from: firstFrom(this.rows.shown, first), to: firstFrom(this.rows.shown, last + 1) };
   }
 
-  isVisible(message: Message): boolean {
+  foldsInView(): Fold[] {
+    const { first, last } = this.turnsInView();
+    return this.folds.filter((fold) => fold.last >= first && fold.first <= last + 1);
+  }
+
+  /** Returns the y coordinates of a fold's edges on the canvas. */
+  extentOf({ first, last }: Fold): [top: number, bottom: number] {
+    return [this.y(first) - this.rowPx / 4, this.y(last) + this.rowPx / 4];
+  }
+
+  /** Returns the last turn of the row or the fold above a turn. */
+  turnBefore(turn: number): number | undefined {
+    const row = this.rows.shown[firstFrom(this.rows.shown, turn) - 1] ?? -1;
+    const before = Math.max(row, this.folds.findLast(({ last }) => last < turn)?.last ?? -1);
+    return before < 0 ? undefined : before;
+  }
+
+  /** Returns the visible messages in view. Those that stay within a fold are left out. */
+  messagesInView(): Message[] {
+    const { first, last } = this.turnsInView();
+    const folds = this.foldsInView();
+    const starts = [first, ...folds.map((fold) => fold.last + 1)];
+    const ends = [...folds.map((fold) => fold.first - 1), last];
+    const all = new Set(starts.flatMap((start, i) => (start > ends[i] ? [] : this.run.messagesIn(start, ends[i]))));
+    return [...all].filter((message) => message.from !== message.to && this.isVisible(message));
+  }
+
+  private isVisible(message: Message): boolean {
     const { hidden } = this.filter;
     if (hidden.has(message.from) || hidden.has(message.to)) return false;
     if (this.isUnfiltered) return true;

@@ -1,0 +1,41 @@
+/** Tracks all fields of each server over a run, as text. */
+import type { NodeId, TraceEvent } from "../../engine/trace/event";
+import type { Inspected } from "../../engine/trace/inspected";
+import { fieldsOf } from "../../engine/trace/json-text";
+import { Changes } from "../cluster-view/changes";
+
+export class AllFields {
+  /** The text of each field, by server and name. It is "" while the field has no value to show. */
+  private readonly servers = new Map<NodeId, Map<string, Changes<string>>>();
+
+  constructor(events: readonly TraceEvent[], states: readonly Inspected[]) {
+    let next = 0;
+    events.forEach((event, place) => {
+      if (event.kind === "crash") for (const field of this.of(event.server).values()) field.set(place, "");
+      for (; states[next]?.n <= event.n; next++) this.take(states[next], place);
+    });
+  }
+
+  private of(server: NodeId): Map<string, Changes<string>> {
+    return this.servers.get(server) ?? this.servers.set(server, new Map()).get(server)!;
+  }
+
+  private take({ server, fields }: Inspected, place: number): void {
+    const { all } = fieldsOf(fields);
+    const own = this.of(server);
+    for (const [name, text] of Array.isArray(all) ? (all as [string, string][]) : []) {
+      if (!own.has(name)) own.set(name, new Changes(""));
+      own.get(name)!.set(place, text);
+    }
+  }
+
+  /** Returns a server's fields after the event at index `place`. Names include their class only if the server has several. */
+  at(server: NodeId, place: number): Map<string, string> {
+    const all = [...this.of(server)];
+    const isOneClass = new Set(all.map(([name]) => name.split(".")[0])).size === 1;
+    const shown = all.map(
+      ([name, texts]) => [isOneClass ? name.replace(/^\w+\./, "") : name, texts.at(place)] as const,
+    );
+    return new Map(shown.filter(([, text]) => text !== ""));
+  }
+}

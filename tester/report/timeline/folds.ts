@@ -1,0 +1,36 @@
+/** Finds the stretches of a run in which the same rows come again and again, such as seconds of heartbeats. */
+
+/** Consecutive turns that the timeline draws as one row. */
+export interface Fold {
+  first: number;
+  last: number;
+  /** The number of rows that it replaces. */
+  rows: number;
+}
+
+/** A shorter stretch is quicker to read than to unfold. */
+const ROWS_MIN = 12;
+
+/**
+ * Returns the stretches of turns that each look like an earlier turn since the last news. So one round always stays visible.
+ * @param lookOf returns a text that is equal for turns that look alike. It is undefined for a turn with news, and "" for one
+ * that is never worth a row between repeats.
+ */
+export function foldsOf(turns: Iterable<number>, lookOf: (turn: number) => string | undefined): Fold[] {
+  const folds: Fold[] = [];
+  const seen = new Set<string>();
+  let open: Fold | undefined;
+  for (const turn of turns) {
+    const look = lookOf(turn);
+    if (look === "" || (look !== undefined && seen.has(look))) {
+      open ??= { first: turn, last: turn, rows: 0 };
+      open.last = turn;
+      if (++open.rows === ROWS_MIN) folds.push(open);
+      continue;
+    }
+    open = undefined;
+    if (look === undefined) seen.clear();
+    else seen.add(look);
+  }
+  return folds;
+}

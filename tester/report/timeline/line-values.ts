@@ -1,0 +1,55 @@
+/** Collects the values that each line read in each event, within a budget that keeps a page small and quick to write. */
+import type { RunLines } from "../branches/lines-that-ran";
+import type { LoggedTurn } from "../branches/logged-turns";
+import type { Value } from "../branches/probed";
+import { VALUES_LEFT_OUT, type Listings } from "./timeline-data";
+
+/** The characters of probes' reports to read. A turn that reports the same as another costs nothing. */
+const REPORTS_MAX = 250_000;
+const VALUES_MAX = 8;
+
+export function valuesText(values: readonly Value[]): string {
+  return values
+    .slice(0, VALUES_MAX)
+    .map(({ text, value }) => `${text} = ${value}`)
+    .join(", ");
+}
+
+/** Waits are left out, because their ids differ in turns that read the same values. */
+function keyOf({ ran, probed, frames }: LoggedTurn): string {
+  return `${ran} ${frames.join()}\n${probed.replace(/^\d+ \+\d.*\n/gm, "")}`;
+}
+
+/**
+ * Returns the values for each of the events. If they exceed the budget, those closest to an anchor get theirs.
+ * @param anchors the numbers of the events that a reader looks at first
+ */
+export function lineValuesOf(
+  run: RunLines,
+  events: readonly { n: number }[],
+  anchors: readonly number[],
+): Pick<Listings, "values" | "valuesOfEvents"> {
+  const values: string[][] = [[]];
+  const known = new Map<string, number>();
+  let spent = 0;
+  const numberOf = (turn: LoggedTurn | undefined): number => {
+    if (turn === undefined || turn.probed === "") return 0;
+    const key = keyOf(turn);
+    if (known.has(key) || spent > REPORTS_MAX) return known.get(key) ?? VALUES_LEFT_OUT;
+    spent += key.length;
+    const texts = run
+      .linesOf(turn)
+      .map((each) => (each.part === "continuation" ? "" : valuesText(run.valuesOf(turn, each))));
+    known.set(key, values.push(texts) - 1);
+    return values.length - 1;
+  };
+  const distances = events.map(({ n }) => Math.min(events.length, ...anchors.map((anchor) => Math.abs(n - anchor))));
+  const valuesOfEvents = Array<number>(events.length).fill(0);
+  const ofTurns = new Map<LoggedTurn | undefined, number>();
+  for (const place of [...events.keys()].sort((a, b) => distances[a] - distances[b])) {
+    const turn = run.turnAt(events[place].n);
+    if (!ofTurns.has(turn)) ofTurns.set(turn, numberOf(turn));
+    valuesOfEvents[place] = ofTurns.get(turn)!;
+  }
+  return { values, valuesOfEvents };
+}

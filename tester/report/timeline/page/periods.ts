@@ -1,0 +1,89 @@
+/** Draws the periods between the rows: quiet ones, and folded repeats. */
+import { counted } from "../../../base/text/counted";
+import type { Palette } from "../../cluster-view/colours";
+import type { FreeSpace } from "../../cluster-view/free-space";
+import type { Fold } from "../folds";
+import { QUIET_US } from "../rows";
+import { fitting, FONT, line, plate, READABLE_PX, SMALL_FONT } from "./canvas";
+import type { Run } from "./run";
+import { GUTTER_PX, type View } from "./view";
+
+/** A quiet period that is at least this many rows high is drawn as a band. */
+const BAND_ROWS = 2.5;
+const LINE_PX = 16;
+
+function lengthOf(us: number): string {
+  return us < 1_000_000 ? `${Math.round(us / 1_000)} ms` : `${(us / 1_000_000).toFixed(2)} s`;
+}
+
+export class Periods {
+  private readonly contents = new WeakMap<Fold, string>();
+
+  constructor(
+    private readonly run: Run,
+    private readonly view: View,
+    private readonly pen: CanvasRenderingContext2D,
+  ) {}
+
+  draw(colours: Palette, space: FreeSpace): void {
+    const { view, run } = this;
+    if (view.axis !== "rows" || view.rowPx < READABLE_PX) return;
+    const { from, to } = view.shownInView();
+    const folds = view.foldsInView();
+    for (const fold of folds) this.fold(fold, colours, space);
+    // A period ends at the next row, which may be below the visible part.
+    for (const turn of [...view.rows.shown.subarray(from, to + 1), ...folds.map(({ first }) => first)]) {
+      const before = view.turnBefore(turn);
+      const quietUs = before === undefined ? 0 : run.turns[turn].atUs - run.turns[before].atUs;
+      if (quietUs > QUIET_US) this.quiet(view.y(before!), view.y(turn), quietUs, colours, space);
+    }
+  }
+
+  private quiet(above: number, below: number, us: number, colours: Palette, space: FreeSpace): void {
+    const { pen, view } = this;
+    const half = view.rowPx / 2;
+    if (below - above - view.rowPx >= BAND_ROWS * view.rowPx)
+      return this.band(above + half, below - half, [`A wait of ${lengthOf(us)}`], colours, space);
+    const y = (above + below) / 2;
+    pen.strokeStyle = colours.line;
+    pen.lineWidth = 1;
+    pen.setLineDash([2, 5]);
+    line(pen, GUTTER_PX - 8, y, view.widthPx, y);
+    pen.setLineDash([]);
+    pen.fillStyle = colours.faint;
+    pen.font = `italic ${SMALL_FONT}`;
+    const text = `${lengthOf(us)} ⋮`;
+    pen.fillText(text, GUTTER_PX - 14 - pen.measureText(text).width, y);
+  }
+
+  private fold(fold: Fold, colours: Palette, space: FreeSpace): void {
+    const { view, run } = this;
+    const us = run.turns[fold.last].atUs - run.turns[fold.first].atUs;
+    const title = `▸ For ${lengthOf(us)}, ${counted(fold.rows, "row")} like those above`;
+    if (!this.contents.has(fold)) this.contents.set(fold, run.messagesSentIn(fold));
+    const [top, bottom] = view.extentOf(fold);
+    this.band(top, bottom, [title, this.contents.get(fold)!], colours, space);
+  }
+
+  /** Shades a period across all lanes. Its text stays in the visible part. */
+  private band(top: number, bottom: number, texts: readonly string[], colours: Palette, space: FreeSpace): void {
+    const { pen, view } = this;
+    const [left, width] = [GUTTER_PX - 8, view.widthPx - GUTTER_PX + 8];
+    pen.globalAlpha = 0.75;
+    pen.fillStyle = colours.panel;
+    pen.fillRect(left, top, width, bottom - top);
+    pen.globalAlpha = 1;
+    pen.strokeStyle = colours.faint;
+    pen.lineWidth = 1;
+    for (const y of [top, bottom]) line(pen, left, y, left + width, y);
+    const [from, to] = [Math.max(top, 0), Math.min(bottom, view.heightPx)];
+    texts.forEach((whole, i) => {
+      pen.font = i === 0 ? `bold ${FONT}` : SMALL_FONT;
+      const text = fitting(pen, whole, width - 20);
+      const textPx = pen.measureText(text).width + 12;
+      const y = (from + to) / 2 + (i - texts.length / 2) * LINE_PX;
+      const box = { x: left + (width - textPx) / 2, y, width: textPx, height: LINE_PX };
+      if (text !== "" && y >= from && space.claim(box)) plate(pen, text, box, colours.ink, colours.panel);
+    });
+  }
+}

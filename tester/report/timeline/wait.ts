@@ -1,0 +1,30 @@
+/** Measures the wait that made a run fail. */
+import type { DemandName, TraceEvent } from "../../engine/trace/event";
+
+/** The demands that fail by timing out. A quiet period is suspicious only if it precedes one of these failures. */
+export const TIMEOUTS: readonly DemandName[] = [
+  "leader",
+  "same-term",
+  "agreement",
+  "operation",
+  "longest-wait",
+  "recovery",
+];
+
+/** Returns the duration of each operation of the clerks. An open one lasts until the end. */
+function operationsUs(events: readonly TraceEvent[]): number[] {
+  const ends = new Map(events.flatMap((event) => (event.kind === "ok" ? [[event.operation, event.atUs]] : [])));
+  const { atUs: endUs } = events[events.length - 1];
+  return events.flatMap((event) => (event.kind === "invoke" ? (ends.get(event.operation) ?? endUs) - event.atUs : []));
+}
+
+/** Returns how long a clerk or the tester waited, or undefined if the run didn't fail for taking too long. */
+export function waitUsOf(events: readonly TraceEvent[]): number | undefined {
+  const last = events.at(-1);
+  if (last?.kind !== "unmet") return undefined;
+  const operations = operationsUs(events).sort((a, b) => a - b);
+  if (last.demand === "operation-speed") return operations.at(operations.length >> 1) || undefined;
+  if (!TIMEOUTS.includes(last.demand)) return undefined;
+  const sinceUs = events.findLast(({ kind }) => kind === "apply" || kind === "fault" || kind === "step")?.atUs ?? 0;
+  return Math.max(last.atUs - sinceUs, operations.at(-1) ?? 0) || undefined;
+}
