@@ -5,6 +5,8 @@ import { parseToken } from "../../../tester/course/token";
 import { LoadedProgram } from "../../../tester/engine/realm/realm";
 import { Randomness } from "../../../tester/engine/sim/random";
 import { printEdits, type ContinuationAudit } from "../../../tester/engine/trace/edit";
+import { reaches } from "../../../tester/laws/goals/goal";
+import { IndexedRun } from "../../../tester/laws/goals/run-view";
 import { auditNote } from "../../../tester/report/audit-note";
 import { Auditor } from "../../../tester/run/audit/auditor";
 import { continuationAuditOf } from "../../../tester/run/audit/place";
@@ -131,6 +133,24 @@ test("a test reports the goals of its audits", async () => {
     name: "each kind of held answer arrives late, after its receiver has been deposed",
     isReached: true,
   });
+});
+
+test.each([
+  ["flapping", "2b/basic-agreement"],
+  ["large-commands", "2b/basic-agreement"],
+  ["late-refusal", "2b/basic-agreement"],
+  ["staggered-followers", "2b/no-majority"],
+  ["snapshot-boundary", "2d/snapshot-basic"],
+  ["many-clerks", "3a/any-key-and-value"],
+  ["slow-reads", "3a/any-key-and-value"],
+])("the goal of %s is reached by its story, and not by an election", async (name, test) => {
+  const { play } = await passing(REFERENCE, test);
+  const isReachedBy = async (story: string): Promise<boolean> => {
+    const { trace, edited } = await play([story]);
+    const { n } = edited.last("continuation")!;
+    return reaches(new IndexedRun([trace.events[0], ...trace.events.slice(n)]), storyNamed(name).goals![0]);
+  };
+  expect([await isReachedBy(name), await isReachedBy("absent-leader")]).toEqual([true, false]);
 });
 
 test("a pair is missed if its messages arrive without its change", async () => {

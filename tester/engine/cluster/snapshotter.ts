@@ -108,11 +108,13 @@ export class Snapshotter {
     for (let i = this.digests.length; i <= index; i++) {
       this.digests.push(digestOf(`${this.digests[i - 1]} ${this.log[i - 1]}`));
     }
-    const large = this.log.slice(0, index).filter(({ length }) => this.grows && length > LARGE_CHARS);
-    const bytes = this.bytes + sumBy(large, ({ length }) => length);
-    const text = filled(`entries 1 to ${index}: ${this.digests[index]}`, bytes);
+    const text = filled(`entries 1 to ${index}: ${this.digests[index]}`, this.bytes + this.growthUpTo(index));
     this.indices.set(text, index);
     return text;
+  }
+
+  private growthUpTo(index: number): number {
+    return this.grows ? sumBy(this.log.slice(0, index), ({ length }) => (length > LARGE_CHARS ? length : 0)) : 0;
   }
 }
 

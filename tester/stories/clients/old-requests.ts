@@ -48,12 +48,7 @@ export const echoedRequests: Story = {
       await stage.workload.offer(await stage.leaderOf(), 1);
       await stage.untilIdle();
     };
-    let [times, read] = [0, 0];
-    const react = (): Promise<void> => {
-      [times, read] = [times + 1, sent.seen.length];
-      return echo(stage, ECHOED.atStep);
-    };
-    await stage.reactDuring(work(), () => sent.seen.length > read && times < STEPS_MAX, react);
+    await stage.reactToNew(work(), sent.seen, STEPS_MAX, () => echo(stage, ECHOED.atStep));
     sent.close();
     await oldRequests.play(stage, leader);
     await stage.workload.readRecentKeys?.();

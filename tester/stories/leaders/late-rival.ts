@@ -1,5 +1,6 @@
 /** Checks that a vote lasts for its whole term: two candidates run in one term, and the loser's requests arrive late. */
 import type { Hold } from "../../engine/cluster/verbs";
+import type { Delivery, RunView } from "../../laws/goals/run-view";
 import { lateIn } from "../pairs/goals";
 import { SAVED_MS } from "../../engine/faults/steering";
 import { ELECTION_MS, goal, HEARTBEAT_MS, ROUND_TRIP_MS, type NodeId, type Stage, type Story } from "../kit";
@@ -54,6 +55,7 @@ export const lateRefusal: Story = {
   summary: "let a candidate get its votes just after a refusal from a later term",
   family: "old messages",
   needs: ["hasRanges"],
+  goals: [goal("a candidate gets a held answer after one from a later term", isOutdatedFirst)],
   audits: { elections: [["silence"]], log: [["loss"]] },
   isBasic: true,
   async play(stage, leader) {
@@ -78,6 +80,15 @@ export const lateRefusal: Story = {
     await cluster.sleep(SAVED_MS);
   },
 };
+
+function isOutdatedFirst(run: RunView): boolean {
+  const refusals = run.deliveries.filter(({ sender, before }) => sender.term > before.term);
+  return lateIn(run).some(({ to, sender, before, sent, arrived }) => {
+    const isBefore = (refusal: Delivery): boolean =>
+      refusal.to === to && refusal.arrived.n > sent.n && refusal.arrived.n < arrived.n;
+    return sender.term <= before.term && refusals.some(isBefore);
+  });
+}
 
 /** Lets a server enter a new term, holds its requests, and pauses it. */
 async function heldCampaign(stage: Stage, id: NodeId, voters: readonly NodeId[]): Promise<Hold> {

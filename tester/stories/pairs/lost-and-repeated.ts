@@ -69,13 +69,9 @@ export const doubledMessages: Story = {
       await repair();
       await stage.commit(leader, 2);
     };
-    let [times, read] = [0, 0];
-    const double = async (): Promise<void> => {
-      const requests = sent.seen.slice(read, read + 2 * servers.length);
-      [times, read] = [times + 1, sent.seen.length];
-      await cluster.deliverAgain(requests, { thenWaitMs: 1 });
-    };
-    await stage.reactDuring(work(), () => sent.seen.length > read && times < DOUBLINGS_MAX, double);
+    await stage.reactToNew(work(), sent.seen, DOUBLINGS_MAX, (requests) =>
+      cluster.deliverAgain(requests.slice(0, 2 * servers.length), { thenWaitMs: 1 }),
+    );
     sent.close();
   },
 };

@@ -1,5 +1,5 @@
 /** Checks that short outages of one follower leave nothing behind, such as a slot in a window of requests. */
-import { EVENLY, HEARTBEAT_MS, ROUND_TRIP_MS, type NodeId, type Stage, type Story } from "../kit";
+import { EVENLY, goal, HEARTBEAT_MS, ROUND_TRIP_MS, type NodeId, type Stage, type Story } from "../kit";
 
 const OUTAGES = 48;
 
@@ -8,6 +8,7 @@ export const flapping: Story = {
   summary: "cut one follower off dozens of times",
   family: "outages",
   needs: ["hasRanges"],
+  goals: [goal("a follower's link loses a dozen messages", (run) => run.all("lose").length >= 12)],
   audits: { elections: [["silence"]], log: [["silence"]], service: [["silence"]] },
   prefers: "compacts",
   isBasic: true,

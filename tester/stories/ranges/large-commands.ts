@@ -1,7 +1,7 @@
 /** Checks that the largest commands get through among small ones, and so do the snapshots that hold them. */
 import { compact } from "../log-steps";
 import { bounce } from "../outages/random-faults";
-import { ELECTION_MS, type NodeId, type Stage, type Story } from "../kit";
+import { ELECTION_MS, goal, type NodeId, type Stage, type Story } from "../kit";
 
 const LARGE_BYTES = 100_000;
 
@@ -10,6 +10,9 @@ export const largeCommands: Story = {
   summary: "sent commands of 100 KB among small ones, which a follower missed",
   family: "heavy loads",
   needs: ["hasLoads", "writes"],
+  goals: [
+    goal("a large command is applied", (run) => run.all("apply").some(({ command }) => command.length >= LARGE_BYTES)),
+  ],
   audits: { log: [["silence"]], service: [["silence", "reboot", "silence"]] },
   async play(stage, leader) {
     const absent = stage.dice.pick(stage.except(leader));

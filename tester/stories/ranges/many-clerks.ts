@@ -1,6 +1,6 @@
 /** Checks that a service tells many clerks apart. One misses its reply, and retries after all the others have been served. */
 import { Operations } from "../operations";
-import { HEARTBEAT_MS, type Story } from "../kit";
+import { goal, HEARTBEAT_MS, type Story } from "../kit";
 
 const [CLERKS, AT_ONCE] = [100, 20];
 
@@ -9,6 +9,9 @@ export const manyClerks: Story = {
   summary: `started ${CLERKS} clerks, while an earlier one was waiting to retry`,
   family: "heavy loads",
   needs: ["hasLoads", "outlastsFaults"],
+  goals: [
+    goal("many clerks get an answer", (run) => new Set(run.all("ok").map(({ server }) => server)).size >= CLERKS),
+  ],
   audits: { service: [["silence"]] },
   prefers: "compacts",
   isBasic: true,

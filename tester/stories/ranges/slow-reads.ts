@@ -1,4 +1,6 @@
 /** Checks that a read waits until its index is applied. A new leader's service lacks a write that the old leader acknowledged. */
+import { nameOf } from "../../engine/trace/event";
+import type { RunView } from "../../laws/goals/run-view";
 import { SLOW_MS } from "../outages/slow-service";
 import { goal, HEARTBEAT_MS, type Story } from "../kit";
 
@@ -7,7 +9,7 @@ export const slowReads: Story = {
   summary: "elected a server whose service had fallen behind, and sent it reads",
   family: "delays",
   needs: ["hasRanges"],
-  goals: [goal("a server with a slow service is elected", (run) => run.all("state").some((each) => each.isLeader))],
+  goals: [goal("a server with a slow service is elected", electsSlowServer)],
   audits: { service: [["silence"]] },
   async play(stage, leader) {
     const { cluster, dice, workload } = stage;
@@ -24,3 +26,13 @@ export const slowReads: Story = {
     }
   },
 };
+
+/** The trace records a slow service only as a step that names its server. */
+function electsSlowServer(run: RunView): boolean {
+  return run.all("state").some(({ server, isLeader, atUs }) => {
+    const recent = run.all("step").filter((step) => step.atUs <= atUs && atUs < step.atUs + SLOW_MS * 1_000);
+    return (
+      isLeader && recent.some(({ text }) => text.startsWith(`the service on ${nameOf(server, run.servers)} is slow`))
+    );
+  });
+}

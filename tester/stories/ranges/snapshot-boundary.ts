@@ -1,6 +1,6 @@
 /** Checks the repair of a log that diverges from the leader's just before, at, or just after the end of the leader's snapshot. */
 import { demandCatchingUp } from "../checks/silence";
-import { EVENLY, HEARTBEAT_MS, type Stage, type Story } from "../kit";
+import { EVENLY, goal, HEARTBEAT_MS, type Stage, type Story } from "../kit";
 
 /** The leader has this many entries after the last common one. The former leader has none, fewer or more of its own. */
 const NEWER = 2;
@@ -11,6 +11,13 @@ export const snapshotBoundary: Story = {
   summary: "let a new leader repair a log that diverges from its own near the end of its snapshot",
   family: "outages",
   needs: ["hasRanges", "sendsBareSnapshots"],
+  goals: [
+    goal("a former leader is repaired with a snapshot", (run) =>
+      run
+        .all("applySnapshot")
+        .some(({ server, n }) => run.between("state", server, 0, n).some(({ isLeader }) => isLeader)),
+    ),
+  ],
   audits: { log: [["silence"]] },
   keepsFaults: true,
   async play(stage) {

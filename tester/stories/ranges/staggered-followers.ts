@@ -1,5 +1,6 @@
 /** Checks how the leader of a large cluster counts: its followers get the same entries at different times, in a random order. */
-import { ROUND_TRIP_MS, type Story } from "../kit";
+import { lateIn } from "../pairs/goals";
+import { goal, ROUND_TRIP_MS, type Story } from "../kit";
 
 const STEPS = 24;
 
@@ -8,6 +9,12 @@ export const staggeredFollowers: Story = {
   summary: "let a leader's entries reach one follower at a time",
   family: "delays",
   needs: ["hasRanges"],
+  goals: [
+    goal(
+      "entries are committed although they reach the followers late",
+      (run) => lateIn(run).length > 0 && run.all("apply").length > 0,
+    ),
+  ],
   audits: { log: [["loss"], ["loss"]] },
   sizes: [7, 5],
   isBasic: true,
