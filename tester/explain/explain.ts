@@ -7,6 +7,7 @@ import type { Diagnosis, Explanation } from "./diagnosis";
 import { traceOf } from "./parsed-trace";
 import { readAgainFor } from "./read-again";
 import { explainRun } from "./service/explain-service";
+import { explainStalls } from "./stalled-run";
 
 interface TracedRun {
   shown: RunOutcome;
@@ -47,7 +48,8 @@ function diagnosisOf(run: RunOutcome, jsonl: string | undefined): Diagnosis | un
   const [first] = events;
   // A hunt is an exercise in which the student must find the bug, so it gets no diagnosis.
   if (first.kind === "run" && first.facts.isHunt) return undefined;
-  const explanation = diagnoseSafely(events, violation);
+  const found = diagnoseSafely(events, violation);
+  const explanation = run.stalls === undefined ? found : explainStalls(events, found.broken);
   const rule = first.kind === "run" && first.facts.hasOwnHandout ? undefined : explanation.broken[0]?.rule;
   return { ...explanation, readAgain: readAgainFor(rule, protocolIn(events).name) };
 }

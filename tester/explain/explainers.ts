@@ -1,6 +1,7 @@
 /** Finds the explainer for a run's protocol. An explainer describes why a run failed; it never decides the verdict. */
 import type { Violation } from "../laws/violation";
 import type { Broken, Explanation, Explainer } from "./diagnosis";
+import { isAboutProgress } from "./ranking";
 import { viewOf } from "./run-view";
 import { storyOf } from "./story";
 import type { TraceEvent } from "../engine/trace/event";
@@ -41,7 +42,8 @@ function inDialect(explainer: Explainer, { changed, without }: Dialect): Explain
 
 /**
  * The detectors assume that a turn's effects follow from its input, but a stalled thread acts on older input. So after the first
- * stall, this keeps only the rule that compares a reply with the disk.
+ * stall, this keeps only the rule that compares a reply with the disk. The facts about a stuck run still hold, because no
+ * deadline runs during a stall.
  */
 function despiteStalls(explainer: Explainer, beforeStall: readonly TraceEvent[]): Explainer {
   // The stall's own turn is unfinished, and a finding about an earlier turn may rest on later events.
@@ -49,10 +51,11 @@ function despiteStalls(explainer: Explainer, beforeStall: readonly TraceEvent[])
   const holds = ({ n, rule, isHint }: Broken): boolean =>
     !isHint && (rule === "saved-before-answered" || early.some((each) => each.n === n && each.rule === rule));
   return {
-    diagnose: (events, violation) => ({
-      ...PLAIN.diagnose(events, violation),
-      broken: explainer.diagnose(events, violation).broken.filter(holds),
-    }),
+    diagnose: (events, violation) => {
+      const found = explainer.diagnose(events, violation);
+      const { facts, waiting } = isAboutProgress(violation) ? found : { facts: [], waiting: [] };
+      return { ...PLAIN.diagnose(events, violation), broken: found.broken.filter(holds), facts, waiting };
+    },
     brokenRules: (events) => explainer.brokenRules(events).filter(holds),
   };
 }

@@ -13,6 +13,8 @@ export interface Finding<Rule extends string = string> extends Omit<Broken, "wor
   earlier?: number;
   /** Set if the server has already lost its unsaved state, so the finding matters even without another crash. */
   isMissed?: true;
+  /** Set if the server only failed to act, which can't violate a safety law. */
+  isStandstill?: true;
 }
 
 export function brokenFrom<Rule extends string>(
@@ -57,7 +59,7 @@ export class Findings<Rule extends string = string> {
     { n, atUs }: Pick<TraceEvent, "n" | "atUs">,
     servers: NodeId[],
     what: string,
-    more: Pick<Finding, "index" | "term" | "isHint" | "provenBy" | "isMissed" | "earlier" | "ranAt" | "variant"> = {},
+    more: Omit<Finding, "rule" | "servers" | "n" | "atUs" | "what"> = {},
   ): void {
     const key = `${rule} ${servers[0]}`;
     const own = this.byRuleAndServer.get(key) ?? [];

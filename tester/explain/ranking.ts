@@ -28,9 +28,9 @@ export function isAboutProgress(violation: Pick<Violation, "law"> & Partial<Pick
 }
 
 /**
- * Sorts findings with the most likely cause first. One mistake leads to others, so the earliest certain finding wins. Certain
- * findings that can't have caused the violation come after those that can. Hints come last, in their given order (strongest
- * first).
+ * Sorts findings with the most likely cause first. One mistake leads to others, so the earliest certain finding wins. Hints come
+ * last, in their given order (strongest first). A finding that no chain of messages links to the violation is dropped, unless
+ * progress stopped: a missing message may then be the link.
  */
 export function ranked<F extends Finding>(found: readonly F[], run: RunView, violation: Violation): F[] {
   const past = causalPast(run, violation);
@@ -38,7 +38,8 @@ export function ranked<F extends Finding>(found: readonly F[], run: RunView, vio
     if (isHint === true) return 2;
     return servers.length === 0 || n <= (past.get(servers[0]) ?? -1) ? 0 : 1;
   };
-  const ordered = [...found].sort((a, b) => rank(a) - rank(b) || (rank(a) === 2 ? 0 : a.n - b.n));
+  const linked = isAboutProgress(violation) ? [...found] : found.filter((each) => rank(each) !== 1);
+  const ordered = linked.sort((a, b) => rank(a) - rank(b) || (rank(a) === 2 ? 0 : a.n - b.n));
   const rules = new Set<string>();
   return ordered.filter(({ rule }) => !rules.has(rule) && rules.add(rule)).slice(0, BROKEN_MAX);
 }

@@ -67,3 +67,17 @@ test("a killed run with no known server is reported as failing at an unknown tim
     "at an unknown time",
   );
 });
+
+test("a failure in Go names Go's methods, but is grouped like one in TypeScript", () => {
+  const diagnosis = { ...DIAGNOSIS, broken: [{ ...broken, ...RULES["one-current-term"], what: "getState says 1" }] };
+  const [typescript, go] = [undefined, "go"].map(
+    (language) => runReportOf({ ...FAILED, language }, diagnosis).failure!,
+  );
+  expect([go.rule, go.origin!.what].filter((text) => !text.includes("GetState"))).toEqual([]);
+  expect(go.cause).toBe(typescript.cause);
+});
+
+test("a guess is reported as an event, without its rule", () => {
+  const { rule, origin, readAgain } = runReportOf(FAILED, DIAGNOSES["a guess"]).failure!;
+  expect([rule, origin!.what, readAgain]).toEqual(["Observed:", "S0 votes twice", ""]);
+});

@@ -2,6 +2,7 @@
 import { counted } from "../base/text/counted";
 import { joined, line, listed, shown, shownLine, type Shown } from "../base/text/shown";
 import type { Diagnosis, StoryLine } from "./diagnosis";
+import { withOwnNames } from "./own-names";
 import { dialects } from "../protocols/protocols";
 import type { RunOutcome } from "../run/outcome";
 import type { Violation } from "../run/result";
@@ -32,7 +33,7 @@ export interface Failure {
   origin?: Origin | undefined;
   /** A server that flooded the run with timers or requests while it had no work, and the source lines responsible. */
   storm?: { what: Shown; frames: readonly Shown[] } | undefined;
-  /** The line that names the rule: `Broken first: …`, `Possibly broken: …` or `The tester found no earlier mistake.` */
+  /** The line that names the rule: `Broken first: …`, `Observed:` or `The tester found no earlier mistake.` */
   rule: Shown;
   /** Observations from the trace, one sentence each. There is at most one if the cause is certain. */
   facts: readonly Shown[];
@@ -69,27 +70,29 @@ const OWN_ERRORS: ReadonlySet<string> = new Set([
 ]);
 
 export function runReportOf(run: RunOutcome, diagnosis?: Diagnosis): RunReport {
-  const { violation: found, stats } = run;
-  if (found === undefined) return { run };
+  if (run.violation === undefined) return { run };
+  const own = withOwnNames({ run, diagnosis });
+  const failure = failureOf(own.run, own.run.violation!, own.diagnosis);
+  // The key is the same in every language.
+  const cause = failure.origin?.isCertain === true ? diagnosis!.broken[0].words : run.violation.title;
+  return { run, diagnosis, failure: { ...failure, cause } };
+}
+
+function failureOf(run: RunOutcome, found: Violation, diagnosis: Diagnosis | undefined): Omit<Failure, "cause"> {
   const { violation, story: before, logs } = displayed(run);
   const origin = originOf(found, diagnosis);
   return {
-    run,
-    diagnosis,
-    failure: {
-      title: withSource(shownLine(found.title), shownLine(found.source)),
-      place: placeOf(found, stats.servers),
-      violation: violation!,
-      storm: stormOf(run),
-      cause: origin?.isCertain === true ? diagnosis!.broken[0].words : found.title,
-      origin,
-      before: diagnosis?.isStoryWhole ? [] : before,
-      logs,
-      ...explained(found, origin, diagnosis, stats.servers),
-      often: found.often === "" || origin?.isNews === true ? line`` : line`Often: ${shown(found.often)}`,
-      ...(run.stalls && { facts: run.stalls.map(shown), often: line`` }),
-      ...(run.stalls && origin === undefined && { rule: line`` }),
-    },
+    title: withSource(shownLine(found.title), shownLine(found.source)),
+    place: placeOf(found, run.stats.servers),
+    violation: violation!,
+    storm: stormOf(run),
+    origin,
+    before: diagnosis?.isStoryWhole ? [] : before,
+    logs,
+    ...explained(found, origin, diagnosis, run.stats.servers),
+    often: found.often === "" || origin?.isNews === true ? line`` : line`Often: ${shown(found.often)}`,
+    ...(run.stalls && { facts: run.stalls.map(shown), often: line`` }),
+    ...(run.stalls && origin === undefined && { rule: line`` }),
   };
 }
 
@@ -145,7 +148,7 @@ function explained(
       return line`${nameOf(server, servers)}  since ${secondsOf(sinceUs)}  ${text}`;
     }),
     hidden: isCertain || isOwnError ? [] : hidden,
-    readAgain: origin === undefined || readAgain.length === 0 ? line`` : line`Read: ${readAgain}`,
+    readAgain: !isCertain || readAgain.length === 0 ? line`` : line`Read: ${readAgain}`,
   };
 }
 
@@ -162,8 +165,10 @@ function layerAndRule(
   );
 }
 
-function ruleOf({ isCertain }: Origin, { words, source }: Diagnosis["broken"][number]): Shown {
-  return line`${isCertain ? "Broken first" : "Possibly broken"}: ${withSource(shown(words), shown(source))}`;
+/** A guessed rule is never named. Only its event is a fact. */
+function ruleOf({ isCertain, isNews }: Origin, { words, source }: Diagnosis["broken"][number]): Shown {
+  if (isCertain) return line`Broken first: ${withSource(shown(words), shown(source))}`;
+  return line`${isNews ? "Observed:" : ""}`;
 }
 
 export function withSource(words: Shown, source: Shown): Shown {

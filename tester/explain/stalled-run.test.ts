@@ -10,6 +10,7 @@ test("a vote that is lost in a crash is named even after a stall", () => {
     trace.save(0, 1);
     trace.answer(call, { term: 1, voteGranted: true });
     trace.state(0, 1);
+    trace.record({ kind: "return", server: candidate, from: 0, call });
     trace.restart(0, candidate + 1);
   }
   const { broken } = explainRun(trace.events, trace.violation("one-leader-a-term", [1, 2]));

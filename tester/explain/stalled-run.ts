@@ -1,4 +1,4 @@
-/** Explains a run with stalls. */
+/** Explains a run whose stalls are named as its cause. */
 import type { EventOf, TraceEvent } from "../engine/trace/event";
 import { EventDescriber } from "../engine/trace/event-describer";
 import { stallsIn } from "../engine/trace/stalls";

@@ -12,13 +12,12 @@ export const budgets: Law = {
     ({ servers }) =>
     (event) => {
       if (event.kind !== "overrun") return undefined;
-      const { server, limit, unit, hint } = event;
+      const { server, limit, unit } = event;
       return {
         servers: [server],
         what: `${nameOf(server, servers)} exceeded a limit: more than ${limit.toLocaleString("en-US")} ${unit}.`,
         expected: `at most ${limit.toLocaleString("en-US")}`,
         got: "more",
-        often: `${hint}.`,
       };
     },
 };

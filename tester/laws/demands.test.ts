@@ -39,7 +39,6 @@ test("reports an exceeded budget", () => {
     expected: "at most 20,000",
     got: "more",
   });
-  expect(violationIn([overrun])?.often).toBe("a retry.");
 });
 
 const thrown = (how: Thrown["how"], text: string, code?: Thrown["code"]): TimedEventData => ({

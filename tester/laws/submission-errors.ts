@@ -15,16 +15,13 @@ export const submissionErrors: Law = {
   name: "submission",
   title: "The submission's code must run without errors",
   source: "",
-  kinds: ["send", "deliver", "noreply", "throw"],
+  kinds: ["send", "deliver", "throw"],
   fold: ({ servers }) => {
     const sends = new Map<number, EventOf<"send">>();
     const current = new Map<number, number>();
-    /** For each server, the last time that one of its RPCs got no reply. */
-    const unanswered = new Map<number, number>();
     return (event) => {
       if (event.kind === "send") sends.set(event.call, event);
       if (event.kind === "deliver") current.set(event.server, event.call);
-      if (event.kind === "noreply") unanswered.set(event.server, event.atUs);
       if (event.kind !== "throw") return undefined;
       const { text, frames, how, code, todo } = event.error;
       const caller = sends.get(current.get(event.server) ?? -1);
@@ -33,23 +30,10 @@ export const submissionErrors: Law = {
       const verb = how === "throw" ? THREW : how === "rejection" ? REJECTED : "";
       const colon = verb === "" && speaker === name && code !== "no-such-method" ? ": " : " ";
       const what = todo === undefined ? `${speaker}${colon}${verb}${text}` : text.replace(/^Todo: /, "");
-      const often = usualCauseOf(text, unanswered.get(event.server) === event.atUs);
-      return { servers: [event.server], what, expected: "", got: "", often, frames: shortened(frames), todo };
+      return { servers: [event.server], what, expected: "", got: "", frames: shortened(frames), todo };
     };
   },
 };
-
-const READ_OF_UNDEFINED = /^TypeError: Cannot read properties of undefined \(reading '(\w+)'\)/;
-
-/** Returns the usual cause of an error, or "". `isUnanswered` is true if one of the server's RPCs has just failed. */
-function usualCauseOf(text: string, isUnanswered: boolean): string {
-  const [, field] = READ_OF_UNDEFINED.exec(text) ?? [];
-  if (field !== undefined && isUnanswered)
-    return "the reply is undefined because the call failed. Check for that before you use it.";
-  if (field === "term" || field === "command") return "the log has no entry at that position.";
-  if (text.startsWith("RangeError: Maximum call stack")) return "a function calls itself endlessly.";
-  return "";
-}
 
 /** Collapses consecutive identical stack frames. */
 function shortened(frames: readonly string[]): string[] {

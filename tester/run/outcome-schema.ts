@@ -40,6 +40,8 @@ export const outcomeSchema = z.object({
   verdict: verdictSchema,
   /** The first violation. Absent if the run passed. */
   violation: violationSchema.optional(),
+  /** For a failed run: the submission's language, unless it is TypeScript. Older files lack this field. */
+  language: text(20).optional(),
   /** Set if the violated law is a safety law. Older files lack this field. */
   breaksSafety: z.literal(true).optional(),
   /** Why the verdict is `unknown`, in one sentence. */
@@ -58,7 +60,7 @@ export const outcomeSchema = z.object({
   storm: z.object({ server: count, second: count, timers: count, calls: count, frames: texts }).optional(),
   /** The virtual time at which an audit took over from the scenario. */
   auditedAtUs: count.optional(),
-  /** For a failed run with stalls: where the threads were delayed, and whether the run passes without that. */
+  /** For a run that fails only with its stalls: where the threads were delayed, unless that only made messages late. */
   stalls: texts.optional(),
   /** The places before a lock that the seed's audits with stalls reached: those with a stall, and those without. */
   locks: z.object({ tried: list(text(500), LOCKS_MAX), untried: list(text(500), LOCKS_MAX) }).optional(),

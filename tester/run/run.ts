@@ -64,6 +64,7 @@ export async function runOnce(
     edits,
     ...endingOf(reworded(violation, trace, language), trace, cluster, isHunt),
     logs: outputBefore(violation, trace, cluster, language),
+    ...languageOfFailure(violation, language),
     ...(isUnsafe(violation, scenario, protocol) && { breaksSafety: true }),
     stats: statsOf(cluster, trace),
     ...goals,
@@ -80,7 +81,7 @@ export async function runOnce(
     const unstalled = first.edited.all.map((edit) => (edit.kind === "continuation" ? { ...edit, only } : edit));
     const plainly = { ...options, states: undefined, around: undefined };
     const control = await runOnce(loaded, scenario, seed, printEdits(unstalled), plainly);
-    outcome.stalls = stallStory(trace.events, control.outcome.verdict === "pass");
+    outcome.stalls = stallsToBlame(trace, control);
     outcome.cpuMs += control.outcome.cpuMs;
   }
   return { outcome, trace, edited: first.edited };
@@ -91,6 +92,15 @@ function goalsOf({ goals = [] }: Scenario, played: Playthrough): Pick<RunOutcome
   const aims = goals.filter((each) => typeof each !== "string");
   if (aims.length === 0 || played.violation !== undefined || played.edited.all.length > 0) return {};
   return { goals: resultsOfGoals(aims, new IndexedRun(played.trace.events, played.cluster.marks.all)) };
+}
+
+function languageOfFailure(violation: LawResult | undefined, language?: Language): Pick<RunOutcome, "language"> {
+  return violation && language ? { language: language.id } : {};
+}
+
+/** @param control the same run without stalls. If it doesn't pass either, the stalls aren't the cause. */
+function stallsToBlame({ events }: Trace, control: Run): string[] | undefined {
+  return control.outcome.verdict === "pass" ? stallStory(events, control.trace.events) : undefined;
 }
 
 function warningsOf({ warnings }: Playthrough): Pick<RunOutcome, "warnings"> {

@@ -112,6 +112,8 @@ interface Inspecting {
     violation: T,
     events: readonly TraceEvent[],
   ): T;
+  /** Gives the methods in a message the names that they have in this language. */
+  withOwnNames: (text: string) => string;
   /** Returns why the kit may have caused a violation with this reworded text, if it may have. */
   doubtAbout(what: string): string | undefined;
   /** The usual cause of a run that takes too much time or memory. */

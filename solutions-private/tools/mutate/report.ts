@@ -53,7 +53,7 @@ export function summaryText(entries: readonly Entry[], total: number): string {
 export function saidLines({ token, law, what, class: best, rule, sentence, facts, often }: ReportedFailure): string[] {
   return [
     `${token} ${law}: ${what}`,
-    ...(rule === undefined ? [] : [`${best === "certain" ? "Certain" : "Possibly broken"} ${rule}: ${sentence}`]),
+    ...(rule === undefined ? [] : [`${best === "certain" ? "Certain" : "Guessed"} ${rule}: ${sentence}`]),
     ...facts.map(({ kind, text }) => `Fact ${kind}: ${text}`),
     ...(often === "" ? [] : [often]),
   ];

@@ -3,22 +3,22 @@ import { Budget, type BudgetName } from "./budget";
 import { echoing, planned, playExactly, state, type Behaviour, type Plan, type Plans } from "./lone-cluster.fixture";
 
 // The limits come from docs/students/limits.md.
-test.each<[Exclude<BudgetName, "volume">, number, string, string]>([
-  ["timers", 20_000, "timers set within one second", "setInterval"],
-  ["calls", 10_000, "calls sent within one second", "retried"],
-  ["bytes", 200_000_000, "bytes sent within one second", "whole log"],
-  ["effects", 100_000, "messages, saves and timers within one second", "loop"],
-  ["logs", 5_000, "lines printed within one second", "console.log"],
-  ["logBytes", 4_000_000, "characters printed within one second", "prints"],
-  ["terms", 100, "changes of term within one second", "election timers"],
-  ["events", 200_000, "events in one run", "restarts itself"],
-])("the budget %s allows %i %s, and records one overrun", (name, limit, unit, hint) => {
+test.each<[Exclude<BudgetName, "volume">, number, string]>([
+  ["timers", 20_000, "timers set within one second"],
+  ["calls", 10_000, "calls sent within one second"],
+  ["bytes", 200_000_000, "bytes sent within one second"],
+  ["effects", 100_000, "messages, saves and timers within one second"],
+  ["logs", 5_000, "lines printed within one second"],
+  ["logBytes", 4_000_000, "characters printed within one second"],
+  ["terms", 100, "changes of term within one second"],
+  ["events", 200_000, "events in one run"],
+])("the budget %s allows %i %s, and records one overrun", (name, limit, unit) => {
   const recorded: EventData[] = [];
   const meter = new Budget(2, (event) => void recorded.push(event))[name];
   meter.spend(limit, 999_999);
   if (name !== "events") meter.spend(limit, 1_000_000);
   expect(recorded).toEqual([]);
-  const words = { unit: expect.stringContaining(unit), hint: expect.stringContaining(hint) };
+  const words = { unit: expect.stringContaining(unit), hint: "" };
   for (let i = 0; i < 2; i++) {
     meter.spend(1, 1_999_999);
     expect(recorded).toEqual([{ kind: "overrun", server: 2, budget: name, limit, ...words }]);

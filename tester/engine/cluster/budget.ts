@@ -7,7 +7,6 @@ interface Allowance {
   limit: number;
   /** The quantity that is counted, and the period over which it is counted. */
   unit: string;
-  hint: string;
 }
 
 /**
@@ -19,50 +18,41 @@ export const BUDGETS = {
   timers: {
     limit: 20_000,
     unit: "timers set within one second of virtual time",
-    hint: "a timer sets two more timers, setInterval is called repeatedly, or a loop sets a timer and doesn't wait for it",
   },
   calls: {
     limit: 10_000,
     unit: "calls sent within one second of virtual time",
-    hint: "setInterval is called repeatedly, a call is retried without a delay, or every reply triggers another call",
   },
   bytes: {
     limit: 200_000_000,
     unit: "bytes sent within one second of virtual time",
-    hint: "every message carries the whole log",
   },
   effects: {
     limit: EFFECT_COUNT_MAX,
     unit: "messages, saves and timers within one second of virtual time",
-    hint: "a loop never waits",
   },
   logs: {
     limit: 5_000,
     unit: "lines printed within one second of virtual time",
-    hint: "a console.log runs in a loop or in every heartbeat",
   },
   logBytes: {
     limit: 4_000_000,
     unit: "characters printed within one second of virtual time",
-    hint: "the code prints its whole log or state at every event",
   },
   // A correct server enters about five terms a second while it has no leader.
   terms: {
     limit: 100,
     unit: "changes of term within one second of virtual time",
-    hint: "old election timers are never stopped, or an election starts without a delay",
   },
   // The trace keeps every save and message, so this strikes before the memory limit does. It counts all servers together.
   volume: {
     limit: 300_000_000,
     unit: "bytes saved or sent in requests in one run",
-    hint: "every retry of a request adds an entry, or the whole log is saved or sent although nothing has changed",
   },
   // Stops an endless series of cheap events. The watchdog would stop it too, but at a different event on each machine.
   events: {
     limit: 200_000,
     unit: "events in one run",
-    hint: "many timers or calls run concurrently, and each one restarts itself",
   },
 } as const satisfies { [name: string]: Allowance };
 
@@ -131,8 +121,8 @@ export class Budget implements Record<Exclude<BudgetName, "volume">, Meter> {
   }
 
   overrun(name: BudgetName): void {
-    const { limit, unit, hint } = BUDGETS[name];
-    this.record({ kind: "overrun", server: this.server, budget: name, limit, unit, hint });
+    const { limit, unit } = BUDGETS[name];
+    this.record({ kind: "overrun", server: this.server, budget: name, limit, unit, hint: "" });
   }
 
   /** The seconds so far in which the server had at least {@link STORM_PER_SECOND} timers and RPCs. */

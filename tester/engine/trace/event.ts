@@ -234,7 +234,7 @@ export type EventData =
     }
   /** A clerk's operation returns. An operation that never returns may still take effect. Use operations.ts to read the result. */
   | { kind: "ok"; server: NodeId; operation: number; value?: string | undefined; reply?: JsonText | undefined }
-  /** A node exceeded one of its deterministic budgets. */
+  /** A node exceeded one of its deterministic budgets. `hint` is empty, except in older traces. */
   | { kind: "overrun"; server: NodeId; budget: string; limit: number; unit: string; hint: string }
   /**
    * A requirement of the scenario wasn't met. `law` names the law that should report it, if the scenario chose one. A stored

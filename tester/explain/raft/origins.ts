@@ -1,4 +1,5 @@
 import type { Violation } from "../../laws/violation";
+import { isAboutProgress } from "../ranking";
 import type { Finding } from "./findings";
 import type { RuleName } from "./rule";
 import type { World } from "./world";
@@ -23,8 +24,8 @@ const AFTER_ELECTIONS = [
   "submission",
 ];
 
-const LEADERSHIP_RULES: readonly RuleName[] = [
-  ...TERM_RULES,
+/** The rules about who leads a term. */
+const ELECTION_RULES: readonly RuleName[] = [
   ...ONE_VOTE_RULES,
   "majority-elects",
   "higher-term-adopted",
@@ -34,6 +35,14 @@ const LEADERSHIP_RULES: readonly RuleName[] = [
   "leader-steps-down",
   "leader-leads-on",
 ];
+
+const LEADERSHIP_RULES: readonly RuleName[] = [...TERM_RULES, ...ELECTION_RULES];
+
+/** The rules against committing too early. */
+const COMMIT_RULES: readonly RuleName[] = ["majority-commits", "own-term-commits", "commit-to-the-last-new-entry"];
+
+/** These laws are about the entry at one index. */
+const OF_ONE_ENTRY = ["same-command-same-index", "committed-by-a-majority"];
 
 const ORIGINS: { readonly [law: string]: readonly RuleName[] } = {
   "terms-never-go-back": TERM_RULES,
@@ -50,14 +59,28 @@ const WITHOUT_TERMS = ["applied-in-order", "snapshots-cover-what-was-applied", "
 /** Drops the findings that can't have led to the violation. A program may have several unrelated bugs. */
 export function originsOf(found: readonly Finding[], world: World, violation: Violation): Finding[] {
   const { law, servers } = violation;
-  const possible = allowedByLaw(found, world, violation).filter(
-    (each) => !(WITHOUT_TERMS.includes(law) && losesTermOrVote(each)),
-  );
+  const possible = allowedByLaw(found, world, violation).filter(isOnTheWayTo(violation, world));
   const own = OF_ONE_SERVER.includes(law) ? possible.filter((each) => each.servers[0] === servers[0]) : [];
   // If the term was on disk and the restart ignored it, no missing save is to blame.
   const unrestored = own.filter(({ rule, term }) => rule === "restored-as-saved" && term !== undefined);
   if (law === "terms-never-go-back" && unrestored.length > 0) return own.filter(({ n }) => n >= unrestored[0].n);
   return own.length > 0 ? own : possible;
+}
+
+function isOnTheWayTo(violation: Violation, { events }: World): (finding: Finding) => boolean {
+  const { law, n } = violation;
+  if (WITHOUT_TERMS.includes(law)) return (each) => !losesTermOrVote(each) && !ELECTION_RULES.includes(each.rule);
+  if (isAboutProgress(violation)) {
+    // Two later elections have repaired whatever went wrong in a term. The last one alone may be the failure itself.
+    const led = events.flatMap((event) => (event.kind === "state" && event.isLeader ? event.term : []));
+    const since = led.at(-2) ?? 0;
+    return ({ rule, term = since }) => !ELECTION_RULES.includes(rule) || term >= since;
+  }
+  const index = OF_ONE_ENTRY.includes(law)
+    ? events.slice(0, n + 1).findLast((event) => event.kind === "apply")?.index
+    : undefined;
+  return (each) =>
+    !each.isStandstill && (index === undefined || !COMMIT_RULES.includes(each.rule) || each.index === index);
 }
 
 function losesTermOrVote({ rule, index }: Finding): boolean {

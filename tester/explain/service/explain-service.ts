@@ -7,7 +7,7 @@ import { protocolIn } from "../../protocols/protocols";
 import type { Explanation, StoryLine } from "../diagnosis";
 import { diagnose } from "../explainers";
 import { viewOf } from "../run-view";
-import { explainStalls } from "../stalled-run";
+import { stopFacts } from "../stop-facts";
 import { folded } from "../story";
 import { serviceFacts } from "./facts";
 import { restoreWords, SERVICE_RULES } from "./hints";
@@ -23,22 +23,22 @@ const ATTEMPTS_MAX = 2;
 const LIMIT_DEMANDS: readonly string[] = ["state-size", "snapshot-size", "no-snapshot", "operation-speed"];
 
 export function explainRun(events: readonly TraceEvent[], violation: Violation): Explanation {
-  const below = (hasLayers(events) ? diagnoseLayers : diagnose)(events, violation);
-  if (events.some(({ kind }) => kind === "stall")) return explainStalls(events, below.broken);
+  const found = (hasLayers(events) ? diagnoseLayers : diagnose)(events, violation);
+  const below = { ...found, facts: [...stopFacts(events, violation), ...(found.facts ?? [])] };
   if (!events.some(({ kind }) => kind === "invoke")) return below;
   const run = new ServiceRun(viewOf(events));
-  const [first] = below.broken;
+  const labels = requestFacts(run, violation);
+  // Two writes with one label explain whatever a server does with the second.
+  const isMislabeled = labels.some(({ kind }) => kind === "same-label");
+  const broken = below.broken.filter(({ isHint }) => !(isHint && isMislabeled));
+  const [first] = broken;
   const isGuessed = SERVICE_RULES.some((rule) => rule === first?.rule);
-  const facts = [
-    ...(below.facts ?? []),
-    ...requestFacts(run, violation),
-    ...(isGuessed ? [] : serviceFacts(run, violation)),
-  ];
+  const facts = [...below.facts, ...labels, ...(isGuessed ? [] : serviceFacts(run, violation))];
   const isBelow =
     isAboutReplicas(events, violation) || (first !== undefined && !isGuessed && !LIMIT_DEMANDS.includes(violation.law));
-  if (isBelow || violation.frames.length > 0) return { ...below, facts };
+  if (isBelow || violation.frames.length > 0) return { ...below, broken, facts };
   const story = LIMIT_DEMANDS.includes(violation.law) ? [] : storyOf(run, violation);
-  return { ...below, facts, story, isStoryWhole: true, waiting: isGuessed ? [] : below.waiting };
+  return { ...below, broken, facts, story, isStoryWhole: true };
 }
 
 function storyOf(run: ServiceRun, violation: Violation): StoryLine[] {

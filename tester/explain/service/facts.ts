@@ -23,6 +23,7 @@ function observationsOf(run: ServiceRun, violation: Violation): Record<string, O
   if (violation.law === "operation-speed") return slowOperations(run);
   if (violation.law === "state-size") return { "last-snapshot": lastSnapshot(run) };
   if (violation.law === "snapshot-size") return { "largest-field": largestField(run) };
+  if (violation.law === "budget") return { "stuck-meanwhile": stuckMeanwhile(run, violation) };
   const subject = run.subjectOf(violation);
   if (subject === undefined) return {};
   if (subject.ok !== undefined && violation.law !== "longest-wait")
@@ -32,6 +33,21 @@ function observationsOf(run: ServiceRun, violation: Violation): Record<string, O
       retries: retries(run, subject),
     };
   return stuckOperation(run, subject, violation);
+}
+
+/** Reports an operation that has been pending for long. It may have kept the run going until a budget was used up. */
+function stuckMeanwhile(run: ServiceRun, { atUs }: Violation): Observation | undefined {
+  const stuck = run.operations.find(({ invoke, ok }) => ok === undefined && atUs - invoke.atUs > SLOW_US);
+  const to = stuck?.attempts.at(-1)?.send.to;
+  if (stuck === undefined || to === undefined) return undefined;
+  const { invoke, attempts } = stuck;
+  const same = attempts.length - 1 - attempts.findLastIndex(({ send }) => send.to !== to);
+  const stays =
+    same > 1 ? ` It has sent its last ${same} requests to ${run.name(to)}, and none to another server.` : "";
+  return {
+    text: `${run.name(invoke.server)} has waited for its ${invoke.op} since ${secondsOf(invoke.atUs)}.${stays}`,
+    nodes: [invoke.server],
+  };
 }
 
 function appliedAndMissed(run: ServiceRun, get: Operation): Observation | undefined {

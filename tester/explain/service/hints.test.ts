@@ -74,7 +74,7 @@ class Clients {
     this.trace.record(this.now, { kind: "ok", server: CLERK, operation, value });
   }
 
-  /** A follower rejects an append. The leader applies it, but doesn't reply for two seconds. */
+  /** A follower rejects an append. The leader applies it, but doesn't reply for four seconds. */
   waits(): void {
     this.trace.record(this.now, { kind: "state", server: 0, term: 1, isLeader: true });
     this.invoke("append", "late");
@@ -87,7 +87,7 @@ class Clients {
     this.trace.record(this.now, { kind: "answer", server: 1, to: CLERK, call: refused, reply: "{}" });
     this.trace.record(this.now, { kind: "return", server: CLERK, from: 1, call: refused });
     this.trace.record(this.now, { kind: "apply", server: 0, index: 1, command: '{"value":"late"}' });
-    this.trace.record(this.now + 2_000_000, { kind: "step", text: `call ${open} is still open` });
+    this.trace.record(this.now + 4_000_000, { kind: "step", text: `call ${open} is still open` });
   }
 
   /** The leader applies a get, but doesn't reply for four seconds. */
@@ -148,6 +148,8 @@ class Clients {
   }
 
   private diagnosis(law: string): Explanation {
+    const overrun = { kind: "overrun", server: 0, budget: "calls", limit: 1, unit: "", hint: "" } as const;
+    if (law === "budget") this.trace.record(this.trace.events.at(-1)!.atUs, overrun);
     if (law.startsWith("operation")) this.trace.record(this.trace.events.at(-1)!.atUs, UNMET);
     const { n, atUs } = this.trace.events.at(-1)!;
     const words = { title: "", source: "", what: 'a read of "k" is wrong', expected: "", got: "", often: "" };
@@ -195,7 +197,7 @@ test("an applied write that is missing from a reply is reported as a fact, witho
 test("reports a leader that applies a write but doesn't reply", () => {
   const clients = new Clients();
   clients.waits();
-  expect(clients.said("operation")).toBe("S0 applies C0's append of \"late\", but doesn't reply");
+  expect(clients.facts("operation")[0]).toMatch(/^S0 received C0's request .* left it unanswered/);
 });
 
 test("reports a leader that applies an entry with a get's key but doesn't reply", () => {
@@ -207,11 +209,10 @@ test("reports a leader that applies an entry with a get's key but doesn't reply"
   ]);
 });
 
-test("the clerk isn't blamed when a leader repeatedly rejects a get", () => {
+test("reports a leader that repeatedly rejects a get", () => {
   const clients = new Clients();
   clients.lead(0, true);
   clients.refusedGet(8);
-  expect(clients.found("operation")).not.toContain("clerk-tries-on");
   expect(clients.facts("operation")).toContain(
     "C0 waits for its get. S0 received 4 of its last 4 requests as leader, applied 0 entries meanwhile, and last replied with {}.",
   );
@@ -274,7 +275,7 @@ describe("a get is stuck", () => {
 test("reports a clerk that contacts only one follower", () => {
   const clients = new Clients();
   clients.refusedGet(8);
-  expect(clients.said("operation")).toBe("C0 keeps retrying S0 and tries no other server");
+  expect(clients.facts("operation").at(-1)).toMatch(/^The last 4 requests for C0's get went to S0\./);
 });
 
 test.each([
@@ -407,4 +408,12 @@ test.each([
   clients.write("append", "a", () => clients.sends({ value: "a", n: 1 }));
   clients.write("append", "b", () => clients.sends({ value: "b", n }));
   expect(clients.facts()).toEqual(facts);
+});
+
+test("a clerk that has been stuck for long is reported when a server exceeds a budget", () => {
+  const clients = new Clients();
+  clients.unansweredGet(2);
+  expect(clients.facts("budget")).toEqual([
+    "C0 has waited for its get since 0.004 s. It has sent its last 4 requests to S2, and none to another server.",
+  ]);
 });

@@ -1,4 +1,7 @@
-/** Guesses which rule of the key/value service (Raft §8) was broken, from what clerks saw and what servers applied. */
+/**
+ * Finds the event that best shows why a clerk got a wrong result. The report quotes only the event. The rule (Raft §8) is a guess,
+ * which chooses the code frame.
+ */
 import { listed } from "../../base/text/shown";
 import { brief } from "../../engine/trace/brief";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
@@ -14,7 +17,6 @@ export const SERVICE_RULES = [
   "operations-mean-what-they-say",
   "reads-see-all-writes",
   "snapshot-holds-the-service",
-  "waiters-woken",
 ] as const;
 
 type ServiceRule = (typeof SERVICE_RULES)[number];
@@ -22,9 +24,6 @@ type Hint = Finding<ServiceRule>;
 
 /** The laws about the results that clerks received. */
 const HISTORY: readonly string[] = ["linearizable", "no-answer-without-majority", "answered-by-the-service"];
-
-/** After applying an operation, a server has this long to reply before we suspect it. */
-const PATIENCE_US = 1_000_000;
 
 /** Matches a reply that signals failure, either with a value such as `"err":"ErrTimeout"` or with a boolean flag. */
 export const REFUSAL =
@@ -72,9 +71,7 @@ class Guesses {
   first(): Hint | undefined {
     const { law, writeAt } = this.violation;
     const subject = this.run.subjectOf(this.violation);
-    if (subject === undefined) return undefined;
-    if (law === "operation" || law === "longest-wait") return this.unanswered(subject) ?? this.oneServer(subject);
-    if (!HISTORY.includes(law)) return undefined;
+    if (subject === undefined || !HISTORY.includes(law)) return undefined;
     if (subject.invoke.op !== "get") return this.misread(subject) ?? this.notApplied(subject);
     const writes = this.run.operations.filter(({ invoke }) => invoke.key === subject.invoke.key && invoke.value);
     const named = writes.filter(({ invoke }) => invoke.n === writeAt);
@@ -108,10 +105,10 @@ class Guesses {
     const { run } = this;
     const { invoke, ok, entries, endedBy } = write;
     if (ok === undefined || !invoke.value || entries[0]?.n < ok.n) return undefined;
-    if (endedBy === undefined)
-      return hint("clerk-tries-on", ok, `${run.tell(write)} returns without a reply, and no server has applied it`);
     // If the program encodes its commands, no entry shows a value, so a missing value proves nothing.
     if (this.violation.n !== ok.n && run.operations.every((each) => each.entries.length === 0)) return undefined;
+    if (endedBy === undefined)
+      return hint("clerk-tries-on", ok, `${run.tell(write)} returns before any server has applied it`);
     const { answer } = endedBy;
     const replied = `${run.name(answer.server)} replies to ${run.tell(write)} with ${brief(answer.reply)}`;
     const applied = run
@@ -215,40 +212,5 @@ class Guesses {
     if (restore === undefined || restore.n < (missed?.entries[0].n ?? 0)) return undefined;
     const what = `${server} ${restoreWords(restore)}, and later returns the wrong value`;
     return hint("snapshot-holds-the-service", { ...restore, server: answer.server }, what);
-  }
-
-  /** Detects a leader that doesn't reply to a request, even after it applies the write or loses leadership. */
-  private unanswered(operation: Operation): Hint | undefined {
-    const { run } = this;
-    return firstOf(operation.attempts, ({ arrival, answer, isAtLeader }) => {
-      if (arrival === undefined || !isAtLeader) return undefined;
-      const end = answer ?? run.events.at(-1)!;
-      const own = run.between(arrival.server, arrival.n, end.n);
-      const isApplied = (event: TraceEvent): boolean =>
-        event.kind === "apply" && operation.entries.some(({ index }) => index === event.index);
-      const reason = own.find((event) => event.kind === "state" || isApplied(event));
-      const isStopped = own.some(({ kind }) => kind === "crash" || kind === "pause");
-      if (reason === undefined || isStopped || end.atUs - reason.atUs < PATIENCE_US) return undefined;
-      const [at, server] = [{ ...reason, server: arrival.server }, run.name(arrival.server)];
-      if (reason.kind === "apply")
-        return hint(
-          "answered-when-applied",
-          at,
-          `${server} applies ${run.tell(operation)}, but doesn't reply`,
-          "on-apply",
-        );
-      return hint("waiters-woken", at, `${server} loses leadership, but leaves ${run.tell(operation)} waiting`);
-    });
-  }
-
-  private oneServer({ invoke, attempts }: Operation): Hint | undefined {
-    const last = attempts.slice(-6);
-    if (
-      last.length < 2 ||
-      last.some(({ send, isAtLeader, isReturned }) => send.to !== last[0].send.to || (isAtLeader && isReturned))
-    )
-      return undefined;
-    const [clerk, server] = [invoke.server, last[0].send.to].map(this.run.name);
-    return hint("clerk-tries-on", last.at(-1)!.send, `${clerk} keeps retrying ${server} and tries no other server`);
   }
 }

@@ -4,7 +4,7 @@ import { groupsIn, GroupView } from "../../engine/trace/groups";
 import type { Violation } from "../../laws/violation";
 import { isLawOfReplicas } from "../../protocols/judge-run";
 import { protocolIn } from "../../protocols/protocols";
-import type { Explanation, StoryLine } from "../diagnosis";
+import type { Broken, Explanation, StoryLine } from "../diagnosis";
 import { brokenInWhole, brokenRules, diagnose } from "../explainers";
 import { isAboutProgress } from "../ranking";
 import { leadersAtEnd } from "../run-view";
@@ -13,6 +13,8 @@ import { leadersAtEnd } from "../run-view";
 const REPLICA_DEMANDS: readonly string[] = ["leader", "same-term", "calm", "agreement"];
 
 const ABOUT_SERVICE = "Layer: this law is about the service";
+
+const PLAIN: Explanation = { broken: [], story: [], waiting: [], hidden: [] };
 
 /** One group of replicas, with the part of the trace that concerns it. */
 class Replicas {
@@ -75,31 +77,49 @@ export function diagnoseLayers(events: readonly TraceEvent[], violation: Violati
     const layer = `Layer: this law is about ${below}. If ${below} passes its own labs, check that the service never changes a command.`;
     return { ...own.diagnose(violation), layer };
   }
-  const plain = { broken: [], story: [], waiting: [], hidden: [] };
-  if (groups.length === 0) return { ...plain, layer: "" };
+  if (groups.length === 0) return { ...PLAIN, layer: "" };
   const place = placeIn(violation.frames);
   if (place?.startsWith(`${protocol.replica.file}:`))
-    return { ...plain, layer: `Layer: the error is in ${below}. Also check what the service passes to it.` };
-  if (place !== undefined) return { ...plain, layer: "" };
-  const broken = brokenRules(events)
-    .filter(({ n }) => n <= violation.n)
-    .slice(0, 1);
-  // This program has its own message format, so the laws that would expose a bug in the service can't read its messages. Since
+    return { ...PLAIN, layer: `Layer: the error is in ${below}. Also check what the service passes to it.` };
+  if (place !== undefined) return { ...PLAIN, layer: "" };
+  return ofService(events, violation, groups, below);
+}
+
+/** Explains the violation of a service's law. It blames the replicas only for a mistake that can have led to the violation. */
+function ofService(
+  events: readonly TraceEvent[],
+  violation: Violation,
+  groups: readonly Replicas[],
+  below: string,
+): Explanation {
+  const hasMistake = brokenRules(events).some(({ n }) => n <= violation.n);
+  // If a program has its own message format, the laws that would expose a bug in the service can't read its messages. Since
   // such a bug can't be ruled out, don't blame the replicas.
-  if (broken.length > 0 && (events[0] as EventOf<"run">).facts.hasOwnMessages)
+  const mayBlame = hasMistake && !(events[0] as EventOf<"run">).facts.hasOwnMessages;
+  const broken = mayBlame ? firstCauseIn(groups, violation) : [];
+  if (hasMistake && broken.length === 0)
     return {
-      ...plain,
+      ...PLAIN,
       layer: `${ABOUT_SERVICE}. The tester also saw a mistake in ${below}, which may be unrelated: run the tests for ${below}.`,
     };
-  if (broken.length > 0) return { ...plain, broken, layer: `${ABOUT_SERVICE}, but ${below} made a mistake first.` };
+  if (broken.length > 0) return { ...PLAIN, broken, layer: `${ABOUT_SERVICE}, but ${below} made a mistake first.` };
   const last = events[violation.n];
   const isLate = last?.kind === "unmet" && last.demand === "operation";
   const leaderless =
     isLate && groups.find((group) => group.has(last.servers) && leadersAtEnd(group.events).length === 0);
   if (!leaderless)
-    return { ...plain, layer: `${layerWithoutFinding(last, below)}. The tester saw no mistake in ${below}.` };
+    return { ...PLAIN, layer: `${layerWithoutFinding(last, below)}. The tester saw no mistake in ${below}.` };
   const layer = `${ABOUT_SERVICE}, but ${below} has no leader at the end.`;
   return { ...leaderless.diagnose({ ...violation, law: "leader", servers: last.servers }), layer };
+}
+
+/** Returns the earliest certain mistake of any group that can have led to the violation. */
+function firstCauseIn(groups: readonly Replicas[], violation: Violation): Broken[] {
+  const firsts = groups.flatMap((group) => group.diagnose(violation).broken.slice(0, 1));
+  return firsts
+    .filter(({ isHint }) => isHint !== true)
+    .sort((a, b) => a.n - b.n)
+    .slice(0, 1);
 }
 
 /**

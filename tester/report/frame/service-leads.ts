@@ -38,7 +38,6 @@ export const SERVICE_RULE_LEADS: Partial<Record<RuleName, Locator>> = {
   "answered-when-applied": wrongReply,
   "reads-see-all-writes": (search) => search.here("reads"),
   "operations-mean-what-they-say": (search) => search.on(Infinity).latest("writes"),
-  "waiters-woken": (search) => search.latest("starts"),
   "clerk-tries-on": (search) => search.latest("asks"),
   "snapshot-holds-the-service": notRestored,
 };

@@ -7,7 +7,7 @@ export interface Mark extends Omit<Step, "place" | "kind"> {
   n: number;
   /** A turning point is a fault, a crash or a new leader, in a run without a diagnosis. */
   kind: Step["kind"] | "turning point";
-  /** The failure's line that starts with `Broken first:` or `Possibly broken:`. */
+  /** The failure's line that starts with `Broken first:` or `Observed:`. */
   rule?: string;
 }
 

@@ -1,17 +1,34 @@
 import type { TraceEvent } from "../../engine/trace/event";
 import { stallStory } from "./stall-report";
 
-function storyOf(...later: object[]): string {
-  const stall = { kind: "stall", stall: 1, did: [], next: "sent on applyCh" };
-  const events = [{ kind: "run", servers: 3 }, stall, { kind: "deliver" }, ...later];
-  return stallStory(
-    events.map((event, n) => ({ n, atUs: n * 1_000, server: 0, ...event }) as TraceEvent),
-    true,
-  ).join(" ");
+function traceOf(...events: object[]): TraceEvent[] {
+  return [{ kind: "run", servers: 3 }, ...events].map(
+    (event, n) => ({ n, atUs: n * 1_000, server: 0, ...event }) as TraceEvent,
+  );
 }
 
+const STALL = { kind: "stall", stall: 1, did: [], next: "sent on applyCh" };
+const RELEASE = { kind: "unstall", stall: 1 };
+
+function storyOf(...later: object[]): string | undefined {
+  return stallStory(traceOf(STALL, { kind: "deliver" }, ...later), [])?.join(" ");
+}
+
+test.each([
+  ["the same", false],
+  ["changed", true],
+])("a stall before a request whose arguments are %s is named: %s", (args, isNamed) => {
+  const send = { kind: "send", to: 1, method: "Raft.AppendEntries", args: "the same" };
+  const events = traceOf({ ...STALL, next: "called peer.Call" }, RELEASE, { ...send, args });
+  expect(stallStory(events, traceOf(send)) !== undefined).toBe(isNamed);
+});
+
+test("a stall right after a reply isn't named", () => {
+  expect(stallStory(traceOf({ ...STALL, did: ["called peer.Call"] }, RELEASE), [])).toBeUndefined();
+});
+
 test("names a snapshot that overtook the goroutine", () => {
-  expect(storyOf({ kind: "applySnapshot", index: 10 }, { kind: "unstall", stall: 1 })).toContain(
+  expect(storyOf({ kind: "applySnapshot", index: 10 }, RELEASE)).toContain(
     "In the meantime, S0 delivered a snapshot up to index 10. Without",
   );
 });

@@ -1,23 +1,55 @@
 /** Describes the stalls of a failed run in the student's lines. Every sentence states only what the trace shows. */
 import { counted } from "../../base/text/counted";
 import { listed, shown } from "../../base/text/shown";
-import { methodName, nameOf, secondsOf, type EventOf, type TraceEvent } from "../../engine/trace/event";
+import { methodName, nameOf, secondsOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import { stallsIn, type StallSpan, THREAD } from "../../engine/trace/stalls";
-import { isTrigger } from "../../engine/trace/turns";
+import { isTrigger, isTurn, turnsOf } from "../../engine/trace/turns";
 
 const SHOWN_MAX = 3;
 
 /**
- * Returns a paragraph for each of the last few stalls, and one that says what happens without them.
- * @param passesWithout whether the same run passes without any stall
+ * Returns a paragraph for each of the last few stalls whose windows may matter, and one that says that the run passes without
+ * stalls. Returns undefined if there is no such stall.
+ * @param control the same run without stalls, which passed
  */
-export function stallStory(events: readonly TraceEvent[], passesWithout: boolean): string[] {
+export function stallStory(events: readonly TraceEvent[], control: readonly TraceEvent[]): string[] | undefined {
   const spans = stallsIn(events);
-  const paragraphs = spans.slice(-SHOWN_MAX).map((span) => paragraphOf(span, events));
+  const suspects = spans.filter((span) => !isLateReply(span) && !isLateRequest(span, events, control));
+  if (suspects.length === 0) return undefined;
+  const paragraphs = suspects.slice(-SHOWN_MAX).map((span) => paragraphOf(span, events));
   const more = spans.length - paragraphs.length;
-  if (more > 0) paragraphs.unshift(`The timeline shows ${counted(more, "earlier delay")}.`);
-  const ending = `Without ${spans.length === 1 ? "this delay" : "these delays"}, the run ${passesWithout ? "passes" : "doesn't pass either"}.`;
-  return [...paragraphs, ending];
+  if (more > 0) paragraphs.unshift(`The timeline shows ${counted(more, "other delay")}.`);
+  return [...paragraphs, `Without ${spans.length === 1 ? "this delay" : "these delays"}, the run passes.`];
+}
+
+/** Matches a stall's description of an RPC. */
+const RPC = /^called /;
+
+/** Whether the thread has done nothing since its RPC returned. A slow network has the same effect. */
+function isLateReply({ stall }: StallSpan): boolean {
+  return RPC.test(stall.did.at(-1) ?? "");
+}
+
+/** Whether the thread was about to send a request that didn't change in the window. A slow network has the same effect. */
+function isLateRequest(
+  { stall, end }: StallSpan,
+  events: readonly TraceEvent[],
+  control: readonly TraceEvent[],
+): boolean {
+  if (!RPC.test(stall.next)) return false;
+  if (end?.kind !== "unstall") return true;
+  const effects =
+    turnsOf(events)
+      .filter(isTurn)
+      .find(({ trigger }) => trigger === end)?.effects ?? [];
+  const [late] = requestsOf(stall.server, effects);
+  return requestsOf(stall.server, control).includes(late);
+}
+
+function requestsOf(server: NodeId, events: readonly TraceEvent[]): string[] {
+  return events.flatMap((each) =>
+    each.kind === "send" && each.server === server ? `${each.to} ${each.method} ${each.args}` : [],
+  );
 }
 
 function paragraphOf({ stall, end }: StallSpan, events: readonly TraceEvent[]): string {

@@ -1,7 +1,7 @@
 /** Implements the kit's `Language` interface for Go. */
 import type { GoProgram } from "../../engine/realm/go/program";
 import { LoadedGo } from "../../engine/realm/go/realm";
-import { withGoWarnings } from "../../engine/realm/go/warnings";
+import { withGoNames, withGoWarnings } from "../../engine/realm/go/warnings";
 import type { Language } from "../language";
 import { buildGo } from "./build/build";
 import { toolchain } from "./build/toolchain";
@@ -59,6 +59,7 @@ export const go: Language<"go"> = {
   hasThreads: true,
 
   reword: withGoWarnings,
+  withOwnNames: withGoNames,
   doubtAbout,
   oftenRunsAway:
     "a request that is retried forever, goroutines that keep starting each other, or a slice that only grows.",

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import ts from "typescript";
 import { kitRoot } from "../../base/kit-root";
 import { sourcesUnder } from "../../dev/import-rules";
-import { inGoWords, withGoWarnings } from "../../engine/realm/go/warnings";
+import { inGoWords, withGoNames, withGoWarnings } from "../../engine/realm/go/warnings";
 import type { TraceEvent } from "../../engine/trace/event";
 import { violationIn } from "../../laws/made-trace.fixture";
 import { MemoryTree } from "../memory-tree";
@@ -63,7 +63,7 @@ test("no message that a Go student can get speaks of TypeScript", () => {
     .filter((file) => !NEVER_FOR_GO.test(file))
     .flatMap((file) => {
       // Only a violation's usual cause is translated, and these files hold such causes.
-      const isTranslated = /(laws\/endless-event|cluster\/budget|go\/warnings)\.ts$/.test(file);
+      const isTranslated = /(laws\/endless-event|go\/warnings)\.ts$/.test(file);
       return sentencesIn(file).map((text) => ({ file, text: isTranslated ? inGoWords(text) : text }));
     })
     .filter(({ text }) => ABOUT_TYPESCRIPT.test(text));
@@ -71,12 +71,21 @@ test("no message that a Go student can get speaks of TypeScript", () => {
   expect(GUARDED.filter((start) => !speaking.some(({ text }) => text.startsWith(start)))).toEqual([]);
 });
 
-test("a violation is translated", () => {
-  const violation = { law: "", what: "S0 threw panic: no", expected: "", often: "setInterval is called repeatedly" };
-  expect(withGoWarnings(violation, [])).toMatchObject({
-    what: "S0: panic: no",
-    often: "a ticker goroutine is started repeatedly",
-  });
+test("a panic isn't said to be thrown", () => {
+  const violation = { law: "", what: "S0 threw panic: no", expected: "", often: "" };
+  expect(withGoWarnings(violation, []).what).toBe("S0: panic: no");
+});
+
+test.each([
+  [
+    "S0's start() reports that it leads, but getState disagrees",
+    "S0's Start() reports that it leads, but GetState disagrees",
+  ],
+  ['start returned index 2 for "start(1)"', 'Start returned index 2 for "start(1)"'],
+  ["a command that was passed to start, after kill()", "a command that was passed to Start, after Kill()"],
+  ["S1 waits to start an election, and saves a snapshot", "S1 waits to start an election, and saves a snapshot"],
+])("methods get their Go names in: %s", (text, translated) => {
+  expect(withGoNames(text)).toBe(translated);
 });
 
 test("the grader finds the warning about a global after any number of others", () => {

@@ -14,10 +14,18 @@ const STUCK = "a loop whose condition never changes, or one that holds the lock 
 
 /** Translates the usual cause of a failure. */
 export function inGoWords(often: string): string {
-  if (often.includes("`await sleep(…)`")) return STUCK;
-  return often
-    .replace("setInterval is called repeatedly", "a ticker goroutine is started repeatedly")
-    .replace("a console.log runs", "a print runs");
+  return often.includes("`await sleep(…)`") ? STUCK : often;
+}
+
+/** Matches a quoted value, or else a method of Raft where a message names it. The word `start` is also a verb. */
+const METHOD =
+  /"(?:[^"\\]|\\.)*"|\b(?:getState\b|(?:start|kill|snapshot)(?=\()|start(?= (?:return|accept))|(?<=passed (?:the operation )?to )start\b)/g;
+
+/** Gives the methods in a message the names that they have in Go. */
+export function withGoNames(text: string): string {
+  return text
+    .replace(METHOD, (name) => name[0].toUpperCase() + name.slice(1))
+    .replaceAll("maxRaftState", "maxraftstate");
 }
 
 /**

@@ -1,6 +1,7 @@
 /** Collects facts about exceeded limits: too many messages, or too many entries in a saved log. */
 import { groupBy } from "../../../base/group-by";
 import { counted } from "../../../base/text/counted";
+import { methodName } from "../../../engine/trace/event";
 import type { Fact } from "../../diagnosis";
 import { endOf } from "../message";
 import { lastIndex } from "../saved-state";
@@ -9,19 +10,20 @@ import { REPEATS_MIN, fact, LATELY, type Ending } from "./ending";
 import { refusals } from "./refusals";
 import { confirmedBy } from "./replication";
 
-/** Describes the recent traffic on the link with the most requests. */
+/** Describes the recent traffic of the method and the link with the most requests. */
 export function trafficFacts(end: Ending): Fact[] {
   const late = end.calls.filter(({ send }) => end.isLate(send));
-  const links = groupBy(late, ({ send }) => `${send.server} ${send.to}`);
+  const links = groupBy(late, ({ send }) => `${send.server} ${send.to} ${send.method}`);
   const [lately = []] = [...links.values()].sort((a, b) => b.length - a.length);
   if (lately.length < REPEATS_MIN) return [];
-  const { server, to } = lately[0].send;
+  const { server, to, method } = lately[0].send;
   const refused = refusals(end, { follower: end.world.server(to), lately });
-  const sent = `${end.name(server)} sent ${lately.length} requests to ${end.name(to)} ${LATELY}`;
-  const [count, what] = kindsOf(lately).sort(([a], [b]) => b - a)[0];
-  return [...fact("traffic", 2 * count < lately.length ? sent : `${sent}, and ${count} of them ${what}`), ...refused];
+  const sent = `${end.name(server)} sent ${lately.length} ${methodName(method)} requests to ${end.name(to)} ${LATELY}`;
+  const [count, what] = kindsOf(lately).find(([count]) => 2 * count >= lately.length) ?? [];
+  return [...fact("traffic", count === undefined ? sent : `${sent}, and ${count} of them ${what}`), ...refused];
 }
 
+/** Counts the calls of each kind, the most telling kind first. */
 function kindsOf(calls: readonly SeenCall[]): [count: number, what: string][] {
   const returnedUs = (call: SeenCall): number => (call.isReturned ? call.answer!.atUs : Infinity);
   const confirmations = calls.filter((call) => confirmedBy(call) > 0);
@@ -31,8 +33,7 @@ function kindsOf(calls: readonly SeenCall[]): [count: number, what: string][] {
     confirmations.some((each) => returnedUs(each) < send.atUs && confirmedBy(each) > request.prevLogIndex);
   const count = (isOne: (call: SeenCall) => boolean): number => calls.filter(isOne).length;
   return [
-    [count(({ request }) => request?.kind === "vote"), "asked for a vote"],
-    [count(({ request }) => request?.kind === "install"), "carried a snapshot"],
+    [count(({ isSettled, isReturned }) => isSettled === true && isReturned === undefined), "failed"],
     [count(({ request }) => request?.kind === "append" && endOf(request) === request.prevLogIndex), "had no entries"],
     [count(isRepeated), "repeated entries that the receiver had already confirmed"],
   ];

@@ -14,6 +14,8 @@ interface Context {
   /** The term and the role at the end of the turn. */
   term?: number | undefined;
   isLeader: boolean;
+  /** The term at the start of the turn. */
+  termBefore?: number | undefined;
   /** Whether the term increased during the turn. */
   hasRisen: boolean;
   /** Whether the message may be a reply, because its sender is handling a request from its receiver. */
@@ -106,7 +108,7 @@ export class Evidence {
       for (const effect of effects) {
         const to = effect.kind === "send" ? effect.to : undefined;
         const isAnswering = [trigger, ...waited].some((each) => each.kind === "deliver" && each.from === to);
-        this.contexts.set(effect.n, { ...context, isAnswering });
+        this.contexts.set(effect.n, { ...context, termBefore: before, isAnswering });
       }
     }
   }

@@ -47,6 +47,8 @@ interface ReadReply {
   isYes: boolean | undefined;
   /** The term of the server that replied. */
   term: number | undefined;
+  /** Its term when the request arrived. */
+  termBefore: number | undefined;
   /** The last log index that the request covers. */
   end: number | undefined;
   candidate: NodeId | undefined;
@@ -72,6 +74,7 @@ export class Replies {
         scalars: this.scalarsOf(event.reply),
         isYes: verdicts.get(event.call),
         term: evidence.at(event.n).term,
+        termBefore: evidence.at(event.n).termBefore,
         end: endOf(requests.requestOf(event.call)),
         candidate: candidateOf(requests.requestOf(event.call)),
       };
@@ -230,7 +233,7 @@ function shapeOf(all: readonly ReadReply[]): Shape {
   });
   const [best] = shares.sort((a, b) => b.count - a.count);
   const term = best !== undefined && best.count >= MOST * known.length ? best.path : undefined;
-  const telling = paths.filter((path) => path !== term && !isNameOfServer(path, all));
+  const telling = paths.filter((path) => path !== term && !mayBeTerm(path, all) && !isNameOfServer(path, all));
   const verdicts = telling
     .flatMap((path) => verdictAt(path, all) ?? [])
     // A string that never changes is the verdict only if no other field qualifies.
@@ -240,6 +243,11 @@ function shapeOf(all: readonly ReadReply[]): Shape {
   // If several fields explain the verdicts equally well, choose the one that says yes least often.
   const [verdict] = verdicts.sort((a, b) => b.explained - a.explained || a.yesses - b.yesses);
   return { term, verdict, numbers: numbersIn(all), voted: votedIn(all, term) };
+}
+
+/** Terms 0 and 1 look like no and yes. A reply may hold the term that its server had before the request. */
+function mayBeTerm(path: string, all: readonly ReadReply[]): boolean {
+  return all.every(({ scalars, termBefore }) => scalars.get(path) === termBefore);
 }
 
 /**

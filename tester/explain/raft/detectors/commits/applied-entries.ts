@@ -40,14 +40,37 @@ export class AppliedEntries extends Detector {
   }
 
   protected override onApply(apply: EventOf<"apply">, scene: Scene): void {
-    const { now, world } = scene;
+    const { now } = scene;
     const known = this.knowledgeOf(now);
     this.checkOrder(apply, now);
     this.appliedAt.set(now.id, apply.n);
     if (apply.index <= known.commit) return;
-    if (isLeading(scene)) this.leaders.check(apply, scene);
-    else if (world.sees.append && !now.hasUnread) this.checkFollower(apply, scene, known);
+    this.checkCommit(apply, scene, known);
     known.raise(apply.index);
+  }
+
+  override end({ now }: Scene): void {
+    if (now.isLeader) this.knowledgeOf(now).lead(now);
+  }
+
+  /**
+   * A server may apply an entry long after it commits it, and change its role in between. So this checks the rule of the role in
+   * which it committed, and none if either role may have.
+   */
+  private checkCommit(apply: EventOf<"apply">, scene: Scene, known: CommitKnowledge): void {
+    const { now, before, turn, world } = scene;
+    const { reign, announced } = known;
+    if (isLeading(scene)) {
+      const term = before.isLeader && !now.isLeader ? before.term : now.term;
+      const mayBeFollowers = apply.index <= announced && turn.trigger.kind !== "return";
+      return mayBeFollowers ? undefined : this.leaders.check(apply, scene, term);
+    }
+    if (reign !== undefined && apply.index <= reign.end) {
+      const hasFollowed = known.term > reign.term;
+      if (!hasFollowed) return this.leaders.check(apply, scene, reign.term);
+      if (apply.index > announced && !receivesEntries(scene)) return;
+    }
+    if (world.sees.append && !now.hasUnread) this.checkFollower(apply, scene, known);
   }
 
   private knowledgeOf({ id, booted }: Seen): CommitKnowledge {
@@ -105,4 +128,8 @@ export class AppliedEntries extends Detector {
 function isLeading({ turn, call, before, now }: Scene): boolean {
   if (turn.trigger.kind === "deliver" && call?.request !== undefined && call.request.term > before.term) return false;
   return before.isLeader || now.isLeader || turn.effects.some((each) => each.kind === "state" && each.isLeader);
+}
+
+function receivesEntries({ turn, call }: Scene): boolean {
+  return turn.trigger.kind === "deliver" && call?.request?.kind === "append";
 }

@@ -1,7 +1,7 @@
 /** Tracks which entries one server can know to be committed, during one incarnation. */
 import type { NodeId } from "../../../../engine/trace/event";
 import type { AppendRequest } from "../../message";
-import { termOfEntry, type Saved } from "../../saved-state";
+import { lastIndex, termOfEntry, type Saved } from "../../saved-state";
 import { isSettled, type Seen, type SeenCall } from "../../seen";
 
 export class CommitKnowledge {
@@ -12,6 +12,10 @@ export class CommitKnowledge {
   /** `matched` is the last index known to match that leader's log, and `leaderCommit` is the highest leaderCommit from that leader. */
   matched = 0;
   leaderCommit = 0;
+  /** The highest leaderCommit in any request, even in one that the server had to reject. */
+  announced = 0;
+  /** The last term that the server led, and the end of its log in that term. */
+  reign: { term: number; end: number } | undefined;
   /** Set if the log lacks the entry at the newest AppendEntries' prevLogIndex. */
   lacking: { index: number; from: NodeId } | undefined;
 
@@ -27,9 +31,15 @@ export class CommitKnowledge {
     this.commit = Math.max(this.commit, index);
   }
 
+  lead({ term, disk, savesNothing }: Seen): void {
+    this.reign = { term, end: disk === undefined || savesNothing ? Infinity : lastIndex(disk) };
+  }
+
   /** `isMerged` means that the request queued up during a pause, so the server's term and log at the time are unknown. */
   hear({ request, send }: SeenCall, now: Seen, isMerged: boolean): void {
-    if (request === undefined || request.kind === "vote" || request.term < (isMerged ? 0 : now.term)) return;
+    if (request === undefined || request.kind === "vote") return;
+    if (request.kind !== "install") this.announced = Math.max(this.announced, request.leaderCommit ?? 0);
+    if (!isMerged && request.term < now.term) return;
     if (request.kind === "install") {
       this.hasHeardCommit = true;
       return this.raise(request.lastIncludedIndex);

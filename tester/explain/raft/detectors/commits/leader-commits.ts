@@ -40,13 +40,12 @@ export class LeaderCommits extends Detector {
     return lastIndex(disk) < index || (termOfEntry(disk, index) ?? 0) < term - 1 ? 0 : index;
   }
 
-  /** Checks a leader that applies an entry not yet known to be committed. */
-  check(apply: EventOf<"apply">, scene: Scene): void {
-    const { now, before, world } = scene;
+  /** Checks a server that applies an entry which it can only have committed as leader of this term. */
+  check(apply: EventOf<"apply">, scene: Scene, term: number): void {
+    const { now, world } = scene;
     const isVisible = (world.hasSuccesses && world.sees.append) || world.servers === 1;
-    if (!isVisible || now.unreadAsLeader === now.term) return;
+    if (!isVisible || now.unreadAsLeader === term) return;
     const { confirmed, claimed } = this.acknowledgements;
-    const term = now.isLeader ? now.term : Math.max(now.term, before.term);
     const indices = confirmed.indices(now.id, term);
     const byMajority = world.majority.size === 1 ? Infinity : world.reachedWith(indices);
     if (byMajority >= apply.index) {
@@ -56,13 +55,17 @@ export class LeaderCommits extends Detector {
       return this.checkTerm(apply, now, counted, term);
     }
     const holders = confirmed.holders(now.id, term, apply.index).filter((id) => id !== now.id);
-    const commits = `${this.name(now.id)}, leader of term ${term}, applies index ${apply.index}`;
+    const commits = this.applies(apply, now, term);
     const early = { apply, term, holders, commits };
     const claims = indices.length === 0 ? [] : this.claimsOn(early, world);
     const isClaimed =
       claims.length > 0 && world.majority.isMadeBy(new Set([now.id, ...holders, ...claims.map(({ at }) => at.server)]));
     if (isClaimed) this.reportClaim(early, claims, scene);
     else this.reportTooFew(early, scene);
+  }
+
+  private applies({ index }: EventOf<"apply">, now: Seen, term: number): string {
+    return `${this.name(now.id)}, ${now.term === term ? "leader of" : "which led"} term ${term}, applies index ${index}`;
   }
 
   /** Checks that the leader has saved an entry when its own copy is needed for the majority. */
@@ -86,7 +89,7 @@ export class LeaderCommits extends Detector {
     const newest =
       disk === undefined || savesNothing ? reportedLog.reportedTermAt(counted) : termOfEntry(disk, counted);
     if (newest === undefined || newest >= term - 1) return;
-    const what = `${this.name(id)}, leader of term ${term}, applies index ${apply.index}, but the newest entry that a majority has confirmed is from term ${newest}`;
+    const what = `${this.applies(apply, now, term)}, but the newest entry that a majority has confirmed is from term ${newest}`;
     this.report("own-term-commits", apply, [id], what, { index: apply.index, term });
   }
 
@@ -123,7 +126,7 @@ export class LeaderCommits extends Detector {
     const { text: more, variant }: Observation = isFromEarlierTerm
       ? { text: ". Others confirmed it in an earlier term", variant: "earlier-term" }
       : this.lastReply(apply, term, scene);
-    const what = `${commits}, but ${who} confirmed that index in this term${more}`;
+    const what = `${commits}, but ${who} confirmed that index in ${scene.now.term === term ? "this" : "that"} term${more}`;
     const ranAt = isFromEarlierTerm ? [n, this.electedAt.get(server) ?? n] : [n];
     const proof = isFromEarlierTerm ? {} : proofOf(world, server, index);
     this.report("majority-commits", apply, [server], what, { index, term, ranAt, variant, ...proof });

@@ -82,7 +82,11 @@ export class VoteCount extends Detector {
     if (isOver || leadsLater(world, last)) return;
     const others = last.voters.filter((id) => id !== now.id).map((id) => this.name(id));
     const what = `${this.name(now.id)} has votes from ${others.join(" and ")} and itself in term ${last.term}, but getState never says that it leads`;
-    this.report("majority-elects", last.at, [now.id], what, { term: last.term, ranAt: [last.at.n, last.stoodAt] });
+    this.report("majority-elects", last.at, [now.id], what, {
+      term: last.term,
+      isStandstill: true,
+      ranAt: [last.at.n, last.stoodAt],
+    });
   }
 
   /** Checks that the leader has saved its own vote when that vote is needed for the majority. */

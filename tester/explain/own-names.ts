@@ -1,0 +1,29 @@
+/** Gives the methods in a failure's texts the names that they have in the submission's language. */
+import type { RunOutcome } from "../run/outcome";
+import { LANGUAGES } from "../submission/languages";
+import type { Diagnosis } from "./diagnosis";
+
+interface Texts {
+  run: RunOutcome;
+  diagnosis: Diagnosis | undefined;
+}
+
+export function withOwnNames({ run, diagnosis }: Texts): Texts {
+  const rename = LANGUAGES.find(({ id }) => id === run.language)?.withOwnNames;
+  if (rename === undefined || run.violation === undefined) return { run, diagnosis };
+  const renamed = <Key extends string, T extends Record<Key, string>>(value: T, ...keys: Key[]): T => ({
+    ...value,
+    ...Object.fromEntries(keys.map((key) => [key, rename(value[key])])),
+  });
+  const violation = renamed(run.violation, "title", "what", "expected", "got");
+  return {
+    run: { ...run, violation, story: run.story.map(rename) },
+    diagnosis: diagnosis && {
+      ...diagnosis,
+      broken: diagnosis.broken.map((each) => renamed(each, "words", "what")),
+      facts: diagnosis.facts?.map((each) => renamed(each, "text")),
+      story: diagnosis.story.map((each) => renamed(each, "text")),
+      waiting: diagnosis.waiting.map((each) => renamed(each, "text")),
+    },
+  };
+}

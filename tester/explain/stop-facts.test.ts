@@ -1,0 +1,28 @@
+import type { Violation } from "../laws/violation";
+import { TraceBuilder } from "./raft/trace-builder.fixture";
+import { stopFacts } from "./stop-facts";
+
+function factsOf(trace: TraceBuilder, law: string): string[] {
+  const violation = { n: trace.events.length - 1, law } as Violation;
+  return stopFacts(trace.events, violation).map(({ text }) => text);
+}
+
+test.each([
+  [false, ["Right before the error, S0's requestVote call to S1 failed, so there was no reply."]],
+  [true, []],
+])("a failed call is reported only in its own turn (a later turn: %s)", (isLater, facts) => {
+  const trace = new TraceBuilder(3, "2a");
+  trace.record({ kind: "send", server: 0, to: 1, call: 1, method: "Raft.requestVote", args: "{}" });
+  trace.record({ kind: "noreply", server: 0, to: 1, call: 1 });
+  if (isLater) trace.record({ kind: "fire", server: 0, timer: 1 });
+  trace.record({ kind: "throw", server: 0, error: { how: "throw", text: "TypeError", frames: [] } });
+  expect(factsOf(trace, "submission")).toEqual(facts);
+});
+
+test("timers that pile up are counted", () => {
+  const trace = new TraceBuilder(3, "2a");
+  for (let timer = 0; timer < 30; timer++) trace.record({ kind: "arm", server: 0, timer, delayUs: timer * 1_000 });
+  trace.record({ kind: "disarm", server: 0, timer: 0 });
+  trace.record({ kind: "overrun", server: 0, budget: "terms", limit: 1, unit: "", hint: "" });
+  expect(factsOf(trace, "budget")).toEqual(["S0 has 29 pending timers, set for 1 to 29 ms."]);
+});

@@ -1,0 +1,53 @@
+/** Collects facts about a run that an error or an exceeded budget has stopped. They hold for every protocol. */
+import { counted } from "../base/text/counted";
+import { methodName, nameOf, type EventOf, type TraceEvent } from "../engine/trace/event";
+import { isTrigger } from "../engine/trace/turns";
+import type { Violation } from "../laws/violation";
+import type { Fact } from "./diagnosis";
+
+/** A server that only has an election timer and a timer for each peer stays below this. */
+const PENDING_MIN = 20;
+
+export function stopFacts(events: readonly TraceEvent[], { n }: Violation): Fact[] {
+  const last = events.at(n);
+  if (last?.kind !== "throw" && last?.kind !== "overrun") return [];
+  const { servers } = events[0] as EventOf<"run">;
+  const own = events.slice(0, n).filter((event) => "server" in event && event.server === last.server);
+  const name = nameOf(last.server, servers);
+  if (last.kind === "throw") return failedCall(own, servers);
+  return ["bytes", "volume"].includes(last.budget) ? sizes(own, name) : pendingTimers(own, name);
+}
+
+function failedCall(own: readonly TraceEvent[], servers: number): Fact[] {
+  const trigger = own.findLast(isTrigger);
+  if (trigger?.kind !== "noreply") return [];
+  const send = own.filter((event) => event.kind === "send").find(({ call }) => call === trigger.call);
+  if (send === undefined) return [];
+  const call = `${nameOf(send.server, servers)}'s ${methodName(send.method)} call to ${nameOf(send.to, servers)}`;
+  return [{ kind: "failed-call", text: `Right before the error, ${call} failed, so there was no reply.` }];
+}
+
+function sizes(own: readonly TraceEvent[], name: string): Fact[] {
+  const sends = own.filter((event) => event.kind === "send");
+  const [largest] = sends.sort((a, b) => b.args.length - a.args.length);
+  const saves = own.filter((event) => event.kind === "save");
+  const texts = [
+    largest && `${name}'s largest request, ${methodName(largest.method)}, had ${largest.args.length} characters.`,
+    saves.length > 0 &&
+      `${name} saved ${counted(saves.length, "time")}, most recently ${saves.at(-1)!.sizeBytes} bytes.`,
+  ];
+  return texts.flatMap((text) => (text ? { kind: "sizes", text } : []));
+}
+
+function pendingTimers(own: readonly TraceEvent[], name: string): Fact[] {
+  const pending = new Map<number, number>();
+  for (const event of own) {
+    if (event.kind === "boot") pending.clear();
+    if (event.kind === "arm") pending.set(event.timer, Math.round(event.delayUs / 1_000));
+    if (event.kind === "disarm" || event.kind === "fire") pending.delete(event.timer);
+  }
+  if (pending.size < PENDING_MIN) return [];
+  const delays = [...new Set(pending.values())].sort((a, b) => a - b);
+  const range = delays.length === 1 ? `${delays[0]}` : `${delays[0]} to ${delays.at(-1)}`;
+  return [{ kind: "pending-timers", text: `${name} has ${pending.size} pending timers, set for ${range} ms.` }];
+}
