@@ -2,6 +2,7 @@
 import { isStuck } from "../run/order/early-stop";
 import type { Candidates } from "../run/order/first-failure";
 import { bySimplicity, isOwnError } from "../run/order/simplicity";
+import type { ScenarioResult } from "../run/result";
 import { isFailedFollowUp } from "../score/run";
 import { sumBy } from "../base/sum";
 import { withRunReport, type ExplainedResult } from "./explain";
@@ -46,11 +47,18 @@ export async function firstAmong({ failure, isRepeated, others }: Candidates): P
   while (firstToFix(seen, false) === undefined) {
     const next = await runs.next();
     if (next.done) break;
-    seen.push(withRunReport(next.value));
+    seen.push(explainedIfBetter(next.value, firstToFix(seen)!));
   }
   const best = firstToFix(seen)!;
   // Another test's audit may show the cause. If this one failed last time, it was the best of them.
   return isFailedFollowUp(best.shown!) && !hasKnownCause(best) && !isRepeated ? undefined : best;
+}
+
+/** A diagnosis takes about as long as a run, so a run that can't replace the best failure gets none. */
+function explainedIfBetter(result: ScenarioResult, best: ExplainedResult): ExplainedResult {
+  const order = bySimplicity(result.shown!, best.shown!);
+  const mayBeBetter = order < 0 || (order === 0 && !hasKnownCause(best));
+  return mayBeBetter ? withRunReport(result) : { ...result, runReport: undefined };
 }
 
 /** Whether a failure's cause is unproven, but a later failure with the same suspected rule or safety law could prove it. */
