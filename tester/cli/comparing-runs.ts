@@ -2,7 +2,7 @@
 import { line, type Shown } from "../base/text/shown";
 import { SHRINK_WITHIN_S } from "../run/limits";
 import type { ScenarioResult } from "../run/result";
-import type { Comparer } from "../run/suite";
+import type { Comparer } from "../run/suite/options";
 import { firstFailureComparer } from "../search/compare-failure";
 import { failuresFolder } from "./kept-failure";
 import { printAside } from "./say";

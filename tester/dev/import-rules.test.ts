@@ -8,7 +8,7 @@ function violationsOf(texts: Readonly<Record<string, string>>): string[] {
 
 test("the kit follows the import rules", () => {
   const imports = importsIn(kitRoot());
-  expect(imports.get("tester/run/suite.ts")).toContain("tester/run/runner.ts");
+  expect(imports.get("tester/run/suite/suite.ts")).toContain("tester/run/suite/role-suite.ts");
   expect(RUNS.filter((file) => !imports.has(file))).toEqual([]);
   expect(violationsIn(imports)).toEqual([]);
 });

@@ -2,7 +2,7 @@
 import { createHash, createHmac } from "node:crypto";
 import { dependenciesOf } from "../course/lab-part";
 import { currentScope, defaultProtocol, inScope, labPart, protocolOfLab } from "../course/registry";
-import type { Planned } from "../run/suite";
+import type { Planned } from "../run/order/tally";
 import { ATTEMPTS, endsAtGoals, seedCountOf, SEEDS_MAX, type Schedule, scheduleFor } from "../course/tiers";
 import type { PartRules } from "../score/rules";
 import { groupBy } from "../base/group-by";

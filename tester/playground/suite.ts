@@ -14,7 +14,7 @@ import { pageOfRun } from "../report/timeline/run-page";
 import { compile, interfaceOf } from "../run/gate/compile";
 import { findScenario, labPart, protocolOfLab, scenariosOf } from "../course/registry";
 import { serviceFiles } from "../course/roles";
-import { runSuiteWith } from "../run/suite";
+import { runSuiteWith } from "../run/suite/suite";
 import { checkEdits } from "../stories/library";
 import { MemoryTree } from "../submission/memory-tree";
 import { Sources } from "../submission/sources";

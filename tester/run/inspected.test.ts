@@ -7,7 +7,7 @@ import { perform } from "./perform";
 import type { ScenarioResult } from "./result";
 import { runOnce } from "./run";
 import type { Runner } from "./runner";
-import { runSuiteWith } from "./suite";
+import { runSuiteWith } from "./suite/suite";
 
 /** A program that counts terms, saves, uses random numbers, reads the clock and uses proxies. */
 const MEMBERS = `

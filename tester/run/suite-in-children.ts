@@ -1,4 +1,4 @@
-/** Runs a suite in child processes. This is separate from suite.ts, which also runs in a browser. */
+/** Runs a suite in child processes. This is separate from suite/suite.ts, which also runs in a browser. */
 import { endsAtGoals } from "../course/tiers";
 import { languageIn } from "../submission/sources";
 import { Pool } from "./child/pool";
@@ -6,7 +6,8 @@ import { SpareChildren } from "./child/spare-children";
 import type { WarmChecker } from "./gate/warm-checker";
 import type { SuiteResult } from "./result";
 import type { Confinement } from "./sandbox/sandbox";
-import { runSuiteWith, type SuiteListener, type SuiteOptions } from "./suite";
+import { runSuiteWith } from "./suite/suite";
+import type { SuiteListener, SuiteOptions } from "./suite/options";
 
 /** The processes that are reused across suites of one student's code. esbuild keeps its own process alive. */
 export class WarmProcesses {

@@ -1,5 +1,5 @@
 import type { Problem, ScenarioResult } from "./result";
-import type { SuiteOptions } from "./suite";
+import type { SuiteOptions } from "./suite/options";
 import { runSuite } from "./suite-in-children";
 import { Folders, LONE, MOODY, THREE, toyRaft } from "./toy.fixture";
 import { longTest } from "../dev/sample.fixture";

@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { Planned } from "./suite";
+import type { Planned } from "./order/tally";
 
 /** Returns a well-typed raft.ts whose constructor runs `statements`. */
 export function toyRaft(statements: string): string {

@@ -6,7 +6,7 @@ import { GivenUp } from "../base/fault";
 import { COMPARE_TRACE_MAX, CONTRAST_SHARE, SHRINK_WITHIN_S } from "../run/limits";
 import type { Compared } from "../run/result";
 import type { Runner } from "../run/runner";
-import type { Comparer } from "../run/suite";
+import type { Comparer } from "../run/suite/options";
 import type { RunName } from "../course/run-name";
 import { parseToken } from "../course/token";
 import { Budget } from "../run/search/budget";

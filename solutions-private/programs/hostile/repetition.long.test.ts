@@ -8,7 +8,7 @@ import { REPEATED_RUNS } from "../../../tester/grade/execute/repetition";
 import { runUnit } from "../../../tester/grade/execute/unit";
 import { WaitingChildren } from "../../../tester/grade/execute/waiting-children";
 import { kitRoot } from "../../../tester/base/kit-root";
-import { gate } from "../../../tester/run/suite";
+import { gate } from "../../../tester/run/gate/gate";
 import { scenariosOf } from "../../../tester/course/registry";
 import { confinementHere } from "./zoo";
 

@@ -10,7 +10,7 @@ import { labPart } from "../../../tester/course/registry";
 import type { Confinement, Sandbox } from "../../../tester/run/sandbox/sandbox";
 import { UNCONFINED } from "../../../tester/run/sandbox/sandbox";
 import { findStrict } from "../../../tester/run/sandbox/self-test";
-import { gate } from "../../../tester/run/suite";
+import { gate } from "../../../tester/run/gate/gate";
 import { runSuite } from "../../../tester/run/suite-in-children";
 import { findScenario } from "../../../tester/course/registry";
 

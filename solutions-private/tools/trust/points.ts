@@ -6,7 +6,7 @@ import { planLabs, scheduleOf, type PlannedTest } from "../../../tester/grade/pl
 import { Pool } from "../../../tester/run/child/pool";
 import type { ScenarioResult } from "../../../tester/run/result";
 import { UNCONFINED } from "../../../tester/run/sandbox/sandbox";
-import { runSuiteWith } from "../../../tester/run/suite";
+import { runSuiteWith } from "../../../tester/run/suite/suite";
 import { scorePart } from "../../../tester/score/part-score";
 import { sourcesOf } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";

@@ -3,7 +3,7 @@ import pLimit from "p-limit";
 import { KitFault } from "../../base/fault";
 import type { Role } from "../../engine/realm/entries";
 import { compiledHash } from "../../run/gate/compiled-hash";
-import { gate } from "../../run/suite";
+import { gate } from "../../run/gate/gate";
 import { UNCONFINED } from "../../run/sandbox/sandbox";
 import { codeIn, type LatestResult } from "../latest-results";
 

@@ -4,7 +4,7 @@ import { firstAmong } from "../../explain/first-to-fix";
 import { compiledHash } from "../../run/gate/compiled-hash";
 import type { Chooser } from "../../run/order/first-failure";
 import type { ScenarioResult } from "../../run/result";
-import type { SuiteListener, SuiteOptions } from "../../run/suite";
+import type { SuiteListener, SuiteOptions } from "../../run/suite/options";
 import { runSuite, type WarmProcesses } from "../../run/suite-in-children";
 import { comparedForFirst } from "../comparing-runs";
 import { keepFailure } from "../kept-failure";

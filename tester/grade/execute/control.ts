@@ -13,7 +13,7 @@ import { checkCommand } from "../../run/gate/typecheck";
 import { runCommand } from "../../run/sandbox/child-command";
 import { fillSandboxCache } from "../../run/sandbox/sandbox-cache";
 import type { Confinement } from "../../run/sandbox/sandbox";
-import { gate } from "../../run/suite";
+import { gate } from "../../run/gate/gate";
 import type { Program } from "../../engine/realm/program";
 import type { Language } from "../../submission/language";
 import { stage } from "../intake/staging";

@@ -1,5 +1,5 @@
 /** Finds the compiler version for each submission. Traces depend on the compiler, so grades record its version. */
-import { faultText } from "../../run/suite";
+import { faultText } from "../../run/suite/suite";
 import type { Language } from "../../submission/language";
 import type { ByLanguage } from "../../submission/languages";
 import { languageIn } from "../../submission/sources";

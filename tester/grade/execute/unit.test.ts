@@ -4,7 +4,7 @@ import { violationIn } from "../../laws/made-trace.fixture";
 import type { FreshRuns } from "../../run/fresh-runs";
 import type { SuiteResult } from "../../run/result";
 import { outcomeWith, resultWith, suiteWith } from "../../run/result.fixture";
-import type { SuiteOptions } from "../../run/suite";
+import type { SuiteOptions } from "../../run/suite/options";
 import type { LabPlan } from "../plan";
 import type * as Unit from "./unit";
 import type { WaitingChildren } from "./waiting-children";

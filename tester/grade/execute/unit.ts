@@ -1,7 +1,7 @@
 import { sumBy } from "../../base/sum";
 import type { SuiteResult } from "../../run/result";
 import type { Confinement } from "../../run/sandbox/sandbox";
-import type { SuiteOptions } from "../../run/suite";
+import type { SuiteOptions } from "../../run/suite/options";
 import { runSuite } from "../../run/suite-in-children";
 import type { Program } from "../../engine/realm/program";
 import { GivenUp, KitFault } from "../../base/fault";

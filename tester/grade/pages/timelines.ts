@@ -11,7 +11,7 @@ import { KitFault } from "../../base/fault";
 import { machineSentence } from "../../base/machine-error";
 import { labPart, protocolOfLab } from "../../course/registry";
 import type { Confinement } from "../../run/sandbox/sandbox";
-import type { Planned } from "../../run/suite";
+import type { Planned } from "../../run/order/tally";
 import { runSuite } from "../../run/suite-in-children";
 import { parseToken } from "../../course/token";
 import { TRACE_MAX } from "../../run/limits";

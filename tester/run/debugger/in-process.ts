@@ -13,7 +13,7 @@ import type { MailboxWrapper } from "../playthrough";
 import { runOnce } from "../run";
 import { judged } from "../verdict";
 import { Stop } from "./breakpoint";
-import type { Planned } from "../suite";
+import type { Planned } from "../order/tally";
 import type { ScenarioResult, SuiteResult } from "../result";
 import { Deliveries, stopIn, type Delivery } from "./deliveries";
 import { scoreTest } from "../../score/test-score";

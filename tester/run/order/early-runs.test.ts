@@ -5,7 +5,8 @@ import type { EarlyRun } from "./early-runs";
 import type { Chooser } from "./first-failure";
 import { outcomeWith } from "../result.fixture";
 import type { Runner } from "../runner";
-import { runSuiteWith, type SuiteOptions } from "../suite";
+import { runSuiteWith } from "../suite/suite";
+import type { SuiteOptions } from "../suite/options";
 
 const NAMES = ["a", "b", "c"];
 const leading: Chooser = ({ failure, isRepeated }) => Promise.resolve(isRepeated ? failure : undefined);

@@ -5,7 +5,8 @@ import type { RunRequest } from "../child/child-messages";
 import type { RunOutcome } from "../outcome";
 import { FAILED, outcomeWith, VIOLATION } from "../result.fixture";
 import type { Runner } from "../runner";
-import { runSuiteWith, type SuiteOptions } from "../suite";
+import { runSuiteWith } from "../suite/suite";
+import type { SuiteOptions } from "../suite/options";
 
 type Ending = "pass" | "audit" | "law" | "error";
 

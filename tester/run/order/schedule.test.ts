@@ -5,7 +5,8 @@ import type { RunOutcome } from "../outcome";
 import { outcomeWith, VIOLATION } from "../result.fixture";
 import type { Runner } from "../runner";
 import { COMES_TO_ITS_END } from "../scenario-error";
-import { runSuiteWith, type SuiteOptions } from "../suite";
+import { runSuiteWith } from "../suite/suite";
+import type { SuiteOptions } from "../suite/options";
 import { notExercisedIn } from "./schedule";
 
 let requests: RunRequest[] = [];

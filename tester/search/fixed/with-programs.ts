@@ -5,7 +5,7 @@ import { protocolOfLab, scenariosOf } from "../../course/registry";
 import type { RunName } from "../../course/run-name";
 import type { Program } from "../../engine/realm/program";
 import { Pool } from "../../run/child/pool";
-import { runSuiteWith } from "../../run/suite";
+import { runSuiteWith } from "../../run/suite/suite";
 import type { SeedChoice } from "../../course/tiers";
 import { checkFix, type Finding, type NoAnswer } from "./fix-check";
 

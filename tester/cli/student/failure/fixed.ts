@@ -14,7 +14,7 @@ import { paintOfOutput, say, widthOfOutput } from "../../say";
 import { submissionFolder } from "../../submission";
 import { checkEdit } from "../../../search/fixed/with-programs";
 import { problemsText } from "../../../report/problems";
-import { gate } from "../../../run/suite";
+import { gate } from "../../../run/gate/gate";
 import { keepToken } from "../../failure-files";
 
 /** The raw command-line options of `raftlab fixed`. */

@@ -6,7 +6,7 @@ import { isAudit, parseEdits, printEdits, type Edit } from "../../../engine/trac
 import type { TraceEvent } from "../../../engine/trace/event";
 import { Trace } from "../../../engine/trace/trace";
 import { withPool } from "../../../run/child/with-pool";
-import { gate } from "../../../run/suite";
+import { gate } from "../../../run/gate/gate";
 import type { ChosenRun } from "../../choose";
 import { interruptSignal } from "../../interrupt";
 import { keptFailure } from "../../kept-failure";

@@ -9,7 +9,7 @@ import { compileIn } from "../../../run/gate/compile-in-child";
 import { labPart, protocolBuiltIn } from "../../../course/registry";
 import { gapsIn, type Gap } from "./gaps";
 import { GAP_ADVICE, KitGap } from "../../../base/fault";
-import { gapInLab } from "../../../run/suite";
+import { gapInLab } from "../../../run/gate/gate";
 import type { Program } from "../../../engine/realm/program";
 
 export interface Part {

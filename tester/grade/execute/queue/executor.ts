@@ -5,7 +5,7 @@
 import { sha256 } from "../../../base/platform/sha256";
 import type { Job, JobsOptions, JobType, Queue } from "bullmq";
 import type { Redis } from "ioredis";
-import { faultText } from "../../../run/suite";
+import { faultText } from "../../../run/suite/suite";
 import { stagedFiles } from "../../intake/candidates";
 import type { Done } from "../grader";
 import type { Candidate } from "../../intake/candidate";

@@ -1,0 +1,48 @@
+/** Decides whether a submission's code may run: it must compile, and pass the type check. */
+import { scenariosOf } from "../../course/registry";
+import type { Program } from "../../engine/realm/program";
+import type { Role } from "../../submission/compiler/compile";
+import { languageOf } from "../../submission/languages";
+import type { Problem } from "../result";
+import { UNCONFINED, type Confinement } from "../sandbox/sandbox";
+import { verifyChecksum } from "./checksum";
+import { compileIn } from "./compile-in-child";
+import { Typecheck, type TypecheckOptions } from "./typecheck";
+
+/** Picks the clearest errors: ours for forbidden imports and missing files, tsc's for syntax errors, and otherwise esbuild's. */
+export async function preferTscErrors(problems: Problem[], typecheck: Typecheck | undefined): Promise<Problem[]> {
+  const isOurs = ({ line, text }: Problem) => line === undefined || /^(imports|uses) /.test(text);
+  const ours = problems.filter(isOurs);
+  if (ours.length === problems.length) return ours;
+  const tscs = (await typecheck?.problems.catch(() => [])) ?? [];
+  const better = [...ours, ...tscs];
+  return better.length > 0 ? better : problems;
+}
+
+export type Gated = { program: Program } | { problems: Problem[] };
+
+/**
+ * Compiles and type-checks a submission for a role, before any of its code runs.
+ * @throws KitFault if the check itself fails, or the files don't match the checksum
+ */
+export async function gate(
+  impl: string,
+  role: Role,
+  { sandbox }: Confinement = UNCONFINED,
+  options: TypecheckOptions = {},
+): Promise<Gated> {
+  verifyChecksum(impl, options.checksum);
+  const typecheck = new Typecheck(impl, role, sandbox, options);
+  try {
+    const compiled = await compileIn(sandbox, impl, role, options);
+    const problems = compiled.ok ? await typecheck.problems : await preferTscErrors(compiled.problems, typecheck);
+    return compiled.ok && problems.length === 0 ? { program: compiled.program } : { problems };
+  } finally {
+    typecheck.stop();
+  }
+}
+
+/** Returns why a program that builds can't be tested in a lab part, or undefined if it can be. */
+export function gapInLab(program: Program, lab: string): string | undefined {
+  return languageOf(program)?.gapIn(program, scenariosOf(lab));
+}

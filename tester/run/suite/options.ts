@@ -1,0 +1,98 @@
+/** What a suite is asked to do, and how it reports its progress. */
+import type { Schedule, SeedChoice } from "../../course/tiers";
+import type { Program } from "../../engine/realm/program";
+import type { PartRules } from "../../score/rules";
+import type { TypecheckOptions } from "../gate/typecheck";
+import type { EarlyRun } from "../order/early-runs";
+import type { Chooser } from "../order/first-failure";
+import type { Planned } from "../order/tally";
+import type { Problem, ScenarioResult } from "../result";
+import type { Runner } from "../runner";
+import type { Confinement } from "../sandbox/sandbox";
+
+/**
+ * Picks one of a lab part's failures, and adds other runs that help explain it. Executes those runs with `runner` (which it may
+ * close), using at most `cpuMs`. Returns undefined if it has nothing to add.
+ */
+export type Comparer = (
+  failed: readonly ScenarioResult[],
+  runner: Runner,
+  cpuMs: number,
+) => Promise<ScenarioResult | undefined>;
+
+export interface SuiteOptions {
+  /** The submission's folder. */
+  impl: string;
+  /** The submission's protocol. Defaults to each lab part's own. */
+  protocol?: string;
+  scenarios: readonly Planned[];
+  seeds: SeedChoice;
+  /** The first seed, unless `seeds` is a range. */
+  base: number;
+  /** Returns a scenario's seeds. Overrides `seeds` and `base`. */
+  scheduleOf?: (scenario: Planned) => Schedule;
+  /** The schedule edits for every run, or `""` for none. Passing runs get follow-ups only if this is absent. */
+  edits?: string;
+  /** Runs to execute first, in this order. */
+  early?: readonly EarlyRun[];
+  /** Picks the failure for the listener's `early`, once an early run or a test has failed. */
+  chooseFirst?: Chooser | undefined;
+  jobs: number;
+  /** Whether to run a scenario's remaining seeds after one fails. */
+  keepGoing: boolean;
+  /** The rules by which the tests earn points. The default is the course's. */
+  rules?: PartRules;
+  /** Called with each result. Returning true stops the suite and skips the remaining scenarios. */
+  endsAfter?: ((result: ScenarioResult) => boolean) | undefined;
+  /** Once this returns true, only the score matters. Failures aren't inspected, and audits that can't change it are skipped. */
+  needsOnlyScore?: (() => boolean) | undefined;
+  /** Whether to keep the traces of passing runs too. */
+  traceAlways?: boolean | undefined;
+  /** Whether to record the situations that each run reaches, for thoroughness.ts. */
+  notesSituations?: boolean;
+  /** Whether to record branch coverage. */
+  notesBranches?: true;
+  /** A program that `gate` has already compiled and checked. All scenarios must then have its role. */
+  gated?: Program;
+  /** An existing runner for {@link gated}. The suite closes it only when it cancels runs. */
+  runner?: Runner;
+  /** Called once for each lab part with failures, after its last scenario. */
+  compare?: Comparer | undefined;
+  /** Which results get the servers' fields and the executed lines. Recording them may take a second run. */
+  inspects?: "failed" | "all" | undefined;
+  /** Extra environment variables for a program in another language. */
+  environment?: Readonly<Record<string, string>> | undefined;
+  /** The sandbox and limits of child processes. The default is no sandbox. */
+  confinement?: Confinement;
+  signal?: AbortSignal;
+}
+
+/** A suite's options, plus the functions that execute its runs. */
+export interface SuiteJob extends SuiteOptions, Pick<TypecheckOptions, "checker"> {
+  /** Called before the submission is compiled, with the number of runs that can start at once. */
+  prepare?: (runs: number) => void;
+  /** Creates a program's runner. The suite closes it. */
+  newRunner: (program: Program, confinement: Confinement) => Runner;
+}
+
+/** Receives a suite's progress. Results arrive in scenario order, regardless of which finishes first. */
+export interface SuiteListener {
+  /** Called once, before any result, if the code has errors. In that case, no scenario results count. */
+  problems?(problems: Problem[]): void;
+  /** Called before any result, if the type check finds likely mistakes. */
+  warnings?(warnings: Problem[]): void;
+  /** Called with the failure that `chooseFirst` picks, before the result of any failed test. */
+  early?(failure: ScenarioResult, program: Program): void;
+  scenario?(result: ScenarioResult, program: Program): void;
+  /** Called again for a failed scenario, with the runs that explain it. */
+  compared?(result: ScenarioResult, program: Program): void;
+  /** `total` shrinks when a scenario stops early, and grows when one misses a goal. */
+  progress?(done: number, total: number): void;
+}
+
+/** A suite's options, and what follows from them for its tests of one role. */
+export interface RoleJob extends SuiteJob {
+  rules: PartRules;
+  /** Whether the suite does all the runs that the scale asks for: spare seeds, and the audits after a failed one. */
+  takesSpares: boolean;
+}

@@ -1,0 +1,95 @@
+/** Reports a suite's results in scenario order, each with what explains it: an inspected run, and other runs to compare. */
+import { KitGap } from "../../base/fault";
+import { sumBy } from "../../base/sum";
+import { areAuditsMoot } from "../../score/part-score";
+import { LAB_POINTS } from "../../score/rules";
+import { languageOf } from "../../submission/languages";
+import { gapInLab } from "../gate/gate";
+import type { Inspector, Runnable } from "../inspector";
+import type { Tally } from "../order/tally";
+import type { ScenarioResult } from "../result";
+import type { RoleJob, SuiteListener } from "./options";
+
+export class Reports {
+  readonly results: ScenarioResult[] = [];
+  private earlyFailure: ScenarioResult | undefined;
+
+  constructor(
+    private readonly runnable: Runnable,
+    private readonly inspector: Inspector,
+    private readonly options: RoleJob,
+    private readonly listener: SuiteListener,
+  ) {}
+
+  /** @param isDue resolves once a test's result may be reported */
+  async reportAll(tallies: readonly Tally[], isDue: (tally: Tally) => Promise<void>): Promise<void> {
+    const { program, runner } = this.runnable;
+    for (const [i, tally] of tallies.entries()) {
+      const { lab } = tally.scenario;
+      const gap = tallies[i - 1]?.scenario.lab === lab ? undefined : gapInLab(program, lab);
+      if (gap !== undefined) throw new KitGap(gap);
+      await isDue(tally);
+      const result = await this.inspected(tally.result());
+      this.results.push(result);
+      this.listener.scenario?.(result, program);
+      const isLast = this.options.endsAfter?.(result) ?? false;
+      if (isLast) runner.close();
+      if (isLast || tallies[i + 1]?.scenario.lab !== lab) await this.compare(lab);
+      if (isLast) return;
+    }
+  }
+
+  /** Reports the failure to read first. It is inspected at once, but shown only if the type check passes. */
+  async reportEarly(chosen: ScenarioResult, typechecked: Promise<void>): Promise<void> {
+    const failure = await this.inspected(chosen);
+    await typechecked;
+    if (this.options.signal?.aborted) return;
+    this.earlyFailure = failure;
+    this.listener.early?.(failure, this.runnable.program);
+  }
+
+  /** Whether the results so far have capped a lab part's score, so that no audit can change it. */
+  isCapped(lab: string): boolean {
+    const known = [...this.results, ...(this.earlyFailure?.cappedBy ? [this.earlyFailure] : [])];
+    const own = known.filter((each) => each.lab === lab);
+    return areAuditsMoot(own, this.options.rules, Math.max(0, LAB_POINTS - sumBy(own, (test) => test.points)));
+  }
+
+  /** Adds the servers' states and the code for the shown run, by repeating it. */
+  private async inspected(result: ScenarioResult): Promise<ScenarioResult> {
+    const { shown, trace, verdict } = result;
+    const { inspects, needsOnlyScore } = this.options;
+    const isWanted = inspects === "all" || (inspects === "failed" && verdict === "fail");
+    if (!isWanted || trace === undefined || shown === undefined) return result;
+    return needsOnlyScore?.() && !this.inspector.has(shown)
+      ? result
+      : { ...result, ...(await this.inspector.of(shown)) };
+  }
+
+  /** Explains one of a lab part's failures by comparing it with other runs. */
+  private async compare(lab: string): Promise<void> {
+    const { compare, signal } = this.options;
+    const failed = this.results.filter((each) => each.lab === lab && each.verdict === "fail");
+    if (failed.length === 0 || compare === undefined || signal?.aborted) return;
+    const runner = this.runnable.runner.beside();
+    const stop = (): void => runner.close();
+    signal?.addEventListener("abort", stop);
+    try {
+      const compared = await compare(failed, runner, this.comparingCpuMs(lab));
+      if (compared === undefined) return;
+      this.results[this.results.findIndex(({ shown }) => shown?.token === compared.shown?.token)] = compared;
+      this.listener.compared?.(compared, this.runnable.program);
+    } finally {
+      signal?.removeEventListener("abort", stop);
+      stop();
+    }
+  }
+
+  /** Returns the CPU budget for comparing runs. In a language with slow runs, it is a fraction of the lab part's own CPU time. */
+  private comparingCpuMs(lab: string): number {
+    const share = languageOf(this.runnable.program)?.comparingShare;
+    if (share === undefined) return Infinity;
+    const runs = this.results.flatMap((each) => (each.lab === lab ? each.runs : []));
+    return share * runs.reduce((sum, { cpuMs }) => sum + cpuMs, 0);
+  }
+}

@@ -1,0 +1,179 @@
+/** Tests one submission in one role: compiles it, and runs its tests while the type check is under way. */
+import { deferred } from "../../base/deferred";
+import { KitFault } from "../../base/fault";
+import { sumBy } from "../../base/sum";
+import { courseRules } from "../../course/registry";
+import { AUDITED_QUICK_SEEDS, scheduleFor } from "../../course/tiers";
+import type { Role } from "../../submission/compiler/compile";
+import { languageOf } from "../../submission/languages";
+import type { Coverage } from "../coverage";
+import { compileIn } from "../gate/compile-in-child";
+import { preferTscErrors } from "../gate/gate";
+import { Typecheck } from "../gate/typecheck";
+import { Inspector, type Runnable } from "../inspector";
+import { earlySteps, type EarlyStep } from "../order/early-runs";
+import { FirstFailure } from "../order/first-failure";
+import { Tally, type Planned } from "../order/tally";
+import type { Problem, ScenarioResult } from "../result";
+import { UNCONFINED } from "../sandbox/sandbox";
+import type { RoleJob, SuiteJob, SuiteListener } from "./options";
+import { Reports } from "./reports";
+import { SeedRuns } from "./seed-runs";
+import { Workers, workersAtFirst, type Work } from "./workers";
+
+function roleJobOf(job: SuiteJob): RoleJob {
+  const { rules = courseRules(), seeds } = job;
+  return { ...job, rules, takesSpares: rules.safetyCap === "scale" && seeds.kind === "tier" && seeds.tier === "grade" };
+}
+
+function tallyOf(scenario: Planned, options: RoleJob): Tally {
+  const { rules, seeds, base, scheduleOf, keepGoing, notesSituations } = options;
+  return new Tally(scenario, scheduleOf?.(scenario) ?? scheduleFor(seeds, base, scenario), {
+    rules,
+    // A user who chooses the seeds is looking for a failure, so a failed audit ends the test too.
+    stopsAt: keepGoing ? "nothing" : seeds.kind === "tier" ? "lost points" : "any failure",
+    notesSituations,
+    takesSpares: options.takesSpares && scenario.points > 0,
+    showsSimplest: scheduleOf === undefined && !options.takesSpares,
+  });
+}
+
+/** The parts of a suite that need its compiled program. */
+interface Started {
+  runnable: Runnable;
+  inspector: Inspector;
+  runs: SeedRuns;
+  reports: Reports;
+}
+
+export class RoleSuite {
+  private readonly options: RoleJob;
+  private readonly tallies: Tally[];
+  private readonly early: EarlyStep[];
+  private readonly typechecked = deferred<void>();
+  private started: Started | undefined;
+  hash: string | undefined;
+
+  constructor(
+    private readonly role: Role,
+    scenarios: readonly Planned[],
+    job: SuiteJob,
+    private readonly listener: SuiteListener,
+  ) {
+    this.options = roleJobOf(job);
+    this.tallies = scenarios.map((each) => tallyOf(each, this.options));
+    this.early = earlySteps(job.early ?? [], this.tallies);
+  }
+
+  get results(): readonly ScenarioResult[] {
+    return this.started?.reports.results ?? [];
+  }
+
+  get coverage(): Coverage | undefined {
+    return this.started?.runs.coverage;
+  }
+
+  /** Runs the scenarios. Returns the submission's compile errors, in which case there are no results. */
+  async run(): Promise<Problem[]> {
+    const { gated, impl, protocol, checker, confinement = UNCONFINED } = this.options;
+    this.options.prepare?.(Math.min(this.total, workersAtFirst(this.options.jobs, this.early)));
+    const typecheck =
+      gated === undefined ? new Typecheck(impl, this.role, confinement.sandbox, { protocol, checker }) : undefined;
+    const stop = () => {
+      typecheck?.stop();
+      this.started?.inspector.close();
+      this.started?.runnable.runner.close();
+    };
+    this.options.signal?.addEventListener("abort", stop);
+    let isDone = false;
+    try {
+      const problems = await this.runDuringTypecheck(typecheck);
+      isDone = true;
+      return problems;
+    } catch (error) {
+      if (error instanceof KitFault && this.options.signal?.aborted) return [];
+      throw error;
+    } finally {
+      this.started?.inspector.close();
+      if (!isDone || this.options.runner === undefined) stop();
+      this.options.signal?.removeEventListener("abort", stop);
+    }
+  }
+
+  private async runDuringTypecheck(typecheck: Typecheck | undefined): Promise<Problem[]> {
+    const { gated, impl, protocol, signal, environment, confinement = UNCONFINED } = this.options;
+    const compiled =
+      gated === undefined
+        ? await compileIn(confinement.sandbox, impl, this.role, { protocol, signal, environment })
+        : ({ ok: true, program: gated } as const);
+    if (!compiled.ok) return preferTscErrors(compiled.problems, typecheck);
+    const { program } = compiled;
+    this.hash = program.hash;
+    if (signal?.aborted) return [];
+    const started = this.start({
+      program,
+      runner: this.options.runner ?? this.options.newRunner(program, confinement),
+    });
+    const first = this.firstFailure(started);
+    const work = this.workers(started, first).runAll(typecheck?.problems);
+    // Avoid an unhandled rejection if it fails before it is awaited below.
+    void Promise.allSettled([work]);
+    const problems = (await typecheck?.problems) ?? [];
+    if (problems.length > 0) return problems;
+    const warnings = (await typecheck?.warnings()) ?? [];
+    if (warnings.length > 0) this.listener.warnings?.(warnings);
+    this.typechecked.resolve();
+    // If the workers fail, no test ends, so each wait also ends with them.
+    await started.reports.reportAll(this.tallies, async (tally) => {
+      await Promise.race([tally.ended, work]);
+      await Promise.race([first.settled(), work]);
+    });
+    return [];
+  }
+
+  private start(runnable: Runnable): Started {
+    const inspector = new Inspector(runnable, () => this.instrumented(runnable));
+    const reports = new Reports(runnable, inspector, this.options, this.listener);
+    const runs = new SeedRuns(runnable, this.options, (lab) => reports.isCapped(lab));
+    return (this.started = { runnable, inspector, runs, reports });
+  }
+
+  private firstFailure({ runs, reports }: Started): FirstFailure {
+    const { chooseFirst, seeds, endsAfter = () => false } = this.options;
+    return new FirstFailure({
+      tallies: this.tallies,
+      early: this.early,
+      choose: chooseFirst,
+      // With a user's own seeds, a failed audit ends its test, so only the first seed is sure to run.
+      seedsMax: seeds.kind === "tier" ? AUDITED_QUICK_SEEDS : 1,
+      runAlone: (tally, seed) => runs.runAlone(tally, seed),
+      endsAfter,
+      report: (failure) => reports.reportEarly(failure, this.typechecked.promise),
+    });
+  }
+
+  private workers({ runs }: Started, first: FirstFailure): Workers {
+    const work: Work = {
+      tallies: this.tallies,
+      early: this.early,
+      run: (tally, seed) => runs.run(tally, seed),
+      afterRun: () => first.afterRun(),
+      progress: (done) => this.listener.progress?.(Math.min(done, this.total), this.total),
+    };
+    return new Workers(work, this.options);
+  }
+
+  /** Builds a program in another language again, to report what it does. Returns undefined if that fails, or its files have changed. */
+  private async instrumented({ program }: Runnable): Promise<Runnable | undefined> {
+    const { impl, protocol, signal, environment, confinement = UNCONFINED, newRunner } = this.options;
+    if (languageOf(program) === undefined) return undefined;
+    const options = { protocol, signal, environment, isInstrumented: true };
+    const compiled = await compileIn(confinement.sandbox, impl, this.role, options);
+    if (!compiled.ok || compiled.program.hash !== program.hash) return undefined;
+    return { program: compiled.program, runner: newRunner(compiled.program, confinement) };
+  }
+
+  private get total(): number {
+    return sumBy(this.tallies, (each) => each.total);
+  }
+}

@@ -1,0 +1,81 @@
+/** Executes single seeds of a suite's tests. It decides what to ask of each run, and adds up their coverage. */
+import { GivenUp } from "../../base/fault";
+import { languageOf } from "../../submission/languages";
+import type { RunReply, RunRequest } from "../child/child-messages";
+import { addRun, noCoverage, type Coverage } from "../coverage";
+import type { Runnable } from "../inspector";
+import type { Tally } from "../order/tally";
+import type { RoleJob } from "./options";
+
+export class SeedRuns {
+  coverage: Coverage | undefined;
+
+  /** @param isCapped returns whether no audit can change a lab part's score anymore */
+  constructor(
+    private readonly runnable: Runnable,
+    private readonly options: RoleJob,
+    private readonly isCapped: (lab: string) => boolean,
+  ) {}
+
+  /** Executes one seed. Returns undefined if the suite was canceled. */
+  async run(tally: Tally, seed: number): Promise<RunReply | undefined> {
+    const { lab, name: scenario } = tally.scenario;
+    if (this.skipsFollowUps(lab)) tally.isUnaudited = true;
+    let hasBegun = false;
+    const begins = (): void => {
+      hasBegun = true;
+      tally.begin();
+    };
+    try {
+      const reply = await this.unlessCanceled(this.requestOf(tally, seed), begins);
+      if (reply?.branches !== undefined)
+        addRun((this.coverage ??= noCoverage(this.runnable.program)), `${lab}/${scenario}`, reply.branches);
+      return reply;
+    } finally {
+      if (hasBegun) tally.stop();
+    }
+  }
+
+  /** Executes a seed without follow-ups, and outside its test's result. Returns undefined if the suite was canceled. */
+  runAlone(tally: Tally, seed: number): Promise<RunReply | undefined> {
+    return this.unlessCanceled({ ...this.requestOf(tally, seed), followsUp: undefined, branches: undefined });
+  }
+
+  private async unlessCanceled(request: RunRequest, begins?: () => void): Promise<RunReply | undefined> {
+    try {
+      return await this.runnable.runner.run(request, begins);
+    } catch (error) {
+      if (error instanceof GivenUp) return undefined;
+      throw error;
+    }
+  }
+
+  private skipsFollowUps(lab: string): boolean {
+    const { seeds, takesSpares, needsOnlyScore } = this.options;
+    return seeds.kind === "tier" && !takesSpares && needsOnlyScore?.() === true && this.isCapped(lab);
+  }
+
+  private requestOf(tally: Tally, seed: number): RunRequest {
+    const { edits, traceAlways, notesSituations, notesBranches: branches } = this.options;
+    const { lab, name: scenario } = tally.scenario;
+    const followsUp = (edits === undefined && tally.followsUp) || undefined;
+    const run = {
+      lab,
+      scenario,
+      seed,
+      edits: edits ?? "",
+      followsUp,
+      branches,
+      auditsAll: this.options.takesSpares || undefined,
+    };
+    if (tally.isOnlyCounted(seed)) return { ...run, trace: "never" };
+    const situations = (notesSituations && tally.needsSituations) || undefined;
+    const traceMax = traceAlways ? undefined : languageOf(this.runnable.program)?.traceMax;
+    return {
+      ...run,
+      trace: traceAlways ? "always" : "unless passed",
+      ...(situations && { situations }),
+      ...(traceMax !== undefined && { traceMax }),
+    };
+  }
+}
