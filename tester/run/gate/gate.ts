@@ -2,6 +2,7 @@
 import { scenariosOf } from "../../course/registry";
 import type { Program } from "../../engine/realm/program";
 import type { Role } from "../../submission/compiler/compile";
+import type { NotCompiled } from "../../submission/compiler/problem";
 import { languageOf } from "../../submission/languages";
 import type { Problem } from "../result";
 import { UNCONFINED, type Confinement } from "../sandbox/sandbox";
@@ -10,12 +11,13 @@ import { compileIn } from "./compile-in-child";
 import { Typecheck, type TypecheckOptions } from "./typecheck";
 
 /** Picks the clearest errors: ours for forbidden imports and missing files, tsc's for syntax errors, and otherwise esbuild's. */
-export async function preferTscErrors(problems: Problem[], typecheck: Typecheck | undefined): Promise<Problem[]> {
-  const isOurs = ({ line, text }: Problem) => line === undefined || /^(imports|uses) /.test(text);
-  const ours = problems.filter(isOurs);
-  if (ours.length === problems.length) return ours;
+export async function preferTscErrors(
+  { problems, withoutEsbuilds }: NotCompiled,
+  typecheck: Typecheck | undefined,
+): Promise<Problem[]> {
+  if (withoutEsbuilds === undefined) return problems;
   const tscs = (await typecheck?.problems.catch(() => [])) ?? [];
-  const better = [...ours, ...tscs];
+  const better = [...withoutEsbuilds, ...tscs];
   return better.length > 0 ? better : problems;
 }
 
@@ -35,7 +37,7 @@ export async function gate(
   const typecheck = new Typecheck(impl, role, sandbox, options);
   try {
     const compiled = await compileIn(sandbox, impl, role, options);
-    const problems = compiled.ok ? await typecheck.problems : await preferTscErrors(compiled.problems, typecheck);
+    const problems = compiled.ok ? await typecheck.problems : await preferTscErrors(compiled, typecheck);
     return compiled.ok && problems.length === 0 ? { program: compiled.program } : { problems };
   } finally {
     typecheck.stop();

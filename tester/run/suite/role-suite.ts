@@ -106,7 +106,7 @@ export class RoleSuite {
       gated === undefined
         ? await compileIn(confinement.sandbox, impl, this.role, { protocol, signal, environment })
         : ({ ok: true, program: gated } as const);
-    if (!compiled.ok) return preferTscErrors(compiled.problems, typecheck);
+    if (!compiled.ok) return preferTscErrors(compiled, typecheck);
     const { program } = compiled;
     this.hash = program.hash;
     if (signal?.aborted) return [];

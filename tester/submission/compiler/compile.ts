@@ -25,7 +25,7 @@ import { NODE_BUNDLE, NODE_SPECIFIERS, withoutPrefix } from "../../engine/realm/
 import { builtPath } from "../../base/outputs";
 import { sha256 } from "../../base/platform/sha256";
 import { kitRoot } from "../../base/kit-root";
-import type { Compiled, Problem } from "./problem";
+import type { Compiled, NotCompiled, Problem } from "./problem";
 import type { Program } from "../../engine/realm/program";
 import { withoutComments, type Mapped } from "./comments";
 import { instrument } from "./instrument";
@@ -152,9 +152,29 @@ const CLEARER_MESSAGES: Readonly<Record<string, string>> = {
 /** esbuild has no id for this problem, and its message blames its own output format. */
 const TOP_LEVEL_AWAIT = "uses await outside of a function: move it into an async function";
 
-/** The errors from our import check arrive this way too. */
-function problemOf({ id, text, location }: Message): Problem {
-  const rewritten = CLEARER_MESSAGES[id] ?? (text.startsWith("Top-level await") ? TOP_LEVEL_AWAIT : text);
+function clearerText({ id, text }: Message): string | undefined {
+  return CLEARER_MESSAGES[id] ?? (text.startsWith("Top-level await") ? TOP_LEVEL_AWAIT : undefined);
+}
+
+/** Whether esbuild describes a place in the code in its own words. The errors from our import check name their plugin. */
+function isEsbuilds(message: Message): boolean {
+  return message.location !== null && message.pluginName === "" && clearerText(message) === undefined;
+}
+
+function notCompiled(errors: readonly Message[], { refusals }: Sources): NotCompiled {
+  // Include the notes that explain why an imported file can't be used.
+  const problemsOf = (some: readonly Message[]): Problem[] => [
+    ...some.map(problemOf),
+    ...refusals.map((text) => ({ text })),
+  ];
+  const failed = { ok: false, problems: problemsOf(errors) } as const;
+  if (!errors.some(isEsbuilds)) return failed;
+  return { ...failed, withoutEsbuilds: problemsOf(errors.filter((each) => !isEsbuilds(each))) };
+}
+
+function problemOf(message: Message): Problem {
+  const { location } = message;
+  const rewritten = clearerText(message) ?? message.text;
   if (location === null) return { text: rewritten };
   const file = location.file.replace(new RegExp(`^${OWN_SOURCE}`), "");
   return { file, line: location.line, column: location.column + 1, text: rewritten };
@@ -249,8 +269,6 @@ export async function compile(
     if (isStackOverflow(error)) return { ok: false, problems: [{ text: NESTED_TOO_DEEPLY }] };
     const { errors } = error as BuildFailure;
     if (!Array.isArray(errors)) throw error;
-    // Include the notes that explain why an imported file can't be used.
-    const refusals = sources.refusals.map((text) => ({ text }));
-    return { ok: false, problems: [...errors.map(problemOf), ...refusals] };
+    return notCompiled(errors, sources);
   }
 }

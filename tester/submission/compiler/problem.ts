@@ -1,7 +1,14 @@
 /** The result of a compilation: a program, or problems. */
 import type { Program } from "../../engine/realm/program";
 
-export type Compiled = { ok: true; program: Program } | { ok: false; problems: Problem[] };
+export type Compiled = { ok: true; program: Program } | NotCompiled;
+
+export interface NotCompiled {
+  ok: false;
+  problems: Problem[];
+  /** Set if some problems are in esbuild's words, which are less clear than the type checker's. It lists all the others. */
+  withoutEsbuilds?: Problem[];
+}
 
 /** An error in a submission's source, found before any of its code runs. */
 export interface Problem {
