@@ -3,6 +3,7 @@ import { LoadedProgram } from "../engine/realm/realm";
 import { findScenario } from "../course/registry";
 import type { Inspected } from "../engine/trace/inspected";
 import { firstDifference } from "../engine/trace/trace";
+import type { Candidates } from "./order/first-failure";
 import { perform } from "./perform";
 import type { ScenarioResult } from "./result";
 import { runOnce } from "./run";
@@ -65,6 +66,7 @@ async function failing(isSameRun: boolean): Promise<{ reported: ScenarioResult[]
   const plan = {
     scenarios: [scenario],
     early: [{ ...scenario, seed: 1 }],
+    chooseFirst: async ({ failure }: Candidates) => failure,
     seeds: { kind: "count", count: 1 },
     base: 1,
   } as const;

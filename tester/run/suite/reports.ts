@@ -5,7 +5,7 @@ import { areAuditsMoot } from "../../score/part-score";
 import { LAB_POINTS } from "../../score/rules";
 import { languageOf } from "../../submission/languages";
 import { gapInLab } from "../gate/gate";
-import type { Inspector, Runnable } from "../inspector";
+import type { Inspector, Runnable } from "./inspector";
 import type { Tally } from "../order/tally";
 import type { ScenarioResult } from "../result";
 import type { RoleJob, SuiteListener } from "./options";

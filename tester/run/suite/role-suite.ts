@@ -10,7 +10,7 @@ import type { Coverage } from "../coverage";
 import { compileIn } from "../gate/compile-in-child";
 import { preferTscErrors } from "../gate/gate";
 import { Typecheck } from "../gate/typecheck";
-import { Inspector, type Runnable } from "../inspector";
+import { Inspector, type Runnable } from "./inspector";
 import { earlySteps, type EarlyStep } from "../order/early-runs";
 import { FirstFailure } from "../order/first-failure";
 import { Tally, type Planned } from "../order/tally";

@@ -3,7 +3,7 @@ import { GivenUp } from "../../base/fault";
 import { languageOf } from "../../submission/languages";
 import type { RunReply, RunRequest } from "../child/child-messages";
 import { addRun, noCoverage, type Coverage } from "../coverage";
-import type { Runnable } from "../inspector";
+import type { Runnable } from "./inspector";
 import type { Tally } from "../order/tally";
 import type { RoleJob } from "./options";
 

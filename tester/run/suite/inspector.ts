@@ -1,8 +1,8 @@
 /** Repeats a run to see what happened inside its servers: their fields, the lines that ran, their values and their waits. */
-import type { Program } from "../engine/realm/program";
-import type { RunOutcome } from "./outcome";
-import type { ScenarioResult } from "./result";
-import type { Runner } from "./runner";
+import type { Program } from "../../engine/realm/program";
+import type { RunOutcome } from "../outcome";
+import type { ScenarioResult } from "../result";
+import type { Runner } from "../runner";
 
 type Inspection = Required<Pick<ScenarioResult, "states" | "code">>;
 
