@@ -1,4 +1,4 @@
-/** `npm run tools -- reading`: regenerates the messages and pictures of docs/students/reading-a-failure.md, and the README's animation. */
+/** `npm run tools -- reading`: regenerates the messages and pictures of docs/students/reading-a-failure.md, and the manual's animations. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { Browser } from "playwright-core";
@@ -10,6 +10,7 @@ import { pageOfRun } from "../../../tester/report/timeline/run-page";
 import type { RunReply } from "../../../tester/run/child/child-messages";
 import { EXIT } from "../../../tester/run/outcome";
 import { say } from "../commands";
+import { ANIMATIONS, svgOf } from "./animations";
 import { ANIMATED, FAILURES, MESSAGES, PAGE, pictureFile, WINDOW } from "./failures";
 import { animationOf, IMPL, messageOf, play } from "./play";
 
@@ -42,6 +43,7 @@ export async function writeReading(): Promise<number> {
   } finally {
     await browser?.close();
   }
+  for (const animation of ANIMATIONS) write(animation.file, await svgOf(animation));
   const page = readFileSync(join(kitRoot(), PAGE), "utf8");
   if (page.match(MESSAGES)?.length !== messages.length)
     throw new Error(`${PAGE} needs one text block for each failure`);

@@ -2,6 +2,7 @@ import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { kitRoot } from "../../../tester/base/kit-root";
 import { allMutants } from "../../programs/bank";
+import { ANIMATIONS, svgOf } from "./animations";
 import { ANIMATED, FAILURES, MESSAGES, PAGE, pictureFile, WINDOW } from "./failures";
 import { animationOf, messageOf, play } from "./play";
 import { longTest } from "../../../tester/dev/sample.fixture";
@@ -11,7 +12,7 @@ const text = readFileSync(join(kitRoot(), PAGE), "utf8");
 const fileOf = (picture: string) => join(kitRoot(), dirname(PAGE), picture);
 
 longTest(
-  "the messages and the animation are what `npm run tools -- reading` writes",
+  "the messages and the animations are what `npm run tools -- reading` writes",
   async () => {
     const messages: string[] = [];
     for (const failure of FAILURES) {
@@ -21,6 +22,7 @@ longTest(
         expect(readFileSync(join(kitRoot(), ANIMATED.file), "utf8")).toBe(animationOf(reply));
     }
     expect(text.match(MESSAGES)).toEqual(messages);
+    for (const each of ANIMATIONS) expect(readFileSync(join(kitRoot(), each.file), "utf8")).toBe(await svgOf(each));
   },
   120_000,
 );
