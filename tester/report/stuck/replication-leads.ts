@@ -91,6 +91,7 @@ const offered: Locator = (search) => search.latest("offersEntries") ?? search.la
 /** Frames what makes the server send once more: a timer, or the handling of a reply. */
 function busy(search: Search): Hit | undefined {
   const reply = search.back("return");
+  if (search.event?.kind === "send" && /vote/i.test(search.event.method)) return search.latest("setsTimeout");
   if (search.is("resent-entries")) return progressIn(reply) ?? search.latest("offersEntries");
   if (search.turn?.trigger?.kind === "fire") return timerFiredAt(search.from(search.turn.trigger.n));
   return (
@@ -113,6 +114,8 @@ export const REPLICATION_LEADS: Record<string, Locator> = {
   alone: (search) => search.back("start").here("changesLog") ?? search.latest("campaigns"),
   "commit-not-told": (search) => search.latest("tellsCommit") ?? search.latest("buildsAppend"),
   "not-applied": notApplied,
+  "leader-waits": notCommitted,
+  "follower-waits": notApplied,
   traffic: busy,
   "no-compaction": (search) => search.back("snapshot").here("compacts", "anything"),
   "misplaced-log": (search) => search.latest("compacts"),

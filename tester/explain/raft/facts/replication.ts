@@ -26,11 +26,12 @@ export function replicationFacts(end: Ending): Fact[] {
   const first = (count: (end: Ending, link: Link) => Fact[]): Fact[] =>
     owed.flatMap((link) => count(end, link)).slice(0, 1);
   const [taking, unheard, refused] = [notTaken(end, leader), first(noMessages), first(refusals)];
-  if (!end.world.hasSuccesses) return [...taking, ...unheard];
+  const orElse = (facts: Fact[]): Fact[] => (facts.length > 0 ? facts : stillWaiting(end, leader, owed));
+  if (!end.world.hasSuccesses) return orElse([...taking, ...unheard]);
   const sending = [...taking, ...unheard, ...refused, ...first(sameSnapshot)];
   const stuck = [...notSent(end, leader, owed), ...notApplied(end, leader, links)];
   if (sending.length + stuck.length > 0) return [...sending, ...stuck];
-  return [...first(notOffered), ...first(followerBehind)];
+  return orElse([...first(notOffered), ...first(followerBehind)]);
 }
 
 function linkOf(end: Ending, leader: Seen, follower: Seen): Link {
@@ -179,6 +180,24 @@ function followerBehind(end: Ending, { follower, lately }: Link): Fact[] {
     [follower.id],
     { at: [accepted.at(-1)!.delivery!.at.n] },
   );
+}
+
+/** Names the server that is behind, if its messages don't show why. It relies only on `start` and on what was applied. */
+function stillWaiting(end: Ending, leader: Seen, links: readonly Link[]): Fact[] {
+  const [name, applied] = [end.name(leader.id), appliedBy(leader)];
+  const own = end.eventsOf("started", leader.id).filter(({ isLeader, term }) => isLeader && term === leader.term);
+  const open = own.find((each) => each.index > applied && !end.isLate(each));
+  const reply = end.last(leader.id, "return");
+  if (open !== undefined && reply !== undefined) {
+    const text = `${name}, leader of term ${leader.term}, has waited since ${secondsOf(open.atUs)} to apply index ${open.index}`;
+    return fact("leader-waits", text, [leader.id], { at: [reply.n], index: open.index });
+  }
+  const due = end.eventsOf("apply", leader.id).findLast((each) => !end.isLate(each))?.index ?? 0;
+  const behind = links.find(({ follower, lately }) => appliedBy(follower) < due && lately.length > 0);
+  if (behind === undefined) return [];
+  const { follower, lately } = behind;
+  const text = `${end.name(follower.id)} waits to apply index ${appliedBy(follower) + 1}. It hears from ${name}, the leader, which has applied up to index ${applied}`;
+  return fact("follower-waits", text, [follower.id], { at: [lately.at(-1)!.delivery!.at.n] });
 }
 
 /** Returns the maximum, or NaN if any number is unreadable. Comparisons with NaN are false, so no fact is reported then. */
