@@ -27,7 +27,7 @@ export function locate({ run, diagnosis, failure }: RunReport, recording: Record
   if (fact !== undefined)
     return SERVICE_FACT_LEADS[fact.kind](new Search(recording, { ...fact, nodes: fact.nodes ?? [], at: [n] }));
   if (origin === undefined) return stuck ?? BY_LAW.get(law)?.(atEnd, run.violation!);
-  return brokenAt(diagnosis.broken[0], recording, stuck);
+  return brokenAt(diagnosis.broken[0], recording) ?? stuck;
 }
 
 function serviceFactOf({ facts = [] }: Diagnosis): Fact | undefined {
@@ -41,11 +41,8 @@ function isRetryStorm(diagnosis: RunReport["diagnosis"]): boolean {
   return diagnosis?.facts?.some(({ kind }) => kind === "refusals") === true;
 }
 
-/** If a rule leads nowhere, the place where the same server is stuck is the next best thing. */
-function brokenAt(broken: Broken, recording: Recording, stuck: Hit | undefined): Hit | undefined {
-  const { rule, variant, servers, n, ranAt = [n] } = broken;
-  const hit = BY_RULE.get(rule)?.(new Search(recording, { variant, nodes: servers, at: ranAt }));
-  return hit ?? (stuck?.turn.server === servers[0] ? stuck : undefined);
+function brokenAt({ rule, variant, servers, n, ranAt = [n] }: Broken, recording: Recording): Hit | undefined {
+  return BY_RULE.get(rule)?.(new Search(recording, { variant, nodes: servers, at: ranAt }));
 }
 
 function hitAt(search: Search, frame: string | undefined, note: string): Hit | undefined {

@@ -1,10 +1,10 @@
 /** Answers the question why a line didn't run. It walks back from the line to its callers, until something stands in the way. */
-import type { Branch } from "../../engine/realm/program";
-import type { EventOf, NodeId } from "../../engine/trace/event";
+import type { NodeId } from "../../engine/trace/event";
+import { ACTIONS } from "../frame/actions";
 import { conditionBefore } from "./conditions";
 import type { Spot } from "./outline";
 import { placeOf, timeOf, type Period, type Timed } from "./period";
-import { waitBefore, type Blocker } from "./waits";
+import { endsTimer, waitBefore, type Blocker } from "./waits";
 
 const CALLS_MAX = 5;
 /** A node that polls has thousands of turns, which take only a few different paths. */
@@ -31,23 +31,22 @@ function timerAt(period: Period, spots: readonly Spot[]): Blocker | undefined {
   const hit = period.hitAt(set, set.spot, 0.7);
   const isRepeating = /setInterval/.test(period.outline.textAt(set.spot));
   const timers = period.effectsOf(set.turn).filter((event) => event.kind === "arm");
-  const hasEnded = ({ timer }: EventOf<"arm">): boolean =>
-    period.life.some((each) => (each.kind === "fire" || each.kind === "disarm") && each.timer === timer);
+  const isPending = timers.length === 1 && !period.life.some((each) => endsTimer(each, timers[0].timer));
   const isIdle = period.turns.every(({ event }) => event.kind !== "fire" || event.n <= period.from);
-  if (timers.length === 1 && !hasEnded(timers[0]) && (isIdle || set.event.n <= period.from)) {
+  if (isPending && (isIdle || set.event.n <= period.from)) {
     const says = `${period.name} waits for the ${Math.round(timers[0].delayUs / 1_000)} ms timer that ${place} set at ${timeOf(set)}.`;
     return { ...hit, kind: "timer", says };
   }
   const hasLapsed = isRepeating ? isIdle : set.event.n <= period.from;
   return hasLapsed
-    ? { ...hit, kind: "lapse", says: `${place} last set ${period.name}'s timer at ${timeOf(set)}.` }
+    ? { ...hit, kind: "lapse", says: `At ${timeOf(set)}, ${period.name} ran ${place} for the last time.` }
     : undefined;
 }
 
-/** Returns the spots, then those that call their functions, and so on. It doesn't look beyond a timer that has been set. */
+/** Returns the spots, then those that call their functions, and so on. It doesn't look beyond a timer that has been set, or an election. */
 function callChain(period: Period, targets: readonly Spot[]): Spot[][] {
   const { outline } = period;
-  const seen = new Set<Branch>();
+  const seen = new Set(outline.spotsOf(...ACTIONS.leads.patterns).map(({ branch }) => outline.functionOf(branch)));
   const levels: Spot[][] = [];
   for (let spots = targets; levels.length <= CALLS_MAX && spots.length > 0;) {
     levels.push([...spots]);
@@ -95,7 +94,7 @@ export function blockerOf(period: Period, targets: readonly Spot[], peer?: NodeI
   const all = levels.flat();
   const isNew = ({ turn }: Timed): boolean => period.turns.some((each) => each.turn === turn);
   const newWaits = waits.filter(isNew);
-  const definite = waitBefore(period, all, newWaits);
+  const definite = waitBefore(period, [...all, ...timerSetters(period, all)], newWaits);
   if (definite?.kind === "wait") return definite;
   const nearest = levels.map((spots) => waitBefore(period, spots, newWaits) ?? conditionBefore(period, spots, turns));
   return stoppedTimer(period, all, turns) ?? nearest.find(Boolean) ?? waitBefore(period, all, waits);

@@ -31,8 +31,10 @@ function resetOf(period: Period, blocker: Blocker, { probe, result }: Report, pe
   if (flag === undefined) return blocker;
   const opposite = result === "true" ? "false" : "true";
   const resets = period.outline.spotsOf(new RegExp(String.raw`\.${flag}(\[.*\])? = ${opposite}|\.${flag}\.delete\(`));
-  const cause =
-    conditionBefore(period, resets, turnsOf(period, peer)) ?? waitBefore(period, resets, period.openWaits());
+  // The flag may have been set long before it mattered, and the check of the flag itself isn't the answer.
+  const life = period.since(period.life[0].n);
+  const others = turnsOf(life, peer).flatMap((turn) => conditionBefore(life, resets, [turn]) ?? []);
+  const cause = others.find(({ line }) => line.line !== blocker.line.line) ?? waitBefore(period, resets, period.openWaits());
   if (cause === undefined) return blocker;
   return { ...cause, says: `${probe.text} was ${result} at ${placeOf(blocker.line)}. ${cause.says}` };
 }

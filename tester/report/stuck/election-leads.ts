@@ -54,6 +54,20 @@ function refusedVote(search: Search): Hit | undefined {
   return framing(predicateOf(search, blocker) ?? blocker ?? compared, blocker);
 }
 
+function ignoredVotes(search: Search): Hit | undefined {
+  const blocker = whyNotHere(search, "leads");
+  return framing(predicateOf(search, blocker), blocker) ?? search.here("countsVotes", "anything");
+}
+
+/** If nothing stands in the way, then nothing asks for another round: neither the last round, nor the election. */
+function noHeartbeat(search: Search): Hit | undefined {
+  const blocker = whyNotSent(search, "append|heartbeat");
+  if (blocker !== undefined) return blocker;
+  const { turn, lead } = search.earlier;
+  const line = turn && search.run.lines.linesOf(turn).findLast(({ within }) => /beat/i.test(within.name ?? ""));
+  return line ? { line, turn, n: lead.at[0], above: 0.7 } : (search.latest("pacesHeartbeats") ?? search.latest("leads"));
+}
+
 const timeouts: Locator = (search) => search.latest("setsTimeout");
 
 /** The leads by kind of fact. The first kind that a run has decides. */
@@ -63,14 +77,13 @@ export const ELECTION_LEADS: Record<string, Locator> = {
   "short-timeouts": timeouts,
   "same-term": (search) => search.latest("campaigns"),
   "one-by-one": (search) => search.back("send", /vote/i).here("sends"),
-  "votes-ignored": (search) => whyNotHere(search, "leads") ?? search.here("countsVotes", "anything"),
+  "votes-ignored": ignoredVotes,
   "refused-vote": refusedVote,
   "silent-server": silent,
   "no-candidate": silent,
   "split-votes": timeouts,
   "few-votes": refusedVote,
-  "no-heartbeat": (search) =>
-    whyNotSent(search, "append|heartbeat") ?? search.latest("pacesHeartbeats") ?? search.latest("leads"),
+  "no-heartbeat": noHeartbeat,
   "needless-election": heardLeader,
   "steps-down": (search) => search.caller(search.here("follows", "campaigns")) ?? search.here("follows", "campaigns"),
 };

@@ -72,7 +72,9 @@ function unanswered(search: Search): Hit | undefined {
 
 function silentClerk(search: Search): Hit | undefined {
   const period = periodOf(search);
-  const wait = period.openWaits().find(({ object }) => !object.startsWith("reply"));
+  const waits = period.openWaits();
+  // A caller's wait begins after that of the function it calls, or in an earlier turn.
+  const wait = waits.find(({ turn }) => turn === waits.at(-1)!.turn);
   if (wait !== undefined) return blockerAt(period, wait);
   return whyNotSent(search, "") ?? shifted(search.latest("asks"), 0.2);
 }

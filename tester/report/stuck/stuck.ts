@@ -1,5 +1,4 @@
 /** Explains a run that made no progress: who is stuck, and where in the code. It says only what the recording shows. */
-import type { Fact } from "../../explain/diagnosis";
 import { absentServers } from "../../explain/absent-servers";
 import type { RunReport } from "../../explain/run-report";
 import { protocolIn } from "../../protocols/protocols";
@@ -17,10 +16,11 @@ export interface Stuck {
 const RAFT_LEADS: Record<string, Locator> = { ...ELECTION_LEADS, ...REPLICATION_LEADS, ...OPERATION_LEADS };
 
 /** Follows the most telling fact. Returns undefined if no fact is about progress. */
-export function stuckIn({ run, diagnosis }: RunReport, recording: Recording): Stuck | undefined {
+export function stuckIn({ run, diagnosis, failure }: RunReport, recording: Recording): Stuck | undefined {
   const leads = protocolIn(recording.events).name === "raft" ? RAFT_LEADS : OPERATION_LEADS;
   const facts = Object.keys(leads).flatMap((kind) => diagnosis?.facts?.find((each) => each.kind === kind) ?? []);
-  const fact: Fact | undefined = facts.at(0);
+  // If a server has broken a rule, a leader that steps down is probably its victim.
+  const fact = facts.find(({ kind }) => kind !== "steps-down" || failure?.origin === undefined);
   if (fact === undefined || run.stalls) return undefined;
   const { n } = run.violation!;
   const { nodes = [], at = [n] } = fact;

@@ -58,6 +58,7 @@ export function blockerAt(period: Period, wait: Wait): Blocker {
 
 function objectOf(period: Period, { object, turn }: Wait): string | undefined {
   const [kind, number] = object.split(" ");
+  if (kind === "timer" && period.life.some((each) => endsTimer(each, Number(number)))) return undefined;
   if (kind !== "reply") return OBJECTS[kind];
   const isOpen = ({ call }: EventOf<"send">): boolean => !period.life.some((each) => settles(each, call));
   const named = period.life.filter((event) => event.kind === "send").at(Number(number) - 1);
@@ -65,6 +66,10 @@ function objectOf(period: Period, { object, turn }: Wait): string | undefined {
   const others = period.effectsOf(turn).filter((event) => event.kind === "send");
   const open = [named ?? [], others].flat().find(isOpen);
   return open === undefined ? undefined : `a reply from ${period.nameOf(open.to)}`;
+}
+
+export function endsTimer(event: TraceEvent, timer: number): boolean {
+  return (event.kind === "fire" || event.kind === "disarm") && event.timer === timer;
 }
 
 function settles(event: TraceEvent, call: number): boolean {

@@ -37,7 +37,7 @@ function objectOf(mark: number): string {
   for (let i = markEffects() - 1; i >= mark; i--) {
     const effect = outbox[i]!;
     if (effect[0] === "send") return " reply " + effect[1];
-    if (effect[0] === "arm") return " timer";
+    if (effect[0] === "arm") return " timer " + effect[1];
   }
   return "";
 }
