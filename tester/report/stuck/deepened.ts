@@ -34,7 +34,8 @@ function resetOf(period: Period, blocker: Blocker, { probe, result }: Report, pe
   // The flag may have been set long before it mattered, and the check of the flag itself isn't the answer.
   const life = period.since(period.life[0].n);
   const others = turnsOf(life, peer).flatMap((turn) => conditionBefore(life, resets, [turn]) ?? []);
-  const cause = others.find(({ line }) => line.line !== blocker.line.line) ?? waitBefore(period, resets, period.openWaits());
+  const cause =
+    others.find(({ line }) => line.line !== blocker.line.line) ?? waitBefore(period, resets, period.openWaits());
   if (cause === undefined) return blocker;
   return { ...cause, says: `${probe.text} was ${result} at ${placeOf(blocker.line)}. ${cause.says}` };
 }

@@ -65,7 +65,9 @@ function noHeartbeat(search: Search): Hit | undefined {
   if (blocker !== undefined) return blocker;
   const { turn, lead } = search.earlier;
   const line = turn && search.run.lines.linesOf(turn).findLast(({ within }) => /beat/i.test(within.name ?? ""));
-  return line ? { line, turn, n: lead.at[0], above: 0.7 } : (search.latest("pacesHeartbeats") ?? search.latest("leads"));
+  return line
+    ? { line, turn, n: lead.at[0], above: 0.7 }
+    : (search.latest("pacesHeartbeats") ?? search.latest("leads"));
 }
 
 const timeouts: Locator = (search) => search.latest("setsTimeout");

@@ -10,6 +10,8 @@ import { REPEATS_MIN, fact, LATELY, type Ending } from "./ending";
 import { refusals } from "./refusals";
 import { confirmedBy } from "./replication";
 
+const RESENT = "repeated entries that the receiver had already confirmed";
+
 /** Describes the recent traffic of the method and the link with the most requests. */
 export function trafficFacts(end: Ending): Fact[] {
   const late = end.calls.filter(({ send }) => end.isLate(send));
@@ -20,7 +22,9 @@ export function trafficFacts(end: Ending): Fact[] {
   const refused = refusals(end, { follower: end.world.server(to), lately });
   const sent = `${end.name(server)} sent ${lately.length} ${methodName(method)} requests to ${end.name(to)} ${LATELY}`;
   const [count, what] = kindsOf(lately).find(([count]) => 2 * count >= lately.length) ?? [];
-  return [...fact("traffic", count === undefined ? sent : `${sent}, and ${count} of them ${what}`), ...refused];
+  const text = count === undefined ? sent : `${sent}, and ${count} of them ${what}`;
+  const variant = what === RESENT ? "resent-entries" : undefined;
+  return [...fact("traffic", text, [server], { at: [lately.at(-1)!.send.n], variant }), ...refused];
 }
 
 /** Counts the calls of each kind, the most telling kind first. */
@@ -35,7 +39,7 @@ function kindsOf(calls: readonly SeenCall[]): [count: number, what: string][] {
   return [
     [count(({ isSettled, isReturned }) => isSettled === true && isReturned === undefined), "failed"],
     [count(({ request }) => request?.kind === "append" && endOf(request) === request.prevLogIndex), "had no entries"],
-    [count(isRepeated), "repeated entries that the receiver had already confirmed"],
+    [count(isRepeated), RESENT],
   ];
 }
 

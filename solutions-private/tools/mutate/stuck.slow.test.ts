@@ -1,0 +1,109 @@
+/** Checks what a stuck run says, and which line it frames, for mistakes made in the reference. */
+import { findScenario } from "../../../tester/course/registry";
+import { LoadedProgram } from "../../../tester/engine/realm/realm";
+import type { Inspected } from "../../../tester/engine/trace/inspected";
+import { withRunReport } from "../../../tester/explain/explain";
+import { codeContextOf } from "../../../tester/report/code-context";
+import { runOnce } from "../../../tester/run/run";
+import { buildProgram } from "../../programs/build";
+
+type Change = Parameters<typeof buildProgram>[0]["changes"][number];
+
+const raft = (find: string, replace: string): Change => ({ file: "raft.ts", find, replace });
+
+/** Returns the sentences without times and line numbers, the marked line, and its values. */
+async function stuck(test: string, ...changes: Change[]) {
+  const [lab, name] = test.split("/");
+  const code = await buildProgram({ name: "stuck", changes }, lab === "3a" ? "kv" : "raft");
+  const states: Inspected[] = [];
+  const { outcome, trace } = await runOnce(new LoadedProgram(code), findScenario(lab, name)!, 1, "", { states });
+  const { stuck, site } = codeContextOf(
+    withRunReport({ shown: outcome, trace: trace.jsonlWithin(Infinity), states, code }),
+  );
+  return {
+    says: stuck!
+      .join(" ")
+      .replace(/\d+\.\d{3} s/g, "T")
+      .replace(/\.ts:\d+/g, ".ts"),
+    line: site!.source[site!.line - 1],
+    values: site!.values!.map(({ text, value }) => `${text} = ${value}`),
+  };
+}
+
+const HEARTBEAT = "this.heartbeatTimer = setTimeout(() => this.heartbeat(), HEARTBEAT_MS);";
+const REPLICATE = "private async replicate(peer: number): Promise<void> {";
+
+test("a leader that waits for all replies names the one that is missing, and why", async () => {
+  const { says, line } = await stuck(
+    "2a/absent-followers",
+    raft("private heartbeat(): void {", "private async heartbeat(): Promise<void> {"),
+    raft(
+      "this.replicateToAll();\n    this.heartbeatTimer",
+      "await Promise.all(this.others().map((peer) => this.replicate(peer)));\nthis.heartbeatTimer",
+    ),
+  );
+  expect(says).toMatch(/S2 has waited at raft.ts for a reply from S4\. S4 is paused\.$/);
+  expect(line).toContain("await Promise.all");
+});
+
+test("a timer that is too long is framed where it is set", async () => {
+  const { says, line, values } = await stuck(
+    "2a/initial-election",
+    raft(HEARTBEAT, HEARTBEAT.replace("_MS", "_MS * 20")),
+  );
+  expect(says).toContain("waits for the 2000 ms timer");
+  expect(line).toContain("HEARTBEAT_MS * 20");
+  expect(values).toEqual(["HEARTBEAT_MS = 100"]);
+});
+
+test("a missing timer isn't blamed on the election timer", async () => {
+  const { says, line } = await stuck("2a/initial-election", raft(HEARTBEAT, ""));
+  expect(says).not.toContain("raft.ts");
+  expect(line).toContain("this.replicateToAll()");
+});
+
+test("a flag that stays set leads to the return that skips its reset", async () => {
+  const { says, line } = await stuck(
+    "2b/disconnected-follower",
+    raft(REPLICATE, `busy: boolean[] = [];\n${REPLICATE}\nif (this.busy[peer]) return;\nthis.busy[peer] = true;`),
+    raft(
+      "as AppendEntriesReply | undefined;",
+      "as AppendEntriesReply | undefined;\nif (!reply) return;\nthis.busy[peer] = false;",
+    ),
+  );
+  expect(says).toContain("this.busy[peer] was true at raft.ts.");
+  expect(line).toBe("if (!reply) return;");
+});
+
+test("votes that elect nobody lead to the threshold", async () => {
+  const { says, line } = await stuck("2a/re-election", raft("this.peers.length / 2;", "this.peers.length / 2 + 1;"));
+  expect(says).toMatch(/^S1 got the vote of S0 in term \d+, but didn't become leader\..* S2 is cut off\.$/);
+  expect(line).toContain("/ 2 + 1");
+});
+
+test.each([
+  [
+    "prevLogIndex + args.entries.length);\n      this.nextIndex",
+    "prevLogIndex - 1);\n      this.nextIndex",
+    "prevLogIndex - 1",
+  ],
+  ["this.lastApplied < this.commitIndex", "this.lastApplied + 1 < this.commitIndex", "this.lastApplied + 1"],
+  ["lastNewIndex));\n      this.apply();", "lastNewIndex));", "lastNewIndex));"],
+  ["leaderCommit: this.commitIndex", "leaderCommit: 0", "leaderCommit: 0"],
+])("a command that is never applied is followed to the step that fails: %j", async (find, replace, marked) => {
+  expect((await stuck("2b/basic-agreement", raft(find, replace))).line).toContain(marked);
+});
+
+test("a slow operation names who waits for a timer", async () => {
+  const find = "const reply = await this.ask(operation);";
+  const clerk = await stuck("3a/speed", { file: "client.ts", find, replace: `await sleep(60);\n${find}` });
+  expect(clerk.says).toMatch(/C0 spends 60\.\d ms of that waiting for a timer/);
+  expect(clerk.line).toContain("await sleep(60)");
+});
+
+test("a clerk that hangs is framed at its innermost wait", async () => {
+  const find = "if (tries % this.servers.length === 0) await sleep(ROUND_PAUSE_MS);";
+  const { says, line } = await stuck("3a/basic", { file: "client.ts", find, replace: "await new Promise(() => {});" });
+  expect(says).toContain("C0 has waited at client.ts, and nothing has woken it.");
+  expect(line).toContain("new Promise");
+});
