@@ -8,7 +8,7 @@ import type { Fact, Observation } from "../diagnosis";
 import { REFUSAL } from "./hints";
 import type { Attempt, Operation, ServiceRun } from "./service-run";
 import { slowOperations } from "./slow-operation";
-import { stuckOperation } from "./stuck-operation";
+import { SLOW_US, stuckOperation } from "./stuck-operation";
 
 /** Returns the facts, most useful first. */
 export function serviceFacts(run: ServiceRun, violation: Violation): Fact[] {

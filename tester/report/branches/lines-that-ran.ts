@@ -98,10 +98,23 @@ export class RunLines {
     return executionsOf(this.reportsOf(turn).filter(isOwn));
   }
 
-  /** Returns the values that a line read in a turn: by default, the last time that it ran. */
-  valuesOf(turn: LoggedTurn, place: SourceLine, execution = this.executionsOf(turn, place).at(-1)): Value[] {
+  /** Returns the values that a line read in a turn: by default, the last time that it ran, or the time that it threw. */
+  valuesOf(turn: LoggedTurn, place: SourceLine, execution = this.executionOf(turn, place)): Value[] {
     const source = this.texts.get(place.file)?.slice(place.line - 1, this.lastLineOf(place)) ?? [];
     return valuesIn(execution ?? [], source.join("\n"));
+  }
+
+  /**
+   * A turn goes on after an async function throws, so the line may run again. The execution that threw is the one that read the
+   * least. If all read the same, it is known only if nothing ran after it.
+   */
+  private executionOf(turn: LoggedTurn, place: SourceLine): Report[] | undefined {
+    const executions = this.executionsOf(turn, place);
+    const hasThrown = turn.frames.some((frame) => `${placeIn([frame])}:`.startsWith(`${place.file}:${place.line}:`));
+    if (!hasThrown || executions.length === 1) return executions.at(-1);
+    const [least, ...others] = executions.sort((a, b) => a.length - b.length);
+    if (others.some(({ length }) => length > least.length)) return least;
+    return this.reportsOf(turn).at(-1) === others.at(-1)?.at(-1) ? others.at(-1) : undefined;
   }
 
   /** Returns the last of the further indented lines that continue a line. */

@@ -32,6 +32,15 @@ test("a line that throws reports what it had read", async () => {
   expect(await valuesOf(body)).toEqual(["prev = -1"]);
 });
 
+test("a line that ran again after it threw reports the execution that threw", async () => {
+  const { events, states, code } = await inspected(
+    "begin() { for (const i of [-1, 0]) try { this.at(i); } catch {} }\nat(i) { const log = [{ term: 1 }];\nreturn log[i].term; }",
+  );
+  const lines = new RunLines(events, states, code);
+  const turn = { ...lines.turnAt(events.find(({ kind }) => kind === "boot")!.n)!, frames: ["at at (raft.ts:15:14)"] };
+  expect(lines.valuesOf(turn, { file: "raft.ts", line: 15 })).toEqual([{ text: "i", value: "-1" }]);
+});
+
 test("an operand that was skipped has no value, and a getter runs once", async () => {
   const body = `let other = 2;\nif (this.count === 0 && other > 0) return; // here\nconsole.log(this.count);`;
   expect(await valuesOf(body, "n = 0; get count() { return ++this.n; }")).toEqual(["this.count = 1"]);

@@ -27,7 +27,8 @@ export function locate({ run, diagnosis, failure }: RunReport, recording: Record
   if (fact !== undefined)
     return SERVICE_FACT_LEADS[fact.kind](new Search(recording, { ...fact, nodes: fact.nodes ?? [], at: [n] }));
   if (origin === undefined) return stuck ?? BY_LAW.get(law)?.(atEnd, run.violation!);
-  return brokenAt(diagnosis.broken[0], recording) ?? stuck;
+  const [broken] = diagnosis.broken;
+  return brokenAt(broken, recording, stuck);
 }
 
 function serviceFactOf({ facts = [] }: Diagnosis): Fact | undefined {
@@ -41,8 +42,11 @@ function isRetryStorm(diagnosis: RunReport["diagnosis"]): boolean {
   return diagnosis?.facts?.some(({ kind }) => kind === "refusals") === true;
 }
 
-function brokenAt({ rule, variant, servers, n, ranAt = [n] }: Broken, recording: Recording): Hit | undefined {
-  return BY_RULE.get(rule)?.(new Search(recording, { variant, nodes: servers, at: ranAt }));
+/** If a rule leads nowhere, the place where the run is stuck is the next best thing. */
+function brokenAt(broken: Broken, recording: Recording, stuck: Hit | undefined): Hit | undefined {
+  const { rule, variant, servers, n, ranAt = [n] } = broken;
+  const hit = BY_RULE.get(rule)?.(new Search(recording, { variant, nodes: servers, at: ranAt }));
+  return hit ?? stuck;
 }
 
 function hitAt(search: Search, frame: string | undefined, note: string): Hit | undefined {

@@ -96,6 +96,10 @@ export function blockerOf(period: Period, targets: readonly Spot[], peer?: NodeI
   const newWaits = waits.filter(isNew);
   const definite = waitBefore(period, [...all, ...timerSetters(period, all)], newWaits);
   if (definite?.kind === "wait") return definite;
-  const nearest = levels.map((spots) => waitBefore(period, spots, newWaits) ?? conditionBefore(period, spots, turns));
+  // The handler of a reply may send again, but rightly doesn't if all is well. It is in the way only if it ends a loop.
+  const isReply = ({ event }: Timed): boolean => peer !== undefined && event.kind === "return";
+  const conditionAt = (spots: readonly Spot[]): Blocker | undefined =>
+    turns.flatMap((turn) => conditionBefore(period, spots, [turn], isReply(turn)) ?? []).at(0);
+  const nearest = levels.map((spots) => waitBefore(period, spots, newWaits) ?? conditionAt(spots));
   return stoppedTimer(period, all, turns) ?? nearest.find(Boolean) ?? waitBefore(period, all, waits);
 }

@@ -42,7 +42,7 @@ function forksAt(outline: Outline, branch: Branch, own: readonly Branch[]): Fork
 /** Returns the decisions on the way to a spot within its function, the nearest first. */
 function forksBefore(outline: Outline, { branch }: Spot): Fork[] {
   const around = outline.around(branch);
-  const own = outline.branches.filter((each) => outline.functionOf(each) === around.at(-1));
+  const own = outline.branchesIn(around.at(-1)!);
   return around.slice(0, -1).flatMap((each) => forksAt(outline, each, own));
 }
 
@@ -80,9 +80,18 @@ function blockerIn(period: Period, timed: Timed, { detour, skipped, endsLoop }: 
   return { ...hit, line: { ...hit.line, outcome: `${result}` }, kind: "condition", says };
 }
 
-/** Returns the nearest decision that led away from one of the spots, in the latest of the turns in which any did. */
-export function conditionBefore(period: Period, spots: readonly Spot[], turns: readonly Timed[]): Blocker | undefined {
-  const forks = spots.flatMap((spot) => forksBefore(period.outline, spot).map((fork) => ({ spot, fork })));
+/**
+ * Returns the nearest decision that led away from one of the spots, in the first of the turns in which any did.
+ * @param isOfLoops whether to look only at decisions that end a loop
+ */
+export function conditionBefore(
+  period: Period,
+  spots: readonly Spot[],
+  turns: readonly Timed[],
+  isOfLoops = false,
+): Blocker | undefined {
+  const all = spots.flatMap((spot) => forksBefore(period.outline, spot).map((fork) => ({ spot, fork })));
+  const forks = all.filter(({ fork }) => !isOfLoops || fork.endsLoop || fork.skipped);
   for (const timed of turns)
     for (const { spot, fork } of forks) {
       const blocker = blockerIn(period, timed, fork, spot);

@@ -1,4 +1,5 @@
 /** A program's structure, as far as its branches and its text show it: what encloses a line, and what calls a function. */
+import { groupBy } from "../../base/group-by";
 import type { Branch, Code } from "../../engine/realm/program";
 import { LINE_BREAK, type SourceLine } from "../branches/lines-that-ran";
 import { codeOf } from "../frame/search";
@@ -21,6 +22,7 @@ export class Outline {
   private readonly code: ReadonlyMap<string, string[]>;
   /** The branches that have code on each line, outermost first, keyed by `file:line`. */
   private readonly onLine = new Map<string, Branch[]>();
+  private byFunction: ReadonlyMap<Branch, Branch[]> | undefined;
 
   constructor({ branches = [], texts = {} }: Code) {
     this.branches = branches;
@@ -66,6 +68,12 @@ export class Outline {
 
   functionOf(branch: Branch): Branch {
     return this.around(branch).at(-1)!;
+  }
+
+  /** Returns a function's own branches, without those of the functions inside it. */
+  branchesIn(outer: Branch): readonly Branch[] {
+    this.byFunction ??= groupBy(this.branches, (branch) => this.functionOf(branch));
+    return this.byFunction.get(outer) ?? [];
   }
 
   isLoop({ kind, file, decidedAt }: Branch): boolean {
