@@ -4,7 +4,7 @@ import { nameOf, secondsOf, type EventOf, type TraceEvent } from "../engine/trac
 import type { ExplainedResult } from "../explain/explain";
 import { traceOf } from "../explain/parsed-trace";
 import { withoutKitWarnings } from "../run/story";
-import { languageOfFile } from "../submission/languages";
+import { IMPORTABLE } from "../submission/imports";
 import { RunLines } from "./branches/lines-that-ran";
 import { conditionNote } from "./branches/ran-line";
 import { locate } from "./frame/locate";
@@ -28,7 +28,7 @@ export function codeContextOf(result: Inspection): CodeContext {
   const { runReport, trace, states, code } = result;
   if (runReport?.failure === undefined || !trace || !states || !code) return {};
   const { events } = traceOf(runReport.run, trace);
-  const isTypeScript = Object.keys(code.texts ?? {}).every((file) => languageOfFile(file) === undefined);
+  const isTypeScript = Object.keys(code.texts ?? {}).some((file) => IMPORTABLE.test(file));
   const printed = printedBefore(runReport, isTypeScript ? events : withoutKitWarnings(events));
   const lines = new RunLines(events, states, code);
   const recording = { events, code, lines };

@@ -14,7 +14,7 @@ import { setNow } from "./clock";
 import { takePlaces } from "./console";
 import { installGlobals } from "./globals";
 import { effectsAsJson, outbox, takeEffects } from "./outbox";
-import { takeProbed } from "./probes";
+import { takeProbed } from "./inspection/probes";
 import { serve, settle } from "./rpc";
 import { writeStack, type CallSite } from "./stack";
 import { notedBranches, resetSteps, takeRan } from "./steps";

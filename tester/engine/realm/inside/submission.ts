@@ -17,18 +17,18 @@ import {
   put,
   realm,
 } from "./builtins";
-import { changedFields } from "./all-fields";
+import { changedFields } from "./inspection/all-fields";
 import { onApply, onChannel } from "./apply";
 import { requireClass, requireMethods, requiredClass, isViolation, newViolation, type RequiredClass } from "./contract";
 import { markBoot, currentTimeUs } from "./clock";
 import { notePlaces } from "./console";
 import { seedRandom } from "./dice";
 import { stepOver } from "./endless";
-import { inspect, setInspectedFields, watchProxies } from "./inspection";
+import { inspect, setInspectedFields, watchProxies } from "./inspection/replica";
 import { toJson } from "./json";
 import { dropEffectsAfter, emit, firstSideEffectAfter, markEffects } from "./outbox";
 import { newPersister } from "./persister";
-import { probe } from "./probes";
+import { probe } from "./inspection/probes";
 import { connectAmong, openCallsTo, peersOf } from "./rpc";
 import { noteBranch, takeSteps } from "./steps";
 import { reportViolation, hasThrown, show, reportError } from "./thrown";

@@ -1,7 +1,7 @@
 /** Reports all fields of a server as text, with the contents of collections and objects. It never runs the submission's code. */
-import { captureGetter, getPrototypeOf, isArray, keys, ObjectPrototype } from "./builtins";
-import { mapGet, mapSet, slice, stringify, uncurry, weakAdd, weakHas } from "./builtins";
-import { dataOf, isProxy } from "./inspection";
+import { captureGetter, getPrototypeOf, isArray, keys, ObjectPrototype } from "../builtins";
+import { mapGet, mapSet, slice, stringify, uncurry, weakAdd, weakHas } from "../builtins";
+import { dataOf, isProxy } from "./replica";
 import { valueText } from "./value-text";
 
 /** A list stops growing once its text is longer than this. Each level of nesting gets half as much. */

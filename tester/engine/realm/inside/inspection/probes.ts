@@ -1,7 +1,7 @@
 /** The kit's side of the probes that compiler/probes.ts adds to an inspected script. `Inspected.probed` describes the result. */
-import { bare, follow, inherits, PromiseBuiltin } from "./builtins";
-import { isProxy } from "./inspection";
-import { markEffects, outbox } from "./outbox";
+import { bare, follow, inherits, PromiseBuiltin } from "../builtins";
+import { isProxy } from "./replica";
+import { markEffects, outbox } from "../outbox";
 import { valueText } from "./value-text";
 
 /** How often a probe reports in one turn, which is enough for two loops over the peers. Its last evaluation is reported too. */

@@ -3,9 +3,9 @@
  *
  * It never runs the submission's code, such as a getter, `toJSON` or a proxy trap, so inspection doesn't change the run.
  */
-import type { ReplicaClass } from "../entries";
-import { construct, get, getOwnPropertyDescriptor, getOwnPropertyNames, hasOwn, hide, isArray } from "./builtins";
-import { isFinite, mapGet, mapSet, ProxyBuiltin, put, realm, slice, stringify, weakAdd, weakHas } from "./builtins";
+import type { ReplicaClass } from "../../entries";
+import { construct, get, getOwnPropertyDescriptor, getOwnPropertyNames, hasOwn, hide, isArray } from "../builtins";
+import { isFinite, mapGet, mapSet, ProxyBuiltin, put, realm, slice, stringify, weakAdd, weakHas } from "../builtins";
 
 let inspectedFields: Pick<ReplicaClass, "fields" | "log"> = { fields: [], log: "" };
 

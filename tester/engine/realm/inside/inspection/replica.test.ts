@@ -1,4 +1,4 @@
-import { ofKind, serverWith, type LoneServer } from "../lone-server.fixture";
+import { ofKind, serverWith, type LoneServer } from "../../lone-server.fixture";
 
 const inspected = (members: string): Promise<LoneServer> => serverWith(members, { isInspected: true });
 
