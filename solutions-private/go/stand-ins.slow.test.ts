@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { kitRoot } from "../../tester/base/kit-root";
 import { findScenario, labPart } from "../../tester/course/registry";
-import { longTest, sampleOf, shareOf } from "../../tester/dev/sample.fixture";
+import { extraTest, sampleOf, shareOf } from "../../tester/dev/sample.fixture";
 import { loadProgram } from "../../tester/submission/load";
 import type { GoProgram } from "../../tester/engine/realm/go/program";
 import type { Program } from "../../tester/engine/realm/program";
@@ -68,7 +68,7 @@ withGo("the 2026 services may rely on the course's APIs and their behavior", asy
   expectEveryLine("The services from 2025 on", printed);
 });
 
-(HAS_GO ? longTest : test.skip)("a 2020 program gets the 2020 edition's behavior", async () => {
+(HAS_GO ? extraTest : test.skip)("a 2020 program gets the 2020 edition's behavior", async () => {
   const program = await built(writeEdition(2020, newFolder(), checks(true)), "2c");
   const printed = await printedBy(program, "2c/servers-restart");
   expect(printed).toEqual(expect.arrayContaining(["line nothing-saved true", "line copies true"]));

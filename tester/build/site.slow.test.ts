@@ -19,7 +19,7 @@ import { compile } from "../run/gate/compile";
 import { findScenario, labNames, labPart, scenariosOf } from "../course/registry";
 import { runOnce } from "../run/run";
 import { Folders, toyRaft } from "../run/toy.fixture";
-import { longTest } from "../dev/sample.fixture";
+import { extraTest } from "../dev/sample.fixture";
 
 jest.setTimeout(300_000);
 
@@ -166,7 +166,7 @@ else
       await page.selectOption("#lab", "2a");
     });
 
-    longTest("the editor offers TypeScript completions, and reports errors", async () => {
+    extraTest("the editor offers TypeScript completions, and reports errors", async () => {
       await edit('import type { ApplyMsg } from "raftlab";\nexport const message: ApplyMsg = { index: 1, ');
       requests.length = 0;
       await page.click(".cm-content");
@@ -199,7 +199,7 @@ else
       ["4c", "restart"],
       ["5a", "join"],
     ])
-      longTest(`${lab}/${name} has the same trace as on the command line`, async () => {
+      extraTest(`${lab}/${name} has the same trace as on the command line`, async () => {
         const impl = join(kitRoot(), "solutions-private/versioned/reference");
         const compiled = await compile(impl, labPart(lab).role);
         if (!compiled.ok) throw new Error("it doesn't compile");
@@ -212,7 +212,7 @@ else
         await page.selectOption("#lab", "2a");
       });
 
-    longTest("an example fails, clicking an event opens its line, and the user's code is kept", async () => {
+    extraTest("an example fails, clicking an event opens its line, and the user's code is kept", async () => {
       await edit("// my own");
       await page.selectOption("#example", "late-error");
       expect(await run("initial-election", "1")).toContain("too late");
@@ -235,7 +235,7 @@ else
       expect((await page.innerText("#report")).trim()).toMatch(/^"no-such-story" isn't [^\n]*\.$/);
     });
 
-    longTest("an infinite loop is reported, and a run can be stopped", async () => {
+    extraTest("an infinite loop is reported, and a run can be stopped", async () => {
       await edit(toyRaft("while (me >= 0);"));
       expect(await run("initial-election", "1")).toContain("stuck in a loop at");
       await edit(toyRaft("const wait = () => setTimeout(wait, 1); wait();"));
@@ -247,7 +247,7 @@ else
       expect(await run("initial-election", "1")).toContain("FAILED");
     });
 
-    longTest("a shared link opens and runs its code, and the user's own code is kept", async () => {
+    extraTest("a shared link opens and runs its code, and the user's own code is kept", async () => {
       await edit("// my own");
       const folder = folders.add(TALKATIVE);
       const { stdout } = await raftlab(["link", "2a/initial-election/2", "--impl", folder, "--site", served.address]);
@@ -260,7 +260,7 @@ else
       expect(await page.innerText(".cm-content")).toBe("// my own");
     });
 
-    longTest(
+    extraTest(
       "invalid seeds run nothing, a token replays its run, and a type error appears above the report",
       async () => {
         await edit(`${TALKATIVE}\nexport const wrong: boolean = 0;`);
@@ -276,7 +276,7 @@ else
       },
     );
 
-    longTest("two tabs don't overwrite each other's work", async () => {
+    extraTest("two tabs don't overwrite each other's work", async () => {
       const other = await page.context().newPage();
       await other.goto(served.address);
       await other.click("role=tab[name='server.ts']");
@@ -371,7 +371,7 @@ else
       await page.selectOption("#lab", "2a");
     });
 
-    longTest(
+    extraTest(
       "in VR, a message can be held and released, a past move replaces later ones, and a link resumes",
       async () => {
         const replica = readFileSync(join(kitRoot(), "solutions-private/vr/reference/replica.ts"), "utf8");
@@ -393,7 +393,7 @@ else
       },
     );
 
-    longTest("in a lab with a service, a clerk writes and reads", async () => {
+    extraTest("in a lab with a service, a clerk writes and reads", async () => {
       const { files } = collectSubmission(join(kitRoot(), REFERENCE));
       const own = await driving("3a", "submission", Object.fromEntries(files.map(({ name, text }) => [name, text])));
       const driver = new KeyboardDriver(own);
@@ -410,7 +410,7 @@ else
       await own.context().close();
     });
 
-    longTest("every lab part's starter compiles, and reports its first stub", async () => {
+    extraTest("every lab part's starter compiles, and reports its first stub", async () => {
       await page.evaluate("localStorage.clear()");
       await page.goto(served.address);
       await isReady();

@@ -26,11 +26,17 @@ test.each(["check", "test"])("make and npm give %s the same task", (name) => {
   expect(textOf("tester/kit.mk")).toMatch(new RegExp(`^${name}:.*\\n\\t@\\$\\(CHECKS\\) \\$@$`, "m"));
 });
 
+const sampled = ["tester", "solutions-private"]
+  .flatMap((folder) => sourcesUnder(kitRoot(), folder))
+  .filter((path) => /(?<!\.long)\.test\.ts$/.test(path) && /\/sample\.fixture";/.test(textOf(path)));
+
+test("no suite takes a sample that longTest would keep its whole form from running", () => {
+  const isMixed = (text: string): boolean =>
+    /\blongTests?\b/.test(text) && /\b(sampleOf|shareOf|extraTest)\b/.test(text);
+  expect(sampled.filter((path) => isMixed(textOf(path)))).toEqual([]);
+});
+
 test("every suite that runs a sample has a whole form", () => {
-  const suites = ["tester", "solutions-private"].flatMap((folder) => sourcesUnder(kitRoot(), folder));
-  const sampled = suites.filter(
-    (path) => /(?<!\.long)\.test\.ts$/.test(path) && /\/sample\.fixture";/.test(textOf(path)),
-  );
   const wholeFormOf = (path: string): string => path.replace(/(\.e2e|\.slow)?\.test\.ts$/, ".whole.long.test.ts");
   expect(sampled.length).toBeGreaterThan(0);
   expect(sampled.map(wholeFormOf).filter((path) => !existsSync(join(kitRoot(), path)))).toEqual([]);

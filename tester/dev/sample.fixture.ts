@@ -16,10 +16,16 @@ export function shareOf(all: number, oneIn: number): number {
   return IS_LONG ? all : Math.ceil(all / oneIn);
 }
 
-/** Declares a slow test that only the whole form runs. CI has other tests for the same command. */
-export const longTest = IS_LONG ? test : test.skip;
+/**
+ * Declares a slow test that only the whole form runs. CI has other tests for the same command. The whole form then skips the
+ * suite's other tests, because CI runs those.
+ */
+export const longTest = IS_LONG ? test.only : test.skip;
 
 /** Like {@link longTest}, for all tests that `define` declares. */
 export function longTests(define: () => void): void {
-  (IS_LONG ? describe : describe.skip)("in make test-long", define);
+  (IS_LONG ? describe.only : describe.skip)("in make test-long", define);
 }
+
+/** Like {@link longTest}, but the other tests still run. Use it if they prepare something, or take a sample. */
+export const extraTest = IS_LONG ? test : test.skip;

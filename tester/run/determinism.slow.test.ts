@@ -23,7 +23,7 @@ import {
 import { labPart } from "../course/registry";
 import { runOnce } from "./run";
 import { parseToken } from "../course/token";
-import { longTest, sampleOf } from "../dev/sample.fixture";
+import { extraTest, sampleOf } from "../dev/sample.fixture";
 
 const ELSEWHERE: RunEnvironment = {
   environment: { TZ: "Asia/Kolkata", LC_ALL: "tr_TR.UTF-8", LANG: "tr_TR.UTF-8", LANGUAGE: "tr" },
@@ -108,11 +108,11 @@ describe.each(runSets.map((runSet) => [runSet.impl, runSet] as const))("%s", (im
     return;
   }
 
-  longTest("traces match in the best available sandbox", () => expectTheSame({ sandbox: "auto" }));
+  extraTest("traces match in the best available sandbox", () => expectTheSame({ sandbox: "auto" }));
   test("traces match in the process sandbox with one job, another time zone and locale, and a busy machine", () =>
     onBusyMachine(() => expectTheSame({ ...ELSEWHERE, jobs: 1, sandbox: "process" })));
 
-  longTest("traces match when Node has no process._tickCallback", async () => {
+  extraTest("traces match when Node has no process._tickCallback", async () => {
     const folder = mkdtempSync(join(tmpdir(), "raftlab-turns-"));
     try {
       const preload = join(folder, "preload.cjs");

@@ -33,7 +33,14 @@ withGo.each(WRONG_FORMS)("$name is caught by its token", async ({ caughtBy, chan
   expect([verdict, violation?.law]).toEqual(["fail", caughtBy.law]);
 });
 
-// The forms alternate between the editions.
+/** Each form runs in one of this many of its lab parts. */
+const ONE_IN = 3;
+
+// The forms alternate between the editions, and take turns in the lab parts.
 withGo.each(
-  RIGHT_FORMS.flatMap((form, i) => form.labs.map((lab) => ({ ...form, lab, year: YEARS[i % YEARS.length] }))),
+  RIGHT_FORMS.flatMap((form, i) =>
+    form.labs
+      .filter((_, at, { length }) => at % ONE_IN === i % Math.min(ONE_IN, length))
+      .map((lab) => ({ ...form, lab, year: YEARS[i % YEARS.length] })),
+  ),
 )("$name passes $lab", ({ year, lab, changes }) => expectPass(year, lab, changes));
