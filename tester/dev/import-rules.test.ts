@@ -18,7 +18,10 @@ test("clusters, protocols, explanations and timelines reach Node only through pl
   const bundled = build({
     stdin: { contents: entries.map((entry) => `import "./tester/${entry}";`).join("\n"), resolveDir: kitRoot() },
     plugins: [
-      { name: "platform", setup: (on) => on.onResolve({ filter: /\/platform\/|\/language-list$/ }, () => ({ external: true })) },
+      {
+        name: "platform",
+        setup: (on) => on.onResolve({ filter: /\/platform\/|\/language-list$/ }, () => ({ external: true })),
+      },
     ],
     bundle: true,
     platform: "browser",
