@@ -50,6 +50,11 @@ function evidenceOf({ violation: { evidence = [], evidenceAt = [] } }: Failure, 
   );
 }
 
+/** Returns a failure's rule without a label that only introduces the terminal's next line. */
+export function ruleAlone({ rule }: Failure): string {
+  return rule.replace(/ ?Observed:$/, "");
+}
+
 function capitalized(text: string): string {
   return text.replace(/^(the|an?) /, (article) => article[0].toUpperCase() + article.slice(1));
 }
@@ -91,7 +96,7 @@ function violationMark({ violation }: Failure, event: TraceEvent, narrator: Narr
 
 /** Returns the mark of the first mistake. For an unexplained timeout, it also marks the point where progress stopped. */
 function causesOf({ failure, diagnosis }: RunReport, past: readonly TraceEvent[], narrator: Narrator): Mark[] {
-  const { origin, rule } = failure!;
+  const [{ origin }, rule] = [failure!, ruleAlone(failure!)];
   const causes: Mark[] = [];
   if (origin?.isNews === true) {
     const nodes = diagnosis!.broken[0].servers;

@@ -17,7 +17,7 @@ import { testNote } from "../test-note";
 import { withParting } from "../contrast";
 import { ClientKinds } from "../cluster-view/client-kinds";
 import { listingsOf } from "./listings";
-import { marksOf } from "./marks";
+import { marksOf, ruleAlone } from "./marks";
 import { STORY_MAX, type Mark, type TimelineReport } from "./timeline-data";
 import { waitUsOf } from "./wait";
 
@@ -61,9 +61,9 @@ function headingOf(run: RunReport["run"], failure: Failure, codeContext: CodeCon
   const { what } = failure.violation;
   const [first, ...others] = sentences;
   const headline = cutShown(source === "rule" ? line`${first}.` : first, HEADLINE_MAX);
-  const diagnosis = [...others, ...(failure.origin === undefined ? [] : [failure.rule])];
+  const diagnosis = [...others, failure.origin === undefined ? "" : ruleAlone(failure)].filter(Boolean);
   const seen = source === "law" || what.length > HEADLINE_MAX ? [] : [what];
-  const above = [headline, ...diagnosis, ...seen];
+  const above = [headline, failure.origin && failure.rule, ...diagnosis, ...seen];
   return {
     headline: kinds.named(headline),
     diagnosis: diagnosis.map((text) => kinds.named(text)),
