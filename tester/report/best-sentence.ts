@@ -13,11 +13,12 @@ export interface BestSentences {
 /** Prefers an error of the student's code, which explains itself. Then come a proof, observations, a guess and the violation. */
 export function bestSentences(
   { run, failure }: Required<Pick<RunReport, "run" | "failure">>,
-  { stuck }: CodeContext = {},
+  { stuck, isLocked }: CodeContext = {},
 ): BestSentences {
   const { violation, origin, facts } = failure;
   const law = { source: "law", sentences: [violation.what] } as const;
   const rule = origin?.isNews === true ? ({ source: "rule", sentences: [origin.what] } as const) : law;
+  if (stuck !== undefined && isLocked) return { source: "facts", sentences: stuck };
   if (violation.frames.length > 0) return law;
   if (origin?.isCertain === true) return rule;
   if (stuck !== undefined && origin === undefined) return { source: "facts", sentences: stuck };

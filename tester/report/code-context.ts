@@ -18,6 +18,8 @@ export interface CodeContext {
   site?: (Site & { n: number }) | undefined;
   /** For a lack of progress: who is stuck, where in the code, and which servers are absent. */
   stuck?: Shown[] | undefined;
+  /** Whether the cause is a lock that is never released. */
+  isLocked?: true | undefined;
   /** What the server with the first mistake had printed by then, or else all output up to the violation. */
   printed?: Print[] | undefined;
 }
@@ -32,16 +34,17 @@ export function codeContextOf(result: Inspection): CodeContext {
   const printed = printedBefore(runReport, isTypeScript ? events : withoutKitWarnings(events));
   const lines = new RunLines(events, states, code);
   const recording = { events, code, lines };
-  const { hit: stuckAt, sentences } = stuckIn(runReport, recording) ?? {};
+  const { hit: stuckAt, sentences, isLocked } = stuckIn(runReport, recording) ?? {};
   const stuck = sentences?.map(shownLine);
-  const hit = locate(runReport, recording, stuckAt);
+  const hit = isLocked ? stuckAt : locate(runReport, recording, stuckAt);
   const place = hit && placeAt(code, hit.line.file, hit.line.line);
-  if (hit === undefined || place === undefined) return { printed, stuck };
+  if (hit === undefined || place === undefined) return { printed, stuck, isLocked };
   const when = `on ${nameOf(hit.turn.server, runReport.run.stats.servers)} at ${secondsOf(events[hit.n].atUs)}`;
   const values = lines.valuesOf(hit.turn, hit.line, hit.execution);
   return {
     printed,
     stuck,
+    isLocked,
     site: { ...place, n: hit.n, when, above: hit.above, column: hit.column, values, ...noteOf(hit) },
   };
 }

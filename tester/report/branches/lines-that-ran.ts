@@ -213,7 +213,7 @@ function inReadingOrder(lines: readonly RanLine[]): RanLine[] {
 /** Drops the lines after the throw in each function on the stack. They never ran, but entering a branch logs all its lines. */
 function beforeThrow(lines: RanLine[], frames: readonly string[]): RanLine[] {
   const places = frames.map((frame) => placeIn([frame]) ?? "");
-  const last = lines.filter(({ file, line }) => places.some((place) => place.startsWith(`${file}:${line}:`)));
+  const last = lines.filter(({ file, line }) => places.some((place) => `${place}:`.startsWith(`${file}:${line}:`)));
   return lines.filter((each) => {
     const own = last.filter((other) => isSameFunction(each, other));
     return own.length === 0 || own.some(({ line }) => each.line <= line);

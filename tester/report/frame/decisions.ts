@@ -8,6 +8,7 @@ type Step = (search: Search, hit: Hit | undefined) => Hit | undefined;
 
 const COMPARES = / (?:[<>]=?|[=!]==?) |\.(?:has|includes)\(/;
 const DECLARATION = /^(?:export |abstract |async )*(?:class|function|default) /;
+const GO_RECEIVER = /^func \([^)]*\)/;
 const SAVES = /persist|save|dirty/i;
 /** The most calls to follow upward, which also ends a recursion. */
 const CALLS_MAX = 3;
@@ -65,8 +66,8 @@ export function guardOf(search: Search, hit: Hit | undefined, subject: RegExp): 
 export const sourceOfValue: Step = (search, first) =>
   callerWhile(search, first, (hit) => {
     const body = search.bodyOf(hit);
-    const parameters = wordsIn(/\(([^)]*)/.exec(body)?.[1] ?? "");
-    const value = / = (?:Math\.max\((?:[^,]*[.[][^,]*, )?)?(\w+)(?:[;),]|\s*$)/.exec(codeOf(hit.line.text))?.[1];
+    const parameters = wordsIn(/\(([^)]*)/.exec(body.replace(GO_RECEIVER, ""))?.[1] ?? "");
+    const value = / = (?:(?:Math\.)?max\((?:[^,]*[.[][^,]*, )?)?(\w+)(?:[;),]|\s*$)/.exec(codeOf(hit.line.text))?.[1];
     // If the function passes the argument to another, or counts with it, then it judges the value itself.
     const judges = new RegExp(String.raw`\bif \(.*\w[([]${value}\b[^;]* [=!]==? |=>.*\b${value}\b`).test(body);
     return value !== undefined && parameters.includes(value) && !judges;
@@ -93,7 +94,7 @@ export const saverOf: Step = (search, first) =>
  * callback may lack a check, or some other function may have forgotten to cancel it.
  */
 export const callbackOf: Step = (search, hit) => {
-  const timer = hit && /(= )?set(?:Timeout|Interval)\((.*)/.exec(codeOf(hit.line.text));
+  const timer = hit && /(= )?(?:setTimeout|setInterval|time\.AfterFunc)\((.*)/.exec(codeOf(hit.line.text));
   if (hit === undefined || !timer) return hit;
   return timer[1] ? undefined : (movedTo(hit, calledBy(search, hit, timer[2]).at(0)) ?? hit);
 };

@@ -3,6 +3,7 @@ import { placeIn } from "../../engine/trace/event";
 import type { RunReport } from "../../explain/run-report";
 import type { Broken, Diagnosis, Fact } from "../../explain/diagnosis";
 import { protocolIn } from "../../protocols/protocols";
+import { firstBlocked, isDeadlock, lastStall } from "../stuck/held-goroutines";
 import { freshInstall, LAW_LEADS, RULE_LEADS } from "./raft-leads";
 import { Search, type Hit, type Recording } from "./search";
 import { SERVICE_FACT_LEADS, SERVICE_LAW_LEADS, SERVICE_RULE_LEADS } from "./service-leads";
@@ -17,18 +18,35 @@ const ACCESSOR_LINES = 3;
  * Follows the strongest lead: a certain rule, then a stack, then facts and guesses, and last the law.
  * @param stuck the line at which the run is stuck, if it is
  */
-export function locate({ run, diagnosis, failure }: RunReport, recording: Recording, stuck?: Hit): Hit | undefined {
-  const { law, what, servers, n, frames } = run.violation!;
+export function locate(report: RunReport, recording: Recording, stuck?: Hit): Hit | undefined {
+  const { run, diagnosis, failure } = report;
+  const { what, servers, n, frames } = run.violation!;
   const atEnd = new Search(recording, { nodes: servers, at: [n] });
   const { origin } = failure!;
+  if (isDeadlock(run.violation!)) return firstBlocked(recording, run.violation!);
   if (frames.length > 0 && !origin?.isCertain && !isRetryStorm(diagnosis)) return thrownAt(atEnd, frames, what);
-  if (protocolIn(recording.events).name !== "raft" || diagnosis === undefined || run.stalls) return stuck;
-  const fact = origin?.isCertain ? undefined : serviceFactOf(diagnosis);
+  if (protocolIn(recording.events).name !== "raft" || diagnosis === undefined) return stuck;
+  return diagnosedAt(report, atEnd, stuck);
+}
+
+function diagnosedAt({ run, diagnosis, failure }: RunReport, atEnd: Search, stuck: Hit | undefined): Hit | undefined {
+  const [{ law, n }, { origin }, recording] = [run.violation!, failure!, atEnd.run];
+  if (run.stalls) return stalledAt(origin?.isCertain ? diagnosis!.broken[0] : undefined, run.stalls, recording);
+  const fact = origin?.isCertain ? undefined : serviceFactOf(diagnosis!);
   if (fact !== undefined)
     return SERVICE_FACT_LEADS[fact.kind](new Search(recording, { ...fact, nodes: fact.nodes ?? [], at: [n] }));
   if (origin === undefined) return stuck ?? BY_LAW.get(law)?.(atEnd, run.violation!);
-  const [broken] = diagnosis.broken;
-  return brokenAt(broken, recording, stuck);
+  const [broken] = diagnosis!.broken;
+  return brokenAt(broken, recording, stuck) ?? (origin.isCertain ? turnOf(broken, recording) : undefined);
+}
+
+function stalledAt(certain: Broken | undefined, story: readonly string[], recording: Recording): Hit | undefined {
+  return (certain && brokenAt(certain, recording, undefined)) ?? lastStall(recording, story);
+}
+
+/** Without a better lead, shows how the turn began in which a rule was certainly broken. */
+function turnOf({ servers, n }: Broken, recording: Recording): Hit | undefined {
+  return new Search(recording, { nodes: servers, at: [n] }).here("anything");
 }
 
 function serviceFactOf({ facts = [] }: Diagnosis): Fact | undefined {
@@ -60,29 +78,30 @@ function hitAt(search: Search, frame: string | undefined, note: string): Hit | u
       turn,
       n: lead.at[0],
       above: search.event?.kind === "overrun" ? 0.3 : 0.65,
-      column: Number(column),
+      column: column === undefined ? undefined : Number(column),
       note,
     }
   );
 }
 
 function thrownAt(search: Search, frames: readonly string[], message: string): Hit | undefined {
-  // These are V8's words for reading a property of a missing value.
-  const isMissing = message.includes("of undefined");
+  // These are V8's words for reading a property of a missing value, and Go's for a missing element.
+  const isMissing = /of undefined|out of range/.test(message);
   const inner = hitAt(search, frames[0], "the run stopped here");
   const isAccessor = isMissing && search.bodyOf(inner).split("\n").length <= ACCESSOR_LINES;
   const hit = (isAccessor ? hitAt(search, frames[1], "the run stopped in this call") : undefined) ?? inner;
-  return hit !== undefined && isMissing ? missingEntry(search, hit, isAccessor) : hit;
+  return (hit !== undefined && isMissing ? missingEntry(search, hit) : undefined) ?? hit;
 }
 
 /** A missing log entry may be the fault of the code that last moved the commit index, or the start of the log. */
-function missingEntry(search: Search, hit: Hit, isAccessor: boolean): Hit | undefined {
+function missingEntry(search: Search, hit: Hit): Hit | undefined {
   const isApplying = /appl/i.test(hit.line.text + hit.line.within.name);
   const hasSnapshot = search.past().some((event) => event.kind === "save" && !!event.snapshot);
   if (!hasSnapshot) return (isApplying ? search.latest("copiesCommit") : undefined) ?? hit;
   const usesOffset = /included|base|offset|snap|\w\(.*\)[\].]/i.test(hit.line.text);
+  const install = freshInstall(search);
+  if (!isApplying) return install?.turn === hit.turn ? { ...install, above: 0.5 } : hit;
   if (!usesOffset) return hit;
-  if (!isApplying) return isAccessor ? hit : undefined;
   const boot = search.back("boot");
-  return freshInstall(search) ?? (boot.lead.at[0] > search.back("apply").lead.at[0] ? boot.here("decodes") : undefined);
+  return install ?? (boot.lead.at[0] > search.back("apply").lead.at[0] ? boot.here("decodes") : undefined);
 }

@@ -1,7 +1,7 @@
 /** Says which action to look for, for each rule and law of Raft. A lead that isn't listed gets no frame. */
 import type { RuleName } from "../../explain/raft/rule";
 import { callbackOf, predicateOf, saverOf, sourceOfValue } from "./decisions";
-import type { ActionName } from "./actions";
+import { END_OF_LOG, type ActionName } from "./actions";
 import type { Hit, LawLocator, Locator, Search } from "./search";
 
 const INSTALL = /snapshot/i;
@@ -87,7 +87,9 @@ function earlyLeader(search: Search): Hit | undefined {
 function earlyCommit(search: Search): Hit | undefined {
   const assumed = search.latest("assumesMatch");
   if (assumed !== undefined) return assumed;
-  if (search.is("unfit-reply")) return setsMatch(search);
+  const source = setsMatch(search);
+  const isAssumed = source !== undefined && END_OF_LOG.test(source.line.text) && !/\bme\b/.test(source.line.text);
+  if (search.is("unfit-reply") || isAssumed) return source;
   const isKept = search.earlier.here("setsNext") && !/match/i.test(search.bodyOf(search.earlier.here("setsNext")));
   if (isKept) return search.earlier.here("setsNext");
   return search.is("earlier-term") ? setsMatch(search) : miscounted(search);
@@ -98,7 +100,9 @@ export function freshInstall(search: Search): Hit | undefined {
   const hit = search.latest("compacts");
   const applied = search.from(search.lead.at[0] - 1).back("apply").lead.at[0];
   const isInstall = hit && search.from(hit.n).back("deliver", INSTALL).turn === hit.turn;
-  return isInstall && hit.n > applied ? { ...hit, above: 0.2, note: "this ran when a snapshot arrived" } : undefined;
+  return isInstall && hit.n > Math.max(applied, search.back("boot").lead.at[0])
+    ? { ...hit, above: 0.2, note: "this ran when a snapshot arrived" }
+    : undefined;
 }
 
 export const RULE_LEADS: Partial<Record<RuleName, Locator>> = {
@@ -130,6 +134,10 @@ export const RULE_LEADS: Partial<Record<RuleName, Locator>> = {
   "commit-to-the-last-new-entry": commits,
   "majority-commits": earlyCommit,
   "own-term-commits": commits,
+  "match-index-is-acknowledged": setsMatch,
+  "applied-as-sent": latest("changesLog"),
+  "command-stays-as-taken": latest("changesLog"),
+  "confirmed-entries-survive": (search) => unsaved(search.back("crash"), /log|entries/i, "changesLog"),
   "applied-once-in-order": (search) => freshInstall(search) ?? search.here("applies"),
   "start-keeps-its-word": here("changesLog"),
   "saved-before-answered": notSaved,
@@ -151,7 +159,28 @@ function timedOutLeader(search: Search): Hit | undefined {
   return caller === undefined || search.bodyOf(caller).includes("setTimeout") ? search.latest("leads") : caller;
 }
 
+/** A server that has compacted nothing since its boot still has the snapshot that it restored. */
+function wrongSnapshot(search: Search): Hit | undefined {
+  const [compaction, restoration] = [search.latest("compacts"), restores(search)];
+  const isRestored =
+    restoration !== undefined &&
+    (compaction === undefined || compaction.turn === restoration.turn || compaction.n < restoration.n);
+  return isRestored ? restoration : shifted(compaction, 0.3);
+}
+
+/** If two servers apply different commands, one of them has usually lost an entry. */
+function lastCut(search: Search): Hit | undefined {
+  const cuts = search.lead.nodes.flatMap((_, i) => search.on(i).latest("cutsLog") ?? []);
+  return cuts
+    .filter(({ turn }) => turn.trigger?.kind === "deliver")
+    .sort((a, b) => b.n - a.n)
+    .at(0);
+}
+
 export const LAW_LEADS: Record<string, LawLocator> = {
+  submission: (search) => (search.turn?.trigger?.kind === "boot" ? search.here("decodes") : undefined),
+  "snapshots-cover-what-was-applied": wrongSnapshot,
+  "same-command-same-index": lastCut,
   "start-keeps-its-promise": (search) => (search.event?.kind === "started" ? search.here("anything") : undefined),
   "committed-by-a-majority": (search) => search.on(Infinity).latest("tellsOtherCommit"),
 };

@@ -7,6 +7,7 @@ import type { RanLine, RunLines } from "../branches/lines-that-ran";
 import type { LoggedTurn } from "../branches/logged-turns";
 import type { Report } from "../branches/probed";
 import { ACTIONS, type Action, type ActionName } from "./actions";
+import { respelled } from "./go-syntax";
 import { placeAt } from "./site";
 
 /** A line, and the turn in which it ran. */
@@ -41,13 +42,16 @@ export interface Recording {
 }
 
 const SERVICE_FILE = /server|client|clerk|kv|service|machine|session/i;
-const PRINTS = /^\s*(if \([\w.]*debug\w*\) )?(console\.\w+|(this\.)?(debug\w*|trace|dprintf|log))\(/i;
+/** In Go, the folder tells Raft from a service. */
+const GO_RAFT_FILE = /(^|\/)raft[^/]*\/.*\.go$/;
+const PRINTS =
+  /^\s*(if \([\w.]*debug\w*\) )?(console\.\w+|(\w+\.)?(debug\w*|trace|d?print(f|ln)?|logf)|(this\.)?log)\(/i;
 /** Longer lines are cut, which bounds the time that a pattern can take. */
 const LINE_MAX = 240;
 
-/** Returns a line without its comment. A line that only prints counts as empty. */
+/** Returns a line without its comment, spelled as in TypeScript. A line that only prints counts as empty. */
 export function codeOf(text: string): string {
-  return PRINTS.test(text) ? "" : text.slice(0, LINE_MAX).replace(/\/\/.*/, "");
+  return PRINTS.test(text) ? "" : respelled(text.slice(0, LINE_MAX).replace(/\/\/.*/, ""));
 }
 
 /** Leaves out the statement that follows a condition on the same line. */
@@ -59,10 +63,13 @@ function executedPart({ text, outcome }: RanLine): string {
   return outcome === "false" ? conditionOf(text) : codeOf(text);
 }
 
+function mayHold(file: string, isOfService: boolean): boolean {
+  if (file.endsWith(".go")) return GO_RAFT_FILE.test(file) !== isOfService;
+  return !(isOfService ? /raft/i : SERVICE_FILE).test(file);
+}
+
 function lineWith({ patterns, isOfService }: Action, lines: readonly RanLine[]): RanLine | undefined {
-  const own = lines.filter(
-    ({ file, part }) => part !== "head" && (isOfService ? !/raft/i.test(file) : !SERVICE_FILE.test(file)),
-  );
+  const own = lines.filter(({ file, part }) => part !== "head" && mayHold(file, isOfService === true));
   return patterns.flatMap((pattern) => own.find((line) => pattern.test(executedPart(line))) ?? []).at(0);
 }
 

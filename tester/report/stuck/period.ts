@@ -14,6 +14,7 @@ export interface Timed {
 }
 
 export interface Wait extends Timed {
+  id: number;
   probe: Probe;
   /** The position of its report in the turn. */
   position: number;
@@ -90,7 +91,7 @@ export class Period {
       if (!/ [+-]/.test(timed.turn.probed)) continue;
       for (const [position, { probe, result }] of this.run.lines.reportsOf(timed.turn).entries()) {
         const [, sign, id, object] = (probe.kind === "wait" && /^([+-])(\d+) ?(.*)/.exec(result)) || [];
-        if (sign === "+") open.set(id, { ...(open.get(id) ?? { ...timed, probe, position }), object });
+        if (sign === "+") open.set(id, { ...(open.get(id) ?? { ...timed, id: Number(id), probe, position }), object });
         if (sign === "-") open.delete(id);
       }
     }

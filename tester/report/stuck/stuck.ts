@@ -1,9 +1,13 @@
 /** Explains a run that made no progress: who is stuck, and where in the code. It says only what the recording shows. */
+import type { Fact } from "../../explain/diagnosis";
 import { absentServers } from "../../explain/absent-servers";
 import type { RunReport } from "../../explain/run-report";
+import type { Violation } from "../../laws/violation";
 import { protocolIn } from "../../protocols/protocols";
 import { Search, type Hit, type Locator, type Recording } from "../frame/search";
 import { ELECTION_LEADS } from "./election-leads";
+import { isDeadlock } from "./held-goroutines";
+import { keptLock } from "./locks";
 import { OPERATION_LEADS } from "./operation-leads";
 import { REPLICATION_LEADS } from "./replication-leads";
 
@@ -11,6 +15,8 @@ export interface Stuck {
   hit: Hit | undefined;
   /** What stopped or keeps repeating, where in the code, and which servers are absent. */
   sentences: string[];
+  /** Whether a lock is never released. That explains more than any rule or stack. */
+  isLocked?: true;
 }
 
 const RAFT_LEADS: Record<string, Locator> = { ...ELECTION_LEADS, ...REPLICATION_LEADS, ...OPERATION_LEADS };
@@ -21,11 +27,19 @@ export function stuckIn({ run, diagnosis, failure }: RunReport, recording: Recor
   const facts = Object.keys(leads).flatMap((kind) => diagnosis?.facts?.find((each) => each.kind === kind) ?? []);
   // If a server has broken a rule, a leader that steps down is probably its victim.
   const fact = facts.find(({ kind }) => kind !== "steps-down" || failure?.origin === undefined);
-  if (fact === undefined || run.stalls) return undefined;
   const { n } = run.violation!;
+  const keeper = keeperOf(run.violation!, fact, recording);
+  if (keeper !== undefined) return { hit: keeper, sentences: [keeper.says!], isLocked: true };
+  if (fact === undefined || run.stalls) return undefined;
   const { nodes = [], at = [n] } = fact;
   const hit = leads[fact.kind](new Search(recording, { ...fact, nodes, at }));
   const naming = nodes.length > 0 ? undefined : facts.find((each) => each.nodes !== undefined);
   const absent = nodes.length > 0 ? absentServers(recording.events, at[0], nodes[0]) : undefined;
   return { hit, sentences: [naming?.text, fact.text, hit?.says, absent].flatMap((text) => text ?? []) };
+}
+
+/** Looks for a lock that is never released, in a deadlock or where a fact says that progress stopped. */
+function keeperOf(violation: Violation, fact: Fact | undefined, recording: Recording): Hit | undefined {
+  if (fact === undefined && !isDeadlock(violation)) return undefined;
+  return keptLock(recording, [...new Set([...(fact?.nodes ?? []), ...violation.servers])], violation.n);
 }

@@ -12,6 +12,9 @@ export interface Runnable {
   runner: Runner;
 }
 
+/** A longer trace is usually a storm. Repeating it with instrumentation takes long, and often fails. */
+const INSTRUMENTED_TRACE_MAX = 8_000_000;
+
 export class Inspector {
   /** By token. An early failure is reported twice, and shouldn't be rerun twice. */
   private readonly known = new Map<string, Promise<Inspection | undefined>>();
@@ -29,8 +32,8 @@ export class Inspector {
   }
 
   /** Returns undefined if the run can't be repeated. Its verdict stands, and the reports omit what is missing. */
-  of(run: RunOutcome): Promise<Inspection | undefined> {
-    if (!this.has(run)) this.known.set(run.token, this.inspect(run));
+  of(run: RunOutcome, trace: string): Promise<Inspection | undefined> {
+    if (!this.has(run)) this.known.set(run.token, this.inspect(run, trace));
     return this.known.get(run.token)!;
   }
 
@@ -39,8 +42,9 @@ export class Inspector {
     void this.instrumented?.then((built) => built?.runner.close());
   }
 
-  private async inspect(run: RunOutcome): Promise<Inspection | undefined> {
+  private async inspect(run: RunOutcome, trace: string): Promise<Inspection | undefined> {
     if (this.isClosed) return undefined;
+    if (trace.length > INSTRUMENTED_TRACE_MAX) return replayed(run, this.graded);
     const instrumented = await (this.instrumented ??= this.instrument().catch(() => undefined));
     return (instrumented && (await replayed(run, instrumented))) ?? replayed(run, this.graded);
   }

@@ -63,7 +63,7 @@ export class Reports {
     if (!isWanted || trace === undefined || shown === undefined) return result;
     return needsOnlyScore?.() && !this.inspector.has(shown)
       ? result
-      : { ...result, ...(await this.inspector.of(shown)) };
+      : { ...result, ...(await this.inspector.of(shown, trace)) };
   }
 
   /** Explains one of a lab part's failures by comparing it with other runs. */

@@ -1,0 +1,81 @@
+/** Tests what the instrumented build of a Go program reports, and the code frames that come from it. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { inScratchFolder } from "../../tester/base/platform/scratch-folder";
+import { findScenario } from "../../tester/course/registry";
+import type { Inspected } from "../../tester/engine/trace/inspected";
+import { withRunReport } from "../../tester/explain/explain";
+import { reportsIn } from "../../tester/report/branches/probed";
+import { codeContextOf } from "../../tester/report/code-context";
+import { compileIn } from "../../tester/run/gate/compile-in-child";
+import { runOnce } from "../../tester/run/run";
+import { runSuite } from "../../tester/run/suite-in-children";
+import { loadProgram } from "../../tester/submission/load";
+import { HAS_GO, writeForm } from "./forms.fixture";
+import type { GoChange } from "./wrong-forms";
+
+const withGo = HAS_GO ? test : test.skip;
+if (!HAS_GO) process.stdout.write("skipped: no Go\n");
+
+const SCENARIO = findScenario("2a", "initial-election")!;
+
+/** Adds a file to the reference, and starts one of its functions at each boot. */
+function adding(text: string, call: string): GoChange[] {
+  return [
+    ["raft/added.go", "", text],
+    ["raft/raft.go", "\treturn rf\n", `\tgo ${call}\n\treturn rf\n`],
+  ];
+}
+
+withGo("an instrumented build makes the same run, and reports its values and waits", () =>
+  inScratchFolder(async (folder) => {
+    const awkward = readFileSync(join(__dirname, "awkward", "awkward.go"), "utf8");
+    writeForm(adding(awkward, 'awkward(make(chan int), "text")'), folder);
+    const run = async (isInstrumented: boolean) => {
+      const compiled = await compileIn({ kind: "none" }, folder, "raft", { isInstrumented });
+      if (!compiled.ok) throw new Error(JSON.stringify(compiled.problems));
+      const states: Inspected[] = [];
+      const { outcome } = await runOnce(await loadProgram(compiled.program), SCENARIO, 1, "", { states });
+      return { outcome, states, probes: compiled.program.probes };
+    };
+    const [plain, { outcome, states, probes }] = [await run(false), await run(true)];
+    expect([outcome.traceHash, plain.probes]).toEqual([plain.outcome.traceHash, undefined]);
+    expect(states.filter(({ ran }) => ran === undefined)).toEqual([]);
+    const reports = states.flatMap(({ probed = "" }) => reportsIn(probed, probes!));
+    const said = reports.map(
+      ({ probe, result }) => `${probe.text}: ${result.replace(/^([+-])\d+ ?(?= |$|[a-z])/, "$1")}`,
+    );
+    expect(said).toEqual(
+      expect.arrayContaining([
+        "state: cross",
+        "state == cross: true",
+        "len(list): 1",
+        "hook(sign(n)): 2",
+        "range ch: +channel",
+        "time.Sleep(time.Millisecond): +timer",
+        expect.stringMatching(/\.Call\(.*: \+reply 1$/),
+      ]),
+    );
+    expect(said.filter((each) => each.startsWith("range ch: ")).at(-1)).toMatch(/: -/);
+  }),
+);
+
+withGo.each([
+  [
+    "if rf.me >= 0 {\nreturn\n}",
+    6,
+    /^Since .*, S\d has waited at .* for rf.mu. .* added.go:4 .*passed added.go:6 without/,
+  ],
+  ["full := make(chan int)\nfull <- 1", 6, /still holds it while it waits at added.go:6 to send on full.$/],
+  ["println()\nrf.GetState()", 6, /The same goroutine locked it at added.go:4 at .*, and still holds it.$/],
+])("the frame shows what keeps a lock: %j", (body, line, sentence) =>
+  inScratchFolder(async (impl) => {
+    const code = `package raft\nimport "time"\nfunc (rf *Raft) keep() { time.Sleep(time.Millisecond)\nrf.mu.Lock()\n${body}\nrf.mu.Unlock()\n}`;
+    writeForm(adding(code, "rf.keep()"), impl);
+    const seeds = { kind: "range", first: 1, last: 1 } as const;
+    const options = { impl, scenarios: [SCENARIO], seeds, base: 1, edits: "", jobs: 1, keepGoing: false };
+    const { scenarios } = await runSuite({ ...options, inspects: "failed" });
+    const { site, stuck } = codeContextOf(withRunReport(scenarios[0]));
+    expect([site?.file, site?.line, stuck]).toEqual(["raft/added.go", line, [expect.stringMatching(sentence)]]);
+  }),
+);

@@ -1,0 +1,119 @@
+/** Explains a Go server whose goroutines wait for a lock that is never released: who took it, and what kept it. */
+import { secondsOf, type NodeId } from "../../engine/trace/event";
+import type { SourceLine } from "../branches/lines-that-ran";
+import type { Hit, Recording } from "../frame/search";
+import type { Spot } from "./outline";
+import { Period, placeOf, timeOf, type Timed, type Wait } from "./period";
+
+/** A lock that has been held for less time may still be released. */
+const KEPT_US = 1_000_000;
+
+/** The most calls to follow from a wait up to the function that took the lock. */
+const CALLS_MAX = 3;
+
+/** What `Inspected.probed` says about the holder of a lock. */
+interface Hold {
+  waiter: Wait;
+  /** Undefined if the holder has ended. */
+  holder: Wait | undefined;
+  taken: SourceLine;
+  atUs: number;
+  /** The last `return`, `break`, `continue` or closing brace that the holder has passed in the function that took the lock. */
+  exit: SourceLine | undefined;
+}
+
+/** Returns the line that keeps a lock of one of these nodes at event `n`, with sentences about it. */
+export function keptLock(run: Recording, nodes: readonly NodeId[], n: number): Hit | undefined {
+  if (!run.code.probes?.[0]?.file.endsWith(".go")) return undefined;
+  for (const node of nodes) {
+    const period = new Period(run, node, 0, n);
+    const holds = period.life.some(({ kind }) => kind === "crash") ? [] : holdsIn(period);
+    const oldest = holds.find(({ atUs }) => run.events[n].atUs - atUs >= KEPT_US);
+    const hit = oldest && keeperOf(period, lastInChain(oldest, holds));
+    if (hit !== undefined) return hit;
+  }
+  return undefined;
+}
+
+function holdsIn(period: Period): Hold[] {
+  const waits = period.openWaits();
+  return waits.flatMap((waiter) => {
+    const [, id, probe, atUs, line] = /^lock (\d+) (\d+) (\d+) (\d+)$/.exec(waiter.object)?.map(Number) ?? [];
+    const taken = period.run.code.probes?.[probe];
+    const holder = waits.find((each) => each.id === id);
+    if (taken === undefined || (id !== 0 && holder === undefined)) return [];
+    return { waiter, holder, taken, atUs, exit: line === 0 ? undefined : { file: taken.file, line } };
+  });
+}
+
+/** A holder may itself wait for a lock. Follows such waits to their end, or until they would repeat. */
+function lastInChain(first: Hold, all: readonly Hold[]): Hold {
+  const chain = new Set([first]);
+  for (const { holder } of chain) chain.add(all.find(({ waiter }) => waiter === holder) ?? first);
+  return [...chain].at(-1)!;
+}
+
+function keeperOf(period: Period, hold: Hold): Hit | undefined {
+  const { waiter, holder, taken, atUs, exit } = hold;
+  const lock = waiter.probe.text.replace(/\.R?Lock\(\)$/, "");
+  const waiting = `Since ${timeOf(waiter)}, ${period.name} has waited at ${placeOf(waiter.probe)} for ${lock}.`;
+  const who = holder === waiter ? "The same goroutine" : "A goroutine";
+  const locked = `${waiting} ${who} locked it at ${placeOf(taken)} at ${secondsOf(atUs)}`;
+  if (exit !== undefined && hasLeft(period, hold, exit)) {
+    const says = `${locked}, and passed ${placeOf(exit)} without unlocking it.`;
+    return { ...period.hitAt(turnOfExit(period, hold), exit, 0.6, []), note: `${lock} is still locked`, says };
+  }
+  // The holder may be waiting for a goroutine that the tester has stalled.
+  if (holder === undefined || holder.object === "lock") return undefined;
+  const says = `${locked}, and still holds it${holder === waiter ? "" : ` while it waits ${waitText(holder)}`}.`;
+  const call = holder.object === "channel" ? undefined : callOf(period, holder.probe, taken);
+  const note = `it ${call === undefined ? "waits" : "calls this"} with ${lock} locked`;
+  return { ...period.hitAt(holder, call ?? holder.probe, 0.7), note, says };
+}
+
+/** Whether the holder left the code that should have released the lock. A `return` that calls a function may not have ended. */
+function hasLeft({ outline }: Period, { waiter, holder, taken }: Hold, exit: SourceLine): boolean {
+  if (holder === undefined) return true;
+  const text = outline.textAt(exit);
+  if (!/\b(continue|break|goto)\b/.test(text)) return !text.includes("(");
+  return holder === waiter && waiter.probe.file === taken.file && waiter.probe.line <= taken.line;
+}
+
+function turnOfExit(period: Period, { waiter, atUs, exit }: Hold): Timed {
+  const ranExit = ({ turn, event }: Timed): boolean =>
+    event.atUs >= atUs &&
+    period.run.lines.linesOf(turn).some(({ file, line }) => file === exit!.file && line === exit!.line);
+  const turns = period.turns.toReversed();
+  return turns.find(ranExit) ?? turns.find(({ event }) => event.atUs >= atUs) ?? waiter;
+}
+
+function waitText({ probe, object }: Wait): string {
+  const place = `at ${placeOf(probe)}`;
+  const [, sentOn] = /^([^<]+?) ?<-/.exec(probe.text) ?? [];
+  if (object === "channel") return sentOn === undefined ? `${place} for a channel` : `${place} to send on ${sentOn}`;
+  if (object.startsWith("lock")) return `${place} for another lock`;
+  if (object.startsWith("reply")) return `${place} for a reply`;
+  return object === "timer" ? `${place} for a timer` : place;
+}
+
+/**
+ * Returns a call that leads to a wait from the function that took the lock, if there is only one such path. A call in a helper's
+ * loop comes first, because it often lacks a `go`.
+ */
+function callOf({ outline }: Period, wait: SourceLine, taken: SourceLine): SourceLine | undefined {
+  const [inner, outer] = [wait, taken].map((place) => outline.spotAt(place));
+  if (inner === undefined || outer === undefined) return undefined;
+  const isInLocker = ({ branch }: Spot): boolean => outline.functionOf(branch) === outline.functionOf(outer.branch);
+  const isInLoop = ({ branch }: Spot): boolean => outline.around(branch).some((each) => outline.isLoop(each));
+  const longer = (path: Spot[]): Spot[][] =>
+    outline
+      .callersOf(outline.functionOf(path[0].branch))
+      .flatMap((caller) => (/^\s*go /.test(outline.textAt(caller)) ? [] : [[caller, ...path]]));
+  let paths = isInLocker(inner) ? [] : [[inner]];
+  for (let calls = 0; calls < CALLS_MAX; calls++) {
+    paths = paths.flatMap(longer);
+    const own = paths.filter(([first]) => isInLocker(first) && first.line > taken.line);
+    if (own.length > 0) return own.length === 1 ? (own[0].slice(1, -1).find(isInLoop) ?? own[0][0]) : undefined;
+  }
+  return undefined;
+}
