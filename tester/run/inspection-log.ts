@@ -10,11 +10,14 @@ export class InspectionLog {
   private lastChars = 0;
   /** The oldest turn whose values may still be dropped. */
   private oldest = 0;
+  /** The probes that have begun a wait. The end of a wait looks like a negative number, so only its probe tells them apart. */
+  private readonly waits = new Set<string>();
 
   constructor(private readonly states: Inspected[]) {}
 
   add(turn: Inspected): void {
     this.states.push(turn);
+    for (const [, probe] of turn.probed?.matchAll(/^(\d+) \+\d/gm) ?? []) this.waits.add(probe);
     if (this.firstChars < FIRST_CHARS) {
       this.firstChars += turn.probed?.length ?? 0;
       this.oldest = this.states.length;
@@ -27,7 +30,6 @@ export class InspectionLog {
   private dropValues(turn: Inspected): void {
     const { probed = "" } = turn;
     this.lastChars -= probed.length;
-    // Waits must stay, and their results start with a sign.
-    turn.probed = probed.replace(/^\d+ [^+-].*\n/gm, "");
+    turn.probed = probed.replace(/(\d+) [^\n]*\n/g, (report, probe: string) => (this.waits.has(probe) ? report : ""));
   }
 }
