@@ -18,3 +18,7 @@ test.each([
 ])("under the same law, the rules %j and then %j give %s", (old, now, likeness) => {
   expect(likenessOf(breaking(old), breaking(now))).toBe(likeness);
 });
+
+test("a run without a diagnosis may have the same cause", () => {
+  expect(likenessOf(breaking(["a"]), runReportOf(FAILED, undefined))).toBe("unknown");
+});

@@ -10,7 +10,8 @@ export function likenessOf(old: RunReport, now: RunReport): Likeness {
   if (a === undefined || b === undefined || now.run.verdict !== "fail" || a.law !== b.law) return "different";
   if (a.frames.length > 0) return errorKey(a.what) === errorKey(b.what) ? "same" : "different";
   const [rule] = provenRules(old);
-  if (rule === undefined) return "unknown";
+  // A run without a trace has no diagnosis, so it may well break the rule.
+  if (rule === undefined || now.diagnosis === undefined) return "unknown";
   return provenRules(now).includes(rule) ? "same" : "different";
 }
 
