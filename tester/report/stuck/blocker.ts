@@ -92,8 +92,8 @@ export function blockerOf(period: Period, targets: readonly Spot[], peer?: NodeI
   const [waits, turns] = [period.openWaits(), turnsOf(period, peer)];
   const levels = callChain(period, targets);
   const all = levels.flat();
-  const isNew = ({ turn }: Timed): boolean => period.turns.some((each) => each.turn === turn);
-  const newWaits = waits.filter(isNew);
+  const newTurns = new Set(period.turns.map(({ turn }) => turn));
+  const newWaits = waits.filter(({ turn }) => newTurns.has(turn));
   const definite = waitBefore(period, [...all, ...timerSetters(period, all)], newWaits);
   if (definite?.kind === "wait") return definite;
   // The handler of a reply may send again, but rightly doesn't if all is well. It is in the way only if it ends a loop.

@@ -28,7 +28,11 @@ function precedes({ outline }: Period, wait: Spot, spot: Spot): boolean {
 export function waitBefore(period: Period, spots: readonly Spot[], waits: readonly Wait[]): Blocker | undefined {
   const { outline } = period;
   const latestUs = period.run.events[period.to].atUs - Math.max(LONG_US, period.lengthUs / 2);
-  const long = waits.filter(({ event }) => event.atUs <= latestUs);
+  // Thousands of tasks may wait at one place, so only the newest one at each is examined.
+  const places = new Set<Wait["probe"]>();
+  const long = waits
+    .toReversed()
+    .filter(({ event, probe }) => event.atUs <= latestUs && !places.has(probe) && places.add(probe));
   const holdsUp = (at: readonly Spot[]): boolean => at.some((each) => spots.some((to) => precedes(period, each, to)));
   const spotsOf = ({ probe }: Wait): Spot[] => [outline.spotAt(probe) ?? []].flat();
   // Go has no `await` at the call of a function that blocks.
@@ -38,7 +42,7 @@ export function waitBefore(period: Period, spots: readonly Spot[], waits: readon
           .flatMap(({ branch }) => outline.callersOf(outline.functionOf(branch)))
           .filter((caller) => !/^\s*go /.test(outline.textAt(caller)))
       : [];
-  const wait = long.findLast((each) => holdsUp(spotsOf(each))) ?? long.findLast((each) => holdsUp(callersOf(each)));
+  const wait = long.find((each) => holdsUp(spotsOf(each))) ?? long.find((each) => holdsUp(callersOf(each)));
   return wait && blockerAt(period, wait);
 }
 

@@ -33,9 +33,10 @@ function waitingIn(end: Ending, { send, request }: SeenCall): string {
 
 /** Finds a candidate that received a majority of the votes while it was still in their term, but never led that term. */
 function ignoredVotes(end: Ending, answered: readonly SeenCall[]): Fact[] {
+  const states = groupBy(end.eventsOf("state"), ({ server }) => server);
   const isInTime = (call: SeenCall): boolean => {
     const { n } = end.returnOf(call)!;
-    const state = end.eventsOf("state", call.send.server).findLast((each) => each.n < n);
+    const state = states.get(call.send.server)?.findLast((each) => each.n < n);
     return state?.term === call.request!.term && end.world.server(call.send.server).incarnation === call.incarnation;
   };
   const grants = answered.filter((call) => call.reply!.yes && !call.isProbe && isInTime(call));
