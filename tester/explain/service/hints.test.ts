@@ -197,7 +197,7 @@ test("an applied write that is missing from a reply is reported as a fact, witho
 test("reports a leader that applies a write but doesn't reply", () => {
   const clients = new Clients();
   clients.waits();
-  expect(clients.facts("operation")[0]).toMatch(/^S0 received C0's request .* left it unanswered/);
+  expect(clients.facts("operation")[0]).toMatch(/^S0 left C0's request unanswered/);
 });
 
 test("reports a leader that applies an entry with a get's key but doesn't reply", () => {
@@ -205,7 +205,7 @@ test("reports a leader that applies an entry with a get's key but doesn't reply"
   clients.lead(0, true);
   clients.waitsForGet();
   expect(clients.facts("operation")).toEqual([
-    expect.stringMatching(/^S0 left C0's request unanswered for 4\.002 s\. It applied an entry for it/),
+    expect.stringMatching(/^S0 left C0's request unanswered for 4\.002 s\. It applied a matching entry/),
   ]);
 });
 
@@ -275,7 +275,7 @@ describe("a get is stuck", () => {
 test("reports a clerk that contacts only one follower", () => {
   const clients = new Clients();
   clients.refusedGet(8);
-  expect(clients.facts("operation").at(-1)).toMatch(/^The last 4 requests for C0's get went to S0\./);
+  expect(clients.facts("operation").at(-1)).toMatch(/^C0 waits for its get\. Its last 4 requests went to S0,/);
 });
 
 test.each([

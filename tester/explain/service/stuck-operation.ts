@@ -34,12 +34,14 @@ function silence(run: ServiceRun, { invoke, ok }: Operation, { n, atUs }: Violat
   };
 }
 
-/** Returns the entry of a request, if the server applied it before it replied. The entry holds the request's values. */
+/** Returns an entry that holds a request's values, if the server applied one before it replied. It may be another request's. */
 function appliedFor(run: ServiceRun, { send, arrival, answer }: Attempt): EventOf<"apply"> | undefined {
   const values = Object.values(fieldsOf(send.args)).filter((value) => !/^(get|put|append|)$/i.test(String(value)));
+  const holds = (command: string, text: string): boolean =>
+    /^\d+$/.test(text) ? command.split(/\D+/).includes(text) : command.includes(text);
   const texts = values.map((value) => JSON.stringify(value));
   const applies = run.appliesBetween(send.to, arrival!.n, answer?.n);
-  return texts.length === 0 ? undefined : applies.find(({ command }) => texts.every((text) => command.includes(text)));
+  return texts.length === 0 ? undefined : applies.find(({ command }) => texts.every((text) => holds(command, text)));
 }
 
 /** The events of a request on its server: its end, its arrival, and the apply of its entry if there is one. */
@@ -60,7 +62,7 @@ function longestWait(run: ServiceRun, { invoke, attempts }: Operation, end: Viol
   const applied = appliedFor(run, attempt);
   const deposed = attempt.isAtLeader ? own.find(({ kind }) => kind === "state") : undefined;
   const lost = deposed === undefined ? "" : ` It stopped being leader at ${secondsOf(deposed.atUs)}.`;
-  const meanwhile = applied === undefined ? lost : ` It applied an entry for it at ${secondsOf(applied.atUs)}.`;
+  const meanwhile = applied === undefined ? lost : ` It applied a matching entry at ${secondsOf(applied.atUs)}.`;
   const lastN = attempt.answer === undefined ? end.n : run.turnOf(attempt.answer)!.trigger.n - 1;
   return {
     text: `${run.name(arrival.server)} left ${run.name(invoke.server)}'s request unanswered for ${secondsOf(waitUs)}.${meanwhile}`,
