@@ -19,6 +19,18 @@ test("if no action is recognized, the frame shows how the turn began, and a give
   expect(codeContextOf({ ...result, code: { ...result.code, texts: {} } }).site).toBeUndefined();
 });
 
+test("if the search for a line throws, only the frame is missing", async () => {
+  const result = await inspected(FORGETFUL);
+  const branches = result.code.branches!.map((branch) => ({ ...branch, kind: "block" as const, within: -1 }));
+  expect(codeContextOf({ ...result, code: { ...result.code, branches } })).toEqual({ printed: [] });
+});
+
+test("a line that throws late in a long loop shows no value of an earlier pass", async () => {
+  const members =
+    "begin() {\nconst rows = Array(30).fill({ x: 7 });\nfor (let i = 0; ; i++) {\nthis.x = rows[i].x;\n}\n}";
+  expect(codeContextOf(await inspected(members)).site!.values).toEqual([{ text: "i", value: "30" }]);
+});
+
 test("an error in a one-line accessor is framed at its caller", async () => {
   const members =
     "begin() {\nsetTimeout(() => this.ring(), 9);\n}\nring() {\nthis.at(1);\n}\nat(i) { return [][i].x; }";

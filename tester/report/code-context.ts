@@ -3,12 +3,13 @@ import { shownLine, type Shown } from "../base/text/shown";
 import { nameOf, secondsOf, type EventOf, type TraceEvent } from "../engine/trace/event";
 import type { ExplainedResult } from "../explain/explain";
 import { traceOf } from "../explain/parsed-trace";
+import type { RunReport } from "../explain/run-report";
 import { withoutKitWarnings } from "../run/story";
 import { IMPORTABLE } from "../submission/imports";
 import { RunLines } from "./branches/lines-that-ran";
 import { conditionNote } from "./branches/ran-line";
 import { locate } from "./frame/locate";
-import type { Hit } from "./frame/search";
+import type { Hit, Recording } from "./frame/search";
 import { placeAt, type Site } from "./frame/site";
 import { stuckIn } from "./stuck/stuck";
 import { printsIn, type Print } from "./terminal/server-logs";
@@ -32,17 +33,24 @@ export function codeContextOf(result: Inspection): CodeContext {
   const { events } = traceOf(runReport.run, trace);
   const isTypeScript = Object.keys(code.texts ?? {}).some((file) => IMPORTABLE.test(file));
   const printed = printedBefore(runReport, isTypeScript ? events : withoutKitWarnings(events));
-  const lines = new RunLines(events, states, code);
-  const recording = { events, code, lines };
+  try {
+    return { printed, ...findingsIn(runReport, { events, code, lines: new RunLines(events, states, code) }) };
+  } catch {
+    // The search reads the submission's code and data, which can take any form. The failure must still be reported.
+    return { printed };
+  }
+}
+
+function findingsIn(runReport: RunReport, recording: Recording): Omit<CodeContext, "printed"> {
+  const { events, code, lines } = recording;
   const { hit: stuckAt, sentences, isLocked } = stuckIn(runReport, recording) ?? {};
   const stuck = sentences?.map(shownLine);
   const hit = isLocked ? stuckAt : locate(runReport, recording, stuckAt);
   const place = hit && placeAt(code, hit.line.file, hit.line.line);
-  if (hit === undefined || place === undefined) return { printed, stuck, isLocked };
+  if (hit === undefined || place === undefined) return { stuck, isLocked };
   const when = `on ${nameOf(hit.turn.server, runReport.run.stats.servers)} at ${secondsOf(events[hit.n].atUs)}`;
   const values = lines.valuesOf(hit.turn, hit.line, hit.execution);
   return {
-    printed,
     stuck,
     isLocked,
     site: { ...place, n: hit.n, when, above: hit.above, column: hit.column, values, ...noteOf(hit) },
@@ -55,10 +63,7 @@ function noteOf({ note, line }: Hit): Pick<Site, "note" | "isOfCondition"> {
   return outcome === undefined ? { note: "this line ran" } : { note: outcome, isOfCondition: true };
 }
 
-function printedBefore(
-  { run, failure, diagnosis }: NonNullable<Inspection["runReport"]>,
-  all: TraceEvent[],
-): CodeContext["printed"] {
+function printedBefore({ run, failure, diagnosis }: RunReport, all: TraceEvent[]): CodeContext["printed"] {
   const printedIf = (isKept: (log: EventOf<"log">) => boolean): Print[] =>
     printsIn({ events: all.filter((event) => event.kind !== "log" || isKept(event)) });
   const first = failure?.origin && diagnosis!.broken[0];

@@ -109,7 +109,8 @@ export class RunLines {
    * least. If all read the same, it is known only if nothing ran after it.
    */
   private executionOf(turn: LoggedTurn, place: SourceLine): Report[] | undefined {
-    const executions = this.executionsOf(turn, place);
+    // A long loop may also report the end of an earlier pass, which starts with another probe.
+    const executions = this.executionsOf(turn, place).filter(([{ probe }], _, all) => probe === all.at(-1)![0].probe);
     const hasThrown = turn.frames.some((frame) => `${placeIn([frame])}:`.startsWith(`${place.file}:${place.line}:`));
     if (!hasThrown || executions.length === 1) return executions.at(-1);
     const [least, ...others] = executions.sort((a, b) => a.length - b.length);

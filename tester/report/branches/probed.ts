@@ -20,12 +20,13 @@ export function reportsIn(probed: string, probes: readonly Probe[]): Report[] {
   });
 }
 
-/** Splits the reports of one statement into its executions. A probe reports once in each. */
+/** Splits the reports of one statement into its executions. A probe reports once in each, and the first probe always starts one. */
 export function executionsOf(reports: readonly Report[]): Report[][] {
   const executions: Report[][] = [];
   for (const report of reports) {
     const last = executions.at(-1);
-    if (last === undefined || last.some(({ probe }) => probe === report.probe)) executions.push([report]);
+    const isRepeat = [reports[0], ...(last ?? [])].some(({ probe }) => probe === report.probe);
+    if (last === undefined || isRepeat) executions.push([report]);
     else last.push(report);
   }
   return executions;

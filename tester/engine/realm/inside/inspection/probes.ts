@@ -1,5 +1,5 @@
 /** The kit's side of the probes that compiler/probes.ts adds to an inspected script. `Inspected.probed` describes the result. */
-import { bare, follow, inherits, PromiseBuiltin } from "../builtins";
+import { bare, follow, inherits, keys, PromiseBuiltin } from "../builtins";
 import { isProxy } from "./replica";
 import { markEffects, outbox } from "../outbox";
 import { valueText } from "./value-text";
@@ -11,10 +11,9 @@ const PromisePrototype = PromiseBuiltin.prototype;
 
 let reported = "";
 let counts = bare<number>();
-/** The probes that have exceeded their limit in this turn, and the last value of each. */
-let busy = bare<number>();
-let busyCount = 0;
-let lastValues = bare<unknown>();
+/** The probes that have exceeded their limit in this turn, and the last evaluation of each. */
+let busy = bare<{ order: number; value: unknown }>();
+let lastOrder = 0;
 let lastWait = 0;
 
 function report(probe: number, result: string): void {
@@ -24,8 +23,20 @@ function report(probe: number, result: string): void {
 function evaluated(probe: number, value: unknown): void {
   const count = (counts[probe] = (counts[probe] ?? 0) + 1);
   if (count <= REPORTS_MAX) return report(probe, valueText(value));
-  if (count === REPORTS_MAX + 1) busy[busyCount++] = probe;
-  lastValues[probe] = value;
+  busy[probe] = { order: ++lastOrder, value };
+}
+
+/** Reports the last evaluations in their order, so that one from an earlier pass of a loop isn't taken for part of the last pass. */
+function reportBusy(): void {
+  const probes = keys(busy);
+  const byOrder = bare<number>();
+  for (let i = 0; i < probes.length; i++) byOrder[busy[+probes[i]!]!.order] = +probes[i]!;
+  // An object lists its integer keys in ascending order.
+  const orders = keys(byOrder);
+  for (let i = 0; i < orders.length; i++) {
+    const probe = byOrder[+orders[i]!]!;
+    report(probe, valueText(busy[probe]!.value));
+  }
 }
 
 function isPromise(value: unknown): boolean {
@@ -65,12 +76,11 @@ export const probe = {
 };
 
 export function takeProbed(): string {
-  for (let i = 0; i < busyCount; i++) report(busy[i]!, valueText(lastValues[busy[i]!]));
+  reportBusy();
   const taken = reported;
   reported = "";
   counts = bare();
   busy = bare();
-  busyCount = 0;
-  lastValues = bare();
+  lastOrder = 0;
   return taken;
 }
