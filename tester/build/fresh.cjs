@@ -12,9 +12,19 @@ const KIT = join(__dirname, "..", "..");
 const STAMP = ".raftlab/built";
 
 const FOLDERS = ["tester", "labs"];
-const SOURCE = /(?<!\.test|\.fixture)\.(ts|[cm]?js|css|json|go)$/;
-/** npm rewrites the last of these whenever it installs a package. */
-const FILES = ["raftlab.config.ts", "package.json", "package-lock.json", "node_modules/.package-lock.json"];
+/** The files that esbuild can bundle, and those of the Go runtime, which are part of the kit's hash. */
+const SOURCE = /(?<!\.test|\.fixture)\.([cm]?[jt]s|css|json|txt|go|mod|s)$/;
+const FILES = [
+  "raftlab.config.ts",
+  "tsconfig.json",
+  "package.json",
+  // The build keeps copies of these three for a package (installed/unpacked.ts).
+  "package-lock.json",
+  ".gitignore",
+  ".npmrc",
+  // npm rewrites this whenever it installs a package.
+  "node_modules/.package-lock.json",
+];
 
 /** @param {string} kit @param {string} folder @returns {string[]} */
 function sourcesIn(kit, folder) {
@@ -58,17 +68,22 @@ function hasPackages() {
   return require.resolve.paths("ts-node").some((folder) => existsSync(join(folder, "ts-node")));
 }
 
+/** Returns the step of install.cjs that a checkout needs. The first one replaces node_modules, so it is only for a new clone. */
+function installStep(kit) {
+  return existsSync(join(kit, "node_modules")) ? "rest" : "first";
+}
+
 /**
  * Brings the build up to date. In a new clone, it first installs the packages that the labs need.
  * @param {string[]} more outputs to build in any case
  * @returns {boolean} false if that failed, in which case the reason has been printed
  */
 function refresh(more = []) {
-  if (!hasPackages() && !succeeds("tester/build/install.cjs", "first")) return false;
+  if (!hasPackages() && !succeeds("tester/build/install.cjs", installStep(KIT))) return false;
   const words = [...(isStale(KIT) ? ["kit"] : []), ...more];
   return words.length === 0 || succeeds("--require=ts-node/register/transpile-only", "tester/build/build.ts", ...words);
 }
 
-module.exports = { isStale, markBuilt, refresh, sourceState };
+module.exports = { installStep, isStale, markBuilt, refresh, sourceState };
 
 if (require.main === module && !refresh(process.argv.slice(2))) process.exitCode = 1;

@@ -1,7 +1,7 @@
 import { rmSync, utimesSync } from "node:fs";
 import { join } from "node:path";
 import { folderWith } from "./course/course.fixture";
-import { isStale, markBuilt, sourceState } from "./fresh.cjs";
+import { installStep, isStale, markBuilt, sourceState } from "./fresh.cjs";
 
 const FILES = { "tester/run/run.ts": "a", "labs/2a/lab.ts": "b", "raftlab.config.ts": "c", ".raftlab/cli.js": "" };
 
@@ -13,6 +13,10 @@ test.each<[string, boolean, (kit: string) => unknown]>([
   ["an edit in starter/", false, (kit) => folderWith({ "starter/raft.ts": "" }, kit)],
   ["an edit of the settings", true, (kit) => folderWith({ "raftlab.config.ts": "cc" }, kit)],
   ["a new hidden test", true, (kit) => folderWith({ "labs/2a/hidden/x.ts": "" }, kit)],
+  ["a text that a test imports", true, (kit) => folderWith({ "labs/2a/hidden/keys.txt": "" }, kit)],
+  ["an edit of Go's assembly", true, (kit) => folderWith({ "tester/inside/goroutine_wasm.s": "" }, kit)],
+  ["an edit of a Go module's file", true, (kit) => folderWith({ "tester/inside/go.mod": "" }, kit)],
+  ["an edit of a file that a package keeps", true, (kit) => folderWith({ ".gitignore": "" }, kit)],
   ["a removed file", true, (kit) => rmSync(join(kit, "labs/2a/lab.ts"))],
   ["an older file of the same size", true, (kit) => utimesSync(join(kit, "tester/run/run.ts"), 1, 1)],
   ["an installation", true, (kit) => folderWith({ "node_modules/.package-lock.json": "{}" }, kit)],
@@ -21,4 +25,9 @@ test.each<[string, boolean, (kit: string) => unknown]>([
   markBuilt(kit, sourceState(kit));
   change(kit);
   expect(isStale(kit)).toBe(expected);
+});
+
+test("the smaller installation never replaces a node_modules that is already there", () => {
+  expect(installStep(folderWith(FILES))).toBe("first");
+  expect(installStep(folderWith({ ...FILES, "node_modules/mine/index.js": "" }))).toBe("rest");
 });
