@@ -19,6 +19,7 @@ import type { SearchOptions } from "./cli/student/search";
 import type { TestOptions } from "./cli/student/test";
 import { end, explain, watchOutput } from "./cli/ending";
 import { collect, exitsWith, jobsOf, MEMORY, SANDBOX } from "./cli/shared-options";
+import { addRenamed } from "./cli/renamed-option";
 import { printAside } from "./cli/say";
 import { UsageError } from "./base/usage-error";
 import { optionsIn } from "./cli/make-variables";
@@ -173,7 +174,7 @@ interface TestModes {
 }
 
 function addTestCommand(raftlab: Command): void {
-  raftlab
+  const command = raftlab
     .command("test")
     .description("run tests on many seeds")
     .argument("[what...]", 'lab parts (2a), tests (2a/initial-election), or "mine" for your own tests; all by default')
@@ -214,6 +215,8 @@ function addTestCommand(raftlab: Command): void {
       const test = partByPart ? load.partByPart().testPartByPart : load.test().test;
       process.exitCode = await test(what, options);
     });
+  // Up to version 0.5, `npm run test-2a` passed its arguments to jest.
+  addRenamed(command, "-t, --testNamePattern <text>", "--name");
 }
 
 function addProgressCommand(raftlab: Command): void {

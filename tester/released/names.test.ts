@@ -82,3 +82,12 @@ test("old options set their replacements and print the new names", () => {
   });
   expect(said).toContain("--canvas is the old name of --gradebook.");
 });
+
+test.each(["-t", "--testNamePattern"])("npm run test-2a -- %s NAME still selects tests by name", (flag) => {
+  const aside = jest.spyOn(process.stderr, "write").mockReturnValue(true);
+  const raftlab = program();
+  const command = raftlab.commands.find((each) => each.name() === "test")!.action(() => undefined);
+  raftlab.parse(["test", "2a", flag, "initial election"], { from: "user" });
+  aside.mockRestore();
+  expect(command.opts()).toMatchObject({ name: "initial election" });
+});

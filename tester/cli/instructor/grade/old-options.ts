@@ -1,7 +1,8 @@
 /** Options from earlier releases. They still work, but are hidden from the help and print the name of their replacement. */
 import { join } from "node:path";
 import { Option, type Command } from "commander";
-import { line, shown, shownLine } from "../../../base/text/shown";
+import { line, shownLine } from "../../../base/text/shown";
+import { addRenamed } from "../../renamed-option";
 import { sayAside } from "../../say";
 
 const RENAMED = [
@@ -9,17 +10,6 @@ const RENAMED = [
   ["--canvas-assignment <name>", "--gradebook-column"],
   ["--canvas-student <column>", "--gradebook-student"],
 ] as const;
-
-function addRenamed(command: Command, flags: string, successor: string): void {
-  const name = new Option(successor).attributeName();
-  const old = new Option(flags).hideHelp().conflicts(name);
-  command.addOption(old).hook("preAction", () => {
-    const value: unknown = command.getOptionValue(old.attributeName());
-    if (value === undefined) return;
-    sayAside(line`${shown(old.long!)} is the old name of ${shown(successor)}.`);
-    command.setOptionValueWithSource(name, value, "cli");
-  });
-}
 
 /** `--pages-for` used to decide whether `students/` shows hidden seeds. Now any value keeps them out of `students/`. */
 function addPagesFor(command: Command): void {
