@@ -1,5 +1,5 @@
 /**
- * The jest transformer for every suite but those in starter/. It only strips types, as ts-jest would, but ten times faster. It doesn't hoist
+ * The jest transformer for all code outside starter/. It only strips types, and is ten times faster than ts-jest. It doesn't hoist
  * `jest.mock` above the imports, so put that call in a module that is imported first.
  */
 import { dirname, join } from "node:path";

@@ -1,4 +1,7 @@
-/** Starts one of the kit's programs with the code that V8 compiled last time: `node --require=cached-start.js PROGRAM`. */
+/**
+ * Starts one of the kit's programs with the code that V8 compiled last time. The launcher requires this file first, and a child
+ * gets it as an option: `node --require=cached-start.js PROGRAM`.
+ */
 import { basename, dirname, join } from "node:path";
 import { isMainThread } from "node:worker_threads";
 import { projectRoot } from "../kit-root";
