@@ -8,10 +8,10 @@ import { SandboxedToolRunner } from "../../tester/run/gate/tool-runner";
 import { outlinesOf, rewrite, type Rewritten } from "../../tester/submission/go/build/adapter";
 import { buildGo } from "../../tester/submission/go/build/build";
 import { mayBeNewer } from "../../tester/submission/go/build/newer-names";
-import type { Site } from "../../tester/submission/go/build/site";
+import type { BuildSite } from "../../tester/submission/go/build/site";
 import { compiledPackages, GO_INSIDE, isStandard, toolchain } from "../../tester/submission/go/build/toolchain";
 import { GO_CONTROL_FILES } from "../../tester/submission/go/control";
-import type { Outline } from "../../tester/submission/go/outline";
+import type { GoOutline } from "../../tester/submission/go/outline";
 import { planOf } from "../../tester/submission/go/plan";
 import { asLent, isLent } from "../../tester/submission/lent";
 import { HAS_GO } from "./forms.fixture";
@@ -25,11 +25,11 @@ const filesOf = (texts: Texts) => Object.entries(texts).map(([name, text]) => ({
 const newRunner = () => new SandboxedToolRunner("The build", { kind: "none" }, {});
 const build = (texts: Texts) => buildGo(filesOf(texts), { role: "raft", protocol: interfaceOf("raft") }, newRunner());
 
-function onSite<T>(work: (site: Site) => Promise<T>): Promise<T> {
+function onSite<T>(work: (site: BuildSite) => Promise<T>): Promise<T> {
   return inScratchFolder(async (scratch) => work({ go: await toolchain(), scratch, runner: newRunner() }));
 }
 
-const outlined = (texts: Texts): Promise<Outline[]> => onSite((site) => outlinesOf(filesOf(texts), site));
+const outlined = (texts: Texts): Promise<GoOutline[]> => onSite((site) => outlinesOf(filesOf(texts), site));
 
 const HEAD =
   'package raft; import ("encoding/json"; "sync"; "sync/atomic"; "time"; codec "6.824/labgob"; "6.824/labrpc")';

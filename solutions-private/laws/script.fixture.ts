@@ -1,7 +1,7 @@
 /** Scripts the events of a run and feeds them to a law. */
 import { lawOnHistory } from "../../labs/shared/versioned/history";
 import type { Json } from "../../tester/api";
-import type { EventOf, Group, Part } from "../../tester/engine/trace/event";
+import type { EventOf, Group, RpcPart } from "../../tester/engine/trace/event";
 import { runEvent } from "../../tester/engine/trace/run-event.fixture";
 import { Trace } from "../../tester/engine/trace/trace";
 import { IndexedRun, type RunView } from "../../tester/laws/goals/run-view";
@@ -79,7 +79,7 @@ export class Script {
   }
 
   /** The latest call's request or reply is lost. */
-  lose(part: Part): this {
+  lose(part: RpcPart): this {
     const { client, to: server, call } = this.calls.at(-1)!;
     const [from, to] = part === "request" ? [client, server] : [server, client];
     return this.add({ kind: "lose", call, part, from, to, why: "lost" });

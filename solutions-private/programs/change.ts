@@ -1,7 +1,7 @@
 /** The kinds of programs in the bank. Each is stored as a list of changes to a correct program. */
 import { protocolOf } from "../../tester/protocols/protocols";
-import type { RuleName as RuleOfPx } from "../../tester/explain/px/rule";
-import type { RuleName as RuleOfVr } from "../../tester/explain/vr/rule";
+import type { PaxosRuleName as RuleOfPx } from "../../tester/explain/px/rule";
+import type { VrRuleName as RuleOfVr } from "../../tester/explain/vr/rule";
 import type { ALL_RULES } from "./unwitnessed-rules";
 import type { Lab } from "../../tester/course/registry";
 

@@ -7,7 +7,7 @@ import { LoadedProgram } from "../../tester/engine/realm/realm";
 import type { TraceEvent } from "../../tester/engine/trace/event";
 import { movesIn } from "../../tester/engine/trace/moves";
 import { Drive } from "../../tester/playground/hand/drive";
-import { SCENES, type Scene } from "../../tester/playground/scenes/scene";
+import { SCENES, type DemoScene } from "../../tester/playground/scenes/scene";
 import { Film } from "../../tester/report/cluster-view/film";
 import { EXIT } from "../../tester/run/outcome";
 import { runOnce } from "../../tester/run/run";
@@ -77,7 +77,7 @@ function withPaperFields(event: TraceEvent): TraceEvent {
   return event.kind === "answer" ? { ...event, reply: only(event.reply) } : event;
 }
 
-async function record(program: LoadedProgram, title: string, beats: readonly Beat[]): Promise<Scene> {
+async function record(program: LoadedProgram, title: string, beats: readonly Beat[]): Promise<DemoScene> {
   const movesOf = (count: number): string =>
     beats
       .slice(0, count)
@@ -103,7 +103,7 @@ async function record(program: LoadedProgram, title: string, beats: readonly Bea
 
 export async function writeScenes(): Promise<number> {
   const program = new LoadedProgram(await buildProgram(REFERENCE, "raft"));
-  const scenes: Scene[] = [];
+  const scenes: DemoScene[] = [];
   for (const [title, beats] of Object.entries(SCRIPTS)) scenes.push(await record(program, title, beats));
   // One event per line keeps diffs readable.
   writeFileSync(join(kitRoot(), SCENES), `${JSON.stringify(scenes).replace(/\{"(n|place|title)":/g, "\n$&")}\n`);

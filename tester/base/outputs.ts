@@ -10,20 +10,20 @@ export const SITE = `${BUILT}/site`;
 export const SITE_PARTS = `${BUILT}/site-parts`;
 
 /** The runtime of a build output: Node, a server's realm, a submission's script, or a browser. `bundling.ts` has their options. */
-export type Runner = "node" | "realm" | "submission" | "page";
+export type OutputRuntime = "node" | "realm" | "submission" | "page";
 
 /**
  * A set of files that are built or shipped together: the instructor's repository (`kit`), the npm package that a
  * handout installs, the Gradescope bundle, or the website's shared files.
  */
-export type Place = "kit" | "package" | "gradescope" | "site";
+export type Distribution = "kit" | "package" | "gradescope" | "site";
 
 /** One build output. If no distribution includes it, it is built on demand. */
-export interface Output {
+export interface BuildOutput {
   entry: string;
   /** `"build"` marks a data file that the build computes by running the entry point. */
-  runner: Runner | "build";
-  shippedIn: readonly Place[];
+  runner: OutputRuntime | "build";
+  shippedIn: readonly Distribution[];
 }
 
 const EVERYWHERE = ["kit", "package", "gradescope"] as const;
@@ -95,14 +95,14 @@ const TABLE = {
   "bank.js": { entry: "solutions-private/tools/bank/main.ts", runner: "node", shippedIn: [] },
   "hunt.js": { entry: "solutions-private/tools/hunt/main.ts", runner: "node", shippedIn: [] },
   "tools.js": { entry: "solutions-private/tools/main.ts", runner: "node", shippedIn: [] },
-} as const satisfies Readonly<Record<string, Output>>;
+} as const satisfies Readonly<Record<string, BuildOutput>>;
 
 export type OutputName = keyof typeof TABLE;
 
-export const OUTPUTS: Readonly<Record<OutputName, Output>> = TABLE;
+export const OUTPUTS: Readonly<Record<OutputName, BuildOutput>> = TABLE;
 
 /** The packages that stay in node_modules instead of being bundled, each with the distributions besides the kit that need it. */
-export const EXTERNALS: Readonly<Record<string, readonly Place[]>> = {
+export const EXTERNALS: Readonly<Record<string, readonly Distribution[]>> = {
   "cli-progress": ["package", "gradescope"],
   esbuild: ["package", "gradescope"],
   typescript: ["package", "gradescope"],
@@ -119,11 +119,11 @@ export const EXTERNALS: Readonly<Record<string, readonly Place[]>> = {
   "quickjs-wasi/quickjs.wasm": [],
 };
 
-export function outputsOf(place: Place): OutputName[] {
+export function outputsOf(place: Distribution): OutputName[] {
   return (Object.keys(OUTPUTS) as OutputName[]).filter((name) => OUTPUTS[name].shippedIn.includes(place));
 }
 
-export function packagesFor(place: Place): string[] {
+export function packagesFor(place: Distribution): string[] {
   return Object.keys(EXTERNALS).filter((name) => EXTERNALS[name].includes(place));
 }
 

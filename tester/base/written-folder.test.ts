@@ -2,12 +2,12 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSy
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { onUnix } from "./platform/systems.fixture";
-import { sumsOf, updateFolder, writeFolder, type Contents } from "./written-folder";
+import { sumsOf, updateFolder, writeFolder, type FolderContents } from "./written-folder";
 
 const scratch = mkdtempSync(join(tmpdir(), "written-"));
 afterAll(() => rmSync(scratch, { recursive: true }));
 
-function contentsOf(texts: Record<string, string>): Contents {
+function contentsOf(texts: Record<string, string>): FolderContents {
   return new Map(Object.entries(texts).map(([path, text]) => [path, Buffer.from(text)]));
 }
 

@@ -9,7 +9,7 @@ import { writeTyped } from "./typed-path";
 import { UsageError } from "./usage-error";
 
 /** File contents, keyed by relative path with forward slashes. */
-export type Contents = ReadonlyMap<string, Buffer>;
+export type FolderContents = ReadonlyMap<string, Buffer>;
 
 /** Hexadecimal SHA-256 checksums, keyed by path. */
 type Sums = ReadonlyMap<string, string>;
@@ -20,7 +20,7 @@ export const SUMS = "SHA256SUMS";
 const NAMED_MAX = 5;
 
 /** Returns the text of {@link SUMS}. It is sorted by path, so that equal contents give equal text. */
-export function sumsOf(contents: Contents): string {
+export function sumsOf(contents: FolderContents): string {
   return [...contents]
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .map(([path, bytes]) => `${sha256([bytes])}  ${path}\n`)
@@ -31,7 +31,7 @@ export function sumsOf(contents: Contents): string {
  * Returns the checksums that an earlier run of the same command wrote.
  * @throws UsageError if the checksum file lists none of this command's files, which means that another program wrote it
  */
-function writtenBefore(folder: string, contents: Contents): Sums {
+function writtenBefore(folder: string, contents: FolderContents): Sums {
   const file = join(folder, SUMS);
   if (!existsSync(file)) return new Map();
   const lines = [...readFileSync(file, "utf8").matchAll(/^([0-9a-f]{64}) {2}(.+)$/gm)];
@@ -65,7 +65,7 @@ class Update {
 
   constructor(
     private readonly folder: string,
-    private readonly contents: Contents,
+    private readonly contents: FolderContents,
     private readonly isGivenOnce: (path: string) => boolean = () => false,
   ) {
     this.before = writtenBefore(folder, contents);
@@ -133,7 +133,7 @@ class Update {
  */
 export function updateFolder(
   folder: string,
-  contents: Contents,
+  contents: FolderContents,
   options: { force?: boolean; isGivenOnce?: (path: string) => boolean },
 ): { hash: string; kept: KeptFile[] } {
   checkFree(folder, options);
@@ -145,7 +145,7 @@ export function updateFolder(
  * Like `updateFolder`, but writes all files or none. Use it for files that belong together, such as programs and answers.
  * @throws UsageError if the user has changed one of them
  */
-export function writeFolder(folder: string, contents: Contents, options: { force?: boolean }): void {
+export function writeFolder(folder: string, contents: FolderContents, options: { force?: boolean }): void {
   checkFree(folder, options);
   writeTyped(folder, () => {
     const update = new Update(folder, contents);

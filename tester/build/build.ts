@@ -4,12 +4,12 @@ import { buildOutputs } from "./bundling";
 import { notesOnLabs } from "./course/lab-files";
 import { markBuilt, sourceState } from "./fresh.cjs";
 import { keepUnpacked } from "./installed/unpacked";
-import { OUTPUTS, outputsOf, type OutputName, type Place } from "../base/outputs";
+import { OUTPUTS, outputsOf, type OutputName, type Distribution } from "../base/outputs";
 
-const PLACES: readonly string[] = ["kit", "package", "gradescope"] satisfies Place[];
+const PLACES: readonly string[] = ["kit", "package", "gradescope"] satisfies Distribution[];
 
 function namesFor(word: string): OutputName[] {
-  if (PLACES.includes(word)) return outputsOf(word as Place);
+  if (PLACES.includes(word)) return outputsOf(word as Distribution);
   if (word in OUTPUTS) return [word as OutputName];
   throw new Error(`tester/base/outputs.ts has no output "${word}"`);
 }

@@ -2,7 +2,7 @@
 import { mkdirSync, renameSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { build, type BuildOptions, type OutputFile, type Plugin } from "esbuild";
-import { BUILT, builtPath, EXTERNALS, OUTPUTS, type OutputName, type Runner } from "../base/outputs";
+import { BUILT, builtPath, EXTERNALS, OUTPUTS, type OutputName, type OutputRuntime } from "../base/outputs";
 import { NODE_BUNDLE } from "../engine/realm/node-modules/names";
 import { findLabs, type LabFiles } from "./course/lab-files";
 import { withLabs } from "./course/lab-list";
@@ -32,7 +32,7 @@ const BUNDLING = {
     format: "iife",
     target: ["es2022", "chrome123", "firefox120", "safari17.5"],
   },
-} as const satisfies Record<Runner, BuildOptions>;
+} as const satisfies Record<OutputRuntime, BuildOptions>;
 
 /** Replaces a built file atomically, because a running test may read or execute it at any time. */
 function replace({ path, contents }: OutputFile): void {
@@ -59,7 +59,7 @@ export async function bundled(
   const plugins = [...(more.plugins ?? []), withLabs(kit, parts), withOldPaths(kit)];
   const licenses = names.includes(LICENSES) ? new Licenses(kit) : undefined;
   if (licenses !== undefined) plugins.push(licenses.plugin);
-  const built = (Object.keys(BUNDLING) as Runner[]).map(async (runner) => {
+  const built = (Object.keys(BUNDLING) as OutputRuntime[]).map(async (runner) => {
     const own = names.filter((name) => OUTPUTS[name].runner === runner);
     const entryPoints = own.map((name) => ({ in: OUTPUTS[name].entry, out: name.replace(/\.\w+$/, "") }));
     const places = { entryPoints, absWorkingDir: kit, outdir: BUILT };

@@ -7,7 +7,7 @@ import { transform, type Loader } from "esbuild";
 import { packagePath } from "../base/packages";
 import { sha256 } from "../base/platform/sha256";
 
-interface Module {
+interface HashedModule {
   /** The SHA-256, in hex, of the code without its import paths. */
   hash: string;
   imports: string[];
@@ -35,7 +35,7 @@ export function tokensOf(file: string): string[] {
 
 /** Hashes files with their imports, and reads each file only once. All paths are absolute. */
 export class CodeHasher {
-  private readonly modules = new Map<string, Promise<Module>>();
+  private readonly modules = new Map<string, Promise<HashedModule>>();
 
   /** @param aliases maps names such as `raftlab/kit` to files */
   constructor(private readonly aliases: ReadonlyMap<string, string>) {}
@@ -45,7 +45,7 @@ export class CodeHasher {
    * @param counts whether to include an imported file; the imports of an excluded file aren't followed
    */
   async hash(roots: readonly string[], counts: (file: string) => boolean): Promise<{ code: string; hints: string[] }> {
-    const reached = new Map<string, Module>();
+    const reached = new Map<string, HashedModule>();
     for (let next = roots; next.length > 0;) {
       const modules = await Promise.all(next.map((file) => this.module(file)));
       next.forEach((file, i) => reached.set(file, modules[i]));
@@ -60,12 +60,12 @@ export class CodeHasher {
     return { code: hashOf(hashesOf(roots), linked.sort()), hints };
   }
 
-  private module(file: string): Promise<Module> {
+  private module(file: string): Promise<HashedModule> {
     if (!this.modules.has(file)) this.modules.set(file, this.read(file));
     return this.modules.get(file)!;
   }
 
-  private async read(file: string): Promise<Module> {
+  private async read(file: string): Promise<HashedModule> {
     const loader = LOADERS[extname(file)] ?? "ts";
     const options = { loader, sourcefile: file, minifyWhitespace: true, legalComments: "none" } as const;
     const { code } = await transform(readFileSync(file, "utf8").replaceAll("\r\n", "\n"), options);

@@ -5,7 +5,7 @@
 import { join, posix } from "node:path";
 import hljs from "highlight.js/lib/common";
 import MarkdownIt from "markdown-it";
-import type { Contents } from "../base/written-folder";
+import type { FolderContents } from "../base/written-folder";
 import { anchorOf } from "./doc-page";
 import type { FoundSection } from "../playground/handbook/section";
 import { escape } from "../report/markup";
@@ -34,7 +34,7 @@ export interface HandbookPage {
  * Renders the Markdown pages among these files. Lab pages come first.
  * @param readings all documentation files for students, keyed by path
  */
-export function handbookPages(readings: Contents): HandbookPage[] {
+export function handbookPages(readings: FolderContents): HandbookPage[] {
   return [...readings.keys()]
     .filter((path) => path.endsWith(".md"))
     .sort((a, b) => Number(b.startsWith("labs/")) - Number(a.startsWith("labs/")) || (a < b ? -1 : 1))
@@ -50,7 +50,7 @@ export function handbookPages(readings: Contents): HandbookPage[] {
 }
 
 /** Returns a page's HTML for embedding elsewhere in the site. SVG images are inlined, and links open in a new tab. */
-export function standalone(readings: Contents, { path, markup }: HandbookPage): string {
+export function standalone(readings: FolderContents, { path, markup }: HandbookPage): string {
   const folder = posix.dirname(path);
   return markup
     .replace(/<img src="([^":]+)"/g, (_, link: string) => {
@@ -111,7 +111,7 @@ function frame(pages: readonly HandbookPage[], page: HandbookPage): string {
 }
 
 /** Writes all pages to the site, with their images and the search index. */
-export function writeHandbook(readings: Contents, site: string, pages: readonly HandbookPage[]): void {
+export function writeHandbook(readings: FolderContents, site: string, pages: readonly HandbookPage[]): void {
   const files = [
     ...[...readings].filter(([path]) => !path.endsWith(".md")),
     ...pages.map((page) => [page.path.replace(/\.md$/, ".html"), frame(pages, page)] as const),

@@ -62,7 +62,7 @@ const EXPLAINERS = [
 ];
 
 /** The settings that a verdict depends on, before validation. */
-interface Judged {
+interface VerdictSettings {
   bounds?: Partial<Bounds>;
   raft?: unknown;
   defaults?: DefaultsRelease;
@@ -71,7 +71,7 @@ interface Judged {
   tests?: Record<string, TestSettings | undefined>;
 }
 
-async function settingsOf(kit: string): Promise<Judged> {
+async function settingsOf(kit: string): Promise<VerdictSettings> {
   const file = join(kit, OUTPUTS["settings.js"].entry);
   const options = { bundle: true, platform: "node", write: false, logLevel: "silent" } as const;
   const { outputFiles } = await build({ ...options, entryPoints: [file] });
@@ -135,7 +135,7 @@ class KitHasher {
 }
 
 /** Lists the seed counts of the public tests. The hidden tests' counts needn't be hashed, since a grading's plan records them. */
-function seedsOf(kit: string, parts: readonly LabFiles[], tests: Judged["tests"] = {}): string[] {
+function seedsOf(kit: string, parts: readonly LabFiles[], tests: VerdictSettings["tests"] = {}): string[] {
   const hidden = findLabs(kit).flatMap(({ lab, hidden }) => hidden.map((name) => `${lab}/${name}`));
   const counts = Object.entries(tests).map(([test, set]) => [test, [set?.quick, set?.grade].join()] as const);
   return counts
@@ -147,7 +147,7 @@ function seedsOf(kit: string, parts: readonly LabFiles[], tests: Judged["tests"]
 }
 
 /** Returns a lab part's tests that the settings give 0 points. Its other tests play their continuation audits. */
-function droppedIn(lab: string, tests: Judged["tests"] = {}): string[] {
+function droppedIn(lab: string, tests: VerdictSettings["tests"] = {}): string[] {
   return Object.keys(tests)
     .filter((test) => test.startsWith(`${lab}/`) && tests[test]?.points === 0)
     .sort();

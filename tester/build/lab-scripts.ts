@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { jsonFile } from "../base/text/json";
 import { findLabs } from "./course/lab-files";
 
-type Scripts = Readonly<Record<string, string>>;
+type NpmScripts = Readonly<Record<string, string>>;
 
 /** The script that starts the command, relative to the kit. */
 export const LAUNCHER = "tester/build/raftlab.cjs";
@@ -22,22 +22,22 @@ function withWholeLabs(parts: readonly string[]): string[] {
 }
 
 /** Returns the scripts that test these lab parts and the student's own tests. `raftlab` is the command that starts the tester. */
-export function labScripts(parts: readonly string[], raftlab: string): Scripts {
+export function labScripts(parts: readonly string[], raftlab: string): NpmScripts {
   const tests = [...withWholeLabs(parts), "mine"].map((name) => [
     `test-${name}`,
     `${raftlab} test ${name} --variables`,
   ]);
   const watches = [...parts, "mine"].map((name) => [`watch-${name}`, `${raftlab} test ${name} --watch`]);
-  return Object.fromEntries([...tests, ...watches]) as Scripts;
+  return Object.fromEntries([...tests, ...watches]) as NpmScripts;
 }
 
 /** Returns the `pretest-…` scripts, which all run `command`. They remain only because released versions have them. */
-export function labHooks(parts: readonly string[], command: string): Scripts {
+export function labHooks(parts: readonly string[], command: string): NpmScripts {
   return Object.fromEntries([...withWholeLabs(parts), "mine"].map((name) => [`pretest-${name}`, command]));
 }
 
 /** Returns `scripts` with its lab scripts replaced by those for these lab parts, which come last. */
-export function withLabScripts(parts: readonly string[], scripts: Scripts): Scripts {
+export function withLabScripts(parts: readonly string[], scripts: NpmScripts): NpmScripts {
   const others = Object.entries(scripts).filter(([name]) => !LAB_SCRIPT.test(name));
   return {
     ...Object.fromEntries(others),
@@ -48,7 +48,7 @@ export function withLabScripts(parts: readonly string[], scripts: Scripts): Scri
 
 function rewrite(root: string): void {
   const file = join(root, "package.json");
-  const manifest = JSON.parse(readFileSync(file, "utf8")) as { scripts: Scripts };
+  const manifest = JSON.parse(readFileSync(file, "utf8")) as { scripts: NpmScripts };
   const scripts = withLabScripts(labParts(root), manifest.scripts);
   writeFileSync(file, jsonFile({ ...manifest, scripts }));
 }

@@ -15,7 +15,7 @@ const HEAD = "These files contain code from the following packages. raftlab's ow
 /** Matches the start of a package's section in the license file. */
 const SECTION = /(?=\n={80}\n.+\n={80}\n)/;
 
-interface Manifest {
+interface LicensedPackage {
   name: string;
   version: string;
   license?: string;
@@ -62,7 +62,7 @@ export class Licenses {
   }
 
   private sectionOf(folder: string): string {
-    const manifest = JSON.parse(textAt(folder, "package.json")) as Manifest;
+    const manifest = JSON.parse(textAt(folder, "package.json")) as LicensedPackage;
     const files = readdirSync(folder, { withFileTypes: true }).filter((each) => each.isFile());
     const names = files.map(({ name }) => name).filter((name) => LICENSE_FILE.test(name));
     const texts = names.sort().map((name) => textAt(folder, name));
@@ -70,7 +70,7 @@ export class Licenses {
   }
 
   /** Returns the license text for a package without a license file. For MIT, it copies the terms from the kit's own license. */
-  private declared({ license = "none", author }: Manifest): string {
+  private declared({ license = "none", author }: LicensedPackage): string {
     const name = typeof author === "object" ? author.name : author;
     const facts = `The package has no license file. It declares this license: ${license}.${name ? ` Its author is ${name}.` : ""}`;
     const terms = license === "MIT" ? /Permission is[^]*/.exec(textAt(this.kit, "LICENSE"))![0] : "";

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { jsonFile } from "../base/text/json";
 import { lockFor, type LockFile } from "./lock-part.cjs";
 
-type Texts = Readonly<Record<string, string>>;
+type PackageVersions = Readonly<Record<string, string>>;
 
 /** The part of the kit's package.json that a handout reads or changes. */
 export interface KitManifest {
@@ -15,10 +15,10 @@ export interface KitManifest {
   bin: object;
   engines: object;
   exports: Record<string, unknown>;
-  scripts: Texts;
-  dependencies: Texts;
-  devDependencies: Texts;
-  overrides: Texts;
+  scripts: PackageVersions;
+  dependencies: PackageVersions;
+  devDependencies: PackageVersions;
+  overrides: PackageVersions;
   jest: { projects: string[] };
 }
 
@@ -31,12 +31,18 @@ export function kitLock(kit: string): LockFile {
 }
 
 export interface RuntimeManifests {
-  manifest: { name: string; version: string; private: true; dependencies: Texts; optionalDependencies?: Texts };
+  manifest: {
+    name: string;
+    version: string;
+    private: true;
+    dependencies: PackageVersions;
+    optionalDependencies?: PackageVersions;
+  };
   lock: LockFile;
 }
 
 /** Returns these packages with their locked versions. @throws Error if the lock doesn't have one of them */
-export function versionsOf(names: readonly string[], { packages }: LockFile): Texts {
+export function versionsOf(names: readonly string[], { packages }: LockFile): PackageVersions {
   const versionOf = (name: string): string => {
     const found = packages[`node_modules/${name}`];
     if (found === undefined) throw new Error(`package-lock.json has no package ${name}`);

@@ -18,7 +18,7 @@ import { hasChromium, launchChromium, NO_CHROMIUM, UNOPTIMIZED } from "../report
 import { compile } from "../run/gate/compile";
 import { findScenario, labNames, labPart, scenariosOf } from "../course/registry";
 import { runOnce } from "../run/run";
-import { Folders, toyRaft } from "../run/toy.fixture";
+import { ToyFolders, toyRaft } from "../run/toy.fixture";
 import { extraTest } from "../dev/sample.fixture";
 
 jest.setTimeout(300_000);
@@ -68,7 +68,7 @@ else
     let page: Page;
     let served: Awaited<ReturnType<typeof serveFolder>>;
     const requests: string[] = [];
-    const folders = new Folders();
+    const folders = new ToyFolders();
 
     beforeAll(async () => {
       cpSync(folders.add(LATE_ERROR), join(examples, "late-error"), { recursive: true });

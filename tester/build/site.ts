@@ -3,7 +3,7 @@ import "../load-course";
 import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, posix } from "node:path";
 import type { Kit } from "../playground/kit";
-import { SCENES, type Scene } from "../playground/scenes/scene";
+import { SCENES, type DemoScene } from "../playground/scenes/scene";
 import { LANGUAGE, type Declarations } from "../playground/language/declarations";
 import { DECLARATIONS } from "../submission/type-check/declarations";
 import { LIB_FILES } from "../submission/type-check/lib";
@@ -11,7 +11,7 @@ import { interfaceOf } from "../run/gate/compile";
 import { handRulesOf } from "../course/by-hand";
 import { defaultLabs, labNames, labPart, protocolOfLab, scenariosOf } from "../course/registry";
 import { Sources } from "../submission/sources";
-import type { Contents } from "../base/written-folder";
+import type { FolderContents } from "../base/written-folder";
 import { bundled } from "./bundling";
 import { labsFrom, releaseOf, type Release } from "./course/release";
 import { readingsOf } from "./handout/readings";
@@ -62,7 +62,7 @@ function sourcesIn(release: Release, folder: string, labs: readonly string[]): s
 }
 
 /** Returns all data that the site needs besides its scripts. @throws UsageError if the starter contains a solution */
-export function kitOf(release: Release, readings: Contents): Kit {
+export function kitOf(release: Release, readings: FolderContents): Kit {
   const { root } = release;
   const names = [...new Set([...defaultLabs(), ...labNames()])].filter((lab) => release.labs.includes(lab));
   const pages = handbookPages(readings);
@@ -93,7 +93,7 @@ export function kitOf(release: Release, readings: Contents): Kit {
     ),
     examples: {},
     files: Object.fromEntries(READ.map((file) => [`/${file}`, textOf(file)])),
-    scenes: JSON.parse(textOf(SCENES)) as Scene[],
+    scenes: JSON.parse(textOf(SCENES)) as DemoScene[],
   };
 }
 

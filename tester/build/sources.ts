@@ -32,9 +32,9 @@ function importedFile(root: string, importer: string, imported: string): string 
   return found;
 }
 
-type Texts = ReadonlyMap<string, string>;
+type SourceTexts = ReadonlyMap<string, string>;
 
-function importsIn(root: string, file: string, texts?: Texts): string[] {
+function importsIn(root: string, file: string, texts?: SourceTexts): string[] {
   return file.endsWith(".ts") ? importsOf(texts?.get(file) ?? readFileSync(join(root, file), "utf8")) : [];
 }
 
@@ -44,7 +44,7 @@ function importsIn(root: string, file: string, texts?: Texts): string[] {
  * @param within a path prefix; files without it are neither returned nor read
  * @throws UsageError if a file outside `hidden/` imports from there, even if it imports only a type
  */
-export function closureOf(root: string, files: readonly string[], texts?: Texts, within = ""): Set<string> {
+export function closureOf(root: string, files: readonly string[], texts?: SourceTexts, within = ""): Set<string> {
   const reached = new Set<string>();
   const visit = (file: string): void => {
     if (reached.has(file) || !file.startsWith(within)) return;

@@ -1,6 +1,6 @@
 /** Chooses a command's scope (which tests count) based on its submission, and finds the extra tests outside that scope. */
 import { UsageError } from "../base/usage-error";
-import type { Scenario } from "../course/choose-tests";
+import type { ListedScenario } from "../course/choose-tests";
 import { currentCourse } from "../course/course";
 import { hasDefault } from "../course/defaults";
 import { testsBeyond, useScope } from "../course/registry";
@@ -16,7 +16,7 @@ export function chooseScope({ impl, grades }: SubmissionAsked): void {
 }
 
 /** Returns the tests that go beyond the course, in the same lab parts as `tests`. @throws UsageError if there are none */
-export function beyondIn(tests: readonly Scenario[]): Scenario[] {
+export function beyondIn(tests: readonly ListedScenario[]): ListedScenario[] {
   const beyond = [...new Set(tests.map(({ lab }) => lab))].flatMap(testsBeyond);
   if (beyond.length === 0) throw new UsageError("These lab parts have no tests that go beyond your course.");
   return beyond;

@@ -11,7 +11,7 @@ import { MAX_SEED, parseSeed, parseSeeds, SEED_FORMS, type SeedChoice } from "..
 import { defaultLabs, defaultProtocol, labPart, labsAbout, protocolOfLab } from "../course/registry";
 import { typedText } from "../base/typed-path";
 import { UsageError } from "../base/usage-error";
-import type { Scenario } from "../course/choose-tests";
+import type { ListedScenario } from "../course/choose-tests";
 import { testNamed } from "./own/own-files";
 import { checkEdits } from "../stories/library";
 
@@ -27,7 +27,7 @@ function tokenIn(text: string): string {
 
 export interface ChosenRun {
   run: RunName & { protocol: string };
-  scenario: Scenario;
+  scenario: ListedScenario;
 }
 
 /** Returns the run that a token or a token file names. */
@@ -57,7 +57,7 @@ function checkTypedEdits(edits: string): void {
 }
 
 /** Returns the protocol that a submission must implement: `asked` if given, or else the protocol of the scenarios' lab parts. */
-export function protocolFor(scenarios: readonly Scenario[], asked?: string): string {
+export function protocolFor(scenarios: readonly ListedScenario[], asked?: string): string {
   return chooseProtocol(asked) ?? protocolOfParts(scenarios.map(({ lab }) => lab));
 }
 

@@ -4,12 +4,12 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { labNames } from "../course/registry";
 import { resultsSchema } from "../report/results-schema";
-import { Folders, toyRaft } from "../run/toy.fixture";
+import { ToyFolders, toyRaft } from "../run/toy.fixture";
 import { raftlab } from "./command.fixture";
 import { longTest } from "../dev/sample.fixture";
 import { badSubmission } from "../run/bad-submissions.fixture";
 
-const folders = new Folders();
+const folders = new ToyFolders();
 const impl = folders.add(toyRaft(`console.log("I am", me);`));
 const scratch = mkdtempSync(join(tmpdir(), "cli-"));
 afterAll(() => {

@@ -12,7 +12,7 @@ export interface Printed {
   code: number | null;
 }
 
-interface RunOptions {
+interface CommandOptions {
   cwd?: string;
   env?: NodeJS.ProcessEnv;
   when?: string;
@@ -26,7 +26,7 @@ interface RunOptions {
  */
 export function runNode(
   args: readonly string[],
-  { cwd = kitRoot(), env = {}, when, whenError, signal = "SIGINT" }: RunOptions = {},
+  { cwd = kitRoot(), env = {}, when, whenError, signal = "SIGINT" }: CommandOptions = {},
 ): Promise<Printed> {
   return new Promise((resolve, reject) => {
     const bare = { ...process.env, NO_COLOR: "1", FORCE_COLOR: undefined, CI: undefined, ...env };

@@ -3,13 +3,13 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { FORMAT_NAMES } from "../grade/formats/formats";
-import { Folders, toyRaft } from "../run/toy.fixture";
+import { ToyFolders, toyRaft } from "../run/toy.fixture";
 import { FROM_INSIDE, leastIndent, obeyed } from "../base/text/nasty.fixture";
 import { HANGING } from "../base/text/shown";
 import { raftlab, runNode, type Printed } from "./command.fixture";
 import { longTest } from "../dev/sample.fixture";
 
-const folders = new Folders();
+const folders = new ToyFolders();
 const scratch = mkdtempSync(join(tmpdir(), "inside-"));
 afterAll(() => {
   folders.remove();

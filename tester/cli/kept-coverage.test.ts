@@ -22,7 +22,7 @@ unused() {
 /** The branches that don't run unless a step overrides this list. */
 const UNRUN = ["block 14", "block 15", "no else 15", "block 17", "operand 19", "function 21"];
 
-interface Step {
+interface CoverageStep {
   labs: string[];
   unrun?: string[];
   verdict?: "fail";
@@ -31,7 +31,10 @@ interface Step {
 }
 
 /** Accumulates the coverage of several commands on one source text. Returns the last command's note and the lcov file. */
-async function afterText(text: string, ...steps: Step[]): Promise<{ printed: string | undefined; lcov: string[] }> {
+async function afterText(
+  text: string,
+  ...steps: CoverageStep[]
+): Promise<{ printed: string | undefined; lcov: string[] }> {
   const files = { "raft.ts": text };
   const program = await programOf(files);
   return withFolder(files, (impl) => {
@@ -51,7 +54,7 @@ async function afterText(text: string, ...steps: Step[]): Promise<{ printed: str
   });
 }
 
-const after = (top: string, ...steps: Step[]) => afterText(raftWith(MEMBERS, top), ...steps);
+const after = (top: string, ...steps: CoverageStep[]) => afterText(raftWith(MEMBERS, top), ...steps);
 
 const AT_2A = `const later = () => raftlab.todo("2b", "start");`;
 

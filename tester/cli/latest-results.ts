@@ -41,16 +41,16 @@ export interface StudentResult extends SuiteResult {
 }
 
 /** Results by submission path, then by test name (`2a/initial-election`). */
-type Latest = Record<string, Record<string, LatestResult> | undefined>;
+type ResultsBySubmission = Record<string, Record<string, LatestResult> | undefined>;
 
 const FORMAT = "raftlab/latest/1";
 
 export const LATEST_FILE = `${BUILT}/latest.json`;
 
-function read(file: string): Latest {
+function read(file: string): ResultsBySubmission {
   if (!existsSync(file)) return {};
   // A truncated file counts as empty. Later runs will rebuild it.
-  const kept = parsedJson(readFileSync(file, "utf8")) as { format: string; results: Latest } | undefined;
+  const kept = parsedJson(readFileSync(file, "utf8")) as { format: string; results: ResultsBySubmission } | undefined;
   return kept?.format === FORMAT ? kept.results : {};
 }
 

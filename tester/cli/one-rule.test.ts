@@ -15,7 +15,7 @@ import { checkImpl } from "./submission";
 const scratch = mkdtempSync(join(tmpdir(), "one-rule-"));
 afterAll(() => rmSync(scratch, { recursive: true }));
 
-type Files = Record<string, string | Buffer>;
+type SubmissionFiles = Record<string, string | Buffer>;
 
 const STARTER = readFileSync(join(kitRoot(), "starter", "raft.ts"), "utf8");
 const BEAT = "export const BEAT = 4711;\n";
@@ -31,7 +31,7 @@ const WHOLE = `${BEAT}${STARTER}`;
  * Submits these files to the tests (`tested`), the grader (`candidate`) and the playground (`opened`), and returns each result.
  * `impl` is the folder that the tests use.
  */
-async function outcomesOf(files: Files) {
+async function outcomesOf(files: SubmissionFiles) {
   const folder = mkdtempSync(join(scratch, "ada-"));
   for (const [name, contents] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, name)), { recursive: true });
@@ -44,7 +44,7 @@ async function outcomesOf(files: Files) {
   return { impl, candidate, opened, tested: await compile(impl, "raft") };
 }
 
-const TAKEN: Record<string, Files> = {
+const TAKEN: Record<string, SubmissionFiles> = {
   "Windows-1252": { "raft.ts": Buffer.from(`// f\xfcr sp\xe4ter\n${WHOLE.replace(/[^\n -~]/g, "\x85")}`, "latin1") },
   "UTF-16": { "raft.ts": Buffer.from(`\ufeff${WHOLE}`, "utf16le") },
   "a byte order mark and CRLF": { "raft.ts": `\ufeff${WHOLE.replaceAll("\n", "\r\n")}` },
@@ -81,7 +81,7 @@ test.each(Object.keys(TAKEN))(
   },
 );
 
-test.each<[Files, string]>([
+test.each<[SubmissionFiles, string]>([
   [
     { "raft.js": "" },
     "There is no raft.ts, server.ts or client.ts in the submission. Ignored: raft.js (JavaScript: submit",

@@ -9,7 +9,7 @@ import { isScenario, type ScenarioDefinition } from "./scenario";
 import { LAB_POINTS } from "../score/rules";
 
 /** The default exports of the files that a lab part's lab.ts doesn't list, by folder and file name. */
-interface Found {
+interface AddedExports {
   lab: string;
   modules?: LabPart["modules"];
   scenarios?: Readonly<Record<string, ScenarioDefinition>>;
@@ -34,7 +34,7 @@ function checkTest(part: LabPart, file: string, name: string, test: unknown): vo
  * Returns the lab part with the found tests appended, hidden tests last.
  * @throws UsageError if a file's export doesn't match its folder, or if `walks` names a test that is hidden or missing
  */
-export function withAdded(part: LabPart, found: Found): LabPart {
+export function withAdded(part: LabPart, found: AddedExports): LabPart {
   const testsIn = (kind: "scenarios" | "hidden", marks: Pick<ScenarioDefinition, "isAdded" | "isHidden">) =>
     Object.entries(found[kind] ?? {}).map(([name, test]): [string, ScenarioDefinition] => {
       checkTest(part, `labs/${found.lab}/${kind}/${name}.ts`, name, test);

@@ -11,7 +11,7 @@ import {
   type Lab,
 } from "./registry";
 
-export type Scenario = ReturnType<typeof scenariosOf>[number];
+export type ListedScenario = ReturnType<typeof scenariosOf>[number];
 
 /** @throws UsageError */
 export function checkLab(lab: string): void {
@@ -31,7 +31,7 @@ export function amongReleased(defaults: readonly Lab[]): readonly Lab[] {
 }
 
 /** @throws UsageError */
-export function scenarioNamed(lab: string, name: string): Scenario {
+export function scenarioNamed(lab: string, name: string): ListedScenario {
   checkLab(lab);
   const found = findScenario(lab, name);
   if (found !== undefined) return found;
@@ -43,7 +43,7 @@ export function scenarioNamed(lab: string, name: string): Scenario {
   throw new UsageError(`Lab ${lab} has no test "${name}". ${hint}`);
 }
 
-function scenariosNamed(what: string): readonly Scenario[] {
+function scenariosNamed(what: string): readonly ListedScenario[] {
   const [lab, name, ...rest] = what.split("/");
   if (rest.length > 0) {
     throw new UsageError(
@@ -57,7 +57,7 @@ function scenariosNamed(what: string): readonly Scenario[] {
  * Returns the named scenarios in the registry's order, without duplicates. One string may hold several names, such as `"2a, 2B"`.
  * With no names, it returns the scenarios of the default lab parts.
  */
-export function chooseScenarios(names: readonly string[]): Scenario[] {
+export function chooseScenarios(names: readonly string[]): ListedScenario[] {
   const asked = names.flatMap((text) => text.toLowerCase().split(",")).map((name) => name.trim());
   const wanted = asked.filter((name) => name !== "");
   const chosen = new Set((wanted.length === 0 ? defaultLabs() : wanted).flatMap((name) => scenariosNamed(name)));
@@ -67,9 +67,9 @@ export function chooseScenarios(names: readonly string[]): Scenario[] {
 }
 
 /** Returns the scenarios whose name or title contains `part`, ignoring case. If none do, it tries the tests outside the scope. */
-export function filterScenarios(scenarios: readonly Scenario[], part: string): Scenario[] {
+export function filterScenarios(scenarios: readonly ListedScenario[], part: string): ListedScenario[] {
   const wanted = part.toLowerCase();
-  const fits = ({ name, title }: Scenario): boolean =>
+  const fits = ({ name, title }: ListedScenario): boolean =>
     [name, title.toLowerCase()].some((text) => text.includes(wanted));
   if (scenarios.some(fits)) return scenarios.filter(fits);
   const beyond = [...new Set(scenarios.map(({ lab }) => lab))].flatMap(testsBeyond).filter(fits);

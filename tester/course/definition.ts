@@ -3,7 +3,7 @@ import { UsageError } from "../base/usage-error";
 import { didYouMean } from "../engine/realm/near-name";
 
 /** A check on one field's value. `wanted` describes a valid value, for error messages. */
-export interface Rule {
+export interface FieldRule {
   wanted: string;
   fits(value: unknown): boolean;
 }
@@ -12,16 +12,16 @@ export function isObject(value: unknown): value is Record<string, unknown> {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
-export const TEXT: Rule = { wanted: "a string", fits: (value) => typeof value === "string" };
-export const TITLE: Rule = {
+export const TEXT: FieldRule = { wanted: "a string", fits: (value) => typeof value === "string" };
+export const TITLE: FieldRule = {
   wanted: "a non-empty string",
   fits: (value) => typeof value === "string" && value.trim() !== "",
 };
-export const OBJECT: Rule = { wanted: "an object", fits: isObject };
-export const FUNCTION: Rule = { wanted: "a function", fits: (value) => typeof value === "function" };
-export const FLAG: Rule = { wanted: "true or false", fits: (value) => typeof value === "boolean" };
+export const OBJECT: FieldRule = { wanted: "an object", fits: isObject };
+export const FUNCTION: FieldRule = { wanted: "a function", fits: (value) => typeof value === "function" };
+export const FLAG: FieldRule = { wanted: "true or false", fits: (value) => typeof value === "boolean" };
 
-export const COUNT: Rule = {
+export const COUNT: FieldRule = {
   wanted: "a whole number of at least 1",
   fits: (value) => Number.isSafeInteger(value) && (value as number) >= 1,
 };
@@ -29,15 +29,15 @@ export const COUNT: Rule = {
 /** A name that is valid in a replay token. */
 export const NAME = matching(/^[a-z0-9-]+$/, "made of lowercase letters, digits and hyphens");
 
-export function matching(form: RegExp, wanted: string): Rule {
+export function matching(form: RegExp, wanted: string): FieldRule {
   return { wanted, fits: (value) => typeof value === "string" && form.test(value) };
 }
 
-export function optional({ wanted, fits }: Rule): Rule {
+export function optional({ wanted, fits }: FieldRule): FieldRule {
   return { wanted, fits: (value) => value === undefined || fits(value) };
 }
 
-export function listOf(wanted: string, fits: Rule["fits"]): Rule {
+export function listOf(wanted: string, fits: FieldRule["fits"]): FieldRule {
   return { wanted: `a list of ${wanted}`, fits: (value) => Array.isArray(value) && value.every(fits) };
 }
 
@@ -50,11 +50,11 @@ function show(value: unknown): string {
 }
 
 /** Throws a UsageError if the value breaks the rule. `owner` names the definition in the message: `the lab "leases"`. */
-export function checkValue(owner: string, name: string, value: unknown, { wanted, fits }: Rule): void {
+export function checkValue(owner: string, name: string, value: unknown, { wanted, fits }: FieldRule): void {
   if (!fits(value)) throw new UsageError(`In ${owner}, ${name} must be ${wanted}, but is ${show(value)}.`);
 }
 
-export function checkFields(owner: string, given: unknown, rules: Readonly<Record<string, Rule>>): void {
+export function checkFields(owner: string, given: unknown, rules: Readonly<Record<string, FieldRule>>): void {
   checkValue(owner, "the definition", given, OBJECT);
   for (const [name, rule] of Object.entries(rules)) {
     checkValue(owner, name, (given as Record<string, unknown>)[name], rule);
@@ -69,7 +69,7 @@ export function checkNames(owner: string, noun: string, given: unknown, known: r
 }
 
 /** Checks all fields of a definition, and rejects unknown ones. */
-export function checkDefinition(owner: string, given: unknown, rules: Readonly<Record<string, Rule>>): void {
+export function checkDefinition(owner: string, given: unknown, rules: Readonly<Record<string, FieldRule>>): void {
   checkNames(owner, "known field", given, Object.keys(rules));
   checkFields(owner, given, rules);
 }

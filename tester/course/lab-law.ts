@@ -3,7 +3,7 @@ import { isUsageError, UsageError } from "../base/usage-error";
 import { nameOf, type Group, type EventData, type NodeId } from "../engine/trace/event";
 import { groupsIn } from "../engine/trace/groups";
 import { EVENT_KINDS } from "../engine/trace/shape";
-import type { Finding, Law } from "../laws/law";
+import type { ViolationDetails, Law } from "../laws/law";
 import {
   checkDefinition,
   checkFields,
@@ -139,7 +139,7 @@ function checkEarly(owner: string, watch: (run: LawContext) => RunHandlers): voi
  * @param file the course's file that defines or lists the law
  */
 export function guarded(law: Law, file: string): Law {
-  const undecided = (error: unknown): Finding => {
+  const undecided = (error: unknown): ViolationDetails => {
     const detail = isUsageError(error) ? error.message : `The law "${law.title}" threw ${String(error)}`;
     const unknown = `The error is in a law of the course (${file}), not in the submission. ${detail.slice(0, ERROR_CHARS_MAX)}`;
     return { servers: [], what: unknown, expected: "", got: "", unknown };
@@ -195,7 +195,7 @@ function checked(owner: string, handlers: RunHandlers): RunHandlers {
 }
 
 /** Calls the handler for an event. An exception is a bug in the course, not in the student's code, so the run gets no verdict. */
-function callHandler(owner: string, handlers: RunHandlers, event: TraceEvent): Finding | undefined {
+function callHandler(owner: string, handlers: RunHandlers, event: TraceEvent): ViolationDetails | undefined {
   const handler = (handlers as Record<string, ((event: TraceEvent) => unknown) | undefined>)[event.kind];
   if (handler === undefined) return undefined;
   let said: unknown;

@@ -14,7 +14,7 @@ import {
   optional,
   TEXT,
   TITLE,
-  type Rule,
+  type FieldRule,
 } from "./definition";
 import { isLaw } from "./lab-law";
 import { renamedField, withBothNames } from "./renamed-fields";
@@ -119,7 +119,7 @@ const EVENTS_BY_TEST = optional({
   fits: (value) => isObject(value) && Object.values(value).every(COUNT.fits),
 });
 
-const FIELDS: Readonly<Record<keyof LabDefinition, Rule>> = {
+const FIELDS: Readonly<Record<keyof LabDefinition, FieldRule>> = {
   title: TITLE,
   scenarios: optional({ ...OBJECT, wanted: "an object that maps names to scenarios" }),
   laws: optional(listOf("laws made with law()", isLaw)),

@@ -9,7 +9,17 @@ import type { Demands } from "../engine/cluster/demands";
 import type { Groups } from "../engine/cluster/groups";
 import type { FaultKind } from "../engine/faults/fault-kind";
 import type { Role } from "../engine/trace/event";
-import { checkFields, checkValue, COUNT, FUNCTION, isObject, listOf, optional, TITLE, type Rule } from "./definition";
+import {
+  checkFields,
+  checkValue,
+  COUNT,
+  FUNCTION,
+  isObject,
+  listOf,
+  optional,
+  TITLE,
+  type FieldRule,
+} from "./definition";
 import { renamedField, withBothNames } from "./renamed-fields";
 import type { Race, Walk } from "../stories/setting";
 import type { ServiceInterface } from "../engine/realm/entries";
@@ -172,7 +182,7 @@ const GOALS = listOf(
   (each) => isBehavior(each) || isGoal(each),
 );
 
-const FIELDS: Readonly<Partial<Record<keyof ScenarioData, Rule>>> = {
+const FIELDS: Readonly<Partial<Record<keyof ScenarioData, FieldRule>>> = {
   points: { wanted: "a number of at least 0", fits: (value) => Number.isFinite(value) && (value as number) >= 0 },
   summary: optional(TITLE),
   goals: optional(GOALS),

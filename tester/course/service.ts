@@ -22,7 +22,7 @@ import {
   OBJECT,
   optional,
   TEXT,
-  type Rule,
+  type FieldRule,
 } from "./definition";
 import { isLaw } from "./lab-law";
 import type { Walk } from "../stories/setting";
@@ -86,7 +86,7 @@ const IDENTIFIER = matching(/^[A-Za-z]\w*$/, "made of letters and digits");
 
 const FLAG = optional({ wanted: "true or omitted", fits: (value) => value === true });
 
-const FIELDS: Readonly<Record<keyof ServiceDefinition<Json>, Rule>> = {
+const FIELDS: Readonly<Record<keyof ServiceDefinition<Json>, FieldRule>> = {
   name: {
     wanted: `${NAME.wanted}, and neither "raft" nor "clerk"`,
     fits: (name) => NAME.fits(name) && name !== "raft" && name !== "clerk",
@@ -111,7 +111,7 @@ const CLASS = {
   isOptional: FLAG,
 };
 
-const SIGNATURE: Readonly<Record<keyof OperationSignature, Rule>> = {
+const SIGNATURE: Readonly<Record<keyof OperationSignature, FieldRule>> = {
   takes: optional({
     wanted: `the type of each parameter, as in { key: "string" }`,
     fits: (takes) => isObject(takes) && Object.values(takes).every(TEXT.fits),
@@ -120,7 +120,7 @@ const SIGNATURE: Readonly<Record<keyof OperationSignature, Rule>> = {
   isWrite: optional({ wanted: "true or false", fits: (value) => typeof value === "boolean" }),
 };
 
-const MODEL: Readonly<Record<keyof ServiceModel<Json>, Rule>> = {
+const MODEL: Readonly<Record<keyof ServiceModel<Json>, FieldRule>> = {
   initial: {
     wanted: "JSON (no Map or Set)",
     fits: (value) => value !== undefined && !(value instanceof Map || value instanceof Set),

@@ -36,7 +36,7 @@ export interface SeedCounts {
 }
 
 /** The seeds of one test. */
-export interface Schedule {
+export interface SeedSchedule {
   /** These always run, in this order. */
   seeds: readonly number[];
   /** These run one at a time, until they and the last of `seeds` have reached the test's goals. */
@@ -88,7 +88,7 @@ export function seedsFor(choice: SeedChoice, base: number, counts: SeedCounts): 
   return consecutive(base, count);
 }
 
-export function scheduleFor(choice: SeedChoice, base: number, test: SeedCounts): Schedule {
+export function scheduleFor(choice: SeedChoice, base: number, test: SeedCounts): SeedSchedule {
   const seeds = seedsFor(choice, base, test);
   if (choice.kind !== "tier" || !endsAtGoals(test, choice.tier)) return { seeds };
   const later = consecutive(base + 1, SEEDS_MAX - 1).filter((seed) => seed <= MAX_SEED);

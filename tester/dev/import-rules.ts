@@ -84,10 +84,10 @@ const COMPUTED = "a computed name";
 const FILES_MAX = 27;
 
 /** The imports of each source file. All of the kit's files are identified by their paths relative to the kit. */
-export type Imports = ReadonlyMap<string, readonly string[]>;
+export type ImportGraph = ReadonlyMap<string, readonly string[]>;
 
 /** Returns why `file` may not import `target`, or undefined if this rule allows it. */
-type Rule = (file: string, target: string) => string | undefined;
+type ImportRule = (file: string, target: string) => string | undefined;
 
 function isTest(file: string): boolean {
   return /\.(test|fixture)\.ts$/.test(file);
@@ -99,51 +99,51 @@ function rankOf(file: string): number | undefined {
   return room === undefined ? undefined : ORDER.indexOf(room);
 }
 
-const modulesInOrder: Rule = (file, target) => {
+const modulesInOrder: ImportRule = (file, target) => {
   const [from, to] = [rankOf(file), rankOf(target)];
   if (isTest(file) || from === undefined || to === undefined || target === LOADER) return undefined;
   if (from < 0) return "its module isn't listed in tester/dev/import-rules.ts";
   return to > from ? "a module may import only from modules listed above it" : undefined;
 };
 
-const leavesAreLeaves: Rule = (file, target) => {
+const leavesAreLeaves: ImportRule = (file, target) => {
   const leaf = LEAF.exec(target)?.[0];
   if (leaf === undefined || file.startsWith(leaf) || isTest(file)) return undefined;
   return /^tester\/(cli|build)\//.test(file) ? undefined : "only cli/ and build/ may import an optional module";
 };
 
-const nothingHides: Rule = (file, target) =>
+const nothingHides: ImportRule = (file, target) =>
   target === COMPUTED && !isTest(file) && !(file in LOADS_BUILT || file in LOADS_FOREIGN)
     ? "the import rules can't check that, so use a literal path"
     : undefined;
 
-const onlyEntriesKnowTheCourse: Rule = (file, target) => {
+const onlyEntriesKnowTheCourse: ImportRule = (file, target) => {
   if (!file.startsWith("tester/") || isTest(file) || file === LOADER || ENTRIES.includes(file)) return undefined;
   if (target === LOADER) return "only entry points may load the course";
   const isCourse = target.startsWith("labs/") || (target === SETTINGS && file !== BOUNDS);
   return isCourse ? "the kit gets its course from the registry" : undefined;
 };
 
-const labsUseTheKit: Rule = (file, target) =>
+const labsUseTheKit: ImportRule = (file, target) =>
   file.startsWith("labs/") && !isTest(file) && target !== "raftlab/kit" && !target.startsWith("labs/")
     ? 'labs import only "raftlab/kit" and labs'
     : undefined;
 
-const studentsUseTheApi: Rule = (file, target) =>
+const studentsUseTheApi: ImportRule = (file, target) =>
   file.startsWith("starter/") && target !== "raftlab" && !target.startsWith("starter/")
     ? 'student code imports only "raftlab" and its own files'
     : undefined;
 
-const noAliases: Rule = (_, target) =>
+const noAliases: ImportRule = (_, target) =>
   target.startsWith("#") ? "a package.json alias hides the file, so use its path" : undefined;
 
-const noAnswers: Rule = (_, target) =>
+const noAnswers: ImportRule = (_, target) =>
   target.startsWith("solutions-private/") ? "nothing may import solutions-private" : undefined;
 
-const fixturesForTests: Rule = (file, target) =>
+const fixturesForTests: ImportRule = (file, target) =>
   isTest(target) && !isTest(file) && !file.startsWith("tester/dev/") ? "fixtures are for tests" : undefined;
 
-const noNodeInBrowsers: Rule = (file, target) =>
+const noNodeInBrowsers: ImportRule = (file, target) =>
   IN_BROWSER.test(file) && !isTest(file) && isBuiltin(target) ? "this file also runs in a browser" : undefined;
 
 const RULES = [
@@ -159,7 +159,7 @@ const RULES = [
   noNodeInBrowsers,
 ];
 
-function forbiddenImports(imports: Imports): string[] {
+function forbiddenImports(imports: ImportGraph): string[] {
   return [...imports].flatMap(([file, targets]) =>
     targets.flatMap((target) => {
       const why = RULES.map((rule) => rule(file, target)).find((each) => each !== undefined);
@@ -168,7 +168,7 @@ function forbiddenImports(imports: Imports): string[] {
   );
 }
 
-function cycles(imports: Imports): string[] {
+function cycles(imports: ImportGraph): string[] {
   const found: string[] = [];
   const done = new Set<string>();
   const path: string[] = [];
@@ -185,7 +185,7 @@ function cycles(imports: Imports): string[] {
 }
 
 /** Reports any chain of imports from a run's code to the current course. A run must get all its data from its scenario. */
-function waysToTheCourse(imports: Imports): string[] {
+function waysToTheCourse(imports: ImportGraph): string[] {
   const ways = new Map(RUNS.map((file) => [file, [file]]));
   for (const [file, way] of ways)
     for (const target of imports.get(file) ?? []) if (!ways.has(target)) ways.set(target, [...way, target]);
@@ -205,7 +205,7 @@ function crowdedFolders(files: readonly string[]): string[] {
 }
 
 /** Returns a message for each violation. Type imports count like any other import. */
-export function violationsIn(imports: Imports): string[] {
+export function violationsIn(imports: ImportGraph): string[] {
   return [
     ...forbiddenImports(imports),
     ...cycles(imports),
@@ -243,7 +243,7 @@ export function targetsOf(file: string, text: string): string[] {
   return [...written, ...built, ...(computes ? [COMPUTED] : [])];
 }
 
-export function importsIn(root: string): Imports {
+export function importsIn(root: string): ImportGraph {
   const files = ["tester", "labs", "starter"].flatMap((folder) => sourcesUnder(root, folder));
   return new Map(files.map((file) => [file, targetsOf(file, readFileSync(join(root, file), "utf8"))]));
 }

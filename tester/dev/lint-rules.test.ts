@@ -16,14 +16,14 @@ const VIOLATIONS = {
   size: ["eslint(complexity)", `f(() => ${"a && ".repeat(15)}a);`],
   promise: ["typescript(no-floating-promises)", "Promise.resolve();"],
 };
-type Kind = keyof typeof VIOLATIONS;
+type ViolationKind = keyof typeof VIOLATIONS;
 
 const ALLOWED = ["declare function f(...all: unknown[]): void;", "f(...a, await a.until(f), Math.PI);"];
 const LINES = [...ALLOWED, ...new Set(Object.values(VIOLATIONS).flatMap(([, ...lines]) => lines))];
 
-const EVERYWHERE: Kind[] = ["spread", "name"];
-const PRODUCT: Kind[] = [...EVERYWHERE, "chance", "size", "promise"];
-const EXPECTED: Record<string, Kind[]> = {
+const EVERYWHERE: ViolationKind[] = ["spread", "name"];
+const PRODUCT: ViolationKind[] = [...EVERYWHERE, "chance", "size", "promise"];
+const EXPECTED: Record<string, ViolationKind[]> = {
   "labs/2a/a.ts": [...PRODUCT, "wait", "node"],
   "labs/2a/a.test.ts": [...EVERYWHERE, "chance"],
   "starter/a.ts": EVERYWHERE,

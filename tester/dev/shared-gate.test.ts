@@ -5,11 +5,11 @@ import { join } from "node:path";
 import { kitRoot } from "../base/kit-root";
 import { builtPath } from "../base/outputs";
 import { onLinux } from "../base/platform/systems.fixture";
-import { Folders } from "../run/toy.fixture";
+import { ToyFolders } from "../run/toy.fixture";
 
 const STEP = join(kitRoot(), builtPath("compile-child.js"));
 
-const folders = new Folders();
+const folders = new ToyFolders();
 afterAll(() => folders.remove());
 
 /** Runs a shell script in place of a compile or type-check step. The script gets the submission's folder as `$1`. */

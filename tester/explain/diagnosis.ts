@@ -79,7 +79,7 @@ export interface StoryLine {
 }
 
 /** For a liveness failure: what a server was waiting for when the run ended, and since when. */
-export interface Waiting {
+export interface ServerWait {
   server: NodeId;
   sinceUs: number;
   text: string;
@@ -96,7 +96,7 @@ export interface Explanation {
   /** Set if the story is complete even when short. Otherwise the report replaces a short story with the run's last events. */
   isStoryWhole?: true | undefined;
   /** One item for each server if the run failed to make progress. Otherwise empty. */
-  waiting: Waiting[];
+  waiting: ServerWait[];
   /** A sentence for each part of the submission's messages or saved state that the tester can't read. */
   hidden: string[];
   /** For a layered service: a sentence that says whether the replica or the service is at fault, or `""` if that is unknown. */

@@ -3,7 +3,7 @@ import { runReportOf } from "./run-report";
 import { withRunReport, type ExplainedResult } from "./explain";
 import { firstToFix, hasSameCause } from "./first-to-fix";
 
-interface Kind {
+interface FailureKind {
   certain?: string;
   perhaps?: string;
   fact?: string;
@@ -13,7 +13,7 @@ interface Kind {
   variant?: "unsaved-vote";
 }
 
-function failure({ certain, perhaps, fact, safety, variant, throws, isAudit }: Kind): ExplainedResult {
+function failure({ certain, perhaps, fact, safety, variant, throws, isAudit }: FailureKind): ExplainedResult {
   const violation = { ...VIOLATION, law: throws ? "submission" : (safety ?? "elects-in-time") };
   const shown = {
     ...FAILED,
@@ -36,7 +36,7 @@ function passes(count: number, events = 0): ExplainedResult[] {
   return Array.from({ length: count }, () => withRunReport({ ...PASSED_RESULT, shown }));
 }
 
-test.each<[string, Kind, Kind, number]>([
+test.each<[string, FailureKind, FailureKind, number]>([
   ["an error comes before a broken law", { certain: "a" }, { throws: true }, 1],
   ["a test's own run comes before an audit", { certain: "a", isAudit: true }, {}, 1],
   ["it does so even if the audit throws", { throws: true, isAudit: true }, {}, 1],
@@ -49,7 +49,7 @@ test.each<[string, Kind, Kind, number]>([
   expect(firstToFix([...passes(1), failures[0], ...passes(1), failures[1]])).toBe(failures[chosen]);
 });
 
-test.each<[string, Kind, number]>([
+test.each<[string, FailureKind, number]>([
   ["an error", { throws: true }, 0],
   ["a broken law", { certain: "a" }, 5],
   ["a suspected cause", { perhaps: "a" }, 10],

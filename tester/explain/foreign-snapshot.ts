@@ -3,13 +3,13 @@ import { nameOf, secondsOf, type EventOf, type TraceEvent } from "../engine/trac
 import { isTurn } from "../engine/trace/turns";
 import type { Violation } from "../laws/violation";
 import type { Finding } from "./finding";
-import type { RunView } from "./run-view";
+import type { TraceView } from "./run-view";
 
 /** A finding without its rule. The caller adds the rule, because each protocol has a different name for it. */
 type SentText = Omit<Finding, "rule">;
 
 /** Blames the sender if a server saves or delivers a snapshot that it received, and the sender's disk holds a different one. */
-export function sentForeignSnapshot(run: RunView, { law, n }: Violation): SentText | undefined {
+export function sentForeignSnapshot(run: TraceView, { law, n }: Violation): SentText | undefined {
   const last = run.events[n];
   const text = last?.kind === "save" || last?.kind === "applySnapshot" ? last.snapshot : undefined;
   if (law !== "snapshots-cover-what-was-applied" || text === undefined) return undefined;
@@ -30,7 +30,7 @@ export function sentForeignSnapshot(run: RunView, { law, n }: Violation): SentTe
 }
 
 /** Returns the request or reply that a server was handling when it caused an event. */
-function messageBehind(effect: TraceEvent, { items, calls }: RunView): EventOf<"send" | "answer"> | undefined {
+function messageBehind(effect: TraceEvent, { items, calls }: TraceView): EventOf<"send" | "answer"> | undefined {
   const turn = items.filter(isTurn).find(({ effects }) => effects.some(({ n }) => n === effect.n));
   const trigger = turn?.trigger;
   if (trigger?.kind === "deliver") return calls.get(trigger.call)?.send;

@@ -3,12 +3,12 @@ import type { RunOutcome } from "../run/outcome";
 import { LANGUAGES } from "../submission/languages";
 import type { Diagnosis } from "./diagnosis";
 
-interface Texts {
+interface RunTexts {
   run: RunOutcome;
   diagnosis: Diagnosis | undefined;
 }
 
-export function withOwnNames({ run, diagnosis }: Texts): Texts {
+export function withOwnNames({ run, diagnosis }: RunTexts): RunTexts {
   const rename = LANGUAGES.find(({ id }) => id === run.language)?.withOwnNames;
   if (rename === undefined || run.violation === undefined) return { run, diagnosis };
   const renamed = <Key extends string, T extends Record<Key, string>>(value: T, ...keys: Key[]): T => ({

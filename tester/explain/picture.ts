@@ -1,11 +1,11 @@
 /** Defines how a protocol's runs are drawn: which server state is shown, and how messages are labeled. */
 import { abridged } from "../base/text/abridged";
-import { methodName, type JsonText, type NodeId, type Part } from "../engine/trace/event";
+import { methodName, type JsonText, type NodeId, type RpcPart } from "../engine/trace/event";
 import type { Numbers } from "../engine/trace/numbers";
-import type { Known, Role, ServerState } from "./server-state";
+import type { Known, ServerRole, ObservedState } from "./server-state";
 import type { Servers } from "./server-tracker";
 
-export interface Fact {
+export interface StateFact {
   name: string;
   text: Known<string>;
 }
@@ -13,7 +13,7 @@ export interface Fact {
 export interface Labelled {
   /** The RPC's method, such as `Raft.requestVote`. */
   method: string;
-  part: Part;
+  part: RpcPart;
   json: JsonText;
 }
 
@@ -21,12 +21,12 @@ export interface Labelled {
 export type Gist = "entries" | "heartbeat" | "yes" | "no";
 
 /** A leader's nextIndex and matchIndex for one server. */
-export interface Progress {
+export interface PeerProgress {
   next: number | undefined;
   match: number | undefined;
 }
 
-export interface Picture<S extends ServerState = ServerState> {
+export interface Picture<S extends ObservedState = ObservedState> {
   protocol: string;
   /** The protocol's names for "term" and "index", if they differ from Raft's. */
   numbers?: Numbers;
@@ -34,19 +34,19 @@ export interface Picture<S extends ServerState = ServerState> {
   logWords?: { snapshot: string; committed: string };
   servers(count: number): Servers<S>;
   /** Returns a server's known state, in display order. */
-  factsOf(state: S, nameOf: (node: NodeId) => string): Fact[];
+  factsOf(state: S, nameOf: (node: NodeId) => string): StateFact[];
   labelOf(message: Labelled): string;
   gistOf?(message: Labelled): Gist | undefined;
   /** Returns a short note to show below a server's role, such as `voted for S1`. */
   noteOf?(state: S, nameOf: (node: NodeId) => string): string | undefined;
   /** Returns the leader's view of how far another server has caught up. */
-  progressOf?(leader: S, server: number): Progress | undefined;
+  progressOf?(leader: S, server: number): PeerProgress | undefined;
   /** Returns the last index of a server's log, for cases in which the log's entries aren't known. */
   endOf?(state: S): number | undefined;
 }
 
 /** Returns a protocol's word for a role, such as "primary" for a leader. */
-export function roleWord(picture: Picture, role: Role): string {
+export function roleWord(picture: Picture, role: ServerRole): string {
   const facts = picture.factsOf({ ...picture.servers(0).blank, role: { value: role } }, String);
   return facts.find(({ name }) => name === "role")?.text.value ?? role;
 }
@@ -56,7 +56,7 @@ export function inWords<T>({ value, isInferred }: Known<T>, say: (value: T) => s
 }
 
 /** Describes the end of a log: `to 7, last term 2`. */
-export function logWords({ value }: ServerState["log"]): Known<string> {
+export function logWords({ value }: ObservedState["log"]): Known<string> {
   if (value === undefined) return {};
   const { first, length, entries } = value;
   if (length === 0) return { value: first === 1 ? "empty" : `snapshot to ${first - 1}` };

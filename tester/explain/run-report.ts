@@ -10,7 +10,7 @@ import { displayed, type Displayed } from "../base/text/displayed";
 import { nameOf, secondsOf } from "../engine/trace/event";
 
 /** The first rule that was broken, or that may have been. */
-interface Origin {
+interface FirstBrokenRule {
   /** False if the events only suggest that the rule was broken, and don't prove it. */
   isCertain: boolean;
   /** The number and the time of the event that shows the mistake. */
@@ -30,7 +30,7 @@ export interface Failure {
   violation: Displayed<Violation>;
   /** The key for grouping failures: the text of the first broken rule if it is certain, or else the law's title. */
   cause: string;
-  origin?: Origin | undefined;
+  origin?: FirstBrokenRule | undefined;
   /** A server that flooded the run with timers or requests while it had no work, and the source lines responsible. */
   storm?: { what: Shown; frames: readonly Shown[] } | undefined;
   /** The line that names the rule: `Broken first: …`, `Observed:` or `The tester found no earlier mistake.` */
@@ -97,7 +97,7 @@ function failureOf(run: RunOutcome, found: Violation, diagnosis: Diagnosis | und
 }
 
 /** Returns the first rule of the diagnosis. If the student's code raised an error, returns the rule only if it is certain. */
-function originOf({ law, what }: Violation, diagnosis: Diagnosis | undefined): Origin | undefined {
+function originOf({ law, what }: Violation, diagnosis: Diagnosis | undefined): FirstBrokenRule | undefined {
   const first = diagnosis?.broken[0];
   if (first === undefined) return undefined;
   const isCertain = first.isHint !== true;
@@ -128,7 +128,7 @@ type Explained = Pick<Failure, "rule" | "facts" | "story" | "waiting" | "hidden"
 /** Returns the fields of a failure that come from the diagnosis. */
 function explained(
   { law }: Violation,
-  origin: Origin | undefined,
+  origin: FirstBrokenRule | undefined,
   diagnosis: Diagnosis | undefined,
   servers: number,
 ): Explained {
@@ -153,7 +153,7 @@ function explained(
 }
 
 function layerAndRule(
-  origin: Origin | undefined,
+  origin: FirstBrokenRule | undefined,
   { layer, broken, facts = [] }: Diagnosis,
   isOwnError: boolean,
 ): Shown {
@@ -166,7 +166,7 @@ function layerAndRule(
 }
 
 /** A guessed rule is never named. Only its event is a fact. */
-function ruleOf({ isCertain, isNews }: Origin, { words, source }: Diagnosis["broken"][number]): Shown {
+function ruleOf({ isCertain, isNews }: FirstBrokenRule, { words, source }: Diagnosis["broken"][number]): Shown {
   if (isCertain) return line`Broken first: ${withSource(shown(words), shown(source))}`;
   return line`${isNews ? "Observed:" : ""}`;
 }

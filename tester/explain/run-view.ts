@@ -2,7 +2,7 @@
 import type { EventOf, TraceEvent, NodeId } from "../engine/trace/event";
 import { turnsOf, type Turn } from "../engine/trace/turns";
 
-export interface RunView {
+export interface TraceView {
   readonly events: readonly TraceEvent[];
   /** The number of servers, not counting clerks. */
   readonly servers: number;
@@ -11,7 +11,7 @@ export interface RunView {
   readonly calls: ReadonlyMap<number, { send: EventOf<"send">; answer?: EventOf<"answer"> }>;
 }
 
-export function viewOf(events: readonly TraceEvent[]): RunView {
+export function viewOf(events: readonly TraceEvent[]): TraceView {
   const calls = new Map<number, { send: EventOf<"send">; answer?: EventOf<"answer"> }>();
   for (const event of events) {
     if (event.kind === "send") calls.set(event.call, { send: event });

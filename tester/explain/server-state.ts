@@ -2,7 +2,7 @@
 import type { JsonText } from "../engine/trace/event";
 
 /** Each protocol maps its own roles to these three. */
-export type Role = "follower" | "candidate" | "leader";
+export type ServerRole = "follower" | "candidate" | "leader";
 
 /** A value that was observed or inferred. If `value` is absent, it is unknown. */
 export interface Known<T> {
@@ -10,7 +10,7 @@ export interface Known<T> {
   isInferred?: true;
 }
 
-export interface Entry {
+export interface ObservedEntry {
   term: number | undefined;
   command: JsonText;
   /** Present if the entry stores its own index. */
@@ -22,16 +22,16 @@ export interface Log {
   first: number;
   /** The number of entries. `entries` may be longer, because later versions of a growing log share the same array. */
   length: number;
-  entries: readonly Entry[];
+  entries: readonly ObservedEntry[];
 }
 
 /** For a server that is down, the fields hold its last state. */
-export interface ServerState {
+export interface ObservedState {
   isUp: boolean;
   isPaused: boolean;
   /** Whether a partition or a cut link separates the server from at least one other server. */
   isCut: boolean;
-  role: Known<Role>;
+  role: Known<ServerRole>;
   term: Known<number>;
   commitIndex: Known<number>;
   lastApplied: Known<number>;
@@ -41,7 +41,7 @@ export interface ServerState {
 export const inferred = <T>(value: T): Known<T> => ({ value, isInferred: true });
 
 /** The state of a server before its first boot. */
-export const BLANK_STATE: ServerState = {
+export const BLANK_STATE: ObservedState = {
   isUp: false,
   isPaused: false,
   isCut: false,

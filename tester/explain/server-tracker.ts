@@ -2,9 +2,9 @@
 import type { Fault, NodeId, TraceEvent } from "../engine/trace/event";
 import type { Inspected } from "../engine/trace/inspected";
 import { fieldsOf } from "../engine/trace/json-text";
-import { inferred, type ServerState } from "./server-state";
+import { inferred, type ObservedState } from "./server-state";
 
-export class Servers<S extends ServerState = ServerState> {
+export class Servers<S extends ObservedState = ObservedState> {
   states: S[];
   private readonly disconnected = new Set<NodeId>();
   private readonly cuts = new Map<string, readonly [NodeId, NodeId]>();
@@ -59,7 +59,7 @@ export class Servers<S extends ServerState = ServerState> {
   protected tell(_id: NodeId, _told: { [name: string]: unknown }): void {}
 
   /** Updates the fields that all protocols share. */
-  private known(id: NodeId, change: Partial<ServerState>): void {
+  private known(id: NodeId, change: Partial<ObservedState>): void {
     this.change(id, change as Partial<S>);
   }
 

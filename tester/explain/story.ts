@@ -3,7 +3,7 @@ import { isIdle, EventDescriber, type MessageWords } from "../engine/trace/event
 import { isTurn, type Turn } from "../engine/trace/turns";
 import type { StoryLine } from "./diagnosis";
 import type { Finding } from "./finding";
-import type { RunView } from "./run-view";
+import type { TraceView } from "./run-view";
 
 /** The maximum length of a story, which is the list of events under "What led to this". */
 const LINES_MAX = 12;
@@ -16,7 +16,7 @@ const STEPS_MAX = 4;
  * the finding explains what was wrong.
  */
 export function storyOf(
-  run: RunView,
+  run: TraceView,
   first: Finding | undefined,
   violation: Violation,
   words?: MessageWords,
@@ -52,7 +52,7 @@ class StoryBuilder {
   private readonly describer: EventDescriber;
 
   constructor(
-    private readonly run: RunView,
+    private readonly run: TraceView,
     words?: MessageWords,
   ) {
     this.describer = new EventDescriber(run.events, run.servers, words);

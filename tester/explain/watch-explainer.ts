@@ -7,7 +7,7 @@ import type { Explainer, Rule } from "./diagnosis";
 import { brokenFrom, type Finding, type Findings } from "./finding";
 import { messageFacts } from "./message-facts";
 import { isAboutProgress, ranked } from "./ranking";
-import { viewOf, type RunView } from "./run-view";
+import { viewOf, type TraceView } from "./run-view";
 import { storyOf } from "./story";
 
 /** Records each rule that a server provably breaks. */
@@ -16,13 +16,13 @@ interface Watching<Name extends string> {
   see(event: TraceEvent): void;
 }
 
-interface Watched<Name extends string, Watch extends Watching<Name>> {
+interface WatchedProtocol<Name extends string, Watch extends Watching<Name>> {
   rules: Readonly<Record<Name, Rule>>;
   words: MessageWords;
   /** @param others the number of peers that a server needs for a majority */
   Watch: new (servers: number, others: number) => Watch;
   /** Returns guesses: rules that the run suggests were broken, but doesn't prove. */
-  hints(run: RunView, violation: Violation, watch: Watch): Finding<Name>[];
+  hints(run: TraceView, violation: Violation, watch: Watch): Finding<Name>[];
   /** Returns a sentence for each kind of message that the tester can't read. */
   hidden(watch: Watch): string[];
   /** Describes the state of a running server at the end of a run. */
@@ -30,7 +30,7 @@ interface Watched<Name extends string, Watch extends Watching<Name>> {
 }
 
 export function watchExplainer<Name extends string, Watch extends Watching<Name>>(
-  protocol: Watched<Name, Watch>,
+  protocol: WatchedProtocol<Name, Watch>,
 ): Explainer {
   const asBroken = (finding: Finding<Name>) => brokenFrom(protocol.rules, finding);
   const watchOf = (events: readonly TraceEvent[]): Watch => {

@@ -8,7 +8,7 @@ import { LAB_POINTS } from "../score/rules";
 import type { Deduction } from "../score/part-score";
 
 /** A total that changed. `undefined` means no grade. */
-export interface Change {
+export interface ChangedTotal {
   submission: string;
   before: number | undefined;
   after: number | undefined;
@@ -16,7 +16,7 @@ export interface Change {
 }
 
 /** Returns the changed totals in the order of `after`, followed by the submissions that were removed. */
-export function compare(before: readonly Grade[], after: readonly Grade[]): Change[] {
+export function compare(before: readonly Grade[], after: readonly Grade[]): ChangedTotal[] {
   return paired(before, after).flatMap(({ submission, was, is }) =>
     totalOf(was) === totalOf(is)
       ? []

@@ -6,7 +6,7 @@ import { failedOnHiddenSeed, forStudents } from "./hidden-run";
 import { withoutNames } from "./pages/anonymous";
 import { goalsSection } from "./pages/sections/goals-section";
 import { planHash, planLabs, type SeedPlan } from "./plan";
-import { played, type Ending } from "./played.fixture";
+import { played, type PlayedEnding } from "./played.fixture";
 import { gradesFileSchema } from "./result";
 
 const TEST = { lab: "2a", name: "duel", title: "a duel", points: 10, goals: ["election"] };
@@ -14,7 +14,7 @@ const SALTED = { key: Buffer.from("a key") };
 const WITHHELD = { ...SALTED, runsPublicSeed: true };
 const [HIT, MISS] = ["reaches its goal", "misses its goal"] as const;
 
-function graded(seeds: SeedPlan, endings: Ending[]) {
+function graded(seeds: SeedPlan, endings: PlayedEnding[]) {
   const [plan] = planLabs([TEST], seeds, { credit: "all", safetyCap: 80 });
   const lab = played(plan, (_, position) => endings[position]);
   const grade = gradeWith([lab], { submission: "<ada>" });
@@ -23,7 +23,7 @@ function graded(seeds: SeedPlan, endings: Ending[]) {
   return { grade, result: lab.tests[0] };
 }
 
-test.each<[string, SeedPlan, Ending[], number]>([
+test.each<[string, SeedPlan, PlayedEnding[], number]>([
   ["the first run reaches it", {}, [HIT], 10],
   ["the third run reaches it", {}, [MISS, MISS, HIT], 10],
   ["no run reaches it", {}, [MISS, MISS, MISS, MISS], 10],

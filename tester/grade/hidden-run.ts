@@ -3,7 +3,7 @@ import { outlineOf } from "../report/outline";
 import { parseToken } from "../course/token";
 import type { Grade, TestGrade } from "./result";
 
-type Failure = NonNullable<TestGrade["failure"]>;
+type GradedFailure = NonNullable<TestGrade["failure"]>;
 
 /** The placeholder for a withheld token. It can't be replayed. */
 export const HIDDEN_TOKEN = "hidden";
@@ -60,7 +60,7 @@ function withoutOtherToken(test: TestGrade): TestGrade {
   return { ...test, cappedBy: { ...cappedBy, token: HIDDEN_TOKEN } };
 }
 
-function withheld({ violation, outline, cause }: Failure): Failure {
+function withheld({ violation, outline, cause }: GradedFailure): GradedFailure {
   const left = outlineOf(violation);
   const text = outline ?? left.title;
   // If the cause is the law's title, use the kit's own copy. The stored one came from the untrusted child process.

@@ -9,7 +9,7 @@ import { withoutHiddenTests } from "./hidden-test";
 import { noListener } from "./listener";
 import { studentPage } from "./pages/student-page";
 import { planLabs, type LabPlan } from "./plan";
-import { played, type Ending } from "./played.fixture";
+import { played, type PlayedEnding } from "./played.fixture";
 import { doneSchema, type Grade } from "./result";
 import { sheetOf } from "./sheet";
 
@@ -50,7 +50,7 @@ const anyContext = fc
     contextWith({ ...(visibility && { hidden: { visibility } }), hiddenTests }, shows),
   );
 
-const anyBadEndings = fc.array(fc.constantFrom<Ending>("slow", "unsafe", "not-started", "unknown", "missing"), {
+const anyBadEndings = fc.array(fc.constantFrom<PlayedEnding>("slow", "unsafe", "not-started", "unknown", "missing"), {
   minLength: 12,
   maxLength: 12,
 });
@@ -76,13 +76,13 @@ test("a program that passes no run is never shown as passed", () => {
   );
 });
 
-function seenAtOnce(plan: LabPlan, endings: readonly Ending[]): { status: string }[] {
+function seenAtOnce(plan: LabPlan, endings: readonly PlayedEnding[]): { status: string }[] {
   const grade = gradeWith([played(plan, (_, seed) => endings[seed])]);
   const { tests } = JSON.parse(formatted("gradescope", grade, contextWith({ hidden: HIDDEN })));
   return tests.filter(({ visibility }: { visibility: string }) => visibility === "visible");
 }
 
-test.each<[string, Ending[], "all" | "fraction", string[]]>([
+test.each<[string, PlayedEnding[], "all" | "fraction", string[]]>([
   ["the only seed is hidden and fails", ["not-started"], "all", []],
   ["the only seed is hidden and passes", ["pass"], "all", []],
   ["only a hidden seed fails", ["pass", "unsafe"], "all", ["passed"]],
@@ -94,7 +94,7 @@ test.each<[string, Ending[], "all" | "fraction", string[]]>([
   expect(seenAtOnce(plan, endings).map(({ status }) => status)).toEqual(statuses);
 });
 
-test.each<[Ending, Ending, Ending, "all" | "fraction"]>([
+test.each<[PlayedEnding, PlayedEnding, PlayedEnding, "all" | "fraction"]>([
   ["slow", "pass", "slow", "fraction"],
   ["audit fails", "pass", "audit fails", "all"],
   ["audit fails", "pass", "audit fails", "fraction"],
@@ -122,7 +122,7 @@ test("a file can't hold a pass without a run", () => {
   expect(error?.issues[0].message).toBe("it is marked as passed, but has no runs");
 });
 
-test.each<[Ending[], "all" | "fraction", string]>([
+test.each<[PlayedEnding[], "all" | "fraction", string]>([
   [["slow", "unknown"], "fraction", "unknown"],
   [["slow", "missing"], "fraction", "unknown"],
   [["audit fails", "unknown"], "all", "unknown"],

@@ -2,8 +2,8 @@
 import { createHash, createHmac } from "node:crypto";
 import { dependenciesOf } from "../course/lab-part";
 import { currentScope, defaultProtocol, inScope, labPart, protocolOfLab } from "../course/registry";
-import type { Planned } from "../run/order/tally";
-import { ATTEMPTS, endsAtGoals, seedCountOf, SEEDS_MAX, type Schedule, scheduleFor } from "../course/tiers";
+import type { PlannedScenario } from "../run/order/tally";
+import { ATTEMPTS, endsAtGoals, seedCountOf, SEEDS_MAX, type SeedSchedule, scheduleFor } from "../course/tiers";
 import type { PartRules } from "../score/rules";
 import { groupBy } from "../base/group-by";
 import { sumBy } from "../base/sum";
@@ -12,12 +12,12 @@ import type { Candidate } from "./intake/candidate";
 import { rounded } from "../score/rounded";
 
 /** A test, with all seeds that it may run. */
-export interface PlannedTest extends Planned {
+export interface PlannedTest extends PlannedScenario {
   /** True if students never receive this test. This is separate from hidden seeds, which any test may have. */
   isHidden?: true;
   seeds: readonly number[];
   /** Which of the seeds run, if the test's goals decide that. Otherwise all of them run, in order. */
-  schedule?: Schedule;
+  schedule?: SeedSchedule;
 }
 
 export interface LabPlan extends PartRules {
@@ -29,7 +29,7 @@ export interface LabPlan extends PartRules {
   protocol?: string | undefined;
 }
 
-export interface Plan {
+export interface GradingPlan {
   labs: readonly LabPlan[];
   /** Run a lab part even if a part that it depends on failed. */
   runsAll: boolean;
@@ -58,7 +58,7 @@ export function shareOfPrerequisite({ points, earned, tests }: Prerequisite, { s
  * us nothing new.
  * @param earned the fraction of its points that each graded lab part earned; other parts count as passed
  */
-export function failedNeeds(lab: string, plan: Plan, earned: ReadonlyMap<string, number>): string[] {
+export function failedNeeds(lab: string, plan: GradingPlan, earned: ReadonlyMap<string, number>): string[] {
   if (plan.runsAll) return [];
   return dependenciesOf(labPart(lab)).filter((needed) => (earned.get(needed) ?? 1) < PREREQUISITE_SHARE);
 }
@@ -78,18 +78,18 @@ export interface SeedPlan {
  * Derives a seed from the key, the scenario and the seed's position. The seed doesn't reveal the salt, so it can appear in a
  * token. It has 53 bits, so that a submission can't find it by brute force. A seed derived from a `phrase` has only 32 bits.
  */
-function hiddenSeed(key: Buffer | string, { lab, name }: Planned, number: number): number {
+function hiddenSeed(key: Buffer | string, { lab, name }: PlannedScenario, number: number): number {
   const digest = createHmac("sha256", key).update(`${lab}/${name}/${number}`).digest();
   return typeof key === "string" ? digest.readUInt32BE(0) : Number(digest.readBigUInt64BE(0) >> 11n);
 }
 
 /** Returns a test's seeds. The quick tier's seeds, which students also run, come first. With a salt, at least half are hidden. */
-export function seedsOfGrade(scenario: Planned, plan: SeedPlan): number[] {
+export function seedsOfGrade(scenario: PlannedScenario, plan: SeedPlan): number[] {
   const all = plan.count ?? (endsAtGoals(scenario, "grade") ? ATTEMPTS : seedCountOf(scenario, "grade"));
   return seedList(scenario, plan, all, Math.min(Math.floor(all / 2), seedCountOf(scenario, "quick")));
 }
 
-function seedList(scenario: Planned, { key, phrase }: SeedPlan, all: number, open: number): number[] {
+function seedList(scenario: PlannedScenario, { key, phrase }: SeedPlan, all: number, open: number): number[] {
   return Array.from({ length: all }, (_, i) =>
     key === undefined || i < open ? i + 1 : hiddenSeed(phrase ?? key, scenario, i + 1),
   );
@@ -98,13 +98,13 @@ function seedList(scenario: Planned, { key, phrase }: SeedPlan, all: number, ope
 type PlannedSeeds = Pick<PlannedTest, "seeds" | "schedule">;
 
 /** Adds the scale's spare seeds to a test that ends at its goals. With a salt, all but the first are hidden. */
-function withSpares(scenario: Planned, plan: SeedPlan, { schedule }: Required<PlannedSeeds>): PlannedSeeds {
+function withSpares(scenario: PlannedScenario, plan: SeedPlan, { schedule }: Required<PlannedSeeds>): PlannedSeeds {
   const seeds = seedList(scenario, plan, SEEDS_MAX, 1);
   return { seeds, schedule: { ...schedule, spares: seeds } };
 }
 
 /** Plans a test that ends once it has reached its goals. With a salt, only hidden runs can end it. */
-function seedsUntilGoals(scenario: Planned, plan: SeedPlan): Required<PlannedSeeds> {
+function seedsUntilGoals(scenario: PlannedScenario, plan: SeedPlan): Required<PlannedSeeds> {
   const seeds = seedList(scenario, plan, ATTEMPTS + (plan.key === undefined ? 0 : 1), 1);
   if (plan.key === undefined) return { seeds, schedule: { seeds: seeds.slice(0, 1), retries: seeds.slice(1) } };
   const [open, hidden, ...retries] = seeds;
@@ -112,7 +112,7 @@ function seedsUntilGoals(scenario: Planned, plan: SeedPlan): Required<PlannedSee
   return { seeds, schedule: { ...first, retries } };
 }
 
-export function scheduleOf({ seeds, schedule }: PlannedTest): Schedule {
+export function scheduleOf({ seeds, schedule }: PlannedTest): SeedSchedule {
   return schedule ?? { seeds };
 }
 
@@ -178,7 +178,7 @@ function plannedTest(test: Omit<PlannedTest, "seeds">, plan: SeedPlan, rules: Pa
   return { lab, name, title, points, ...plannedSeeds(test, plan, rules), ...(isHidden && { isHidden }) };
 }
 
-function plannedSeeds(test: Planned, plan: SeedPlan, { credit, safetyCap }: PartRules): PlannedSeeds {
+function plannedSeeds(test: PlannedScenario, plan: SeedPlan, { credit, safetyCap }: PartRules): PlannedSeeds {
   // Partial credit is a fraction of a fixed number of seeds.
   const isByGoals = plan.count === undefined && credit === "all" && endsAtGoals(test, "grade");
   if (!isByGoals) return { seeds: seedsOfGrade(test, plan) };

@@ -21,7 +21,7 @@ const ENDINGS = {
 } satisfies Record<string, Partial<RunOutcome>>;
 
 /** `missing` means that time ran out before the run finished. */
-export type Ending = keyof typeof ENDINGS | "missing";
+export type PlayedEnding = keyof typeof ENDINGS | "missing";
 
 function outcomeOf({ lab, name: scenario }: PlannedTest, seed: number, ending: keyof typeof ENDINGS): RunOutcome {
   const run = { ...FAILED, lab, scenario, seed, edits: "", ...ENDINGS[ending] };
@@ -29,7 +29,10 @@ function outcomeOf({ lab, name: scenario }: PlannedTest, seed: number, ending: k
 }
 
 /** @param endingOf returns the outcome of each run, given the test's index, and the seed's position and value */
-export function played(plan: LabPlan, endingOf: (test: number, position: number, seed: number) => Ending): LabGrade {
+export function played(
+  plan: LabPlan,
+  endingOf: (test: number, position: number, seed: number) => PlayedEnding,
+): LabGrade {
   const options = { rules: plan, stopsAt: plan.credit === "fraction" ? "nothing" : "lost points" } as const;
   const tallies = plan.tests.map(
     (test) =>

@@ -5,7 +5,7 @@ import * as z from "zod";
 import { LANGUAGES } from "../submission/languages";
 import type { Candidate } from "./intake/candidate";
 import type { LateRule } from "./roster/lateness";
-import { planHash, type LabPlan, type Plan } from "./plan";
+import { planHash, type LabPlan, type GradingPlan } from "./plan";
 import { DATE_ORDERS } from "./roster/time/day";
 import type { GraderKit } from "./execute/grader-kit";
 
@@ -67,7 +67,7 @@ export const provenanceSchema = z.strictObject({
 
 export type Provenance = z.infer<typeof provenanceSchema>;
 
-interface Circumstances {
+interface GradingContext {
   late?: LateRule;
   shard?: string | undefined;
   settings?: unknown;
@@ -77,9 +77,9 @@ interface Circumstances {
 /** @param all the whole class, even if only one shard is graded here */
 export function provenanceOf(
   all: readonly Pick<Candidate, "name" | "hash" | "dialect">[],
-  { labs, runsAll, salt }: Plan,
+  { labs, runsAll, salt }: GradingPlan,
   kit: GraderKit,
-  { late, shard, settings, hunt }: Circumstances = {},
+  { late, shard, settings, hunt }: GradingContext = {},
 ): Provenance {
   const hashes = kit.labs && Object.fromEntries(labs.map(({ lab }) => [lab, kit.labs![lab]]));
   return {

@@ -8,7 +8,7 @@ import { gradeWith } from "./grade.fixture";
 import { forStudents } from "./hidden-run";
 import { studentPage } from "./pages/student-page";
 import { planLabs, type LabPlan } from "./plan";
-import { played, type Ending } from "./played.fixture";
+import { played, type PlayedEnding } from "./played.fixture";
 import { doneSchema, type LabGrade } from "./result";
 import { deductionsInWords, keepsPoints, sheetLines, sheetOf } from "./sheet";
 import type { Credit } from "../score/rules";
@@ -23,7 +23,7 @@ function planOf(credit: Credit, safetyCap: number | undefined, key?: Buffer): La
 
 const PLAN = planOf("all", 80);
 
-type Endings = Record<number, Ending[]>;
+type Endings = Record<number, PlayedEnding[]>;
 
 function gradeOf(endings: Endings, plan = PLAN): LabGrade {
   return played(plan, (test, seed) => endings[test]?.[seed] ?? "pass");
@@ -57,7 +57,7 @@ test("with --credit fraction, a test earns the share of its own runs that pass",
   expect(gradeOf({ 3: ["audit fails", "slow"] }, planOf("fraction", 80)).earned).toBe(65);
 });
 
-const anyEnding = fc.constantFrom<Ending>("pass", "pass", "pass", "slow", "unsafe", "audit fails", "unknown");
+const anyEnding = fc.constantFrom<PlayedEnding>("pass", "pass", "pass", "slow", "unsafe", "audit fails", "unknown");
 const anyEndings = fc.array(fc.tuple(anyEnding, anyEnding), { minLength: 5, maxLength: 5 });
 const anyPlan = fc
   .tuple(fc.constantFrom<Credit>("all", "fraction"), fc.constantFrom(undefined, 0, 80))

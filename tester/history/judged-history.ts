@@ -1,7 +1,7 @@
 import { counted } from "../base/text/counted";
 import { listed } from "../base/text/shown";
 import type { ParsedHistory } from "./read/history";
-import type { Budget } from "../laws/linearizability/budget";
+import type { CheckBudget } from "../laws/linearizability/budget";
 import type { KeyValueInput } from "../laws/linearizability/model-operations";
 import type { HistoryReport, PageOperation } from "./report/history-report";
 import { shorten } from "./report/words";
@@ -99,7 +99,7 @@ function conclusionOf(history: ParsedHistory, parts: readonly JudgedPart[]): Con
 }
 
 /** Checks a history that was read without errors, and builds its report. `file` is the name that the user typed. */
-export function judgedHistory(file: string, history: ParsedHistory, budget: Budget): HistoryReport {
+export function judgedHistory(file: string, history: ParsedHistory, budget: CheckBudget): HistoryReport {
   const parts = judge(history, budget);
   const operations = parts.flatMap((part, i) => bars(history, part, i)).sort((a, b) => a.from - b.from);
   const said = conclusionOf(history, parts);

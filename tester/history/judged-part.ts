@@ -3,8 +3,8 @@ import { groupBy } from "../base/group-by";
 import type { ParsedHistory } from "./read/history";
 import { plainTexts } from "./read/key-value";
 import { anomalyOf } from "../laws/linearizability/anomalies";
-import type { Budget } from "../laws/linearizability/budget";
-import { check, type Spent, type Verdict } from "../laws/linearizability/check";
+import type { CheckBudget } from "../laws/linearizability/budget";
+import { check, type Spent, type HistoryVerdict } from "../laws/linearizability/check";
 import type { KeyValueInput, KeyValueOutput } from "../laws/linearizability/model-operations";
 import type { Operation } from "../laws/linearizability/operation";
 import { clientName } from "./report/words";
@@ -15,7 +15,7 @@ export interface JudgedPart {
   /** The name for use in a sentence: `key "x"`, `the register`. */
   name: string;
   operations: AnyOperation[];
-  verdict: Verdict<unknown, unknown>;
+  verdict: HistoryVerdict<unknown, unknown>;
   /** The valid order that was found, or else the longest valid prefix. */
   order: readonly AnyOperation[];
   /** A sentence that names a well-known anomaly, such as a stale read, if one is evident without a search. */
@@ -34,7 +34,7 @@ function nameOf({ name }: ParsedHistory, part: string): string {
  * Checks each key or register separately, so that a violation on one key doesn't hide the valid order of another. The results are
  * sorted by name.
  */
-export function judge(history: ParsedHistory, budget: Budget): JudgedPart[] {
+export function judge(history: ParsedHistory, budget: CheckBudget): JudgedPart[] {
   const parts = groupBy(history.operations, ({ input }) => history.model.partOf(input));
   const spent: Spent = { steps: 0 };
   return inOrder([...parts.keys()]).map((part) => judgePart(history, part, parts.get(part)!, budget, spent));
@@ -51,7 +51,7 @@ function judgePart(
   history: ParsedHistory,
   part: string,
   operations: AnyOperation[],
-  budget: Budget,
+  budget: CheckBudget,
   spent: Spent,
 ): JudgedPart {
   const name = nameOf(history, part);

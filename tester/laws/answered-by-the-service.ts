@@ -3,7 +3,7 @@ import { nameOf, type EventOf, type NodeId } from "../engine/trace/event";
 import type { Majority } from "../engine/trace/majority";
 import { isWrite, formatCall } from "../engine/trace/operations";
 import type { HappenedBefore } from "./happened-before";
-import type { Finding, Law } from "./law";
+import type { ViolationDetails, Law } from "./law";
 
 /** An operation in progress, and the clerk's logical time (its epoch; see happened-before.ts) when it started. */
 interface PendingOperation {
@@ -38,11 +38,11 @@ function onAnswer(
   before: HappenedBefore,
   servers: number,
   majority: Majority,
-): Finding | undefined {
+): ViolationDetails | undefined {
   const { server: clerk, value } = invoke;
   const words = `${nameOf(clerk, servers)}'s ${formatCall(invoke, brief)}`;
   const reached = before.reached(clerk, clerk, epoch);
-  const found = (what: string, expected: string): Finding => {
+  const found = (what: string, expected: string): ViolationDetails => {
     return { servers: [clerk], what, expected, got: reachedText(reached, servers) };
   };
   if (reached.length === 0)

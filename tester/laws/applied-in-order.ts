@@ -1,8 +1,8 @@
 import { nameOf, type EventOf, type NodeId } from "../engine/trace/event";
-import type { Finding, Law } from "./law";
+import type { ViolationDetails, Law } from "./law";
 
 /** How far one server has applied the log. */
-interface Progress {
+interface ApplyProgress {
   /** The highest index applied since the last boot. Undefined after a boot from a snapshot whose index is unknown. */
   applied: number | undefined;
   /** The snapshot on the server's disk, if any. */
@@ -23,7 +23,7 @@ export const appliedInOrder: Law = {
   source: "Raft §5.3, §7",
   kinds: ["boot", "snapshot", "save", "apply", "applySnapshot"],
   fold: ({ servers, role }) => {
-    const progress = new Map<NodeId, Progress>();
+    const progress = new Map<NodeId, ApplyProgress>();
     const indices = new Map<string, number>();
     /** The highest index that any server has applied. */
     let highest = 0;
@@ -61,7 +61,11 @@ export const appliedInOrder: Law = {
   },
 };
 
-function onApply(progress: Progress, { server, index }: EventOf<"apply">, name: string): Finding | undefined {
+function onApply(
+  progress: ApplyProgress,
+  { server, index }: EventOf<"apply">,
+  name: string,
+): ViolationDetails | undefined {
   const expected = progress.applied === undefined ? index : progress.applied + 1;
   progress.applied = index;
   if (index === expected) return undefined;
@@ -70,10 +74,10 @@ function onApply(progress: Progress, { server, index }: EventOf<"apply">, name: 
 }
 
 function onSnapshot(
-  progress: Progress,
+  progress: ApplyProgress,
   { server, index, snapshot }: EventOf<"applySnapshot">,
   name: string,
-): Finding | undefined {
+): ViolationDetails | undefined {
   const { applied = 0, booted } = progress;
   progress.applied = Math.max(applied, index);
   if (index > applied || snapshot === booted) return undefined;
@@ -90,7 +94,7 @@ function beyond(
   { kind, server, index }: EventOf<"apply" | "applySnapshot">,
   last: number,
   name: string,
-): Finding | undefined {
+): ViolationDetails | undefined {
   if (index <= last) return undefined;
   const what =
     kind === "apply"

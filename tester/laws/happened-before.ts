@@ -2,7 +2,7 @@ import type { EventOf, NodeId, TraceEvent } from "../engine/trace/event";
 import { isMethodCall } from "../engine/trace/method-calls";
 
 /** A node's latest copy of one server's vector clock, received directly or through other nodes. */
-interface Row {
+interface KnownClock {
   /** Increases whenever the server learns something. */
   readonly version: number;
   /** For each node, including the server itself, the latest epoch that the server knew about. */
@@ -14,14 +14,14 @@ interface Row {
 /** A node's knowledge when it sent a message. Stamps are immutable, so a node reuses its stamp until it learns something new. */
 interface Stamp {
   readonly clock: readonly number[];
-  readonly rows: readonly (Row | undefined)[];
+  readonly rows: readonly (KnownClock | undefined)[];
 }
 
 /** The knowledge of one server or clerk. It survives a crash in full, because the node could have saved any of it. */
 class NodeKnowledge {
   /** The latest known epoch of each node. The array may be too short to include nodes that this node hasn't heard from. */
   readonly clock: number[];
-  readonly rows: (Row | undefined)[] = [];
+  readonly rows: (KnownClock | undefined)[] = [];
   private applied: readonly number[] | undefined;
   private version = 0;
   private current: Stamp | undefined;

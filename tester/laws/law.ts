@@ -4,7 +4,7 @@ import { HappenedBefore } from "./happened-before";
 import type { LawResult } from "./violation";
 
 /** The details that a law reports about an event that violates it. */
-export type Finding = Pick<LawResult, "servers" | "what" | "expected" | "got"> & Partial<LawResult>;
+export type ViolationDetails = Pick<LawResult, "servers" | "what" | "expected" | "got"> & Partial<LawResult>;
 
 /** A property that holds at every event of every run of a correct program. */
 export interface Law {
@@ -27,7 +27,11 @@ export interface Law {
    * tracks what each node can know, and has already processed that event.
    * @internal
    */
-  fold(run: EventOf<"run">, before: HappenedBefore, majority: Majority): (event: TraceEvent) => Finding | undefined;
+  fold(
+    run: EventOf<"run">,
+    before: HappenedBefore,
+    majority: Majority,
+  ): (event: TraceEvent) => ViolationDetails | undefined;
 }
 
 /**

@@ -1,35 +1,38 @@
 /** The linearizability law: clients must see a single copy of the service that executes one operation at a time. */
 import { nameOf, secondsOf, type EventOf, type NodeId } from "../engine/trace/event";
-import type { Finding, Law } from "./law";
-import type { Budget } from "./linearizability/budget";
-import { check, type Verdict } from "./linearizability/check";
+import type { ViolationDetails, Law } from "./law";
+import type { CheckBudget } from "./linearizability/budget";
+import { check, type HistoryVerdict } from "./linearizability/check";
 import type { SearchHints } from "./linearizability/search-hints";
 import type { Model } from "./linearizability/model";
 import type { Operation } from "./linearizability/operation";
 
 type ClerkOperation<Input> = Operation<Input, string>;
-type NotLinearizable<Input> = Extract<Verdict<Input, string>, { kind: "not" }>;
-type Words = Pick<Finding, "what" | "expected" | "got">;
+type NotLinearizable<Input> = Extract<HistoryVerdict<Input, string>, { kind: "not" }>;
+type ViolationWords = Pick<ViolationDetails, "what" | "expected" | "got">;
 
 /** A known kind of wrong result, such as a stale read. `n` is the number of the event that returned it. */
-type Anomaly<Input> = Words &
-  Pick<Finding, "writeAt"> & { operations: readonly ClerkOperation<Input>[]; n: number | undefined };
+type DescribedAnomaly<Input> = ViolationWords &
+  Pick<ViolationDetails, "writeAt"> & { operations: readonly ClerkOperation<Input>[]; n: number | undefined };
 
 /** Defines how one service's operations are read from a trace, checked and described. */
 interface Judging<Input> {
   model: Model<Input, string, string>;
   hints?: SearchHints<Input, string, string>;
-  budget: Budget;
+  budget: CheckBudget;
   inputOf(invoke: EventOf<"invoke">): Input;
   /** Returns undefined if the result doesn't say whether the operation took effect. */
   outputOf(ok: EventOf<"ok">, input: Input): string | undefined;
   /** Looks for a simple reason why the operations on one part of the service, such as a key, aren't linearizable. */
-  anomalyOf?(operations: ClerkOperation<Input>[], instantOf: (event: number) => string): Anomaly<Input> | undefined;
+  anomalyOf?(
+    operations: ClerkOperation<Input>[],
+    instantOf: (event: number) => string,
+  ): DescribedAnomaly<Input> | undefined;
   /** Returns the operations to list in a failure, sorted by invocation. `earlier` labels those omitted for lack of space. */
   evidenceOf(verdict: NotLinearizable<Input>): readonly ClerkOperation<Input>[];
   earlier: string;
   /** Describes a violation that isn't a known anomaly. */
-  wordsOf(verdict: NotLinearizable<Input>, tell: (operation: ClerkOperation<Input>) => string): Words;
+  wordsOf(verdict: NotLinearizable<Input>, tell: (operation: ClerkOperation<Input>) => string): ViolationWords;
 }
 
 /** The maximum number of operations that a failure lists. The latest ones are shown. */
@@ -61,7 +64,7 @@ export function linearizabilityLaw<Input>(judging: Judging<Input>): Law & { ofte
 }
 
 /** Drops an unknown verdict, because an unmet demand fails the run even if the history can't be checked. */
-function known(finding: Finding | undefined): Finding | undefined {
+function known(finding: ViolationDetails | undefined): ViolationDetails | undefined {
   return finding?.unknown === undefined ? finding : undefined;
 }
 
@@ -98,7 +101,7 @@ class OperationLog<Input> {
     this.instantsUs.set(event.n, event.atUs);
   }
 
-  judge(): Finding | undefined {
+  judge(): ViolationDetails | undefined {
     const { model, budget, hints } = this.judging;
     const verdict = check(model, [...this.operations.values()], budget, hints);
     if (verdict.kind === "linearizable") return undefined;
@@ -107,7 +110,7 @@ class OperationLog<Input> {
     return { servers: [], what: unknown, expected: "", got: "", unknown };
   }
 
-  private findingOf(verdict: NotLinearizable<Input>): Finding {
+  private findingOf(verdict: NotLinearizable<Input>): ViolationDetails {
     const { judging } = this;
     const ofPart = [...this.operations.values()].filter(({ input }) => judging.model.partOf(input) === verdict.part);
     const anomaly = judging.anomalyOf?.(ofPart, (event) => this.instantOf(event));

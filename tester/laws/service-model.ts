@@ -3,7 +3,7 @@ import type { Json } from "../engine/trace/json-value";
 import { canonical, canonicalOf } from "../engine/trace/canonical";
 import { argumentsOf, resultOf, formatCall } from "../engine/trace/operations";
 import type { Law } from "./law";
-import type { Budget } from "./linearizability/budget";
+import type { CheckBudget } from "./linearizability/budget";
 import type { Model } from "./linearizability/model";
 import { linearizabilityLaw } from "./linearizable";
 
@@ -27,22 +27,22 @@ interface Input {
   op: string;
   args: readonly Json[];
   text: string;
-  steps: Map<string, Step>;
+  steps: Map<string, StepOutcome>;
 }
 
 /** The outcome of a step. Both fields are canonical JSON. */
-interface Step {
+interface StepOutcome {
   state: string;
   result: string;
 }
 
 /** A step may parse and serialize a state, so this budget allows fewer steps than the key/value store's. */
-const BUDGET: Budget = { steps: 500_000, memoryBytes: 64 * 1024 * 1024 };
+const BUDGET: CheckBudget = { steps: 500_000, memoryBytes: 64 * 1024 * 1024 };
 
 /** The maximum total length of the states that one operation caches. */
 const REMEMBERED_MAX = 20_000;
 
-function stepOf<State>(model: ServiceModel<State>, before: string, { op, args, steps }: Input): Step {
+function stepOf<State>(model: ServiceModel<State>, before: string, { op, args, steps }: Input): StepOutcome {
   const known = steps.get(before);
   if (known !== undefined) return known;
   const { state, result = null } = model.step(JSON.parse(before) as State, op, args) ?? {};

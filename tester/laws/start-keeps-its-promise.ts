@@ -1,7 +1,7 @@
 import { canonical } from "../engine/trace/canonical";
 import { nameOf, type EventOf, type NodeId, type TraceEvent } from "../engine/trace/event";
 import { brief } from "../engine/trace/brief";
-import type { Finding, Law } from "./law";
+import type { ViolationDetails, Law } from "./law";
 
 /** The kinds of events that can occur in the middle of a server's turn. */
 const EFFECTS: ReadonlySet<TraceEvent["kind"]> = new Set([
@@ -41,8 +41,8 @@ export const startKeepsItsPromise: Law = {
     const lastCommand = new Map<NodeId, string>();
     // A turn's effects are recorded before its final state, and a leader may step down and then apply another leader's entry. So
     // a violation counts only if the server is still the leader when its turn ends.
-    let pending: Finding | undefined;
-    const checkStarted = (event: EventOf<"started">): Finding | undefined => {
+    let pending: ViolationDetails | undefined;
+    const checkStarted = (event: EventOf<"started">): ViolationDetails | undefined => {
       const record = known.get(event.server)!;
       // In a language with threads, `start` may block, and the server's role may change before it returns.
       if (!starting.has(event.server) && !leads(record, event.term)) return undefined;
@@ -90,9 +90,9 @@ export const startKeepsItsPromise: Law = {
   },
 };
 
-type Check = ReturnType<Law["fold"]>;
+type LawFold = ReturnType<Law["fold"]>;
 
-function untilStall(afterward: Claims, check: Check): Check {
+function untilStall(afterward: Claims, check: LawFold): LawFold {
   let hasStalls = false;
   return (event) => {
     const falseClaim = afterward.see(event);
@@ -107,7 +107,7 @@ class Claims {
 
   constructor(private readonly servers: number) {}
 
-  see(event: TraceEvent): Finding | undefined {
+  see(event: TraceEvent): ViolationDetails | undefined {
     if (event.kind === "state" && event.isLeader) this.leaders.set(event.term, event.server);
     if (event.kind !== "started" || !event.isLeader) return undefined;
     const { server, index, term } = event;
@@ -131,7 +131,7 @@ function onStarted(
   event: EventOf<"started">,
   command: string,
   servers: number,
-): Finding | undefined {
+): ViolationDetails | undefined {
   if (!event.isLeader) return undefined;
   const { server, index, term } = event;
   const name = nameOf(server, servers);
@@ -169,7 +169,7 @@ function onState(known: ServerRecord, event: EventOf<"state">): undefined {
   return undefined;
 }
 
-function onApply(known: ServerRecord, event: EventOf<"apply">, servers: number): Finding | undefined {
+function onApply(known: ServerRecord, event: EventOf<"apply">, servers: number): ViolationDetails | undefined {
   const { server, index } = event;
   const promised = known.promised.get(index);
   const got = canonical(event.command);

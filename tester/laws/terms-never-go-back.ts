@@ -1,5 +1,5 @@
 import { nameOf, type EventOf, type NodeId } from "../engine/trace/event";
-import type { Finding, Law } from "./law";
+import type { ViolationDetails, Law } from "./law";
 
 /** Checks that a running server's term never decreases. Whether the term must survive a crash depends on the protocol. */
 export const termsNeverGoBack: Law = {
@@ -19,7 +19,11 @@ export const termsNeverGoBack: Law = {
   },
 };
 
-export function stepBack({ server, term }: EventOf<"state">, before: number, servers: number): Finding | undefined {
+export function stepBack(
+  { server, term }: EventOf<"state">,
+  before: number,
+  servers: number,
+): ViolationDetails | undefined {
   if (term >= before) return undefined;
   return {
     servers: [server],

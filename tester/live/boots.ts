@@ -3,16 +3,16 @@ import { existsSync, readFileSync } from "node:fs";
 import { writeWholeFile } from "../base/whole-file";
 import type { NodeId } from "../engine/trace/event";
 
-interface Started {
+interface BootCount {
   times: number;
   isUp: boolean;
 }
 
 export class Boots {
-  private readonly nodes: Record<NodeId, Started> = {};
+  private readonly nodes: Record<NodeId, BootCount> = {};
 
   constructor(private readonly file: string) {
-    if (existsSync(file)) this.nodes = JSON.parse(readFileSync(file, "utf8")) as Record<NodeId, Started>;
+    if (existsSync(file)) this.nodes = JSON.parse(readFileSync(file, "utf8")) as Record<NodeId, BootCount>;
   }
 
   get up(): NodeId[] {
@@ -36,7 +36,7 @@ export class Boots {
     return times;
   }
 
-  private write(node: NodeId, started: Started): void {
+  private write(node: NodeId, started: BootCount): void {
     this.nodes[node] = started;
     writeWholeFile(this.file, JSON.stringify(this.nodes));
   }

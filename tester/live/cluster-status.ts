@@ -24,7 +24,7 @@ export function conditionOf({ isUp, isPaused, isLeader }: ServerView): Condition
 }
 
 /** The status of every server from `atUs` onward. */
-export interface Moment {
+export interface StatusMoment {
   atUs: number;
   conditions: Condition[];
 }
@@ -45,6 +45,6 @@ export interface ClusterStatus {
   /** The links that are cut, such as `S0 → S1`. */
   cut: string[];
   /** The changes in server status since the last update. */
-  moments: Moment[];
+  moments: StatusMoment[];
   news: string[];
 }

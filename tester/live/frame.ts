@@ -9,7 +9,7 @@ export interface Hello {
 }
 
 /** When a process kills itself: after its next reply, or after the next reply that it sends in an event that also saves state. */
-export type Trap = "answer" | "answer and save";
+export type KillTrap = "answer" | "answer and save";
 
 /** The environment variable that passes the secret to a process. */
 export const SECRET = "RAFTLAB_SECRET";
@@ -17,7 +17,7 @@ export const SECRET = "RAFTLAB_SECRET";
 /** A message from the switchboard to a process. */
 export type ToNode =
   /** Makes the process kill itself right after an RPC reply. A signal from outside can't be timed that precisely. */
-  | { kind: "trap"; node: NodeId; trap: Trap }
+  | { kind: "trap"; node: NodeId; trap: KillTrap }
   /** Requests a progress marker: a message without effects, which the process sends after it has handled all earlier messages. */
   | { kind: "mark" }
   /** Replaces SIGSTOP and SIGCONT on systems without them. Events queue up between `pause` and `resume`. */

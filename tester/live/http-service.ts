@@ -10,13 +10,13 @@ const TIMEOUT_MS = 10_000;
 /** The allowed values of the Host header. Checking it keeps other websites from reaching the service (DNS rebinding). */
 const HERE = /^(localhost|127\.0\.0\.1|\[::1\])(:\d+)?$/;
 
-export interface Answer {
+export interface HttpAnswer {
   status: number;
   text: string;
   type?: string;
 }
 
-export const answer = (status: number, text: string): Answer => ({ status, text: `${text}\n` });
+export const answer = (status: number, text: string): HttpAnswer => ({ status, text: `${text}\n` });
 
 interface HttpRequest {
   method: string;
@@ -27,26 +27,26 @@ interface HttpRequest {
 }
 
 /** Handles a request, or returns undefined to pass it to the next handler. */
-export type Handler = (
+export type HttpHandler = (
   request: HttpRequest,
   response: ServerResponse,
-) => Promise<Answer | undefined> | Answer | undefined;
+) => Promise<HttpAnswer | undefined> | HttpAnswer | undefined;
 
 const LATE = answer(
   504,
   "The request timed out. A majority of the servers may be unreachable. The operation may still take effect later.",
 );
 
-function inTime(answered: Promise<Answer>): Promise<Answer> {
+function inTime(answered: Promise<HttpAnswer>): Promise<HttpAnswer> {
   let timer: NodeJS.Timeout;
-  const late = new Promise<Answer>((resolve) => (timer = setTimeout(() => resolve(LATE), TIMEOUT_MS)));
+  const late = new Promise<HttpAnswer>((resolve) => (timer = setTimeout(() => resolve(LATE), TIMEOUT_MS)));
   return Promise.race([answered, late]).finally(() => clearTimeout(timer));
 }
 
-export function keyValueHandler(clerks: Clerks): Handler {
+export function keyValueHandler(clerks: Clerks): HttpHandler {
   return ({ method, path: [room, key, verb, ...rest], body }) => {
     if (room !== "kv" || key === undefined || rest.length > 0) return undefined;
-    const done = (value: string | undefined): Answer => ({ status: 200, text: value ?? "ok\n" });
+    const done = (value: string | undefined): HttpAnswer => ({ status: 200, text: value ?? "ok\n" });
     if (method === "GET" && verb === undefined) return inTime(clerks.operate({ op: "get", key }).then(done));
     if (method === "PUT" && verb === undefined)
       return inTime(clerks.operate({ op: "put", key, value: body }).then(done));
@@ -56,13 +56,13 @@ export function keyValueHandler(clerks: Clerks): Handler {
   };
 }
 
-export function logHandler(log: LogClient): Handler {
+export function logHandler(log: LogClient): HttpHandler {
   return ({ method, path, body }) => {
     if (path[0] !== "log" || path.length > 1) return undefined;
     const lines = log.entries.slice(1).map((command, i) => `${i + 1}  ${command}\n`);
     if (method === "GET") return { status: 200, text: lines.join("") };
     if (method !== "POST") return answer(405, "Use POST /log or GET /log.");
-    const answerFor = (index: number | undefined): Answer =>
+    const answerFor = (index: number | undefined): HttpAnswer =>
       index === undefined
         ? answer(503, "No leader has committed the entry yet. It may still commit later, or you can retry.")
         : answer(200, `index ${index}`);
@@ -84,8 +84,8 @@ async function bodyOf(request: IncomingMessage): Promise<string | undefined> {
 async function respond(
   incoming: IncomingMessage,
   response: ServerResponse,
-  handlers: readonly Handler[],
-): Promise<Answer | undefined> {
+  handlers: readonly HttpHandler[],
+): Promise<HttpAnswer | undefined> {
   if (!HERE.test(incoming.headers.host ?? ""))
     return answer(403, "This server accepts only requests addressed to localhost.");
   const body = await bodyOf(incoming);
@@ -109,7 +109,10 @@ async function respond(
 }
 
 /** Starts an HTTP server on the loopback interface. @throws Error if the port is in use */
-export async function serveHttp(port: number, handlers: readonly Handler[]): Promise<{ server: Server; port: number }> {
+export async function serveHttp(
+  port: number,
+  handlers: readonly HttpHandler[],
+): Promise<{ server: Server; port: number }> {
   const server = createServer((incoming, response) => {
     respond(incoming, response, handlers).then(
       (answered) => {

@@ -1,9 +1,9 @@
 import type { EventData } from "../engine/trace/event";
-import { Lateness } from "./lateness";
+import { TimerLateness } from "./lateness";
 
 /** Returns the worst lateness of these events in µs, on a network with up to 10 µs of delay. */
 function worstOf(...events: [atUs: number, event: EventData][]): number {
-  const lateness = new Lateness({ maxUs: 10, longUs: 0 });
+  const lateness = new TimerLateness({ maxUs: 10, longUs: 0 });
   for (const [atUs, event] of events) lateness.see(atUs, event);
   return lateness.worstUs;
 }

@@ -2,16 +2,16 @@
 import type { NetworkProfile } from "../engine/net/profile";
 import type { EventData, NodeId } from "../engine/trace/event";
 
-interface Due {
+interface DueTimer {
   server: NodeId;
   atUs: number;
   /** How many times the server had been paused when this event was scheduled. */
   pauses: number;
 }
 
-export class Lateness {
+export class TimerLateness {
   worstUs = 0;
-  private readonly due = new Map<string, Due>();
+  private readonly due = new Map<string, DueTimer>();
   private readonly pauses = new Map<NodeId, number>();
   /** The maximum delay that the network profile deliberately adds. */
   private readonly transitUs: number;

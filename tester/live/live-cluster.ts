@@ -13,10 +13,10 @@ import { nameOf, type Fault, type EventData, type JsonText, type NodeId } from "
 import { recordedFault } from "../engine/trace/fault-text";
 import { Majority } from "../engine/trace/majority";
 import { Boots } from "./boots";
-import { withGaps, type FromNode, type Trap } from "./frame";
+import { withGaps, type FromNode, type KillTrap } from "./frame";
 import { EventFeed } from "./event-feed";
 import { Launcher } from "./launcher";
-import type { Watched } from "./record/law-watch";
+import type { WatchedRecord } from "./record/law-watch";
 import { copiedUntil, RemoteProcess, type RemoteServer } from "./remote/remote-process";
 import type { DiskKind, ServerProcess } from "./live-process";
 import { recordsIn } from "./record/merged-record";
@@ -142,7 +142,7 @@ export class LiveCluster {
    * Each process's record, and the time up to which it is complete. This also asks every process for a progress marker (a message
    * without effects), so that this time advances for idle processes too.
    */
-  get records(): Watched[] {
+  get records(): WatchedRecord[] {
     for (const process of this.processes.values()) process.write({ kind: "mark" });
     return recordsIn(this.options.data).map((file) => {
       const folder = dirname(file);
@@ -201,7 +201,7 @@ export class LiveCluster {
   }
 
   /** Makes a server kill itself right after the RPC reply that `trap` selects. */
-  killOnAnswer(id: NodeId, trap: Trap): void {
+  killOnAnswer(id: NodeId, trap: KillTrap): void {
     this.processes.get(`S${id}`)?.write({ kind: "trap", node: id, trap });
   }
 

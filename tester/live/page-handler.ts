@@ -4,10 +4,10 @@ import type { LawResult } from "../laws/violation";
 import { secondsOf } from "../engine/trace/event";
 import { documentOf } from "../report/markup";
 import { pageParts } from "../report/page-parts";
-import { answer, type Handler } from "./http-service";
+import { answer, type HttpHandler } from "./http-service";
 import type { Session } from "./session";
 import type { Guard } from "./record/guard";
-import { conditionOf, type Moment, type ClusterStatus } from "./cluster-status";
+import { conditionOf, type StatusMoment, type ClusterStatus } from "./cluster-status";
 
 const EVERY_MS = 250;
 /** The number of recent status messages and state changes that a newly opened page receives. */
@@ -74,7 +74,7 @@ export class PageHandler {
   /** Set once the servers have booted. */
   guard: Guard | undefined;
   private readonly news = new Feed<string>();
-  private readonly moments = new Feed<Moment>();
+  private readonly moments = new Feed<StatusMoment>();
 
   constructor(private readonly session: Session) {
     setInterval(() => this.note(), EVERY_MS).unref();
@@ -84,7 +84,7 @@ export class PageHandler {
     this.news.add(text);
   }
 
-  readonly handle: Handler = ({ method, path, secret }, response) => {
+  readonly handle: HttpHandler = ({ method, path, secret }, response) => {
     const [page, ...rest] = path;
     if (rest.length > 0 || method !== "GET" || (page !== "" && page !== "sight")) return undefined;
     if (secret !== this.session.secret) return answer(403, "Use the address that raftlab live printed.");

@@ -6,14 +6,14 @@ import { text as textOf } from "node:stream/consumers";
 import { systemCode, withFile } from "../base/machine-error";
 
 /** The HTTP port of a running cluster, and the secret that its control routes require. */
-export interface Running {
+export interface RunningCluster {
   port: number;
   secret: string;
 }
 
 const FILE = "running.json";
 
-export function tellRunning(data: string, running: Running): void {
+export function tellRunning(data: string, running: RunningCluster): void {
   const file = join(data, FILE);
   withFile(file, () => writeFileSync(file, JSON.stringify(running), { mode: 0o600 }));
 }
@@ -23,9 +23,9 @@ export function forgetRunning(data: string): void {
 }
 
 /** Returns the port and secret that a data folder's cluster stored. The cluster may have crashed since then. */
-export function runningIn(data: string): Running | undefined {
+export function runningIn(data: string): RunningCluster | undefined {
   const file = join(data, FILE);
-  return existsSync(file) ? (JSON.parse(readFileSync(file, "utf8")) as Running) : undefined;
+  return existsSync(file) ? (JSON.parse(readFileSync(file, "utf8")) as RunningCluster) : undefined;
 }
 
 /** Sends a command to a data folder's cluster. Returns undefined if no cluster is running. */

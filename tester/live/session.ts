@@ -5,7 +5,7 @@ import { isUsageError } from "../base/usage-error";
 import type { Effect } from "../engine/realm/mailbox";
 import type { NodeId } from "../engine/trace/event";
 import { Clerks, LogClient } from "./clients";
-import { answer, keyValueHandler, logHandler, serveHttp, type Handler } from "./http-service";
+import { answer, keyValueHandler, logHandler, serveHttp, type HttpHandler } from "./http-service";
 import { LiveCluster, type LiveOptions } from "./live-cluster";
 import { forgetRunning, tellRunning } from "./running";
 import { steer } from "./steering";
@@ -37,7 +37,7 @@ export class Session {
   }
 
   /** Starts the HTTP service and the servers, and returns the port. Port 0 picks a free one. */
-  async start(port: number, handlers: readonly Handler[] = []): Promise<number> {
+  async start(port: number, handlers: readonly HttpHandler[] = []): Promise<number> {
     const { data } = this.options;
     // Only a plain log and the key/value service have HTTP routes. Other services get operations only from `raftlab live test`.
     const ofLog = this.options.program.role === "raft" ? [logHandler(this.log)] : [];
@@ -57,7 +57,7 @@ export class Session {
   }
 
   /** Handles commands such as `POST /control/kill/S1`, which require the secret. */
-  private readonly control: Handler = async ({ method, path: [room, verb = "", ...words], secret }) => {
+  private readonly control: HttpHandler = async ({ method, path: [room, verb = "", ...words], secret }) => {
     if (room !== "control") return undefined;
     if (secret !== this.secret) return answer(403, "This request requires the cluster's secret.");
     if (method !== "POST") return answer(405, "Use POST.");

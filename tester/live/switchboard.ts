@@ -9,7 +9,7 @@ import { opened, inEnvelope, type FromNode, type ToNode } from "./frame";
 import type { WallClock } from "./node/wall-clock";
 
 /** The switchboard's connection to a node that is up. */
-interface Line {
+interface NodeConnection {
   incarnation: number;
   write: (message: ToNode) => void;
   /** Maps the switchboard's number for each RPC to the number that the calling node uses for it. */
@@ -30,7 +30,7 @@ export interface SwitchboardOptions {
 /** Routes messages between processes with the simulator's network code, driven by the wall clock. */
 export class Switchboard implements Nodes {
   readonly calls: Calls;
-  private readonly lines = new Map<NodeId, Line>();
+  private readonly lines = new Map<NodeId, NodeConnection>();
 
   constructor(private readonly options: SwitchboardOptions) {
     const { clock, randomness, network, unreachableMaxUs } = options;
@@ -38,7 +38,7 @@ export class Switchboard implements Nodes {
     this.calls = new Calls(clock, record, this, randomness, network, unreachableMaxUs, new Edits());
   }
 
-  connect(node: NodeId, incarnation: number, write: Line["write"]): void {
+  connect(node: NodeId, incarnation: number, write: NodeConnection["write"]): void {
     this.lines.set(node, { incarnation, write, calls: new Map() });
   }
 

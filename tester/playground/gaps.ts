@@ -1,6 +1,6 @@
 /** Finds the `todo` calls that a submission still contains. */
 
-export interface Gap {
+export interface EditorGap {
   /** The description in the `todo` call: `Raft.start`. */
   what: string;
   file: string;
@@ -12,7 +12,7 @@ export interface Gap {
 const TODO = /^[ \t]*(?:return )?todo\(\s*"([\w-]+)",\s*"([^"]+)"/gm;
 
 /** Returns the `todo` calls of one lab part, ordered by file and line. */
-export function gapsIn(files: Readonly<Record<string, string>>, lab: string): Gap[] {
+export function gapsIn(files: Readonly<Record<string, string>>, lab: string): EditorGap[] {
   return Object.entries(files).flatMap(([file, text]) =>
     [...text.matchAll(TODO)]
       .filter(([, part]) => part === lab)

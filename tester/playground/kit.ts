@@ -2,9 +2,9 @@
 import type { HandRules } from "../course/hand-rules";
 import type { Expected } from "./chosen-files";
 import type { ListedTest } from "./messages";
-import type { Scene } from "./scenes/scene";
+import type { DemoScene } from "./scenes/scene";
 
-type Files = Readonly<Record<string, string>>;
+type KitFiles = Readonly<Record<string, string>>;
 
 export interface ListedLab extends Expected {
   lab: string;
@@ -24,11 +24,11 @@ export interface Kit {
   /** The course's default lab parts come first. */
   labs: readonly ListedLab[];
   /** The starter files, keyed by {@link ListedLab.starter}. */
-  starters: Readonly<Record<string, Files>>;
+  starters: Readonly<Record<string, KitFiles>>;
   /** Example programs for a lecture, by name. The students' site has none. */
-  examples: Readonly<Record<string, Files>>;
+  examples: Readonly<Record<string, KitFiles>>;
   /** Files that the tester reads while it runs, by path. */
-  files: Files;
+  files: KitFiles;
   /** The recorded scenes that the Cluster tab can play. The page opens with the first one. */
-  scenes: readonly Scene[];
+  scenes: readonly DemoScene[];
 }

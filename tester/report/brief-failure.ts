@@ -10,31 +10,31 @@ import { bestSentences } from "./best-sentence";
 import { causeLines, codeSection, factsOf, itemLine, stormLines, violationLines, type FailureOptions } from "./failure";
 import { printsPart, storyPart } from "./brief-story";
 import { replayCommand } from "./run-commands";
-import { clipped, rowsOf, shared, type Part } from "./terminal/rows";
+import { clipped, rowsOf, shared, type ReportPart } from "./terminal/rows";
 import { WIDTH } from "./terminal/width";
 import { testNote } from "./test-note";
 
 const EMPTY = line``;
 
 /** Returns a section of the report that shows a blank line, and then as many of `lines` as fit. */
-function text(lines: readonly Shown[], width: number): Part {
+function text(lines: readonly Shown[], width: number): ReportPart {
   return (rows) => (lines.length === 0 || rows < 2 ? [] : [EMPTY, ...clipped(lines, rows - 1, width)]);
 }
 
 /** Returns a section of the report that shows a blank line, and then all of `lines`. If they don't all fit, it is dropped. */
-function whole(lines: readonly (Shown | undefined)[], width: number): Part {
+function whole(lines: readonly (Shown | undefined)[], width: number): ReportPart {
   const indented = lines.flatMap((each) => (each === undefined || each.length === 0 ? [] : [line`  ${each}`]));
   return () => text(indented, width)(Infinity);
 }
 
 /** Like {@link text}, but keeps the last of `lines`, and clips the others instead. */
-function textWithEnding(lines: readonly Shown[], width: number): Part {
+function textWithEnding(lines: readonly Shown[], width: number): ReportPart {
   const ending = clipped(lines.slice(-1), Infinity, width);
   return (rows) => [...text(lines.slice(0, -1), width)(rows - ending.length), ...ending];
 }
 
 /** Returns a section that lists items under a heading. If they don't all fit, a count replaces the items in the middle. */
-function list(heading: Shown, items: readonly Shown[], options: FailureOptions): Part {
+function list(heading: Shown, items: readonly Shown[], options: FailureOptions): ReportPart {
   const { paint, width = WIDTH } = options;
   const lines = items.map((item) => paint.speaker(itemLine(item, width)));
   const keeping = (count: number): Shown[] => {
@@ -53,12 +53,15 @@ function list(heading: Shown, items: readonly Shown[], options: FailureOptions):
 }
 
 /** Returns the section that describes the violation. `leastRows` is its height without the details. */
-function lawPart({ title, place, violation }: Failure, options: FailureOptions): { law: Part; leastRows: number } {
+function lawPart(
+  { title, place, violation }: Failure,
+  options: FailureOptions,
+): { law: ReportPart; leastRows: number } {
   const { paint, width = WIDTH } = options;
   const heading = clipped([line`  Broken law: ${title}, ${place}`], 3, width);
   const { what, frames, compared } = violationLines(violation, options);
   const [ownLine, callers] = [frames.slice(0, 2), frames.slice(2)];
-  const law: Part = (rows) => {
+  const law: ReportPart = (rows) => {
     const room = rows - 1 - heading.length;
     // Clip a long message, so that the student's source line still fits.
     const own = clipped(ownLine, room - 1, width);
@@ -73,7 +76,7 @@ function lawPart({ title, place, violation }: Failure, options: FailureOptions):
 }
 
 /** Removes a section's blank line, so that it continues the section before it. */
-function attached(part: Part): Part {
+function attached(part: ReportPart): ReportPart {
   return (rows) => part(rows + 1).slice(1);
 }
 
@@ -82,7 +85,7 @@ function explanationParts(
   run: RunReport["run"],
   failure: Failure,
   options: FailureOptions,
-): Record<"best" | "law" | "rule" | "facts", Part> & { lawRows: number; isLong: boolean } {
+): Record<"best" | "law" | "rule" | "facts", ReportPart> & { lawRows: number; isLong: boolean } {
   const { width = WIDTH } = options;
   const { source, sentences } = bestSentences({ run, failure }, options.codeContext);
   const indented = (lines: readonly Shown[]): Shown[] => lines.map((each) => line`  ${each}`);
@@ -140,7 +143,7 @@ export function briefBackground(
   const waiting = list(line`At the end:`, failure.facts.length > 0 ? [] : failure.waiting, options);
   const hidden = list(line`Not seen:`, failure.hidden, options);
   const advice = whole([failure.often, failure.readAgain], width);
-  const copied: Part = () => commands;
+  const copied: ReportPart = () => commands;
   const parts = [test, story, prints, waiting, hidden, copied, advice, evidence, law, rule, facts];
   const claims = [
     [copied, Infinity],

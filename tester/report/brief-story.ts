@@ -2,14 +2,14 @@
 import { line, shown, type Shown } from "../base/text/shown";
 import type { Failure } from "../explain/run-report";
 import { itemLine, logSection, storyOf, type FailureOptions } from "./failure";
-import { rowsOf, type Part } from "./terminal/rows";
+import { rowsOf, type ReportPart } from "./terminal/rows";
 import { printLine, type Print } from "./terminal/server-logs";
 import { WIDTH } from "./terminal/width";
 
 const PRINTS_MAX = 8;
 
 /** A line of the list. The list is in the order of `n`, which is an event's number if that is known. */
-interface Item {
+interface BriefLine {
   n: number;
   text: Shown;
 }
@@ -20,7 +20,7 @@ function rankOf(distance: number): number {
 }
 
 /** Returns the events, starting with those that are closest to the first mistake, or else to the end. */
-function rankedEvents(failure: Failure): Item[] {
+function rankedEvents(failure: Failure): BriefLine[] {
   const { story, origin } = failure;
   const [, texts] = storyOf(failure);
   const items = texts.map((text, i) => ({ n: story.at(i)?.n ?? i, text }));
@@ -35,7 +35,7 @@ function printsInStory({ story }: Failure, { codeContext }: FailureOptions): Pri
 }
 
 /** Returns the list of events. If all of them fit, the latest prints fill the remaining rows. */
-export function storyPart(failure: Failure, options: FailureOptions): Part {
+export function storyPart(failure: Failure, options: FailureOptions): ReportPart {
   const { paint, width = WIDTH } = options;
   const events = rankedEvents(failure);
   const prints = (printsInStory(failure, options) ?? [])
@@ -43,8 +43,8 @@ export function storyPart(failure: Failure, options: FailureOptions): Part {
     .reverse();
   const [heading] = storyOf(failure);
   return (rows) => {
-    const kept: Item[] = [];
-    const add = (items: readonly Item[]): void => {
+    const kept: BriefLine[] = [];
+    const add = (items: readonly BriefLine[]): void => {
       for (const { n, text } of items) {
         kept.push({ n, text: itemLine(text, width) });
         const texts = kept.map((each) => each.text);
@@ -62,7 +62,7 @@ export function storyPart(failure: Failure, options: FailureOptions): Part {
 }
 
 /** Returns a list of the latest prints, unless they are among the events. */
-export function printsPart(failure: Failure, options: FailureOptions): Part {
+export function printsPart(failure: Failure, options: FailureOptions): ReportPart {
   const { codeContext, paint, width = WIDTH } = options;
   const logs = printsInStory(failure, options) ? [] : (codeContext?.printed?.map(printLine) ?? failure.logs);
   const lists = Array.from({ length: PRINTS_MAX }, (_, i) => logSection(logs, paint, width, i + 1));

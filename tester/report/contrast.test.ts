@@ -1,6 +1,6 @@
 import type { Contrast } from "../run/result";
 import { contrastLines, withParting } from "./contrast";
-import type { Mark } from "./timeline/timeline-data";
+import type { TimelineMark } from "./timeline/timeline-data";
 
 const WHAT = "S2 answers S0's requestVote with";
 const CONTRAST: Contrast = {
@@ -19,7 +19,7 @@ test("shows the passing run, the fault that it omits and where the two runs dive
 });
 
 test("the timeline marks the divergence in event order", () => {
-  const marks: Mark[] = [3, 9].map((n) => ({ n, kind: "event", text: "" }));
+  const marks: TimelineMark[] = [3, 9].map((n) => ({ n, kind: "event", text: "" }));
   expect(withParting(marks, CONTRAST).map(({ n }) => n)).toEqual([3, 5, 9]);
   expect(withParting(marks.slice(0, 1), CONTRAST)[1].text).toBe(
     `${WHAT} no in this run, but yes in the passing run 2a/x/7+f3`,

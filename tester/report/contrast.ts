@@ -4,7 +4,7 @@ import { cutShown, line, shown, type Shown } from "../base/text/shown";
 import { secondsOf } from "../engine/trace/event";
 import { replayCommand } from "./run-commands";
 import { WIDTH } from "./terminal/width";
-import type { Mark } from "./timeline/timeline-data";
+import type { TimelineMark } from "./timeline/timeline-data";
 
 const TEXT_MAX = 240;
 
@@ -22,7 +22,7 @@ export function contrastLines({ token, without, parting }: Contrast, impl: strin
 }
 
 /** Adds a mark for the event at which the failing run diverges from the most similar passing run. */
-export function withParting(marks: readonly Mark[], contrast: Contrast | undefined): Mark[] {
+export function withParting(marks: readonly TimelineMark[], contrast: Contrast | undefined): TimelineMark[] {
   const parting = contrast?.parting;
   if (parting === undefined) return [...marks];
   const { what, here, there } = parting;

@@ -54,7 +54,7 @@ function tidOf(pid: number, thread: Thread): number {
   return pid * 10 + THREAD_NAMES.indexOf(thread);
 }
 
-interface Open {
+interface OpenSlice {
   name: string;
   fromUs: number;
 }
@@ -75,13 +75,13 @@ class TraceWriter {
   private readonly describer: EventDescriber;
   /** The slice of each node's current event. */
   private readonly slices = new Map<NodeId, TraceRecord>();
-  private readonly roles = new Map<NodeId, Open>();
-  private readonly outages = new Map<NodeId, Open>();
+  private readonly roles = new Map<NodeId, OpenSlice>();
+  private readonly outages = new Map<NodeId, OpenSlice>();
   private readonly requests = new Map<number, Departure>();
   private readonly replies = new Map<number, Departure>();
   /** The delivered requests that have no reply yet, by call number. */
   private readonly handlers = new Map<number, Departure[]>();
-  private readonly operations = new Map<number, Open & { node: NodeId }>();
+  private readonly operations = new Map<number, OpenSlice & { node: NodeId }>();
   private lastId = 0;
 
   constructor(
@@ -113,7 +113,7 @@ class TraceWriter {
     this.records.push({ name, ph: "C", pid, tid: tidOf(pid, "events"), ts, args: { [name]: value } });
   }
 
-  private interval(node: NodeId, thread: Thread, cat: string, { name, fromUs }: Open, toUs: number): void {
+  private interval(node: NodeId, thread: Thread, cat: string, { name, fromUs }: OpenSlice, toUs: number): void {
     const pid = pidOf(node);
     this.records.push({ name, ph: "X", cat, pid, tid: tidOf(pid, thread), ts: fromUs, dur: toUs - fromUs });
   }

@@ -14,15 +14,15 @@ export interface ResultsContext {
   exitCode: number;
 }
 
-type Run = Results["scenarios"][number]["runs"][number];
+type StoredRun = Results["scenarios"][number]["runs"][number];
 
 /** Drops the fields that the run's position in the file implies, and those that only the grader needs. */
-function runOf({ lab, scenario, logsLines, ...run }: RunOutcome): Run {
+function runOf({ lab, scenario, logsLines, ...run }: RunOutcome): StoredRun {
   // Drop a passing run's output: it is rarely read, and thousands of runs would fill a disk.
   return run.verdict === "pass" ? { ...run, story: [], logs: [] } : run;
 }
 
-function ranOf(result: ExplainedResult): Run["ran"] {
+function ranOf(result: ExplainedResult): StoredRun["ran"] {
   const events = linesOfFailure(result).map(({ n, atUs, server, lines }) => {
     const listed = lines.map(({ file, line, text, outcome, rare }) => ({ file, line, text, outcome, rare }));
     return { n, atUs, server, lines: listed };
@@ -31,7 +31,7 @@ function ranOf(result: ExplainedResult): Run["ran"] {
 }
 
 /** Leaves out the fields that only guide the code frame. */
-function diagnosisOf({ runReport }: ExplainedResult): Run["diagnosis"] {
+function diagnosisOf({ runReport }: ExplainedResult): StoredRun["diagnosis"] {
   if (runReport?.diagnosis === undefined) return undefined;
   const { broken, facts } = runReport.diagnosis;
   return {

@@ -1,9 +1,9 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { Folders } from "../run/toy.fixture";
+import { ToyFolders } from "../run/toy.fixture";
 import { pathIn, quotedLine, sourceLine } from "./source-lines";
 
-const folders = new Folders();
+const folders = new ToyFolders();
 afterAll(() => folders.remove());
 
 test("a Go file outside its package folder is reported and quoted from its actual path", () => {

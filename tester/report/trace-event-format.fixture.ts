@@ -41,8 +41,8 @@ const file = z.strictObject({
   traceEvents: z.array(z.unknown()),
 });
 
-type Checked = z.infer<typeof record>;
-type OfPhase<P extends Checked["ph"]> = Extract<Checked, { ph: P }>;
+type ValidRecord = z.infer<typeof record>;
+type OfPhase<P extends ValidRecord["ph"]> = Extract<ValidRecord, { ph: P }>;
 
 /** Returns a message for each format violation in a file, or an empty list if the file is valid. */
 export function breachesOfFormat(text: string): string[] {
@@ -59,19 +59,19 @@ export function breachesOfFormat(text: string): string[] {
   );
 }
 
-function ofPhase<P extends Checked["ph"]>(records: readonly Checked[], ph: P): OfPhase<P>[] {
+function ofPhase<P extends ValidRecord["ph"]>(records: readonly ValidRecord[], ph: P): OfPhase<P>[] {
   return records.filter((each): each is OfPhase<P> => each.ph === ph);
 }
 
 /** Checks that metadata comes before all other records. */
-function metadataFirst(records: readonly Checked[]): string[] {
+function metadataFirst(records: readonly ValidRecord[]): string[] {
   const first = records.findIndex(({ ph }) => ph !== "M");
   const late = records.slice(first).filter(({ ph }) => ph === "M");
   return late.map(({ name, pid }) => `${name} of process ${pid} comes after other events`);
 }
 
 /** Checks that every process and thread has exactly one name, and that each thread belongs to one process. */
-function named(records: readonly Checked[]): string[] {
+function named(records: readonly ValidRecord[]): string[] {
   const processes = new Map<number, number>();
   const threads = new Map<number, number>();
   for (const { name, pid, tid } of ofPhase(records, "M")) {
@@ -86,7 +86,7 @@ function named(records: readonly Checked[]): string[] {
   return [...twice, ...new Set(wrong)];
 }
 
-function inOrder(records: readonly Checked[]): string[] {
+function inOrder(records: readonly ValidRecord[]): string[] {
   let lastTs = 0;
   return records.flatMap((each) => {
     if (each.ph === "M") return [];
@@ -97,7 +97,7 @@ function inOrder(records: readonly Checked[]): string[] {
 }
 
 /** Checks that any two slices of a thread are either nested or disjoint. */
-function nested(records: readonly Checked[]): string[] {
+function nested(records: readonly ValidRecord[]): string[] {
   const stacks = new Map<number, number[]>();
   const slices = ofPhase(records, "X").sort((a, b) => a.ts - b.ts || b.dur - a.dur);
   return slices.flatMap(({ name, tid, ts, dur }) => {
@@ -108,7 +108,7 @@ function nested(records: readonly Checked[]): string[] {
 }
 
 /** Checks that each async slice or flow has one start followed by one end, with the same id, category and name. */
-function pairs(records: readonly Checked[], first: "b" | "s", second: "e" | "f"): string[] {
+function pairs(records: readonly ValidRecord[], first: "b" | "s", second: "e" | "f"): string[] {
   const open = new Map<string, number>();
   const closed = new Set<string>();
   const wrong: string[] = [];
@@ -125,7 +125,7 @@ function pairs(records: readonly Checked[], first: "b" | "s", second: "e" | "f")
 }
 
 /** Checks that both ends of each arrow are inside a slice that they can bind to. */
-function bound(records: readonly Checked[]): string[] {
+function bound(records: readonly ValidRecord[]): string[] {
   const slices = new Map<number, { ts: number; end: number }[]>();
   return records.flatMap((each) => {
     if (each.ph === "X")

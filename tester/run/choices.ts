@@ -10,7 +10,7 @@ export interface Choice {
   edit: Edit;
 }
 
-export interface Choices {
+export interface RunChoices {
   choices: Choice[];
   /** A fingerprint. Two runs with the same shape differ at most in the order of independent events. */
   shape: string;
@@ -20,7 +20,7 @@ export interface Choices {
 const LONG_TIMER_US = 20_000;
 
 /** Returns the choices in the run's first `within` events. */
-export function choicesIn(trace: Trace, within: number, mayCrash: boolean): Choices {
+export function choicesIn(trace: Trace, within: number, mayCrash: boolean): RunChoices {
   const counts = new Map<string, number>();
   const next = (what: string, first: number): number => {
     const number = counts.get(what) ?? first;

@@ -13,7 +13,7 @@ import { situationsIn } from "./situations";
 import { TRACE_MAX } from "./limits";
 
 /** Tracks the position of a monitored run. */
-type Watched = RunOptions["watch"] & { begin(): void };
+type RunMonitor = RunOptions["watch"] & { begin(): void };
 
 /**
  * Executes a requested run, and returns all the requested data.
@@ -22,7 +22,7 @@ type Watched = RunOptions["watch"] & { begin(): void };
 export async function perform(
   program: Bootable,
   request: RunRequest,
-  watch?: Watched,
+  watch?: RunMonitor,
   notify?: (notice: Notice) => void,
 ): Promise<RunReply> {
   const { lab, scenario: name, seed, edits, without, inspects, auditsAll, stopsBefore } = request;

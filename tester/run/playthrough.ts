@@ -37,7 +37,7 @@ export function unreachableMaxMs(role: Role): number {
 const PROGRESS_WITHIN_US = 2_000_000;
 
 /** The server that is handling an event, and the virtual time. The watchdog reports these if the event never finishes. */
-interface Watch {
+interface HandledEvent {
   server: number;
   atUs: number;
 }
@@ -47,7 +47,7 @@ export type MailboxWrapper = (realm: Mailbox, trace: Trace) => Mailbox;
 
 /** The options of a run. All except the `without` option only observe the run, and don't change it. */
 export interface RunOptions {
-  watch?: Watch | undefined;
+  watch?: HandledEvent | undefined;
   /** A law or demand to disable, in order to measure what it catches. Such a run is never used for a verdict. */
   without?: string | undefined;
   /** The debugger's hook. */

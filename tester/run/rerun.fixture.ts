@@ -35,7 +35,7 @@ export interface RunSet {
 }
 
 /** The part of the `--json` output (docs/reference/json.md) that these tests need. */
-interface Written {
+interface ResultsJson {
   kit: { hash: string };
   scenarios: { runs: { token: string; traceHash: string }[] }[];
 }
@@ -86,7 +86,7 @@ export async function hashesOf(runSet: RunSet, environment: RunEnvironment = {})
   const sandbox = environment.sandbox ?? "none";
   const how = ["--jobs", jobs, "--sandbox", sandbox, "--keep-going", "--no-shrink"];
   const args = ["test", ...scenarios, "--impl", impl, "--seeds", seeds, ...how];
-  const { kit, scenarios: ran } = JSON.parse(await written("--json", args, environment)) as Written;
+  const { kit, scenarios: ran } = JSON.parse(await written("--json", args, environment)) as ResultsJson;
   const runs = ran.flatMap((each) => each.runs);
   return { kit: kit.hash, traces: new Map(runs.map(({ token, traceHash }) => [token, traceHash])) };
 }

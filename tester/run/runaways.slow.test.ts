@@ -7,7 +7,7 @@ import { transcriptOf } from "./golden.fixture";
 import { RUN_CPU_LIMIT_MS } from "./limits";
 import { Pool } from "./child/pool";
 import { ChildRunner } from "./child/child-runner";
-import { Folders, toyRaft } from "./toy.fixture";
+import { ToyFolders, toyRaft } from "./toy.fixture";
 import { longTest } from "../dev/sample.fixture";
 import { badSubmission } from "./bad-submissions.fixture";
 
@@ -39,7 +39,7 @@ longTest(
 );
 
 longTest("a run that times out over many short events isn't reported as stuck in one", async () => {
-  const folders = new Folders();
+  const folders = new ToyFolders();
   const slow = toyRaft("setInterval(() => { JSON.stringify(new Array(400_000).fill(0)); }, 5);");
   const compiled = await compile(folders.add(slow), "raft");
   folders.remove();

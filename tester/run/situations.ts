@@ -14,7 +14,7 @@ export interface Situation {
 
 /** A message in flight for longer than this is being held, or is waiting for a server. */
 const LATE_US = 50_000;
-interface Server {
+interface ServerSituation {
   condition: "up" | "down" | "paused";
   isLeader: boolean;
   term: number;
@@ -22,7 +22,7 @@ interface Server {
 }
 
 class Situations {
-  private readonly servers: Server[];
+  private readonly servers: ServerSituation[];
   /** The messages in flight, oldest first. The key is the call number for a request, and its bitwise complement for a reply. */
   private readonly sent = new Map<number, { name: string; atUs: number }>();
 
@@ -41,7 +41,7 @@ class Situations {
     return server !== undefined && this.change(server, event);
   }
 
-  private change(server: Server, event: TraceEvent): boolean {
+  private change(server: ServerSituation, event: TraceEvent): boolean {
     switch (event.kind) {
       case "boot":
         Object.assign(server, { condition: "up", isLeader: false, applied: 0 });

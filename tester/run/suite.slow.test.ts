@@ -1,10 +1,10 @@
 import type { Problem, ScenarioResult } from "./result";
 import type { SuiteOptions } from "./suite/options";
 import { runSuite } from "./suite-in-children";
-import { Folders, LONE, MOODY, THREE, toyRaft } from "./toy.fixture";
+import { ToyFolders, LONE, MOODY, THREE, toyRaft } from "./toy.fixture";
 import { longTest } from "../dev/sample.fixture";
 
-const folders = new Folders();
+const folders = new ToyFolders();
 afterAll(() => folders.remove());
 
 function optionsFor(impl: string, changes: Partial<SuiteOptions> = {}): SuiteOptions {

@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { Planned } from "./order/tally";
+import type { PlannedScenario } from "./order/tally";
 
 /** Returns a well-typed raft.ts whose constructor runs `statements`. */
 export function toyRaft(statements: string): string {
@@ -34,7 +34,7 @@ export class Raft {
 export const MOODY = `if (Math.random() < 0.2) throw new Error("a bad day");`;
 
 /** Temporary submission folders, which exist until {@link remove}. */
-export class Folders {
+export class ToyFolders {
   private readonly root = mkdtempSync(join(tmpdir(), "submissions-"));
 
   /** Creates a folder with `text` as its raft.ts, or an empty folder. */
@@ -50,6 +50,6 @@ export class Folders {
 }
 
 /** The fastest real scenario, with a single server. */
-export const LONE: Planned = { lab: "2a", name: "lone-server", title: "a cluster of one", points: 3 };
+export const LONE: PlannedScenario = { lab: "2a", name: "lone-server", title: "a cluster of one", points: 3 };
 /** A real scenario with three servers. */
-export const THREE: Planned = { lab: "2a", name: "initial-election", title: "initial election", points: 8 };
+export const THREE: PlannedScenario = { lab: "2a", name: "initial-election", title: "initial election", points: 8 };

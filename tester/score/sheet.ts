@@ -15,7 +15,7 @@ export interface PartResult<Test> extends PartScore {
   isMissing?: boolean;
 }
 
-export interface Results<Test> extends Circumstances {
+export interface SheetInputs<Test> extends Circumstances {
   parts: readonly PartResult<Test>[];
   /** Set if the total doesn't count yet, whatever the tests say. */
   isMissing?: boolean;
@@ -49,7 +49,7 @@ export interface Sheet<Test = NamedTestScore> {
 
 /** @param weights what each whole lab part is worth in the total */
 export function scoreSheet<Test extends NamedTestScore>(
-  results: Results<Test>,
+  results: SheetInputs<Test>,
   weights: Readonly<Record<string, number>> = {},
 ): Sheet<Test> {
   const parts = results.parts.map((part) => partSheetOf(part, (weights[part.lab] ?? LAB_POINTS) / LAB_POINTS));

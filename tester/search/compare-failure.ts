@@ -9,12 +9,12 @@ import type { Runner } from "../run/runner";
 import type { Comparer } from "../run/suite/options";
 import type { RunName } from "../course/run-name";
 import { parseToken } from "../course/token";
-import { Budget } from "../run/search/budget";
+import { SearchBudget } from "../run/search/budget";
 import type { SearchPlan } from "../run/search/search";
 import { isStuck } from "../run/order/early-stop";
 import { withRunReport, type ExplainedResult } from "../explain/explain";
 
-interface Listener {
+interface CompareListener {
   begins(): void;
   foundSmaller(token: string): void;
 }
@@ -26,7 +26,7 @@ interface Listener {
  */
 export function firstFailureComparer(
   choose: (failed: readonly ExplainedResult[]) => ExplainedResult | undefined,
-  listener: Listener,
+  listener: CompareListener,
   shrinks = true,
 ): Comparer {
   let isFirst = true;
@@ -54,8 +54,8 @@ async function compare(name: RunName, runner: Runner, cpuMs: number, shrinks: bo
   const timeUp = new Promise<never>((_, reject) => (timer = setTimeout(() => reject(new GivenUp()), withinMs)));
   // Race against the timeout, because a queued run may not even have started by then.
   const run: SearchPlan["run"] = (request) => Promise.race([runner.run(request), timeUp]);
-  const whole = Budget.ofCpuTime(cpuMs);
-  const shares = [Budget.ofWallTime(withinMs * CONTRAST_SHARE), Budget.ofCpuTime(cpuMs * CONTRAST_SHARE)];
+  const whole = SearchBudget.ofCpuTime(cpuMs);
+  const shares = [SearchBudget.ofWallTime(withinMs * CONTRAST_SHARE), SearchBudget.ofCpuTime(cpuMs * CONTRAST_SHARE)];
   try {
     const contrast = await contrastTo(name, { run, budgets: [whole, ...shares] });
     const shrunk = shrinks ? await shrinkRun(name, { run, budgets: [whole] }) : undefined;

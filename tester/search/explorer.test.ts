@@ -3,9 +3,9 @@ import type { Choice } from "../run/choices";
 import type { RunReply, RunRequest } from "../run/child/child-messages";
 import { outcomeWith, VIOLATION } from "../run/result.fixture";
 import { search } from "../run/search/search";
-import { Explorer, type Bounds, type Coverage } from "./explorer";
+import { Explorer, type SearchSpace, type ExploredRuns } from "./explorer";
 
-const BOUNDS: Bounds = { lab: "2b", servers: 3, seed: 1, deviations: 2, within: 10, random: 0, depth: 3 };
+const BOUNDS: SearchSpace = { lab: "2b", servers: 3, seed: 1, deviations: 2, within: 10, random: 0, depth: 3 };
 
 /** The tests call the edits f0 to f3 "a" to "d". */
 const lettersOf = (edits: string): string => edits.replace(/f(\d)/g, (_, number: string) => "abcd"[Number(number)]);
@@ -13,7 +13,7 @@ const lettersOf = (edits: string): string => edits.replace(/f(\d)/g, (_, number:
 /** Every run offers these choices. By default, two runs count as equivalent only if they have the same edits. */
 const CHOICES = [0, 3, 3, 7].map((n, i): Choice => ({ n, edit: { kind: "fault", range: [i] } }));
 
-interface World {
+interface FakeWorld {
   bad?: (edits: string) => boolean;
   shapeOf?: (edits: string) => string;
   isDone?: (edits: string) => boolean;
@@ -22,7 +22,10 @@ interface World {
   ended?: (edits: string) => Promise<unknown>;
 }
 
-async function explore(world: World, bounds = BOUNDS): Promise<{ ran: string[]; done: string[]; coverage: Coverage }> {
+async function explore(
+  world: FakeWorld,
+  bounds = BOUNDS,
+): Promise<{ ran: string[]; done: string[]; coverage: ExploredRuns }> {
   const ran: string[] = [];
   const { bad = () => false, shapeOf = (edits) => edits, isDone = () => false, stopsAtFirst = false } = world;
   const { ended = () => Promise.resolve() } = world;

@@ -16,7 +16,7 @@ import { withPool, type PoolOptions } from "../run/child/with-pool";
 const BATCH = 100;
 
 /** The search space: all schedules with a limited number of early deviations from the fault-free schedule. */
-export interface Bounds {
+export interface SearchSpace {
   lab: string;
   servers: number;
   seed: number;
@@ -29,7 +29,7 @@ export interface Bounds {
   depth: number;
 }
 
-export interface Coverage {
+export interface ExploredRuns {
   runs: number;
   /** The number of schedules that weren't extended because they only reorder independent events of an earlier one. */
   alike: number;
@@ -49,9 +49,9 @@ interface ExploreOptions extends PoolOptions {
 
 export async function exploreProgram(
   program: Program,
-  bounds: Bounds,
+  bounds: SearchSpace,
   options: ExploreOptions,
-): Promise<{ coverage: Coverage; isComplete: boolean; wallMs: number }> {
+): Promise<{ coverage: ExploredRuns; isComplete: boolean; wallMs: number }> {
   const name = `${bounds.lab}-${bounds.servers}-${bounds.deviations}-${bounds.within}-${bounds.seed}-${program.hash.slice(0, 12)}`;
   const file = join(projectRoot(), BUILT, "explore", `${name}.jsonl`);
   const { kit, ungraded } = kitHashes();
@@ -72,7 +72,7 @@ export async function exploreProgram(
 }
 
 /** A schedule that has been run, and the deviations that can extend it. */
-interface Schedule {
+interface ExploredSchedule {
   edits: readonly Choice[];
   choices: readonly Choice[];
 }
@@ -82,7 +82,7 @@ interface Schedule {
  * after the existing ones, so no set of deviations runs twice. A schedule in which the servers see nothing new isn't extended.
  */
 export class Explorer {
-  readonly coverage: Coverage = { runs: 0, alike: 0, found: [], unknown: 0 };
+  readonly coverage: ExploredRuns = { runs: 0, alike: 0, found: [], unknown: 0 };
   /** The edits of the schedules whose extensions have all been run and have all passed. */
   readonly finished: string[] = [];
   /** The number of known schedules. It grows as the search finds more to extend. */
@@ -92,7 +92,7 @@ export class Explorer {
 
   /** @param isDone whether an earlier search has finished the schedule with these edits */
   constructor(
-    private readonly bounds: Bounds,
+    private readonly bounds: SearchSpace,
     private readonly stopsAtFirst: boolean,
     private readonly isDone: (edits: string) => boolean,
   ) {}
@@ -132,7 +132,7 @@ export class Explorer {
   }
 
   /** Runs the schedules, and returns the ones worth extending, in the given order. */
-  private *tryAll(schedules: readonly (readonly Choice[])[]): Strategy<Schedule[]> {
+  private *tryAll(schedules: readonly (readonly Choice[])[]): Strategy<ExploredSchedule[]> {
     const replies = yield schedules.map((edits) => this.requestOf(edits));
     return replies.flatMap((reply, i) => (reply && this.judge(schedules[i], reply)) ?? []);
   }
@@ -144,7 +144,7 @@ export class Explorer {
   }
 
   /** Records a run's result. Returns its possible extensions, if it is worth extending. */
-  private judge(edits: readonly Choice[], reply: RunReply): Schedule | undefined {
+  private judge(edits: readonly Choice[], reply: RunReply): ExploredSchedule | undefined {
     this.coverage.runs++;
     const { outcome } = reply;
     if (outcome.verdict === "unknown") this.coverage.unknown++;

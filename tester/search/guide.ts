@@ -15,8 +15,8 @@ import { parseEdits, printEdits } from "../engine/trace/edit";
 const FRESH_RUN_EVERY = 2;
 /** The search samples this many discoveries and continues from the rarest. Most branches are common, so their sample is large. */
 const CANDIDATES = { met: 4, branches: 40, rules: 2 };
-type Kind = keyof typeof CANDIDATES;
-const KINDS = Object.keys(CANDIDATES) as Kind[];
+type CandidateKind = keyof typeof CANDIDATES;
+const KINDS = Object.keys(CANDIDATES) as CandidateKind[];
 /** A run with this many edits isn't extended again, because its token would get too long. */
 const BRANCHES_MAX = 6;
 
@@ -48,23 +48,23 @@ export interface Knowledge {
 }
 
 /** A test or a walk. */
-export type Story = Pick<RunName, "lab" | "scenario">;
+export type GuidedStory = Pick<RunName, "lab" | "scenario">;
 
 /** Returns the random walks of a lab part. Repeated entries make a walk more likely to be picked. */
-export function walksOf(lab: string): Story[] {
+export function walksOf(lab: string): GuidedStory[] {
   if (scopeIn(lab).walksGoBeyond) return [];
   const walks = WALKS.flatMap((name) => findScenario(lab, name) ?? []);
   return walks.filter(({ servers }) => allowsServers(lab, servers)).map(({ name }) => ({ lab, scenario: name }));
 }
 
 export class Guide {
-  private readonly lists: Record<Kind, Discovery[]> = { met: [], branches: [], rules: [] };
+  private readonly lists: Record<CandidateKind, Discovery[]> = { met: [], branches: [], rules: [] };
   private readonly byName = new Map<string, Discovery>();
   private runs = 0;
 
   /** @param groups nonempty lists of scenarios. A new run picks a list at random, and then a scenario from it. */
   constructor(
-    private readonly groups: readonly (readonly Story[])[],
+    private readonly groups: readonly (readonly GuidedStory[])[],
     private readonly dice: Stream,
     known?: Knowledge,
   ) {
@@ -87,7 +87,7 @@ export class Guide {
     for (const kind of KINDS) for (const each of reached[kind] ?? []) this.meet(kind, each, run);
   }
 
-  private meet(kind: Kind, { id, fault }: Reached, run: RunName): void {
+  private meet(kind: CandidateKind, { id, fault }: Reached, run: RunName): void {
     const known = this.byName.get(`${kind} ${id}`);
     if (known === undefined) return this.add(kind, { id, runs: 1, chosen: 0, run, fault });
     // A run can be forked only at a random fault, so prefer a run that had one. For a branch or a rule, also prefer the run that
@@ -107,7 +107,7 @@ export class Guide {
     return { runs: this.runs, ...this.lists };
   }
 
-  private add(kind: Kind, met: Discovery): void {
+  private add(kind: CandidateKind, met: Discovery): void {
     this.byName.set(`${kind} ${met.id}`, met);
     this.lists[kind].push(met);
   }

@@ -1,18 +1,18 @@
 /** The strategy of `raftlab search`. It follows a guide for a given time, and saves what it has learned for the next search. */
 import { join } from "node:path";
 import { BUILT } from "../base/outputs";
-import { Guide, walksOf, type Knowledge, type Reached, type Story } from "./guide";
+import { Guide, walksOf, type Knowledge, type Reached, type GuidedStory } from "./guide";
 import { projectRoot } from "../base/kit-root";
 import { kitIdentity } from "../run/kit-identity";
 import { NEVER } from "../run/branch-log";
 import type { RunReply, RunRequest } from "../run/child/child-messages";
-import { Budget } from "../run/search/budget";
+import { SearchBudget } from "../run/search/budget";
 import { search, type Strategy } from "../run/search/search";
 import { findScenario, scenariosOf } from "../course/registry";
 import type { Thoroughness } from "../run/thoroughness";
 import type { RunName } from "../course/run-name";
 import { Randomness, type Stream } from "../engine/sim/random";
-import type { Scenario } from "../course/choose-tests";
+import type { ListedScenario } from "../course/choose-tests";
 import type { Program } from "../engine/realm/program";
 import { Checkpoint } from "../base/checkpoint";
 import { traceOf } from "../explain/parsed-trace";
@@ -45,14 +45,14 @@ interface GuidedOptions extends PoolOptions {
 
 export async function searchGuided(
   program: Program,
-  chosen: readonly Scenario[],
+  chosen: readonly ListedScenario[],
   options: GuidedOptions,
 ): Promise<GuidedResult> {
   const file = `${program.hash.slice(0, 12)}-${options.name.replace(/\W/g, "-")}.json`;
   const kept = new Checkpoint<Knowledge>(join(projectRoot(), BUILT, "search", file), kitIdentity().hash);
   const guided = new Guided(chosen, options.isFresh ? undefined : kept.read());
   const { guide } = guided;
-  const budget = Budget.ofWallTime(options.forMs);
+  const budget = SearchBudget.ofWallTime(options.forMs);
   const checkpoint = (): void => kept.write(guide.knowledge);
   const progress = (): void => options.progress(budget.spent);
   await withPool(program, options, (run) =>
@@ -78,7 +78,7 @@ class Guided {
   private readonly dice: Stream;
 
   constructor(
-    private readonly chosen: readonly Scenario[],
+    private readonly chosen: readonly ListedScenario[],
     known: Knowledge | undefined,
   ) {
     this.dice = new Randomness(known?.runs ?? 0).stream("search");
@@ -121,7 +121,7 @@ class Guided {
 }
 
 /** Returns the chosen tests, and the walks of each lab part whose tests were all chosen. */
-function groupsOf(chosen: readonly Scenario[]): Story[][] {
+function groupsOf(chosen: readonly ListedScenario[]): GuidedStory[][] {
   const labs = [...new Set(chosen.map(({ lab }) => lab))];
   const walks = labs.filter((lab) => scenariosOf(lab).every((test) => chosen.includes(test))).flatMap(walksOf);
   const tests = chosen.map(({ lab, name: scenario }) => ({ lab, scenario }));

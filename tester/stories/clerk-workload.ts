@@ -8,7 +8,7 @@ import type { EventOf, NodeId, TraceEvent } from "../engine/trace/event";
 import { argumentsOf, formatCall, isWrite } from "../engine/trace/operations";
 import { EVENLY } from "./odds";
 import { Operations, readOf } from "./operations";
-import type { Call, Setting } from "./setting";
+import type { OperationCall, Setting } from "./setting";
 import { OPERATION_MS, ROUND_TRIP_MS } from "./times";
 import { mustProgress, type Workload } from "./workload";
 import type { Json } from "../engine/trace/json-value";
@@ -109,7 +109,7 @@ export class ClerkWorkload implements Workload {
   async demandProgress(isOwed?: true): Promise<void> {
     const { walk } = this.setting;
     const keys = this.recentKeys().filter((key) => key !== walk?.read[1]);
-    const reads = keys.slice(0, 2).map((key): Call => [this.read!, key]);
+    const reads = keys.slice(0, 2).map((key): OperationCall => [this.read!, key]);
     for (const call of walk === undefined ? reads : [this.write(0), ...reads, walk.read])
       await this.demandAnswers(await this.begin(call, Infinity), isOwed);
   }
@@ -166,12 +166,12 @@ export class ClerkWorkload implements Workload {
     return this.cluster.groups === undefined ? [] : this.operations.open("other clients");
   }
 
-  private anyRead(): Call | undefined {
+  private anyRead(): OperationCall | undefined {
     return this.setting.walk?.read ?? this.write(0);
   }
 
   /** Returns an operation that probably goes through a log. Different `variety` values may reach different groups. */
-  private write(variety: number, bytes = 0): Call | undefined {
+  private write(variety: number, bytes = 0): OperationCall | undefined {
     const { keys, setting } = this;
     if (setting.walk !== undefined) return setting.walk.write(this.cluster.command(this.label, bytes));
     if (keys.length === 0) return undefined;
@@ -180,7 +180,7 @@ export class ClerkWorkload implements Workload {
   }
 
   /** Starts the operation on an idle clerk and returns that clerk, or undefined if all are busy. */
-  private async begin(call: Call | undefined, clerksMax = CLERKS_MAX): Promise<Clerk | undefined> {
+  private async begin(call: OperationCall | undefined, clerksMax = CLERKS_MAX): Promise<Clerk | undefined> {
     if (call === undefined) return undefined;
     const idle = (): Clerk | undefined => this.clerks.find(({ open }) => open === undefined);
     if (idle() === undefined && this.clerks.length < clerksMax) this.clerks.push(await this.cluster.clerk());
@@ -190,13 +190,13 @@ export class ClerkWorkload implements Workload {
   }
 
   /** Starts an operation, and returns whether it finishes within `OPERATION_MS`. */
-  private async attempt(call: Call | undefined): Promise<boolean> {
+  private async attempt(call: OperationCall | undefined): Promise<boolean> {
     const clerk = await this.begin(call);
     return clerk !== undefined && this.cluster.until(() => clerk.open === undefined, OPERATION_MS);
   }
 
   /** Starts an operation, and cuts its clerk off from the other servers until it has sent `server` a request. */
-  private async askAt(server: NodeId, call: Call | undefined): Promise<boolean> {
+  private async askAt(server: NodeId, call: OperationCall | undefined): Promise<boolean> {
     const { cluster } = this;
     const clerk = await this.begin(call);
     if (clerk === undefined) return false;

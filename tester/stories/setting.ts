@@ -3,18 +3,18 @@ import type { ServiceInterface } from "../engine/realm/entries";
 import type { Json } from "../engine/trace/json-value";
 
 /** The name of an operation, followed by its arguments: `["put", "x", "1"]`. */
-export type Call = readonly [op: string, ...args: Json[]];
+export type OperationCall = readonly [op: string, ...args: Json[]];
 
 /** The operations that clerks issue in audits and in random walks. */
 export interface Walk {
   /** A read whose result reflects the earlier writes. */
-  read: Call;
+  read: OperationCall;
   /** Returns a write operation that includes `unique`, so that it differs from all other writes. It may have 100 KB. */
-  write(unique: string): Call;
+  write(unique: string): OperationCall;
 }
 
 /** @internal Returns a read and a write of a new key. Two clerks issue that write at once. */
-export type Race = (key: string) => Record<"read" | "write", Call>;
+export type Race = (key: string) => Record<"read" | "write", OperationCall>;
 
 /** What a lab part is about: elections alone, a log of commands, a service on that log, or a service with several groups. */
 export type Subject = "elections" | "log" | "service" | "groups";

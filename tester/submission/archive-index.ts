@@ -1,6 +1,6 @@
 /** The paths in a zip or a tarball, as folders and files. An entry's name is never used as a path on this machine. */
 import { showName } from "./file-name";
-import { Refusal, tooMany, type Item, type Path } from "./tree";
+import { Refusal, tooMany, type TreeItem, type Path } from "./tree";
 
 /** Path separators. Windows PowerShell writes backslashes. */
 const SEPARATOR = /[/\\]/;
@@ -10,7 +10,7 @@ export function namesIn(path: string): string[] {
   return path.split(SEPARATOR).filter((each) => each !== "" && each !== ".");
 }
 
-export class ArchiveIndex<Entry extends Item> {
+export class ArchiveIndex<Entry extends TreeItem> {
   /** The entries whose paths are outside the archive, each with its reason. */
   readonly strays: string[] = [];
   /** Keyed by slash-separated path. A folder's path ends in a slash. */
@@ -32,9 +32,9 @@ export class ArchiveIndex<Entry extends Item> {
     }
   }
 
-  list(folder: Path, max: number): Item[] {
+  list(folder: Path, max: number): TreeItem[] {
     const above = folder.map((name) => `${name}/`).join("");
-    const items = new Map<string, Item>();
+    const items = new Map<string, TreeItem>();
     for (const [path, entry] of this.entries) {
       if (path === above || !path.startsWith(above)) continue;
       const name = path.slice(above.length).split("/", 1)[0];

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { systemCode, withFile } from "../base/machine-error";
 import { readAt } from "../base/read-part";
 import { nameFromDisk, pathOnDisk } from "./disk-name";
-import { Refusal, tooLarge, tooMany, Unreadable, type Bytes, type Item, type Path, type Tree } from "./tree";
+import { Refusal, tooLarge, tooMany, Unreadable, type Bytes, type TreeItem, type Path, type Tree } from "./tree";
 
 /** Flags that open a file for reading without following a link or blocking on a pipe. */
 const PLAIN = constants.O_RDONLY | (constants.O_NOFOLLOW ?? 0) | (constants.O_NONBLOCK ?? 0);
@@ -41,11 +41,11 @@ export class FolderTree implements Tree {
 
   constructor(private readonly top: string) {}
 
-  list(folder: Path, max: number): Item[] {
+  list(folder: Path, max: number): TreeItem[] {
     const path = join(this.top, ...folder);
     const opened = withFile(path, () => opendirSync(pathOnDisk(path), { encoding: "buffer" as BufferEncoding }));
     try {
-      const items: Item[] = [];
+      const items: TreeItem[] = [];
       for (let entry = opened.readSync(); entry !== null; entry = opened.readSync()) {
         items.push({ name: nameFromDisk(Buffer.from(entry.name)), kind: kindOf(entry) });
         if (items.length > max) throw tooMany(max);
@@ -74,7 +74,7 @@ export class FolderTree implements Tree {
   }
 }
 
-function kindOf(entry: Dirent): Item["kind"] {
+function kindOf(entry: Dirent): TreeItem["kind"] {
   if (entry.isSymbolicLink()) return "link";
   if (entry.isDirectory()) return "folder";
   return entry.isFile() ? "file" : "other";

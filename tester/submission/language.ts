@@ -6,16 +6,16 @@ import type { TraceEvent } from "../engine/trace/event";
 import type { Scope } from "../settings";
 import type { Compiled, Problem } from "./compiler/problem";
 import type { LentReplica } from "./lent";
-import type { Place, SubmittedFile, Taken } from "./taken";
+import type { SourceLocation, SubmittedFile, Taken } from "./taken";
 import type { Path, Tree } from "./tree";
 
 /** Finds a submission in this language among files that contain no TypeScript submission. */
-interface Finding {
+interface LanguageFinding {
   /** The extension of source files, including the dot. */
   ending: string;
   /** The file that identifies a submission. */
   entryFile: string;
-  place(tree: Tree): Place | undefined;
+  place(tree: Tree): SourceLocation | undefined;
   /** @throws Refusal if nothing can be graded */
   take(tree: Tree, folder: Path): Taken | undefined;
   /** Whether a taken file is the course's tester. The build uses only what the student has added to it. */
@@ -85,7 +85,7 @@ interface Building {
   releasePrograms: readonly string[];
 }
 
-interface Running {
+interface LanguageRunning {
   /** @throws Error if the engine rejects the program */
   load(program: Program): Bootable;
   /** The factor by which a run's CPU time limit is multiplied. */
@@ -132,7 +132,7 @@ export interface CourseEdition {
   gapIn(role: RoleInterface, tests: readonly TestNeeds[]): string | undefined;
 }
 
-export interface Language<Id extends string = string> extends Finding, Building, Running, Inspecting {
+export interface Language<Id extends string = string> extends LanguageFinding, Building, LanguageRunning, Inspecting {
   /** The language's key in programs and grades, and the name of its command-line option and of its folder in a bundle. */
   id: Id;
   name: string;

@@ -1,28 +1,28 @@
 /** Lists the contents of a submission lazily. A subfolder is listed only when an import refers to it. */
 import { folded, isSystemFile } from "./file-name";
 import { IMPORTABLE } from "./imports";
-import { itemsOf, Refusal, type Item, type Path, type Tree } from "./tree";
+import { itemsOf, Refusal, type TreeItem, type Path, type Tree } from "./tree";
 
 /** The maximum number of folders that a submission may import from. */
 const FOLDERS_MAX = 100;
 
-export interface Listed extends Item {
+export interface ListedItem extends TreeItem {
   /** The path relative to the submission, with forward slashes. Accents and the extension's case are normalized. */
   name: string;
   /** The actual path in the tree. */
   path: Path;
 }
 
-function nameOf(above: string, { name }: Item): string {
+function nameOf(above: string, { name }: TreeItem): string {
   return above + name.normalize("NFC").replace(IMPORTABLE, (ending) => ending.toLowerCase());
 }
 
 export class Listing {
   /** Every item listed so far, keyed by its case-folded name. */
-  private readonly known = new Map<string, Listed[]>();
-  private readonly opened = new Set<Listed>();
+  private readonly known = new Map<string, ListedItem[]>();
+  private readonly opened = new Set<ListedItem>();
   /** The items directly in the submission's folder. */
-  readonly top: readonly Listed[];
+  readonly top: readonly ListedItem[];
 
   constructor(
     private readonly tree: Tree,
@@ -32,12 +32,12 @@ export class Listing {
   }
 
   /** Every item listed so far, except for folders that have been opened. */
-  get leaves(): Listed[] {
+  get leaves(): ListedItem[] {
     return [...this.known.values()].flat().filter((item) => !this.opened.has(item));
   }
 
   /** Returns the items with this name, ignoring case. It skips node_modules, since packages aren't the student's own files. */
-  named(name: string): readonly Listed[] {
+  named(name: string): readonly ListedItem[] {
     const steps = folded(name).split("/");
     for (let depth = 1; depth < steps.length; depth++) {
       const items = this.known.get(steps.slice(0, depth).join("/"));
@@ -47,7 +47,7 @@ export class Listing {
     return this.known.get(folded(name)) ?? [];
   }
 
-  private open(item: Listed): void {
+  private open(item: ListedItem): void {
     if (item.kind !== "folder" || this.opened.has(item)) return;
     if (this.opened.size === FOLDERS_MAX)
       throw new Refusal(`The submission imports from too many folders. The limit is ${FOLDERS_MAX}.`);
@@ -55,7 +55,7 @@ export class Listing {
     this.list(`${item.name}/`, item.path);
   }
 
-  private list(above: string, folder: Path): Listed[] {
+  private list(above: string, folder: Path): ListedItem[] {
     const items = itemsOf(this.tree, folder).filter(({ name }) => !isSystemFile(name));
     const listed = items.map((item) => ({ name: nameOf(above, item), kind: item.kind, path: [...folder, item.name] }));
     for (const item of listed) this.known.set(folded(item.name), [...(this.known.get(folded(item.name)) ?? []), item]);

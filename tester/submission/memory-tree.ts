@@ -1,5 +1,5 @@
 /** A tree of in-memory files, such as those in the playground's editor. */
-import { tooLarge, tooMany, type Item, type Path, type Tree } from "./tree";
+import { tooLarge, tooMany, type TreeItem, type Path, type Tree } from "./tree";
 
 export class MemoryTree implements Tree {
   readonly strays = [];
@@ -7,9 +7,9 @@ export class MemoryTree implements Tree {
   /** @param files the contents, keyed by slash-separated path */
   constructor(private readonly files: Readonly<Record<string, string | Uint8Array>>) {}
 
-  list(folder: Path, max: number): Item[] {
+  list(folder: Path, max: number): TreeItem[] {
     const above = folder.map((name) => `${name}/`).join("");
-    const items = new Map<string, Item>();
+    const items = new Map<string, TreeItem>();
     for (const path of Object.keys(this.files).filter((each) => each.startsWith(above))) {
       const [name, ...below] = path.slice(above.length).split("/");
       items.set(name, { name, kind: below.length > 0 ? "folder" : "file" });

@@ -4,8 +4,8 @@ import { archiveEnding, folded, isSystemFile, OWN_FOLDER, showName } from "./fil
 import { languageOfFile, LANGUAGES } from "./languages";
 import { surveyOf } from "./survey";
 import { isEntryFile, isMainFile, takeFiles } from "./take";
-import type { Place } from "./taken";
-import { itemsOf, Refusal, type Item, type Path, type Tree } from "./tree";
+import type { SourceLocation } from "./taken";
+import { itemsOf, Refusal, type TreeItem, type Path, type Tree } from "./tree";
 
 /** The maximum number of folders with an entry file that are compared. */
 const COMPARED_MAX = 5;
@@ -16,7 +16,7 @@ const BACKUP = /(^|[-_. ])(old|bak|backups?)$/i;
 /** The number of wrapper folders that are entered before the whole tree is searched. */
 const WRAPPINGS_MAX = 4;
 
-function folderNamed(items: readonly Item[], wanted: string): string | undefined {
+function folderNamed(items: readonly TreeItem[], wanted: string): string | undefined {
   const found = items.filter(({ name, kind }) => kind === "folder" && folded(name) === wanted);
   return (found.find(({ name }) => name === wanted) ?? found.at(0))?.name;
 }
@@ -24,17 +24,17 @@ function folderNamed(items: readonly Item[], wanted: string): string | undefined
 /** Finds the starter folder in a copy of the handout. If starter/ has a subfolder named after the protocol, uses that. */
 function starterOf(
   tree: Tree,
-  { folder, notes }: Place,
-  items: readonly Item[],
+  { folder, notes }: SourceLocation,
+  items: readonly TreeItem[],
   protocol: string,
   folders: readonly string[],
-): Place | undefined {
+): SourceLocation | undefined {
   const name = folderNamed(items, "starter");
   if (name === undefined) return undefined;
   const own = folderNamed(itemsOf(tree, [...folder, name]), protocol);
   const steps = own === undefined ? [name] : [name, own];
   const starter = [...folder, ...steps];
-  const isEntry = ({ kind, name }: Item): boolean =>
+  const isEntry = ({ kind, name }: TreeItem): boolean =>
     kind === "file" ? isEntryFile(name) : folders.includes(folded(name));
   if (!itemsOf(tree, starter).some(isEntry)) return undefined;
   const where = `${steps.join("/")}/`;
@@ -47,10 +47,10 @@ function starterOf(
 }
 
 /** Returns the item that may contain code, if there is exactly one. Reports, READMEs and the student's tests don't count. */
-function onlyCodeIn(items: readonly Item[]): Item | undefined {
+function onlyCodeIn(items: readonly TreeItem[]): TreeItem | undefined {
   const isHidden = (name: string): boolean =>
     name.startsWith(".") || ["node_modules", OWN_FOLDER].includes(name) || isSystemFile(name);
-  const mayHoldCode = ({ name, kind }: Item): boolean =>
+  const mayHoldCode = ({ name, kind }: TreeItem): boolean =>
     kind !== "file" ||
     /\.ts$/i.test(name) ||
     languageOfFile(folded(name)) !== undefined ||
@@ -65,7 +65,7 @@ function onlyCodeIn(items: readonly Item[]): Item | undefined {
  * @param entries the files that the course's services load. A folder that contains one is part of the submission.
  * @throws Refusal if a folder on the way has too many entries, or if several folders may be meant
  */
-export function placeOf(tree: Tree, protocol: string, entries: readonly string[] = []): Place {
+export function placeOf(tree: Tree, protocol: string, entries: readonly string[] = []): SourceLocation {
   try {
     const place = placeOfTypeScript(tree, protocol, entries);
     if (itemsOf(tree, place.folder).some(({ name }) => isEntryFile(name))) return place;
@@ -96,7 +96,7 @@ function foldersWithCode(tree: Tree, entries: readonly string[]): readonly Path[
 }
 
 /** Returns the one folder with code, or `usual` if that has a service or there is no code. Identical folders count as one. */
-function searched(tree: Tree, usual: Place, protocol: string, entries: readonly string[]): Place {
+function searched(tree: Tree, usual: SourceLocation, protocol: string, entries: readonly string[]): SourceLocation {
   const filesIn = (folder: Path): unknown[] => takeFiles(tree, folder, undefined, entries).files;
   const found = filesIn(usual.folder).length > 0 ? [] : foldersWithCode(tree, entries);
   if (found.length === 0) return usual;
@@ -112,20 +112,20 @@ function searched(tree: Tree, usual: Place, protocol: string, entries: readonly 
   return { folder, notes: [`The submitted files are in the folder ${showName(folder.join("/"))}.`] };
 }
 
-function placeOfOther(tree: Tree): Place | undefined {
-  return LANGUAGES.reduce<Place | undefined>((found, language) => found ?? language.place(tree), undefined);
+function placeOfOther(tree: Tree): SourceLocation | undefined {
+  return LANGUAGES.reduce<SourceLocation | undefined>((found, language) => found ?? language.place(tree), undefined);
 }
 
-function placeOfTypeScript(tree: Tree, protocol: string, entries: readonly string[]): Place {
+function placeOfTypeScript(tree: Tree, protocol: string, entries: readonly string[]): SourceLocation {
   const folders = entries.filter((path) => path.includes("/")).map((path) => path.split("/")[0]);
-  let place: Place = { folder: [], notes: [] };
+  let place: SourceLocation = { folder: [], notes: [] };
   for (let wrappings = 0; ; wrappings++) {
     const items = itemsOf(tree, place.folder);
     const starter = starterOf(tree, place, items, protocol, folders);
     if (starter !== undefined) return starter;
     const only = onlyCodeIn(items);
     if (only?.kind !== "folder" || wrappings === WRAPPINGS_MAX) return place;
-    const isOwn = ({ name }: Item): boolean => entries.includes(folded(`${only.name}/${name}`));
+    const isOwn = ({ name }: TreeItem): boolean => entries.includes(folded(`${only.name}/${name}`));
     if (itemsOf(tree, [...place.folder, only.name]).some(isOwn)) return place;
     place = {
       folder: [...place.folder, only.name],

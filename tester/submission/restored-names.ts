@@ -5,7 +5,7 @@ import { specifiersIn } from "./imports";
 import { textAt } from "./source-text";
 import { isEntryFile, isMainFile } from "./take";
 import { FILES_MAX } from "./taken";
-import type { Item, Path, Tree } from "./tree";
+import type { TreeItem, Path, Tree } from "./tree";
 
 /** Returns the name that a source file had before it was copied or uploaded. Any other name is returned unchanged. */
 export function originalName(name: string): string {
@@ -27,7 +27,7 @@ export class RestoredNames implements Tree {
     this.strays = tree.strays;
   }
 
-  list(folder: Path, max: number): Item[] {
+  list(folder: Path, max: number): TreeItem[] {
     const items = this.tree.list(folder, max);
     const versions = groupBy(items, ({ name }) => folded(originalName(name)));
     let imports: string | undefined;
@@ -54,7 +54,7 @@ export class RestoredNames implements Tree {
     this.tree.close();
   }
 
-  private importsIn(folder: Path, items: readonly Item[]): string {
+  private importsIn(folder: Path, items: readonly TreeItem[]): string {
     const sources = items.filter(({ name, kind }) => kind === "file" && originalName(name).endsWith(".ts"));
     return sources
       .slice(0, FILES_MAX)

@@ -6,7 +6,7 @@
 import { archiveEnding, folded, isPortable, isSimple, isTestFile, showName } from "./file-name";
 import { IMPORTABLE, meantBy, ownPath, specifiersIn } from "./imports";
 import { languageOfFiles, LANGUAGES } from "./languages";
-import { Listing, type Listed } from "./listing";
+import { Listing, type ListedItem } from "./listing";
 import { bytesIn, FILE_BYTES_MAX, sourceText } from "./source-text";
 import { surveyOf } from "./survey";
 import { FILES_MAX, TOTAL_BYTES_MAX, type SubmittedFile, type Taken } from "./taken";
@@ -40,7 +40,7 @@ export function whyNotName(name: string): string | undefined {
 }
 
 /** Returns why an item can't be used even if a file imports it, or undefined if it can. */
-function whyNot({ name, kind }: Listed): string | undefined {
+function whyNot({ name, kind }: ListedItem): string | undefined {
   if (kind === "link") return "a link, and links are not followed";
   if (kind === "folder") return "a folder that nothing imports from";
   return kind === "other" ? "not a file" : whyNotName(name);
@@ -55,11 +55,11 @@ function whyUnused(name: string): string {
 /** Selects the files of one folder. Each method throws a Refusal if the folder can't be graded at all. */
 class FileSelector {
   private readonly listing: Listing;
-  private readonly texts = new Map<Listed, string>();
+  private readonly texts = new Map<ListedItem, string>();
   /** The files that were needed but can't be used, each with the reason. */
-  private readonly refused = new Map<Listed, string>();
+  private readonly refused = new Map<ListedItem, string>();
   /** The files that the labs load, directly or through imports. */
-  private readonly loaded = new Set<Listed>();
+  private readonly loaded = new Set<ListedItem>();
   private readonly notes = new Set<string>();
   private readonly refusals = new Set<string>();
   private bytes = 0;
@@ -98,11 +98,11 @@ class FileSelector {
   }
 
   /** Adds an entry file in a subfolder. If it can't be used, only the labs that need it fail. */
-  private below(name: string): Listed[] {
+  private below(name: string): ListedItem[] {
     return this.listing.named(name).filter((item) => this.take(item));
   }
 
-  private takeEntry(entry: Listed): void {
+  private takeEntry(entry: ListedItem): void {
     const { name, kind } = entry;
     if (!this.take(entry))
       throw new Refusal(`${name} can't be used: ${kind === "folder" ? "it is a folder" : this.refused.get(entry)}.`);
@@ -110,9 +110,9 @@ class FileSelector {
     if (name !== folded(name)) this.notes.add(`${name} is treated as ${folded(name)}.`);
   }
 
-  private takeImportsOf(importer: Listed): void {
+  private takeImportsOf(importer: ListedItem): void {
     if (importer.name.endsWith(".json")) return;
-    const filesNamed = (name: string): Listed[] => this.listing.named(name).filter(({ kind }) => kind !== "folder");
+    const filesNamed = (name: string): ListedItem[] => this.listing.named(name).filter(({ kind }) => kind !== "folder");
     for (const specifier of specifiersIn(this.texts.get(importer)!)) {
       const path = ownPath(importer.name, specifier);
       if (path === undefined) continue;
@@ -126,7 +126,7 @@ class FileSelector {
   }
 
   /** @param imports the start of a sentence, such as "raft.ts imports ./log" */
-  private takeImported(item: Listed, imports: string, isInOtherCase: boolean): void {
+  private takeImported(item: ListedItem, imports: string, isInOtherCase: boolean): void {
     const name = showName(item.name);
     if (!this.take(item)) {
       const refusal = `${imports}, but ${name} can't be used: ${this.refused.get(item)}.`;
@@ -140,7 +140,7 @@ class FileSelector {
   }
 
   /** Adds a file to the submission, and returns whether that succeeded. */
-  private take(item: Listed): boolean {
+  private take(item: ListedItem): boolean {
     if (!this.texts.has(item) && !this.refused.has(item)) {
       const why = whyNot(item) ?? this.read(item);
       if (why !== undefined) this.refused.set(item, why);
@@ -152,7 +152,7 @@ class FileSelector {
   }
 
   /** Reads a file. Returns undefined on success, and the reason on failure. */
-  private read(item: Listed): string | undefined {
+  private read(item: ListedItem): string | undefined {
     try {
       const text = sourceText(this.tree.read(item.path, FILE_BYTES_MAX));
       this.texts.set(item, text);

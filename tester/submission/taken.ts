@@ -5,7 +5,7 @@ export const TOTAL_BYTES_MAX = 1_048_576;
 export const FILES_MAX = 50;
 
 /** The location of a submission's source files. */
-export interface Place {
+export interface SourceLocation {
   folder: Path;
   /** Notes for the student about how the folder was chosen. */
   notes: string[];

@@ -4,7 +4,7 @@ import { Header } from "tar/header";
 import { Pax } from "tar/pax";
 import { decodeText } from "../base/text/decode";
 import { ArchiveIndex, namesIn } from "./archive-index";
-import { Refusal, tooLarge, Unreadable, type Bytes, type Item, type Path, type Tree } from "./tree";
+import { Refusal, tooLarge, Unreadable, type Bytes, type TreeItem, type Path, type Tree } from "./tree";
 import { LIST_BYTES_MAX } from "./zip-directory";
 
 const MIB = 1_048_576;
@@ -17,7 +17,7 @@ const NAME_BYTES = 100;
 /** The offset of a link's target in a header. */
 const LINK_NAME_AT = 157;
 
-const KINDS: Readonly<Partial<Record<Header["type"], Item["kind"]>>> = {
+const KINDS: Readonly<Partial<Record<Header["type"], TreeItem["kind"]>>> = {
   File: "file",
   OldFile: "file",
   ContiguousFile: "file",
@@ -26,7 +26,7 @@ const KINDS: Readonly<Partial<Record<Header["type"], Item["kind"]>>> = {
   SymbolicLink: "link",
 };
 
-interface TarEntry extends Item {
+interface TarEntry extends TreeItem {
   body: Buffer;
 }
 
@@ -44,7 +44,7 @@ export class TarTree implements Tree {
     }
   }
 
-  list(folder: Path, max: number): Item[] {
+  list(folder: Path, max: number): TreeItem[] {
     return this.index.list(folder, max);
   }
 

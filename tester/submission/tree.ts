@@ -1,7 +1,7 @@
 /** A submission as a tree of files and folders, backed by a folder on disk, an archive, or memory. */
 
 /** An entry in a folder. A link has the kind "link", regardless of what it points to. */
-export interface Item {
+export interface TreeItem {
   name: string;
   kind: "file" | "folder" | "link" | "other";
 }
@@ -13,7 +13,7 @@ export interface Tree {
   /** Entries whose paths are outside the tree, each with its reason, formatted like `Submission.ignored`. */
   readonly strays: readonly string[];
   /** Lists a folder in any order, without following links. @throws Refusal if it has more than `max` entries */
-  list(folder: Path, max: number): Item[];
+  list(folder: Path, max: number): TreeItem[];
   /**
    * Reads a file. Reads only a regular file, even if the entry has changed since it was listed.
    * @throws Unreadable if the file can't be read, or is larger than `maxBytes`
@@ -36,7 +36,7 @@ export interface Bytes {
 export const NAMES_MAX = 1_000;
 
 /** Lists a folder, sorted by character code so that the order doesn't depend on the file system. */
-export function itemsOf(tree: Tree, folder: Path): Item[] {
+export function itemsOf(tree: Tree, folder: Path): TreeItem[] {
   return tree.list(folder, NAMES_MAX).sort(byName);
 }
 

@@ -1,7 +1,7 @@
 /** Reads the files of a zip. Uses no Node APIs, so that the playground can read a zip in the same way as the grader. */
 import { gzipSync, Inflate } from "fflate";
 import { ArchiveIndex } from "./archive-index";
-import { tooLarge, Unreadable, type Bytes, type Item, type Path, type Tree } from "./tree";
+import { tooLarge, Unreadable, type Bytes, type TreeItem, type Path, type Tree } from "./tree";
 import { viewOf, zipEntries, type ZipEntry } from "./zip-directory";
 
 const HEADER_SIGNATURE = 0x04034b50;
@@ -16,7 +16,7 @@ const STEP_BYTES = 1_024;
 
 /** The bits of a Unix mode that give the file type. */
 const KIND_MASK = 0o170000;
-const KINDS: Readonly<Record<number, Item["kind"]>> = {
+const KINDS: Readonly<Record<number, TreeItem["kind"]>> = {
   0: "file",
   0o100000: "file",
   0o040000: "folder",
@@ -29,7 +29,7 @@ const KINDS: Readonly<Record<number, Item["kind"]>> = {
  */
 export class ZipTree implements Tree {
   readonly strays: readonly string[];
-  private readonly index: ArchiveIndex<ZipEntry & Item>;
+  private readonly index: ArchiveIndex<ZipEntry & TreeItem>;
 
   /** @throws Refusal if the file isn't a zip, or is damaged */
   constructor(private readonly zip: Bytes) {
@@ -46,7 +46,7 @@ export class ZipTree implements Tree {
     }
   }
 
-  list(folder: Path, max: number): Item[] {
+  list(folder: Path, max: number): TreeItem[] {
     return this.index.list(folder, max);
   }
 
@@ -73,7 +73,7 @@ export class ZipTree implements Tree {
   }
 }
 
-function kindOf({ mode }: ZipEntry): Item["kind"] {
+function kindOf({ mode }: ZipEntry): TreeItem["kind"] {
   return KINDS[mode & KIND_MASK] ?? "other";
 }
 

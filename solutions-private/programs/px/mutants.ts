@@ -1,9 +1,9 @@
 /** Multi-Paxos mutants. Each breaks one rule in the table of rules, or one that follows from two of them. */
-import type { RuleName } from "../../../tester/explain/px/rule";
+import type { PaxosRuleName } from "../../../tester/explain/px/rule";
 import type { Mutant } from "../change";
 
 /** A mutant without its `source`, which comes from the table of rules. */
-type WrongReplica = Omit<Mutant, "source" | "rule"> & { rule: RuleName };
+type WrongReplica = Omit<Mutant, "source" | "rule"> & { rule: PaxosRuleName };
 
 export const mutants: readonly WrongReplica[] = [
   // ---- phase 1 ----

@@ -7,7 +7,7 @@ import { auditNote } from "../../../tester/report/audit-note";
 import { perform } from "../../../tester/run/perform";
 import { Playthrough } from "../../../tester/run/playthrough";
 import { runOnce } from "../../../tester/run/run";
-import { Budget } from "../../../tester/run/search/budget";
+import { SearchBudget } from "../../../tester/run/search/budget";
 import { shrinkRun } from "../../../tester/search/shrink/shrinker";
 import { parseToken } from "../../../tester/course/token";
 import { allMutants, allVariants, bankOf, REFERENCE } from "../../programs/bank";
@@ -46,7 +46,7 @@ test("the bug is also found when the saved state can't be parsed", async () => {
 test("an audit shrinks to a smaller one that fails the same way", async () => {
   const program = await load(LATE_SAVE, "2c");
   const { outcome } = await perform(program, { ...RESTART, scenario: "reliable-churn", followsUp: true });
-  const budgets = [new Budget(17, { costOf: () => 1 })];
+  const budgets = [new SearchBudget(17, { costOf: () => 1 })];
   const { first, best, token } = (await shrinkRun(outcome, { run: (request) => perform(program, request), budgets }))!;
   expect(best!.runSize.delivered).toBeLessThan(first!.runSize.delivered / 2);
   const again = await perform(program, { ...parseToken(token)!, trace: "never" });

@@ -7,7 +7,7 @@ import type { Scenario } from "../../../tester/course/scenario";
 import { tokenOf } from "../../../tester/course/token";
 import { diagnose } from "../../../tester/explain/explainers";
 import { Trace } from "../../../tester/engine/trace/trace";
-import type { Ending } from "../../../tester/run/child/child-runner";
+import type { ChildEnding } from "../../../tester/run/child/child-runner";
 import { EXIT } from "../../../tester/run/outcome";
 import { COMES_TO_ITS_END } from "../../../tester/run/scenario-error";
 import { bankOf } from "../../programs/bank";
@@ -43,7 +43,7 @@ export async function errorsWith(
   return found;
 }
 
-function errorIn(ending: Ending): string | undefined {
+function errorIn(ending: ChildEnding): string | undefined {
   if (ending.kind === "fault") return ending.text.split("\n")[0];
   if (ending.kind === "died" || ending.kind === "killed") return `the child process died: ${ending.how}`;
   if (ending.kind !== "reply") return undefined;

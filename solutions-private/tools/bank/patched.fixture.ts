@@ -2,7 +2,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { checkEdit } from "../../../tester/search/fixed/with-programs";
-import type { Answer } from "../../../tester/search/fixed/fix-check";
+import type { FixVerdict } from "../../../tester/search/fixed/fix-check";
 import { inScratchFolder } from "../../../tester/base/platform/scratch-folder";
 import type { Program } from "../../../tester/engine/realm/program";
 import { compile } from "../../../tester/run/gate/compile";
@@ -23,7 +23,7 @@ export const PATCHES = ["right", "partial", "masking"] as const;
 type Patch = (typeof PATCHES)[number];
 
 /** The correct answers for each patch. */
-const TRUE_WORDS: Readonly<Record<Patch, readonly Answer[]>> = {
+const TRUE_WORDS: Readonly<Record<Patch, readonly FixVerdict[]>> = {
   right: ["fixed"],
   partial: ["masked", "unchanged"],
   masking: ["masked", "unchanged"],
@@ -35,7 +35,7 @@ export interface PatchAnswer {
   patch: Patch;
   token: string;
   /** Undefined if there was no answer. */
-  answer?: Answer | undefined;
+  answer?: FixVerdict | undefined;
   /** The token of a run that the edited program fails. */
   shows?: string | undefined;
   runs?: number;

@@ -14,7 +14,7 @@ import { begunIn } from "../../../tester/run/audit/takeover";
 import { goalsOfAudit } from "../../../tester/run/audit/goals";
 import { perform } from "../../../tester/run/perform";
 import { runOnce, type Run } from "../../../tester/run/run";
-import { Budget } from "../../../tester/run/search/budget";
+import { SearchBudget } from "../../../tester/run/search/budget";
 import { shrinkRun } from "../../../tester/search/shrink/shrinker";
 import { allMutants, bankOf, REFERENCE } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";
@@ -251,7 +251,7 @@ test("a failure says what the tester did, and its token replays and shrinks", as
   expect(auditNote(outcome)).toMatch(/the tester cut one server off and then briefly connected it/);
   const again = await perform(program, { ...parseToken(outcome.token)!, trace: "never" });
   expect(again.outcome.traceHash).toBe(outcome.traceHash);
-  const budgets = [new Budget(9, { costOf: () => 1 })];
+  const budgets = [new SearchBudget(9, { costOf: () => 1 })];
   const { first, best, token } = (await shrinkRun(outcome, { run: (request) => perform(program, request), budgets }))!;
   expect(best!.runSize.delivered).toBeLessThanOrEqual(first!.runSize.delivered);
   const smaller = await perform(program, { ...parseToken(token)!, trace: "never" });

@@ -2,7 +2,7 @@
 import { Pool } from "../../../tester/run/child/pool";
 import { labPart, findScenario } from "../../../tester/course/registry";
 import { NEVER } from "../../../tester/run/branch-log";
-import { Budget } from "../../../tester/run/search/budget";
+import { SearchBudget } from "../../../tester/run/search/budget";
 import { shrinkRun } from "../../../tester/search/shrink/shrinker";
 import { allMutants, REFERENCE } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";
@@ -62,7 +62,7 @@ test("a search catches a service that trusts regained leadership, and the token 
     expect(outcome).toMatchObject({ edits: expect.stringMatching(/^g/), violation: { law: "linearizable" } });
     const found = { ...name, edits: outcome.edits };
     expect((await pool.run({ ...found, trace: "never" })).outcome.traceHash).toBe(outcome.traceHash);
-    const plan = { run: pool.run.bind(pool), budgets: [new Budget(40, { costOf: () => 1 })] };
+    const plan = { run: pool.run.bind(pool), budgets: [new SearchBudget(40, { costOf: () => 1 })] };
     const { first, best } = (await shrinkRun(found, plan, () => true))!;
     expect(best!.runSize.delivered).toBeLessThan(first!.runSize.delivered);
   } finally {

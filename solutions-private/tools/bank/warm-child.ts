@@ -1,6 +1,6 @@
 import type { Program } from "../../../tester/engine/realm/program";
 import type { RunRequest } from "../../../tester/run/child/child-messages";
-import { ChildRunner, type Ending } from "../../../tester/run/child/child-runner";
+import { ChildRunner, type ChildEnding } from "../../../tester/run/child/child-runner";
 
 /**
  * A child process that executes runs one at a time, and is replaced if it dies. The bank's programs can share one, which saves
@@ -12,7 +12,7 @@ export class WarmChild {
   /** @param kit the folder of the built kit to use */
   constructor(private readonly kit: string) {}
 
-  run(program: Program, request: RunRequest): Promise<Ending> {
+  run(program: Program, request: RunRequest): Promise<ChildEnding> {
     if (this.runner?.isFit !== true) {
       this.stop();
       this.runner = new ChildRunner(undefined, "plain", { kit: this.kit });

@@ -1,5 +1,5 @@
 /** Builds the files of a bug hunt: the students' exercises and the instructor's answer key. */
-import type { Contents } from "../../../tester/base/written-folder";
+import type { FolderContents } from "../../../tester/base/written-folder";
 import { folderName } from "../../../tester/grade/intake/folder-name";
 import type { Exercise, HuntKey } from "../../../tester/grade/hunt/hunt-key";
 import { studentKey } from "../../../tester/grade/roster/student";
@@ -38,7 +38,7 @@ export async function exerciseFor(
   return { student, folder: folderName(handle), bug, sin, rules: rulesBrokenBy(mutant), token, program };
 }
 
-export function contentsOf(key: HuntKey): Contents {
+export function contentsOf(key: HuntKey): FolderContents {
   const contents = new Map([["key.json", Buffer.from(jsonFile(key))]]);
   const rules = rulesTaught(key.lab);
   for (const { folder, program, token } of key.exercises) {

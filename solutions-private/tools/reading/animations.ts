@@ -5,7 +5,7 @@ import { LoadedProgram } from "../../../tester/engine/realm/realm";
 import type { EventOf, TraceEvent } from "../../../tester/engine/trace/event";
 import { animatedSvg } from "../../../tester/report/cluster-view/animated-svg";
 import { Film } from "../../../tester/report/cluster-view/film";
-import type { Step } from "../../../tester/report/cluster-view/player";
+import type { PlayerStep } from "../../../tester/report/cluster-view/player";
 import { runOnce } from "../../../tester/run/run";
 import { REFERENCE } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";
@@ -15,7 +15,7 @@ const SEEDS_MAX = 400;
 
 /** Collects the steps of a story while it goes forward through a run. */
 class Script {
-  readonly steps: Step[] = [];
+  readonly steps: PlayerStep[] = [];
   isWhole = true;
 
   constructor(private readonly events: readonly TraceEvent[]) {}

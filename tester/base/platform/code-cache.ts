@@ -10,7 +10,7 @@ import { deserialize, serialize } from "node:v8";
 import { Script } from "node:vm";
 
 /** The compiled code of one module. The digest detects a changed source, since V8 itself checks only the source's length. */
-interface Entry {
+interface CachedModule {
   digest: string;
   code: Buffer;
 }
@@ -23,11 +23,11 @@ function digestOf(data: string | Uint8Array): Buffer {
 }
 
 /** Reads the cache file. V8 doesn't detect corrupted code and would run it, so the file is used only if its digest matches. */
-function entriesIn(file: string): Map<string, Entry> {
+function entriesIn(file: string): Map<string, CachedModule> {
   try {
     const bytes = readFileSync(file);
     const body = bytes.subarray(DIGEST_BYTES);
-    if (digestOf(body).equals(bytes.subarray(0, DIGEST_BYTES))) return deserialize(body) as Map<string, Entry>;
+    if (digestOf(body).equals(bytes.subarray(0, DIGEST_BYTES))) return deserialize(body) as Map<string, CachedModule>;
   } catch {
     // There is no cache yet, or a different Node version wrote it.
   }
@@ -40,7 +40,7 @@ export function sandboxCacheOf(program: string): string {
 }
 
 export class CodeCache {
-  private readonly entries: Map<string, Entry>;
+  private readonly entries: Map<string, CachedModule>;
   /** The modules that weren't in the cache. */
   private readonly missed = new Map<string, { digest: string; script: Script }>();
 

@@ -1,7 +1,7 @@
 /** Encodes each version of a string as its difference from the previous version. */
 
 /** An edit: the lengths of the unchanged prefix and suffix, and the new text between them. */
-export type Change = [start: number, end: number, between: string];
+export type TextChange = [start: number, end: number, between: string];
 
 /** Strings are first compared in blocks of this size, which is much faster than one character at a time. */
 const BLOCK = 4_096;
@@ -27,7 +27,7 @@ function sameAtEnd(a: string, b: string, start: number): number {
 export class ChangingText {
   private text = "";
 
-  changeTo(text: string): Change {
+  changeTo(text: string): TextChange {
     const before = this.text;
     const start = sameAtStart(before, text);
     const end = sameAtEnd(before, text, start);
@@ -35,7 +35,7 @@ export class ChangingText {
     return [start, end, text.slice(start, text.length - end)];
   }
 
-  apply([start, end, between]: Change): string {
+  apply([start, end, between]: TextChange): string {
     const { text } = this;
     return (this.text = text.slice(0, start) + between + text.slice(text.length - end));
   }

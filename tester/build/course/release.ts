@@ -2,7 +2,7 @@
 import type { Plugin } from "esbuild";
 import { sumBy } from "../../base/sum";
 import { UsageError } from "../../base/usage-error";
-import { partsNamed, type Scenario } from "../../course/choose-tests";
+import { partsNamed, type ListedScenario } from "../../course/choose-tests";
 import { gradedScope, hasDefault, LAST_UNRECORDED } from "../../course/defaults";
 import { ELSEWHERE, everyTestOf, labNames, scenariosOf } from "../../course/registry";
 import { courseSettings, type Settings } from "../../grade/settings";
@@ -37,7 +37,7 @@ export function labsFrom(typed: string | undefined): string[] {
 }
 
 /** A test that has been moved to `hidden/` since the last build is hidden too. */
-function isHiddenIn({ hidden }: LabFiles, { name, isHidden }: Scenario): boolean {
+function isHiddenIn({ hidden }: LabFiles, { name, isHidden }: ListedScenario): boolean {
   return isHidden ?? hidden.includes(name);
 }
 

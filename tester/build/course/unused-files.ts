@@ -14,10 +14,10 @@ export const WHERE_THEY_BELONG =
 /** Matches folders for helpers and drafts, whose files aren't expected to be loaded on their own. */
 const SET_ASIDE = /\/(shared|drafts?|old|unused|disabled|archive|attic)\//i;
 
-type Sources = ReadonlyMap<string, LabSource>;
+type LabSources = ReadonlyMap<string, LabSource>;
 
 /** Returns these files, and all their direct and indirect imports. */
-function closureOf(roots: readonly LabSource[], sources: Sources): Set<LabSource> {
+function closureOf(roots: readonly LabSource[], sources: LabSources): Set<LabSource> {
   const reached = new Set(roots);
   for (const source of reached) {
     const idle = source.path.endsWith("/lab.ts") ? source.idleImports() : [];
@@ -27,7 +27,7 @@ function closureOf(roots: readonly LabSource[], sources: Sources): Set<LabSource
 }
 
 /** Returns why a file isn't loaded, as the end of a sentence. */
-function reasonFor({ path, hasDefaultExport }: LabSource, sources: Sources): string {
+function reasonFor({ path, hasDefaultExport }: LabSource, sources: LabSources): string {
   const [, lab, name] = /^labs\/([^/]+)\/(?:scenarios|hidden|laws)\/([^/]+)$/.exec(path) ?? [];
   if (name === undefined) return `. ${WHERE_THEY_BELONG}`;
   if (!/^[^.]+\.ts$/.test(name)) return `: rename it to ${name.split(".")[0]}.ts.`;
@@ -37,13 +37,13 @@ function reasonFor({ path, hasDefaultExport }: LabSource, sources: Sources): str
 }
 
 /** Whether a file defines a test, law or lab part. It may do so through a helper in another file, or by re-exporting one. */
-function isDefinition(source: LabSource, sources: Sources): boolean {
+function isDefinition(source: LabSource, sources: LabSources): boolean {
   if (source.definitions().length > 0) return true;
   const isExporting = source.hasDefaultExport || source.exportsCall();
   return isExporting && [...closureOf([source], sources)].some((each) => each.callsDefiner());
 }
 
-function unloaded(source: LabSource, sources: Sources): Unused[] {
+function unloaded(source: LabSource, sources: LabSources): Unused[] {
   const isDefined = isDefinition(source, sources);
   if (!isDefined && !source.callsDefiner()) return [];
   const reason = isDefined ? reasonFor(source, sources) : ", because no test imports it.";
@@ -83,7 +83,7 @@ function exposed(path: string): Unused[] {
  * @param sources the source files among them
  * @param roots the files that the build loads because of their location
  */
-export function unusedAmong(files: readonly string[], sources: Sources, roots: readonly LabSource[]): Unused[] {
+export function unusedAmong(files: readonly string[], sources: LabSources, roots: readonly LabSource[]): Unused[] {
   const loaded = closureOf(roots, sources);
   const suites = [...sources.values()].filter((source) => source.isSuite());
   const ofSuites = [...closureOf(suites, sources)].filter((each) => each.isSuite() || each.path.includes(".fixture."));

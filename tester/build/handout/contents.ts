@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { projectRoot } from "../../base/kit-root";
 import { builtPath, OUTPUTS, outputsOf } from "../../base/outputs";
 import { jsonFile } from "../../base/text/json";
-import type { Contents } from "../../base/written-folder";
+import type { FolderContents } from "../../base/written-folder";
 import { DECLARATIONS } from "../../submission/type-check/declarations";
 import { filesAt } from "../course/lab-files";
 import { LAB_LIST } from "../course/lab-list";
@@ -93,7 +93,7 @@ function contentsOf(files: readonly HandoutFile[]): Map<string, Buffer> {
  * Returns a handout's files, except for the tester's package and the two files that install it.
  * @throws UsageError if the starter contains a solution
  */
-export function readableFilesOf(release: Release, { packed }: Pick<HandoutForm, "packed">): Contents {
+export function readableFilesOf(release: Release, { packed }: Pick<HandoutForm, "packed">): FolderContents {
   const { root } = release;
   const taken = [...TAKEN.flatMap((path) => filesAt(root, path)), ...starterOf(release), ...labSources(release)];
   const contents = contentsOf([
@@ -110,7 +110,7 @@ export function readableFilesOf(release: Release, { packed }: Pick<HandoutForm, 
 }
 
 /** Returns every file of a handout. @throws UsageError if the starter contains a solution */
-export async function handoutOf(release: Release, form: HandoutForm): Promise<Contents> {
+export async function handoutOf(release: Release, form: HandoutForm): Promise<FolderContents> {
   const readable = readableFilesOf(release, form);
   const tester = await testerPackageOf(release);
   return contentsOf([

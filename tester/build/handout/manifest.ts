@@ -8,14 +8,14 @@ import type { HandoutForm } from "./earlier";
 import { DESCRIPTION, FORWARDER, INSTALLED, withInstalledPaths } from "./selection";
 import type { TesterPackage } from "./tester-package";
 
-type Scripts = Record<string, string>;
+type HandoutScripts = Record<string, string>;
 
 /** The packages for the student's own jest tests and the editor's test view. */
 const FOR_JEST = ["@types/jest", "@types/node", "jest", "ts-jest"];
 
 const TYPES = "tsc --noEmit -p starter";
 
-function scriptsOf(labs: readonly string[], kit: KitManifest): Scripts {
+function scriptsOf(labs: readonly string[], kit: KitManifest): HandoutScripts {
   const commands = ["replay", "fixed", "hint", "live", "submit-check"];
   return {
     check: `raftlab submit-check && ${TYPES}`,
@@ -27,7 +27,7 @@ function scriptsOf(labs: readonly string[], kit: KitManifest): Scripts {
 }
 
 /** Returns the scripts of released handouts that built the tester from its sources. A handout with sources keeps them working. */
-function oldScriptsOf(labs: readonly string[], kit: KitManifest): Scripts {
+function oldScriptsOf(labs: readonly string[], kit: KitManifest): HandoutScripts {
   const build = `node ${FORWARDER}`;
   const builds = ["build", "build:host", "build:inside", "build:page"];
   const hooks = ["prepare", "precheck", "preexplorer", "prelab", "pretest"];

@@ -70,18 +70,18 @@ function lock(): string {
 }
 
 /** A source from which `npm install` can install raftlab. */
-interface Source {
+interface InstallSource {
   args: string;
   env?: NodeJS.ProcessEnv;
 }
 
-function tarball(): Source {
+function tarball(): InstallSource {
   shell(kitRoot(), `npm pack --ignore-scripts --pack-destination "${top}"`);
   return { args: `--ignore-scripts ../${readdirSync(top).find((name) => name.endsWith(".tgz"))}` };
 }
 
 /** Creates a git repository with the kit's sources and its solutions. */
-function repository(): Source {
+function repository(): InstallSource {
   const folder = folderWith({});
   const git = `git --git-dir "${join(folder, ".git")}" -c user.name=t -c user.email=t@example.org`;
   // npm fetches the repository three times, and git would compress it again each time.
@@ -118,7 +118,7 @@ const reference = join(kitRoot(), "solutions-private", "reference");
 cpSync(join(kitRoot(), "starter", "raft.ts"), join(submissions, "unfinished", "raft.ts"));
 cpSync(join(reference, "raft.ts"), join(submissions, "right", "raft.ts"));
 
-interface GradesFile {
+interface WrittenGrades {
   grades: Grade[];
   provenance: Provenance;
 }
@@ -166,7 +166,7 @@ describe.each([
     rmSync(join(course, "grades", "grades.json"), { force: true });
     const graded = await installed(course, `grade ${submissions} --out grades ${little}`);
     expect(graded).toMatchObject(PASSED);
-    const { grades, provenance } = JSON.parse(textOf(course, "grades", "grades.json")) as GradesFile;
+    const { grades, provenance } = JSON.parse(textOf(course, "grades", "grades.json")) as WrittenGrades;
     const earned = Object.fromEntries(grades.map(({ submission, labs }) => [submission, labs[0].earned]));
     expect(earned).toEqual({ broken: 0, right: 100, unfinished: 0 });
     const { tests } = grades.find(({ submission }) => submission === "right")!.labs[0];

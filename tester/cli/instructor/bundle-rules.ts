@@ -5,7 +5,7 @@ import { hasDefault } from "../../course/defaults";
 import { argumentsOf, choicesAmong } from "../../grade/folder/choice-texts";
 import type { Listener } from "../../grade/listener";
 import { noteOlderDefaults } from "../../grade/older-defaults";
-import type { Plan } from "../../grade/plan";
+import type { GradingPlan } from "../../grade/plan";
 import { lateRuleFrom } from "../../grade/roster/roster-options";
 import { machineZoneName, zoneNamed } from "../../grade/roster/time/zone";
 import { pinned, RULES, type Rules } from "../../grade/rules";
@@ -51,7 +51,7 @@ export function checkTimeout(seconds: number, { title, secondsMax }: Platform): 
 /** Returns the rules as arguments of `raftlab grade-one`. @throws UsageError */
 export function ruleArguments(
   options: Rules & { isPenaltyTyped?: boolean },
-  plan: Plan,
+  plan: GradingPlan,
   platform: Platform,
   listener: Listener,
 ): string[] {

@@ -15,7 +15,7 @@ import type { ChoiceTexts } from "../../grade/folder/choice-texts";
 import type { Choices } from "../../grade/folder/choices";
 import { secondsFrom, rulesFrom } from "./grade/options";
 import { scenariosOf } from "../../course/registry";
-import type { LabPlan, Plan } from "../../grade/plan";
+import type { LabPlan, GradingPlan } from "../../grade/plan";
 import { planFrom, tellOfUnusedCredit } from "../../grade/class/plan-options";
 import { replicaFrom } from "../../grade/class/replica-option";
 import { languageOfFiles, LANGUAGES, type ByLanguage } from "../../submission/languages";
@@ -29,7 +29,7 @@ import { noteOlderDefaults } from "../../grade/older-defaults";
 /** The raw command-line options of `raftlab bundle`. */
 type BundleAsked = ChoiceTexts & Others;
 
-type BundleOptions = Choices & Others & { isPenaltyTyped: boolean };
+type BundleFlags = Choices & Others & { isPenaltyTyped: boolean };
 
 interface Others extends ByLanguage<string> {
   salt?: string;
@@ -47,12 +47,12 @@ export async function bundle(platform: string, zip: string, asked: BundleAsked):
   throw new UsageError(`There is no bundle for "${platform}". Use gradescope, classroom50 or prairielearn.`);
 }
 
-function checkNoCompilers(options: BundleOptions): void {
+function checkNoCompilers(options: BundleFlags): void {
   for (const { id, name } of LANGUAGES)
     if (options[id] !== undefined) throw new UsageError(`--${id} is for Gradescope. This image already has ${name}.`);
 }
 
-async function forPrairieLearn(zip: string, options: BundleOptions): Promise<number> {
+async function forPrairieLearn(zip: string, options: BundleFlags): Promise<number> {
   const secret = (["salt", "replica"] as const).find((name) => options[name] !== undefined);
   if (secret !== undefined) throw new UsageError(`Only the bundle for Gradescope takes --${secret}.`);
   checkNoCompilers(options);
@@ -84,7 +84,7 @@ function writeBundle(zip: string, bytes: Uint8Array): void {
   printer.note(line`Grades may change, because the new bundle doesn't keep these options of the old one: ${named}.`);
 }
 
-async function forClassroom50(zip: string, options: BundleOptions): Promise<number> {
+async function forClassroom50(zip: string, options: BundleFlags): Promise<number> {
   const secret = (["salt", "replica"] as const).find((name) => options[name] !== undefined);
   if (secret !== undefined) throw new UsageError(`The image for Classroom 50 is public, so you can't use --${secret}.`);
   checkNoCompilers(options);
@@ -109,7 +109,7 @@ function openNamesIn({ lab, tests }: LabPlan): string[] {
   return isWhole ? [lab] : open.map(({ name }) => `${lab}/${name}`);
 }
 
-function forGradescope(zip: string, options: BundleOptions): number {
+function forGradescope(zip: string, options: BundleFlags): number {
   const salt = options.salt ?? process.env.RAFTLAB_SALT;
   const plan = planFrom({ ...options, salt }, printer);
   const labs = plan.labs.map(({ lab }) => lab);
@@ -132,7 +132,7 @@ function forGradescope(zip: string, options: BundleOptions): number {
 }
 
 /** Returns the arguments of a bundle's `raftlab grade-one`. Invalid options fail here rather than on the platform. */
-function graderArgs(options: BundleOptions, plan: Plan, platform: Platform): string[] {
+function graderArgs(options: BundleFlags, plan: GradingPlan, platform: Platform): string[] {
   const { sandbox, memory } = options;
   const seconds = secondsFrom(options.timeout);
   checkSandboxKind(sandbox);
@@ -141,7 +141,7 @@ function graderArgs(options: BundleOptions, plan: Plan, platform: Platform): str
   return [...ruleArguments(options, plan, platform, printer), ...limits, "--timeout", String(seconds)];
 }
 
-function gradescopeArgs(options: BundleOptions, plan: Plan, isSalted: boolean, hasHiddenTests: boolean): string[] {
+function gradescopeArgs(options: BundleFlags, plan: GradingPlan, isSalted: boolean, hasHiddenTests: boolean): string[] {
   const { hiddenTests = "visible", showHiddenRuns } = options;
   const hasSecrets = isSalted || hasHiddenTests;
   // Without a preview, a skipped lab part would reveal a failure on hidden seeds or tests.

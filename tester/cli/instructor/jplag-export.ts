@@ -20,7 +20,7 @@ const BASE = "base-code";
 /** JPlag's name for the starter's language. It knows the other languages by their ids. */
 const TYPESCRIPT = "typescript";
 
-interface Exported {
+interface JplagSubmission {
   name: string;
   language: string;
   files: SubmittedFile[];
@@ -30,8 +30,8 @@ function addFiles(contents: Map<string, Buffer>, folder: string, files: readonly
   for (const { name, text } of files) contents.set(`${folder}/${name}`, Buffer.from(text));
 }
 
-function readableIn(submissions: string): Exported[] {
-  const all: Exported[] = [];
+function readableIn(submissions: string): JplagSubmission[] {
+  const all: JplagSubmission[] = [];
   for (const { name, path, open } of submissionsIn(submissions, printer).submissions) {
     const { files, problem = open } = collectSubmission(path);
     if (problem !== undefined) {

@@ -6,7 +6,7 @@ import fc from "fast-check";
 import type { Course } from "../../course/course";
 import type { LabPart } from "../../course/lab-part";
 import type { FormatName } from "../../grade/formats/formats";
-import type { Ending } from "../../grade/played.fixture";
+import type { PlayedEnding } from "../../grade/played.fixture";
 
 export const LABS = ["2a", "2b", "2c"];
 export const DUE = "2026-12-07 23:59";
@@ -39,10 +39,10 @@ export const anyCase = fc.record({
   mishap: fc.constantFrom(...Array<undefined>(9).fill(undefined), "unknown", "fault", "rejected", "damaged"),
 });
 
-export type Case = typeof anyCase extends fc.Arbitrary<infer T> ? T : never;
+export type RouteCase = typeof anyCase extends fc.Arbitrary<infer T> ? T : never;
 
 /** Returns a course whose lab parts have three tests each. */
-export function smallCourse(whole: Course, { hasHiddenTest, hasDroppedTest }: Case): Course {
+export function smallCourse(whole: Course, { hasHiddenTest, hasDroppedTest }: RouteCase): Course {
   const partOf = ({ scenarios, additions, scopes, walks, ...part }: LabPart): LabPart => {
     const tests = Object.values(scenarios).slice(0, 3);
     const hidden = hasHiddenTest ? { isHidden: true, isAdded: true } : {};
@@ -54,7 +54,7 @@ export function smallCourse(whole: Course, { hasHiddenTest, hasDroppedTest }: Ca
 }
 
 /** Returns how a run ends. As in a real run, that depends only on the test and the seed. */
-export function endingOf({ draw, failing, mishap }: Case, test: string, seed: number): Ending {
+export function endingOf({ draw, failing, mishap }: RouteCase, test: string, seed: number): PlayedEnding {
   const hash = sha256([`${draw} ${test} ${seed}`]);
   const [chance, kind] = [hash.slice(0, 4), hash.slice(4, 8)].map((hex) => parseInt(hex, 16));
   if (mishap === "unknown" && test.endsWith("first")) return "unknown";
@@ -63,13 +63,13 @@ export function endingOf({ draw, failing, mishap }: Case, test: string, seed: nu
 }
 
 /** A percentage, and how much the platform's rounding may have changed it. Undefined if the platform gets no grade. */
-export type Recorded = { percent: number; rounding: number } | undefined;
+export type RecordedPercentage = { percent: number; rounding: number } | undefined;
 
-export function percentOf(earned: number, most: number, step = 0.01): Recorded {
+export function percentOf(earned: number, most: number, step = 0.01): RecordedPercentage {
   return { percent: (100 * earned) / most, rounding: (100 * step) / most };
 }
 
-const inWords = (text: string, most: number): Recorded => {
+const inWords = (text: string, most: number): RecordedPercentage => {
   const all = [
     ...text.matchAll(
       /(?:Total|^Lab \w+|>Lab \w+|::Lab \w+|^## ada): (?:([\d.]+) of ([\d.]+) points|no grade|at least)/gm,
@@ -80,7 +80,7 @@ const inWords = (text: string, most: number): Recorded => {
 };
 
 /** How each platform reads its file. `most` is the maximum that the instructor has entered there. */
-const READERS: Record<Exclude<FormatName, "github-annotations">, (text: string, most: number) => Recorded> = {
+const READERS: Record<Exclude<FormatName, "github-annotations">, (text: string, most: number) => RecordedPercentage> = {
   gradescope(text, most) {
     const { score, tests } = JSON.parse(text) as { score?: number; tests: { score: number; max_score: number }[] };
     expect(sumBy(tests, (test) => test.max_score)).toBeCloseTo(most, 1);
@@ -105,6 +105,6 @@ const READERS: Record<Exclude<FormatName, "github-annotations">, (text: string, 
 
 export const READ_FORMATS = Object.keys(READERS) as (keyof typeof READERS)[];
 
-export function recordedIn(format: keyof typeof READERS, file: string, most: number): Recorded {
+export function recordedIn(format: keyof typeof READERS, file: string, most: number): RecordedPercentage {
   return existsSync(file) ? READERS[format](readFileSync(file, "utf8"), most) : undefined;
 }

@@ -31,8 +31,8 @@ import {
   READ_FORMATS,
   recordedIn,
   smallCourse,
-  type Case,
-  type Recorded,
+  type RouteCase,
+  type RecordedPercentage,
 } from "./routes.fixture";
 
 let mockArguments: readonly string[] = [];
@@ -63,7 +63,7 @@ const { grading } = courseSettings();
 const USUAL = structuredClone(grading);
 const ROOT = folderWith();
 
-let drawn: Case;
+let drawn: RouteCase;
 let executed = 0;
 let said: string[] = [];
 
@@ -155,12 +155,12 @@ function writeInputs(): { upload: string; submitted: string } {
 
 const rowsIn = (file: string): Record<string, string>[] => parse(readFileSync(file), { columns: true, bom: true });
 
-function gradeIn(out: string): Recorded {
+function gradeIn(out: string): RecordedPercentage {
   const [{ points, of }] = rowsIn(at(out, "grades.csv"));
   return points === "" ? undefined : percentOf(Number(points), Number(of));
 }
 
-function expectSame(route: string, found: Recorded, expected: Recorded): void {
+function expectSame(route: string, found: RecordedPercentage, expected: RecordedPercentage): void {
   // PrairieLearn doesn't use up an attempt for code that earns nothing because it doesn't compile.
   if (route.endsWith("prairielearn") && drawn.mishap === "rejected" && expected?.percent === 0) return;
   const most = /prairielearn|classroom50/.test(route) ? 100 : Infinity;
@@ -239,7 +239,7 @@ async function checkBundle(
   if (platform === "gradescope" || isPublic) expectSame(`the bundle for ${platform}`, found, gradeIn("plain"));
 }
 
-async function checkRoutes(each: Case): Promise<void> {
+async function checkRoutes(each: RouteCase): Promise<void> {
   drawn = each;
   rmSync(at(), { recursive: true, force: true });
   const rules = useRules();

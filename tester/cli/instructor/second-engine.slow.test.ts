@@ -1,7 +1,7 @@
-import { Folders, toyRaft } from "../../run/toy.fixture";
+import { ToyFolders, toyRaft } from "../../run/toy.fixture";
 import { raftlab } from "../command.fixture";
 
-const folders = new Folders();
+const folders = new ToyFolders();
 afterAll(() => folders.remove());
 
 test("QuickJS also replays a failing run, and the line that makes the traces differ is reported", async () => {

@@ -2,7 +2,7 @@
 import { expandTilde } from "../../base/platform/tilde";
 import { DEFAULT_IMPL } from "../../report/run-commands";
 import { chooseSeed, chooseSeeds, protocolFor } from "../choose";
-import { chooseScenarios, filterScenarios, type Scenario } from "../../course/choose-tests";
+import { chooseScenarios, filterScenarios, type ListedScenario } from "../../course/choose-tests";
 import { chooseJobs } from "../../run/jobs";
 import { endOf } from "../../run/order/early-stop";
 import { beyondIn, chooseScope } from "../choose-scope";
@@ -10,7 +10,7 @@ import { checkImpl } from "../submission";
 import type { StudentSuite } from "../order/student-suite";
 
 export interface LabOptions extends Omit<StudentSuite, "keepGoing"> {
-  scenarios: Scenario[];
+  scenarios: ListedScenario[];
 }
 
 function isOn(text: string | undefined): boolean {

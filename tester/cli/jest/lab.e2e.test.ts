@@ -1,11 +1,11 @@
 /** Tests a lab part with the variables of make and npm, and through jest. */
 import { kitRoot } from "../../base/kit-root";
 import { cachedStart } from "../../run/sandbox/launch";
-import { Folders, toyRaft } from "../../run/toy.fixture";
+import { ToyFolders, toyRaft } from "../../run/toy.fixture";
 import { runNode, type Printed } from "../command.fixture";
 import { longTest } from "../../dev/sample.fixture";
 
-const folders = new Folders();
+const folders = new ToyFolders();
 afterAll(() => folders.remove());
 
 const JEST = ["node_modules/jest/bin/jest.js", "--config", "labs/jest.config.json", "--watchman=false", "--runInBand"];

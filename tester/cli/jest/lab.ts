@@ -17,7 +17,7 @@ import { withRunReport, type ExplainedResult } from "../../explain/explain";
 import { failing, NEVER_MS } from "./failing";
 
 /** A test's result, or the reason why there is none. */
-type Answer = ScenarioResult | { problems: Problem[] } | { fault: string };
+type TestAnswer = ScenarioResult | { problems: Problem[] } | { fault: string };
 
 const PREFIX = "not passed:";
 
@@ -26,8 +26,8 @@ const SILENT = { warnings() {}, progress() {}, early() {}, endPart() {}, compare
 
 /** Starts the requested scenarios in child processes as soon as it is constructed. The jest tests only await the results. */
 class LabRun {
-  private readonly answers = new Map<string, Promise<Answer>>();
-  private readonly settle = new Map<string, (answer: Answer) => void>();
+  private readonly answers = new Map<string, Promise<TestAnswer>>();
+  private readonly settle = new Map<string, (answer: TestAnswer) => void>();
   readonly ended: Promise<void>;
 
   constructor(private readonly asked: LabOptions) {
@@ -38,7 +38,7 @@ class LabRun {
     this.ended = this.run().finally(() => this.settleAll({ fault: "this test was not run" }));
   }
 
-  answer(scenario: string): Promise<Answer> {
+  answer(scenario: string): Promise<TestAnswer> {
     return this.answers.get(scenario)!;
   }
 
@@ -55,7 +55,7 @@ class LabRun {
     this.settleAll({ fault: suite.fault ?? "this test was not run" });
   }
 
-  private settleAll(answer: Answer): void {
+  private settleAll(answer: TestAnswer): void {
     for (const settle of this.settle.values()) settle(answer);
   }
 }
@@ -66,7 +66,7 @@ function reportOf(result: ExplainedResult, impl: string): string {
 }
 
 /** Throws unless the test passed. */
-function expectPass(answer: Answer, impl: string): void {
+function expectPass(answer: TestAnswer, impl: string): void {
   const paint = paintFor(false);
   if ("problems" in answer) {
     Reflect.set(globalThis, Symbol.for(SKIP_REST), true);

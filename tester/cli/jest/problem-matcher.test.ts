@@ -9,8 +9,8 @@ import { failureText } from "../../report/failure";
 import { paintFor } from "../../report/terminal/paint";
 import { problemsText, warningsText } from "../../report/problems";
 
-type Field = "file" | "line" | "column" | "message" | "severity";
-type Pattern = { regexp: string } & Partial<Record<Field, number>>;
+type MatcherField = "file" | "line" | "column" | "message" | "severity";
+type Pattern = { regexp: string } & Partial<Record<MatcherField, number>>;
 
 interface Tasks {
   tasks: { problemMatcher: { pattern: Pattern | Pattern[] }[]; options: { env: { COLUMNS: string } } }[];
@@ -23,16 +23,16 @@ const width = Number(options.env.COLUMNS);
 const paint = paintFor(false);
 
 /** Returns the problems that an editor would mark. A matcher may start at any line, and reads one line per pattern. */
-function marksIn(text: string): Partial<Record<Field, string>>[] {
+function marksIn(text: string): Partial<Record<MatcherField, string>>[] {
   const lines = text.split("\n");
   return problemMatcher.flatMap(({ pattern }) => {
     const patterns = [pattern].flat();
     return lines.flatMap((_, start) => {
-      const mark: Partial<Record<Field, string>> = {};
+      const mark: Partial<Record<MatcherField, string>> = {};
       for (const [i, { regexp, ...fields }] of patterns.entries()) {
         const found = new RegExp(regexp).exec(lines[start + i] ?? "");
         if (found === null) return [];
-        for (const [field, group] of Object.entries(fields)) mark[field as Field] = found[group];
+        for (const [field, group] of Object.entries(fields)) mark[field as MatcherField] = found[group];
       }
       return [mark];
     });

@@ -8,7 +8,16 @@ import { chooseJobs, JOBS_MAX } from "../../run/jobs";
 import { confinementFrom, SANDBOX_KINDS } from "../../run/sandbox/choose-confinement";
 import { noListener } from "../../grade/listener";
 import { hasTotal } from "../../grade/result";
-import { checkDefinition, COUNT, FUNCTION, listOf, optional, TEXT, type Rule, FLAG } from "../../course/definition";
+import {
+  checkDefinition,
+  COUNT,
+  FUNCTION,
+  listOf,
+  optional,
+  TEXT,
+  type FieldRule,
+  FLAG,
+} from "../../course/definition";
 import type { ClassOptions, Library, SubmissionGrade } from "../../run/library";
 import { timeZoneFrom } from "../instructor/grade/options";
 import { historyResults } from "../student/check-history";
@@ -19,12 +28,12 @@ import { RULES, type Rules } from "../../grade/rules";
 
 const TEXTS = optional(listOf("strings", TEXT.fits));
 
-function within(least: number, most: number): Rule {
+function within(least: number, most: number): FieldRule {
   const fits = (value: unknown) => Number.isInteger(value) && (value as number) >= least && (value as number) <= most;
   return { wanted: `a whole number from ${least} to ${most}`, fits };
 }
 
-const CLASS_OPTIONS: Readonly<Record<keyof ClassOptions | keyof Rules, Rule>> = {
+const CLASS_OPTIONS: Readonly<Record<keyof ClassOptions | keyof Rules, FieldRule>> = {
   out: TEXT,
   labs: TEXTS,
   seeds: optional(within(1, 999_999)),

@@ -24,20 +24,20 @@ import { chooseProtocol, chooseRun } from "../choose";
 const SCRIPT = "script";
 
 /** Everything that a run depends on, except the submission. */
-interface Asked {
+interface RunInputs {
   scenario: Scenario;
   protocol: string;
   seed: number;
   edits: string;
 }
 
-function named(test: string): Asked {
+function named(test: string): RunInputs {
   const isName = parseToken(test) === undefined && parseToken(`${test}/1`) !== undefined;
   const { run, scenario } = chooseRun(isName ? `${test}/1` : test);
   return { ...run, scenario };
 }
 
-function given(test: ScenarioDefinition, part: string | LabPart = lab({ title: "a script" })): Asked {
+function given(test: ScenarioDefinition, part: string | LabPart = lab({ title: "a script" })): RunInputs {
   checkValue("run", "the test", test, { wanted: "a token, a test's name or a scenario", fits: isScenario });
   if (typeof part === "string") checkLab(part);
   const [name, own] = typeof part === "string" ? [part, labPart(part)] : [SCRIPT, part];
@@ -45,7 +45,7 @@ function given(test: ScenarioDefinition, part: string | LabPart = lab({ title: "
   return { scenario: { ...test, ...inheritedFields(name, SCRIPT, own) }, protocol, seed: 1, edits: "" };
 }
 
-async function play(submission: string, { scenario, protocol, seed, edits }: Asked): Promise<RunResult> {
+async function play(submission: string, { scenario, protocol, seed, edits }: RunInputs): Promise<RunResult> {
   if (statSync(submission, { throwIfNoEntry: false })?.isFile())
     throw new UsageError(`${submission} is a file. Pass the submission's folder.`);
   const role = scenario.service ?? "raft";

@@ -26,7 +26,7 @@ import {
   type Shown,
 } from "../../base/text/shown";
 import { chooseSeeds, protocolFor } from "../choose";
-import { chooseScenarios, type Scenario } from "../../course/choose-tests";
+import { chooseScenarios, type ListedScenario } from "../../course/choose-tests";
 import { chooseJobs } from "../../run/jobs";
 import { interruptSignal } from "../interrupt";
 import { programFor } from "./options";
@@ -98,13 +98,13 @@ export async function testLive(what: readonly string[], asked: LiveTestAsked): P
   return conclude(impl, simulated, { ...simulated, scenarios: real, isInterrupted: signal.aborted });
 }
 
-function recordOf({ lab, name }: Scenario, seed: number): string {
+function recordOf({ lab, name }: ListedScenario, seed: number): string {
   return relative(process.cwd(), join(projectRoot(), BUILT, "live-tests", `${lab}-${name}-${seed}.jsonl`));
 }
 
 /** Compiles the submission for each role that the scenarios need. It is known to compile, since the simulator has run it. */
 async function programsFor(
-  scenarios: readonly Scenario[],
+  scenarios: readonly ListedScenario[],
   impl: string,
   protocol: string,
 ): Promise<Map<Role, Program>> {

@@ -1,10 +1,15 @@
-import { eventually, live, PENDING, processes, Running } from "./live.fixture";
+import { eventually, live, PENDING, processes, StartedCluster } from "./live.fixture";
 
 const ROUNDS = 20;
 const CLIENTS = 4;
 
 /** Appends numbers to a key until the cluster stops replying. Collects the acknowledged numbers. */
-async function appendUntilDeath(cluster: Running, key: string, round: number, acknowledged: string[]): Promise<void> {
+async function appendUntilDeath(
+  cluster: StartedCluster,
+  key: string,
+  round: number,
+  acknowledged: string[],
+): Promise<void> {
   for (let i = 0; ; i++) {
     const body = `${round}.${i} `;
     const said = await cluster.fetch(`/kv/${key}/append`, { method: "POST", body }).catch(() => undefined);
@@ -19,7 +24,7 @@ live("no acknowledged write is lost when all processes are repeatedly killed und
   const count = (): number => [...acknowledged.values()].flat().length;
   for (let round = 0; round <= ROUNDS; round++) {
     // With a lossy disk, killing a process loses its unsynced writes.
-    const cluster = new Running("kills", ["--disk", "lossy"]);
+    const cluster = new StartedCluster("kills", ["--disk", "lossy"]);
     for (const [key, all] of acknowledged) {
       const stored = await cluster.retry(`/kv/${key}`);
       expect(all.filter((each) => !stored.includes(each))).toEqual([]);

@@ -46,7 +46,7 @@ export async function untilNoProcess(): Promise<void> {
 export const PENDING = /^(The request timed out|No leader has committed)/;
 
 /** A running cluster, and the address of its service. */
-export class Running {
+export class StartedCluster {
   readonly data: string;
   printed = "";
   /** The number of HTTP requests so far, including retries. */

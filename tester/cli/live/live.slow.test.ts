@@ -1,11 +1,11 @@
 import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { raftlab } from "../command.fixture";
-import { eventually, folder, live, REFERENCE, Running, untilNoProcess } from "./live.fixture";
+import { eventually, folder, live, REFERENCE, StartedCluster, untilNoProcess } from "./live.fixture";
 import { longTests } from "../../dev/sample.fixture";
 
 live("a store survives killing one server and then all of them, and its recording replays", async () => {
-  const first = new Running("store");
+  const first = new StartedCluster("store");
   await first.write("put", "x", "hello");
   expect((await raftlab(["live", "kill", "S1", "--data", first.data])).stdout).toBe("S1 is killed.\n");
   await first.until(/S1 is down \(SIGKILL\)/);
@@ -20,7 +20,7 @@ live("a store survives killing one server and then all of them, and its recordin
   await first.ended;
   await untilNoProcess();
 
-  const second = new Running("store");
+  const second = new StartedCluster("store");
   expect(await second.retry("/kv/x")).toBe("hello world");
   second.signal("SIGINT");
   expect(await second.ended).toBe(0);
@@ -43,7 +43,7 @@ live("a store survives killing one server and then all of them, and its recordin
 });
 
 live("a Raft without a service exposes a log that users can append to", async () => {
-  const cluster = new Running("log", ["--lab", "2c"]);
+  const cluster = new StartedCluster("log", ["--lab", "2c"]);
   await cluster.until(/is the leader in term/);
   const reply = await cluster.retry("/log", { method: "POST", body: "one" });
   // An attempt whose leader was deposed may have committed too.
@@ -76,7 +76,7 @@ live("invalid options get a one-line error, and nothing is left behind", async (
     expect(code).toBe(1);
     return stderr;
   };
-  const holder = new Running("holder");
+  const holder = new StartedCluster("holder");
   const [, port] = await holder.until(/localhost:(\d+)/);
   expect(await said("--port", port)).toContain(`Port ${port} is in use. Choose another one with --port.`);
   expect(await said("--servers", "5")).toContain("holds data from another submission or different options");
@@ -123,13 +123,13 @@ longTests(() => {
 const PLACES = process.platform === "linux" ? ["127.0.0.2", "127.0.0.3"] : ["127.0.0.1", "127.0.0.1"];
 
 live("with several machines, one disconnects and rejoins, and the recording is complete", async () => {
-  const host = (place: string, port: string, name: string): Running =>
-    new Running(name, ["--listen", `${place}:${port}`], ["live", "host"]);
+  const host = (place: string, port: string, name: string): StartedCluster =>
+    new StartedCluster(name, ["--listen", `${place}:${port}`], ["live", "host"]);
   const somebodys = join(folder, "host0", "notes");
   mkdirSync(somebodys, { recursive: true });
   const hosts = PLACES.map((place, i) => host(place, "0", `host${i}`));
   const addresses = await Promise.all(hosts.map(async (each) => (await each.until(/on (\S+:\d+)\./))[1]));
-  const cluster = new Running("spread", ["--hosts", ["here", ...addresses].join()]);
+  const cluster = new StartedCluster("spread", ["--hosts", ["here", ...addresses].join()]);
   await cluster.write("put", "x", "far");
   hosts[0].signal("SIGKILL");
   await cluster.until(/S1 is down \(127\S+ can't be reached\)/);

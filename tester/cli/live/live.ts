@@ -3,7 +3,7 @@ import { counted } from "../../base/text/counted";
 import type { LawResult } from "../../laws/violation";
 import { networkNamed } from "../../live/networks";
 import { Guard } from "../../live/record/guard";
-import type { Handler } from "../../live/http-service";
+import type { HttpHandler } from "../../live/http-service";
 import { breachText, PageHandler } from "../../live/page-handler";
 import { Session } from "../../live/session";
 import type { Program } from "../../engine/realm/program";
@@ -92,7 +92,7 @@ function gapText({ text, frames, todo }: Thrown): string {
   return `${text.replace(/^Todo: /, "Not written yet: ")} (${place.trim()}).${other}`;
 }
 
-async function started(session: Session, port: number, handlers: readonly Handler[]): Promise<number> {
+async function started(session: Session, port: number, handlers: readonly HttpHandler[]): Promise<number> {
   try {
     return await session.start(port, handlers);
   } catch (error) {

@@ -1,13 +1,13 @@
 /** Tests a live cluster's page in a real browser. */
 import { graveFaults } from "../../report/accessibility.fixture";
 import { hasChromium, launchChromium, NO_CHROMIUM } from "../../report/chromium";
-import { live, Running } from "./live.fixture";
+import { live, StartedCluster } from "./live.fixture";
 
 if (!hasChromium) {
   test.skip(NO_CHROMIUM, () => undefined);
 } else {
   live("the page puts and gets, draws the logs, and shows a leader that is cut off", async () => {
-    const cluster = new Running("page");
+    const cluster = new StartedCluster("page");
     const browser = await launchChromium();
     try {
       const [address] = await cluster.until(/http:\S+secret=\w+/);

@@ -1,7 +1,7 @@
 /** Renders the timeline of a running cluster for its page. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { answer, type Handler } from "../../live/http-service";
+import { answer, type HttpHandler } from "../../live/http-service";
 import type { Session } from "../../live/session";
 import { ProcessGroup } from "../../run/sandbox/process-group";
 
@@ -12,7 +12,7 @@ async function raftlab(...args: readonly string[]): Promise<void> {
 }
 
 /** Returns the handler of `GET /run`, which serves the timeline so far. */
-export function pictureHandler(session: Session, impl: string): Handler {
+export function pictureHandler(session: Session, impl: string): HttpHandler {
   const { data } = session.options;
   return async ({ method, path, secret }) => {
     if (path[0] !== "run" || path.length > 1 || method !== "GET") return undefined;

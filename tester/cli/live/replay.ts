@@ -6,7 +6,7 @@ import {
   resultOfRecord,
   traceOfRecord,
   turnsOfRecord,
-  type Judged,
+  type RecordVerdict,
 } from "../../live/record/judged-record";
 import { headOf, isWholeRun } from "../../live/record/record";
 import { replayRecord, type Replayed } from "../../live/record/replay";
@@ -69,7 +69,7 @@ export async function debugLive(file: string, impl: string, choose: ChooseDelive
 }
 
 /** Reports the violation, if any, as a failed test. Returns the exit code. */
-function show(file: string, impl: string, judged: Judged, write?: (suite: SuiteResult) => void): number {
+function show(file: string, impl: string, judged: RecordVerdict, write?: (suite: SuiteResult) => void): number {
   const suite = suiteOfRecord(file, impl, judged);
   write?.(suite);
   if (judged.breach !== undefined) printRuns(suite);
@@ -96,7 +96,7 @@ function differenceText({ events, difference }: Replayed, servers: number): Show
   ]);
 }
 
-function lawfulText({ events, asked, answered, crashes }: Judged): Shown {
+function lawfulText({ events, asked, answered, crashes }: RecordVerdict): Shown {
   const laws = line`No law was broken in ${events} events with ${counted(crashes, "crash", "crashes")}.`;
   if (asked === 0) return laws;
   return paragraph([

@@ -13,7 +13,7 @@ import type { SuiteOutput } from "../suite-output";
 import { keepLastFailures, lastFailures } from "./last-failures";
 import { firstGapIn } from "./unwritten";
 
-export type Output = Pick<
+export type StudentOutput = Pick<
   SuiteOutput,
   "problems" | "warnings" | "progress" | "early" | "scenario" | "endPart" | "compared"
 > &
@@ -29,7 +29,7 @@ export interface StudentSuite extends SuiteOptions {
 }
 
 /** A suite's findings so far: the failures that were shown early, and each lab part's program hash. */
-interface Found {
+interface SuiteFindings {
   early: ScenarioResult[];
   compiled: Map<string, string>;
 }
@@ -37,11 +37,11 @@ interface Found {
 /** Runs the suite and saves its failures for later commands. Never rejects. */
 export async function runForStudent(
   options: StudentSuite,
-  output: Output,
+  output: StudentOutput,
   warm?: WarmProcesses,
 ): Promise<StudentResult> {
   const { impl, shrinks, isOneScreen = false, startsWithLastFailure = isOneScreen } = options;
-  const found: Found = { early: [], compiled: new Map() };
+  const found: SuiteFindings = { early: [], compiled: new Map() };
   const early = startsWithLastFailure ? lastFailures(impl) : [];
   const compare = shrinks ? comparedForFirst(() => output.firstToFix, !isOneScreen) : undefined;
   const needsOnlyScore = (): boolean => isOneScreen && output.firstToFix !== undefined;
@@ -65,7 +65,7 @@ export async function runForStudent(
 }
 
 /** If the lab part still has a `todo`, the report waits for its first test, whose result decides whether to mention that. */
-function chooserFor(impl: string, output: Output): Chooser {
+function chooserFor(impl: string, output: StudentOutput): Chooser {
   return async (candidates) => {
     const waits = output.firstToFix !== undefined || firstGapIn(impl, candidates.failure.lab) !== undefined;
     return waits ? undefined : firstAmong(candidates);
@@ -78,8 +78,8 @@ function isOtherThan(some: readonly ScenarioResult[]): (result: ScenarioResult) 
 
 function listenerFor(
   { scenarios, endsAfter, signal }: SuiteOptions,
-  output: Output,
-  { early, compiled }: Found,
+  output: StudentOutput,
+  { early, compiled }: SuiteFindings,
 ): SuiteListener {
   const endsPart = (result: ScenarioResult): boolean =>
     scenarios.filter(({ lab }) => lab === result.lab).at(-1)!.name === result.scenario || endsAfter?.(result) === true;

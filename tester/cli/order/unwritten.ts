@@ -2,14 +2,14 @@
 import { dependenciesOf } from "../../course/lab-part";
 import { labPart } from "../../course/registry";
 import { serviceFiles } from "../../course/roles";
-import type { Gap } from "../../report/terminal/not-started";
+import type { ReachedGap } from "../../report/terminal/not-started";
 import { Sources } from "../../submission/sources";
 
 /** Matches a `todo` call as written in the starter, but not one in a comment. */
 const TODO = /^(\s*(?:return )?)todo\("([\w-]+)", "([^"]+)"\)/;
 
 /** Returns the first `todo` of a lab part in the submission's text. */
-export function firstGapIn(impl: string, lab: string): Gap | undefined {
+export function firstGapIn(impl: string, lab: string): ReachedGap | undefined {
   const { role } = labPart(lab);
   // A program's first lab part needs no search: until the student starts it, every run reaches the constructor's `todo`.
   if (!dependenciesOf(labPart(lab)).some((part) => labPart(part).role === role)) return undefined;

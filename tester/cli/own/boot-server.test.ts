@@ -1,9 +1,9 @@
 import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
-import { Folders, toyRaft } from "../../run/toy.fixture";
+import { ToyFolders, toyRaft } from "../../run/toy.fixture";
 import { bootServer } from "./boot-server";
 
-const folders = new Folders();
+const folders = new ToyFolders();
 afterAll(() => folders.remove());
 
 const reference = join(kitRoot(), "solutions-private", "reference");

@@ -12,7 +12,7 @@ import {
   isObject,
   optional,
   TEXT,
-  type Rule,
+  type FieldRule,
 } from "../../course/definition";
 import { defaultLabs, labPart, protocolOfLab } from "../../course/registry";
 import { LoadedProgram } from "../../engine/realm/realm";
@@ -22,10 +22,10 @@ import { debuggable } from "../../run/debugger/in-process";
 import { compile } from "../../run/gate/compile";
 import { showProblem } from "../../submission/compiler/problem";
 import { checkImpl, starterFor } from "../submission";
-import { OneServer, type Surroundings } from "./one-server";
+import { OneServer, type ServerSurroundings } from "./one-server";
 
 /** The options of `bootServer`. */
-export interface BootOptions extends Partial<Surroundings> {
+export interface BootOptions extends Partial<ServerSurroundings> {
   /**
    * The lab part, which selects the kind of server: `3a` for key/value, `vr-1` for a VR replica. The default is the first part.
    */
@@ -34,14 +34,14 @@ export interface BootOptions extends Partial<Surroundings> {
   impl?: string;
 }
 
-function wholeFrom(least: number): Rule {
+function wholeFrom(least: number): FieldRule {
   return optional({
     wanted: `an integer of at least ${least}`,
     fits: (value) => Number.isSafeInteger(value) && (value as number) >= least,
   });
 }
 
-const OPTIONS: Readonly<Record<keyof BootOptions, Rule>> = {
+const OPTIONS: Readonly<Record<keyof BootOptions, FieldRule>> = {
   lab: optional(TEXT),
   impl: optional(TEXT),
   servers: optional(COUNT),

@@ -41,7 +41,7 @@ export interface Saved {
 }
 
 /** The server's environment. */
-export interface Surroundings {
+export interface ServerSurroundings {
   /** The size of the cluster. The default is 3. */
   servers: number;
   /** This server's number. The default is 0. */
@@ -95,7 +95,7 @@ export class OneServer {
     private readonly loaded: Bootable,
     private readonly role: string,
     private readonly folder: string,
-    private readonly around: Surroundings,
+    private readonly around: ServerSurroundings,
   ) {
     Object.assign(this.saved, around.disk);
   }

@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { projectRoot } from "../../base/kit-root";
 import { nearest, UsageError } from "../../base/usage-error";
-import { checkLab, chooseScenarios, scenarioNamed, type Scenario } from "../../course/choose-tests";
+import { checkLab, chooseScenarios, scenarioNamed, type ListedScenario } from "../../course/choose-tests";
 import { NAME } from "../../course/definition";
 import { OWN_FOLDER, OWN_PREFIX } from "../../course/own-scenario";
 import { everyTestOf, isLab, labNames } from "../../course/registry";
@@ -48,7 +48,7 @@ function isTestOfCourse(lab: string, name: string): boolean {
 }
 
 /** Returns the scenario in a file, or an empty list for a helper file. */
-function scenarioIn(root: string, file: string): Scenario[] {
+function scenarioIn(root: string, file: string): ListedScenario[] {
   const [, lab, stem, ...deeper] = file.replace(/\.ts$/, "").split("/");
   if (!isLab(lab) || stem === undefined || deeper.length > 0) {
     if (!/^export default (myS|s)cenario\(/m.test(readFileSync(join(root, file), "utf8"))) return [];
@@ -67,7 +67,7 @@ function scenarioFiles(root: string, folder: string): string[] {
 }
 
 /** @throws UsageError if a file is invalid */
-export function ownScenarios(root = projectRoot()): Scenario[] {
+export function ownScenarios(root = projectRoot()): ListedScenario[] {
   return scenarioFiles(root, OWN_FOLDER).flatMap((file) => scenarioIn(root, file));
 }
 
@@ -76,7 +76,7 @@ function isOwn(lab: string, name = ""): boolean {
 }
 
 /** Returns the test with this name, which is either the course's or the student's own. @throws UsageError */
-export function testNamed(lab: string, name: string, root = projectRoot()): Scenario {
+export function testNamed(lab: string, name: string, root = projectRoot()): ListedScenario {
   if (!isOwn(lab, name)) return scenarioNamed(lab, name);
   checkLab(lab);
   const file = `${OWN_FOLDER}/${lab}/${name.slice(OWN_PREFIX.length)}.ts`;
@@ -87,7 +87,7 @@ export function testNamed(lab: string, name: string, root = projectRoot()): Scen
 }
 
 /** Like `chooseScenarios`, but also accepts the student's own tests, which come last. @throws UsageError */
-export function chooseTests(names: readonly string[]): Scenario[] {
+export function chooseTests(names: readonly string[]): ListedScenario[] {
   const asked = new Set(names.flatMap((text) => text.toLowerCase().split(",")).map((name) => name.trim()));
   const own = [...asked].map((name) => name.split("/")).filter(([lab, name, more]) => !more && isOwn(lab, name));
   const hasAll = !isLab(MINE) && asked.delete(MINE);

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { kitRoot, projectRoot } from "../../base/kit-root";
 import { builtPath } from "../../base/outputs";
 import { isUsageError } from "../../base/usage-error";
-import type { Scenario } from "../../course/choose-tests";
+import type { ListedScenario } from "../../course/choose-tests";
 import { ownScenarios } from "./own-files";
 import { failing, NEVER_MS } from "../jest/failing";
 
@@ -13,7 +13,7 @@ function fail(message: string): never {
   throw failing(message.replace(/^(\s+)at /gm, "$1in "));
 }
 
-function expectPass({ lab, name }: Scenario): void {
+function expectPass({ lab, name }: ListedScenario): void {
   const words = [join(kitRoot(), builtPath("cli.js")), "test", `${lab}/${name}`, "--variables"];
   const env = { ...process.env, TEST: "", NO_COLOR: "1", FORCE_COLOR: undefined };
   const options = { cwd: projectRoot(), env, encoding: "utf8", maxBuffer: Infinity } as const;
@@ -24,7 +24,7 @@ function expectPass({ lab, name }: Scenario): void {
 
 /** Defines a jest test for each of your scenarios. `my-tests/scenarios.test.ts` calls it. */
 export function testMyScenarios(): void {
-  let scenarios: Scenario[];
+  let scenarios: ListedScenario[];
   try {
     scenarios = ownScenarios();
   } catch (error) {

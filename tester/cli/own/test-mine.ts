@@ -8,7 +8,7 @@ import { builtPath } from "../../base/outputs";
 import { packageFolder } from "../../base/packages";
 import { line } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
-import type { Scenario } from "../../course/choose-tests";
+import type { ListedScenario } from "../../course/choose-tests";
 import { OWN_FOLDER } from "../../course/own-scenario";
 import { DEFAULT_IMPL } from "../../report/run-commands";
 import { EXIT } from "../../run/outcome";
@@ -17,7 +17,7 @@ import { ownJestFiles, ownScenarios } from "./own-files";
 
 const JEST_CONFIG = `${OWN_FOLDER}/jest.config.json`;
 
-interface TestOptions {
+interface OwnTestOptions {
   impl: string;
   name?: string;
   first?: boolean;
@@ -26,12 +26,16 @@ interface TestOptions {
   signal: AbortSignal;
 }
 
-type Test = (names: readonly string[]) => Promise<number>;
+type RunByNames = (names: readonly string[]) => Promise<number>;
 
 const WORST_FIRST: readonly number[] = [EXIT.testerError, EXIT.fail, EXIT.unknown];
 
 /** Runs one suite per protocol, since a submission implements only one. */
-async function testScenarios(scenarios: readonly Scenario[], options: TestOptions, test: Test): Promise<number[]> {
+async function testScenarios(
+  scenarios: readonly ListedScenario[],
+  options: OwnTestOptions,
+  test: RunByNames,
+): Promise<number[]> {
   const protocols = [...new Set(scenarios.map(({ labProtocol }) => labProtocol))];
   if (protocols.length > 1 && options.json !== undefined)
     throw new UsageError(`--json supports only one protocol, but your scenarios use ${protocols.join(" and ")}.`);
@@ -47,7 +51,7 @@ async function testScenarios(scenarios: readonly Scenario[], options: TestOption
 }
 
 /** @param mustMatch true if no scenario matches the name, in which case at least one jest test must match */
-function jestArguments(files: readonly string[], { name, first }: TestOptions, mustMatch: boolean): string[] {
+function jestArguments(files: readonly string[], { name, first }: OwnTestOptions, mustMatch: boolean): string[] {
   const root = projectRoot();
   const folder = packageFolder("jest", root);
   if (folder === undefined || !existsSync(join(root, JEST_CONFIG)))
@@ -65,7 +69,7 @@ function jestArguments(files: readonly string[], { name, first }: TestOptions, m
   return [join(folder, "bin", "jest.js"), ...options, ...pattern, "--runTestsByPath", ...files];
 }
 
-async function runJest(files: readonly string[], options: TestOptions, mustMatch: boolean): Promise<number> {
+async function runJest(files: readonly string[], options: OwnTestOptions, mustMatch: boolean): Promise<number> {
   const args = jestArguments(files, options, mustMatch);
   const env = { ...process.env, IMPL: options.impl === DEFAULT_IMPL ? "" : resolve(options.impl) };
   await new Promise<void>((done) => whenPrinted(done));
@@ -78,7 +82,7 @@ async function runJest(files: readonly string[], options: TestOptions, mustMatch
   return status === 0 ? EXIT.pass : status === 1 ? EXIT.fail : EXIT.unknown;
 }
 
-export async function testMine(options: TestOptions, test: Test): Promise<number> {
+export async function testMine(options: OwnTestOptions, test: RunByNames): Promise<number> {
   const [all, files] = [ownScenarios(), ownJestFiles()];
   if (all.length + files.length === 0)
     throw new UsageError(

@@ -14,10 +14,10 @@ import { writeJson } from "../output";
 import { paintOfOutput, say } from "../say";
 import { submissionFolder, type SubmissionAsked } from "../submission";
 import { UsageError } from "../../base/usage-error";
-import { exploreProgram, type Bounds, type Coverage } from "../../search/explorer";
+import { exploreProgram, type SearchSpace, type ExploredRuns } from "../../search/explorer";
 
 /** The raw command-line options of `raftlab explore`. */
-interface ExploreOptions extends SubmissionAsked {
+interface ExploreFlags extends SubmissionAsked {
   protocol?: string;
   servers: string;
   deviations: string;
@@ -31,7 +31,7 @@ interface ExploreOptions extends SubmissionAsked {
   json?: string;
 }
 
-function boundsOf(lab: string, options: ExploreOptions): Bounds {
+function boundsOf(lab: string, options: ExploreFlags): SearchSpace {
   const bounds = {
     lab,
     servers: integerIn(options.servers, 1, 7, "a number of servers"),
@@ -51,7 +51,7 @@ function boundsOf(lab: string, options: ExploreOptions): Bounds {
 }
 
 /** Runs `raftlab explore LAB`, which tries every schedule that deviates only a few times from the fault-free one. */
-export async function explore(lab: string, options: ExploreOptions): Promise<number> {
+export async function explore(lab: string, options: ExploreFlags): Promise<number> {
   const bounds = boundsOf(lab, options);
   const protocol = chooseProtocol(options.protocol) ?? protocolOfLab(lab);
   const impl = submissionFolder(options, protocol);
@@ -80,8 +80,8 @@ export async function explore(lab: string, options: ExploreOptions): Promise<num
 }
 
 function summaryOf(
-  bounds: Bounds,
-  { runs, alike, found, unknown }: Coverage,
+  bounds: SearchSpace,
+  { runs, alike, found, unknown }: ExploredRuns,
   isComplete: boolean,
   wallMs: number,
 ): string {
@@ -101,7 +101,7 @@ function summaryOf(
 }
 
 /** Describes the chance that the random schedules find a bug, using the bound of probabilistic concurrency testing (PCT). */
-function randomSummary({ servers, random, depth, within }: Bounds): string {
+function randomSummary({ servers, random, depth, within }: SearchSpace): string {
   const chance = 1 / (servers * (servers - 1) * within ** (depth - 1));
   const missed = (1 - chance) ** random;
   return (

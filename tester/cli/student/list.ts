@@ -6,7 +6,7 @@ import { isInEdition, numbersIn } from "../../course/editions";
 import { allLabsAbout, defaultProtocol, labNames, scenariosOf, testsBeyond } from "../../course/registry";
 import { endsAtGoals, seedCountOf, type Tier } from "../../course/tiers";
 import { aligned, joined, line, padded, paragraph, shown, shownLine, type Shown } from "../../base/text/shown";
-import { chooseScenarios, type Scenario } from "../../course/choose-tests";
+import { chooseScenarios, type ListedScenario } from "../../course/choose-tests";
 import { checkLabsSupported, editionAt } from "../course-numbers";
 import { say, widthOfOutput } from "../say";
 import { checkExists } from "../submission";
@@ -16,7 +16,7 @@ const NAME_MAX = 34;
 
 const LEGEND = line`Seeds: by default/when graded. 1+ means one seed, and more if the run misses the situation that the test aims for.`;
 
-function tokenOf({ lab, name }: Scenario): Shown {
+function tokenOf({ lab, name }: ListedScenario): Shown {
   return line`${shownLine(lab)}/${shownLine(name)}`;
 }
 
@@ -24,11 +24,11 @@ function numbers(points: Shown | number, servers: Shown | number, seeds: Shown):
   return joined([aligned(points, 7), aligned(servers, 8), aligned(seeds, 6)], "");
 }
 
-function seedsIn(test: Scenario, tier: Tier): Shown {
+function seedsIn(test: ListedScenario, tier: Tier): Shown {
   return endsAtGoals(test, tier) ? line`1+` : line`${seedCountOf(test, tier)}`;
 }
 
-function table(scenarios: readonly Scenario[], width: number): Shown[] {
+function table(scenarios: readonly ListedScenario[], width: number): Shown[] {
   const names = scenarios.map((each) => tokenOf(each).length);
   const column = Math.max(...names.filter((length) => length <= NAME_MAX));
   const row = (name: Shown, values: Shown, title: Shown): Shown => {

@@ -1,9 +1,9 @@
 import { appendFileSync } from "node:fs";
 import { join } from "node:path";
-import { Folders, toyRaft } from "../../run/toy.fixture";
+import { ToyFolders, toyRaft } from "../../run/toy.fixture";
 import { runNode } from "../command.fixture";
 
-const folders = new Folders();
+const folders = new ToyFolders();
 afterAll(() => folders.remove());
 
 test("a result is labeled as older code after a code change, but not after adding a comment", async () => {

@@ -16,7 +16,7 @@ import {
 import { fitted } from "../../report/terminal/fitted";
 import type { Paint } from "../../report/terminal/paint";
 import { hiddenLines, HOW_TO_BE_EXACT } from "../../report/terminal/summary";
-import { labName, labTitle, type Numbers } from "../../report/terminal/test-lines";
+import { labName, labTitle, type LabNumbers } from "../../report/terminal/test-lines";
 import { aligned, joined, line, padded, paragraph, shown, shownLine, type Shown } from "../../base/text/shown";
 import { chooseProtocol, labsFor } from "../choose";
 import { gapOfEdition, isInEdition, numbersIn } from "../../course/editions";
@@ -31,7 +31,7 @@ import { labScore, type LabScore } from "../../report/lab-scores";
 /** The width of a progress bar, in columns. */
 const BAR = 20;
 
-interface Row {
+interface ProgressRow {
   lab: string;
   earned: number;
   /** The available points, excluding hidden tests. */
@@ -54,7 +54,7 @@ function deductedIn({ deductions, cap }: LabScore): Shown[] {
   return [cap === undefined ? line`${counted(length, "deduction")}` : line`capped`];
 }
 
-async function rowOf(lab: string, folder: string, protocol: string, programs: CurrentPrograms): Promise<Row> {
+async function rowOf(lab: string, folder: string, protocol: string, programs: CurrentPrograms): Promise<ProgressRow> {
   const latest = latestResults(folder);
   const results = scenariosOf(lab).map(({ name, points }) => ({ points, latest: latest[`${lab}/${name}`] }));
   const run = results.filter((each) => each.latest !== undefined);
@@ -82,7 +82,7 @@ async function rowOf(lab: string, folder: string, protocol: string, programs: Cu
 }
 
 function rowLine(
-  { lab, earned, points, failed, notStarted, deducted, isRun, doubt, isOld }: Row,
+  { lab, earned, points, failed, notStarted, deducted, isRun, doubt, isOld }: ProgressRow,
   digits: number,
   paint: Paint,
 ): Shown {
@@ -102,7 +102,7 @@ function rowLine(
   return line`${padded(labName(lab), 5)}${painter(bar)} ${aligned(earned, digits)}  ${shownLine(title)}${state}`;
 }
 
-function nextLine(rows: readonly Row[], protocol: string | undefined, numbers: Numbers | undefined): Shown {
+function nextLine(rows: readonly ProgressRow[], protocol: string | undefined, numbers: LabNumbers | undefined): Shown {
   const next = rows.find(({ earned, points, doubt }) => earned < points || doubt !== undefined);
   if (next === undefined) return line`All labs are done.`;
   const name = shownLine(next.lab);

@@ -3,7 +3,7 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } f
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
-import { Folders, toyRaft } from "../../run/toy.fixture";
+import { ToyFolders, toyRaft } from "../../run/toy.fixture";
 import { raftlab } from "../command.fixture";
 import { gapsIn } from "./submit-check/gaps";
 import { longTest } from "../../dev/sample.fixture";
@@ -11,7 +11,7 @@ import { longTest } from "../../dev/sample.fixture";
 // Prevents line wrapping.
 process.env.COLUMNS = "1000";
 
-const folders = new Folders();
+const folders = new ToyFolders();
 const scratch = mkdtempSync(join(tmpdir(), "submit-check-"));
 afterAll(() => {
   folders.remove();

@@ -16,7 +16,7 @@ import { studentsFiles } from "../../submission/languages";
 import { starterFor } from "../submission";
 import { writeJson } from "../output";
 import { paintOfOutput, print, widthOfOutput } from "../say";
-import { acceptanceOf, type Acceptance, type Part } from "./submit-check/acceptance";
+import { acceptanceOf, type AcceptanceReport, type PartAcceptance } from "./submit-check/acceptance";
 import { hashOf, shortHash, type Submission } from "../../grade/intake/submission";
 
 /** The raw command-line options of `raftlab submit-check`. */
@@ -61,7 +61,7 @@ function problemLine(problem: Problem, impl: string): Shown {
   return clickableLine(problem, isThere ? impl : undefined);
 }
 
-function partText({ lab, isGradable, problems, gaps }: Part, impl: string, paint: Paint): Shown[] {
+function partText({ lab, isGradable, problems, gaps }: PartAcceptance, impl: string, paint: Paint): Shown[] {
   const name = line`Lab ${labName(lab)}`;
   if (!isGradable) {
     const others = problems.length > 1 ? line` (and ${counted(problems.length - 1, "other error")})` : "";
@@ -74,7 +74,7 @@ function partText({ lab, isGradable, problems, gaps }: Part, impl: string, paint
   ];
 }
 
-function textOf({ submission, parts, warnings }: Acceptance, impl: string, paint: Paint): Shown {
+function textOf({ submission, parts, warnings }: AcceptanceReport, impl: string, paint: Paint): Shown {
   const lineOf = (problem: Problem) => problemLine(problem, impl);
   const problems = [...new Set(parts.flatMap((part) => part.problems.map(lineOf)))];
   // A single error needs no section of its own, since it is shown below on each lab part's line.
@@ -90,7 +90,7 @@ function textOf({ submission, parts, warnings }: Acceptance, impl: string, paint
 }
 
 /** The format is described in docs/reference/json.md. */
-function jsonOf({ submission, parts, warnings }: Acceptance): object {
+function jsonOf({ submission, parts, warnings }: AcceptanceReport): object {
   const { files: own, ignored, notes, problem, hash } = listingOf(submission);
   const files = own.map(({ name, text }) => ({ name, bytes: Buffer.byteLength(text) }));
   return {

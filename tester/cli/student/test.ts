@@ -8,7 +8,7 @@ import { beyondIn } from "../choose-scope";
 import { checkLabsSupported, editionAt } from "../course-numbers";
 import { isInEdition } from "../../course/editions";
 import { defaultLabs } from "../../course/registry";
-import { filterScenarios, type Scenario } from "../../course/choose-tests";
+import { filterScenarios, type ListedScenario } from "../../course/choose-tests";
 import { chooseTests, isMine } from "../own/own-files";
 import { testMine } from "../own/test-mine";
 import { chooseJobs } from "../../run/jobs";
@@ -56,7 +56,7 @@ export interface TestOptions extends SubmissionAsked {
   signal?: AbortSignal;
 }
 
-interface Watched {
+interface WatchContext {
   warm: WarmProcesses;
   signal: AbortSignal;
   /** The text that watch mode prints after each round of tests. */
@@ -66,7 +66,7 @@ interface Watched {
 /** The abort reason when a new round replaces the current one. The old round's results are outdated, so they aren't reported. */
 export const SUPERSEDED = "superseded";
 
-function mine(options: TestOptions, watched: Watched | undefined): Promise<number> {
+function mine(options: TestOptions, watched: WatchContext | undefined): Promise<number> {
   const signal = watched?.signal ?? interruptSignal();
   return testMine({ ...options, signal }, (names) => test(names, options, watched));
 }
@@ -84,7 +84,7 @@ function howToRun({ jobs, keepGoing = false, first, all, verbose, json, shrink, 
 }
 
 /** Returns the tests that the arguments and options select. @throws UsageError */
-export function testsAskedFor(what: readonly string[], { name, beyond, impl }: TestOptions): Scenario[] {
+export function testsAskedFor(what: readonly string[], { name, beyond, impl }: TestOptions): ListedScenario[] {
   const edition = editionAt(impl);
   if (edition !== undefined) checkLabsSupported(what, impl, edition);
   const tests = chooseTests(what.length > 0 ? what : defaultLabs().filter((lab) => isInEdition(edition, lab)));
@@ -92,7 +92,7 @@ export function testsAskedFor(what: readonly string[], { name, beyond, impl }: T
   return name === undefined ? named : filterScenarios(named, name);
 }
 
-export async function test(what: readonly string[], options: TestOptions, watched?: Watched): Promise<number> {
+export async function test(what: readonly string[], options: TestOptions, watched?: WatchContext): Promise<number> {
   if (isMine(what)) return mine(options, watched);
   const scenarios = testsAskedFor(what, options);
   const protocol = protocolFor(scenarios, options.protocol);
@@ -129,7 +129,7 @@ function finishReport(report: SuiteOutput, suite: SuiteResult, options: TestOpti
 
 async function inProcess(
   impl: string,
-  scenarios: readonly Scenario[],
+  scenarios: readonly ListedScenario[],
   { seed, base, sandbox }: TestOptions,
   protocol: string,
 ): Promise<SuiteResult> {

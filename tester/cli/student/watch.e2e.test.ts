@@ -5,9 +5,9 @@ import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
 import { builtPath } from "../../base/outputs";
 import { childrenOf } from "../../run/sandbox/usage";
-import { Folders, toyRaft } from "../../run/toy.fixture";
+import { ToyFolders, toyRaft } from "../../run/toy.fixture";
 
-const folders = new Folders();
+const folders = new ToyFolders();
 afterAll(() => folders.remove());
 
 /** Passes with a single server. */

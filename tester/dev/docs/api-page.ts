@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import ts from "typescript";
 
-export interface Entry {
+export interface ApiEntry {
   name: string;
   isExported: boolean;
   isType: boolean;
@@ -33,7 +33,7 @@ function proseOf(node: ts.Node): string {
 }
 
 class Surface {
-  readonly entries = new Map<ts.Symbol, Entry>();
+  readonly entries = new Map<ts.Symbol, ApiEntry>();
 
   constructor(private readonly program: ts.Program) {}
 
@@ -116,7 +116,7 @@ class Surface {
 }
 
 /** Returns the public API of the kit in `root`: the exports in source order, then the types that they reference. */
-export function surfaceOf(root: string): Entry[] {
+export function surfaceOf(root: string): ApiEntry[] {
   const file = join(root, "tester", "kit.ts");
   const options = { strict: true, module: ts.ModuleKind.Node16, lib: ["lib.es2022.d.ts"], types: [] };
   const program = ts.createProgram([file], options);
@@ -130,14 +130,14 @@ export function surfaceOf(root: string): Entry[] {
   return entries.filter(({ name, isExported }) => isExported || !names.has(name));
 }
 
-export function apiPage(all: readonly Entry[]): string {
+export function apiPage(all: readonly ApiEntry[]): string {
   const deprecated = all.filter(({ comment }) => comment.includes("@deprecated"));
   const entries = all.filter((entry) => !deprecated.includes(entry));
-  const section = (title: string, some: readonly Entry[]): string[] => [
+  const section = (title: string, some: readonly ApiEntry[]): string[] => [
     `## ${title}`,
     ...some.flatMap(({ name, comment, code }) => [`### ${name}`, comment, `\`\`\`ts\n${code}\n\`\`\``]),
   ];
-  const byName = (some: Entry[]): Entry[] => some.sort((a, b) => (a.name < b.name ? -1 : 1));
+  const byName = (some: ApiEntry[]): ApiEntry[] => some.sort((a, b) => (a.name < b.name ? -1 : 1));
   const parts = [
     "# The API: raftlab/kit",
     "`make docs` generates this page from the code, and a test compares the two, so every API change appears here.\n" +

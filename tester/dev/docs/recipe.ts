@@ -2,23 +2,23 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 
-interface Step {
+interface RecipeStep {
   verb: "Create" | "Change";
   file: string;
   block: string;
 }
 
 /** Returns the steps of a page: each is a line "Create `FILE`:" or "Change `FILE`:", and the block after it. */
-export function recipeIn(page: string): Step[] {
+export function recipeIn(page: string): RecipeStep[] {
   return [...page.matchAll(/^(Create|Change) `([^`]+)`:\n\n```\w+\n([\s\S]*?)^```/gm)].map(([, verb, file, block]) => ({
-    verb: verb as Step["verb"],
+    verb: verb as RecipeStep["verb"],
     file,
     block,
   }));
 }
 
 /** Returns the examples of a page that name their file in the first line, as steps. */
-export function examplesIn(page: string): Step[] {
+export function examplesIn(page: string): RecipeStep[] {
   return [...page.matchAll(/^```ts\n(\/\/ (labs\/\S+)\n[\s\S]*?)^```/gm)].map(([, block, file]) => ({
     verb: "Create",
     file,
@@ -27,7 +27,7 @@ export function examplesIn(page: string): Step[] {
 }
 
 /** Applies a recipe to a copy of the kit. @throws Error if a file doesn't match what the recipe expects */
-export function follow(root: string, recipe: readonly Step[]): void {
+export function follow(root: string, recipe: readonly RecipeStep[]): void {
   for (const { verb, file, block } of recipe) {
     const path = join(root, file);
     mkdirSync(dirname(path), { recursive: true });

@@ -8,14 +8,14 @@ import { candidateOf, stagedFiles } from "../../grade/intake/candidates";
 import { displayed } from "../../base/text/displayed";
 import { line, shown } from "../../base/text/shown";
 import type { Boundary } from "./boundary";
-import { anyEdits, anyTrickyText, mangled, type Edit } from "./mangle";
+import { anyEdits, anyTrickyText, mangled, type TextEdit } from "./mangle";
 
-interface Case {
+interface ArchiveCase {
   isZip: boolean;
   /** Each entry's path, kind and content. A link's content is its target. */
   entries: [path: string, kind: "file" | "link", content: string][];
   /** The edits to apply to the zip's bytes. */
-  edits: Edit[];
+  edits: TextEdit[];
 }
 
 const name = fc.oneof(
@@ -25,7 +25,7 @@ const name = fc.oneof(
 const content = fc.oneof(fc.constantFrom("export {};\n", "/etc/passwd", "raft.ts", "\ufeffexport {};"), anyTrickyText);
 const MODES = { file: 0o100644, link: 0o120777 };
 
-function zipOf(entries: Case["entries"]): Buffer {
+function zipOf(entries: ArchiveCase["entries"]): Buffer {
   const files = entries.map(([path, kind, text]) => {
     return [path, [Buffer.from(text), { os: 3, attrs: MODES[kind] * 0x10000, mtime: "2026-01-01" }]];
   });
@@ -33,7 +33,7 @@ function zipOf(entries: Case["entries"]): Buffer {
 }
 
 /** Creates the entries in a folder. Skips those that would be outside the folder, or that the system rejects. */
-function makeTree(folder: string, entries: Case["entries"]): void {
+function makeTree(folder: string, entries: ArchiveCase["entries"]): void {
   mkdirSync(folder);
   for (const [path, kind, text] of entries) {
     const file = join(folder, path);
@@ -48,7 +48,7 @@ function makeTree(folder: string, entries: Case["entries"]): void {
   }
 }
 
-export const archives: Boundary<Case> = {
+export const archives: Boundary<ArchiveCase> = {
   name: "archives",
   weight: 26,
   cases: fc.record({

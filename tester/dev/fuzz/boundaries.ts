@@ -24,12 +24,12 @@ export const BOUNDARIES = [
   commands,
 ] as unknown as readonly Boundary<unknown>[];
 
-export interface Drawn {
+export interface DrawnCase {
   boundary: Boundary<unknown>;
   input: unknown;
 }
 
-const anyCaseOf = (boundaries: readonly Boundary<unknown>[]): fc.Arbitrary<Drawn> =>
+const anyCaseOf = (boundaries: readonly Boundary<unknown>[]): fc.Arbitrary<DrawnCase> =>
   fc.oneof(
     ...boundaries.map((boundary) => ({
       weight: boundary.weight * 20,
@@ -40,7 +40,7 @@ const anyCaseOf = (boundaries: readonly Boundary<unknown>[]): fc.Arbitrary<Drawn
 
 /** Generates the nth case of a seed on demand, so that processes can refer to a case by its number. */
 export class Draws {
-  private readonly anyCase: fc.Arbitrary<Drawn>;
+  private readonly anyCase: fc.Arbitrary<DrawnCase>;
 
   /** @param only the name of one boundary, or "" for all */
   constructor(
@@ -50,7 +50,7 @@ export class Draws {
     this.anyCase = anyCaseOf(BOUNDARIES.filter(({ name }) => only === "" || name === only));
   }
 
-  case(number: number): Drawn {
+  case(number: number): DrawnCase {
     const seed = createHash("sha256").update(`${this.seed}/${number}`).digest().readInt32LE();
     return fc.sample(this.anyCase, { seed, numRuns: 1 })[0];
   }

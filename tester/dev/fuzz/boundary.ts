@@ -21,7 +21,7 @@ export interface Boundary<Case = never> {
   judge(input: Case, folder: string): unknown;
 }
 
-export interface Judged {
+export interface JudgedCase {
   /** Everything that the case printed. */
   output: string;
   /** Describes the bug in the kit that the case revealed, if any. */
@@ -46,14 +46,14 @@ async function printedBy(work: () => Promise<void>): Promise<string> {
   return text;
 }
 
-function judgeOnce<Case>(boundary: Boundary<Case>, input: Case): Promise<Judged> {
+function judgeOnce<Case>(boundary: Boundary<Case>, input: Case): Promise<JudgedCase> {
   return inScratchFolder(async (folder) => {
     const { output, ...rest } = await judgeIn(folder, boundary, input);
     return { output: output.replaceAll(basename(folder), "fuzz"), ...rest };
   });
 }
 
-async function judgeIn<Case>(folder: string, boundary: Boundary<Case>, input: Case): Promise<Judged> {
+async function judgeIn<Case>(folder: string, boundary: Boundary<Case>, input: Case): Promise<JudgedCase> {
   let isFault = false;
   const output = await printedBy(async () => {
     try {
@@ -70,7 +70,7 @@ async function judgeIn<Case>(folder: string, boundary: Boundary<Case>, input: Ca
 }
 
 /** Runs a case twice. Different output counts as a finding. */
-export async function judge<Case>(boundary: Boundary<Case>, input: Case): Promise<Judged> {
+export async function judge<Case>(boundary: Boundary<Case>, input: Case): Promise<JudgedCase> {
   const first = await judgeOnce(boundary, input);
   if (first.finding !== undefined) return first;
   const second = await judgeOnce(boundary, input);

@@ -14,7 +14,7 @@ const POLL_MS = 500;
 /** The wall-clock timeout, for a case that blocks without using CPU time. It is generous because the machine may be very busy. */
 const STUCK_MS = 900_000;
 
-export interface Answer {
+export interface CaseAnswer {
   /** The SHA-256, in hex, of the case's output. Empty if the case didn't finish. */
   hash: string;
   finding?: string;
@@ -24,7 +24,7 @@ export interface Answer {
 
 export class CaseProcess {
   private group: ProcessGroup | undefined;
-  private settle: (answer: Answer) => void = () => undefined;
+  private settle: (answer: CaseAnswer) => void = () => undefined;
 
   /** @param limitMs the CPU time limit for one case */
   constructor(
@@ -32,7 +32,7 @@ export class CaseProcess {
     private readonly limitMs: number,
   ) {}
 
-  judge(number: number): Promise<Answer> {
+  judge(number: number): Promise<CaseAnswer> {
     const group = (this.group ??= this.start());
     const usedMs = (): number => usageOf(group.worker ?? 0)?.cpuMs ?? 0;
     const [beganAtMs, before] = [performance.now(), usedMs()];
@@ -70,7 +70,7 @@ export class CaseProcess {
     readLines(
       pipe,
       Infinity,
-      (line) => this.settle(JSON.parse(line) as Answer),
+      (line) => this.settle(JSON.parse(line) as CaseAnswer),
       () => undefined,
     );
     void group.ended.then((end) => {

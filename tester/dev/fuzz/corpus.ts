@@ -4,17 +4,17 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { writeWholeFile } from "../../base/whole-file";
 import { kitRoot } from "../../base/kit-root";
-import { BOUNDARIES, type Drawn } from "./boundaries";
-import type { Answer } from "./case-process";
+import { BOUNDARIES, type DrawnCase } from "./boundaries";
+import type { CaseAnswer } from "./case-process";
 import { jsonFile } from "../../base/text/json";
 
 const FOLDER = join("tester", "dev", "fuzz", "corpus");
 
-export interface Kept extends Drawn {
+export interface KeptCase extends DrawnCase {
   file: string;
 }
 
-export function keptCases(): Kept[] {
+export function keptCases(): KeptCase[] {
   return BOUNDARIES.flatMap((boundary) => {
     const folder = join(kitRoot(), FOLDER, boundary.name);
     const names = existsSync(folder) ? readdirSync(folder).sort() : [];
@@ -26,7 +26,7 @@ export function keptCases(): Kept[] {
 }
 
 /** Stores a case that revealed a bug, unless the corpus has one for the same bug. Returns its path, relative to the kit. */
-export function keep({ boundary, input }: Drawn, { finding, output = "" }: Answer): string {
+export function keep({ boundary, input }: DrawnCase, { finding, output = "" }: CaseAnswer): string {
   // Cases for the same bug have the same top stack frame.
   const place = /^\s+at .*$/m.exec(output)?.[0] ?? "";
   const name = createHash("sha256").update(`${finding}${place}`).digest("hex").slice(0, 8);

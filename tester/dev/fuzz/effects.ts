@@ -2,19 +2,19 @@
 import fc from "fast-check";
 import type { Mailbox } from "../../engine/realm/mailbox";
 import type { Realm } from "../../engine/realm/realm";
-import type { Field } from "../../engine/realm/wire";
+import type { WireField } from "../../engine/realm/wire";
 import type { Boundary } from "./boundary";
-import { anyEdits, anyTrickyText, mangled, type Edit } from "./mangle";
+import { anyEdits, anyTrickyText, mangled, type TextEdit } from "./mangle";
 import { play, SHORT } from "./play";
 
-interface Case {
+interface EffectCase {
   test: string;
   /** The index of the turn whose effects are forged. All other turns are genuine. */
   turn: number;
   /** Effects to append after the genuine ones. */
-  forged: Field[][];
+  forged: WireField[][];
   /** Edits to apply afterward to the JSON of the whole list. */
-  edits: Edit[];
+  edits: TextEdit[];
 }
 
 const number = fc.oneof(
@@ -35,7 +35,7 @@ const method = fc.oneof(
 const left = fc.constant(undefined);
 
 /** The fields of each kind of effect. */
-const FORMS: Readonly<Record<string, fc.Arbitrary<Field>[]>> = {
+const FORMS: Readonly<Record<string, fc.Arbitrary<WireField>[]>> = {
   send: [number, number, method, json],
   answer: [number, json],
   arm: [number, number.map((each) => each * 1_000)],
@@ -56,7 +56,7 @@ const anyForged = fc
   .chain((kind) => fc.tuple(...FORMS[kind]).map((fields) => [kind, ...fields]));
 
 /** Wraps a realm so that it returns forged effects whenever `isNow` is true. */
-function forgedRealm(realm: Mailbox, isNow: () => boolean, { forged, edits }: Case): Mailbox {
+function forgedRealm(realm: Mailbox, isNow: () => boolean, { forged, edits }: EffectCase): Mailbox {
   return {
     deliver: (nowUs, event) => realm.deliver(nowUs, event),
     collect: () => {
@@ -67,14 +67,14 @@ function forgedRealm(realm: Mailbox, isNow: () => boolean, { forged, edits }: Ca
   };
 }
 
-export const effects: Boundary<Case> = {
+export const effects: Boundary<EffectCase> = {
   name: "effects",
   weight: 2,
   cases: fc.record({
     test: fc.constantFrom(...SHORT),
     turn: fc.nat({ max: 200 }),
     forged: fc.array(anyForged, { maxLength: 3 }),
-    edits: fc.oneof(fc.constant<Edit[]>([]), anyEdits),
+    edits: fc.oneof(fc.constant<TextEdit[]>([]), anyEdits),
   }),
   judge(input, folder) {
     const [lab, scenario] = input.test.split("/");

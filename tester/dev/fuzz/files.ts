@@ -16,7 +16,7 @@ import { FAILED, FAILED_RESULT, suiteWith } from "../../run/result.fixture";
 import { InvalidMessage, positionReportFrom } from "../../run/child/checked-answer";
 import { shown } from "../../base/text/shown";
 import type { Boundary } from "./boundary";
-import { anyEdits, mangled, type Edit } from "./mangle";
+import { anyEdits, mangled, type TextEdit } from "./mangle";
 import { messageOf, read } from "./play";
 import { noListener } from "../../grade/listener";
 import { withRunReports } from "../../explain/explain";
@@ -94,12 +94,12 @@ function readMessage(text: string, folder: string): void {
   }
 }
 
-interface Case {
+interface FileCase {
   what: keyof typeof READERS;
-  edits: Edit[];
+  edits: TextEdit[];
 }
 
-export const files: Boundary<Case> = {
+export const files: Boundary<FileCase> = {
   name: "files",
   weight: 11,
   cases: fc.record({

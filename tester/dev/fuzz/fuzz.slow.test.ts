@@ -3,7 +3,7 @@ import { BOUNDARIES, Draws } from "./boundaries";
 import { judge, type Boundary } from "./boundary";
 import { CASES_FD, CaseProcess } from "./case-process";
 import { keptCases } from "./corpus";
-import { mangled, type Edit } from "./mangle";
+import { mangled, type TextEdit } from "./mangle";
 import { say } from "../../cli/say";
 import { UsageError } from "../../base/usage-error";
 import { MachineFault } from "../../base/fault";
@@ -68,7 +68,7 @@ test("a case that hangs or crashes is one finding, and the next case gets a new 
   ]);
 });
 
-test.each<[Partial<Edit>, string]>([
+test.each<[Partial<TextEdit>, string]>([
   [{ unit: "character", cut: 2, put: "x" }, "let ax 10;\nlet b;\n"],
   [{ unit: "token", at: 430_000, cut: 1, put: "-1", times: 2 }, "let a = -1-1;\nlet b;\n"],
   [{ unit: "line", cut: 1, put: "" }, "let b;\n"],

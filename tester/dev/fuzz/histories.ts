@@ -4,12 +4,12 @@ import { join } from "node:path";
 import fc from "fast-check";
 import { checkHistory } from "../../cli/student/check-history";
 import type { Boundary } from "./boundary";
-import { anyEdits, mangled, type Edit } from "./mangle";
+import { anyEdits, mangled, type TextEdit } from "./mangle";
 
-interface Case {
+interface HistoryCase {
   model: string;
   lines: string[];
-  edits: Edit[];
+  edits: TextEdit[];
   /** Whether to render the HTML page. Only some cases do, because rendering takes as long as everything else combined. */
   isDrawn: boolean;
 }
@@ -33,7 +33,7 @@ const traced = fc
       : `{"n":${n},"atUs":${n},"kind":"ok","server":${server},"operation":${operation}}`,
   );
 
-export const histories: Boundary<Case> = {
+export const histories: Boundary<HistoryCase> = {
   name: "histories",
   weight: 44,
   cases: fc.record({

@@ -10,11 +10,11 @@ import type { Unit } from "../../grade/result";
 import { FAILED_TEST, labWith, REJECTED_LAB, testWith } from "../../grade/grade.fixture";
 import { line } from "../../base/text/shown";
 import type { Boundary } from "./boundary";
-import { anyEdits, mangled, type Edit } from "./mangle";
+import { anyEdits, mangled, type TextEdit } from "./mangle";
 
-interface Case {
+interface JournalCase {
   whose: "grade" | "explore";
-  edits: Edit[];
+  edits: TextEdit[];
 }
 
 function unitOf(submission: string, groundHash: string, result: Unit["result"]): Unit {
@@ -51,7 +51,7 @@ const LINES = {
 };
 
 /** Checks that a newly added record can be read back, no matter what the file contained before. */
-function checkResumes(whose: Case["whose"], file: string): void {
+function checkResumes(whose: JournalCase["whose"], file: string): void {
   if (whose === "grade") {
     const journal = new GradeJournal(file, GROUND);
     journal.add(UNITS[0]);
@@ -65,7 +65,7 @@ function checkResumes(whose: Case["whose"], file: string): void {
   say(line`${journal.size}`);
 }
 
-export const journals: Boundary<Case> = {
+export const journals: Boundary<JournalCase> = {
   name: "journals",
   weight: 14,
   cases: fc.record({ whose: fc.constantFrom("grade", "explore"), edits: anyEdits }),

@@ -13,9 +13,9 @@ import { progressOn } from "../../report/terminal/progress";
 import { builtFile } from "../../run/kit-identity";
 import { EXIT } from "../../run/outcome";
 import { line, shown, shownLine } from "../../base/text/shown";
-import { Draws, type Drawn } from "./boundaries";
+import { Draws, type DrawnCase } from "./boundaries";
 import { judge } from "./boundary";
-import { CASES_FD, CaseProcess, type Answer } from "./case-process";
+import { CASES_FD, CaseProcess, type CaseAnswer } from "./case-process";
 import { keep } from "./corpus";
 import { Checkpoint } from "../../base/checkpoint";
 import { sha256 } from "../../base/platform/sha256";
@@ -68,7 +68,7 @@ async function campaign(seed: number, total: number, only: string): Promise<numb
   return done < total ? EXIT.unknown : EXIT.pass;
 }
 
-function tell(number: number, drawn: Drawn, answer: Answer): void {
+function tell(number: number, drawn: DrawnCase, answer: CaseAnswer): void {
   const what = line`Case ${number}, ${shownLine(drawn.boundary.name)}: ${shown(answer.finding!)}`;
   sayAside(line`${what} (${shownLine(keep(drawn, answer))})`);
   sayAside(shown((answer.output ?? "").slice(-OUTPUT_MAX)));
@@ -79,7 +79,7 @@ function serveCases(draws: Draws): void {
   const hear = async (number: string): Promise<void> => {
     const { boundary, input } = draws.case(Number(number));
     const { output, finding } = await judge(boundary, input);
-    const answer: Answer = { hash: sha256([output]), ...(finding !== undefined && { finding, output }) };
+    const answer: CaseAnswer = { hash: sha256([output]), ...(finding !== undefined && { finding, output }) };
     parent.write(`${JSON.stringify(answer)}\n`);
   };
   createInterface(parent).on("line", (text) => void hear(text));

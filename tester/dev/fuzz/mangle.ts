@@ -5,7 +5,7 @@ import { NASTY } from "../../base/text/nasty.fixture";
 const UNITS = { character: /[^]/uy, token: /\w+|\s+|[^\w\s]/uy, line: /[^\n]*\n?/y } as const;
 
 /** One edit, which replaces `cut` units (characters, tokens or lines) at a position with other text. */
-export interface Edit {
+export interface TextEdit {
   unit: keyof typeof UNITS;
   /** The position, in millionths of the text's length. */
   at: number;
@@ -58,7 +58,7 @@ const TRICKY_TEXTS = [
 
 export const anyTrickyText: fc.Arbitrary<string> = fc.constantFrom(...TRICKY_TEXTS, ...NASTY);
 
-const anyEdit: fc.Arbitrary<Edit> = fc.record({
+const anyEdit: fc.Arbitrary<TextEdit> = fc.record({
   unit: fc.constantFrom("character", "token", "token", "line"),
   at: place,
   cut: fc.nat({ max: 3 }),
@@ -69,14 +69,14 @@ const anyEdit: fc.Arbitrary<Edit> = fc.record({
 export const anyEdits = fc.array(anyEdit, { maxLength: 4 });
 
 /** Returns the offset at which the character, token or line at `share` starts. `share` is in millionths of the text's length. */
-function startOf(text: string, unit: Edit["unit"], share: number): number {
+function startOf(text: string, unit: TextEdit["unit"], share: number): number {
   let at = Math.floor((share * text.length) / MILLION);
   if (unit === "line") return text.lastIndexOf("\n", at - 1) + 1;
   while (unit === "token" && /^\w\w/.test(text.slice(at - 1, at + 1))) at--;
   return at;
 }
 
-function endOf(text: string, unit: Edit["unit"], begin: number, count: number): number {
+function endOf(text: string, unit: TextEdit["unit"], begin: number, count: number): number {
   const one = UNITS[unit];
   let at = begin;
   for (let i = 0; i < count && at < text.length; i++) {
@@ -86,7 +86,7 @@ function endOf(text: string, unit: Edit["unit"], begin: number, count: number): 
   return at;
 }
 
-export function mangled(text: string, edits: readonly Edit[]): string {
+export function mangled(text: string, edits: readonly TextEdit[]): string {
   return edits.reduce((before, { unit, at, cut, put, times }) => {
     const begin = startOf(before, unit, at);
     let come = put;

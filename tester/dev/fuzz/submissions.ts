@@ -13,19 +13,19 @@ import { runSuite } from "../../run/suite-in-children";
 import { LONE } from "../../run/toy.fixture";
 import { shown } from "../../base/text/shown";
 import type { Boundary } from "./boundary";
-import { anyEdits, mangled, type Edit } from "./mangle";
+import { anyEdits, mangled, type TextEdit } from "./mangle";
 import { report } from "./play";
 
 /** A case stores the edits but never the source, so that the corpus can't leak a correct solution. */
-interface Case {
+interface SubmissionCase {
   base: string;
   file: string;
-  edits: Edit[];
+  edits: TextEdit[];
   encoding: "utf8" | "utf16le" | "latin1";
   mark: "" | "\ufeff";
 }
 
-const cases: fc.Arbitrary<Case> = fc.record({
+const cases: fc.Arbitrary<SubmissionCase> = fc.record({
   base: fc.constantFrom("starter", "tester/run/determinism/gossip", "solutions-private/reference"),
   file: fc.constantFrom("raft.ts", "raft.ts", "raft.ts", "server.ts"),
   edits: anyEdits,
@@ -34,7 +34,7 @@ const cases: fc.Arbitrary<Case> = fc.record({
 });
 
 /** Corrupts a submission and stages it as the grader does. Returns the staged folder, or undefined if the grader rejects it. */
-function staged({ base, file, edits, encoding, mark }: Case, folder: string): string | undefined {
+function staged({ base, file, edits, encoding, mark }: SubmissionCase, folder: string): string | undefined {
   const [source, submitted, impl] = [join(kitRoot(), base), join(folder, "ada"), join(folder, "staged")];
   cpSync(existsSync(source) ? source : join(kitRoot(), "starter"), submitted, { recursive: true });
   const path = join(submitted, file);
@@ -47,7 +47,7 @@ function staged({ base, file, edits, encoding, mark }: Case, folder: string): st
   return undefined;
 }
 
-export const sources: Boundary<Case> = {
+export const sources: Boundary<SubmissionCase> = {
   name: "sources",
   weight: 1,
   cases,
@@ -59,7 +59,7 @@ export const sources: Boundary<Case> = {
   },
 };
 
-export const submissions: Boundary<Case> = {
+export const submissions: Boundary<SubmissionCase> = {
   name: "submissions",
   weight: 0.05,
   cases,

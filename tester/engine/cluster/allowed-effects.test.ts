@@ -9,7 +9,7 @@ import {
   started,
   state,
   type Behaviour,
-  type Effect,
+  type EffectFields,
   type Heard,
 } from "./lone-cluster.fixture";
 
@@ -29,12 +29,12 @@ function causedBy(lone: LoneCluster, cause: TraceEvent | undefined): object[] {
   return bare(lone.trace.events.slice(n + 1).filter((event) => event.atUs === atUs));
 }
 
-const log: Effect = ["log", "log", "and goes on"];
+const log: EffectFields = ["log", "log", "and goes on"];
 const logged = (server: number): object => ({ kind: "log", server, level: "log", text: "and goes on" });
 
 describe("a server", () => {
   /** Makes S0 forge effects 200 ms after its boot, and then print a line. Returns what was recorded for that event. */
-  async function forge(...effects: Effect[]): Promise<{ caused: object[]; lone: LoneCluster }> {
+  async function forge(...effects: EffectFields[]): Promise<{ caused: object[]; lone: LoneCluster }> {
     const lone = new LoneCluster(planned({ 0: [[200, ...effects, log]] }));
     await lone.play(async (cluster) => {
       await cluster.sleep(8_000);
@@ -45,7 +45,7 @@ describe("a server", () => {
     return { caused: causedBy(lone, fire), lone };
   }
 
-  test.each<[string, Effect, string]>([
+  test.each<[string, EffectFields, string]>([
     ["answers a request that nobody made", ["answer", 1, '"yes"'], "replies to a request that it isn't handling"],
     ["calls server 99", ["send", 1, 99, "Raft.x", "null"], "calls a server that doesn't exist"],
     ["calls the node after the last server", ["send", 1, 3, "Raft.x", "null"], "calls a server that doesn't exist"],
@@ -110,8 +110,8 @@ describe("a server", () => {
 describe("the reply to a request", () => {
   /** S2 sends S1 a request 200 ms after booting. The arguments specify how S1 handles it, and what S0 and S1 do afterward. */
   async function ask(
-    handle: (request: number) => Effect[],
-    later: { [server: number]: Effect[] } = {},
+    handle: (request: number) => EffectFields[],
+    later: { [server: number]: EffectFields[] } = {},
     story: (cluster: ClusterEngine) => Promise<void> = async () => {},
   ): Promise<LoneCluster> {
     const behaviour: Behaviour = (boot) => {
@@ -128,7 +128,7 @@ describe("the reply to a request", () => {
     return lone;
   }
 
-  const plansOf = (later: { [server: number]: Effect[] }) =>
+  const plansOf = (later: { [server: number]: EffectFields[] }) =>
     Object.fromEntries(
       Object.entries(later).map(([server, effects]) => [server, [[400 + 200 * Number(server), ...effects]] as const]),
     );
@@ -136,7 +136,7 @@ describe("the reply to a request", () => {
   const violation = "replies to a request that it isn't handling";
 
   test("can't come from another server, and the right server can still send it", async () => {
-    const forged: Effect[] = [["answer", 1, '"forged"']];
+    const forged: EffectFields[] = [["answer", 1, '"forged"']];
     const alone = await ask(() => [], { 0: forged });
     expect(alone.events("answer")).toEqual([]);
     expect(alone.heardBy(2, "reply")).toEqual([]);
@@ -149,8 +149,8 @@ describe("the reply to a request", () => {
   });
 
   test("can't be sent twice, whether in one event or two", async () => {
-    const once: Effect[] = [["answer", 1, '"first"']];
-    const forged: Effect[] = [["answer", 1, '"second"']];
+    const once: EffectFields[] = [["answer", 1, '"first"']];
+    const forged: EffectFields[] = [["answer", 1, '"second"']];
     const sooner = await ask(() => [...once, ...forged]);
     const answered = { kind: "answer", server: 1, to: 2, call: 1, reply: '"first"' };
     expect(causedBy(sooner, sooner.events("deliver")[0])).toEqual([answered, refusal(1, violation)]);
@@ -181,7 +181,7 @@ describe("the reply to a request", () => {
 describe("a clerk", () => {
   /** Runs clerks whose effects are computed from each operation's number. The servers do nothing. */
   async function operate(
-    effects: (operation: number, event: Heard) => Effect[],
+    effects: (operation: number, event: Heard) => EffectFields[],
     story: (cluster: ClusterEngine, one: Clerk, other: Clerk) => Promise<void>,
   ): Promise<LoneCluster> {
     const behaviour: Behaviour =
@@ -193,7 +193,7 @@ describe("a clerk", () => {
     return lone;
   }
 
-  test.each<[string, Effect]>([
+  test.each<[string, EffectFields]>([
     ["saves", ["save", "s", "snap"]],
     ["applies", apply(1, "c")],
     ["applies a snapshot", ["applySnapshot", 4, 2, "snap"]],

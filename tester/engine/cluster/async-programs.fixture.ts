@@ -1,19 +1,19 @@
 /** Random programs that nest every way to run code later, and an interpreter that runs them in a realm or in Node itself. */
 import fc from "fast-check";
 
-export interface Step {
+export interface ProgramStep {
   verb: string;
   /** In ms, as text, because JSON lacks NaN and Infinity. */
   delay: string;
   /** Which timer to clear, counted back from the latest. */
   back: number;
-  body: Step[];
+  body: ProgramStep[];
 }
 
 const VERBS = "timeout timeout interval immediate immediate then await microtask call clear reset".split(" ");
 const DELAYS = "0 0 1 1 1.1 1.9 2 2 2.5 3 5 20 -1 0.5 NaN Infinity 2147483648".split(" ");
 
-function steps(depth: number, minLength = 0): fc.Arbitrary<Step[]> {
+function steps(depth: number, minLength = 0): fc.Arbitrary<ProgramStep[]> {
   if (depth === 0) return fc.constant([]);
   const [verb, delay] = [fc.constantFrom(...VERBS), fc.constantFrom(...DELAYS)];
   return fc.array(fc.record({ verb, delay, back: fc.nat(3), body: steps(depth - 1) }), { minLength, maxLength: 3 });

@@ -1,15 +1,15 @@
-import { LoneCluster, type Behaviour, type Effect } from "./lone-cluster.fixture";
+import { LoneCluster, type Behaviour, type EffectFields } from "./lone-cluster.fixture";
 
 /** A server that repeats one effect many times when it boots. */
 const runaway =
-  (times: number, effect: (i: number) => Effect): Behaviour =>
+  (times: number, effect: (i: number) => EffectFields): Behaviour =>
   () =>
   ({ kind }) =>
     kind === "boot" ? Array.from({ length: times }, (_, i) => effect(i)) : [];
 
 /** A server that repeats one effect many times, each in a separate event, because a single event has its own limit. */
 const spread =
-  (times: number, effect: (i: number) => Effect): Behaviour =>
+  (times: number, effect: (i: number) => EffectFields): Behaviour =>
   () =>
   ({ kind, fields }) =>
     kind === "boot"

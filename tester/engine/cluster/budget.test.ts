@@ -1,6 +1,14 @@
 import type { EventData } from "../trace/event";
 import { Budget, type BudgetName } from "./budget";
-import { echoing, planned, playExactly, state, type Behaviour, type Plan, type Plans } from "./lone-cluster.fixture";
+import {
+  echoing,
+  planned,
+  playExactly,
+  state,
+  type Behaviour,
+  type ScriptedEffects,
+  type Plans,
+} from "./lone-cluster.fixture";
 
 // The limits come from docs/students/limits.md.
 test.each<[Exclude<BudgetName, "volume">, number, string]>([
@@ -57,7 +65,8 @@ test.each([
 
 const terms = (count: number) => Array.from({ length: count }, (_, i) => [1 + i, state(i + 1, false)] as const);
 const LARGE = "x".repeat(1_000_000);
-const saves = (count: number) => Array.from({ length: count }, (_, i) => [1 + i, ["save", LARGE]] as Plan[number]);
+const saves = (count: number) =>
+  Array.from({ length: count }, (_, i) => [1 + i, ["save", LARGE]] as ScriptedEffects[number]);
 
 test.each<[Plans, boolean, string[]]>([
   [{ 0: terms(100), 1: terms(100) }, true, []],

@@ -71,7 +71,7 @@ export interface BusySecond {
 
 export type BudgetName = keyof typeof BUDGETS;
 
-class Meter {
+class BudgetMeter {
   spent = 0;
   private readonly limit: number;
 
@@ -96,15 +96,15 @@ class Meter {
 }
 
 /** Tracks one server's usage. Events are counted over the whole run, and everything else per second of virtual time. */
-export class Budget implements Record<Exclude<BudgetName, "volume">, Meter> {
-  readonly timers = new Meter("timers", this);
-  readonly calls = new Meter("calls", this);
-  readonly bytes = new Meter("bytes", this);
-  readonly effects = new Meter("effects", this);
-  readonly logs = new Meter("logs", this);
-  readonly logBytes = new Meter("logBytes", this);
-  readonly terms = new Meter("terms", this);
-  readonly events = new Meter("events", this);
+export class Budget implements Record<Exclude<BudgetName, "volume">, BudgetMeter> {
+  readonly timers = new BudgetMeter("timers", this);
+  readonly calls = new BudgetMeter("calls", this);
+  readonly bytes = new BudgetMeter("bytes", this);
+  readonly effects = new BudgetMeter("effects", this);
+  readonly logs = new BudgetMeter("logs", this);
+  readonly logBytes = new BudgetMeter("logBytes", this);
+  readonly terms = new BudgetMeter("terms", this);
+  readonly events = new BudgetMeter("events", this);
   secondEndsUs = 0;
   private readonly busyBefore: BusySecond[] = [];
 

@@ -2,7 +2,7 @@ import { answerOf } from "./clerk";
 import { Clients } from "./clients";
 import { COUNTER } from "./counter.fixture";
 import { Demands } from "./demands";
-import { LoneCluster, playExactly, type Behaviour, type LoneOptions, type Story } from "./lone-cluster.fixture";
+import { LoneCluster, playExactly, type Behaviour, type LoneOptions, type LoneStory } from "./lone-cluster.fixture";
 
 /** Clerks that complete each operation at once, with the text `7`. */
 const seven: Behaviour =
@@ -10,7 +10,7 @@ const seven: Behaviour =
   ({ kind, fields }) =>
     kind === "ask" || kind === "operation" ? [["done", fields[0], "7"]] : [];
 
-const play = (story: Story, options?: LoneOptions) =>
+const play = (story: LoneStory, options?: LoneOptions) =>
   playExactly(seven, story, { role: "counter", service: COUNTER, ...options });
 
 test("an operation on strings is passed as it is, and any other as JSON", async () => {
@@ -30,7 +30,7 @@ test.each([undefined, "{", "[\n]"])("the result %j isn't embedded in a trace as 
   expect(answerOf(true, text)).toStrictEqual({ value: text });
 });
 
-test.each<[string, Story, LoneOptions]>([
+test.each<[string, LoneStory, LoneOptions]>([
   [
     'calls toString, but the service "counter" has no such operation',
     async (cluster) => (await cluster.clerk()).ask("toString"),

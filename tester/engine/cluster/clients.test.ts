@@ -11,7 +11,7 @@ import {
   skippableSteps,
   state,
   type Behaviour,
-  type Effect,
+  type EffectFields,
   type LoneCluster,
   type LoneOptions,
 } from "./lone-cluster.fixture";
@@ -20,7 +20,7 @@ import {
 function service(isUseful: boolean): Behaviour {
   return ({ role, me }) => {
     if (role === "clerk") return clerk();
-    return ({ kind, fields }): Effect[] => {
+    return ({ kind, fields }): EffectFields[] => {
       if (kind === "boot") return [state(1, me === 0)];
       return kind === "request" && isUseful ? [["answer", Number(fields[0]), fields[2]]] : [];
     };
@@ -28,12 +28,12 @@ function service(isUseful: boolean): Behaviour {
 }
 
 /** A clerk that retries S0 until it gets a reply, and returns that reply as the value. */
-function clerk(): (event: { kind: string; fields: string[] }) => Effect[] {
+function clerk(): (event: { kind: string; fields: string[] }) => EffectFields[] {
   let operation = 0;
   let op = "";
   let key = "";
   let call = 0;
-  const ask = (): Effect[] => [["send", ++call, 0, "KVServer.x", JSON.stringify(key)]];
+  const ask = (): EffectFields[] => [["send", ++call, 0, "KVServer.x", JSON.stringify(key)]];
   return ({ kind, fields }) => {
     if (kind === "operation") {
       operation = Number(fields[0]);

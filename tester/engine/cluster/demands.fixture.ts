@@ -2,12 +2,12 @@
 import type { EventOf } from "../trace/event";
 import type { ClusterEngine } from "./cluster";
 import { Demands } from "./demands";
-import { planned, playExactly, type Effect, type LoneOptions, type Plans } from "./lone-cluster.fixture";
+import { planned, playExactly, type EffectFields, type LoneOptions, type Plans } from "./lone-cluster.fixture";
 
 export type DemandStory = (demands: Demands, cluster: ClusterEngine) => unknown;
 
 export interface DemandOptions extends LoneOptions {
-  onStart?: (command: string) => Effect[];
+  onStart?: (command: string) => EffectFields[];
 }
 
 /** Returns the content of the first `unmet` event, or undefined if there is none. */

@@ -3,7 +3,7 @@ import { committed } from "../faults/steering";
 import type { ClusterEngine } from "./cluster";
 import type { Demands } from "./demands";
 import { unmet } from "./demands.fixture";
-import { apply, started, state, type Effect, type Plan, type Plans } from "./lone-cluster.fixture";
+import { apply, started, state, type EffectFields, type ScriptedEffects, type Plans } from "./lone-cluster.fixture";
 
 /** Server 0 leads term 1 from 200 ms on, the others follow. */
 const LED: Plans = {
@@ -120,7 +120,7 @@ describe("calm", () => {
     },
   );
 
-  test.each<[string, Effect]>([
+  test.each<[string, EffectFields]>([
     ["steps down", state(1, false)],
     ["is elected again", state(2, true)],
   ])("is unmet when the leader %s", async (_, change) => {
@@ -173,7 +173,7 @@ describe("noLeader", () => {
 });
 
 describe("agree", () => {
-  const TAKEN = (): Effect[] => [started(1, 1)];
+  const TAKEN = (): EffectFields[] => [started(1, 1)];
   const agree = (demands: Demands): Promise<unknown> => demands.agree("x", { command: { b: 1, a: [2] } });
   const applies = (...servers: number[]): Plans =>
     Object.fromEntries(
@@ -229,7 +229,7 @@ describe("agree", () => {
       1: [...LED[1], [900, state(2, true)]],
     };
     const starts: string[] = [];
-    const onStart = (command: string): Effect[] => {
+    const onStart = (command: string): EffectFields[] => {
       starts.push(command);
       return [started(1, starts.length)];
     };
@@ -252,7 +252,7 @@ describe("agree", () => {
   test("retries on a leader of a higher term, even if the old leader hasn't stepped down", async () => {
     const plans = { ...LED, 1: [...LED[1], [900, state(2, true)]] } as Plans;
     let starts = 0;
-    const onStart = (): Effect[] => [started(1, ++starts)];
+    const onStart = (): EffectFields[] => [started(1, ++starts)];
     expect(await unmet(plans, agree, { onStart })).toMatchObject({ demand: "agreement" });
     expect(starts).toBe(2);
   });
@@ -284,7 +284,7 @@ describe("agree", () => {
         await agree(demands);
       };
       let starts = 0;
-      const onStart = (): Effect[] => [started(++starts > 100 ? 1 : starts, 1)];
+      const onStart = (): EffectFields[] => [started(++starts > 100 ? 1 : starts, 1)];
       expect(await unmet(LED, story, { onStart })).toMatchObject({ demand: "agreement" });
       expect(starts).toBeLessThan(5);
     }
@@ -293,7 +293,7 @@ describe("agree", () => {
 
 test("applied: every healthy server applies everything up to an index", async () => {
   const plans = { ...LED, 0: [[200, apply(1, "a"), apply(2, "b")]], 1: [[300, apply(1, "a"), apply(2, "b")]] } as {
-    [server: number]: Plan;
+    [server: number]: ScriptedEffects;
   };
   const story = (demands: Demands): Promise<void> => demands.applied(2);
   expect(await unmet(plans, story)).toEqual({
@@ -337,13 +337,13 @@ test("notApplied: only the named commands count, at any index", async () => {
 });
 
 test("a command that agree submitted twice may take two indexes, but not three", async () => {
-  const plan: Plan = [
+  const plan: ScriptedEffects = [
     [200, state(1, true)],
     [400, state(2, true)],
     [600, apply(1, "a"), apply(2, "a")],
   ];
   let index = 0;
-  const onStart = (): Effect[] => [["started", ++index, index, true]];
+  const onStart = (): EffectFields[] => [["started", ++index, index, true]];
   const story = async (demands: Demands): Promise<void> => {
     const next = (await demands.agree("a", { command: "a" })) + 1;
     await demands.notCommitted(next, 100);
@@ -369,7 +369,7 @@ test("noLeader: a candidate may win only the election that it began before it wa
     cluster.disconnect(2);
     await demands.noLeader([2], 1_000);
   };
-  const wins = (term: number): Plan => [
+  const wins = (term: number): ScriptedEffects => [
     [100, state(2, false)],
     [600, state(term, true)],
   ];
@@ -422,7 +422,7 @@ test("at, atMost and atLeast report the expected and actual values", async () =>
 
 describe("a demand is waived if it depends on a step that the run's edits skipped", () => {
   /** A correct cluster in which the followers learn of term 1 some time after the election. */
-  const late = { ...LED, 1: [[600, state(1, false)]] as Plan };
+  const late = { ...LED, 1: [[600, state(1, false)]] as ScriptedEffects };
   /** Each demand would raise a false alarm here. A second run without the guard shows that the guard prevents the alarm. */
   const alarms: [string, string, (demands: Demands, cluster: ClusterEngine) => Promise<unknown> | void][] = [
     ["same-term", "w1", (demands) => demands.calm(100)],
@@ -444,12 +444,12 @@ describe("a demand is waived if it depends on a step that the run's edits skippe
 });
 
 test("a leader that rejects a command while being deposed is retried when it leads a later term", async () => {
-  const plan: Plan = [
+  const plan: ScriptedEffects = [
     [200, state(1, true)],
     [900, state(3, true)],
   ];
   let asked = 0;
-  const onStart = (command: string): Effect[] =>
+  const onStart = (command: string): EffectFields[] =>
     ++asked === 1 ? [started(0, 2, false), state(2, false)] : [started(1, 3, true), ["apply", 1, command]];
   expect(await unmet({ 0: plan }, (demands) => demands.agree("x"), { servers: 1, onStart })).toBeUndefined();
 });
@@ -467,7 +467,7 @@ test("a retry still counts for later indexes after the same command is agreed on
     await demands.agree("x", { command: "x" });
     demands.at(expected, await demands.agree("x", { command: "x" }));
   };
-  const plans = { 0: [[100, state(1, true)]] as Plan };
+  const plans = { 0: [[100, state(1, true)]] as ScriptedEffects };
   expect(await unmet(plans, story(2), options())).toBeUndefined();
   expect(await unmet(plans, story(1), options())).toMatchObject({ demand: "index-of-start" });
 });
@@ -486,7 +486,7 @@ test("that and atMost pass on the law that should report them", async () => {
 });
 
 describe("saved data", () => {
-  const saves: Plan = [[1, ["save", "é", "€"]]];
+  const saves: ScriptedEffects = [[1, ["save", "é", "€"]]];
   const saved = (demand: (demands: Demands) => void, mailbox = {}) =>
     unmet({ 0: saves, 2: saves }, (demands, cluster) => cluster.sleep(2).then(() => demand(demands)), { mailbox });
 
@@ -538,7 +538,7 @@ test("a bare majority is an ordinary majority", async () => {
 });
 
 test("each demand returns as soon as it is met, and agree describes its step", async () => {
-  const applies: Plan = [
+  const applies: ScriptedEffects = [
     [300, apply(1, "a 1..")],
     [400, apply(2, "b 2")],
     [500, apply(3, "c")],

@@ -3,7 +3,7 @@ import { printEdits } from "../trace/edit";
 import { unreliable } from "../net/profile";
 import type { NodeId, TraceEvent } from "../trace/event";
 import type { ClusterEngine } from "./cluster";
-import { LoneCluster, type Behaviour, type Effect } from "./lone-cluster.fixture";
+import { LoneCluster, type Behaviour, type EffectFields } from "./lone-cluster.fixture";
 
 /** Two sets of servers that talk only among themselves. Faults in the first set must not affect the second. */
 const INJURED: readonly NodeId[] = [0, 1];
@@ -16,7 +16,7 @@ const talking: Behaviour = ({ me }) => {
   let calls = 0;
   let rounds = 0;
   let requests = 0;
-  const arm = (): Effect => ["arm", ++rounds, ROUND_MS * 1_000];
+  const arm = (): EffectFields => ["arm", ++rounds, ROUND_MS * 1_000];
   return ({ kind, fields }) => {
     if (kind === "boot") return [arm()];
     if (kind === "request") return ++requests % 3 === 0 ? [] : [["answer", fields[0], fields[2]]];
@@ -25,7 +25,7 @@ const talking: Behaviour = ({ me }) => {
     return [
       arm(),
       ["save", `${rounds}`, undefined],
-      ...others.map((to): Effect => ["send", ++calls, to, "Raft.x", "1"]),
+      ...others.map((to): EffectFields => ["send", ++calls, to, "Raft.x", "1"]),
     ];
   };
 };

@@ -1,12 +1,12 @@
 /** Tests the effect of each edit in a token, and that the rest of the run is unchanged. */
-import { LoneCluster, planned, playExactly, silent, type Behaviour, type Effect } from "./lone-cluster.fixture";
+import { LoneCluster, planned, playExactly, silent, type Behaviour, type EffectFields } from "./lone-cluster.fixture";
 
 /** S0 sends S1 three requests, 10 ms apart, and S1 replies. Every server saves when it boots. */
 const behaviour: Behaviour =
   ({ me }) =>
-  ({ kind, fields }): Effect[] => {
+  ({ kind, fields }): EffectFields[] => {
     if (kind === "boot" && me === 0) {
-      return [["save", "s", undefined], ...[1, 2, 3].map((i): Effect => ["arm", i, 100_000 + i * 10_000])];
+      return [["save", "s", undefined], ...[1, 2, 3].map((i): EffectFields => ["arm", i, 100_000 + i * 10_000])];
     }
     if (kind === "fire") return [["send", Number(fields[0]), 1, "Raft.x", fields[0]]];
     return kind === "request" ? [["answer", Number(fields[0]), "null"]] : [];

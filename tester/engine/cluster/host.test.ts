@@ -11,7 +11,7 @@ import {
   started,
   state,
   type Behaviour,
-  type Effect,
+  type EffectFields,
 } from "./lone-cluster.fixture";
 
 test("servers boot a random 0–100 ms apart, and the scenario starts when all are up", async () => {
@@ -48,7 +48,7 @@ test("timers fire a random 0–1 ms late, never early, and not after being cance
 });
 
 test("effects run in order and are traced, and the host tracks what a server reports", async () => {
-  const effects: Effect[] = [
+  const effects: EffectFields[] = [
     ["save", "s", undefined],
     apply(1, { b: [1] }),
     ["log", "warn", "a\tb"],
@@ -103,7 +103,7 @@ test("start returns undefined if the server is down, is paused or crashes during
 });
 
 describe("crash", () => {
-  const EFFECTS: Effect[] = [
+  const EFFECTS: EffectFields[] = [
     ["save", "one", undefined],
     ["send", 1, 1, "Raft.x", "1"],
     apply(1, "c"),
@@ -520,7 +520,7 @@ test.each([
 
 test("a turn's effects are collected after its microtasks, even if the turn begins in a microtask", async () => {
   const applying: Behaviour = () => () => {
-    const effects: Effect[] = [];
+    const effects: EffectFields[] = [];
     queueMicrotask(() => effects.push(apply(1, "a")));
     return effects;
   };

@@ -12,7 +12,7 @@ import { Simulator } from "../sim/simulator";
 import keyValue from "../../../labs/shared/key-value";
 
 /** An effect as a list of fields. Invalid effects are rejected, as they would be from a real realm. */
-export type Effect = readonly (string | number | boolean | undefined)[];
+export type EffectFields = readonly (string | number | boolean | undefined)[];
 
 /** An event as a realm receives it. */
 export interface Heard {
@@ -23,12 +23,12 @@ export interface Heard {
 }
 
 /** A fake server's program. It returns a new handler for each boot, and the handler's first event is `boot`. */
-export type Behaviour = (boot: Boot) => (event: Heard) => Effect[];
+export type Behaviour = (boot: Boot) => (event: Heard) => EffectFields[];
 
 /** A realm that runs a handler. */
 class FakeRealm implements Mailbox {
-  private handler: ((event: Heard) => Effect[]) | undefined;
-  private effects: Effect[] = [];
+  private handler: ((event: Heard) => EffectFields[]) | undefined;
+  private effects: EffectFields[] = [];
 
   constructor(
     private readonly behaviour: Behaviour,
@@ -59,15 +59,15 @@ class FakeRealm implements Mailbox {
 }
 
 /** Whether the effect's first field is a number. Tests may copy that field from an event, where it is a string. */
-function isNumbered([kind]: Effect): boolean {
+function isNumbered([kind]: EffectFields): boolean {
   return ["send", "answer", "arm", "disarm", "done"].includes(`${kind}`);
 }
 
-function withNumber([kind, number, ...rest]: Effect): Effect {
+function withNumber([kind, number, ...rest]: EffectFields): EffectFields {
   return [kind, Number(number), ...rest];
 }
 
-export type Story = (cluster: ClusterEngine) => unknown;
+export type LoneStory = (cluster: ClusterEngine) => unknown;
 
 export interface LoneOptions extends Partial<Omit<ClusterOptions, "edits" | "record" | "realm">> {
   edits?: string;
@@ -109,7 +109,7 @@ export class LoneCluster {
   }
 
   /** Boots all servers, and runs a scenario until it ends or a demand isn't met. */
-  async play(story: Story): Promise<void> {
+  async play(story: LoneStory): Promise<void> {
     let failure: unknown;
     const { cluster } = this;
     void cluster
@@ -136,7 +136,7 @@ export class LoneCluster {
 }
 
 /** Runs a scenario without jitter: servers boot at time 0, timers fire on time, and messages take 2 ms. */
-export async function playExactly(behaviour: Behaviour, story: Story, options?: LoneOptions): Promise<LoneCluster> {
+export async function playExactly(behaviour: Behaviour, story: LoneStory, options?: LoneOptions): Promise<LoneCluster> {
   const lone = new LoneCluster(behaviour, { bootWithinMs: 0, isPunctual: true, network: even, ...options });
   await lone.play(story);
   return lone;
@@ -164,32 +164,32 @@ export const echoing: Behaviour =
     kind === "request" ? [["answer", fields[0], fields[2]]] : [];
 
 /** A server's scripted effects. Each step happens `afterMs` after the boot, or up to 1 ms later. */
-export type Plan = readonly (readonly [afterMs: number, ...effects: Effect[]])[];
+export type ScriptedEffects = readonly (readonly [afterMs: number, ...effects: EffectFields[]])[];
 
-export type Plans = { [server: NodeId]: Plan };
+export type Plans = { [server: NodeId]: ScriptedEffects };
 
 /** Returns servers that follow their plans, and handle commands with `onStart`. */
-export function planned(plans: Plans, onStart: (command: string) => Effect[] = () => []): Behaviour {
+export function planned(plans: Plans, onStart: (command: string) => EffectFields[] = () => []): Behaviour {
   return ({ me }) => {
     const plan = plans[me] ?? [];
     return ({ kind, fields }) => {
       if (kind === "boot") return plan.map(([afterMs], i) => ["arm", i + 1, afterMs * 1_000]);
-      if (kind === "fire") return (plan[Number(fields[0]) - 1]?.slice(1) ?? []) as Effect[];
+      if (kind === "fire") return (plan[Number(fields[0]) - 1]?.slice(1) ?? []) as EffectFields[];
       return kind === "start" ? onStart(fields[0]) : [];
     };
   };
 }
 
 /** Returns the effect for a changed result of `getState`. */
-export function state(term: number, isLeader: boolean): Effect {
+export function state(term: number, isLeader: boolean): EffectFields {
   return ["state", term, isLeader];
 }
 
-export function apply(index: number, command: unknown): Effect {
+export function apply(index: number, command: unknown): EffectFields {
   return ["apply", index, JSON.stringify(command)];
 }
 
 /** Returns the effect for a result of `start`. */
-export function started(index: number, term: number, isLeader = true): Effect {
+export function started(index: number, term: number, isLeader = true): EffectFields {
   return ["started", index, term, isLeader];
 }

@@ -8,9 +8,11 @@ const PHASES = ["timer", "input", "immediate"] as const;
 type Phase = (typeof PHASES)[number];
 
 /** One line of a program's history. Callbacks are numbered in the order in which they were set, and each runs at most once. */
-export type Entry = ["set", id: number, kind: Phase | "microtask", delay?: string] | ["run" | "clear", id: number];
+export type HistoryLine =
+  | ["set", id: number, kind: Phase | "microtask", delay?: string]
+  | ["run" | "clear", id: number];
 
-interface Callback {
+interface ProgramCallback {
   id: number;
   kind: Phase | "microtask";
   /** Node keeps a list of timers for each whole number of milliseconds. This is 1 for all other callbacks. */
@@ -23,8 +25,8 @@ function listOf(delay: string | undefined): number {
 }
 
 class Referee {
-  private readonly all: Callback[] = [];
-  pending: Callback[] = [];
+  private readonly all: ProgramCallback[] = [];
+  pending: ProgramCallback[] = [];
   private phase: Phase = "input";
   /** How many callbacks had been set when the phase began. Only those can run in it. */
   private known = 0;
@@ -35,7 +37,7 @@ class Referee {
    */
   private mayRepeatTimers = false;
 
-  see(entry: Entry): string | undefined {
+  see(entry: HistoryLine): string | undefined {
     if (entry[0] === "set") {
       const callback = { id: entry[1], kind: entry[2], list: listOf(entry[3]) };
       this.all.push(callback);
@@ -51,7 +53,7 @@ class Referee {
     return passed && `${callback.kind} ${callback.id} overtakes ${passed.kind} ${passed.id}`;
   }
 
-  private precedes(a: Callback, b: Callback): boolean {
+  private precedes(a: ProgramCallback, b: ProgramCallback): boolean {
     if (a.kind !== b.kind) return a.kind === "microtask";
     if (a.kind === "input" || a.id > b.id || a.list > b.list) return false;
     // After a pause, Node empties one list before it looks at the next. So b may follow an older timer of its list past a.
@@ -59,7 +61,7 @@ class Referee {
   }
 
   /** Moves to a phase in which the callback can run. Returns an immediate that this would leave behind, if there is one. */
-  private enterPhase({ id, kind }: Callback): Callback | undefined {
+  private enterPhase({ id, kind }: ProgramCallback): ProgramCallback | undefined {
     this.isInMicrotask = kind === "microtask";
     if (kind === "microtask") return undefined;
     if (this.mayRepeatTimers) this.known = this.all.length;
@@ -76,7 +78,7 @@ class Referee {
 }
 
 /** Returns the first thing in a complete history that Node never does. */
-export function forbiddenIn(history: readonly Entry[]): string | undefined {
+export function forbiddenIn(history: readonly HistoryLine[]): string | undefined {
   const referee = new Referee();
   for (const entry of history) {
     const objection = referee.see(entry);

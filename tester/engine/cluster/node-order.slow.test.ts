@@ -7,9 +7,9 @@ import type { Bootable } from "../realm/mailbox";
 import { LoadedProgram } from "../realm/realm";
 import { parseEdits } from "../trace/edit";
 import { Edits } from "../trace/edits";
-import { anyProgram, INTERPRETER, type Step } from "./async-programs.fixture";
+import { anyProgram, INTERPRETER, type ProgramStep } from "./async-programs.fixture";
 import { ClusterEngine } from "./cluster";
-import { forbiddenIn, type Entry } from "./node-order.fixture";
+import { forbiddenIn, type HistoryLine } from "./node-order.fixture";
 
 const IN_REALM = `handlers = [];
   requestVote(number) { this.handlers[number - 1](); }
@@ -33,26 +33,30 @@ const IN_NODE = `${INTERPRETER}
     process.once("beforeExit", next);
   })();`;
 
-function inNode(programs: Step[][]): Entry[][] {
+function inNode(programs: ProgramStep[][]): HistoryLine[][] {
   const options = { input: JSON.stringify(programs), encoding: "utf8", maxBuffer: Infinity } as const;
-  return JSON.parse(execFileSync(process.execPath, ["--no-warnings", "-e", IN_NODE], options)) as Entry[][];
+  return JSON.parse(execFileSync(process.execPath, ["--no-warnings", "-e", IN_NODE], options)) as HistoryLine[][];
 }
 
-interface Schedule {
+interface OrderSchedule {
   seed: number;
   edits: string;
   /** The server pauses once its history has `after` entries. */
   pause: { after: number; forMs: number } | null;
 }
 
-const anySchedule: fc.Arbitrary<Schedule> = fc.record({
+const anySchedule: fc.Arbitrary<OrderSchedule> = fc.record({
   seed: fc.nat(),
   edits: fc.constantFrom("", "", "", "e0.2", "e0.3,e0.6"),
   pause: fc.option(fc.record({ after: fc.nat(40), forMs: fc.nat(25) }), { freq: 2 }),
 });
 
-async function simulated(loaded: Bootable, program: Step[], { seed, edits, pause }: Schedule): Promise<Entry[]> {
-  const history: Entry[] = [];
+async function simulated(
+  loaded: Bootable,
+  program: ProgramStep[],
+  { seed, edits, pause }: OrderSchedule,
+): Promise<HistoryLine[]> {
+  const history: HistoryLine[] = [];
   const cluster = new ClusterEngine({
     seed,
     servers: 1,
@@ -63,7 +67,7 @@ async function simulated(loaded: Bootable, program: Step[], { seed, edits, pause
     realm: () => loaded.realm(),
     record: (event) => {
       if (event.kind === "throw") throw new Error(event.error.text);
-      if (event.kind === "log") history.push(JSON.parse(event.text) as Entry);
+      if (event.kind === "log") history.push(JSON.parse(event.text) as HistoryLine);
     },
   });
   const story = async (): Promise<void> => {
@@ -119,5 +123,5 @@ test.each([
     if (/^[a-z]/.test(word)) return ["set", count++, ...word.split(":")];
     return [word.startsWith("-") ? "clear" : "run", Math.abs(Number(word))];
   });
-  expect(forbiddenIn(history as Entry[])).toBe(expected);
+  expect(forbiddenIn(history as HistoryLine[])).toBe(expected);
 });

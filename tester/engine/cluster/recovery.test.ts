@@ -10,9 +10,9 @@ import {
   state,
   type Behaviour,
   type LoneOptions,
-  type Plan,
+  type ScriptedEffects,
   type Plans,
-  type Story,
+  type LoneStory,
 } from "./lone-cluster.fixture";
 
 /** S0 leads, and applies each command at once. After a restart, S1 applies the first command `afterMs` later, or never. */
@@ -101,9 +101,9 @@ describe("the wait for a recovery", () => {
   interface Case {
     /** The plans of the first boots, and S1's plan after its restart. */
     plans: Plans;
-    again?: Plan;
+    again?: ScriptedEffects;
     /** Runs alongside the wait. */
-    meanwhile?: Story;
+    meanwhile?: LoneStory;
     options?: () => LoneOptions;
   }
 
@@ -126,14 +126,14 @@ describe("the wait for a recovery", () => {
     return [unmet ? `${unmet.servers.join()}: ${unmet.expected}` : standing, lone.cluster.nowMs - 10];
   }
 
-  const LEADS: Plan = [[1, apply(1, "a"), state(0, true)]];
+  const LEADS: ScriptedEffects = [[1, apply(1, "a"), state(0, true)]];
   const LATE = "1: S1 catches up with S0 (index 1) within 10000 ms";
   const views = (...atMs: number[]): Plans => ({
     0: [...LEADS, ...atMs.map((ms, i) => [10 + ms, state(i + 1, true)] as const)],
     2: atMs.map((ms, i) => [10 + ms, state(i + 1, false)]),
   });
   const cutsOff =
-    (id: number): Story =>
+    (id: number): LoneStory =>
     (cluster) =>
       cluster.sleep(500).then(() => cluster.disconnect(id));
 

@@ -1,7 +1,7 @@
-import { apply, LoneCluster, planned, playExactly, type Plan } from "./lone-cluster.fixture";
+import { apply, LoneCluster, planned, playExactly, type ScriptedEffects } from "./lone-cluster.fixture";
 
 /** Returns a plan that applies entries 1 to `count`. */
-function applies(count: number): Plan {
+function applies(count: number): ScriptedEffects {
   return [[1, ...Array.from({ length: count }, (_, i) => apply(i + 1, `x${i + 1}`))]];
 }
 
@@ -104,7 +104,7 @@ test.each(["pause", "crash"] as const)(
 );
 
 test("a snapshot must be of an applied index that no other snapshot covers", async () => {
-  const plan: Plan = [
+  const plan: ScriptedEffects = [
     [1, apply(1, "a"), ["applySnapshot", 1, 1, "s"]],
     [10, apply(2, "b"), apply(3, "c")],
   ];

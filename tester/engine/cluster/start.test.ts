@@ -1,5 +1,5 @@
 /** Tests how the tester calls `start`, including one that blocks, as it may in Go. */
-import { planned, playExactly, started, type Plan } from "./lone-cluster.fixture";
+import { planned, playExactly, started, type ScriptedEffects } from "./lone-cluster.fixture";
 
 const MAY_WAIT = { mailbox: { mayWait: true } } as const;
 
@@ -33,7 +33,7 @@ describe.each([{}, MAY_WAIT])("with the options %j", (options) => {
   });
 });
 
-test.each<[string, Plan, (number | undefined)[], number[], number]>([
+test.each<[string, ScriptedEffects, (number | undefined)[], number[], number]>([
   [
     "never overlap",
     [

@@ -1,14 +1,14 @@
 /** Tests when a demand doesn't apply: after shrinking, after an election, or in a protocol that differs from Raft. */
 import { unmet, type DemandStory } from "./demands.fixture";
-import { apply, skippableSteps, started, state, type Plan, type Plans } from "./lone-cluster.fixture";
+import { apply, skippableSteps, started, state, type ScriptedEffects, type Plans } from "./lone-cluster.fixture";
 
-const LEADS: Plan = [[1, state(1, true)]];
-const DEPOSED: Plan = [...LEADS, [50, state(2, false)]];
-const APPLIES: Plan = [[1, apply(1, "a")]];
+const LEADS: ScriptedEffects = [[1, state(1, true)]];
+const DEPOSED: ScriptedEffects = [...LEADS, [50, state(2, false)]];
+const APPLIES: ScriptedEffects = [[1, apply(1, "a")]];
 
 describe("in an edited run", () => {
   const ALL = "f1 c1 w1 s3";
-  test.each<[string, string, Plan, DemandStory]>([
+  test.each<[string, string, ScriptedEffects, DemandStory]>([
     ["calm", "c1 w1", LEADS, (demands) => demands.calm(9)],
     ["keeps", "c1 w1", [], (demands) => demands.keeps(0, 9)],
     ["applied", "c1", [], (demands) => demands.applied(1)],
@@ -65,7 +65,7 @@ describe("in an edited run", () => {
 });
 
 describe("under a service, applied", () => {
-  const ELECTED: Plan = [[9_999, state(2, true)]];
+  const ELECTED: ScriptedEffects = [[9_999, state(2, true)]];
   const KNOWING = { 0: [...APPLIES, ...DEPOSED], 1: [...APPLIES, ...ELECTED] };
   const applied = (plans: Plans) => unmet(plans, (demands) => demands.applied(1), { role: "kv" });
 
@@ -102,7 +102,7 @@ describe("under a service, applied", () => {
   });
 });
 
-test.each<[string, Plan, boolean, string | undefined]>([
+test.each<[string, ScriptedEffects, boolean, string | undefined]>([
   ["keeps leading", LEADS, true, "agreement"],
   ["rejected the command", LEADS, false, undefined],
   ["steps down", [...LEADS, [50, state(1, false)]], true, undefined],

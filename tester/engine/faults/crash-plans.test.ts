@@ -1,4 +1,4 @@
-import { LoneCluster, planned, type Effect } from "../cluster/lone-cluster.fixture";
+import { LoneCluster, planned, type EffectFields } from "../cluster/lone-cluster.fixture";
 import type { Effect as RealmEffect } from "../cluster/process";
 import { Randomness } from "../sim/random";
 import {
@@ -77,7 +77,7 @@ test("every kind of crash plan is sometimes chosen", () => {
 });
 
 test("a save before the crash is on disk, and later effects are dropped", async () => {
-  const effects: Effect[] = [
+  const effects: EffectFields[] = [
     ["save", "new", undefined],
     ["send", 1, 1, "Raft.x", "null"],
   ];

@@ -27,7 +27,7 @@ const KINDS = [
   "heal",
 ] as const;
 const CRASHES = ["crash", "crash mid-event", "crash after commit", "crash all"] as const;
-type Kind = (typeof KINDS)[number] | (typeof CRASHES)[number];
+type SwarmKind = (typeof KINDS)[number] | (typeof CRASHES)[number];
 
 /** The faults that `swarm` injects even if `crashes` is off. List them in a scenario's `faults`. */
 export const SWARM_FAULTS = [
@@ -88,7 +88,7 @@ export async function swarm(target: Cluster, options: SwarmOptions): Promise<voi
 }
 
 /** Chooses the kinds of fault for one run. If crashes are enabled, at least one kind of crash is included. */
-function drawKinds({ dice }: ClusterEngine, { crashes = false }: SwarmOptions): readonly Kind[] {
+function drawKinds({ dice }: ClusterEngine, { crashes = false }: SwarmOptions): readonly SwarmKind[] {
   if (!crashes) return dice.sample(KINDS, dice.int(2, KINDS.length));
   const kinds = dice.sample(KINDS, dice.int(0, KINDS.length));
   return [...kinds, ...dice.sample(CRASHES, dice.int(1, CRASHES.length))];
@@ -136,7 +136,7 @@ export async function endCrashes(cluster: ClusterEngine): Promise<void> {
 
 async function inject(
   cluster: ClusterEngine,
-  kind: Exclude<Kind, "crash after commit">,
+  kind: Exclude<SwarmKind, "crash after commit">,
   requests: readonly Message[],
 ): Promise<void> {
   const { dice } = cluster;

@@ -23,7 +23,7 @@ export interface Nodes {
   held(): void | Promise<void>;
 }
 
-interface Call {
+interface PendingCall {
   readonly number: number;
   readonly from: NodeId;
   readonly incarnation: number;
@@ -35,7 +35,7 @@ interface Call {
 }
 
 interface Handling {
-  readonly call: Call;
+  readonly call: PendingCall;
   /** The request's number on its link. */
   readonly number: number;
 }
@@ -46,7 +46,7 @@ export class Calls implements Receiver {
   /** The number of requests sent so far, and the total size of all requests and replies. */
   rpcs = 0;
   bytes = 0;
-  private readonly calls = new Map<number, Call>();
+  private readonly calls = new Map<number, PendingCall>();
   private readonly handling = new Map<number, Handling>();
   lastCall = 0;
   private lastRequest = 0;
@@ -67,7 +67,16 @@ export class Calls implements Receiver {
   send(from: NodeId, incarnation: number, to: NodeId, method: string, args: JsonText): number {
     const number = ++this.lastCall;
     const deadlineUs = this.sim.nowUs + CALL_DEADLINE_MS * 1_000;
-    const call: Call = { number, from, incarnation, to, method, deadlineUs, deadline: undefined, settled: false };
+    const call: PendingCall = {
+      number,
+      from,
+      incarnation,
+      to,
+      method,
+      deadlineUs,
+      deadline: undefined,
+      settled: false,
+    };
     call.deadline = this.sim.at(deadlineUs, () => this.expire(call));
     this.calls.set(number, call);
     this.rpcs++;
@@ -147,12 +156,12 @@ export class Calls implements Receiver {
     this.settle(call, message.text);
   }
 
-  private settleLater(call: Call, delayUs: number): void {
+  private settleLater(call: PendingCall, delayUs: number): void {
     this.sim.at(Math.min(this.sim.nowUs + delayUs, Math.max(call.deadlineUs, this.sim.nowUs)), () => this.expire(call));
   }
 
   /** Settles the call without a reply, unless it has already settled. */
-  private expire(call: Call): void {
+  private expire(call: PendingCall): void {
     if (call.settled) return;
     if (this.nodes.incarnation(call.from) === call.incarnation) {
       this.record({ kind: "noreply", server: call.from, to: call.to, call: call.number });
@@ -162,12 +171,12 @@ export class Calls implements Receiver {
     }
   }
 
-  private settle(call: Call, reply: JsonText | undefined): void {
+  private settle(call: PendingCall, reply: JsonText | undefined): void {
     this.close(call);
     this.nodes.settle(call.from, call.number, reply);
   }
 
-  private close(call: Call): void {
+  private close(call: PendingCall): void {
     call.settled = true;
     if (call.deadline !== undefined) this.sim.cancel(call.deadline);
     this.calls.delete(call.number);

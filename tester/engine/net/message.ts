@@ -1,8 +1,8 @@
-import type { JsonText, NodeId, Part } from "../trace/event";
+import type { JsonText, NodeId, RpcPart } from "../trace/event";
 
 /** A request or a reply in transit. */
 export interface Message {
-  readonly part: Part;
+  readonly part: RpcPart;
   readonly from: NodeId;
   readonly to: NodeId;
   /** The call's number, unique in the run. */
@@ -28,7 +28,7 @@ export interface Message {
 export interface Selector {
   from?: NodeId | readonly NodeId[] | undefined;
   to?: NodeId | readonly NodeId[] | undefined;
-  part?: Part | "answer";
+  part?: RpcPart | "answer";
   /** A method name such as `"Raft.appendEntries"`. Use it only for steering: no verdict may depend on a submission's names. */
   method?: string;
   /** An additional condition on the message. */

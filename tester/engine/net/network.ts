@@ -1,6 +1,6 @@
 import type { Randomness, Stream } from "../sim/random";
 import type { Clock } from "../sim/simulator";
-import type { JsonText, LossReason, NodeId, Part } from "../trace/event";
+import type { JsonText, LossReason, NodeId, RpcPart } from "../trace/event";
 import type { Recorder } from "../trace/trace";
 import type { Edits } from "../trace/edits";
 import { fateOf, type Fate } from "./fate";
@@ -81,7 +81,7 @@ export class Network {
     this.priorities = edit && new Priorities(edit);
   }
 
-  send(part: Part, from: NodeId, to: NodeId, call: number, method: string, text: JsonText): void {
+  send(part: RpcPart, from: NodeId, to: NodeId, call: number, method: string, text: JsonText): void {
     const number = this.link(from, to).sent++;
     const fate = this.draw(from, to, number);
     const sentAtUs = this.sim.nowUs;

@@ -234,7 +234,7 @@ function isMembersName(node: ts.Identifier): boolean {
 }
 
 /** Checks the source files of one program. */
-class Judge {
+class SourceChecker {
   readonly found: Uncaptured[] = [];
   private readonly checker: ts.TypeChecker;
 
@@ -458,7 +458,7 @@ export function uncapturedIn(files: readonly string[], root: string): Uncaptured
   };
   const host = parseOnce(ts.createCompilerHost(options), (path) => path.includes("/node_modules/"));
   const program = ts.createProgram(files, options, host);
-  const judge = new Judge(program, root);
+  const judge = new SourceChecker(program, root);
   for (const file of files) judge.judge(program.getSourceFile(file)!);
   return judge.found;
 }

@@ -22,7 +22,7 @@ const KEPT_MAX = 24;
 export class QuickJSProgram implements Bootable {
   private readonly reader: EffectReader;
   /** The kit's script and the submission's, compiled once. */
-  private readonly scripts: Scripts;
+  private readonly scripts: Bytecodes;
   /** The realms that were loaded before the run. */
   private readonly kept: QuickJSRealm[] = [];
   private used = 0;
@@ -60,7 +60,7 @@ export class QuickJSProgram implements Bootable {
   }
 }
 
-type Scripts = readonly [inside: Uint8Array, submission: Uint8Array];
+type Bytecodes = readonly [inside: Uint8Array, submission: Uint8Array];
 
 /** The entry points that the code inside the realm exposes to its host (inside/main.ts). */
 const ENTRY_POINTS = [
@@ -84,7 +84,7 @@ class QuickJSRealm implements Mailbox {
 
   constructor(
     private readonly engine: QuickJSEngine,
-    [inside, submission]: Scripts,
+    [inside, submission]: Bytecodes,
     private readonly reader: EffectReader,
   ) {
     const { vm } = engine;

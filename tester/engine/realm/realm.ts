@@ -10,11 +10,11 @@ import { EffectReader } from "./effect-reader";
 import { INSIDE_NAME, SUBMISSION_NAME, TAKE_ENTRY_POINTS } from "./entries";
 import { kitRoot } from "../../base/kit-root";
 import type { Bootable, Effect, EventIn, Mailbox } from "./mailbox";
-import type { Field } from "./wire";
+import type { WireField } from "./wire";
 
 /** The entry points that the code inside the realm exposes to its host (inside/main.ts). The host passes only primitives. */
 interface EntryPoints {
-  deliver(nowUs: number, kind: Field, a: Field, b: Field, c: Field, d: Field): void;
+  deliver(nowUs: number, kind: WireField, a: WireField, b: WireField, c: WireField, d: WireField): void;
   /** Returns the number of effects in the outbox. */
   collect(): unknown;
   outbox: Readonly<Record<number, unknown>>;
@@ -82,7 +82,7 @@ export class Realm implements Mailbox {
     // The stack writer stays installed until `collect`, because the event's microtasks run after this function returns.
     lendStackWriter(this.entryPoints.writeStack);
     const { deliver } = this.entryPoints;
-    const fields: readonly Field[] = event;
+    const fields: readonly WireField[] = event;
     deliver(nowUs, fields[0], fields[1], fields[2], fields[3], fields[4]);
   }
 

@@ -35,7 +35,7 @@ const METHOD = /^[^\s.\p{C}]+$/u;
 /** The server class that api.ts declares. RPCs may name it even without a service, so the error can say that it is missing. */
 export const USUAL_SERVER = "KVServer";
 
-export type Field = string | number | boolean | undefined;
+export type WireField = string | number | boolean | undefined;
 
 /** Whether `method` is a valid RPC name such as `"Raft.x"`, whose class is the replica or one of the service's servers. */
 export function isMethod(method: string, replica: string, servers: readonly string[]): boolean {

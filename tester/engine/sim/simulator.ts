@@ -2,7 +2,7 @@ import { outsideMicrotasks } from "../../base/platform/end-of-event";
 import { DueQueue, type Due } from "./queue";
 
 /** A scheduled callback. It returns a promise if other code must run before the next event. */
-type Action = () => void | Promise<void>;
+type ScheduledAction = () => void | Promise<void>;
 
 /** The number of events after which the simulator yields, so that the process can handle signals and I/O. */
 const EVENTS_IN_A_ROW = 256;
@@ -18,7 +18,7 @@ export class Scheduled implements Due {
   constructor(
     readonly atUs: number,
     readonly order: number,
-    public action: Action | undefined,
+    public action: ScheduledAction | undefined,
   ) {}
 }
 
@@ -38,7 +38,7 @@ export class Simulator {
   private readonly queue = new DueQueue<Scheduled>();
 
   /** Schedules `action` at `atUs`, which must not be in the past. Ties run in the order in which they were scheduled. */
-  at(atUs: number, action: Action): Scheduled {
+  at(atUs: number, action: ScheduledAction): Scheduled {
     if (!Number.isSafeInteger(atUs) || atUs < this.nowUs) {
       throw new Error(`an event can't be scheduled at ${atUs} µs: the current time is ${this.nowUs} µs`);
     }
@@ -47,7 +47,7 @@ export class Simulator {
     return scheduled;
   }
 
-  after(delayUs: number, action: Action): Scheduled {
+  after(delayUs: number, action: ScheduledAction): Scheduled {
     return this.at(this.nowUs + delayUs, action);
   }
 

@@ -114,18 +114,18 @@ const FORMS: Readonly<Record<Edit["kind"], string>> = {
   continuation: "q{n}.{draw}.{names}{only}",
 };
 
-interface Field {
+interface EditField {
   pattern: RegExp;
   read(text: string): unknown;
   write(value: unknown): string;
 }
 
-const NUMBER: Field = { pattern: /\d+/, read: Number, write: String };
+const NUMBER: EditField = { pattern: /\d+/, read: Number, write: String };
 const NUMBERS = { read: (text: string) => text.split("-").map(Number), write: (all: number[]) => all.join("-") };
 const NAME = "[a-z][a-z-]{0,39}";
 
 /** The fields that aren't a single number. */
-const FIELDS: Readonly<Record<string, Field | undefined>> = {
+const FIELDS: Readonly<Record<string, EditField | undefined>> = {
   range: { pattern: /\d+(?:-\d+)?/, ...NUMBERS },
   members: { pattern: /\d+(?:-\d+)*/, ...NUMBERS },
   names: {
@@ -142,7 +142,7 @@ const FIELDS: Readonly<Record<string, Field | undefined>> = {
 };
 
 const FIELD = /\{(\w+)\}/g;
-const fieldOf = (name: string): Field => FIELDS[name] ?? NUMBER;
+const fieldOf = (name: string): EditField => FIELDS[name] ?? NUMBER;
 
 const PATTERNS = Object.entries(FORMS).map(([kind, form]) => {
   const source = form

@@ -37,7 +37,7 @@ export interface MessageWords {
 }
 
 /** The descriptions of one kind of event. If a form is missing, views that use that form don't show the event. */
-interface Words<Event> {
+interface EventWords<Event> {
   /** A short label next to a node's lane in a diagram, such as `= index 4`. */
   label?: (event: Event, describer: EventDescriber) => string;
   /** A line in the node's column of a log. It has the event's full content, but not the node's name. */
@@ -46,7 +46,7 @@ interface Words<Event> {
   sentence?: (event: Event, describer: EventDescriber) => string | undefined;
 }
 
-type Vocabulary = { readonly [K in EventData["kind"]]: Words<EventOf<K>> };
+type EventVocabulary = { readonly [K in EventData["kind"]]: EventWords<EventOf<K>> };
 
 const TESTERS = {
   label: ({ text }: { text: string }) => text,
@@ -54,13 +54,13 @@ const TESTERS = {
   sentence: ({ text }: { text: string }) => `tester: ${text}`,
 };
 
-const METHOD_CALL: Words<MethodCalled> = {
+const METHOD_CALL: EventWords<MethodCalled> = {
   label: (event) => brief(formatMethodCall(event), 32),
   line: formatMethodCall,
   sentence: (event, { name }) => `tester: ${brief(formatMethodCall(event))} on ${name(event.server)}`,
 };
 
-const VOCABULARY: Vocabulary = {
+const VOCABULARY: EventVocabulary = {
   ...perMethod(() => METHOD_CALL),
   run: {
     label: ({ lab, scenario, seed }) => `${lab}/${scenario}, seed ${seed}`,
@@ -258,6 +258,6 @@ export class EventDescriber {
   }
 }
 
-function wordsFor({ kind }: TraceEvent): Words<TraceEvent> {
-  return VOCABULARY[kind] as Words<TraceEvent>;
+function wordsFor({ kind }: TraceEvent): EventWords<TraceEvent> {
+  return VOCABULARY[kind] as EventWords<TraceEvent>;
 }

@@ -51,7 +51,7 @@ interface RunFacts {
 }
 
 /** Which of an RPC's two messages this is. */
-export type Part = "request" | "reply";
+export type RpcPart = "request" | "reply";
 
 /** Why a message didn't arrive. */
 export type LossReason =
@@ -186,9 +186,9 @@ export type EventData =
   /** The caller sends a request. */
   | { kind: "send"; server: NodeId; to: NodeId; call: number; method: string; args: JsonText }
   /** A message didn't arrive. */
-  | { kind: "lose"; call: number; part: Part; from: NodeId; to: NodeId; why: LossReason }
+  | { kind: "lose"; call: number; part: RpcPart; from: NodeId; to: NodeId; why: LossReason }
   /** The network holds back a message, because the scenario asked it to with `hold`. */
-  | { kind: "held"; call: number; part: Part; from: NodeId; to: NodeId }
+  | { kind: "held"; call: number; part: RpcPart; from: NodeId; to: NodeId }
   /** A request reaches its handler. `copy` is 0 for the original, and otherwise the number of the duplicate. */
   | { kind: "deliver"; server: NodeId; from: NodeId; call: number; copy: number }
   /** The handler sends its reply. */

@@ -46,11 +46,13 @@ export const REPLICA_METHODS = {
 /** The methods whose calls are events. Each name is also an event kind in traces and in the mailbox. */
 export type CalledMethod = Exclude<keyof typeof REPLICA_METHODS, "getState">;
 
-type Forms<Takes extends readonly MethodParameter[]> = { -readonly [I in keyof Takes]: ArgumentForms[Takes[I][1]] };
+type FormsOfArguments<Takes extends readonly MethodParameter[]> = {
+  -readonly [I in keyof Takes]: ArgumentForms[Takes[I][1]];
+};
 
 /** A call in the mailbox: `["snapshot", 7, "…"]`. */
 export type MethodCall = {
-  [Name in CalledMethod]: [kind: Name, ...Forms<(typeof REPLICA_METHODS)[Name]["takes"]>];
+  [Name in CalledMethod]: [kind: Name, ...FormsOfArguments<(typeof REPLICA_METHODS)[Name]["takes"]>];
 }[CalledMethod];
 
 /** A call in a trace: `{ kind: "snapshot", server: 0, index: 7, snapshot: "…" }`. */

@@ -1,10 +1,10 @@
 /** Creates the first event of a trace, for tests. */
 import { TRACE_FORMAT, type EventData } from "./event";
 
-type Run = Extract<EventData, { kind: "run" }>;
+type RunEventData = Extract<EventData, { kind: "run" }>;
 
 /** Returns a `run` event for three Raft servers. `fields` overrides the defaults. */
-export function runEvent(fields: Partial<Run> = {}): Run {
+export function runEvent(fields: Partial<RunEventData> = {}): RunEventData {
   return {
     kind: "run",
     format: TRACE_FORMAT,

@@ -2,13 +2,13 @@
 import type { JsonText, NodeId } from "../../engine/trace/event";
 import type { Promised, SlotCommand } from "../../protocols/px/message";
 
-interface Moment {
+interface BootEvent {
   incarnation: number;
   n: number;
 }
 
 /** A command that a server accepted. A leader's own proposal counts only if there would be no majority without the leader. */
-export interface Acceptance extends Moment {
+export interface Acceptance extends BootEvent {
   ballot: number;
   command: JsonText;
   verb: "accepted" | "decided";
@@ -23,7 +23,7 @@ export class Acceptor {
   /** The highest ballot with which this server proposed a command for each slot. It may have accepted its own proposal. */
   readonly proposed = new Map<number, number>();
 
-  promises(ballot: number, { incarnation, n }: Moment): void {
+  promises(ballot: number, { incarnation, n }: BootEvent): void {
     if (ballot > this.promised.ballot) this.promised = { ballot, incarnation, n };
   }
 

@@ -5,19 +5,19 @@ import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import { Findings } from "../finding";
 import { Acceptor } from "./acceptor";
 import { Candidacy } from "./candidacy";
-import { replyOf, requestOf, type Promised, type Reply, type PaxosRequest } from "../../protocols/px/message";
-import type { RuleName } from "./rule";
+import { replyOf, requestOf, type Promised, type PaxosReply, type PaxosRequest } from "../../protocols/px/message";
+import type { PaxosRuleName } from "./rule";
 
-interface Call {
+interface PaxosCall {
   send: EventOf<"send">;
   request: PaxosRequest;
   /** The replies. A duplicated request has several, and the sender may have received any of them. */
-  answers: Reply[];
+  answers: PaxosReply[];
   /** The events at which the request arrived. A handler that replies later is bound only by promises made before then. */
   arrivals: number[];
 }
 
-interface Seen {
+interface SeenPaxosServer {
   incarnation: number;
   bootedAt: number;
   acceptor: Acceptor;
@@ -28,9 +28,9 @@ interface Seen {
   decided: number;
 }
 
-export class Watch {
-  readonly findings: Findings<RuleName>;
-  readonly calls = new Map<number, Call>();
+export class PaxosWatch {
+  readonly findings: Findings<PaxosRuleName>;
+  readonly calls = new Map<number, PaxosCall>();
   /** The servers known to have accepted each proposal, keyed by `ballot slot`. */
   private readonly acceptors = new Map<string, Set<NodeId>>();
   /** The first apply event for each slot. */
@@ -39,7 +39,7 @@ export class Watch {
   readonly refused = new Map<NodeId, { ballot: number; higher: number }>();
   /** The number of replica messages that can't be read. */
   unread = 0;
-  private readonly seen: Seen[];
+  private readonly seen: SeenPaxosServer[];
   /** The proposed commands, keyed by `ballot slot`. */
   private readonly proposals = new Map<string, string>();
   private readonly proposers = new Map<string, NodeId>();
@@ -188,7 +188,7 @@ export class Watch {
     this.findings.add(rule, event, [server], what, { index: omitted.slot, ranAt: this.lostAt(server, omitted) });
   }
 
-  private accepts(event: EventOf<"answer">, ballot: number, reply: Reply): void {
+  private accepts(event: EventOf<"answer">, ballot: number, reply: PaxosReply): void {
     const { server } = event;
     const { acceptor, incarnation } = this.seen[server];
     if (acceptor.promised.ballot <= ballot) return;
@@ -212,7 +212,7 @@ export class Watch {
 
   private accepted(
     { from }: EventOf<"return">,
-    call: Call,
+    call: PaxosCall,
     { ballot, proposals }: PaxosRequest & { kind: "accept" },
   ): void {
     if (!call.answers.some(({ promised }) => promised <= ballot)) {

@@ -1,14 +1,14 @@
 /** Explains a failed run of Multi-Paxos. */
 import { messageWords } from "../../protocols/px/message-words";
 import { watchExplainer } from "../watch-explainer";
-import { Watch } from "./detector";
+import { PaxosWatch } from "./detector";
 import { suspicions } from "./hints";
 import { RULES } from "./rule";
 
 export const { diagnose, brokenRules } = watchExplainer({
   rules: RULES,
   words: messageWords,
-  Watch,
+  Watch: PaxosWatch,
   hints: suspicions,
   hidden: ({ unread }) =>
     unread === 0 ? [] : ["The tester can't read some messages, because their fields differ from those in starter/px."],

@@ -4,15 +4,15 @@ import type { Finding } from "../finding";
 import { COMMAND_DEMANDS, isAboutProgress } from "../ranking";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import { behaviors } from "../../protocols/px/behaviors";
-import { leadersAtEnd, RECENT_US, type RunView } from "../run-view";
+import { leadersAtEnd, RECENT_US, type TraceView } from "../run-view";
 import { serviceHints } from "../service/hints";
 import { sentForeignSnapshot } from "../foreign-snapshot";
 import { lastLifeOf } from "../watch-explainer";
-import { RULES, type RuleName } from "./rule";
-import type { Watch } from "./detector";
+import { RULES, type PaxosRuleName } from "./rule";
+import type { PaxosWatch } from "./detector";
 
 /** The rule that each law or demand suggests, without further evidence. */
-const LAWS: { readonly [law: string]: RuleName } = {
+const LAWS: { readonly [law: string]: PaxosRuleName } = {
   "index-of-start": "start-keeps-its-word",
   "start-keeps-its-promise": "start-keeps-its-word",
   "applied-in-order": "applied-once-in-order",
@@ -28,11 +28,11 @@ const LAWS: { readonly [law: string]: RuleName } = {
 /** We suspect dueling proposers if a run ends without a leader, and this many ballots began in its last `RECENT_US`. */
 const DUEL = 5;
 
-export function suspicions(run: RunView, violation: Violation, watch: Watch): Finding<RuleName>[] {
+export function suspicions(run: TraceView, violation: Violation, watch: PaxosWatch): Finding<PaxosRuleName>[] {
   const { events } = run;
   const { n, atUs, servers, what } = violation;
   const law = what === behaviors.compaction.what ? "state-size" : violation.law;
-  const hint = (rule: RuleName, who: NodeId[], words: string): Finding<RuleName>[] => {
+  const hint = (rule: PaxosRuleName, who: NodeId[], words: string): Finding<PaxosRuleName>[] => {
     return [{ rule, n, atUs, servers: who, what: words, isHint: true }];
   };
   const ofService = serviceHints(run, violation, RULES);
@@ -66,7 +66,7 @@ export function suspicions(run: RunView, violation: Violation, watch: Watch): Fi
 /** Finds a server that doesn't run for leader, although every request that it receives has a ballot below its promise. */
 function followsOldBallots(
   events: readonly TraceEvent[],
-  watch: Watch,
+  watch: PaxosWatch,
   untilUs: number,
 ): { server: NodeId; what: string } | undefined {
   const promised = new Map(events.flatMap((event) => (event.kind === "state" ? [[event.server, event.term]] : [])));
@@ -87,7 +87,7 @@ function followsOldBallots(
 }
 
 /** Returns the server that claims to be leader at the end. A server whose recent messages reached no one doesn't count. */
-function lastLeader(events: readonly TraceEvent[], watch: Watch, untilUs: number): EventOf<"state"> | undefined {
+function lastLeader(events: readonly TraceEvent[], watch: PaxosWatch, untilUs: number): EventOf<"state"> | undefined {
   const heard = events.filter((event) => event.kind === "deliver" && event.atUs > untilUs - RECENT_US);
   const isHeard = ({ server }: EventOf<"state">): boolean =>
     heard.some((event) => event.kind === "deliver" && watch.calls.get(event.call)?.send.server === server);
@@ -100,10 +100,10 @@ function lastLeader(events: readonly TraceEvent[], watch: Watch, untilUs: number
 function stuckUnder(
   leader: EventOf<"state">,
   events: readonly TraceEvent[],
-  watch: Watch,
+  watch: PaxosWatch,
   { law, servers }: Violation,
-  hint: (rule: RuleName, who: NodeId[], words: string) => Finding<RuleName>[],
-): Finding<RuleName>[] {
+  hint: (rule: PaxosRuleName, who: NodeId[], words: string) => Finding<PaxosRuleName>[],
+): Finding<PaxosRuleName>[] {
   const { server, term } = leader;
   const leads = `${watch.findings.name(server)} leads with ballot ${term}`;
   const refused = watch.refused.get(server);
@@ -131,7 +131,7 @@ function stuckUnder(
 }
 
 /** Returns the slots for which a leader has made a proposal with its current ballot. */
-function slotsOf({ server, term }: EventOf<"state">, watch: Watch): number[] {
+function slotsOf({ server, term }: EventOf<"state">, watch: PaxosWatch): number[] {
   return [...watch.calls.values()].flatMap(({ send, request }) => {
     const isIts = send.server === server && request.kind === "accept" && request.ballot === term;
     return isIts ? request.proposals.map(({ slot }) => slot) : [];

@@ -93,4 +93,4 @@ export const RULES = {
   "messages-in-measure": rule("", "a server resends a message only when needed, and waits between retries"),
 } satisfies Record<string, Rule>;
 
-export type RuleName = keyof typeof RULES;
+export type PaxosRuleName = keyof typeof RULES;

@@ -6,7 +6,7 @@ import { withoutHabits } from "./confirming/habits";
 import { detectorsFor } from "./detectors/detectors";
 import type { Broken, Explanation } from "../diagnosis";
 import { brokenFrom } from "../finding";
-import { Findings, type Finding } from "./findings";
+import { RaftFindings, type RaftFinding } from "./findings";
 import { hiddenIn } from "./unreadable-parts";
 import { COMMAND_DEMANDS, isAboutProgress, ranked } from "../ranking";
 import { messageWordsIn } from "./message-words";
@@ -54,7 +54,7 @@ export function brokenRules(events: readonly TraceEvent[]): Broken[] {
 }
 
 /** Turns the violation of a server that acts after kill() into a finding. The detectors ignore killed servers. */
-function afterKill({ events }: World, { law, n, atUs, servers, what }: Violation): Finding[] {
+function afterKill({ events }: World, { law, n, atUs, servers, what }: Violation): RaftFinding[] {
   const kill = events.find((event) => event.kind === "kill" && event.server === servers[0]);
   if (law !== "killed-is-silent" || kill === undefined) return [];
   return [{ rule: "silent-when-killed", n, atUs, servers, what: what.replace(/\.$/, ""), ranAt: [n, kill.n] }];
@@ -67,7 +67,7 @@ const ELECTION_US = 5_000_000;
 const LIVENESS_RULES: readonly RuleName[] = [ELECTION_TIMING_RULE, "requests-are-answered"];
 
 /** Whether a finding can have led to the violation. */
-function matters(finding: Finding, { events }: World, violation: Violation): boolean {
+function matters(finding: RaftFinding, { events }: World, violation: Violation): boolean {
   const { rule, n, provenBy } = finding;
   if (provenBy !== undefined && (provenBy !== violation.law || n !== violation.n)) return false;
   if (LIVENESS_RULES.includes(rule)) return isAboutProgress(violation) || violation.law === "submission";
@@ -92,7 +92,7 @@ function isSteady(events: readonly TraceEvent[], { atUs }: Violation): boolean {
 }
 
 /** Whether a mistake had any effect. A missing save matters only if the server then crashes. */
-function hadEffect({ rule, servers, n, isMissed: isKnown }: Finding, events: readonly TraceEvent[]): boolean {
+function hadEffect({ rule, servers, n, isMissed: isKnown }: RaftFinding, events: readonly TraceEvent[]): boolean {
   return rule !== "saved-before-answered" || isKnown === true || isMissed(events, servers[0], n);
 }
 
@@ -102,9 +102,9 @@ function isMissed(events: readonly TraceEvent[], server: NodeId, n: number): boo
   return events.slice(n + 1).find(isEnd)?.kind === "crash";
 }
 
-function look(events: readonly TraceEvent[]): { world: World; findings: Findings } {
+function look(events: readonly TraceEvent[]): { world: World; findings: RaftFindings } {
   const world = new World(events);
-  const findings = new Findings(world.servers);
+  const findings = new RaftFindings(world.servers);
   world.show(detectorsFor(findings));
   return { world, findings };
 }

@@ -2,6 +2,6 @@
 import * as general from "../finding";
 import type { RuleName } from "./rule";
 
-export type Finding = general.Finding<RuleName>;
+export type RaftFinding = general.Finding<RuleName>;
 
-export class Findings extends general.Findings<RuleName> {}
+export class RaftFindings extends general.Findings<RuleName> {}

@@ -1,10 +1,10 @@
-import type { Finding } from "./findings";
+import type { RaftFinding } from "./findings";
 import { originsOf } from "./origins";
 import type { RuleName } from "./rule";
 import { TraceBuilder } from "./trace-builder.fixture";
 import { World } from "./world";
 
-function finding(rule: RuleName, term: number, n = 1): Finding {
+function finding(rule: RuleName, term: number, n = 1): RaftFinding {
   return { rule, term, servers: [0], n, atUs: 0, what: "" };
 }
 
@@ -22,7 +22,7 @@ test("log bugs and findings from another term aren't blamed for two leaders", ()
 test("a double vote that elected no second leader isn't blamed for a changed log", () => {
   const stage = new TraceBuilder();
   stage.state(0, 2, "leader");
-  const oldVote: Finding = finding("no-vote-unasked", 1);
+  const oldVote: RaftFinding = finding("no-vote-unasked", 1);
   const found = [
     oldVote,
     finding("one-vote-a-term", 1),

@@ -1,6 +1,6 @@
 import type { Violation } from "../../laws/violation";
 import { isAboutProgress } from "../ranking";
-import type { Finding } from "./findings";
+import type { RaftFinding } from "./findings";
 import type { RuleName } from "./rule";
 import type { World } from "./world";
 
@@ -57,7 +57,7 @@ const OF_ONE_SERVER = ["terms-never-go-back", "applied-in-order"];
 const WITHOUT_TERMS = ["applied-in-order", "snapshots-cover-what-was-applied", "submission"];
 
 /** Drops the findings that can't have led to the violation. A program may have several unrelated bugs. */
-export function originsOf(found: readonly Finding[], world: World, violation: Violation): Finding[] {
+export function originsOf(found: readonly RaftFinding[], world: World, violation: Violation): RaftFinding[] {
   const { law, servers } = violation;
   const possible = allowedByLaw(found, world, violation).filter(isOnTheWayTo(violation, world));
   const own = OF_ONE_SERVER.includes(law) ? possible.filter((each) => each.servers[0] === servers[0]) : [];
@@ -67,7 +67,7 @@ export function originsOf(found: readonly Finding[], world: World, violation: Vi
   return own.length > 0 ? own : possible;
 }
 
-function isOnTheWayTo(violation: Violation, { events }: World): (finding: Finding) => boolean {
+function isOnTheWayTo(violation: Violation, { events }: World): (finding: RaftFinding) => boolean {
   const { law, n } = violation;
   if (WITHOUT_TERMS.includes(law)) return (each) => !losesTermOrVote(each) && !ELECTION_RULES.includes(each.rule);
   if (isAboutProgress(violation)) {
@@ -83,7 +83,7 @@ function isOnTheWayTo(violation: Violation, { events }: World): (finding: Findin
     !each.isStandstill && (index === undefined || !COMMIT_RULES.includes(each.rule) || each.index === index);
 }
 
-function losesTermOrVote({ rule, index }: Finding): boolean {
+function losesTermOrVote({ rule, index }: RaftFinding): boolean {
   return rule === "terms-only-grow" || (rule === "saved-before-answered" && index === undefined);
 }
 
@@ -91,7 +91,7 @@ function losesTermOrVote({ rule, index }: Finding): boolean {
  * Keeps the findings whose rule can explain the law. For a law about elections, it prefers findings in the violation's
  * term, because the same mistake did no harm in other terms.
  */
-function allowedByLaw(found: readonly Finding[], { events }: World, { law, n }: Violation): Finding[] {
+function allowedByLaw(found: readonly RaftFinding[], { events }: World, { law, n }: Violation): RaftFinding[] {
   if (AFTER_ELECTIONS.includes(law))
     return found.filter(({ rule }) => rule !== "no-vote-unasked" && !ONE_VOTE_RULES.includes(rule));
   if (law === "agreement" || law === "operation") return found.filter(({ rule }) => !ONE_VOTE_RULES.includes(rule));

@@ -1,7 +1,7 @@
 /** Drops the findings that are unreliable because a program's terms or indices are inconsistent, as when it hides its no-ops. */
 import { canonical } from "../../engine/trace/canonical";
 import type { EventOf, NodeId } from "../../engine/trace/event";
-import type { Finding } from "./findings";
+import type { RaftFinding } from "./findings";
 import type { SeenEntry } from "./message";
 import type { RuleName } from "./rule";
 import type { World } from "./world";
@@ -30,7 +30,7 @@ const WITHOUT_INDICES: readonly RuleName[] = [
 ];
 
 /** Returns the reliable findings. The code in `reading/` trusts `getState` and `start`, so a bug in either causes false ones. */
-export function comparable(found: readonly Finding[], isRenumbered: boolean): Finding[] {
+export function comparable(found: readonly RaftFinding[], isRenumbered: boolean): RaftFinding[] {
   const ofTerms = found.filter(({ rule }) => rule === "one-current-term");
   if (ofTerms.length > 0) return ofTerms;
   const isOff = isRenumbered || found.some(({ rule }) => rule === "start-keeps-its-word");
@@ -71,11 +71,11 @@ function reportedIndices({ events }: World): Map<string, Set<number>> {
   return reported;
 }
 
-type Stretch = [before: number, entries: readonly SeenEntry[]];
+type LogStretch = [before: number, entries: readonly SeenEntry[]];
 
 /** Returns the entries that were sent or, if none were, each server's last saved log. */
-function logsIn(world: World): Stretch[] {
-  const sent: Stretch[] = [];
+function logsIn(world: World): LogStretch[] {
+  const sent: LogStretch[] = [];
   const saves = new Map<NodeId, EventOf<"save">>();
   for (const event of world.events) {
     const request = event.kind === "send" ? world.readings.messages.requestOf(event.call) : undefined;

@@ -4,9 +4,9 @@ import { fieldsOf } from "../../engine/trace/json-text";
 import { inWords, logWords, plainLabel, type Gist, type Labelled, type Picture } from "../picture";
 import { paperFieldsOf } from "./paper-names";
 import type { Fields } from "./reading/json";
-import { raftServers, type RaftState } from "./server-tracker";
+import { raftServers, type ObservedRaftState } from "./server-tracker";
 
-export const picture: Picture<RaftState> = {
+export const picture: Picture<ObservedRaftState> = {
   protocol: "raft",
   servers: raftServers,
   factsOf(state, nameOf) {

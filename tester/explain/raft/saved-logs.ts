@@ -3,9 +3,9 @@ import { brief } from "../../engine/trace/brief";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import { groupsIn, GroupView } from "../../engine/trace/groups";
 import type { Inspected } from "../../engine/trace/inspected";
-import type { Entry } from "../server-state";
+import type { ObservedEntry } from "../server-state";
 import type { Saved } from "./saved-state";
-import { SNAPSHOT_INDEX, type SavedLog } from "./server-tracker";
+import { SNAPSHOT_INDEX, type SavedLogChange } from "./server-tracker";
 import { World } from "./world";
 
 const COMMAND_MAX = 120;
@@ -58,7 +58,7 @@ function logsIn(events: readonly TraceEvent[]): Inspected[] {
   return found;
 }
 
-function changeOf(before: Saved | undefined, { base, entries }: Saved): SavedLog | undefined {
+function changeOf(before: Saved | undefined, { base, entries }: Saved): SavedLogChange | undefined {
   const old = before?.base === base ? before.entries : undefined;
   let kept = 0;
   const isKept = (i: number): boolean => old?.[i]?.term === entries[i].term && old[i].command === entries[i].command;
@@ -66,6 +66,6 @@ function changeOf(before: Saved | undefined, { base, entries }: Saved): SavedLog
   if (kept === entries.length && kept === old?.length) return undefined;
   const later = entries
     .slice(kept)
-    .map(({ term, command = "" }): Entry => ({ term, command: brief(command, COMMAND_MAX) }));
+    .map(({ term, command = "" }): ObservedEntry => ({ term, command: brief(command, COMMAND_MAX) }));
   return { base, kept, later };
 }

@@ -17,7 +17,7 @@ import type { EventData, NodeId } from "../../engine/trace/event";
 import { parseJson } from "../../engine/trace/json-text";
 import type { Broken } from "../diagnosis";
 import { brokenRules, diagnose } from "./diagnose";
-import { TraceBuilder, type Terms } from "./trace-builder.fixture";
+import { TraceBuilder, type LogTerms } from "./trace-builder.fixture";
 
 /** The named blocks of lines that a script file has defined so far. */
 export type Definitions = Map<string, readonly string[]>;
@@ -64,7 +64,7 @@ class Statement {
   }
 
   /** Parses a list of entry terms, each with an optional command: `log=1,1,2:other`. */
-  log(key: string): Terms {
+  log(key: string): LogTerms {
     return [...this.text(key, "").matchAll(/(\d+)(?::(\{.*?\}|[^,]+))?/g)].map(([, term, command]) =>
       command === undefined ? Number(term) : { term: Number(term), command: valueOf(command) },
     );
@@ -81,7 +81,7 @@ function valueOf(text: string): unknown {
 }
 
 /** Builds a trace from statements, and collects the output of `rules` and `diagnose`. */
-class Player {
+class ScriptPlayer {
   private trace = new TraceBuilder();
   /** Call numbers by the name given with `as=`. The newest call is also stored under the empty name. */
   private readonly calls = new Map<string, number>();
@@ -186,7 +186,7 @@ export function outputOf(lines: readonly string[], definitions: Definitions): st
   const isHead = (line: string): boolean => line.startsWith("variants ");
   const labels = lines.find(isHead)?.slice("variants ".length).split(" | ") ?? [""];
   const output = labels.flatMap((label, nth) => {
-    const player = new Player(definitions);
+    const player = new ScriptPlayer(definitions);
     const choose = (_: string, choices: string): string => {
       if (choices.split("|").length !== labels.length)
         throw new Error(`(${choices}) needs one choice for each variant`);

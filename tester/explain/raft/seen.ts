@@ -29,10 +29,10 @@ export interface SeenCall {
   /** Whether the reply reached the sender. */
   isReturned?: true;
   /** Set once the request has reached its handler. */
-  delivery?: Delivery;
+  delivery?: SeenDelivery;
 }
 
-export interface Delivery {
+export interface SeenDelivery {
   at: EventOf<"deliver">;
   incarnation: number;
   before: ServerSummary;
@@ -44,7 +44,7 @@ export interface Delivery {
 }
 
 /** The part of a node's state that each boot resets. */
-class Volatile {
+class VolatileNode {
   term: number;
   isLeader = false;
   /** Whether the node has saved anything since it booted. */
@@ -73,7 +73,7 @@ class Volatile {
 }
 
 /** The state of one server or clerk, as far as the trace has revealed it. */
-export class Seen extends Volatile implements ServerSummary {
+export class Seen extends VolatileNode implements ServerSummary {
   incarnation = 0;
   /** The event number of the last boot. */
   bootAt = 0;
@@ -99,7 +99,7 @@ export class Seen extends Volatile implements ServerSummary {
 
   boot({ incarnation, n }: EventOf<"boot">): void {
     if (incarnation > 1) this.reportedLog.forget();
-    Object.assign(this, new Volatile(this.disk), { incarnation, bootAt: n, isUp: true });
+    Object.assign(this, new VolatileNode(this.disk), { incarnation, bootAt: n, isUp: true });
   }
 }
 

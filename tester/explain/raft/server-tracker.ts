@@ -4,12 +4,20 @@
  */
 import type { EventOf, JsonText, NodeId, TraceEvent } from "../../engine/trace/event";
 import { fieldsOf } from "../../engine/trace/json-text";
-import { BLANK_STATE, inferred, type Entry, type Known, type Log, type Role, type ServerState } from "../server-state";
+import {
+  BLANK_STATE,
+  inferred,
+  type ObservedEntry,
+  type Known,
+  type Log,
+  type ServerRole,
+  type ObservedState,
+} from "../server-state";
 import { Servers } from "../server-tracker";
 import { paperFieldsOf, withPaperNames } from "./paper-names";
 import type { Fields } from "./reading/json";
 
-export interface RaftState extends ServerState {
+export interface ObservedRaftState extends ObservedState {
   /** Null if the server hasn't voted in this term. */
   votedFor: Known<NodeId | null>;
   /** A leader's nextIndex and matchIndex, as JSON. */
@@ -17,22 +25,22 @@ export interface RaftState extends ServerState {
   matchIndex: Known<JsonText>;
 }
 
-const BLANK: RaftState = { ...BLANK_STATE, votedFor: {}, nextIndex: {}, matchIndex: {} };
+const BLANK: ObservedRaftState = { ...BLANK_STATE, votedFor: {}, nextIndex: {}, matchIndex: {} };
 
 /** Common field names for the last index that a snapshot covers. */
 export const SNAPSHOT_INDEX = ["lastIncludedIndex", "snapshotIndex"] as const;
 
 /** A change to a saved log: the first `kept` entries after index `base` stay, and the entries in `later` follow them. */
-export interface SavedLog {
+export interface SavedLogChange {
   base: number;
   kept: number;
-  later: Entry[];
+  later: ObservedEntry[];
 }
 
 interface Bookkeeping {
   /** The latest values of the fields of the server's Raft object, in this incarnation. */
   fields: Fields;
-  entries: Entry[];
+  entries: ObservedEntry[];
   /** Whether the log starts with a dummy entry, such as one for index 0. */
   hasDummy: boolean | undefined;
   /** The server's last vote, as far as its messages show. */
@@ -42,11 +50,11 @@ interface Bookkeeping {
   savedLog?: Log | undefined;
 }
 
-function roleIn(fields: Fields): Role | undefined {
+function roleIn(fields: Fields): ServerRole | undefined {
   for (const name of ["role", "state", "status"]) {
     const text = fields[name];
     const found = typeof text === "string" && /leader|candidate|follower/i.exec(text);
-    if (found) return found[0].toLowerCase() as Role;
+    if (found) return found[0].toLowerCase() as ServerRole;
   }
   return undefined;
 }
@@ -59,12 +67,12 @@ function voteIn({ votedFor }: Fields): NodeId | null {
   return (integer(votedFor) ?? -1) < 0 ? null : (votedFor as NodeId);
 }
 
-function entryOf(inspected: unknown): Entry {
+function entryOf(inspected: unknown): ObservedEntry {
   const { term, command, index, ...rest } = withPaperNames(typeof inspected === "object" ? { ...inspected } : {});
   return { term: integer(term), command: JSON.stringify(command ?? rest), index: integer(index) };
 }
 
-class RaftServers extends Servers<RaftState> {
+class RaftServers extends Servers<ObservedRaftState> {
   private readonly asides: Bookkeeping[];
   /** The servers' requests by call number, which we need to interpret the replies. */
   private readonly requests = new Map<number, { method: string; args: JsonText }>();
@@ -109,7 +117,7 @@ class RaftServers extends Servers<RaftState> {
       ...BLANK,
       isUp: true,
       isCut,
-      role: inferred<Role>("follower"),
+      role: inferred<ServerRole>("follower"),
       votedFor: isFirst ? inferred(null) : asInferred(votedFor),
       log: isFirst ? inferred({ first: 1, length: 0, entries: [] }) : asInferred(log),
       commitIndex: hasSnapshot ? {} : inferred(0),
@@ -122,7 +130,7 @@ class RaftServers extends Servers<RaftState> {
     const { vote, fields } = this.asides[id];
     const hasVoted = vote?.term === term;
     const isCandidate = hasVoted && vote.candidate === id && before.value !== "leader";
-    const role: Role = isLeader ? "leader" : isCandidate ? "candidate" : "follower";
+    const role: ServerRole = isLeader ? "leader" : isCandidate ? "candidate" : "follower";
     this.change(id, { term: { value: term } });
     if (roleIn(fields) === undefined) this.change(id, { role: isLeader ? { value: role } : inferred(role) });
     const isFree = earlier.value !== undefined && term > earlier.value && !hasVoted;
@@ -145,7 +153,7 @@ class RaftServers extends Servers<RaftState> {
     if (/^Raft\.requestVote$/i.test(method) && args.candidateId === id) {
       this.votes(id, args.term, id);
       if (roleIn(this.asides[id].fields) === undefined && this.states[id].role.value !== "leader") {
-        this.change(id, { role: inferred<Role>("candidate") });
+        this.change(id, { role: inferred<ServerRole>("candidate") });
       }
     }
     if (!/^Raft\.appendEntries$/i.test(method)) return;
@@ -170,7 +178,7 @@ class RaftServers extends Servers<RaftState> {
     const previous = integer(prevLogIndex);
     if (previous === undefined || !Array.isArray(entries)) return;
     const { role } = this.states[id];
-    if (role.isInferred && role.value === "candidate") this.change(id, { role: inferred<Role>("follower") });
+    if (role.isInferred && role.value === "candidate") this.change(id, { role: inferred<ServerRole>("follower") });
     const last = previous + entries.length;
     const commit = integer(leaderCommit);
     if (commit !== undefined) this.commits(id, Math.min(commit, last));
@@ -182,7 +190,7 @@ class RaftServers extends Servers<RaftState> {
   }
 
   /** Records that the log has these entries starting at `from`. If that leaves a gap, the earlier entries are forgotten. */
-  private holds(id: NodeId, from: number, entries: readonly Entry[]): void {
+  private holds(id: NodeId, from: number, entries: readonly ObservedEntry[]): void {
     const { value: log, isInferred } = this.states[id].log;
     if (!isInferred || log === undefined || this.asides[id].savedLog !== undefined) return;
     if (from > log.first + log.length) this.change(id, { log: inferred(grown(undefined, from, entries)) });
@@ -214,7 +222,9 @@ class RaftServers extends Servers<RaftState> {
 
   protected override tell(id: NodeId, inspected: Fields): void {
     Object.assign(this.asides[id].fields, inspected);
-    const change: { -readonly [K in keyof RaftState]?: RaftState[K] } = { log: this.inspectedLog(id, inspected) };
+    const change: { -readonly [K in keyof ObservedRaftState]?: ObservedRaftState[K] } = {
+      log: this.inspectedLog(id, inspected),
+    };
     if ("votedFor" in inspected) change.votedFor = { value: voteIn(inspected) };
     const role = roleIn(inspected);
     if (role !== undefined) change.role = { value: role };
@@ -243,7 +253,7 @@ class RaftServers extends Servers<RaftState> {
       own = log === undefined ? {} : { value: log };
     }
     if (inspected.savedLog !== undefined) {
-      const { base, kept, later } = inspected.savedLog as SavedLog;
+      const { base, kept, later } = inspected.savedLog as SavedLogChange;
       aside.savedLog = grown(aside.savedLog, base + 1, [...(aside.savedLog?.entries.slice(0, kept) ?? []), ...later]);
     }
     const isOwnUnknown = own.value === undefined || own.isInferred === true;
@@ -251,7 +261,7 @@ class RaftServers extends Servers<RaftState> {
   }
 
   /** Builds a log from entries. Returns undefined if the index of the first entry is unknown. */
-  private logOf(id: NodeId, fields: Fields, entries: readonly Entry[]): Log | undefined {
+  private logOf(id: NodeId, fields: Fields, entries: readonly ObservedEntry[]): Log | undefined {
     const aside = this.asides[id];
     const { value: before } = this.states[id].log;
     const index = entries[0]?.index;
@@ -274,7 +284,7 @@ function newBookkeeping(): Bookkeeping {
 }
 
 /** Returns a log with these entries. If they extend `before`, the two logs share one array. */
-function grown(before: Log | undefined, first: number, entries: readonly Entry[]): Log {
+function grown(before: Log | undefined, first: number, entries: readonly ObservedEntry[]): Log {
   const { length } = entries;
   if (before?.first !== first || before.length > length || before.entries.length !== before.length) {
     return { first, length, entries: [...entries] };
@@ -283,12 +293,12 @@ function grown(before: Log | undefined, first: number, entries: readonly Entry[]
     const [a, b] = [before.entries[i], entries[i]];
     if (a !== b && (a.term !== b.term || a.command !== b.command)) return { first, length, entries: [...entries] };
   }
-  (before.entries as Entry[]).push(...entries.slice(before.length));
+  (before.entries as ObservedEntry[]).push(...entries.slice(before.length));
   return { first, length, entries: before.entries };
 }
 
 /** Returns the log with the entries in `later` written from index `from` on. If one conflicts, the rest of the log is dropped. */
-function overwritten(log: Log, from: number, later: readonly Entry[]): Log {
+function overwritten(log: Log, from: number, later: readonly ObservedEntry[]): Log {
   const entries = log.entries.slice(0, log.length);
   const before = entries.slice(0, Math.max(0, from - log.first));
   const beyond = entries.slice(before.length);
@@ -298,4 +308,4 @@ function overwritten(log: Log, from: number, later: readonly Entry[]): Log {
   return grown(log, log.first, [...before, ...fits, ...kept]);
 }
 
-export const raftServers = (servers: number): Servers<RaftState> => new RaftServers(servers);
+export const raftServers = (servers: number): Servers<ObservedRaftState> => new RaftServers(servers);

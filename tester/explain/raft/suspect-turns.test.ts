@@ -1,9 +1,9 @@
-import type { Finding } from "./findings";
+import type { RaftFinding } from "./findings";
 import { withSuspectTurns } from "./suspect-turns";
 import { TraceBuilder } from "./trace-builder.fixture";
 import { World } from "./world";
 
-function turnsOf(stage: TraceBuilder, rule: Finding["rule"]): number[] | undefined {
+function turnsOf(stage: TraceBuilder, rule: RaftFinding["rule"]): number[] | undefined {
   const { n, atUs } = stage.events.at(-1)!;
   return withSuspectTurns({ rule, n, atUs, servers: [0], what: "" }, new World(stage.events)).ranAt;
 }

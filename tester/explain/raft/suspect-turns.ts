@@ -1,7 +1,7 @@
 /** Links a finding to the earlier turn that set up the mistake, so that the report also shows the lines that ran then. */
 import type { TraceEvent } from "../../engine/trace/event";
 import { isTurn, type Turn } from "../../engine/trace/turns";
-import type { Finding } from "./findings";
+import type { RaftFinding } from "./findings";
 import type { RuleName } from "./rule";
 import type { World } from "./world";
 
@@ -18,7 +18,7 @@ const POSITION_RULES: readonly RuleName[] = [
 /** A snapshot counts as recent if the server has saved at most this many times since. */
 const SAVES_SINCE_MAX = 2;
 
-export function withSuspectTurns(finding: Finding, world: World): Finding {
+export function withSuspectTurns(finding: RaftFinding, world: World): RaftFinding {
   const { rule, n, servers, ranAt = [n] } = finding;
   if (!TIMER_RULES.includes(rule) && !POSITION_RULES.includes(rule)) return finding;
   const turns = world.items.filter(isTurn).filter(({ server, trigger }) => server === servers[0] && trigger.n <= n);

@@ -5,18 +5,18 @@ import { runEvent } from "../../engine/trace/run-event.fixture";
 import { Trace } from "../../engine/trace/trace";
 
 /** A log given as a list of terms. Unless an entry specifies a command, its command is its index. */
-export type Terms = readonly (number | { term: number; command: unknown })[];
+export type LogTerms = readonly (number | { term: number; command: unknown })[];
 
 /** The saved state, apart from the term. */
 interface SavedFields {
   votedFor?: NodeId | null;
-  log?: Terms;
+  log?: LogTerms;
   base?: number;
   baseTerm?: number;
   snapshot?: string;
 }
 
-function entriesFrom(first: number, terms: Terms): { term: number; command: unknown }[] {
+function entriesFrom(first: number, terms: LogTerms): { term: number; command: unknown }[] {
   return terms.map((each, i) => (typeof each === "number" ? { term: each, command: first + i } : each));
 }
 
@@ -81,7 +81,7 @@ export class TraceBuilder {
     to: NodeId,
     term: number,
     prev: [index: number, term: number],
-    log: Terms,
+    log: LogTerms,
     commit = 0,
   ): number {
     const [prevLogIndex, prevLogTerm] = prev;

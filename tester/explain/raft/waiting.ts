@@ -2,7 +2,7 @@ import { counted } from "../../base/text/counted";
 import type { Violation } from "../../laws/violation";
 import { brief } from "../../engine/trace/brief";
 import { nameOf, type EventOf, type NodeId } from "../../engine/trace/event";
-import type { Waiting } from "../diagnosis";
+import type { ServerWait } from "../diagnosis";
 import { isAboutProgress } from "../ranking";
 import { appliedBy, type Seen } from "./seen";
 import type { World } from "./world";
@@ -12,7 +12,7 @@ import { isVoteCall } from "./detectors/elections/vote-calls";
  * Describes what each server was waiting for at the end of a stuck run. If a line has a semicolon, `sinceUs` tells when the
  * state before the semicolon began; the rest of the line is background.
  */
-export function waitingAt(world: World, violation: Violation): Waiting[] {
+export function waitingAt(world: World, violation: Violation): ServerWait[] {
   if (!isAboutProgress(violation) || ["traffic", "state-size", "snapshot-size"].includes(violation.law)) {
     return [];
   }
@@ -21,7 +21,7 @@ export function waitingAt(world: World, violation: Violation): Waiting[] {
 }
 
 /** Describes the clerks with an unfinished operation, and the last reply that each received. */
-function clerksIn(world: World): Waiting[] {
+function clerksIn(world: World): ServerWait[] {
   const open = new Map<number, EventOf<"invoke">>();
   for (const event of world.events) {
     if (event.kind === "invoke") open.set(event.operation, event);
@@ -37,7 +37,7 @@ function clerksIn(world: World): Waiting[] {
   });
 }
 
-function waitingOf(server: Seen, world: World): Waiting {
+function waitingOf(server: Seen, world: World): ServerWait {
   const { id, term, isLeader, isUp } = server;
   if (!isUp) return { server: id, sinceUs: lastAt(world, id, "crash"), text: "is down" };
   const now = `; now in term ${term}, applied up to index ${appliedBy(server)}`;

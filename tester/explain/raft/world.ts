@@ -1,7 +1,7 @@
 /** Replays a trace turn by turn, tracks the state of servers and RPCs, and passes each turn to the detectors. */
 import type { EventOf, JsonText, NodeId, TraceEvent } from "../../engine/trace/event";
 import type { Majority } from "../../engine/trace/majority";
-import { ConfirmedReadings, type Field } from "./confirming/confirmed-readings";
+import { ConfirmedReadings, type EncodedField } from "./confirming/confirmed-readings";
 import { endOf, mayCarryMore, type RaftReply, type RaftRequest } from "./message";
 import { readingsOf, type Readings } from "./reading/readings";
 import { lastIndex, NOTHING, termOfEntry, type Saved } from "./saved-state";
@@ -92,7 +92,7 @@ export class World {
     return this.readings.isOneWay;
   }
 
-  get unconfirmed(): ReadonlySet<Field> {
+  get unconfirmed(): ReadonlySet<EncodedField> {
     return this.confirmed.unconfirmed;
   }
 

@@ -13,7 +13,7 @@ import { serviceFacts } from "./facts";
 import { restoreWords, SERVICE_RULES } from "./hints";
 import { diagnoseLayers, hasLayers, isAboutReplicas } from "./layers";
 import { requestFacts } from "./request-facts";
-import { ServiceRun, type Attempt, type Operation } from "./service-run";
+import { ServiceRun, type RpcAttempt, type ServiceOperation } from "./service-run";
 
 /** A story includes only the last few faults, and the last few attempts of a client. */
 const FAULTS_MAX = 3;
@@ -56,7 +56,7 @@ function lineAt({ n, atUs }: TraceEvent, text: string): StoryLine {
 }
 
 /** Describes an operation's last attempts. For a wrong get, adds the write that it missed or saw twice, and any restore. */
-function clientsPart(run: ServiceRun, subject: Operation, { writeAt, n }: Violation): StoryLine[] {
+function clientsPart(run: ServiceRun, subject: ServiceOperation, { writeAt, n }: Violation): StoryLine[] {
   const write = run.operations.find(({ invoke }) => invoke.n === writeAt) ?? run.missedBy(subject) ?? subject;
   const { index: word } = new EventDescriber([], run.view.servers, protocolIn(run.events).words).numbers;
   const entries = write.entries.filter((each) => each.n <= n).filter((_, i, all) => i === 0 || i === all.length - 1);
@@ -71,8 +71,8 @@ function clientsPart(run: ServiceRun, subject: Operation, { writeAt, n }: Violat
 }
 
 /** Describes an operation's last attempts. Attempts with the same outcome share a line. */
-function attemptLines(run: ServiceRun, operation: Operation): StoryLine[] {
-  const outcomeOf = ({ arrival, answer, isReturned }: Attempt): string => {
+function attemptLines(run: ServiceRun, operation: ServiceOperation): StoryLine[] {
+  const outcomeOf = ({ arrival, answer, isReturned }: RpcAttempt): string => {
     if (answer === undefined) return arrival === undefined ? "never arrives" : "gets no reply";
     return `gets ${brief(answer.reply, 32)}${isReturned ? "" : ", but the reply is lost"}`;
   };

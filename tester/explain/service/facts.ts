@@ -6,7 +6,7 @@ import { fieldsOf } from "../../engine/trace/json-text";
 import type { Violation } from "../../laws/violation";
 import type { Fact, Observation } from "../diagnosis";
 import { REFUSAL } from "./hints";
-import type { Attempt, Operation, ServiceRun } from "./service-run";
+import type { RpcAttempt, ServiceOperation, ServiceRun } from "./service-run";
 import { slowOperations } from "./slow-operation";
 import { SLOW_US, stuckOperation } from "./stuck-operation";
 
@@ -50,7 +50,7 @@ function stuckMeanwhile(run: ServiceRun, { atUs }: Violation): Observation | und
   };
 }
 
-function appliedAndMissed(run: ServiceRun, get: Operation): Observation | undefined {
+function appliedAndMissed(run: ServiceRun, get: ServiceOperation): Observation | undefined {
   const [write, answer] = [run.missedBy(get), get.endedBy?.answer];
   if (write === undefined || answer === undefined) return undefined;
   const { index } = write.entries[0];
@@ -61,7 +61,7 @@ function appliedAndMissed(run: ServiceRun, get: Operation): Observation | undefi
   };
 }
 
-function noEntry(run: ServiceRun, operation: Operation): Observation | undefined {
+function noEntry(run: ServiceRun, operation: ServiceOperation): Observation | undefined {
   if (operation.endedBy === undefined || REFUSAL.test(operation.endedBy.answer.reply)) return undefined;
   const { arrival, answer } = operation.endedBy;
   if (!run.hasLog(answer.server) || run.appliesBetween(answer.server, arrival.n, answer.n).length > 0) return undefined;
@@ -71,10 +71,10 @@ function noEntry(run: ServiceRun, operation: Operation): Observation | undefined
 }
 
 /** Reports how often the last unanswered request was sent. A get that reached no leader had no effect, so it is ignored. */
-function retries(run: ServiceRun, { invoke, attempts }: Operation): Observation | undefined {
+function retries(run: ServiceRun, { invoke, attempts }: ServiceOperation): Observation | undefined {
   const unheard = attempts.filter(({ isReturned }) => isReturned === undefined);
   const last = unheard.findLast(({ send, isAtLeader }) => isAtLeader || !/get$/i.test(send.method))?.send;
-  const isSame = ({ send }: Attempt): boolean => send.method === last?.method && send.args === last.args;
+  const isSame = ({ send }: RpcAttempt): boolean => send.method === last?.method && send.args === last.args;
   const times = attempts.filter(isSame).length;
   if (times < 2) return undefined;
   const arrived = unheard.filter((each) => isSame(each) && each.arrival !== undefined).length;

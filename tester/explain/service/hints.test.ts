@@ -9,7 +9,7 @@ const CLERK = 3;
 const UNMET: EventData = { kind: "unmet", demand: "operation", servers: [CLERK], expected: "", got: "" };
 
 /** Builds a trace of key/value clients and the entries that servers apply. Each append is identified by its value. */
-class Clients {
+class ClientTrace {
   private readonly trace = new Trace();
   private calls = 0;
   private operations = 0;
@@ -169,7 +169,7 @@ class Clients {
 }
 
 test("a stale read's hint and story name the write that it missed", () => {
-  const clients = new Clients();
+  const clients = new ClientTrace();
   clients.append(1, "(one)");
   clients.get(2, "");
   expect(clients.found()).toEqual(["reads-see-all-writes"]);
@@ -183,7 +183,7 @@ test("a stale read's hint and story name the write that it missed", () => {
 });
 
 test("an applied write that is missing from a reply is reported as a fact, without guessing a rule", () => {
-  const clients = new Clients();
+  const clients = new ClientTrace();
   clients.append(1, "(one)");
   clients.append(2, "(two)");
   clients.get(1, "(two)");
@@ -195,13 +195,13 @@ test("an applied write that is missing from a reply is reported as a fact, witho
 });
 
 test("reports a leader that applies a write but doesn't reply", () => {
-  const clients = new Clients();
+  const clients = new ClientTrace();
   clients.waits();
   expect(clients.facts("operation")[0]).toMatch(/^S0 left C0's request unanswered/);
 });
 
 test("reports a leader that applies an entry with a get's key but doesn't reply", () => {
-  const clients = new Clients();
+  const clients = new ClientTrace();
   clients.lead(0, true);
   clients.waitsForGet();
   expect(clients.facts("operation")).toEqual([
@@ -210,7 +210,7 @@ test("reports a leader that applies an entry with a get's key but doesn't reply"
 });
 
 test("reports a leader that repeatedly rejects a get", () => {
-  const clients = new Clients();
+  const clients = new ClientTrace();
   clients.lead(0, true);
   clients.refusedGet(8);
   expect(clients.facts("operation")).toContain(
@@ -219,7 +219,7 @@ test("reports a leader that repeatedly rejects a get", () => {
 });
 
 test("the error in a long reply isn't cut off", () => {
-  const clients = new Clients();
+  const clients = new ClientTrace();
   clients.lead(0, true);
   clients.refusedGet(8, { value: "", version: 0, leaderHint: 12, status: "ErrWrongGroup" });
   expect(clients.facts("operation").at(-1)).toMatch(/last replied with "ErrWrongGroup"\.$/);
@@ -231,10 +231,10 @@ describe("a get is stuck", () => {
     { name: "G2", servers: [1] },
     { name: "store", servers: [2], isPlain: true },
   ];
-  const grouped = (): Clients => new Clients({ groups: GROUPS } as EventOf<"run">["facts"]);
+  const grouped = (): ClientTrace => new ClientTrace({ groups: GROUPS } as EventOf<"run">["facts"]);
 
   test.each([
-    ["its own group replaces", new Clients(), true],
+    ["its own group replaces", new ClientTrace(), true],
     ["another group doesn't replace", grouped(), false],
   ])("a later leader of %s the leader that got the request", (_, clients, isReplaced) => {
     clients.lead(0, true);
@@ -259,13 +259,13 @@ describe("a get is stuck", () => {
   });
 
   test("a client whose calls aren't traced isn't reported as making no calls", () => {
-    const clients = new Clients();
+    const clients = new ClientTrace();
     clients.unansweredGet();
     expect(clients.facts("operation")).toContain("C0 sent no request to any server in this test after 0.004 s.");
   });
 
   test("neither layer is blamed, because Raft can get stuck without breaking a rule", () => {
-    const clients = new Clients({ tellsLayers: true });
+    const clients = new ClientTrace({ tellsLayers: true });
     clients.lead(0, true);
     clients.unansweredGet(0);
     expect(clients.layer("operations-end")).toMatch(/^Layer: the cause may be in the service or in Raft\./);
@@ -273,7 +273,7 @@ describe("a get is stuck", () => {
 });
 
 test("reports a clerk that contacts only one follower", () => {
-  const clients = new Clients();
+  const clients = new ClientTrace();
   clients.refusedGet(8);
   expect(clients.facts("operation").at(-1)).toMatch(/^C0 waits for its get\. Its last 4 requests went to S0,/);
 });
@@ -282,7 +282,7 @@ test.each([
   ["an append twice", "append", "(one)(two)(one)"],
   ["an append behind the put that replaced it", "put", "(two)(one)"],
 ] as const)("a get shows %s", (_, op, value) => {
-  const clients = new Clients();
+  const clients = new ClientTrace();
   clients.append(1, "(one)");
   clients.write(op, "(two)", () => clients.apply(2, "(two)"));
   clients.apply(3, "(one)");
@@ -293,7 +293,7 @@ test.each([
 });
 
 test("many copies of a write are counted, not listed", () => {
-  const clients = new Clients();
+  const clients = new ClientTrace();
   clients.append(1, "(one)");
   for (const index of [2, 3, 4, 5]) clients.apply(index, "(one)");
   clients.get(0, "(one)(one)");
@@ -301,7 +301,7 @@ test("many copies of a write are counted, not listed", () => {
 });
 
 test("detects a re-executed put that overwrites later writes", () => {
-  const clients = new Clients();
+  const clients = new ClientTrace();
   clients.write("put", "(one)", () => clients.apply(1, "(one)"));
   clients.write("put", "(two)", () => clients.apply(2, "(two)"));
   clients.apply(3, "(one)");
@@ -310,14 +310,14 @@ test("detects a re-executed put that overwrites later writes", () => {
 });
 
 test("a value that is also a key doesn't count as re-executed by each get of that key", () => {
-  const clients = new Clients();
+  const clients = new ClientTrace();
   clients.append(1, "k");
   clients.getFromLog(2, "kk");
   expect(clients.found()).not.toContain("operation-executed-once");
 });
 
 test("a value that is a substring of another doesn't count as a duplicate", () => {
-  const clients = new Clients();
+  const clients = new ClientTrace();
   clients.append(1, " 1");
   clients.append(2, " 10");
   clients.append(3, " 2");
@@ -326,7 +326,7 @@ test("a value that is a substring of another doesn't count as a duplicate", () =
 });
 
 test("no early reply is reported if an entry without the write's value could be that write", () => {
-  const clients = new Clients();
+  const clients = new ClientTrace();
   clients.lead(0, true);
   clients.write("append", "(one)", () => clients.asked({ ok: true }, () => clients.apply(1, "")));
   clients.getFromLog(2, "");
@@ -337,7 +337,7 @@ describe("a write that no server has applied is reported as done", () => {
   const LAW = "answered-by-the-service";
 
   test("when something else is applied", () => {
-    const clients = new Clients();
+    const clients = new ClientTrace();
     clients.lead(0, true);
     clients.write("append", "(one)", () => clients.asked({ ok: true }, () => clients.apply(1, "(other)")));
     expect(clients.said(LAW)).toBe(
@@ -346,7 +346,7 @@ describe("a write that no server has applied is reported as done", () => {
   });
 
   test("because it is mistaken for a duplicate", () => {
-    const clients = new Clients();
+    const clients = new ClientTrace();
     clients.lead(0, true);
     clients.write("append", "(one)", () => clients.asked({ ok: true }, () => clients.save("(one)")));
     clients.write("append", "(two)", () => clients.asked({ ok: true }, () => undefined, true));
@@ -354,7 +354,7 @@ describe("a write that no server has applied is reported as done", () => {
   });
 
   test("because a server that rejects other requests mistakes it for a duplicate", () => {
-    const clients = new Clients();
+    const clients = new ClientTrace();
     const nothing = (): void => undefined;
     clients.write("append", "(one)", () => {
       clients.asked({ ok: false }, nothing, true);
@@ -373,7 +373,7 @@ describe("a write that no server has applied is reported as done", () => {
     [{ err: "OK" }, "answered-when-applied"],
     [{ wrongLeader: false, timeout: false }, "answered-when-applied"],
   ])("when a leader replies %j: %s", (reply, rule) => {
-    const clients = new Clients();
+    const clients = new ClientTrace();
     clients.lead(0, true);
     clients.write("append", "(one)", () => clients.asked(reply, () => undefined));
     expect(clients.found(LAW)).toEqual([rule]);
@@ -381,7 +381,7 @@ describe("a write that no server has applied is reported as done", () => {
   });
 
   test("by a deposed leader whose unusual reply claims success", () => {
-    const clients = new Clients();
+    const clients = new ClientTrace();
     clients.lead(0, true);
     for (const value of ["(one)", "(two)"])
       clients.write("append", value, () => clients.asked({ ok: true, value: "" }, () => undefined));
@@ -390,7 +390,7 @@ describe("a write that no server has applied is reported as done", () => {
   });
 
   test("by its clerk, which misreads the reply of a deposed leader", () => {
-    const clients = new Clients();
+    const clients = new ClientTrace();
     clients.lead(0, true);
     for (const value of ["(one)", "(two)"])
       clients.write("append", value, () => clients.asked({ code: 0 }, () => undefined));
@@ -404,14 +404,14 @@ test.each([
   [1, [`C0's append of "a" and C0's append of "b" were both sent with {n: 1}.`]],
   [2, []],
 ])("a lost write with the label %i is compared with earlier writes", (n, facts) => {
-  const clients = new Clients();
+  const clients = new ClientTrace();
   clients.write("append", "a", () => clients.sends({ value: "a", n: 1 }));
   clients.write("append", "b", () => clients.sends({ value: "b", n }));
   expect(clients.facts()).toEqual(facts);
 });
 
 test("a clerk that has been stuck for long is reported when a server exceeds a budget", () => {
-  const clients = new Clients();
+  const clients = new ClientTrace();
   clients.unansweredGet(2);
   expect(clients.facts("budget")).toEqual([
     "C0 has waited for its get since 0.004 s. It has sent its last 4 requests to S2, and none to another server.",

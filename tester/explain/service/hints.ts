@@ -7,8 +7,8 @@ import { brief } from "../../engine/trace/brief";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import type { Violation } from "../../laws/violation";
 import type { Finding } from "../finding";
-import type { RunView } from "../run-view";
-import { ServiceRun, type Answered, type Operation } from "./service-run";
+import type { TraceView } from "../run-view";
+import { ServiceRun, type AnsweredAttempt, type ServiceOperation } from "./service-run";
 
 export const SERVICE_RULES = [
   "answered-when-applied",
@@ -20,7 +20,7 @@ export const SERVICE_RULES = [
 ] as const;
 
 type ServiceRule = (typeof SERVICE_RULES)[number];
-type Hint = Finding<ServiceRule>;
+type ServiceHint = Finding<ServiceRule>;
 
 /** The laws about the results that clerks received. */
 const HISTORY: readonly string[] = ["linearizable", "no-answer-without-majority", "answered-by-the-service"];
@@ -36,7 +36,7 @@ const INDICES_MAX = 4;
 
 /** Returns at most one guess, and only if the guessed rule is among the protocol's `rules`. */
 export function serviceHints<Rule extends string>(
-  view: RunView,
+  view: TraceView,
   violation: Violation,
   rules: Readonly<Record<Rule, unknown>>,
 ): Finding<Rule>[] {
@@ -45,7 +45,12 @@ export function serviceHints<Rule extends string>(
   return hint !== undefined && hint.rule in rules ? [hint as Finding<Rule>] : [];
 }
 
-function hint(rule: ServiceRule, at: TraceEvent & { server: NodeId }, what: string, variant?: Hint["variant"]): Hint {
+function hint(
+  rule: ServiceRule,
+  at: TraceEvent & { server: NodeId },
+  what: string,
+  variant?: ServiceHint["variant"],
+): ServiceHint {
   return { rule, n: at.n, atUs: at.atUs, servers: [at.server], what, isHint: true, variant };
 }
 
@@ -54,7 +59,10 @@ export function restoreWords({ kind }: TraceEvent): string {
   return kind === "boot" ? "restarts with a saved snapshot" : "delivers a snapshot to its service";
 }
 
-function firstOf<Item>(items: readonly Item[], guess: (item: Item) => Hint | undefined): Hint | undefined {
+function firstOf<Item>(
+  items: readonly Item[],
+  guess: (item: Item) => ServiceHint | undefined,
+): ServiceHint | undefined {
   for (const item of items) {
     const found = guess(item);
     if (found !== undefined) return found;
@@ -68,14 +76,14 @@ class Guesses {
     private readonly violation: Violation,
   ) {}
 
-  first(): Hint | undefined {
+  first(): ServiceHint | undefined {
     const { law, writeAt } = this.violation;
     const subject = this.run.subjectOf(this.violation);
     if (subject === undefined || !HISTORY.includes(law)) return undefined;
     if (subject.invoke.op !== "get") return this.misread(subject) ?? this.notApplied(subject);
     const writes = this.run.operations.filter(({ invoke }) => invoke.key === subject.invoke.key && invoke.value);
     const named = writes.filter(({ invoke }) => invoke.n === writeAt);
-    const ofWrite = (write: Operation): Hint | undefined =>
+    const ofWrite = (write: ServiceOperation): ServiceHint | undefined =>
       this.twice(write, subject) ?? this.notApplied(write) ?? this.putBehind(write, subject);
     return this.misread(subject) ?? firstOf([...named, ...writes], ofWrite) ?? this.stale(subject);
   }
@@ -84,11 +92,11 @@ class Guesses {
    * Detects a clerk that treats a rejection as success. A reply counts as a rejection if it says so, or if it came from a
    * follower, doesn't claim success, and differs from the replies that leaders give to such operations.
    */
-  private misread(operation: Operation): Hint | undefined {
+  private misread(operation: ServiceOperation): ServiceHint | undefined {
     const { run } = this;
     const { endedBy, invoke, ok } = operation;
     if (endedBy === undefined) return undefined;
-    const frameOf = (each: Operation): string =>
+    const frameOf = (each: ServiceOperation): string =>
       each.endedBy!.answer.reply.replace(JSON.stringify(each.ok?.value ?? ""), "");
     const alike = run.operations.filter((each) => (each.invoke.op === "get") === (invoke.op === "get") && each.ok);
     const usual = alike.filter((each) => each !== operation && each.endedBy?.isAtLeader).map(frameOf);
@@ -101,7 +109,7 @@ class Guesses {
   }
 
   /** Detects a write that returns before any server has applied an entry with its value. */
-  private notApplied(write: Operation): Hint | undefined {
+  private notApplied(write: ServiceOperation): ServiceHint | undefined {
     const { run } = this;
     const { invoke, ok, entries, endedBy } = write;
     if (ok === undefined || !invoke.value || entries[0]?.n < ok.n) return undefined;
@@ -125,7 +133,7 @@ class Guesses {
         )
       );
     const otherwise = run.leadsAfter(answer) ? "before any server has applied it" : "while it isn't the leader";
-    const [when, variant]: [string, Hint["variant"]?] =
+    const [when, variant]: [string, ServiceHint["variant"]?] =
       applied === undefined
         ? [otherwise]
         : [`when it applies index ${applied.index}, which doesn't contain that value`, "on-apply"];
@@ -133,19 +141,19 @@ class Guesses {
   }
 
   /** Whether a server replies to a write at once and never saves or sends the value, although other writes' values do appear. */
-  private bypassesLog(write: Operation, { arrival, answer }: Answered): boolean {
+  private bypassesLog(write: ServiceOperation, { arrival, answer }: AnsweredAttempt): boolean {
     const own = this.run.between(answer.server, 0);
     const written = own.flatMap((event) =>
       event.kind === "save" ? event.state : event.kind === "send" ? event.args : [],
     );
-    const isWritten = ({ invoke: { value } }: Operation): boolean =>
+    const isWritten = ({ invoke: { value } }: ServiceOperation): boolean =>
       !!value && written.some((text) => text.includes(value));
     const isPlain = JSON.stringify(write.invoke.value) === `"${write.invoke.value}"`;
     return arrival.atUs === answer.atUs && isPlain && !isWritten(write) && this.run.operations.some(isWritten);
   }
 
   /** Whether this write's value is unique: no other value and no key contains it. */
-  private isDistinct({ invoke: { value = "" } }: Operation): boolean {
+  private isDistinct({ invoke: { value = "" } }: ServiceOperation): boolean {
     const texts = this.run.operations.flatMap(({ invoke }) => [invoke.key, invoke.value ?? ""]);
     return texts.filter((text) => text.includes(value)).length === 1;
   }
@@ -154,7 +162,11 @@ class Guesses {
    * Whether the value `seen` shows that a write was executed a second time, after another write to the same key. Either a
    * repeated put erased the other write, or a repeated append reappeared after a put.
    */
-  private isRevived({ invoke: { op, key } }: Operation, entries: Operation["entries"], seen: string): boolean {
+  private isRevived(
+    { invoke: { op, key } }: ServiceOperation,
+    entries: ServiceOperation["entries"],
+    seen: string,
+  ): boolean {
     return this.run.operations.some(({ invoke, entries: [first] }) => {
       if (invoke.key !== key || !(first?.index > entries[0].index && first.index < entries.at(-1)!.index)) return false;
       return op === "put" ? !seen.includes(invoke.value!) : invoke.op === "put" && seen.startsWith(invoke.value!);
@@ -162,7 +174,7 @@ class Guesses {
   }
 
   /** Detects a get whose result shows that a write took effect twice. */
-  private twice(write: Operation, { ok, endedBy }: Operation): Hint | undefined {
+  private twice(write: ServiceOperation, { ok, endedBy }: ServiceOperation): ServiceHint | undefined {
     const { op, value, n: begun } = write.invoke;
     const seen = ok!.value ?? "";
     const entries = write.entries.filter(({ n }) => n < ok!.n);
@@ -187,7 +199,7 @@ class Guesses {
     );
   }
 
-  private putBehind(put: Operation, { ok }: Operation): Hint | undefined {
+  private putBehind(put: ServiceOperation, { ok }: ServiceOperation): ServiceHint | undefined {
     if (put.invoke.op !== "put" || (ok?.value ?? "").indexOf(put.invoke.value!) <= 0 || !this.isDistinct(put))
       return undefined;
     const what = `a get reads ${JSON.stringify(brief(ok!.value!))}, which has other text before ${this.run.tell(put)}`;
@@ -195,7 +207,7 @@ class Guesses {
   }
 
   /** Detects a get served by a server that is behind, or that restored its state from a snapshot. */
-  private stale(get: Operation): Hint | undefined {
+  private stale(get: ServiceOperation): ServiceHint | undefined {
     const { run } = this;
     const answer = get.endedBy?.answer;
     if (answer === undefined) return undefined;

@@ -4,7 +4,7 @@ import { fieldsOf } from "../../engine/trace/json-text";
 import type { Violation } from "../../laws/violation";
 import type { Fact, Observation } from "../diagnosis";
 import { factsFrom } from "./facts";
-import type { Attempt, Operation, ServiceRun } from "./service-run";
+import type { RpcAttempt, ServiceOperation, ServiceRun } from "./service-run";
 
 /** A shorter ID could appear in a snapshot by chance. */
 const ID_LENGTH_MIN = 6;
@@ -25,7 +25,7 @@ export function requestFacts(run: ServiceRun, violation: Violation): Fact[] {
 }
 
 /** Returns a request's fields, except for the operation's name, key and value. */
-function labelOf({ invoke: { op, key, value } }: Operation, { send }: Attempt): [string, unknown][] {
+function labelOf({ invoke: { op, key, value } }: ServiceOperation, { send }: RpcAttempt): [string, unknown][] {
   const isOwn = (field: unknown): boolean =>
     typeof field === "string" && (field.toLowerCase() === op || field === key || field === value);
   return Object.entries(fieldsOf(send.args)).filter(([, field]) => !isOwn(field));
@@ -39,7 +39,7 @@ function isSame(a: unknown, b: unknown): boolean {
   return JSON.stringify(a) === JSON.stringify(b);
 }
 
-function changedRetry(run: ServiceRun, write: Operation): Observation | undefined {
+function changedRetry(run: ServiceRun, write: ServiceOperation): Observation | undefined {
   const [first, last] = [write.attempts[0], write.attempts.at(-1)!].map((attempt) => labelOf(write, attempt));
   if (isSame(first, last)) return undefined;
   return {
@@ -48,7 +48,7 @@ function changedRetry(run: ServiceRun, write: Operation): Observation | undefine
   };
 }
 
-function sameLabel(run: ServiceRun, write: Operation): Observation | undefined {
+function sameLabel(run: ServiceRun, write: ServiceOperation): Observation | undefined {
   const label = labelOf(write, write.attempts[0]);
   const other = run.operations.find(
     (each) =>
@@ -62,7 +62,11 @@ function sameLabel(run: ServiceRun, write: Operation): Observation | undefined {
 }
 
 /** Reports that snapshots hold a write but not its clerk's ID, if the server that answered the get has started from one. */
-function notInSnapshot(run: ServiceRun, write: Operation, { endedBy }: Operation): Observation | undefined {
+function notInSnapshot(
+  run: ServiceRun,
+  write: ServiceOperation,
+  { endedBy }: ServiceOperation,
+): Observation | undefined {
   if (endedBy === undefined || run.restoreBefore(endedBy.answer.server, endedBy.answer.n) === undefined)
     return undefined;
   const ids = labelOf(write, write.attempts[0]).filter(

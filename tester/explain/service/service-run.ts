@@ -3,11 +3,11 @@ import { nameOf, type EventOf, type NodeId, type TraceEvent } from "../../engine
 import { groupsIn } from "../../engine/trace/groups";
 import { isTurn, type Turn } from "../../engine/trace/turns";
 import type { Violation } from "../../laws/violation";
-import type { RunView } from "../run-view";
+import type { TraceView } from "../run-view";
 import { groupBy } from "../../base/group-by";
 
 /** One RPC of a client. If the network duplicated the request, this holds the first arrival and the first reply. */
-export interface Attempt {
+export interface RpcAttempt {
   send: EventOf<"send">;
   arrival?: EventOf<"deliver">;
   /** Whether `getState` reported the server as leader when the request arrived. */
@@ -16,28 +16,28 @@ export interface Attempt {
   isReturned?: true;
 }
 
-export type Answered = Attempt & Required<Pick<Attempt, "arrival" | "answer">>;
+export type AnsweredAttempt = RpcAttempt & Required<Pick<RpcAttempt, "arrival" | "answer">>;
 
-export interface Operation {
+export interface ServiceOperation {
   invoke: EventOf<"invoke">;
   ok?: EventOf<"ok">;
-  attempts: Attempt[];
+  attempts: RpcAttempt[];
   /** The attempt whose reply made the operation return. */
-  endedBy?: Answered | undefined;
+  endedBy?: AnsweredAttempt | undefined;
   /** The applied entries that contain the value that the operation writes: the first apply event for each index. */
   entries: EventOf<"apply">[];
 }
 
 export class ServiceRun {
   readonly events: readonly TraceEvent[];
-  readonly operations: Operation[] = [];
-  private readonly latest = new Map<NodeId, Operation>();
-  private readonly attempts = new Map<number, Attempt>();
-  private readonly writes = new Map<string, Operation>();
+  readonly operations: ServiceOperation[] = [];
+  private readonly latest = new Map<NodeId, ServiceOperation>();
+  private readonly attempts = new Map<number, RpcAttempt>();
+  private readonly writes = new Map<string, ServiceOperation>();
   private readonly leaders = new Set<NodeId>();
   private readonly own: ReadonlyMap<NodeId, TraceEvent[]>;
 
-  constructor(readonly view: RunView) {
+  constructor(readonly view: TraceView) {
     this.events = view.events;
     const ofNodes = view.events.filter((event) => "server" in event);
     this.own = groupBy(ofNodes, ({ server }) => server);
@@ -50,16 +50,16 @@ export class ServiceRun {
   readonly name = (node: NodeId): string => nameOf(node, this.view.servers);
 
   /** Describes an operation: `C1's append of "x"`, `C0's get of "key"` or `C2's acquire`. */
-  tell({ invoke: { server, op, key, value = key, args } }: Operation): string {
+  tell({ invoke: { server, op, key, value = key, args } }: ServiceOperation): string {
     return `${this.name(server)}'s ${op}${args === undefined ? ` of ${JSON.stringify(value)}` : ""}`;
   }
 
   /** Returns the operation that a violation is about: the one that returned a wrong result, or the one that took longest. */
-  subjectOf({ n, atUs, law, servers }: Violation): Operation | undefined {
+  subjectOf({ n, atUs, law, servers }: Violation): ServiceOperation | undefined {
     const named = this.operations.filter(({ invoke }) => servers.includes(invoke.server));
     if (law === "no-answer-without-majority") return named.findLast(({ ok }) => ok !== undefined);
     if (this.events[n]?.kind !== "unmet") return this.operations.find(({ ok }) => ok?.n === n);
-    const waitOf = ({ invoke, ok }: Operation): number => (ok?.atUs ?? atUs) - invoke.atUs;
+    const waitOf = ({ invoke, ok }: ServiceOperation): number => (ok?.atUs ?? atUs) - invoke.atUs;
     const late = named.filter(({ ok }) => ok === undefined || law === "longest-wait");
     return late.sort((a, b) => waitOf(b) - waitOf(a)).at(0);
   }
@@ -117,7 +117,7 @@ export class ServiceRun {
   }
 
   /** Returns the first write that is missing from a get's result although it was applied before the get started. */
-  missedBy({ invoke, ok }: Operation): Operation | undefined {
+  missedBy({ invoke, ok }: ServiceOperation): ServiceOperation | undefined {
     const value = ok?.value;
     if (invoke.op !== "get" || value === undefined) return undefined;
     const writes = this.operations.filter((each) => each.invoke.key === invoke.key && each.entries.length > 0);
@@ -162,7 +162,7 @@ export class ServiceRun {
     if (event.kind !== "return") return;
     const attempt = operation.attempts.find(({ send }) => send.call === event.call);
     if (attempt !== undefined) attempt.isReturned = true;
-    operation.endedBy = attempt as Answered | undefined;
+    operation.endedBy = attempt as AnsweredAttempt | undefined;
   }
 }
 
@@ -172,6 +172,6 @@ export function textsIn(json: string): string[] {
 }
 
 /** Returns a write's position in the log: its first index, plus a fraction to order several writes within one command. */
-function placeOf({ entries: [{ index, command }], invoke }: Operation): number {
+function placeOf({ entries: [{ index, command }], invoke }: ServiceOperation): number {
   return index + command.indexOf(JSON.stringify(invoke.value)) / command.length;
 }

@@ -4,7 +4,7 @@ import { sumBy } from "../../base/sum";
 import type { TraceEvent } from "../../engine/trace/event";
 import { isTurn, type Turn } from "../../engine/trace/turns";
 import type { Observation } from "../diagnosis";
-import type { Operation, ServiceRun } from "./service-run";
+import type { ServiceOperation, ServiceRun } from "./service-run";
 
 /** A speed test measures at least this many operations. */
 const MEASURED = 20;
@@ -14,12 +14,12 @@ interface Delay {
   step: keyof typeof STEPS;
   from: TraceEvent;
   fire: Turn["trigger"];
-  operation: Operation;
+  operation: ServiceOperation;
 }
 
 const STEPS = { clerk: "goes on", send: "sends the entry to the other servers", answer: "replies" };
 
-function delaysOf(run: ServiceRun, turns: ReadonlyMap<TraceEvent, Turn>, operation: Operation): Delay[] {
+function delaysOf(run: ServiceRun, turns: ReadonlyMap<TraceEvent, Turn>, operation: ServiceOperation): Delay[] {
   const { invoke, ok } = operation;
   const delays: Delay[] = [];
   let effect: TraceEvent | undefined = ok;

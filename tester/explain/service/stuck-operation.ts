@@ -6,7 +6,7 @@ import { fieldsOf } from "../../engine/trace/json-text";
 import type { Violation } from "../../laws/violation";
 import type { Observation } from "../diagnosis";
 import { REFUSAL } from "./hints";
-import type { Attempt, Operation, ServiceRun } from "./service-run";
+import type { RpcAttempt, ServiceOperation, ServiceRun } from "./service-run";
 
 /** An RPC returns within 7 s, so a client that is silent for longer has stopped retrying. */
 const SILENCE_US = 8_000_000;
@@ -15,7 +15,7 @@ export const SLOW_US = 3_000_000;
 
 export function stuckOperation(
   run: ServiceRun,
-  subject: Operation,
+  subject: ServiceOperation,
   violation: Violation,
 ): Record<string, Observation | undefined> {
   const waits = longestWait(run, subject, violation);
@@ -24,7 +24,7 @@ export function stuckOperation(
 }
 
 /** Reports a client that stopped sending. The text says "in this test" because RPCs to nonexistent servers aren't traced. */
-function silence(run: ServiceRun, { invoke, ok }: Operation, { n, atUs }: Violation): Observation | undefined {
+function silence(run: ServiceRun, { invoke, ok }: ServiceOperation, { n, atUs }: Violation): Observation | undefined {
   const last = run.between(invoke.server, invoke.n).findLast(({ kind }) => kind === "send") ?? invoke;
   if (ok !== undefined || atUs - last.atUs < SILENCE_US) return undefined;
   return {
@@ -35,7 +35,7 @@ function silence(run: ServiceRun, { invoke, ok }: Operation, { n, atUs }: Violat
 }
 
 /** Returns an entry that holds a request's values, if the server applied one before it replied. It may be another request's. */
-function appliedFor(run: ServiceRun, { send, arrival, answer }: Attempt): EventOf<"apply"> | undefined {
+function appliedFor(run: ServiceRun, { send, arrival, answer }: RpcAttempt): EventOf<"apply"> | undefined {
   const values = Object.values(fieldsOf(send.args)).filter((value) => !/^(get|put|append|)$/i.test(String(value)));
   const holds = (command: string, text: string): boolean =>
     /^\d+$/.test(text) ? command.split(/\D+/).includes(text) : command.includes(text);
@@ -45,11 +45,11 @@ function appliedFor(run: ServiceRun, { send, arrival, answer }: Attempt): EventO
 }
 
 /** The events of a request on its server: its end, its arrival, and the apply of its entry if there is one. */
-function eventsOf(run: ServiceRun, attempt: Attempt, endN: number): number[] {
+function eventsOf(run: ServiceRun, attempt: RpcAttempt, endN: number): number[] {
   return [endN, attempt.arrival!.n, ...[appliedFor(run, attempt) ?? []].flat().map(({ n }) => n)];
 }
 
-function longestWait(run: ServiceRun, { invoke, attempts }: Operation, end: Violation): Observation | undefined {
+function longestWait(run: ServiceRun, { invoke, attempts }: ServiceOperation, end: Violation): Observation | undefined {
   const waits = attempts.flatMap((attempt) => {
     const { arrival, answer } = attempt;
     const own = arrival && run.between(arrival.server, arrival.n, answer?.n);
@@ -72,7 +72,7 @@ function longestWait(run: ServiceRun, { invoke, attempts }: Operation, end: Viol
 }
 
 /** Reports which servers received an operation's last requests, and what a leader did with them. */
-function serversAsked(run: ServiceRun, { invoke, attempts }: Operation): Record<string, Observation> {
+function serversAsked(run: ServiceRun, { invoke, attempts }: ServiceOperation): Record<string, Observation> {
   const recent = attempts.slice(Math.floor(attempts.length / 2));
   if (recent.filter(({ send }) => run.hasLog(send.to)).length < 3) return {};
   const clerk = invoke.server;
@@ -102,20 +102,20 @@ function serversAsked(run: ServiceRun, { invoke, attempts }: Operation): Record<
 }
 
 /** Whether a reply says that it failed, comes after a timeout, or is what the other servers say too. */
-function isRefusal(run: ServiceRun, { answer }: Attempt, others: readonly Attempt[]): boolean {
+function isRefusal(run: ServiceRun, { answer }: RpcAttempt, others: readonly RpcAttempt[]): boolean {
   if (answer === undefined || REFUSAL.test(answer.reply) || run.turnOf(answer)?.trigger.kind === "fire") return true;
   return others.some((other) => other.isAtLeader === false && other.answer?.reply === answer.reply);
 }
 
 /** Names the followers that a client tried. With just one, omits "None reached a leader": the test may have forced that. */
-function followersAsked(run: ServiceRun, attempts: readonly Attempt[]): string {
+function followersAsked(run: ServiceRun, attempts: readonly RpcAttempt[]): string {
   const asked = [...new Set(attempts.map(({ send }) => send.to))].sort((a, b) => a - b);
   if (asked.length > 1) return `${asked.map(run.name).join(", ")}. None reached a leader.`;
   const applied = run.appliedBy(asked[0], Infinity);
   return `${run.name(asked[0])}, which ${applied === undefined ? "" : `has applied up to index ${applied}, and `}${lastAnswer(attempts)}.`;
 }
 
-function lastAnswer(attempts: readonly Attempt[]): string {
+function lastAnswer(attempts: readonly RpcAttempt[]): string {
   const reply = attempts.findLast(({ answer }) => answer !== undefined)?.answer!.reply;
   if (reply === undefined) return "never replied";
   // Quote only the error code if there is one, because truncating the whole reply could cut it off.

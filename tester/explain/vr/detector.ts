@@ -7,21 +7,21 @@ import { brief } from "../../engine/trace/brief";
 import { canonical } from "../../engine/trace/canonical";
 import { Findings } from "../finding";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
-import { commitNumberIn, messageOf, replyOf, type Message, type Reply } from "../../protocols/vr/message";
+import { commitNumberIn, messageOf, replyOf, type VrMessage, type VrReply } from "../../protocols/vr/message";
 import { begins, executes, type Mistake } from "./new-primary";
 import { ReplicaSeen } from "./replica-seen";
-import type { RuleName } from "./rule";
+import type { VrRuleName } from "./rule";
 import type { DescribedLog } from "./view-change-logs";
 
-interface Call {
+interface VrCall {
   send: EventOf<"send">;
-  message: Message;
-  answers: Reply[];
+  message: VrMessage;
+  answers: VrReply[];
 }
 
-export class Watch {
-  readonly findings: Findings<RuleName>;
-  readonly calls = new Map<number, Call>();
+export class VrWatch {
+  readonly findings: Findings<VrRuleName>;
+  readonly calls = new Map<number, VrCall>();
   private readonly seen: ReplicaSeen[];
   /** Views that have had a primary, or whose StartView was sent. */
   private readonly begun = new Set([0]);
@@ -76,7 +76,7 @@ export class Watch {
     }
   }
 
-  private add(rule: RuleName, event: TraceEvent & { server: NodeId }, what: string, ranAt?: number[]): void {
+  private add(rule: VrRuleName, event: TraceEvent & { server: NodeId }, what: string, ranAt?: number[]): void {
     const { server } = event;
     this.findings.add(rule, event, [server], `${this.findings.name(server)} ${what}`, { ranAt });
   }
@@ -105,7 +105,7 @@ export class Watch {
       this.asks(event, replica, { ...message, view });
   }
 
-  private asks(event: EventOf<"send">, replica: ReplicaSeen, message: Message & { view: number }): void {
+  private asks(event: EventOf<"send">, replica: ReplicaSeen, message: VrMessage & { view: number }): void {
     const { name, view } = message;
     this.checkNotRecovering(event, replica, `asks for view ${view}`);
     if (name === "doViewChange") this.sendsLog(event, replica, message);
@@ -116,7 +116,7 @@ export class Watch {
     }
   }
 
-  private sendsLog(event: EventOf<"send">, replica: ReplicaSeen, message: Message & { view: number }): void {
+  private sendsLog(event: EventOf<"send">, replica: ReplicaSeen, message: VrMessage & { view: number }): void {
     const { view, lastNormalView = 0, opNumber } = message;
     this.directs(event, replica, view);
     const starters = replica.starters.get(view)?.size ?? 0;
@@ -200,7 +200,7 @@ export class Watch {
   private adopts(
     event: EventOf<"answer">,
     replica: ReplicaSeen,
-    { view, opNumber = Infinity }: Message & { view: number },
+    { view, opNumber = Infinity }: VrMessage & { view: number },
     ownNumber: number,
   ): void {
     const isFirst = replica.heard < view;
@@ -280,7 +280,7 @@ export class Watch {
   }
 
   /** Records replies to Recovery. Any f + 1 replies suffice if one comes from the primary of the latest view among them. */
-  private helps({ from, n }: EventOf<"return">, replica: ReplicaSeen, answers: readonly Reply[]): void {
+  private helps({ from, n }: EventOf<"return">, replica: ReplicaSeen, answers: readonly VrReply[]): void {
     const { helpers } = replica;
     helpers.push(...answers.map(({ view = 0 }) => ({ from, view, n })));
     const upTo = (view: number): number =>
@@ -355,7 +355,7 @@ export class Watch {
   }
 }
 
-function describedLog({ lastNormalView, opNumber, commitNumber }: Message): DescribedLog | undefined {
+function describedLog({ lastNormalView, opNumber, commitNumber }: VrMessage): DescribedLog | undefined {
   if (lastNormalView === undefined || opNumber === undefined || commitNumber === undefined) return undefined;
   return { lastNormalView, opNumber, commitNumber };
 }

@@ -1,14 +1,14 @@
 /** Explains a failed run of Viewstamped Replication. */
 import { messageWords } from "../../protocols/vr/message-words";
 import { watchExplainer } from "../watch-explainer";
-import { Watch } from "./detector";
+import { VrWatch } from "./detector";
 import { suspicions } from "./hints";
 import { RULES } from "./rule";
 
 export const { diagnose, brokenRules } = watchExplainer({
   rules: RULES,
   words: messageWords,
-  Watch,
+  Watch: VrWatch,
   hints: suspicions,
   hidden({ calls }) {
     const names = new Set([...calls.values()].map(({ message }) => message.name));

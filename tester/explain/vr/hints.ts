@@ -2,17 +2,17 @@
 import type { Violation } from "../../laws/violation";
 import type { Finding } from "../finding";
 import { sentForeignSnapshot } from "../foreign-snapshot";
-import type { RunView } from "../run-view";
+import type { TraceView } from "../run-view";
 import { canonical } from "../../engine/trace/canonical";
 import { nameOf, type EventOf, type TraceEvent } from "../../engine/trace/event";
 import { serviceHints } from "../service/hints";
 import { ProgressHints } from "./progress";
-import { RULES, type RuleName } from "./rule";
+import { RULES, type VrRuleName } from "./rule";
 
-type Hint = Pick<Finding<RuleName>, "rule" | "what"> & Partial<Finding<RuleName>>;
+type VrHint = Pick<Finding<VrRuleName>, "rule" | "what"> & Partial<Finding<VrRuleName>>;
 
 /** The rule to suspect when a given law or demand fails and there is no other evidence. */
-const LAWS: { readonly [law: string]: RuleName } = {
+const LAWS: { readonly [law: string]: VrRuleName } = {
   "index-of-start": "start-keeps-its-word",
   "start-keeps-its-promise": "start-keeps-its-word",
   "applied-in-order": "executed-in-order",
@@ -23,7 +23,7 @@ const LAWS: { readonly [law: string]: RuleName } = {
   "snapshots-cover-what-was-applied": "checkpoint-and-log-fit",
 };
 
-export function suspicions(run: RunView, violation: Violation): Finding<RuleName>[] {
+export function suspicions(run: TraceView, violation: Violation): Finding<VrRuleName>[] {
   const { events, servers } = run;
   const { n, atUs, servers: who, what } = violation;
   const sent = sentForeignSnapshot(run, violation);
@@ -35,7 +35,7 @@ export function suspicions(run: RunView, violation: Violation): Finding<RuleName
     ofShiftedLog(events, servers, violation);
   return hint === undefined ? [] : [{ n, atUs, servers: who, ...hint, isHint: true }];
 
-  function ofLaw({ law }: Violation): Hint | undefined {
+  function ofLaw({ law }: Violation): VrHint | undefined {
     const last = events.at(n);
     const isIndex = last?.kind === "throw" && last.error.code === "start-index";
     const rule = isIndex ? "start-keeps-its-word" : LAWS[law];
@@ -44,7 +44,7 @@ export function suspicions(run: RunView, violation: Violation): Finding<RuleName
 }
 
 /** Detects a replica that executes an operation at too low an op-number, because its log lacks the operations in between. */
-function ofShiftedLog(events: readonly TraceEvent[], servers: number, { law, n }: Violation): Hint | undefined {
+function ofShiftedLog(events: readonly TraceEvent[], servers: number, { law, n }: Violation): VrHint | undefined {
   const last = events[n];
   if (law !== "same-command-same-index" || last.kind !== "apply") return undefined;
   const { index } = last;

@@ -1,10 +1,10 @@
 /** Compares a new primary's actions with the DoViewChange messages that it received. */
 import type { ReplicaSeen } from "./replica-seen";
-import type { RuleName } from "./rule";
+import type { VrRuleName } from "./rule";
 import { passedOver, type DescribedLogs } from "./view-change-logs";
 
 export interface Mistake {
-  rule: RuleName;
+  rule: VrRuleName;
   what: string;
 }
 

@@ -3,24 +3,24 @@ import { methodName } from "../../engine/trace/event";
 import { fieldsOf } from "../../engine/trace/json-text";
 import { inWords, plainLabel, type Gist, type Labelled, type Picture } from "../picture";
 import { messageOf, replyOf } from "../../protocols/vr/message";
-import { BLANK_STATE, type Known, type ServerState } from "../server-state";
+import { BLANK_STATE, type Known, type ObservedState } from "../server-state";
 import { Servers } from "../server-tracker";
 import { numbers } from "../../protocols/vr/numbers";
 
-interface VrState extends ServerState {
+interface VrState extends ObservedState {
   status: Known<string>;
   opNumber: Known<number>;
 }
 
-type Fields = { [name: string]: unknown };
+type VrFields = { [name: string]: unknown };
 
-function numberIn(fields: Fields, ...names: string[]): number | undefined {
+function numberIn(fields: VrFields, ...names: string[]): number | undefined {
   return names.map((name) => fields[name]).find((value): value is number => typeof value === "number");
 }
 
 /** Reads a log wrapped in a class with exactly one list. If the class has numeric fields, one must be the base offset. */
-function ownLogIn({ logSizes = {} }: Fields): { length?: number; base?: number | undefined } {
-  const sizes = Object.entries(logSizes as Fields);
+function ownLogIn({ logSizes = {} }: VrFields): { length?: number; base?: number | undefined } {
+  const sizes = Object.entries(logSizes as VrFields);
   const lists = sizes.flatMap(([, size]) => (Array.isArray(size) ? [size[0] as number] : []));
   const numbers = sizes.filter(([, size]) => typeof size === "number");
   const base = numbers.find(([name]) => /base|offset|after|checkpoint|snapshot|dropped|compacted/i.test(name));
@@ -30,14 +30,14 @@ function ownLogIn({ logSizes = {} }: Fields): { length?: number; base?: number |
 
 /** Reads a replica's own fields, if they have the paper's names. */
 class VrServers extends Servers<VrState> {
-  private readonly fields: Fields[] = [];
+  private readonly fields: VrFields[] = [];
 
   protected override boot(id: number, incarnation: number): void {
     super.boot(id, incarnation);
     this.fields[id] = {};
   }
 
-  protected override tell(id: number, inspected: Fields): void {
+  protected override tell(id: number, inspected: VrFields): void {
     const { log, ...others } = inspected;
     const fields = Object.assign((this.fields[id] ??= {}), others);
     // A changed list is encoded as the number of unchanged items, followed by the new items.

@@ -4,11 +4,11 @@ import type { Violation } from "../../laws/violation";
 import { replyOf } from "../../protocols/vr/message";
 import type { Finding } from "../finding";
 import { lastLifeOf } from "../watch-explainer";
-import type { RuleName } from "./rule";
+import type { VrRuleName } from "./rule";
 import { COMMAND_DEMANDS } from "../ranking";
 import { RECENT_US } from "../run-view";
 
-type Hint = Omit<Finding<RuleName>, "isHint">;
+type ProgressHint = Omit<Finding<VrRuleName>, "isHint">;
 
 interface Life {
   id: NodeId;
@@ -31,7 +31,7 @@ export class ProgressHints {
     this.lives = Array.from({ length: servers }, (_, id) => lifeOf(id, events)).filter((life) => life !== undefined);
   }
 
-  hint(): Hint | undefined {
+  hint(): ProgressHint | undefined {
     const { law, servers } = this.violation;
     const named = this.lives.filter(({ id }) => servers.includes(id));
     if (law === "recovery") return named[0] && this.ofRecovery(named[0]);
@@ -46,7 +46,7 @@ export class ProgressHints {
     return behind.isRecovering ? this.ofRecovery(behind) : this.ofBackup(behind, primary);
   }
 
-  private at({ n, atUs }: TraceEvent, { id }: Life, rule: RuleName, action: string): Hint {
+  private at({ n, atUs }: TraceEvent, { id }: Life, rule: VrRuleName, action: string): ProgressHint {
     return { rule, n, atUs, servers: [id], what: `${nameOf(id, this.servers)} ${action}` };
   }
 
@@ -61,10 +61,10 @@ export class ProgressHints {
     return this.events.some((event) => isFromIt(event) && !this.isLongAgo(event));
   }
 
-  private ofRecovery(life: Life): Hint {
+  private ofRecovery(life: Life): ProgressHint {
     const asked = life.events.filter((event) => event.kind === "send");
     const last = asked.at(-1);
-    const tell = (words: string): Hint => this.at(life.boot, life, "recovery-ends", `restarts${words}`);
+    const tell = (words: string): ProgressHint => this.at(life.boot, life, "recovery-ends", `restarts${words}`);
     if (last === undefined) return tell(" but never asks for the log");
     if (this.isLongAgo(last)) return tell(` but sends no request after ${secondsOf(last.atUs)}`);
     const calls = new Set(asked.map(({ call }) => call));
@@ -79,7 +79,7 @@ export class ProgressHints {
   }
 
   /** Finds a replica that should ask for the next view. A recovering replica must not ask, so it is never blamed. */
-  private ofViewChange(lives: readonly Life[]): Hint | undefined {
+  private ofViewChange(lives: readonly Life[]): ProgressHint | undefined {
     const waiting = lives.filter(({ isRecovering, state }) => !isRecovering && state?.isLeader === false);
     const [latest] = waiting.sort((a, b) => b.state!.term - a.state!.term);
     if (latest === undefined || !this.isLongAgo(latest.state!) || isStillChangingViews(this.events, this.violation))
@@ -89,7 +89,7 @@ export class ProgressHints {
   }
 
   /** Explains why the primary hasn't executed an operation that it accepted. */
-  private ofPrimary(primary: Life, heard: readonly Life[]): Hint | undefined {
+  private ofPrimary(primary: Life, heard: readonly Life[]): ProgressHint | undefined {
     const { events, state, applied } = primary;
     const taken = events.filter((event) => event.kind === "started").findLast(({ isLeader }) => isLeader);
     if (taken === undefined || taken.term !== state!.term || taken.index <= applied) return undefined;
@@ -103,7 +103,7 @@ export class ProgressHints {
   }
 
   /** Detects a backup that, at the end of the run, still reports a log shorter than the primary's, which ends at `opNumber`. */
-  private ofGap(backup: Life, primary: Life, opNumber: number): Hint | undefined {
+  private ofGap(backup: Life, primary: Life, opNumber: number): ProgressHint | undefined {
     const last = lastAnswer(backup, primary);
     if (last === undefined || this.isLongAgo(last.event) || last.opNumber >= opNumber) return undefined;
     const action = `has operations only up to ${last.opNumber}, but ${nameOf(primary.id, this.servers)} has them up to ${opNumber}`;
@@ -111,7 +111,7 @@ export class ProgressHints {
   }
 
   /** Explains why a backup hasn't executed an operation that the primary has. */
-  private ofBackup(backup: Life, primary: Life): Hint | undefined {
+  private ofBackup(backup: Life, primary: Life): ProgressHint | undefined {
     const index = backup.applied + 1;
     const executed = this.events.find(
       (event): event is EventOf<"apply"> => event.kind === "apply" && event.index === index,

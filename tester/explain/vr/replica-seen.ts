@@ -1,10 +1,10 @@
 /** The state that one replica has revealed in its messages. */
 import type { EventOf, NodeId } from "../../engine/trace/event";
-import type { Message } from "../../protocols/vr/message";
+import type { VrMessage } from "../../protocols/vr/message";
 import type { DescribedLog } from "./view-change-logs";
 
 /** The part of a replica's state that each boot resets. */
-class Volatile {
+class VolatileReplica {
   /** The view that `getState` reports, and whether the replica is its primary. */
   view = 0;
   isPrimary = false;
@@ -34,7 +34,7 @@ class Volatile {
   readonly started = new Set<string>();
 }
 
-export class ReplicaSeen extends Volatile {
+export class ReplicaSeen extends VolatileReplica {
   incarnation = 0;
   bootedAt = 0;
   /** The time at which the replica's last pause ended. It then handles all queued messages, one after another. */
@@ -69,7 +69,7 @@ export class ReplicaSeen extends Volatile {
     this.logs.set(view, logs.set(from, isSame ? log : undefined));
   }
 
-  sends({ name, opNumber }: Message): void {
+  sends({ name, opNumber }: VrMessage): void {
     // A Recovery that is resent after enough replies have arrived doesn't start a new recovery.
     if (name === "recovery" && this.incarnation > 1) this.isRecovering ??= true;
     if (name === "prepare" && this.starting !== undefined) this.starting.prepared = opNumber;
@@ -81,7 +81,7 @@ export class ReplicaSeen extends Volatile {
   }
 
   /** Records a message from a view that has started. The replica may have entered that view and adopted the operations sent. */
-  hearPrimary({ name, view, opNumber }: Message & { view: number }): void {
+  hearPrimary({ name, view, opNumber }: VrMessage & { view: number }): void {
     this.normalAtMost = Math.max(view, this.normalAtMost);
     if (name !== "commit" && view >= this.normalIn) this.mayHave(opNumber);
     if (name === "prepare" || name === "commit") this.heard = Math.max(view, this.heard);
@@ -96,7 +96,7 @@ export class ReplicaSeen extends Volatile {
   }
 
   boot({ incarnation, n }: EventOf<"boot">): void {
-    Object.assign(this, new Volatile());
+    Object.assign(this, new VolatileReplica());
     this.bootedAt = n;
     this.incarnation = incarnation;
     this.applied = incarnation === 1 ? 0 : undefined;

@@ -111,4 +111,4 @@ export const RULES = {
   "silent-when-killed": rule("", "after kill(), a replica sends, saves and applies nothing"),
 } satisfies Record<string, Rule>;
 
-export type RuleName = keyof typeof RULES;
+export type VrRuleName = keyof typeof RULES;

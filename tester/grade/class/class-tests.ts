@@ -7,7 +7,7 @@ import { doneBefore, gradeAll, groundHashOf, type GraderContext, withPreviews } 
 import { type Candidate } from "../intake/candidate";
 import { graderKit } from "../execute/grader-kit";
 import { GradeJournal } from "../execute/journal";
-import { planFor, type Plan } from "../plan";
+import { planFor, type GradingPlan } from "../plan";
 import { isGraded, type Grade, type LabGrade } from "../result";
 import { sampleOf, verify } from "../execute/verification";
 import { labNames } from "../../course/registry";
@@ -19,7 +19,7 @@ import type { Listener } from "../listener";
 /** Returns the grades before late penalties and adjustments, or undefined if the command was interrupted. */
 export async function testClass(
   all: readonly Candidate[],
-  plan: Plan,
+  plan: GradingPlan,
   again: RegradeOptions,
   testing: ExecutorContext,
 ): Promise<Grade[] | undefined> {
@@ -47,7 +47,7 @@ export async function testClass(
 
 async function testAll(
   all: readonly Candidate[],
-  plan: Plan,
+  plan: GradingPlan,
   context: GraderContext,
   listener: Listener,
 ): Promise<readonly (Grade | undefined)[]> {
@@ -62,7 +62,7 @@ async function testAll(
 
 function meansFrom(
   all: readonly Candidate[],
-  plan: Plan,
+  plan: GradingPlan,
   out: string,
   again: RegradeOptions,
 ): Pick<GraderContext, "kit" | "journal" | "counts"> {
@@ -86,7 +86,7 @@ function isWantedAgain(name: string, lab: LabGrade, { force = false, failed = fa
 /** Regrades a sample of the class without the journal. @returns whether the regrading finished and every result matched */
 export async function verified(
   { candidates, tested }: { candidates: readonly Candidate[]; tested: readonly Grade[] },
-  plan: Plan,
+  plan: GradingPlan,
   size: number,
   testing: ExecutorContext,
 ): Promise<boolean> {

@@ -4,7 +4,7 @@ import { classroom50Context } from "../formats/classroom50";
 import type { FormatContext } from "../formats/formats";
 import type { Choices } from "../folder/choices";
 import type { HandedIn } from "../intake/handed-in";
-import { isHiddenSeed, type Plan } from "../plan";
+import { isHiddenSeed, type GradingPlan } from "../plan";
 import type { Grade } from "../result";
 import { writeWholeFile } from "../../base/whole-file";
 import { DEFAULT_IMPL } from "../../report/run-commands";
@@ -24,7 +24,7 @@ export interface GradebookAsked extends Pick<
 export type HiddenAsked = Pick<Choices, "hiddenTests" | "showHiddenRuns">;
 
 /** Returns the context that the formats need. Classroom 50 identifies the submission in environment variables. */
-export function contextFrom(plan: Plan, asked: HiddenAsked, env: NodeJS.ProcessEnv): FormatContext {
+export function contextFrom(plan: GradingPlan, asked: HiddenAsked, env: NodeJS.ProcessEnv): FormatContext {
   const tests = plan.labs.flatMap((lab) => lab.tests);
   const hasHidden = tests.some((test) => test.seeds.some((seed) => isHiddenSeed(test, seed)));
   return contextFor({ hasHidden, hasHiddenTests: tests.some(({ isHidden }) => isHidden) }, asked, env);

@@ -7,7 +7,7 @@ import { gradeAll, withPreviews, type GraderContext } from "../execute/grader";
 import { type Candidate } from "../intake/candidate";
 import { GradeJournal } from "../execute/journal";
 import { LocalExecutor } from "../execute/local";
-import { planFor, type Plan } from "../plan";
+import { planFor, type GradingPlan } from "../plan";
 import type { Grade } from "../result";
 import { candidateOf } from "../intake/candidates";
 import { faultGrade, type UnitConditions } from "../execute/unit";
@@ -23,12 +23,12 @@ import { planFrom, type PlanOptions } from "./plan-options";
 import { replicaFrom } from "./replica-option";
 import { withoutArchiveEnding } from "../../submission/file-name";
 import type { Listener } from "../listener";
-import { ResultFiles, type Target } from "./result-files";
+import { ResultFiles, type ResultTarget } from "./result-files";
 import { circumstancesFrom, objectionToUpload } from "./lone-submission";
 import { exitCodeOf } from "../folder/grades-file";
 
 export interface GradeOneOptions extends PlanOptions, HiddenAsked {
-  targets: readonly Target[];
+  targets: readonly ResultTarget[];
   name?: string;
   /** The time of the submission, or the platform's file that has it. */
   submitted?: string | undefined;
@@ -69,7 +69,7 @@ export async function gradeOne(
     // No instructor stands between the platform and the student, so any file that can say "no grade" also says why.
     const candidate = open === undefined ? staged : { ...staged, open, notes: [open, ...staged.notes] };
     const own = { ...plan, labs: plan.labs.map((lab) => planFor(candidate, lab)) };
-    const session = new Session(candidate, own, (grade) => files.write(complete(grade)), scratch, listener);
+    const session = new SingleGrading(candidate, own, (grade) => files.write(complete(grade)), scratch, listener);
     const grade = complete(await session.grade(jobs, timeoutMs, confinement, signal));
     files.write(grade);
     return { grade, printed: files.printed(grade), exitCode: exitCodeOf([grade]) };
@@ -82,7 +82,7 @@ function nameOf(path: string): string {
 }
 
 /** Grades one submission. Publishes a draft after each test, because a platform may kill the process at any time. */
-class Session {
+class SingleGrading {
   private readonly beganAtMs = performance.now();
   private readonly unwritable = new AbortController();
   /** Absent once the results that count are complete. */
@@ -90,7 +90,7 @@ class Session {
 
   constructor(
     private readonly candidate: Candidate,
-    private readonly plan: Plan,
+    private readonly plan: GradingPlan,
     private readonly publish: (draft: Grade) => void,
     private readonly scratch: string,
     private readonly listener: Listener,

@@ -5,7 +5,7 @@ import { objectionToOnly } from "../intake/newest-attempt";
 import { collectSubmission } from "../intake/submission";
 import type { Listener } from "../listener";
 import { noteOlderDefaults } from "../older-defaults";
-import type { Plan } from "../plan";
+import type { GradingPlan } from "../plan";
 import type { Grade } from "../result";
 import { withCircumstances } from "../roster/attribution";
 import { latenessOf } from "../roster/deadline";
@@ -28,7 +28,7 @@ export function objectionToUpload(path: string, protocol: string | undefined, li
 /** Returns the function that adds the weights and the lateness to the results of the tests. @throws UsageError */
 export function circumstancesFrom(
   options: Rules & { submitted?: string | undefined },
-  { labs }: Plan,
+  { labs }: GradingPlan,
   listener: Listener,
 ): (grade: Grade) => Grade {
   const lateness = latenessFrom(options, listener);

@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { realPath } from "../../base/real-path";
 import { adjusted } from "../folder/adjustments-file";
-import { choicesIn, LIST_CHOICES, type Choices, type Memory } from "../folder/choices";
+import { choicesIn, LIST_CHOICES, type Choices, type RememberedOptions } from "../folder/choices";
 import { ClassList } from "../folder/class-list";
 import { gatherSubmissions, gatherTimelines, ungradedIn } from "../folder/gather-shards";
 import { graderKit } from "../execute/grader-kit";
@@ -80,7 +80,7 @@ function classListOf({ grades, missing, absent }: Merged): ClassList {
 }
 
 /** The merged folder remembers the first shard's options, and the matches of all shards. */
-function memoryOf(shards: readonly Shard[]): Memory {
+function memoryOf(shards: readonly Shard[]): RememberedOptions {
   const first = shards[0].memory!;
   const lists = LIST_CHOICES.map(
     (name) => [name, latestOf(shards.flatMap(({ memory }) => memory!.choices[name] ?? []))] as const,
@@ -91,7 +91,12 @@ function memoryOf(shards: readonly Shard[]): Memory {
 }
 
 /** The merged folder has the same outputs as its shards. */
-function wantedBy(memory: Memory, grades: readonly Grade[], options: MergeOptions, listener: Listener): WantedOutputs {
+function wantedBy(
+  memory: RememberedOptions,
+  grades: readonly Grade[],
+  options: MergeOptions,
+  listener: Listener,
+): WantedOutputs {
   const { out, showHiddenRuns = false, env = {} } = options;
   const { choices } = memory;
   const { anonymous, format, gradebook, gradebookColumn, gradebookStudent, gradebookMatch } = choices;

@@ -1,7 +1,7 @@
 /** The options that determine the grading plan. */
 import { counted } from "../../base/text/counted";
 import { line } from "../../base/text/shown";
-import { inEachScope, openSeedsOf, planLabs, type LabPlan, type Plan, planPreview } from "../plan";
+import { inEachScope, openSeedsOf, planLabs, type LabPlan, type GradingPlan, planPreview } from "../plan";
 import { fingerprintOf } from "../salt";
 import { chooseScenarios } from "../../course/choose-tests";
 import { saltFrom } from "./salt-option";
@@ -16,7 +16,7 @@ export interface PlanOptions extends Rules, Pick<Choices, "replica" | "hiddenTes
   salt?: string | undefined;
 }
 
-export function planFrom(options: PlanOptions, listener: Listener): Plan {
+export function planFrom(options: PlanOptions, listener: Listener): GradingPlan {
   const { labs = [], salt, seeds = "grade", runAll = false, hiddenTests = "visible" } = options;
   const scenarios = chooseScenarios(labs);
   const { key, phrase } = saltFrom(salt, listener);
@@ -26,14 +26,14 @@ export function planFrom(options: PlanOptions, listener: Listener): Plan {
   const labPlans = inEachScope(() =>
     planLabs(chooseScenarios(labs), { key, phrase, count, runsPublicSeed }, partRulesOf(options)),
   );
-  const plan: Plan = { labs: labPlans, runsAll: runAll, salt: key && fingerprintOf(key) };
+  const plan: GradingPlan = { labs: labPlans, runsAll: runAll, salt: key && fingerprintOf(key) };
   tellOfMissingOpenSeeds(labPlans, listener);
   if (runsPublicSeed) tellOfCountedPublicSeed(plan, listener);
   const hasPreview = isWithheld && !runsPublicSeed && options.format?.includes("gradescope");
   return hasPreview ? { ...plan, preview: inEachScope(() => planPreview(chooseScenarios(labs))) } : plan;
 }
 
-function tellOfCountedPublicSeed({ labs, salt }: Plan, listener: Listener): void {
+function tellOfCountedPublicSeed({ labs, salt }: GradingPlan, listener: Listener): void {
   if (salt === undefined || labs.every(({ tests }) => tests.every(({ schedule }) => schedule === undefined))) return;
   noteOlderDefaults(
     "With withheld results, a public seed counts too, so points may differ from those without.",

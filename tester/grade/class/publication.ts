@@ -2,8 +2,8 @@
 import { join } from "node:path";
 import type { FilledGradebook, GradebookOptions } from "../formats/gradebook";
 import { counted } from "../../base/text/counted";
-import { compare, paired, type Change } from "../comparison";
-import { FILE_CHOICES, type Memory } from "../folder/choices";
+import { compare, paired, type ChangedTotal } from "../comparison";
+import { FILE_CHOICES, type RememberedOptions } from "../folder/choices";
 import type { Copies } from "../folder/copies";
 import { Backup } from "../folder/backup";
 import { MEMORY_FILE, memoryText } from "../folder/memory-file";
@@ -21,18 +21,18 @@ import { displayed } from "../../base/text/displayed";
 import { jsonFile } from "../../base/text/json";
 import { joined, line, shown, shownLine, type Shown } from "../../base/text/shown";
 import { filledGradebook, type GradebookAsked } from "./format-options";
-import type { Past } from "../folder/graded-folder";
+import type { EarlierGrading } from "../folder/graded-folder";
 import type { Listener } from "../listener";
 import { tellFormat } from "./format-notes";
 
-interface Contents extends Pick<GradebookOptions, "held" | "undecided"> {
+interface PublishedContents extends Pick<GradebookOptions, "held" | "undecided"> {
   graded: GradesFile;
   timelines: readonly WantedTimeline[];
 }
 
 export interface WantedOutputs {
   out: string;
-  memory: Memory;
+  memory: RememberedOptions;
   showHiddenRuns: boolean;
   anonymous?: boolean | undefined;
   format?: readonly FormatName[] | undefined;
@@ -57,9 +57,9 @@ export class Publication {
 
   /** Prepares the outputs without writing them. @throws UsageError if the gradebook can't be filled in */
   constructor(
-    { graded, timelines, held, undecided }: Contents,
+    { graded, timelines, held, undecided }: PublishedContents,
     private readonly wanted: WantedOutputs,
-    private readonly past: Past,
+    private readonly past: EarlierGrading,
     private readonly listener: Listener,
   ) {
     const { out, memory, gradebook } = wanted;
@@ -171,7 +171,7 @@ export class Publication {
   }
 }
 
-function totalsOf({ submission, before, after }: Change): Shown {
+function totalsOf({ submission, before, after }: ChangedTotal): Shown {
   return line`${shownLine(submission)}: ${before ?? "no grade"} → ${after ?? "no grade"}`;
 }
 

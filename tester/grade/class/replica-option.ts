@@ -7,12 +7,12 @@ import { specifiersIn } from "../../submission/imports";
 import { FILE_BYTES_MAX } from "../../submission/source-text";
 import { languageOfFiles, LANGUAGES } from "../../submission/languages";
 import { withLent, type LentReplica } from "../../submission/lent";
-import type { Plan } from "../plan";
+import type { GradingPlan } from "../plan";
 
 const BUNDLED = "replica.ts";
 
 /** Returns the replica that replaces each student's own, or undefined if no path was given. @throws UsageError */
-export function replicaFrom(path: string | undefined, { labs }: Plan): LentReplica | undefined {
+export function replicaFrom(path: string | undefined, { labs }: GradingPlan): LentReplica | undefined {
   if (path === undefined) return undefined;
   const own = labs.find(({ lab }) => labPart(lab).role === "raft");
   if (own !== undefined)

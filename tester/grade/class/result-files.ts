@@ -5,18 +5,18 @@ import type { Grade } from "../result";
 import { writeWhole } from "./format-options";
 
 /** A format and its destination: a file, or `-` for standard output. */
-export interface Target {
+export interface ResultTarget {
   format: FormatName;
   file: string;
 }
 
 export class ResultFiles {
   private readonly beganAtMs = performance.now();
-  private readonly files: readonly Target[];
+  private readonly files: readonly ResultTarget[];
 
   /** @throws UsageError if a file can't be written */
   constructor(
-    private readonly targets: readonly Target[],
+    private readonly targets: readonly ResultTarget[],
     private readonly context: FormatContext,
   ) {
     this.files = targets.filter(({ file }) => file !== "-");

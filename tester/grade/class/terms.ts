@@ -4,13 +4,13 @@ import { labNames } from "../../course/registry";
 import type { LentReplica } from "../../submission/lent";
 import { choicesAmong } from "../folder/choice-texts";
 import type { Choices } from "../folder/choices";
-import { pastOf, type Past } from "../folder/graded-folder";
+import { pastOf, type EarlierGrading } from "../folder/graded-folder";
 import { inheritedFrom } from "../folder/inheritance";
 import { AssignmentCheck, partsOf } from "../folder/one-assignment";
 import { SavedOptions, type MemoryAsked } from "../folder/saved-options";
 import { assignmentFrom, type Assignment } from "../hunt/assignment";
 import type { Listener } from "../listener";
-import type { Plan } from "../plan";
+import type { GradingPlan } from "../plan";
 import type { LateRule } from "../roster/lateness";
 import type { Roster } from "../roster/roster";
 import { lateRuleFrom, rosterFrom } from "../roster/roster-options";
@@ -28,10 +28,10 @@ export interface TermsAsked extends MemoryAsked, Pick<WantedOutputs, "canvas"> {
 
 /** Everything about a grading that doesn't depend on the submissions. */
 export interface Terms {
-  past: Past;
+  past: EarlierGrading;
   check: AssignmentCheck;
   assignment: Assignment;
-  tests: Plan;
+  tests: GradingPlan;
   lent: LentReplica | undefined;
   shard: Required<Choices>["shard"];
   roster: Roster | undefined;
@@ -81,7 +81,7 @@ export function termsOf(typed: TermsAsked, listener: Listener): Terms {
 function savedOptionsFor(
   typed: TermsAsked,
   listener: Listener,
-): { past: Past; earlier: Past["before"]; savedOptions: SavedOptions<TermsAsked> } {
+): { past: EarlierGrading; earlier: EarlierGrading["before"]; savedOptions: SavedOptions<TermsAsked> } {
   const { out, compare, forget = [] } = typed;
   const dropped = [...forget, ...Object.keys(choicesAmong(typed))];
   const past = pastOf(out, listener, dropped);
@@ -91,12 +91,16 @@ function savedOptionsFor(
   return { past, earlier, savedOptions: new SavedOptions(typed, past, listener, saved) };
 }
 
-function testsFrom(options: TermsAsked & Defaults, { asked }: Assignment, listener: Listener): Plan {
+function testsFrom(options: TermsAsked & Defaults, { asked }: Assignment, listener: Listener): GradingPlan {
   const { salt = options.env.RAFTLAB_SALT } = options;
   return planFrom({ ...options, ...asked, salt }, listener);
 }
 
-function wantedFrom(options: TermsAsked & Defaults, tests: Plan, memory: WantedOutputs["memory"]): WantedOutputs {
+function wantedFrom(
+  options: TermsAsked & Defaults,
+  tests: GradingPlan,
+  memory: WantedOutputs["memory"],
+): WantedOutputs {
   const { out, showHiddenRuns, anonymous, format, canvas, env } = options;
   const { gradebook: file, gradebookColumn, gradebookStudent, gradebookMatch } = options;
   const gradebook = { file, gradebookColumn, gradebookStudent, gradebookMatch };

@@ -1,5 +1,5 @@
 import type { Candidate } from "../intake/candidate";
-import type { Plan } from "../plan";
+import type { GradingPlan } from "../plan";
 import type { Grade, LabGrade, TestGrade } from "../result";
 import { gradeSoFar } from "./unit";
 
@@ -10,7 +10,7 @@ export class Draft {
 
   constructor(
     private readonly candidate: Candidate,
-    private readonly plan: Plan,
+    private readonly plan: GradingPlan,
   ) {}
 
   /** Records a finished test. If a test finishes twice, the later result counts. */

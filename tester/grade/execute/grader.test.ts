@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { gradeAll, type GraderContext } from "./grader";
 import { type Candidate } from "../intake/candidate";
 import { GradeJournal } from "./journal";
-import { planLabs, type Plan } from "../plan";
+import { planLabs, type GradingPlan } from "../plan";
 import { isGraded, unsupportedLabs } from "../result";
 import { unsupportedGrade } from "./unit";
 import { FAILED_TEST, labWith, LOST_TEST, testWith } from "../grade.fixture";
@@ -14,7 +14,7 @@ beforeEach(() => (folder = mkdtempSync(join(tmpdir(), "grader-"))));
 afterEach(() => rmSync(folder, { recursive: true }));
 
 const scenario = (lab: string) => ({ lab, name: "one", title: "one", points: 20 });
-const PLAN: Plan = { labs: planLabs([scenario("2a"), scenario("2b")], {}, { credit: "all" }), runsAll: false };
+const PLAN: GradingPlan = { labs: planLabs([scenario("2a"), scenario("2b")], {}, { credit: "all" }), runsAll: false };
 const candidate = (name: string, hash = "h1"): Candidate => ({ name, hash, impl: "", notes: [] });
 const KIT = { version: "1", hash: "k1", nodeMajor: 20 };
 
@@ -171,7 +171,7 @@ test("a kit in which one lab part has changed grades only that part again", asyn
 
 test("a kit with changed hints reruns only the failing runs, once, and updates only their messages", async () => {
   const tests = ["one", "two"].map((name) => ({ ...scenario("2a"), name }));
-  const plan: Plan = { labs: planLabs(tests, {}, { credit: "all" }), runsAll: false };
+  const plan: GradingPlan = { labs: planLabs(tests, {}, { credit: "all" }), runsAll: false };
   const failed = (message: string) => {
     const violation = { ...FAILED_TEST.failure!.violation, n: 9 };
     return {
@@ -197,7 +197,7 @@ test("a kit with changed hints reruns only the failing runs, once, and updates o
 });
 
 test("an executor gets earlier results with the same seeds, and with --force only those of this command", async () => {
-  const offered = async (names: string[], hash: string, plan: Plan, changes: Partial<GraderContext> = {}) => {
+  const offered = async (names: string[], hash: string, plan: GradingPlan, changes: Partial<GraderContext> = {}) => {
     const heard: boolean[][] = [];
     const execute: GraderContext["execute"] = async (_, { lab }, _key, earlier) => {
       heard.push(earlier.map(({ isOwn }) => isOwn));
@@ -211,7 +211,7 @@ test("an executor gets earlier results with the same seeds, and with --force onl
     );
     return heard;
   };
-  const saltedWith = (salt: string): Plan => ({
+  const saltedWith = (salt: string): GradingPlan => ({
     ...PLAN,
     labs: planLabs([scenario("2a")], { key: Buffer.from(salt) }, { credit: "all" }),
   });

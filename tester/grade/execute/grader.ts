@@ -2,7 +2,7 @@
 import { sha256 } from "../../base/platform/sha256";
 import pLimit from "p-limit";
 import type { GradeJournal } from "./journal";
-import { failedNeeds, planFor, planHash, type LabPlan, type Plan, shareOfPrerequisite } from "../plan";
+import { failedNeeds, planFor, planHash, type LabPlan, type GradingPlan, shareOfPrerequisite } from "../plan";
 import { isGraded, type Grade, type LabGrade, type Unit } from "../result";
 import { faultGrade, ungraded, unsupportedGrade, withoutGrade } from "./unit";
 import type { ByLanguage } from "../../submission/languages";
@@ -44,12 +44,14 @@ export interface GraderContext {
  */
 export function gradeAll(
   candidates: readonly Candidate[],
-  plan: Plan,
+  plan: GradingPlan,
   context: GraderContext,
 ): Promise<readonly (Grade | undefined)[]> {
   const limit = pLimit(context.atOnce);
   const fresh = new Set<Unit>();
-  return Promise.all(candidates.map((candidate) => limit(() => new Grading(candidate, plan, context, fresh).run())));
+  return Promise.all(
+    candidates.map((candidate) => limit(() => new GradingState(candidate, plan, context, fresh).run())),
+  );
 }
 
 /**
@@ -60,7 +62,7 @@ export function gradeAll(
 export async function withPreviews(
   grades: readonly Grade[],
   candidates: readonly Candidate[],
-  { preview }: Plan,
+  { preview }: GradingPlan,
   context: GraderContext,
 ): Promise<readonly (Grade | undefined)[]> {
   if (preview === undefined) return grades;
@@ -71,7 +73,7 @@ export async function withPreviews(
 /** Counts the lab parts whose results can be reused from the journal. */
 export function doneBefore(
   candidates: readonly Candidate[],
-  { labs }: Plan,
+  { labs }: GradingPlan,
   { kit, journal, counts }: Pick<GraderContext, "kit" | "journal" | "counts">,
 ): number {
   const known = candidates.flatMap((candidate) => {
@@ -86,7 +88,7 @@ export function doneBefore(
   return known.filter(({ submission, result }) => counts(submission, result)).length;
 }
 
-class Grading {
+class GradingState {
   /** The fraction of its maximum points that each lab part has earned. */
   private readonly earned = new Map<string, number>();
   private readonly faults = new Map<string, LabGrade>();
@@ -94,7 +96,7 @@ class Grading {
   /** @param fresh the results that this command has computed, which can be reused even with --force */
   constructor(
     private readonly candidate: Candidate,
-    private readonly plan: Plan,
+    private readonly plan: GradingPlan,
     private readonly context: GraderContext,
     private readonly fresh: Set<Unit>,
   ) {}

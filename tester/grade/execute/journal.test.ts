@@ -53,18 +53,18 @@ test("the later of two lines for the same lab part wins", () => {
 
 /** Returns the journal line of {@link UNIT} with some fields edited. */
 function tampered(changes: Record<string, unknown>): string {
-  const unit = JSON.parse(JSON.stringify(UNIT)) as Fields;
+  const unit = JSON.parse(JSON.stringify(UNIT)) as JournalFields;
   for (const [path, value] of Object.entries(changes)) {
     const names = path.split(".");
     const last = names.pop()!;
     let owner = unit;
-    for (const name of names) owner = owner[name] as Fields;
+    for (const name of names) owner = owner[name] as JournalFields;
     owner[last] = value;
   }
   return `${JSON.stringify(unit)}\n`;
 }
 
-type Fields = Record<string, unknown>;
+type JournalFields = Record<string, unknown>;
 
 const TEST = "result.tests.0";
 

@@ -17,7 +17,7 @@ import type { Language } from "../../submission/language";
 import { languageIn } from "../../submission/sources";
 import { controlReasonForProblems, ControlRuns } from "./control-runs";
 
-type LabPart = ReturnType<typeof labPart>;
+type GradedLabPart = ReturnType<typeof labPart>;
 
 /** The number of compiled programs to cache. Normally only a long-running worker reaches this limit. */
 const GATES_KEPT = 64;
@@ -98,7 +98,7 @@ export class LocalExecutor {
   }
 
   /** Compiles and checks a submission, and caches the result. Errors aren't cached, because the machine may recover. */
-  private gate(candidate: Candidate, { role }: LabPart, protocol: string): Promise<Gated> {
+  private gate(candidate: Candidate, { role }: GradedLabPart, protocol: string): Promise<Gated> {
     const key = `${role} ${protocol} ${candidate.hash}`;
     const known = this.gates.get(key) ?? this.gateWithControl(candidate, role, protocol);
     this.gates.set(key, known);
@@ -114,7 +114,11 @@ export class LocalExecutor {
     return controls;
   }
 
-  private async gateWithControl({ impl, hash }: Candidate, role: LabPart["role"], protocol: string): Promise<Gated> {
+  private async gateWithControl(
+    { impl, hash }: Candidate,
+    role: GradedLabPart["role"],
+    protocol: string,
+  ): Promise<Gated> {
     const { confinement, signal } = this.conditions;
     const gated = await gate(impl, role, confinement, { protocol, checksum: hash, signal });
     if ("problems" in gated)

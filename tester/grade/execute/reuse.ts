@@ -5,10 +5,10 @@ import type { LabPlan } from "../plan";
 import { isGraded, type Unit } from "../result";
 import { faultGrade, gradeSoFar, type UnitRun } from "./unit";
 
-type Kept = Pick<Unit, "result" | "program">;
+type KeptUnit = Pick<Unit, "result" | "program">;
 
 /** An earlier result for the same plan. It can be reused only if it is also for the same program. */
-export interface EarlierResult extends Kept {
+export interface EarlierResult extends KeptUnit {
   /** Whether the result is for this submission or identical files. If not, its failures must never be shown to this student. */
   isOwn: boolean;
   /** True if the stored failure messages are the ones that this kit would write. */
@@ -29,9 +29,9 @@ export function reuseFor(
   program: Program,
   lab: LabPlan,
   earlier: readonly EarlierResult[],
-): { kept: Kept; rest: LabPlan } | undefined {
+): { kept: KeptUnit; rest: LabPlan } | undefined {
   const compiled = compiledHash(program);
-  const hasSameSources = (each: Kept): boolean => each.program!.sources === program.hash;
+  const hasSameSources = (each: KeptUnit): boolean => each.program!.sources === program.hash;
   const fitting = earlier.filter(
     (each) => each.program?.compiled === compiled && (hasSameSources(each) || !each.program.logsLines),
   );
@@ -51,7 +51,7 @@ export function reuseFor(
 }
 
 /** Replaces stored test results with the results of the tests that were just rerun. */
-export function withRest(lab: LabPlan, kept: Kept, { result, program }: Kept): Kept {
+export function withRest(lab: LabPlan, kept: KeptUnit, { result, program }: KeptUnit): KeptUnit {
   if (result.status !== "graded") return { result: faultGrade(lab, result.because!) };
   return { result: gradeSoFar(lab, [...kept.result.tests, ...result.tests]), program: program && kept.program };
 }

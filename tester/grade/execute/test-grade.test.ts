@@ -1,7 +1,7 @@
 /** The expected values come from docs/instructors/how-grades-work.md. */
 import { outcomeWith, resultWith } from "../../run/result.fixture";
 import type { LabPlan } from "../plan";
-import { played, type Ending } from "../played.fixture";
+import { played, type PlayedEnding } from "../played.fixture";
 import { outOfTime, testGrade } from "./test-grade";
 import type { Credit } from "../../score/rules";
 
@@ -15,11 +15,11 @@ const planOf = (credit: Credit, safetyCap?: number): LabPlan => ({
   credit,
   safetyCap,
 });
-const gradeOf = (endings: Ending[], plan: LabPlan) => played(plan, (_, seed) => endings[seed]).tests[1];
+const gradeOf = (endings: PlayedEnding[], plan: LabPlan) => played(plan, (_, seed) => endings[seed]).tests[1];
 
 const LATE = "grading ran out of time";
 
-test.each<[Credit, Ending[], string, number, string | undefined]>([
+test.each<[Credit, PlayedEnding[], string, number, string | undefined]>([
   ["all", ["pass", "pass", "pass"], "pass", 10, undefined],
   ["all", ["pass", "pass", "slow"], "fail", 0, undefined],
   ["all", ["not-started"], "not-started", 0, undefined],

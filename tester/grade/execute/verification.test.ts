@@ -3,12 +3,12 @@ import { asUnrepeatable, NOTE } from "./repetition";
 import type { LabGrade } from "../result";
 import { FAILED_TEST, gradeOf, labWith, testWith } from "../grade.fixture";
 import { outcomeWith } from "../../run/result.fixture";
-import { verify, type Difference } from "./verification";
+import { verify, type ChangedPart } from "./verification";
 
 const PLAN: LabPlan = { lab: "2a", tests: [], credit: "all" };
 
 /** Returns the differences that verification finds if a lab part's result changes from `before` to `after`. */
-function differences(before: LabGrade, after: LabGrade): Promise<Difference[]> {
+function differences(before: LabGrade, after: LabGrade): Promise<ChangedPart[]> {
   const candidate = { name: "ada", hash: "", impl: "", notes: [] };
   const execute = () => Promise.resolve({ result: after, cost: { cpuMs: 1, wallMs: 1, attempts: 1 } });
   const plan = { labs: [PLAN], runsAll: false };

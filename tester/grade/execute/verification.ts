@@ -1,11 +1,11 @@
 import { isDeepStrictEqual } from "node:util";
 import type { GraderContext } from "./grader";
 import { type Candidate } from "../intake/candidate";
-import { planFor, type Plan } from "../plan";
+import { planFor, type GradingPlan } from "../plan";
 import type { Grade, LabGrade, TestGrade } from "../result";
 
 /** A lab part whose result changed when it was graded again. */
-export interface Difference {
+export interface ChangedPart {
   submission: string;
   lab: string;
   what: string;
@@ -21,12 +21,12 @@ export function sampleOf<T>(all: readonly T[], count: number): T[] {
 export async function verify(
   sample: readonly Candidate[],
   grades: readonly Grade[],
-  plan: Plan,
+  plan: GradingPlan,
   { execute }: Pick<GraderContext, "execute">,
   signal: AbortSignal,
-): Promise<Difference[]> {
+): Promise<ChangedPart[]> {
   const known = new Map(grades.map((grade) => [grade.submission, grade]));
-  const differences: Difference[] = [];
+  const differences: ChangedPart[] = [];
   for (const candidate of sample) {
     for (const before of known.get(candidate.name)!.labs) {
       const lab = plan.labs.find((each) => each.lab === before.lab)!;

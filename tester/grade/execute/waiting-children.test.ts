@@ -4,10 +4,10 @@ import type { Pool } from "../../run/child/pool";
 import { REQUEST } from "../../run/child/stub.fixture";
 import { compile } from "../../run/gate/compile";
 import { UNCONFINED } from "../../run/sandbox/sandbox";
-import { Folders, toyRaft } from "../../run/toy.fixture";
+import { ToyFolders, toyRaft } from "../../run/toy.fixture";
 import { WaitingChildren } from "./waiting-children";
 
-const folders = new Folders();
+const folders = new ToyFolders();
 let children: WaitingChildren;
 let program: Program;
 let run: jest.SpyInstance;

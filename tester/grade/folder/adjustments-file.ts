@@ -2,7 +2,7 @@
 import type { Grade } from "../result";
 import { keyOf } from "../roster/table/columns";
 import { inQuotes, lettersOf, RowError, TableError, type Row } from "../roster/table/sheet";
-import { listOf, Table, type Column, type Source } from "../roster/table/table";
+import { listOf, Table, type Column, type TableSource } from "../roster/table/table";
 import type { ClassList, NameLookup } from "./class-list";
 import { adjustmentInWords, type Adjustment } from "../../score/corrections";
 
@@ -26,7 +26,7 @@ export class AdjustmentsTable {
 
   /** @throws TableError */
   constructor(
-    source: Source,
+    source: TableSource,
     private readonly list: ClassList,
   ) {
     this.table = new Table(source, [SUBMISSION]);

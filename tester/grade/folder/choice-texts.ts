@@ -4,7 +4,7 @@ import { UsageError } from "../../base/usage-error";
 import { FORMAT_NAMES, type FormatName } from "../formats/formats";
 import { VISIBILITIES } from "../formats/gradescope";
 import { DATE_ORDERS } from "../roster/time/day";
-import { optionOf, type Choice, type Choices } from "./choices";
+import { optionOf, type ChoiceName, type Choices } from "./choices";
 
 const [text, texts, flag] = [z.string(), z.array(z.string()), z.boolean()];
 
@@ -34,18 +34,18 @@ export const textsSchema = z
     timelines: text,
     showHiddenRuns: flag,
     anonymous: flag,
-  } satisfies Record<Choice, z.ZodType>)
+  } satisfies Record<ChoiceName, z.ZodType>)
   .partial();
 
 export type ChoiceTexts = z.infer<typeof textsSchema>;
 
-export const CHOICES: readonly Choice[] = textsSchema.keyof().options;
+export const CHOICES: readonly ChoiceName[] = textsSchema.keyof().options;
 
 function refuse(option: string, wanted: string, typed: string): never {
   throw new UsageError(`--${option} takes ${wanted}, not "${typed}".`);
 }
 
-function oneOf<const T extends string>(choice: Choice, words: readonly T[], wanted = words.join(", ")) {
+function oneOf<const T extends string>(choice: ChoiceName, words: readonly T[], wanted = words.join(", ")) {
   return (typed: string): T => words.find((each) => each === typed) ?? refuse(optionOf(choice), wanted, typed);
 }
 
@@ -61,7 +61,7 @@ export function formatFrom(typed: string): FormatName {
   throw new UsageError(`There is no format "${typed}". The formats are ${FORMAT_NAMES.join(", ")}.`);
 }
 
-const READERS: { [K in Choice]?: (typed: string) => Choices[K] } = {
+const READERS: { [K in ChoiceName]?: (typed: string) => Choices[K] } = {
   labs: (typed) => typed.split(","),
   seeds: (typed) => (typed === "grade" ? typed : countFrom(typed, "seeds")),
   credit: oneOf("credit", ["all", "fraction"], '"all" (every seed must pass) or "fraction"'),
@@ -87,15 +87,15 @@ const READERS: { [K in Choice]?: (typed: string) => Choices[K] } = {
 };
 
 /** Returns the options with their text values parsed. @throws UsageError */
-export function withValues<T extends ChoiceTexts>(options: T): Omit<T, Choice> & Choices {
+export function withValues<T extends ChoiceTexts>(options: T): Omit<T, ChoiceName> & Choices {
   const given = Object.entries(options).filter(([, typed]) => typed !== undefined);
-  const read = given.map(([name, typed]) => [name, READERS[name as Choice]?.(typed as string) ?? typed]);
-  return Object.fromEntries(read) as Omit<T, Choice> & Choices;
+  const read = given.map(([name, typed]) => [name, READERS[name as ChoiceName]?.(typed as string) ?? typed]);
+  return Object.fromEntries(read) as Omit<T, ChoiceName> & Choices;
 }
 
 /** The inverse of {@link withValues}. */
 export function textsOf(choices: Choices): ChoiceTexts {
-  const textOf = (name: Choice): unknown => {
+  const textOf = (name: ChoiceName): unknown => {
     const value = choices[name];
     if (typeof value === "object" && "of" in value) return `${value.number}/${value.of}`;
     return name in READERS ? String(value) : value;
@@ -106,14 +106,14 @@ export function textsOf(choices: Choices): ChoiceTexts {
 }
 
 /** Returns only those options of a command that a folder can remember. */
-export function choicesAmong(options: Choices, wanted: readonly Choice[] = CHOICES): Choices {
+export function choicesAmong(options: Choices, wanted: readonly ChoiceName[] = CHOICES): Choices {
   return Object.fromEntries(wanted.flatMap((name) => (options[name] === undefined ? [] : [[name, options[name]]])));
 }
 
 /** Returns each option with its value, as a user would type them. */
 export function argumentsOf(choices: Choices): string[][] {
   return Object.entries(textsOf(choices)).flatMap(([name, texts]) => {
-    const option = `--${optionOf(name as Choice)}`;
+    const option = `--${optionOf(name as ChoiceName)}`;
     return [texts].flat().flatMap((each) => (typeof each === "string" ? [[option, each]] : each ? [[option]] : []));
   });
 }

@@ -1,11 +1,11 @@
 import { mkdirSync, mkdtempSync, realpathSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { reusedChoices, saltObjection, SOME_SALT, type Memory } from "./choices";
+import { reusedChoices, saltObjection, SOME_SALT, type RememberedOptions } from "./choices";
 import { textsOf, withValues } from "./choice-texts";
 import { MEMORY_FILE, memoryIn, memoryText } from "./memory-file";
 
-const MEMORY: Memory = {
+const MEMORY: RememberedOptions = {
   choices: { labs: ["2a"], seeds: 4, due: "2026-12-07T23:59:00Z", timeZone: "UTC", latePenalty: 10, anonymous: true },
   fromSettings: [],
 };
@@ -34,7 +34,7 @@ test("a command reuses the saved choices that it doesn't override or clear", () 
 });
 
 test("changing the labs drops a deadline from the settings, but keeps one from the command line", () => {
-  const set: Memory = { ...MEMORY, fromSettings: ["due", "latePenalty"] };
+  const set: RememberedOptions = { ...MEMORY, fromSettings: ["due", "latePenalty"] };
   expect(reusedChoices(set, { labs: ["2a"] }, []).due).toBe(MEMORY.choices.due);
   expect(reusedChoices(set, { labs: ["2b"] }, []).due).toBeUndefined();
   expect(reusedChoices(MEMORY, { labs: ["2b"] }, []).due).toBe(MEMORY.choices.due);

@@ -27,10 +27,10 @@ export interface Choices extends Rules {
   anonymous?: boolean;
 }
 
-export type Choice = keyof Choices;
+export type ChoiceName = keyof Choices;
 
 /** The things that `--forget` can drop. */
-export type Forgettable = Choice | "salt" | "adjustments";
+export type Forgettable = ChoiceName | "salt" | "adjustments";
 
 /** The choices that name a file. */
 export const FILE_CHOICES = ["replica", "hunt", "roster", "gradebook"] as const;
@@ -39,7 +39,7 @@ export const FILE_CHOICES = ["replica", "hunt", "roster", "gradebook"] as const;
 export const LIST_CHOICES = ["match", "gradebookMatch"] as const;
 
 /** Forgetting an option also forgets the options that depend on it. */
-const DEPENDENT: Readonly<Partial<Record<Choice, readonly Choice[]>>> = {
+const DEPENDENT: Readonly<Partial<Record<ChoiceName, readonly ChoiceName[]>>> = {
   due: ["latePenalty", "graceMinutes", "timeZone"],
   roster: ["match"],
   gradebook: ["gradebookColumn", "gradebookStudent", "gradebookMatch"],
@@ -49,14 +49,14 @@ const DEPENDENT: Readonly<Partial<Record<Choice, readonly Choice[]>>> = {
 export const SOME_SALT = "unknown";
 
 /** The options that a folder was last graded with. */
-export interface Memory {
+export interface RememberedOptions {
   choices: Choices;
   /** The choices that came from raftlab.config.ts. */
-  fromSettings: readonly Choice[];
+  fromSettings: readonly ChoiceName[];
   /** The salt's fingerprint, or {@link SOME_SALT}; absent if no seed was hidden. */
   salt?: string | undefined;
   /** File options, such as --roster, whose paths are unknown because an older version didn't save them. */
-  unnamed?: readonly Choice[];
+  unnamed?: readonly ChoiceName[];
   /** The lab parts that the assignment began with. Absent in a folder from an older version. */
   firstParts?: readonly string[] | undefined;
   /** The adjustments that `--compare` or `merge` took from other folders, by submission. */
@@ -64,24 +64,24 @@ export interface Memory {
 }
 
 /** Returns a choice's command-line name, such as `late-penalty` for `latePenalty`. */
-export function optionOf(choice: Choice | "out"): string {
+export function optionOf(choice: ChoiceName | "out"): string {
   return choice.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
 }
 
 /** Drops the options whose value is undefined. */
-export function choicesIn(options: { [K in Choice]?: Choices[K] | undefined }): Choices {
+export function choicesIn(options: { [K in ChoiceName]?: Choices[K] | undefined }): Choices {
   return Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined));
 }
 
-export function namesIn(choices: Choices): Choice[] {
-  return Object.keys(choicesIn(choices)) as Choice[];
+export function namesIn(choices: Choices): ChoiceName[] {
+  return Object.keys(choicesIn(choices)) as ChoiceName[];
 }
 
 /** Returns the remembered choices that still apply: those that the command neither sets nor forgets. */
 export function reusedChoices(
-  { choices, fromSettings }: Memory,
+  { choices, fromSettings }: RememberedOptions,
   typed: Choices,
-  forgotten: readonly Choice[],
+  forgotten: readonly ChoiceName[],
 ): Choices {
   const replaced = namesIn(typed).filter((name) => !LIST_CHOICES.some((each) => each === name));
   const dropped = [...replaced, ...forgotten, ...forgotten.flatMap((name) => DEPENDENT[name] ?? [])];
@@ -89,7 +89,7 @@ export function reusedChoices(
   const hasOtherLabs =
     forgotten.includes("labs") || (typed.labs !== undefined && typed.labs.join() !== choices.labs?.join());
   if (hasOtherLabs) dropped.push(...fromSettings.filter((name) => name === "due" || name === "latePenalty"));
-  return Object.fromEntries(Object.entries(choices).filter(([name]) => !dropped.includes(name as Choice)));
+  return Object.fromEntries(Object.entries(choices).filter(([name]) => !dropped.includes(name as ChoiceName)));
 }
 
 export interface SaltGiven {

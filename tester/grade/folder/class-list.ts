@@ -1,36 +1,36 @@
 /** Finds a submission by its name, or by a student's name, id or login. */
 import { groupBy } from "../../base/group-by";
-import { Directory, type Known } from "../roster/match/directory";
+import { Directory, type KnownStudent } from "../roster/match/directory";
 import { fullLabelOf } from "../roster/match/match";
 import { handleOf } from "../roster/match/spellings";
 
-export interface Entry {
+export interface ClassEntry {
   submission: string;
-  students: readonly Known[];
+  students: readonly KnownStudent[];
 }
 
 /** The result of looking up a name. `objection` is a clause that follows the name in an error message. */
 export type NameLookup =
-  | { entries: readonly Entry[]; isByStudent: boolean }
+  | { entries: readonly ClassEntry[]; isByStudent: boolean }
   | {
       objection: string;
       isUnknown?: true;
-      /** If several students have this name, their submissions. */ among?: readonly Entry[];
+      /** If several students have this name, their submissions. */ among?: readonly ClassEntry[];
     };
 
-type Listed = Known & { entries: Entry[] };
+type ListedStudent = KnownStudent & { entries: ClassEntry[] };
 
 export class ClassList {
-  private readonly directory: Directory<Listed>;
-  private readonly bySubmission: ReadonlyMap<string, Entry[]>;
+  private readonly directory: Directory<ListedStudent>;
+  private readonly bySubmission: ReadonlyMap<string, ClassEntry[]>;
 
   /** @param enrolled the students on the roster, or at least those who submitted nothing */
   constructor(
-    private readonly entries: readonly Entry[],
-    enrolled: readonly Known[] = [],
+    private readonly entries: readonly ClassEntry[],
+    enrolled: readonly KnownStudent[] = [],
   ) {
-    const students = new Map<string, Listed>();
-    const listed = ({ name, id, login, handles }: Known): Listed => {
+    const students = new Map<string, ListedStudent>();
+    const listed = ({ name, id, login, handles }: KnownStudent): ListedStudent => {
       const key = JSON.stringify([name, id, login]);
       if (!students.has(key)) students.set(key, { name, id, login, ...(handles && { handles }), entries: [] });
       return students.get(key)!;

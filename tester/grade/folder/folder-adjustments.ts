@@ -5,7 +5,7 @@ import type { Listener } from "../listener";
 import { hasTotal, type Grade } from "../result";
 import { listOf } from "../roster/table/table";
 import type { Adjustments } from "./adjustments-file";
-import type { Memory } from "./choices";
+import type { RememberedOptions } from "./choices";
 import type { ClassList } from "./class-list";
 import type { AssignmentCheck } from "./one-assignment";
 import { adjustmentsFileIn, adjustmentsFrom } from "./tables";
@@ -13,7 +13,7 @@ import { adjustmentInWords, type Adjustment } from "../../score/corrections";
 
 interface Folder {
   out: string;
-  memory: Memory;
+  memory: RememberedOptions;
   /** In a merge, the shards' adjustments, which belong to the grades that they come with. */
   fromShards?: Adjustments;
 }
@@ -28,7 +28,7 @@ export function adjustmentsIn(
   list: ClassList,
   check: AssignmentCheck,
   listener: Listener,
-): { adjustments: Adjustments; memory: Memory } {
+): { adjustments: Adjustments; memory: RememberedOptions } {
   const file = adjustmentsFileIn(out, memory.choices, listener);
   const own = adjustmentsFrom(file, list, listener);
   check.checkAdjustments(own, `move ${file} out of this one`);

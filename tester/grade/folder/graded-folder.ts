@@ -1,11 +1,11 @@
 /** Opens a grades folder: loads the state from earlier commands, and takes the lock. */
 import { existsSync, statSync } from "node:fs";
 import { join } from "node:path";
-import type { Memory } from "./choices";
+import type { RememberedOptions } from "./choices";
 import { Copies } from "./copies";
 import { inferredMemory } from "./inferred-memory";
 import { MEMORY_FILE, memoryIn, memoryText } from "./memory-file";
-import { listedOutputs, type Written } from "./outputs";
+import { listedOutputs, type WrittenHashes } from "./outputs";
 import { submissionsEverIn, unlistedOutputs, type IsOfSubmission } from "./unlisted-outputs";
 import { FolderLock } from "./folder-lock";
 import type { GradesFile } from "../result";
@@ -18,11 +18,11 @@ import { gradesFileIn, hasGrades } from "./grades-file";
 import type { Listener } from "../listener";
 import { OptionError } from "../option-error";
 
-export interface Past {
+export interface EarlierGrading {
   /** The previous grades. Absent if no grading has finished in the folder. */
   before: GradesFile | undefined;
-  memory: Memory | undefined;
-  written: Written;
+  memory: RememberedOptions | undefined;
+  written: WrittenHashes;
   isOfSubmission: IsOfSubmission;
 }
 
@@ -31,7 +31,7 @@ export interface Past {
  * @param dropped see {@link memoryIn}
  * @throws MachineFault
  */
-export function pastOf(out: string, listener: Listener, dropped: readonly string[] = []): Past {
+export function pastOf(out: string, listener: Listener, dropped: readonly string[] = []): EarlierGrading {
   const recorded = memoryIn(out, dropped);
   const before = oldGradesIn(out, recorded !== undefined, listener);
   const isOfSubmission = submissionsEverIn(out, before);
@@ -61,7 +61,7 @@ export function makeOut(out: string): void {
 }
 
 /** Saves the options early, so that an interrupted first grading can resume. Later gradings save them with the grades. */
-export function saveFirstOptions(out: string, memory: Memory): void {
+export function saveFirstOptions(out: string, memory: RememberedOptions): void {
   if (!hasGrades(out)) writeWholeFile(join(out, MEMORY_FILE), memoryText(memory, out));
 }
 

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parsedJson } from "../../base/text/json";
-import type { Known } from "../roster/match/directory";
+import type { KnownStudent } from "../roster/match/directory";
 import { ClassList } from "./class-list";
 
 function listIn(value: unknown, field: string): Record<string, unknown>[] {
@@ -14,7 +14,7 @@ function textOf(value: unknown): string {
   return typeof value === "string" ? value : "";
 }
 
-function studentsIn(value: unknown, field: string): Known[] {
+function studentsIn(value: unknown, field: string): KnownStudent[] {
   return listIn(value, field).map(({ name, id, login }) => ({
     name: textOf(name),
     id: textOf(id),

@@ -1,7 +1,7 @@
 import { FAILED_TEST, gradeOf, labWith, provenanceWith, testWith, THREW_TEST } from "../grade.fixture";
-import type { Plan } from "../plan";
+import type { GradingPlan } from "../plan";
 import type { GradesFile } from "../result";
-import { SOME_SALT, type Memory } from "./choices";
+import { SOME_SALT, type RememberedOptions } from "./choices";
 import { folderWith } from "./files.fixture";
 import { hasOtherHiddenSeeds, inferredMemory, areHiddenSeedsUnknown } from "./inferred-memory";
 import { submissionsEverIn, unlistedOutputs } from "./unlisted-outputs";
@@ -9,7 +9,7 @@ import { submissionsEverIn, unlistedOutputs } from "./unlisted-outputs";
 const FORMAT = "raftlab/grades/1";
 const WHOLE = labWith([testWith({ points: 100, earned: 100 })]);
 
-function memoryOf(file: Omit<GradesFile, "format">): Memory {
+function memoryOf(file: Omit<GradesFile, "format">): RememberedOptions {
   return inferredMemory({ format: FORMAT, ...file }, "", []);
 }
 
@@ -43,7 +43,7 @@ test("without provenance, test names, credit, --run-all and hidden seeds are inf
 
 test("a failed hidden seed distinguishes the original salt from a different one", () => {
   const file: GradesFile = { format: FORMAT, grades: [gradeOf("ada", [labWith([THREW_TEST])])] };
-  const planWith = (name: string, seed: number): Plan => ({
+  const planWith = (name: string, seed: number): GradingPlan => ({
     labs: [{ lab: "2a", credit: "all", tests: [{ lab: "2a", name, title: "", points: 1, seeds: [seed] }] }],
     runsAll: false,
   });

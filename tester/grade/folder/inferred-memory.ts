@@ -5,15 +5,15 @@ import { isLab, scenariosOf } from "../../course/registry";
 import { parseToken } from "../../course/token";
 import { FORMAT_NAMES } from "../formats/formats";
 import { failedOnHiddenSeed } from "../hidden-run";
-import { failedNeeds, type Plan } from "../plan";
+import { failedNeeds, type GradingPlan } from "../plan";
 import type { Provenance } from "../provenance";
 import { type Grade, type GradesFile, type TestGrade } from "../result";
 import { withValues } from "./choice-texts";
-import { choicesIn, SOME_SALT, type Choices, type Memory } from "./choices";
+import { choicesIn, SOME_SALT, type Choices, type RememberedOptions } from "./choices";
 import { LAB_POINTS } from "../../score/rules";
 
 /** @param outputs the paths of the files that the grading left in the folder */
-export function inferredMemory(file: GradesFile, folder: string, outputs: readonly string[]): Memory {
+export function inferredMemory(file: GradesFile, folder: string, outputs: readonly string[]): RememberedOptions {
   const { grades, provenance, absent } = file;
   const isHunt = provenance?.hunt !== undefined;
   const hasRoster = absent !== undefined || grades.some(({ students }) => students !== undefined);
@@ -117,7 +117,7 @@ export function areHiddenSeedsUnknown({ grades, provenance }: GradesFile): boole
  * Returns whether the salt must have changed, because the plan has none of the hidden seeds that the old grades failed on. A test
  * is ignored if it now has fewer seeds than it ran before, since that alone could explain the missing seed.
  */
-export function hasOtherHiddenSeeds({ grades }: GradesFile, plan: Plan): boolean {
+export function hasOtherHiddenSeeds({ grades }: GradesFile, plan: GradingPlan): boolean {
   const planned = plan.labs.flatMap(({ tests }) => tests);
   const matches = testsIn(grades)
     .filter(failedOnHiddenSeed)

@@ -6,7 +6,7 @@ import { gradeOf, gradeWith, provenanceWith } from "../grade.fixture";
 import { assignmentFrom } from "../hunt/assignment";
 import { noListener } from "../listener";
 import type { Choices } from "./choices";
-import type { Past } from "./graded-folder";
+import type { EarlierGrading } from "./graded-folder";
 import { inheritedFrom } from "./inheritance";
 import type { MemoryAsked } from "./saved-options";
 
@@ -14,7 +14,7 @@ const adjustments = [{ kind: "add" as const, points: 5, reason: "Bonus" }];
 const LATE = { due: "07/12/2026", latePenalty: 10, timeZone: "Asia/Tokyo", dateOrder: "day-first" } as const;
 
 /** Returns a folder with grades for Lab 2A. */
-function pastWith(choices: Choices, hunt?: string): Past {
+function pastWith(choices: Choices, hunt?: string): EarlierGrading {
   const grades = [gradeWith([], { adjustments }), gradeOf("bob")];
   return {
     before: { format: "raftlab/grades/1", grades, provenance: provenanceWith([], { hunt }) },
@@ -24,7 +24,7 @@ function pastWith(choices: Choices, hunt?: string): Past {
   };
 }
 
-const inherited = (past: Past, typed: Partial<MemoryAsked> = {}, listener = noListener) =>
+const inherited = (past: EarlierGrading, typed: Partial<MemoryAsked> = {}, listener = noListener) =>
   inheritedFrom("old", past, { out: "new", ...typed }, listener)?.memory;
 
 test("the rules, the roster and the adjustments are inherited, but the outputs aren't", () => {

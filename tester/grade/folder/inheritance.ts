@@ -7,25 +7,25 @@ import { noListener, type Listener } from "../listener";
 import type { GradesFile } from "../result";
 import { adjustmentsOf } from "./adjustments-file";
 import { choicesAmong } from "./choice-texts";
-import type { Choice, Memory } from "./choices";
+import type { ChoiceName, RememberedOptions } from "./choices";
 import { ClassList } from "./class-list";
 import { areSame } from "./folder-adjustments";
-import type { Past } from "./graded-folder";
+import type { EarlierGrading } from "./graded-folder";
 import { partsIn, partsInWords, partsOf } from "./one-assignment";
-import type { MemoryAsked, Saved } from "./saved-options";
+import type { MemoryAsked, FolderOptions } from "./saved-options";
 import { adjustmentsFileIn, adjustmentsFrom } from "./tables";
 import { RULES } from "../rules";
 
 /** Besides the rules, these options can change a total. `hiddenTests` does so only with defaults before 0.6. */
-const INHERITED: readonly Choice[] = [...RULES, "replica", "roster", "match", "dateOrder", "hiddenTests"];
+const INHERITED: readonly ChoiceName[] = [...RULES, "replica", "roster", "match", "dateOrder", "hiddenTests"];
 
 /** Returns undefined if the command grades another assignment than `folder` has. */
 export function inheritedFrom(
   folder: string,
-  { before, memory }: Past,
+  { before, memory }: EarlierGrading,
   typed: MemoryAsked,
   listener: Listener,
-): Saved | undefined {
+): FolderOptions | undefined {
   if (before === undefined || memory === undefined) return undefined;
   const parts = partsIn(before);
   if (!asksFor(typed, parts, before.provenance?.hunt)) {
@@ -54,7 +54,11 @@ export function inheritedFrom(
 }
 
 /** Whether the folder's grades have the adjustments that its table has now. */
-function isTableApplied(folder: string, { grades, absent }: GradesFile, { choices, carried }: Memory): boolean {
+function isTableApplied(
+  folder: string,
+  { grades, absent }: GradesFile,
+  { choices, carried }: RememberedOptions,
+): boolean {
   const list = new ClassList(
     grades.map(({ submission, students = [] }) => ({ submission, students })),
     absent,

@@ -9,7 +9,7 @@ import { UsageError } from "../../base/usage-error";
 import { adjustmentSchema } from "../adjustment";
 import { objectionIn } from "../result";
 import { CHOICES, textsOf, textsSchema, withValues } from "./choice-texts";
-import { FILE_CHOICES, optionOf, type Choices, type Memory } from "./choices";
+import { FILE_CHOICES, optionOf, type Choices, type RememberedOptions } from "./choices";
 
 export const MEMORY_FILE = "grading.json";
 const FORMAT = "raftlab/grading/1";
@@ -32,7 +32,7 @@ const fileSchema = z.object({
  * @param folder must exist
  */
 export function memoryText(
-  { choices, fromSettings, salt, unnamed, firstParts, carried }: Memory,
+  { choices, fromSettings, salt, unnamed, firstParts, carried }: RememberedOptions,
   folder: string,
 ): string {
   const paths = FILE_CHOICES.flatMap((name): [string, string][] =>
@@ -75,7 +75,7 @@ function storedChoices(texts: Record<string, unknown>, file: string, dropped: re
  * @param dropped the options that the command sets or forgets; invalid stored values are tolerated for these
  * @throws MachineFault if the file is damaged, and UsageError if the stored value of any other option is invalid
  */
-export function memoryIn(folder: string, dropped: readonly string[] = []): Memory | undefined {
+export function memoryIn(folder: string, dropped: readonly string[] = []): RememberedOptions | undefined {
   const file = join(folder, MEMORY_FILE);
   if (!existsSync(file)) return undefined;
   const read = fileSchema.safeParse(parsedJson(withFile(file, () => readFileSync(file, "utf8"))));

@@ -3,11 +3,11 @@ import { isDeepStrictEqual } from "node:util";
 import { UsageError } from "../../base/usage-error";
 import type { GradesFile } from "../result";
 import type { Adjustments } from "./adjustments-file";
-import { optionOf, type Choice, type Choices } from "./choices";
-import type { Past } from "./graded-folder";
+import { optionOf, type ChoiceName, type Choices } from "./choices";
+import type { EarlierGrading } from "./graded-folder";
 
 /** Whether each option is chosen for one assignment or for the course. A roster depends on its columns. */
-const CHOSEN_FOR: Readonly<Record<Choice, "assignment" | "course">> = {
+const CHOSEN_FOR: Readonly<Record<ChoiceName, "assignment" | "course">> = {
   labs: "course",
   seeds: "course",
   credit: "course",
@@ -59,7 +59,7 @@ export class AssignmentCheck {
 
   constructor(
     private readonly out: string,
-    private readonly past: Pick<Past, "before" | "memory">,
+    private readonly past: Pick<EarlierGrading, "before" | "memory">,
     private readonly parts: readonly string[],
   ) {
     const old = past.before === undefined ? (past.memory?.firstParts ?? parts) : partsIn(past.before);
@@ -76,9 +76,9 @@ export class AssignmentCheck {
    * @throws UsageError if one of them was chosen for another assignment
    */
   checkOptions(reused: Choices, roster: { hasGeneralTimes: boolean } | undefined): void {
-    const isBound = (name: Choice): boolean =>
+    const isBound = (name: ChoiceName): boolean =>
       CHOSEN_FOR[name] === "assignment" || (name === "roster" && roster?.hasGeneralTimes === true);
-    const names = (Object.keys(reused) as Choice[]).filter((name) => reused[name] && isBound(name)).map(optionOf);
+    const names = (Object.keys(reused) as ChoiceName[]).filter((name) => reused[name] && isBound(name)).map(optionOf);
     if (this.isSame || names.length === 0) return;
     const options = names.map((name) => `--${name}`).join(", ");
     throw this.refusal(

@@ -16,7 +16,7 @@ import { MEMORY_FILE } from "./memory-file";
 export type OutputFiles = ReadonlyMap<string, string>;
 
 /** The SHA-256 of each file in hex, by path. `null` marks a file from a version without outputs.json. */
-export type Written = ReadonlyMap<string, string | null>;
+export type WrittenHashes = ReadonlyMap<string, string | null>;
 
 const LIST_FILE = "outputs.json";
 const FORMAT = "raftlab/outputs/1";
@@ -35,7 +35,7 @@ const listSchema = z.object({
 });
 
 /** Reads outputs.json. Returns undefined if it is missing or invalid, or has a path that leads out of the folder. */
-export function listedOutputs(folder: string): Written | undefined {
+export function listedOutputs(folder: string): WrittenHashes | undefined {
   const read = listSchema.safeParse(parsedJson(bytesOf(join(folder, LIST_FILE))?.toString("utf8") ?? ""));
   return read.success ? new Map(Object.entries(read.data.files)) : undefined;
 }
@@ -49,7 +49,7 @@ export class Outputs {
   /** @param inputs files that the command reads; they aren't removed even if they have an output's name */
   constructor(
     private readonly folder: string,
-    private written: Written,
+    private written: WrittenHashes,
     private readonly backup: Backup,
     private readonly inputs: readonly string[] = [],
   ) {}

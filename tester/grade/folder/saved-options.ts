@@ -12,18 +12,18 @@ import {
   reusedChoices,
   saltObjection,
   SOME_SALT,
-  type Choice,
+  type ChoiceName,
   type Choices,
   type Forgettable,
-  type Memory,
+  type RememberedOptions,
 } from "./choices";
 import { hasOtherHiddenSeeds, areHiddenSeedsUnknown } from "./inferred-memory";
 import { latestOf } from "../roster/match/confirmed";
 import { deadlineFrom, momentFrom } from "../roster/parse-date";
 import { machineZoneName, zoneNamed } from "../roster/time/zone";
-import type { Plan } from "../plan";
+import type { GradingPlan } from "../plan";
 import { line, shownLine } from "../../base/text/shown";
-import type { Past } from "./graded-folder";
+import type { EarlierGrading } from "./graded-folder";
 import { withSettings, type Defaults } from "../settings";
 import { UsageError } from "../../base/usage-error";
 import type { Listener } from "../listener";
@@ -38,9 +38,9 @@ export interface MemoryAsked extends Choices {
 }
 
 /** Saved options, and the folder that they come from. */
-export interface Saved {
+export interface FolderOptions {
   folder: string;
-  memory: Memory | undefined;
+  memory: RememberedOptions | undefined;
 }
 
 const SALT = "salt";
@@ -58,9 +58,9 @@ export class SavedOptions<T extends MemoryAsked> {
   /** @throws UsageError */
   constructor(
     private readonly typed: T,
-    private readonly past: Past,
+    private readonly past: EarlierGrading,
     private readonly listener: Listener,
-    private readonly saved: Saved = { folder: typed.out, memory: past.memory },
+    private readonly saved: FolderOptions = { folder: typed.out, memory: past.memory },
   ) {
     this.forgotten = typed.forget ?? [];
     const dropped = CHOICES.filter((name) => this.forgotten.includes(name));
@@ -75,7 +75,7 @@ export class SavedOptions<T extends MemoryAsked> {
   }
 
   /** Stops a command that would accidentally drop the folder's salt, roster or hunt. @throws UsageError */
-  check(plan: Plan): void {
+  check(plan: GradingPlan): void {
     this.checkSalt(plan);
     this.checkUnnamed();
     if (this.remembered.due !== undefined && this.saved.memory!.choices.timeZone === undefined && !this.typed.timeZone)
@@ -84,7 +84,7 @@ export class SavedOptions<T extends MemoryAsked> {
       );
   }
 
-  private checkSalt(plan: Plan): void {
+  private checkSalt(plan: GradingPlan): void {
     const { typed, past } = this;
     const fingerprint = plan.salt;
     if (past.memory === undefined) return this.tellOtherSalt(fingerprint);
@@ -116,7 +116,7 @@ export class SavedOptions<T extends MemoryAsked> {
   }
 
   /** Returns the options that the folder should remember from this command. */
-  memory(salt: string | undefined, dueMs: number | undefined): Memory {
+  memory(salt: string | undefined, dueMs: number | undefined): RememberedOptions {
     const named = { ...this.remembered, ...choicesAmong(this.typed), ...this.lists() };
     const all = pinned({ ...choicesAmong(this.options, RULES_IN_SETTINGS), ...named }, dueMs, this.zone, this.zoneName);
     // A hunt's key already names its lab part, so don't store --labs.
@@ -145,7 +145,7 @@ export class SavedOptions<T extends MemoryAsked> {
     return Object.fromEntries(lists.filter(([, texts]) => texts.length > 0));
   }
 
-  private isOldSetting(name: Choice): boolean {
+  private isOldSetting(name: ChoiceName): boolean {
     return this.remembered[name] !== undefined && this.saved.memory!.fromSettings.includes(name);
   }
 

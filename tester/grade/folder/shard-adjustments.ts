@@ -6,10 +6,10 @@ import { listOf } from "../roster/table/table";
 import { adjustmentsOf, type Adjustments } from "./adjustments-file";
 import type { ClassList } from "./class-list";
 import { areSame } from "./folder-adjustments";
-import type { Past } from "./graded-folder";
+import type { EarlierGrading } from "./graded-folder";
 import { adjustmentsFileIn, adjustmentsFrom } from "./tables";
 
-export interface Shard extends Past {
+export interface Shard extends EarlierGrading {
   folder: string;
 }
 

@@ -8,7 +8,7 @@ import { endingOf, FORMAT_NAMES } from "../formats/formats";
 import { olderFolderName } from "./older-folders";
 import { PAGE_FOLDERS } from "../pages/student-folder";
 import type { GradesFile } from "../result";
-import { CANVAS_FILE, GRADEBOOK_FILE, GRADES_FILE, type Written } from "./outputs";
+import { CANVAS_FILE, GRADEBOOK_FILE, GRADES_FILE, type WrittenHashes } from "./outputs";
 
 export const JOURNAL_FILE = "journal.jsonl";
 
@@ -37,7 +37,7 @@ export function isFile(path: string): boolean {
 }
 
 /** Returns the files that have the location and the name of one of raftlab's outputs. */
-export function unlistedOutputs(folder: string, before: GradesFile | undefined, isOurs: IsOfSubmission): Written {
+export function unlistedOutputs(folder: string, before: GradesFile | undefined, isOurs: IsOfSubmission): WrittenHashes {
   if (!existsSync(join(folder, GRADES_FILE))) return new Map();
   const namesIn = (path: string): string[] =>
     existsSync(join(folder, path)) && !isFile(join(folder, path)) ? readdirSync(join(folder, path)) : [];

@@ -1,6 +1,6 @@
 /** Classroom 50's result.json (`classroom50/result/v1`; see "Advanced Autograding" in its wiki). */
 import { type Grade } from "../result";
-import { itemsOf, type Item } from "./item";
+import { itemsOf, type ScoreItem } from "./item";
 import { shown } from "../../base/text/shown";
 import { jsonFile } from "../../base/text/json";
 import { rounded } from "../../score/rounded";
@@ -47,7 +47,7 @@ function remarkOf(sentence: string, passed: boolean): ReturnType<typeof testOf> 
   return { "test-name": shown(sentence), passed, score: 0, "max-score": 0, message: shown(sentence) };
 }
 
-function testOf({ name, status, earned, points, message }: Item) {
+function testOf({ name, status, earned, points, message }: ScoreItem) {
   const score = Math.max(0, Math.min(Math.floor(earned), points));
   return { "test-name": name, passed: status === "passed", score, "max-score": points, message };
 }

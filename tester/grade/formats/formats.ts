@@ -22,7 +22,7 @@ export interface FormatContext {
   showsHiddenRuns: boolean;
 }
 
-interface Format {
+interface GradeFormat {
   ending: string;
   text(grade: Grade, context: FormatContext, sheet: GradeSheet): string;
   /** The platform treats any result file as a score, so no file may be written if there is no grade. */
@@ -58,7 +58,7 @@ const FORMATS = {
   junit: { ending: "xml", text: (grade) => junit([grade]), ofClass: junit },
   "github-summary": { ending: "md", text: githubSummary },
   "github-annotations": { ending: "txt", text: (grade, context) => githubAnnotations(grade, context.folder) },
-} as const satisfies Record<string, Format>;
+} as const satisfies Record<string, GradeFormat>;
 
 export type FormatName = keyof typeof FORMATS;
 
@@ -69,25 +69,25 @@ export function endingOf(name: FormatName): string {
 }
 
 export function chargesLateness(name: FormatName): boolean {
-  const format: Format = FORMATS[name];
+  const format: GradeFormat = FORMATS[name];
   return format.chargesLateness ?? false;
 }
 
 /** Whether a file may be written. With defaults before 0.6, a platform that always records a score also gets a bound. */
 export function canWrite(name: FormatName, grade: Grade): boolean {
-  const { isAlwaysAScore }: Format = FORMATS[name];
+  const { isAlwaysAScore }: GradeFormat = FORMATS[name];
   const { certainty, earned } = sheetOf(withPointsSoFar(grade));
   return !isAlwaysAScore || certainty === "final" || (certainty === "bound" && earned > 0 && !hasDefault("one-grade"));
 }
 
 /** Whether this file differs from the grade, because the course has older defaults. */
 export function lacksWeights(name: FormatName, grade: Grade, context: FormatContext): boolean {
-  const format: Format = FORMATS[name];
+  const format: GradeFormat = FORMATS[name];
   return grade.worth !== undefined && !hasDefault("one-grade") && (format.hadNoWeights?.(grade, context) ?? false);
 }
 
 export function formatted(name: FormatName, grade: Grade, context: FormatContext): string {
-  const format: Format = FORMATS[name];
+  const format: GradeFormat = FORMATS[name];
   const seen = seenBy(format.isAlwaysAScore ? withPointsSoFar(grade) : grade, context);
   return format.text(seen, context, lacksWeights(name, grade, context) ? sheetWithoutWeights(seen) : sheetOf(seen));
 }
@@ -103,7 +103,7 @@ export function classFiles(
   grades: readonly Grade[],
   context: FormatContext,
 ): { name: string; text: string }[] {
-  const { ending, ofClass }: Format = FORMATS[name];
+  const { ending, ofClass }: GradeFormat = FORMATS[name];
   if (ofClass !== undefined) {
     return [{ name: `${name}.${ending}`, text: ofClass(grades.map((grade) => seenBy(grade, context))) }];
   }

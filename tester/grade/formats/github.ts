@@ -2,7 +2,7 @@
 import { displayed, type Displayed } from "../../base/text/displayed";
 import { dressed, joined, line, shown, shownLines, type Shown, paragraph } from "../../base/text/shown";
 import type { Grade, LabGrade, TestGrade } from "../result";
-import { itemsOf, type Item, notesOf } from "./item";
+import { itemsOf, type ScoreItem, notesOf } from "./item";
 import { cut, oneLine } from "./plain";
 import { labTitle } from "../../report/terminal/test-lines";
 import { sheetOf, sheetLines, totalInWords } from "../sheet";
@@ -38,7 +38,7 @@ function cell(text: string): Shown {
   );
 }
 
-function details({ name, message }: Item): Shown[] {
+function details({ name, message }: ScoreItem): Shown[] {
   const text = cut(message, MESSAGE_MAX);
   // The fence must be longer than any run of backticks in the text.
   const fence = shown("`".repeat(Math.max(3, ...[...text.matchAll(/`+/g)].map(([ticks]) => ticks.length + 1))));

@@ -22,7 +22,7 @@ import { noGradeWords, type Grade } from "../result";
 import { IDENTITY } from "../roster/table/columns";
 import { personIn, type Person } from "../roster/table/person";
 import { inQuotes, type Row } from "../roster/table/sheet";
-import { listOf, Table, type Column, type Source } from "../roster/table/table";
+import { listOf, Table, type Column, type TableSource } from "../roster/table/table";
 import { sheetOf } from "../sheet";
 import { columnNamed } from "./gradebook-column";
 
@@ -40,7 +40,7 @@ export interface MatchOptions {
 }
 
 /** A student's row, and the grades that were matched to it. */
-export interface Entry extends Person {
+export interface GradebookEntry extends Person {
   row: Row;
   label: string;
   grades: Grade[];
@@ -56,11 +56,11 @@ export interface Gradebook {
   table: Table;
   /** The column that --gradebook-student names. */
   student: Column | undefined;
-  entries: Entry[];
+  entries: GradebookEntry[];
 }
 
 /** Returns the students for each submission that `--gradebook-match` names, or that has one's id or login. @throws TableError */
-export function studentsIn(exported: Source, options: MatchOptions): Map<string, InGradebook> {
+export function studentsIn(exported: TableSource, options: MatchOptions): Map<string, InGradebook> {
   const { gradebookMatch, held = [] } = options;
   const directory = new Directory(opened(exported, options).entries);
   const settled = new Confirmed("--gradebook-match", gradebookMatch);
@@ -77,14 +77,14 @@ export function studentsIn(exported: Source, options: MatchOptions): Map<string,
 }
 
 /** @throws TableError */
-export function opened(exported: Source, { gradebookStudent: name }: MatchOptions): Gradebook {
+export function opened(exported: TableSource, { gradebookStudent: name }: MatchOptions): Gradebook {
   const table = new Table(exported, name === undefined ? [] : [name]);
   const student = name === undefined ? undefined : columnNamed(table, name);
   return { table, student, entries: table.rows.flatMap((row) => entryIn(table, row, student)) };
 }
 
 /** Returns a row's entry. Skips Canvas's special rows and its test student, since Canvas rejects that student on import. */
-function entryIn(table: Table, row: Row, student: Column | undefined): Entry[] {
+function entryIn(table: Table, row: Row, student: Column | undefined): GradebookEntry[] {
   const person = personIn(table, row);
   const hasIdentity = IDENTITY.some((meaning) => table.columnsOf(meaning).length > 0);
   if (person === undefined && hasIdentity) return [];
@@ -116,7 +116,7 @@ function knownBy({ meaning }: Column, text: string, person: Person | undefined):
 /** Adds each grade to its students' entries. @returns the grades that match no one, and lines that describe the guesses */
 export function assign(
   grades: readonly Grade[],
-  entries: readonly Entry[],
+  entries: readonly GradebookEntry[],
   { gradebookMatch: texts, held = [], hasLateRoster = false, undecided = [] }: MatchOptions,
 ): { strays: Grade[]; guesses: string[] } {
   const directory = new Directory(entries);
@@ -148,16 +148,21 @@ export function assign(
 }
 
 /** Marks the entries of the students who have several submissions in the roster. */
-function countSubmissions(directory: Directory<Entry>, students: readonly Student[], owners: readonly Entry[]): void {
+function countSubmissions(
+  directory: Directory<GradebookEntry>,
+  students: readonly Student[],
+  owners: readonly GradebookEntry[],
+): void {
   for (const student of students.filter(({ submissions }) => submissions !== undefined))
     for (const entry of students.length === 1 ? owners : sameStudent(directory, student).owners)
       entry.submissions = student.submissions;
 }
 
 /** Returns the student whose Canvas or Moodle number is at the end of the submission's name, if there is exactly one. */
-function holdersOf(directory: Directory<Entry>, submission: string, authorInfo: AuthorInfo): Entry[] {
+function holdersOf(directory: Directory<GradebookEntry>, submission: string, authorInfo: AuthorInfo): GradebookEntry[] {
   const own = matchOf(directory, submission, { ...authorInfo, confirmed: undefined });
-  const isHolder = (entry: Entry): boolean => submission.endsWith(`_${entry.canvasId || participantNumberOf(entry)}`);
+  const isHolder = (entry: GradebookEntry): boolean =>
+    submission.endsWith(`_${entry.canvasId || participantNumberOf(entry)}`);
   return isExact(own) && own.owners.length === 1 ? own.owners.filter(isHolder) : [];
 }
 
@@ -167,18 +172,18 @@ function holdersOf(directory: Directory<Entry>, submission: string, authorInfo: 
  * @param confirmed the student from --gradebook-match
  */
 function matchIn(
-  directory: Directory<Entry>,
+  directory: Directory<GradebookEntry>,
   grade: Grade,
   authorInfo: AuthorInfo,
   confirmed: string | undefined,
-): Match<Entry> {
+): Match<GradebookEntry> {
   const { submission, students = [] } = grade;
   if (confirmed === undefined && authorInfo.confirmed === "") return NOBODY;
   const own = matchOf(directory, submission, { ...authorInfo, confirmed });
   if (confirmed !== undefined || students.length === 0) return own;
   // The roster has already identified the students. The submission's name only helps to find their rows.
   const identified = own.reasons.length === 0 ? own.owners : [];
-  const isNamed = (student: Student, { name }: Entry): boolean =>
+  const isNamed = (student: Student, { name }: GradebookEntry): boolean =>
     isSameName(student.name, name) ||
     (students.length === 1 && authorInfo.confirmed === undefined && (student.name === "" || name === ""));
   const listed = students.map((student) => {
@@ -197,7 +202,7 @@ function matchIn(
 }
 
 /** Returns why no single grade counts for a student, as a clause that follows the name, or undefined if one does. */
-export function whyNoGrade({ grades, unconfirmed, submissions }: Entry): string | undefined {
+export function whyNoGrade({ grades, unconfirmed, submissions }: GradebookEntry): string | undefined {
   if (grades.length === 0) return unconfirmed.length > 0 ? "has no confirmed submission" : "has no submission";
   if (grades.length > 1)
     return `has ${countOf(grades.length)} submissions, ${listOf(grades.map(({ submission }) => submission))}`;
@@ -212,7 +217,7 @@ function countOf(count: number): string {
 }
 
 /** Warns about a likely team. Canvas names a team's files after the team and one member, so only that member can be matched. */
-export function teamNotes({ name, canvasId, grades: [{ submission, students = [] }] }: Entry): string[] {
+export function teamNotes({ name, canvasId, grades: [{ submission, students = [] }] }: GradebookEntry): string[] {
   const suffix = `_${canvasId}`;
   if (canvasId === "" || students.length > 1 || !submission.endsWith(suffix)) return [];
   if (mayBeOne(name, submission.slice(0, -suffix.length))) return [];

@@ -4,13 +4,13 @@ import type { Grade } from "../result";
 import { IDENTITY } from "../roster/table/columns";
 import { csvText } from "../roster/table/csv";
 import { inQuotes, type Cell, type Row } from "../roster/table/sheet";
-import { listOf, type Column, type Source, type Table } from "../roster/table/table";
+import { listOf, type Column, type TableSource, type Table } from "../roster/table/table";
 import { sheetLines, sheetOf } from "../sheet";
 import { columnToFill } from "./gradebook-column";
 import { withSheet } from "./gradebook-feedback";
 import { Worksheet } from "./gradebook-moodle";
 import { ColumnPoints } from "./gradebook-points";
-import { assign, opened, teamNotes, whyNoGrade, type Entry, type MatchOptions } from "./gradebook-students";
+import { assign, opened, teamNotes, whyNoGrade, type GradebookEntry, type MatchOptions } from "./gradebook-students";
 
 export { studentsIn } from "./gradebook-students";
 
@@ -33,7 +33,7 @@ export interface FilledGradebook {
 }
 
 /** The column to fill, and what the gradebook says about it. */
-interface Target {
+interface TargetColumn {
   table: Table;
   column: Column;
   points: ColumnPoints;
@@ -41,7 +41,7 @@ interface Target {
 }
 
 interface FilledRow {
-  entry: Entry;
+  entry: GradebookEntry;
   /** The new texts, by the index of their column. Empty if the row is unchanged. */
   texts: ReadonlyMap<number, string>;
   notes: string[];
@@ -53,7 +53,7 @@ interface FilledRow {
  * @throws TableError
  */
 export function fillGradebook(
-  exported: Source,
+  exported: TableSource,
   grades: readonly Grade[],
   options: GradebookOptions = {},
 ): FilledGradebook {
@@ -82,7 +82,7 @@ export function fillGradebook(
   };
 }
 
-function filledRow(entry: Entry, target: Target): FilledRow {
+function filledRow(entry: GradebookEntry, target: TargetColumn): FilledRow {
   const { table, column, points, worksheet } = target;
   const { label, row, grades } = entry;
   const left = whyLeft(entry, target);
@@ -107,7 +107,7 @@ function filledRow(entry: Entry, target: Target): FilledRow {
 }
 
 /** Returns why a student's cell stays unchanged, or undefined if it gets a grade. */
-function whyLeft(entry: Entry, target: Target): string | undefined {
+function whyLeft(entry: GradebookEntry, target: TargetColumn): string | undefined {
   const why = whyNoGrade(entry) ?? whyRefused(entry, target);
   if (why !== undefined) return `${entry.label} ${why}, so the cell is unchanged.`;
   if (!entry.isUntimed) return undefined;
@@ -116,7 +116,10 @@ function whyLeft(entry: Entry, target: Target): string | undefined {
 }
 
 /** Returns why the platform takes no grade for a student, as a clause that follows the name. */
-function whyRefused({ row, grades: [grade] }: Entry, { table, column, worksheet }: Target): string | undefined {
+function whyRefused(
+  { row, grades: [grade] }: GradebookEntry,
+  { table, column, worksheet }: TargetColumn,
+): string | undefined {
   const text = table.peek(row, column).toUpperCase();
   if (text === "EX") return "is excused";
   if (text === "N/A" && worksheet === undefined)
@@ -128,7 +131,7 @@ function whyRefused({ row, grades: [grade] }: Entry, { table, column, worksheet 
   return undefined;
 }
 
-function outdatedNotes(entries: readonly Entry[]): string[] {
+function outdatedNotes(entries: readonly GradebookEntry[]): string[] {
   if (entries.length === 0) return [];
   const names = listOf(entries.map(({ label }) => label));
   return [

@@ -5,7 +5,7 @@ import { jsonFile } from "../../base/text/json";
 import { line, paragraph, type Shown } from "../../base/text/shown";
 import type { Grade, LabGrade } from "../result";
 import { sheetLines, sheetOf, type GradeSheet, type LabSheet } from "../sheet";
-import { itemsOf, notesOf, partItems, type Item } from "./item";
+import { itemsOf, notesOf, partItems, type ScoreItem } from "./item";
 
 export const VISIBILITIES = ["visible", "hidden", "after_due_date", "after_published"] as const;
 
@@ -61,14 +61,14 @@ export function gradescope(grade: Grade, options: GradescopeOptions = {}, sheet:
   });
 }
 
-type Numbered = [number: string, item: Item];
+type Numbered = [number: string, item: ScoreItem];
 
 /** For example, `2.3` is the third item of the second lab part. */
-function numbered(items: readonly Item[], part: number): Numbered[] {
+function numbered(items: readonly ScoreItem[], part: number): Numbered[] {
   return items.map((item, i) => [`${part + 1}.${i + 1}`, item]);
 }
 
-function previewItems(preview: readonly LabGrade[], lab: string): Item[] {
+function previewItems(preview: readonly LabGrade[], lab: string): ScoreItem[] {
   const items = itemsOf({ labs: preview.filter((each) => each.lab === lab) });
   return items.map((item) => ({ ...item, open: item.status === "unjudged" ? undefined : item.open }));
 }
@@ -78,12 +78,17 @@ function precise(points: number): number {
   return Number(points.toFixed(6));
 }
 
-interface Test {
+interface GradescopeTest {
   name: string;
   score: number;
 }
 
-function scored(number: string, item: Item, { weight }: LabSheet, visibility: Visibility): Test & object {
+function scored(
+  number: string,
+  item: ScoreItem,
+  { weight }: LabSheet,
+  visibility: Visibility,
+): GradescopeTest & object {
   const { name, earned, points, status, message, lab, token, law } = item;
   const test = {
     name,
@@ -101,11 +106,11 @@ function scored(number: string, item: Item, { weight }: LabSheet, visibility: Vi
 }
 
 /** Hidden tests and deductions have no twin among the tests that students see at once. */
-function hasTwin({ isHiddenTest, earned }: Item): boolean {
+function hasTwin({ isHiddenTest, earned }: ScoreItem): boolean {
   return !isHiddenTest && earned >= 0;
 }
 
-function delayed(number: string, item: Item, part: LabSheet, visibility: Visibility): Test {
+function delayed(number: string, item: ScoreItem, part: LabSheet, visibility: Visibility): GradescopeTest {
   if (!hasTwin(item)) return scored(number, item, part, visibility);
   return { ...scored(`${number}.2`, item, part, visibility), name: `${item.name} (all seeds)` };
 }
@@ -115,13 +120,13 @@ function splitTest(
   part: LabSheet,
   visibility: Visibility,
   { hidden }: GradescopeOptions,
-): Test[] {
+): GradescopeTest[] {
   if (!hasTwin(item)) return [delayed(number, item, part, visibility)];
   if (hidden === undefined && item.status !== "not-run") return [scored(number, item, part, "visible")];
   return [...openTest(number, item), delayed(number, item, part, visibility)];
 }
 
-function openTest(number: string, { name, lab, open }: Item): Test[] {
+function openTest(number: string, { name, lab, open }: ScoreItem): GradescopeTest[] {
   if (open === undefined) return [];
   const status = open.status === "passed" ? "passed" : "failed";
   // Without a top-level score, the specification requires a score on every test.
@@ -131,7 +136,12 @@ function openTest(number: string, { name, lab, open }: Item): Test[] {
 }
 
 /** Gradescope adds up the tests, so whatever else changes the total must appear as a test too. */
-function totalTest(grade: Grade, sheet: GradeSheet, tests: readonly Test[], visibility: Visibility): object[] {
+function totalTest(
+  grade: Grade,
+  sheet: GradeSheet,
+  tests: readonly GradescopeTest[],
+  visibility: Visibility,
+): object[] {
   const score = precise(sheet.earned - sumBy(tests, (test) => test.score));
   if (score === 0 && sheet.parts.every(({ weight }) => weight === 1)) return [];
   const name = sheet.corrections.length > 0 ? "Late penalty and adjustments" : "Total";

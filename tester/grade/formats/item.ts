@@ -13,7 +13,7 @@ import { keepsPoints, sheetOf, type GradeSheet, type LabSheet } from "../sheet";
 export type Status = "passed" | "failed" | "unjudged" | "not-run" | "rejected";
 
 /** One line of a score sheet: a test, a deduction, or a lab part in which no test ran. All formats are built from items. */
-export interface Item {
+export interface ScoreItem {
   lab: Shown;
   /** A single line, such as `2A: initial election`. */
   name: Shown;
@@ -34,14 +34,14 @@ export interface Item {
 }
 
 /** Returns all items of a grade. If only the student's other submissions hold up the total, one more item says so. */
-export function itemsOf(grade: Pick<Grade, "labs" | "students">, sheet: GradeSheet = sheetOf(grade)): Item[] {
+export function itemsOf(grade: Pick<Grade, "labs" | "students">, sheet: GradeSheet = sheetOf(grade)): ScoreItem[] {
   return sheet.parts.flatMap((part, i) => [
     ...partItems(part, grade.labs[i]),
     ...(i === 0 && isUnsettled(grade) ? [unsettledItem(part)] : []),
   ]);
 }
 
-export function partItems(part: LabSheet, stored: LabGrade): Item[] {
+export function partItems(part: LabSheet, stored: LabGrade): ScoreItem[] {
   const lab = displayed(stored);
   return lab.status === "graded"
     ? [...lab.tests.map((test) => testItem(lab, test)), ...deductionItems(part)]
@@ -55,7 +55,7 @@ export function notesOf({ notes }: Grade, { corrections, certainty }: GradeSheet
   );
 }
 
-function unsettledItem({ lab }: LabSheet): Item {
+function unsettledItem({ lab }: LabSheet): ScoreItem {
   const message = line`Not graded: there are several submissions, and the instructor must first settle which one counts.`;
   return {
     lab: shown(lab),
@@ -68,7 +68,7 @@ function unsettledItem({ lab }: LabSheet): Item {
   };
 }
 
-function testItem({ lab }: Displayed<LabGrade>, test: Displayed<TestGrade>): Item {
+function testItem({ lab }: Displayed<LabGrade>, test: Displayed<TestGrade>): ScoreItem {
   const status = STATUS[test.verdict];
   const message = withNote(test, testMessage(test));
   return {
@@ -91,7 +91,7 @@ function withNote({ note }: Displayed<TestGrade>, message: Shown): Shown {
 }
 
 /** Returns the result of the public seeds alone. It is a pass only if there are public seeds and all of them passed. */
-function openResult(test: Displayed<TestGrade>, whole: NonNullable<Item["open"]>): Item["open"] {
+function openResult(test: Displayed<TestGrade>, whole: NonNullable<ScoreItem["open"]>): ScoreItem["open"] {
   const { planned, passed } = test.openSeeds ?? openSeedsOfOldGrade(test);
   // Use only the failure's message. The full message includes the points, which reveal the results of the hidden seeds.
   if (test.failure !== undefined && !failedOnHiddenSeed(test))
@@ -114,7 +114,7 @@ function openSeedsOfOldGrade({ seedsPlanned, seedsRun, seedsPassed, verdict }: T
   return isKnown ? { planned: 1, passed: 1 } : { planned: 0, passed: 0 };
 }
 
-function deductionItems({ lab, deductions }: LabSheet): Item[] {
+function deductionItems({ lab, deductions }: LabSheet): ScoreItem[] {
   return deductions.map(({ name, points, reason }) => {
     const names = { lab: shown(lab), key: oneLine(name), name: oneLine(`${labName(lab)}: ${name}`) };
     return { ...names, status: "failed", earned: -points, points: 0, message: oneLine(reason) };
@@ -153,7 +153,7 @@ function testMessage(test: Displayed<TestGrade>): Shown {
 
 const LAB_STATUS = { "not-run": "not-run", rejected: "rejected", fault: "unjudged" } as const;
 
-function labItem(grade: Displayed<LabGrade>): Item {
+function labItem(grade: Displayed<LabGrade>): ScoreItem {
   const { lab, status, points, because = shown(""), problems } = grade;
   const message =
     status === "fault"

@@ -2,7 +2,7 @@
 import { displayed } from "../../base/text/displayed";
 import { dressed, joined, line, shown, shownLines, type Shown } from "../../base/text/shown";
 import { type Grade } from "../result";
-import { itemsOf, type Item, type Status } from "./item";
+import { itemsOf, type ScoreItem, type Status } from "./item";
 import { oneLine } from "./plain";
 import { labTitle } from "../../report/terminal/test-lines";
 import { sheetOf, sheetLines } from "../sheet";
@@ -36,19 +36,19 @@ export function junit(grades: readonly Grade[]): Shown {
   return joined([...lines, line``], "\n");
 }
 
-function counts(items: readonly Item[]): Record<"tests" | "failures" | "errors" | "skipped", number> {
+function counts(items: readonly ScoreItem[]): Record<"tests" | "failures" | "errors" | "skipped", number> {
   const of = (name: string): number =>
     items.filter(({ status }) => status !== "passed" && ELEMENT[status] === name).length;
   return { tests: items.length, failures: of("failure"), errors: of("error"), skipped: of("skipped") };
 }
 
-function suite(name: Shown, submission: Shown, items: readonly Item[], remarks: readonly Shown[]): Shown[] {
+function suite(name: Shown, submission: Shown, items: readonly ScoreItem[], remarks: readonly Shown[]): Shown[] {
   const open = element("testsuite", { name, ...counts(items) });
   const output = remarks.length === 0 ? [] : [line`    <system-out>${escaped(joined(remarks, "\n"))}</system-out>`];
   return [line`  ${open}>`, ...items.flatMap((item) => testcase(submission, item)), ...output, line`  </testsuite>`];
 }
 
-function testcase(submission: Shown, { lab, key, name, status, message, law }: Item): Shown[] {
+function testcase(submission: Shown, { lab, key, name, status, message, law }: ScoreItem): Shown[] {
   // JUnit splits class names at dots, so replace the dots in the submission's name.
   const classname = `${submission.replace(/\./g, "_")}.${lab}`;
   const open = element("testcase", { classname, name: key === "lab" ? name : `${key}: ${name}` });

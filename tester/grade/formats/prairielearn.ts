@@ -2,7 +2,7 @@
 import { displayed } from "../../base/text/displayed";
 import { line, paragraph, type Shown } from "../../base/text/shown";
 import type { Grade } from "../result";
-import { itemsOf, type Item, notesOf } from "./item";
+import { itemsOf, type ScoreItem, notesOf } from "./item";
 import { cut } from "./plain";
 import { jsonFile } from "../../base/text/json";
 import { labTitle } from "../../report/terminal/test-lines";
@@ -24,7 +24,7 @@ export function prairielearn(grade: Grade): string {
   return jsonFile(resultsOf(grade, [], 0));
 }
 
-function resultsOf(grade: Grade, items: readonly Item[], max: number) {
+function resultsOf(grade: Grade, items: readonly ScoreItem[], max: number) {
   const sheet = sheetOf(grade);
   const { earned, points } = sheet;
   const errors = formatErrors(grade, sheet, max);
@@ -46,7 +46,7 @@ function formatErrors(grade: Grade, { certainty }: GradeSheet, max: number): Sho
   // An instructor may have graded a rejected submission by hand.
   const isRejected =
     grade.adjustments === undefined && grade.labs.every(({ status }) => status === "rejected" || status === "not-run");
-  const blocks = ({ status }: Item): boolean =>
+  const blocks = ({ status }: ScoreItem): boolean =>
     status === "unjudged" ? certainty !== "final" : isRejected && status === "rejected";
   const blocking = itemsOf(grade).filter(blocks);
   return [
@@ -58,7 +58,7 @@ function formatErrors(grade: Grade, { certainty }: GradeSheet, max: number): Sho
   ];
 }
 
-function testOf({ name, lab, earned, points, status, message, law }: Item, max: number) {
+function testOf({ name, lab, earned, points, status, message, law }: ScoreItem, max: number) {
   return {
     name,
     description: labTitle(lab),

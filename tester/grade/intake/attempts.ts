@@ -6,14 +6,14 @@ import { languageOfFile } from "../../submission/languages";
 import { textAt } from "../../submission/source-text";
 import { isMainFile } from "../../submission/take";
 import { ownNames } from "./canvas-versions";
-import type { Entry } from "./download";
+import type { DownloadEntry } from "./download";
 import { LooseFiles } from "./loose-files";
 import { declaresRaft, mainFileOf } from "./rivals";
 import { collectSubmission, type Submission } from "./submission";
 
 export interface Attempt {
   /** A folder, an archive, or the newest upload of each separate file. Oldest first. */
-  entries: readonly Entry[];
+  entries: readonly DownloadEntry[];
   /** A folder or a file, or the paths of separately uploaded files by their original names. */
   path: string | ReadonlyMap<string, string>;
   /** Greater for a newer attempt. NaN if unknown. */
@@ -22,17 +22,17 @@ export interface Attempt {
 }
 
 /** Whether an entry is a separately uploaded report, log or test. */
-export function isLooseDocument({ isWhole, file }: Entry): boolean {
+export function isLooseDocument({ isWhole, file }: DownloadEntry): boolean {
   return !isWhole && (isDocument(file) || isTestFile(file));
 }
 
-function wholeAttempt(entry: Entry, protocol: string | undefined): Attempt {
+function wholeAttempt(entry: DownloadEntry, protocol: string | undefined): Attempt {
   const { path, order } = entry;
   return { entries: [entry], path, order, contents: collectSubmission(path, protocol, { looksForRivals: true }) };
 }
 
 /** Returns the newest upload of each file, under the name that its student gave it. */
-function newestFiles(uploads: readonly Entry[]): readonly Entry[] {
+function newestFiles(uploads: readonly DownloadEntry[]): readonly DownloadEntry[] {
   if (uploads[0].platform !== "Canvas") return uploads;
   const names = ownNames(uploads);
   const newest = new Map(uploads.map((entry, i) => [folded(names[i]), { ...entry, file: names[i] }]));
@@ -40,7 +40,11 @@ function newestFiles(uploads: readonly Entry[]): readonly Entry[] {
 }
 
 /** Returns a doubt if an upload that nothing imports, such as `raft_final.ts`, may be a newer version of the main file. */
-function newerVersionIn(entries: readonly Entry[], tree: LooseFiles, { files }: Submission): string | undefined {
+function newerVersionIn(
+  entries: readonly DownloadEntry[],
+  tree: LooseFiles,
+  { files }: Submission,
+): string | undefined {
   const main = entries.find(({ file }) => file === mainFileOf(files)?.name.split("/").at(-1));
   if (main === undefined) return undefined;
   const imported = files.flatMap(({ text }) => specifiersIn(text)).map((path) => path.replace(/\.[jt]s$/, ""));
@@ -57,7 +61,7 @@ function newerVersionIn(entries: readonly Entry[], tree: LooseFiles, { files }: 
   return rival && `${showName(rival.file)} may be a newer version of ${showName(main.file)}.`;
 }
 
-function looseAttempt(uploads: readonly Entry[], protocol: string | undefined): Attempt {
+function looseAttempt(uploads: readonly DownloadEntry[], protocol: string | undefined): Attempt {
   const entries = newestFiles(uploads);
   const path = new Map(entries.map((each) => [each.file, each.path]));
   const contents = collectSubmission(path, protocol, { looksForRivals: true });
@@ -66,7 +70,7 @@ function looseAttempt(uploads: readonly Entry[], protocol: string | undefined): 
 }
 
 /** Returns the attempts, newest first. Canvas doesn't say where an attempt ends, so only an archive with code ends one. */
-export function attemptsOf(entries: readonly Entry[], protocol: string | undefined): Attempt[] {
+export function attemptsOf(entries: readonly DownloadEntry[], protocol: string | undefined): Attempt[] {
   const wholes = entries.filter(({ isWhole }) => isWhole).map((entry) => wholeAttempt(entry, protocol));
   const ends = wholes.filter(({ contents }) => contents.instead !== "documents");
   const loose = entries.filter(({ isWhole }) => !isWhole).sort((a, b) => a.order - b.order);

@@ -9,7 +9,7 @@ import { platformNames, type PlatformName } from "./platform-name";
  */
 const BLACKBOARD = /^((.+?)_([^_]+)_(\d{4}(?:-\d\d){5}))(?:_(.+)|(\.txt))?$/s;
 
-interface Parts {
+interface BlackboardName {
   name: string;
   attempt: string;
   /** The assignment and the login. */
@@ -20,12 +20,12 @@ interface Parts {
   isReceipt: boolean;
 }
 
-function partsOf(name: string): Parts[] {
+function partsOf(name: string): BlackboardName[] {
   const [, attempt, owner, word, time, file = "", receipt] = BLACKBOARD.exec(name) ?? [];
   return owner === undefined ? [] : [{ name, attempt, owner, word, time, file, isReceipt: receipt !== undefined }];
 }
 
-function distinct(names: readonly Parts[], part: "owner" | "word"): string[] {
+function distinct(names: readonly BlackboardName[], part: "owner" | "word"): string[] {
   return [...new Set(names.map((each) => each[part]))];
 }
 
@@ -33,7 +33,7 @@ function distinct(names: readonly Parts[], part: "owner" | "word"): string[] {
  * Keeps the names in which the word before the date means "attempt". The same shape also fits `lab_2_ada_2026-…`, where that word
  * is the student, and an upload to Canvas or Moodle that its author has dated.
  */
-function fromBlackboard(all: readonly Parts[]): Parts[] {
+function fromBlackboard(all: readonly BlackboardName[]): BlackboardName[] {
   const owners = distinct(all, "owner");
   const assignment = sharedStart(owners);
   const [byOwner, byWord] = [groupBy(all, ({ owner }) => owner), groupBy(all, ({ word }) => word)];

@@ -4,7 +4,7 @@ import { withoutArchiveEnding } from "../../submission/file-name";
 import { dateOrdersOf, ordersOf, withPlainDigits, writtenTimeIn, type WrittenTime } from "./brightspace-time";
 import type { PlatformName } from "./platform-name";
 
-interface Parts {
+interface BrightspaceName {
   name: string;
   owner: string;
   author: string;
@@ -19,7 +19,7 @@ function mayBeDate(text: string): boolean {
 }
 
 /** The author's name and the file's name may contain the separator too, so the date divides them. */
-function partsOf(name: string): Parts[] {
+function partsOf(name: string): BrightspaceName[] {
   const [start, number] = /^(\d+-\d+) - /.exec(name) ?? [];
   if (start === undefined) return [];
   const fields = [...name.slice(start.length).matchAll(/ ?- (.+?)(?= ?- |$)/gs)].map(({ index, 0: whole, 1: text }) => {
@@ -34,7 +34,7 @@ function partsOf(name: string): Parts[] {
 
 export function brightspaceNames(names: readonly string[]): [string, PlatformName][] {
   const all = names.flatMap(partsOf);
-  const timesOf = (parts: readonly Parts[]): Parts["time"][] => parts.map(({ time }) => time);
+  const timesOf = (parts: readonly BrightspaceName[]): BrightspaceName["time"][] => parts.map(({ time }) => time);
   const dateOrders = dateOrdersOf(timesOf(all));
   return [...groupBy(all, ({ owner }) => owner).values()].flatMap((own) => {
     const orders = ordersOf(timesOf(own), dateOrders);

@@ -2,20 +2,20 @@
 import { join } from "node:path";
 import { archiveEnding, isDocument, isSystemFile, withoutArchiveEnding } from "../../submission/file-name";
 import { FolderTree } from "../../submission/folder-tree";
-import { byName, type Item } from "../../submission/tree";
-import type { Directory, Known } from "../roster/match/directory";
-import { gradescopeExport, isMetadataFile, type Exported } from "./gradescope-export";
+import { byName, type TreeItem } from "../../submission/tree";
+import type { Directory, KnownStudent } from "../roster/match/directory";
+import { gradescopeExport, isMetadataFile, type ExportedSubmission } from "./gradescope-export";
 import { readNames } from "./platform";
 import type { PlatformName } from "./platform-name";
 
 export interface Download {
   folder: string;
   /** Sorted by name. */
-  items: readonly Item[];
-  exported: ReadonlyMap<string, Exported>;
+  items: readonly TreeItem[];
+  exported: ReadonlyMap<string, ExportedSubmission>;
 }
 
-export interface Entry extends Omit<PlatformName, "platform">, Partial<Omit<Exported, "owner">> {
+export interface DownloadEntry extends Omit<PlatformName, "platform">, Partial<Omit<ExportedSubmission, "owner">> {
   platform?: PlatformName["platform"];
   name: string;
   path: string;
@@ -36,20 +36,23 @@ export function isHousekeeping(name: string): boolean {
   return name.startsWith(".") || isSystemFile(name) || isMetadataFile(name);
 }
 
-function dismissalOf({ name, kind }: Item, said: Partial<Entry> | undefined): string | undefined {
+function dismissalOf({ name, kind }: TreeItem, said: Partial<DownloadEntry> | undefined): string | undefined {
   if (isHousekeeping(name)) return "It belongs to the platform or the operating system.";
   if (said?.isText) return "It is typed text, a link or a receipt, not an uploaded file.";
   return said === undefined && kind === "file" && isDocument(name) ? "It isn't code." : undefined;
 }
 
 /** Returns an entry for each item, and for each submission that Gradescope lists but the download lacks. */
-export function entriesOf({ folder, items, exported }: Download, roster: Directory<Known> | undefined): Entry[] {
-  const stemOf = ({ name, kind }: Item): string =>
+export function entriesOf(
+  { folder, items, exported }: Download,
+  roster: Directory<KnownStudent> | undefined,
+): DownloadEntry[] {
+  const stemOf = ({ name, kind }: TreeItem): string =>
     kind === "file" ? withoutArchiveEnding(name).replace(/\.(ts|go)$/, "") : name;
   const stems = new Set(items.map(stemOf));
   const missing = [...exported.keys()]
     .filter((name) => !stems.has(name))
-    .map((name): Item => ({ name, kind: "other" }));
+    .map((name): TreeItem => ({ name, kind: "other" }));
   const named = readNames(
     items.map(({ name }) => name).filter((name) => !isHousekeeping(name)),
     roster,
@@ -57,7 +60,7 @@ export function entriesOf({ folder, items, exported }: Download, roster: Directo
   return [...items, ...missing].map((item) => {
     const { name, kind } = item;
     const listed = exported.get(stemOf(item));
-    const said: Partial<Entry> | undefined = listed
+    const said: Partial<DownloadEntry> | undefined = listed
       ? { ...listed, order: listed.submittedAtMs ?? NaN }
       : named.get(name);
     const plain = { owner: stemOf(item), file: "", isLate: false, order: NaN, isText: false };

@@ -6,25 +6,25 @@ import fc from "fast-check";
 import { zipSync } from "fflate";
 import { createTar } from "nanotar";
 
-export type Files = Record<string, string | Uint8Array>;
+export type DownloadFiles = Record<string, string | Uint8Array>;
 
-export function zipOf(files: Files): Uint8Array {
+export function zipOf(files: DownloadFiles): Uint8Array {
   return zipSync(
     Object.fromEntries(Object.entries(files).map(([name, data]) => [name, new Uint8Array(Buffer.from(data))])),
     { level: 0 },
   );
 }
 
-function tarOf(files: Files): Uint8Array {
+function tarOf(files: DownloadFiles): Uint8Array {
   return createTar(Object.entries(files).map(([name, data]) => ({ name, data })));
 }
 
-function prefixed(start: string, files: Files): Files {
+function prefixed(start: string, files: DownloadFiles): DownloadFiles {
   return Object.fromEntries(Object.entries(files).map(([name, data]) => [start + name, data]));
 }
 
 /** Writes the files. On Linux, their names are in Latin-1. */
-export function write(folder: string, files: Files): void {
+export function write(folder: string, files: DownloadFiles): void {
   const encoding = process.platform === "linux" ? "latin1" : "utf8";
   const pathOf = (name: string): Buffer => Buffer.concat([Buffer.from(join(folder, "/")), Buffer.from(name, encoding)]);
   for (const [name, data] of Object.entries(files)) {
@@ -44,7 +44,7 @@ const CLEAR = {
   tar: (code) => ({ "lab.tar": tarOf(prefixed("./", code)) }),
   renamed: (code) => ({ "lab.zip": gzipSync(tarOf(code)) }),
   nested: (code) => ({ "all.zip": zipOf({ "code.tar.gz": gzipSync(tarOf(code)), "report.pdf": "%PDF" }) }),
-} satisfies Record<string, (code: Files) => Files>;
+} satisfies Record<string, (code: DownloadFiles) => DownloadFiles>;
 
 const UNCLEAR = {
   rar: () => ({ "lab.rar": "Rar!" }),
@@ -53,9 +53,9 @@ const UNCLEAR = {
   cutTar: (code) => ({ "lab.tar.gz": gzipSync(tarOf(code)).subarray(0, 60) }),
   twoArchives: (code) => ({ "lab.zip": zipOf({ "a.zip": zipOf({ "raft.ts": "// other" }), "b.zip": zipOf(code) }) }),
   ownName: (code) => prefixed("my", code),
-} satisfies Record<string, (code: Files) => Files>;
+} satisfies Record<string, (code: DownloadFiles) => DownloadFiles>;
 
-const UPLOADS: Record<string, (code: Files) => Files> = { ...CLEAR, ...UNCLEAR };
+const UPLOADS: Record<string, (code: DownloadFiles) => DownloadFiles> = { ...CLEAR, ...UNCLEAR };
 
 const PEOPLE = ["Ines Varga", "Omar Tell", "Jürgen Roth", "Pia Lund"].map((name, i) => ({
   name,
@@ -63,7 +63,7 @@ const PEOPLE = ["Ines Varga", "Omar Tell", "Jürgen Roth", "Pia Lund"].map((name
   login: ["ines", "o_tell", "jr3", "pia-l"][i],
 }));
 
-type Person = (typeof PEOPLE)[number];
+type SamplePerson = (typeof PEOPLE)[number];
 
 /** Each gives the start of the path of a person's file `i` in attempt `n`. */
 const PLATFORMS = {
@@ -77,7 +77,7 @@ const PLATFORMS = {
   flatMoodle: ({ name, id }) => `${name}_4${id}_assignsubmission_file_`,
   classroom: ({ login }) => `raft-labs-${login}/`,
   ownNames: ({ id, login }) => `lab_2_${id}_${login}/`,
-} satisfies Record<string, (person: Person, n: number, i: number) => string>;
+} satisfies Record<string, (person: SamplePerson, n: number, i: number) => string>;
 
 const WITH_HISTORY = ["canvas", "blackboard", "brightspace", "gradescope"];
 
@@ -113,12 +113,16 @@ interface Owed {
   isClear: boolean;
 }
 
-function metadataOf({ name, id, login }: Person, n: number): string {
+function metadataOf({ name, id, login }: SamplePerson, n: number): string {
   return `submission_${id}${n}:\n  :submitters:\n  - :name: ${name}\n    :sid: '${id}'\n    :email: ${login}\n  :created_at: 2026-12-0${n + 1} 10:00:00 Z\n`;
 }
 
-export function downloadOf({ platform, strays, authors }: Truth): { files: Files; roster: string; owed: Owed[] } {
-  const files: Files = Object.fromEntries(strays.map((name) => [name, "x"]));
+export function downloadOf({ platform, strays, authors }: Truth): {
+  files: DownloadFiles;
+  roster: string;
+  owed: Owed[];
+} {
+  const files: DownloadFiles = Object.fromEntries(strays.map((name) => [name, "x"]));
   const [roster, metadata] = [["name,id,login,team"], [] as string[]];
   const hasHistory = WITH_HISTORY.includes(platform);
   const owed = authors.map(({ attempts: all, language, hasPartner, hasSequel }, at): Owed => {

@@ -28,7 +28,7 @@ const LINES_MAX = 100_000;
 /** The separator between the names of a team's members. */
 export const TOGETHER = " + ";
 
-export interface Exported {
+export interface ExportedSubmission {
   /** The name and the student number, such as `Ada Lovelace_201`. A team's members are joined with {@link TOGETHER}. */
   owner: string;
   submitters: Submitter[];
@@ -53,16 +53,16 @@ const entrySchema = z.object({
 });
 
 /** A line of the file, with its line number. */
-type Line = [number: number, text: string];
+type NumberedLine = [number: number, text: string];
 
 /**
  * Returns only the lines that we need. It drops the results and the history, which make up nearly all of the file. It also drops
  * `...` and `---`, which Gradescope writes between some submissions.
  */
-function linesRead(yaml: string, file: string): Line[] {
+function linesRead(yaml: string, file: string): NumberedLine[] {
   const indent = /^( +)["']?:?submitters["']?:/m.exec(yaml)?.[1] ?? "  ";
   const key = new RegExp(`^${indent}["']?:?(\\w+)["']?:(?: |$)`);
-  const lines: Line[] = [];
+  const lines: NumberedLine[] = [];
   let isRead = true;
   let number = 0;
   for (const [line] of yaml.matchAll(/^[^\n]*$/gm)) {
@@ -106,8 +106,8 @@ function damaged(place: string, what: string): FileError {
  * @param names the folder's entries
  * @throws FileError if a file is unreadable or contradicts another, because the names and the late days depend on it
  */
-export function gradescopeExport(folder: string, names: readonly string[]): ReadonlyMap<string, Exported> {
-  const all = new Map<string, Exported>();
+export function gradescopeExport(folder: string, names: readonly string[]): ReadonlyMap<string, ExportedSubmission> {
+  const all = new Map<string, ExportedSubmission>();
   for (const file of names.filter(isMetadataFile).map((name) => join(folder, name)))
     for (const [name, each] of exportedIn(readTextFile(file, METADATA_BYTES_MAX).text, file)) {
       if (!isDeepStrictEqual(all.get(name) ?? each, each))
@@ -120,11 +120,11 @@ export function gradescopeExport(folder: string, names: readonly string[]): Read
 }
 
 /** Parses one metadata file. @param file its name, for error messages @throws FileError */
-export function exportedIn(yaml: string, file: string): [folder: string, Exported][] {
+export function exportedIn(yaml: string, file: string): [folder: string, ExportedSubmission][] {
   return entriesIn(yaml, file).map(([name, entry]) => [name, exported(name, entry, `${file}, ${name}`)]);
 }
 
-function exported(folder: string, entry: unknown, place: string): Exported {
+function exported(folder: string, entry: unknown, place: string): ExportedSubmission {
   const read = entrySchema.safeParse(withoutColons(entry));
   if (!read.success) throw damaged(place, `Its ${String(read.error.issues[0].path[0] ?? "entry")} can't be read`);
   const { submitters, created_at: time = "" } = read.data;

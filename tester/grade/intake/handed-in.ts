@@ -2,13 +2,13 @@
 import { groupBy } from "../../base/group-by";
 import { withoutArchiveEnding } from "../../submission/file-name";
 import { byName } from "../../submission/tree";
-import type { Directory, Known } from "../roster/match/directory";
+import type { Directory, KnownStudent } from "../roster/match/directory";
 import { isLooseDocument, type Attempt } from "./attempts";
 import { sharedStart, type AuthorInfo } from "./author-info";
 import { entriesOf, type Download } from "./download";
 import { isExportedName } from "./gradescope-export";
 import { byEntry, type LedgerRow, type OpenKind } from "./ledger";
-import { chooseAttempt, type Choice } from "./newest-attempt";
+import { chooseAttempt, type ChosenAttempt } from "./newest-attempt";
 
 export interface HandedIn extends AuthorInfo {
   /** The submission's name, without an archive's extension. */
@@ -31,7 +31,7 @@ export interface Inventory {
 }
 
 interface IntakeOptions {
-  roster?: Directory<Known> | undefined;
+  roster?: Directory<KnownStudent> | undefined;
   /** The protocol of the labs that are being graded. */
   protocol?: string | undefined;
 }
@@ -63,7 +63,7 @@ export function isUnlisted({ name }: HandedIn): boolean {
   return isExportedName(name);
 }
 
-function submissionOf({ attempt: { entries, path }, open, openKind }: Choice, start: string): HandedIn {
+function submissionOf({ attempt: { entries, path }, open, openKind }: ChosenAttempt, start: string): HandedIn {
   const [{ name: entry, owner, attempt, isWhole, submittedAtMs, submitters, platform, author }] = entries;
   // A dated folder or archive keeps its own name, which saved matches and adjustments may use.
   const name = attempt !== undefined && isWhole ? withoutArchiveEnding(entry) : (attempt ?? owner);

@@ -6,14 +6,14 @@ import { noListener } from "../listener";
 import { Roster } from "../roster/roster";
 import { ledgerOf, type Ledger } from "../stages/ledger";
 import { listDownload } from "./download";
-import { write, zipOf, type Files } from "./downloads.fixture";
+import { write, zipOf, type DownloadFiles } from "./downloads.fixture";
 
 const CODE = "export class Raft {}";
 const ZIP = zipOf({ "raft.ts": CODE });
 const ROSTER = new Roster("name,id,login\nKim Lee,5014,kim\nAda Byron,5015,ada");
 const CLASS = { "leekim_5014_90001_raft.ts": CODE, "byronada_5015_90002_raft.ts": CODE };
 
-function ledgerFor(files: Files, roster: Roster | undefined): Ledger {
+function ledgerFor(files: DownloadFiles, roster: Roster | undefined): Ledger {
   const folder = folderWith();
   write(folder, files);
   const matches = { all: undefined, typed: undefined, typedForGradebook: undefined };
@@ -24,14 +24,14 @@ function ledgerFor(files: Files, roster: Roster | undefined): Ledger {
   );
 }
 
-function openIn(files: Files, roster: Roster | undefined): string[] {
+function openIn(files: DownloadFiles, roster: Roster | undefined): string[] {
   return ledgerFor(files, roster)
     .submissions.filter(({ open }) => open !== undefined)
     .map(({ name }) => name);
 }
 
 /** Returns an export from Gradescope with one submission by each of these students. */
-function exportOf(start: string, number: number, people: readonly [name: string, id: number][]): Files {
+function exportOf(start: string, number: number, people: readonly [name: string, id: number][]): DownloadFiles {
   const entries = people.map(
     ([name, id], i) =>
       `submission_${number + i}:\n  :submitters:\n  - :name: ${name}\n    :sid: '${id}'\n  :created_at: 2026-12-0${number / 100} 10:00:00 Z\n`,
@@ -102,7 +102,7 @@ describe.each([
     { "bo/lab2/raft.ts": CODE, "lab2.zip": ZIP },
     { "raft-labs-bo/starter/raft.ts": CODE, "raft-labs-bo/kim/notes.ts": "" },
   ])("the folders inside one submission withhold nothing (%#)", (files) => {
-    expect(openIn({ ...REPOSITORIES, ...(files as Files) }, roster)).toEqual([]);
+    expect(openIn({ ...REPOSITORIES, ...(files as DownloadFiles) }, roster)).toEqual([]);
   });
 
   test("a student's folder may hold that student's upload", () => {

@@ -7,8 +7,8 @@ import { openArchive } from "../../submission/archive";
 import { pathOnDisk } from "../../submission/disk-name";
 import { archiveEnding, isDocument, isReadableArchive, withoutArchiveEnding } from "../../submission/file-name";
 import { FolderTree, openBytes } from "../../submission/folder-tree";
-import { Refusal, Unreadable, type Item, type Path, type Tree } from "../../submission/tree";
-import type { Directory, Known } from "../roster/match/directory";
+import { Refusal, Unreadable, type TreeItem, type Path, type Tree } from "../../submission/tree";
+import type { Directory, KnownStudent } from "../roster/match/directory";
 import type { AuthorInfo } from "./author-info";
 import { isHousekeeping } from "./download";
 import { exportedIn, isExportedName, isMetadataFile, METADATA_BYTES_MAX } from "./gradescope-export";
@@ -24,8 +24,8 @@ export interface Upload extends AuthorInfo {
   source: NonNullable<AuthorInfo["platform"]> | "Gradescope" | "folders";
 }
 
-export interface Clues {
-  roster: Directory<Known> | undefined;
+export interface UploadClues {
+  roster: Directory<KnownStudent> | undefined;
   /** Whether a folder's name shows that it is a student's. */
   isStudentFolder: (name: string) => boolean;
 }
@@ -35,7 +35,7 @@ function treeAt(path: string): Tree | undefined {
   return isReadableArchive(path) ? openArchive(path, openBytes(path)) : undefined;
 }
 
-export function uploadsIn(path: string, clues: Clues): Upload[] {
+export function uploadsIn(path: string, clues: UploadClues): Upload[] {
   let tree: Tree | undefined;
   try {
     tree = treeAt(path);
@@ -60,7 +60,7 @@ function listedIn(tree: Tree, file: Path): ReturnType<typeof exportedIn> {
 }
 
 /** An upload has no submitters if the metadata doesn't list it. */
-function gradescopeUploads(tree: Tree, folder: Path, items: readonly Item[]): Upload[] {
+function gradescopeUploads(tree: Tree, folder: Path, items: readonly TreeItem[]): Upload[] {
   const names = items.map(({ name }) => withoutArchiveEnding(name));
   const listed = new Map(names.filter(isMetadataFile).flatMap((name) => listedIn(tree, [...folder, name])));
   const all = new Set([...names.filter(isExportedName), ...listed.keys()]);
@@ -68,7 +68,7 @@ function gradescopeUploads(tree: Tree, folder: Path, items: readonly Item[]): Up
 }
 
 /** Returns the uploads in a folder, or in the folders inside it if it has nothing else that may be code. */
-function uploadsAt(tree: Tree, folder: Path, clues: Clues): Upload[] {
+function uploadsAt(tree: Tree, folder: Path, clues: UploadClues): Upload[] {
   const all = tree.list(folder, Infinity);
   const items = all.filter(({ name }) => !isHousekeeping(name) && !isDocument(name));
   const names = items.map(({ name }) => name);

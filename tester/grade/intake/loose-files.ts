@@ -1,6 +1,6 @@
 import { basename, dirname } from "node:path";
 import { FolderTree } from "../../submission/folder-tree";
-import { Unreadable, type Item, type Path, type Tree } from "../../submission/tree";
+import { Unreadable, type TreeItem, type Path, type Tree } from "../../submission/tree";
 
 /** Presents separately uploaded files as one folder. */
 export class LooseFiles implements Tree {
@@ -9,7 +9,7 @@ export class LooseFiles implements Tree {
   /** @param paths each file's path, by its original name */
   constructor(private readonly paths: ReadonlyMap<string, string>) {}
 
-  list(): Item[] {
+  list(): TreeItem[] {
     return [...this.paths.keys()].map((name) => ({ name, kind: "file" }));
   }
 

@@ -4,14 +4,14 @@ import { showName } from "../../submission/file-name";
 import { lookupAmong, meantBy, ownPath, specifiersIn } from "../../submission/imports";
 import { isEntryFile } from "../../submission/take";
 import { attemptsOf, isLooseDocument, type Attempt } from "./attempts";
-import type { Entry } from "./download";
+import type { DownloadEntry } from "./download";
 import type { LedgerRow, OpenKind } from "./ledger";
 import { mainFileOf } from "./rivals";
 import { hashOf } from "./submission";
 
 const NAMES_SHOWN = 6;
 
-export interface Choice {
+export interface ChosenAttempt {
   attempt: Attempt;
   /** Why the attempt can't be graded yet, and how to settle that. */
   open: string | undefined;
@@ -82,7 +82,7 @@ function tiesWith(newest: Attempt, others: readonly Attempt[]): Attempt[] {
   return others.filter((other) => !(other.order < newest.order) && differs(other));
 }
 
-export function chooseAttempt(entries: readonly Entry[], protocol: string | undefined): Choice {
+export function chooseAttempt(entries: readonly DownloadEntry[], protocol: string | undefined): ChosenAttempt {
   const all = attemptsOf(entries, protocol);
   const [attempt = all[0], ...older] = all.filter(({ contents }) => contents.instead !== "documents");
   const ties = tiesWith(attempt, older);
@@ -91,7 +91,7 @@ export function chooseAttempt(entries: readonly Entry[], protocol: string | unde
     ties.length > 0
       ? `${namesOf([attempt, ...ties])}: Nothing says which is newer. To settle this, keep only the attempt that counts.`
       : objection && question(attempt, objection);
-  const rowOf = (entry: Entry): Omit<LedgerRow, "entry" | "submission"> => {
+  const rowOf = (entry: DownloadEntry): Omit<LedgerRow, "entry" | "submission"> => {
     const own = all.find((each) => each.entries.some(({ name }) => name === entry.name));
     const isAllThereIs =
       own === attempt && (attempt.contents.instead === "documents" || attempt.entries.every(isLooseDocument));

@@ -1,7 +1,7 @@
 /** Decides how to read the names of a download. Only Canvas is in doubt, because `lab_2_7001_ada.zip` fits its pattern too. */
 import { groupBy } from "../../base/group-by";
 import { archiveEnding, withoutArchiveEnding } from "../../submission/file-name";
-import type { Directory, Known } from "../roster/match/directory";
+import type { Directory, KnownStudent } from "../roster/match/directory";
 import { isAssignmentName, matchOf } from "../roster/match/owners";
 import { blackboardNames } from "./blackboard-names";
 import { brightspaceNames } from "./brightspace-names";
@@ -11,13 +11,13 @@ import { platformNames, type PlatformName } from "./platform-name";
 const OWN_NAMES_MAX = 3;
 
 /** Returns the students whose id or login stands where Canvas puts the attachment's number and the file's name. */
-function studentsIn({ order, file }: PlatformName, roster: Directory<Known>): Known[] {
+function studentsIn({ order, file }: PlatformName, roster: Directory<KnownStudent>): KnownStudent[] {
   const stem = withoutArchiveEnding(file);
   return [...[String(order), ...stem.split(/[-_. ]/)].flatMap(roster.byHandle), ...roster.called(stem)];
 }
 
 /** Whether the uploads that Canvas's pattern gives to one user look like those of a class instead. */
-function isWholeClass(uploads: readonly PlatformName[], roster: Directory<Known> | undefined): boolean {
+function isWholeClass(uploads: readonly PlatformName[], roster: Directory<KnownStudent> | undefined): boolean {
   const [{ owner }] = uploads;
   if (roster !== undefined) {
     if (matchOf(roster, owner, { platform: "Canvas" }).owners.length > 0) return false;
@@ -34,7 +34,7 @@ function isWholeClass(uploads: readonly PlatformName[], roster: Directory<Known>
 }
 
 /** Canvas marks late and anonymous uploads unmistakably. Otherwise, the majority of the names decides. */
-function isFromCanvas(uploads: readonly PlatformName[], roster: Directory<Known> | undefined): boolean {
+function isFromCanvas(uploads: readonly PlatformName[], roster: Directory<KnownStudent> | undefined): boolean {
   if (uploads.some(({ isLate, owner }) => isLate || owner.startsWith("anon_"))) return true;
   const against = [...groupBy(uploads, ({ owner }) => owner).values()].filter((own) => isWholeClass(own, roster));
   return 2 * against.flat().length <= uploads.length;
@@ -43,7 +43,7 @@ function isFromCanvas(uploads: readonly PlatformName[], roster: Directory<Known>
 /** Returns what the platform says in each name. It omits the other names, such as a folder that the instructor added. */
 export function readNames(
   names: readonly string[],
-  roster: Directory<Known> | undefined,
+  roster: Directory<KnownStudent> | undefined,
 ): ReadonlyMap<string, PlatformName> {
   const dated = new Map([...blackboardNames(names), ...brightspaceNames(names)]);
   const others = [...platformNames(names.filter((name) => !dated.has(name)))];

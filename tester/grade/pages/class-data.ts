@@ -11,7 +11,7 @@ export const MARKS = {
   x: { sign: "!", word: "no grade" },
 } as const;
 
-export type Mark = keyof typeof MARKS;
+export type GradeMark = keyof typeof MARKS;
 
 /** One test, with the class's results on it. */
 export interface TestColumn {

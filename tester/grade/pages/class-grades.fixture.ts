@@ -70,7 +70,7 @@ const CAUSES: readonly (readonly [cause: string, law: string, title: string, sou
   ["no error escapes from a handler, a timer or a promise", "submission", "A server's code throws no error", ""],
 ];
 
-class Dice {
+class ClassDice {
   private readonly rng: ReturnType<typeof xoroshiro128plus>;
 
   constructor(seed: number) {
@@ -96,7 +96,7 @@ interface SampleTest {
 }
 
 /** Returns the lab part's real tests, with points that add up to 100. */
-function testsOf(lab: string, dice: Dice): SampleTest[] {
+function testsOf(lab: string, dice: ClassDice): SampleTest[] {
   const folder = join(__dirname, "..", "..", "..", "labs", lab, "scenarios");
   const names = readdirSync(folder).map((file) => file.replace(/\.ts$/, ""));
   return names.map((scenario, i) => ({
@@ -110,7 +110,7 @@ function testsOf(lab: string, dice: Dice): SampleTest[] {
 
 /** Returns `count` grades of every kind: correct, buggy, unfinished, rejected and ungraded. The seed determines them. */
 export function sampleGrades(count: number, seed = 1): Grade[] {
-  const dice = new Dice(seed);
+  const dice = new ClassDice(seed);
   const planned = defaultLabs().map((lab) => ({ lab, tests: testsOf(lab, dice) }));
   return Array.from({ length: count }, (_, i) => gradeOf(nameOf(i), planned, dice));
 }
@@ -119,7 +119,7 @@ function nameOf(i: number): string {
   return i % 35 === 20 ? ODD_NAMES[Math.floor(i / 35) % ODD_NAMES.length] : `student-${String(i + 1).padStart(3, "0")}`;
 }
 
-function gradeOf(submission: string, labs: readonly { lab: string; tests: SampleTest[] }[], dice: Dice): Grade {
+function gradeOf(submission: string, labs: readonly { lab: string; tests: SampleTest[] }[], dice: ClassDice): Grade {
   const skill = dice.chance(8) ? 101 : dice.int(15, 100);
   const isRejected = dice.chance(3);
   const idleFrom = dice.chance(12) ? dice.int(0, labs.length) : labs.length;
@@ -164,7 +164,7 @@ function fault(lab: string): LabGrade {
   return { ...IDLE, lab, status: "fault", because: "the child ended by SIGKILL three times" };
 }
 
-function run(lab: string, tests: readonly SampleTest[], skill: number, dice: Dice): LabGrade {
+function run(lab: string, tests: readonly SampleTest[], skill: number, dice: ClassDice): LabGrade {
   const graded = tests.map((test) => testGrade(lab, test, skill, dice));
   return {
     lab,
@@ -176,7 +176,7 @@ function run(lab: string, tests: readonly SampleTest[], skill: number, dice: Dic
   };
 }
 
-function testGrade(lab: string, test: SampleTest, skill: number, dice: Dice): TestGrade {
+function testGrade(lab: string, test: SampleTest, skill: number, dice: ClassDice): TestGrade {
   const { scenario, title, points, hardness } = test;
   const isPassed =
     skill > 100 || (skill >= 0 && hardness < 100 && skill + dice.int(-12, 12) >= hardness) || hardness === 0;
@@ -201,7 +201,7 @@ function failureOf(
   lab: string,
   { scenario, cause: usual }: SampleTest,
   number: number,
-  dice: Dice,
+  dice: ClassDice,
 ): TestGrade["failure"] {
   const [cause, law, title, source] = CAUSES[dice.chance(70) ? usual : dice.int(0, CAUSES.length - 1)];
   const seed = number <= 5 ? number : dice.int(1_000_000_000, 4_000_000_000);
@@ -244,6 +244,6 @@ function messageOf(token: string, title: string, source: string): string {
   Replay:    npx raftlab replay ${token}`;
 }
 
-function hashOf(dice: Dice): string {
+function hashOf(dice: ClassDice): string {
   return Array.from({ length: 8 }, () => dice.int(0, 0xffffffff).toString(16).padStart(8, "0")).join("");
 }

@@ -14,7 +14,7 @@ export interface TestCluster {
 }
 
 /** All failures in a class that have the same cause. */
-export interface Cluster {
+export interface FailureCluster {
   /** The first rule that was broken, or the law's title if the diagnosis found none. */
   cause: string;
   /** The sections of the Raft paper that the cause refers to. Empty unless the cause is a law, as grades cite only laws. */
@@ -34,7 +34,7 @@ export interface LawCount {
   tests: number;
 }
 
-interface Failed {
+interface FailedSubmissionTest {
   submission: number;
   /** The submission's total. */
   points: number;
@@ -43,7 +43,7 @@ interface Failed {
   failure: NonNullable<TestGrade["failure"]>;
 }
 
-function failuresOf(grades: readonly Grade[]): Failed[] {
+function failuresOf(grades: readonly Grade[]): FailedSubmissionTest[] {
   return grades.flatMap((grade, submission) => {
     const points = sheetOf(grade).earned;
     return grade.labs.flatMap(({ lab, tests }) =>
@@ -61,22 +61,24 @@ function unique<T>(all: readonly T[]): T[] {
 }
 
 /** Groups the failures by cause, and then by test. Causes are sorted by number of submissions, then by number of failures. */
-export function clustersOf(grades: readonly Grade[]): Cluster[] {
-  const clusters = [...groupBy(failuresOf(grades), ({ failure }) => failure.cause)].map(([cause, own]): Cluster => ({
-    cause,
-    sources: unique(
-      own.map(({ failure: { violation } }) => (violation.title === cause ? violation.source : "")),
-    ).filter(Boolean),
-    submissions: unique(own.map(({ submission }) => submission)),
-    failures: own.length,
-    tests: [...groupBy(own, ({ lab, test }) => `${lab}/${test.scenario}`).values()]
-      .map(testCluster)
-      .sort((a, b) => b.submissions.length - a.submissions.length),
-  }));
+export function clustersOf(grades: readonly Grade[]): FailureCluster[] {
+  const clusters = [...groupBy(failuresOf(grades), ({ failure }) => failure.cause)].map(
+    ([cause, own]): FailureCluster => ({
+      cause,
+      sources: unique(
+        own.map(({ failure: { violation } }) => (violation.title === cause ? violation.source : "")),
+      ).filter(Boolean),
+      submissions: unique(own.map(({ submission }) => submission)),
+      failures: own.length,
+      tests: [...groupBy(own, ({ lab, test }) => `${lab}/${test.scenario}`).values()]
+        .map(testCluster)
+        .sort((a, b) => b.submissions.length - a.submissions.length),
+    }),
+  );
   return clusters.sort((a, b) => b.submissions.length - a.submissions.length || b.failures - a.failures);
 }
 
-function testCluster(own: readonly Failed[]): TestCluster {
+function testCluster(own: readonly FailedSubmissionTest[]): TestCluster {
   const { lab, test } = own[0];
   const best = own.reduce((found, each) => (each.points > found.points ? each : found));
   return {

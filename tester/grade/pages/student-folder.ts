@@ -3,10 +3,10 @@ import { folderName } from "../intake/folder-name";
 
 /** The folders next to the class report, one for each audience. Only `students` may be shared. */
 export const PAGE_FOLDERS = ["students", "instructor"] as const;
-export type Reader = (typeof PAGE_FOLDERS)[number];
+export type PageAudience = (typeof PAGE_FOLDERS)[number];
 
 /** Returns the folder of a submission's page and timelines, relative to the grades folder. */
-export function pageFolder(reader: Reader, submission: string): string {
+export function pageFolder(reader: PageAudience, submission: string): string {
   return `${reader}/${folderName(submission)}`;
 }
 

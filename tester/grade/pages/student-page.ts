@@ -8,14 +8,14 @@ import { severalSubmissionsInWords } from "../roster/student";
 import { sheetOf, type GradeSheet } from "../sheet";
 import { nameMarkup, visibleName } from "./markup";
 import { BANNER } from "./student-folder";
-import type { RunOptions } from "./student/failed-tests";
+import type { FailedTestOptions } from "./student/failed-tests";
 import { labSection } from "./student/lab-section";
 import { lossesSection } from "./student/losses-section";
 import { noGradeSection } from "./student/no-grade-section";
 import { shownCorrections, totalTable } from "./student/total-table";
 import { warningsSection } from "./student/warnings-section";
 
-export interface StudentPageOptions extends RunOptions {
+export interface StudentPageOptions extends FailedTestOptions {
   style: string;
 }
 

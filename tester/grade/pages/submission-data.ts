@@ -1,6 +1,6 @@
 import { hasTotal, noGradeWords, type Grade } from "../result";
 import type { ClassData, SubmissionData, TestColumn } from "./class-data";
-import type { Cluster } from "./failure-clusters";
+import type { FailureCluster } from "./failure-clusters";
 import { pageLink } from "./student-folder";
 import { markOf } from "./test-column";
 import { visibleName } from "./markup";
@@ -10,7 +10,7 @@ import { sheetOf } from "../sheet";
 export function classDataOf(
   grades: readonly Grade[],
   tests: readonly TestColumn[],
-  clusters: readonly Cluster[],
+  clusters: readonly FailureCluster[],
 ): ClassData {
   const causes = clusters.map(({ cause }) => cause);
   return {

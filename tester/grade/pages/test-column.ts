@@ -1,6 +1,6 @@
 /** The class report's tests, with the class's results on each. */
 import type { Grade, LabGrade, TestGrade } from "../result";
-import type { Mark, TestColumn } from "./class-data";
+import type { GradeMark, TestColumn } from "./class-data";
 
 const COUNTED = { pass: "passed", fail: "failed", "not-started": "notStarted", unknown: "unknown" } as const;
 
@@ -33,7 +33,7 @@ const OF_VERDICT = { pass: "p", fail: "f", unknown: "u", "not-started": "s", "no
 const OF_STATUS = { graded: "n", "not-run": "n", rejected: "r", fault: "x" } as const;
 
 /** Returns a test's mark. If the test has no result, the lab part's status decides. */
-export function markOf(lab: LabGrade | undefined, scenario: string): Mark {
+export function markOf(lab: LabGrade | undefined, scenario: string): GradeMark {
   const test = lab?.tests.find((each) => each.scenario === scenario);
   return test === undefined ? OF_STATUS[lab?.status ?? "not-run"] : OF_VERDICT[test.verdict];
 }

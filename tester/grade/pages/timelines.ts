@@ -11,7 +11,7 @@ import { KitFault } from "../../base/fault";
 import { machineSentence } from "../../base/machine-error";
 import { labPart, protocolOfLab } from "../../course/registry";
 import type { Confinement } from "../../run/sandbox/sandbox";
-import type { Planned } from "../../run/order/tally";
+import type { PlannedScenario } from "../../run/order/tally";
 import { runSuite } from "../../run/suite-in-children";
 import { parseToken } from "../../course/token";
 import { TRACE_MAX } from "../../run/limits";
@@ -19,7 +19,7 @@ import { removeIfEmpty } from "../folder/outputs";
 import { folderName } from "../intake/folder-name";
 import { failedOnHiddenSeed } from "../hidden-run";
 import { TIMELINES, timelineFile } from "./reports";
-import { BANNER, PAGE_FOLDERS, pageFolder, type Reader } from "./student-folder";
+import { BANNER, PAGE_FOLDERS, pageFolder, type PageAudience } from "./student-folder";
 import type { Grade, TestGrade } from "../result";
 import { writeWholeFile } from "../../base/whole-file";
 import { withRunReport } from "../../explain/explain";
@@ -37,7 +37,7 @@ export interface WantedTimeline {
   test: TestGrade;
   token: string;
   /** Who may see the timeline. Only the instructor may see hidden runs. */
-  reader: Reader;
+  reader: PageAudience;
   /** The path relative to the grades folder. */
   file: string;
   /** A hash of everything that the timeline depends on. A file that ends with this key is complete and up to date. */
@@ -85,7 +85,7 @@ function wanted(
   lab: string,
   test: TestGrade,
   kit: GraderKit,
-  reader: Reader,
+  reader: PageAudience,
 ): WantedTimeline {
   const { token } = test.failure!;
   const ground = [groundOf(kit, lab), submissionHash, token, test.hash, kit.explanations ?? []].flat().join("\n");
@@ -173,7 +173,7 @@ async function pageOf(wanted: WantedTimeline, context: TimelineContext): Promise
   const { folder, confinement, signal, parts } = context;
   const run = parseToken(wanted.token)!;
   const { title, points, failure } = wanted.test;
-  const planned: Planned = { lab: wanted.lab, name: run.scenario, title, points };
+  const planned: PlannedScenario = { lab: wanted.lab, name: run.scenario, title, points };
   const impl = join(folder, "submissions", folderName(wanted.submission));
   const compiled = await compileIn(confinement.sandbox, impl, labPart(wanted.lab).role, {
     protocol: run.protocol ?? protocolOfLab(wanted.lab),

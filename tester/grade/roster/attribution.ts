@@ -45,7 +45,7 @@ export interface Attributed {
 }
 
 /** The inputs to a grade that don't come from the tests. */
-export interface Course {
+export interface CourseRecords {
   late: LateRule;
   roster?: Roster | undefined;
   /** The weight of each lab part in the total. A part that isn't listed is worth its own points. */
@@ -60,7 +60,7 @@ type Owned = HandedIn & Ownership;
 export function attribute(
   grades: readonly Grade[],
   held: readonly HandedIn[],
-  { late, roster, worth = {}, hashes = new Map() }: Course,
+  { late, roster, worth = {}, hashes = new Map() }: CourseRecords,
 ): Attributed {
   const teams = new Teams(roster, held);
   const owned = held.map((each) => ({ ...each, ...teams.ownershipOf(each) }));

@@ -26,7 +26,7 @@ export function deadlineWith(extension: string, dueMs: number, zone?: Zone): num
   return Math.max(dueMs, extendedTo(extension, dueMs, zone));
 }
 
-interface Submitted {
+interface HandIn {
   /** The platform marked the submission as late. */
   isLate?: boolean;
   submittedAtMs?: number | undefined;
@@ -34,7 +34,7 @@ interface Submitted {
 }
 
 /** Returns undefined if the submission was on time. */
-export function latenessOf({ isLate, submittedAtMs, extension }: Submitted, rule: LateRule): Lateness | undefined {
+export function latenessOf({ isLate, submittedAtMs, extension }: HandIn, rule: LateRule): Lateness | undefined {
   if (submittedAtMs === undefined || rule.dueMs === undefined) return isLate ? { percent: 0 } : undefined;
   const deadline = deadlineWith(extension, rule.dueMs, rule.zone);
   const countedMs = submittedAtMs - (rule.graceMinutes ?? 0) * MINUTE_MS;

@@ -1,7 +1,7 @@
 /** Parses deadlines such as `2026-12-07 23:59`, `2026-12-07T23:59+01:00` and `7 December 2026, 11:59 PM PST`. */
 import { DateTime, type Zone } from "luxon";
 import type { DateOrder } from "./time/day";
-import { deadlineOf, readingsOf, TimeError, type Reading } from "./time/readings";
+import { deadlineOf, readingsOf, TimeError, type TimeReading } from "./time/readings";
 
 /** A class's conventions for dates and times. */
 export interface DateLocale {
@@ -12,7 +12,7 @@ export interface DateLocale {
 }
 
 /** Returns undefined if the text isn't a time or is ambiguous. */
-function readingOf(text: string, { zone, dateOrder }: DateLocale): Reading | undefined {
+function readingOf(text: string, { zone, dateOrder }: DateLocale): TimeReading | undefined {
   try {
     const all = readingsOf(text, zone).filter(({ isShort }) => !isShort);
     const readings = all.length > 1 ? all.filter((reading) => reading.order === dateOrder) : all;

@@ -8,7 +8,7 @@ import { Roster, type RosterOptions } from "./roster";
 import { studentKey, type Student } from "./student";
 import { spreadsheetIn } from "./spreadsheet";
 import { RowError, TableError } from "./table/sheet";
-import type { Source } from "./table/table";
+import type { TableSource } from "./table/table";
 import type { Choices } from "../folder/choices";
 import { few } from "../../base/text/few";
 import { counted } from "../../base/text/counted";
@@ -40,7 +40,7 @@ export function lateRuleFrom({ due, latePenalty = 0, graceMinutes, dateOrder }: 
 export function readTable<T extends { summary: readonly string[] }>(
   file: string,
   kind: string,
-  read: (source: Source) => T,
+  read: (source: TableSource) => T,
 ): { table: T; summary: string[] } {
   try {
     const { source, isLegacy } = spreadsheetIn(file);

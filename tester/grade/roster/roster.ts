@@ -5,7 +5,7 @@ import { matchOf } from "./match/owners";
 import { handleOf } from "./match/spellings";
 import { PERSONAL, personIn, teamColumns, type Person } from "./table/person";
 import { inQuotes, RowError, TableError, type Row } from "./table/sheet";
-import { listOf, Table, type Source } from "./table/table";
+import { listOf, Table, type TableSource } from "./table/table";
 import type { TimeOptions } from "./table/time-column";
 import { RosterTimes, type Times, type UnreadColumn } from "./table/times";
 
@@ -18,7 +18,7 @@ export interface Enrolled extends Person, Times {
 const STAFF =
   /^(ta$|teach|instruct|tutor|grader|reader|observer|designer|admin|manager|staff|non-editing|trainer|dozent|enseignant|profes)/i;
 
-interface Listed {
+interface RosterRow {
   row: Row;
   student: Enrolled;
 }
@@ -41,7 +41,7 @@ export class Roster {
   readonly grouping: "teams" | "groups" | "none";
 
   /** @throws TableError */
-  constructor(source: Source, options: RosterOptions = {}) {
+  constructor(source: TableSource, options: RosterOptions = {}) {
     const table = new Table(source);
     const times = new RosterTimes(table, options);
     const isStaff = (row: Row): boolean => STAFF.test(table.value(row, "role"));
@@ -81,7 +81,7 @@ function ownerlessCells(table: Table): string[] {
   return texts.length === 0 ? [] : [`Cells ignored, because their rows have no student: ${listOf(texts)}.`];
 }
 
-function listedIn(table: Table, row: Row, times: RosterTimes): Listed[] {
+function listedIn(table: Table, row: Row, times: RosterTimes): RosterRow[] {
   const person = personIn(table, row);
   if (person === undefined) {
     const lost = times.columns.find((column) => /\d/.test(table.peek(row, column)));
@@ -100,8 +100,8 @@ function listedIn(table: Table, row: Row, times: RosterTimes): Listed[] {
  * students may share a name.
  * @throws RowError if two rows with the same id or login conflict
  */
-function withoutRepeats(listed: readonly Listed[]): Listed[] {
-  const seen = new Map<string, Listed>();
+function withoutRepeats(listed: readonly RosterRow[]): RosterRow[] {
+  const seen = new Map<string, RosterRow>();
   const sections = new Map<Enrolled, Set<string>>();
   const kept = listed.filter((next) => {
     for (const column of ["id", "login"] as const) {
@@ -122,9 +122,9 @@ function withoutRepeats(listed: readonly Listed[]): Listed[] {
 }
 
 /** @throws RowError if two rows of one student differ in more than the section */
-function checkRepeat(first: Listed, next: Listed, shared: string): void {
+function checkRepeat(first: RosterRow, next: RosterRow, shared: string): void {
   const fields = ["name", "id", "login", "team", "dialect", "extension", "submittedAtMs"] as const;
-  const said = ({ student }: Listed, field: (typeof fields)[number]): string => handleOf(String(student[field]));
+  const said = ({ student }: RosterRow, field: (typeof fields)[number]): string => handleOf(String(student[field]));
   const field = fields.find((each) => said(first, each) !== said(next, each));
   if (field !== undefined) {
     const what = field === "submittedAtMs" ? "submission time" : field;

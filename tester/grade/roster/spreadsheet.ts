@@ -1,7 +1,7 @@
 /** Opens the file of a table: CSV in any encoding, or an Excel workbook. */
 import { readFileUpTo, textIn } from "../../base/platform/text-file";
 import { TableError } from "./table/sheet";
-import type { Source } from "./table/table";
+import type { TableSource } from "./table/table";
 import { workbookSheets } from "./table/workbook";
 
 const FILE_BYTES_MAX = 16 * 2 ** 20;
@@ -13,7 +13,7 @@ const BYTE_ORDER_MARK = /^(efbbbf|fffe|feff)/;
 
 export interface Spreadsheet {
   /** CSV text keeps its byte order mark, so that a gradebook can be written back unchanged. */
-  source: Source;
+  source: TableSource;
   /** The file isn't Unicode, so its encoding is a guess. */
   isLegacy: boolean;
 }

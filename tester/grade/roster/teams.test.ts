@@ -8,14 +8,14 @@ import { Roster } from "./roster";
 const RULE: LateRule = { dueMs: momentFrom("2026-12-07 23:59")!, percentADay: 10 };
 const on = (day: number): string => `2026-12-0${day} 10:00`;
 
-interface Options {
+interface TeamCase {
   late?: LateRule;
   platformDay?: number;
   hashes?: Record<string, string>;
   isIndividual?: boolean;
 }
 
-function graded(table: string, names: string[], options: Options = {}): Attributed {
+function graded(table: string, names: string[], options: TeamCase = {}): Attributed {
   const { late = RULE, platformDay, hashes = {}, isIndividual = false } = options;
   const roster = new Roster(table, { ...late, isIndividual, labs: { graded: ["2a"], all: ["2a", "2b"] } });
   const submittedAtMs = platformDay && momentFrom(on(platformDay));

@@ -6,7 +6,7 @@ import { matchOf } from "./match/owners";
 import type { Enrolled, Roster } from "./roster";
 import { isNoTeam, teamKey } from "./table/person";
 
-type Named = AuthorInfo & { name: string };
+type NamedAuthor = AuthorInfo & { name: string };
 
 /** A "group" with more members is a tutorial, however few of them have submitted. */
 const TEAM_SIZE_MAX = 6;
@@ -28,14 +28,14 @@ export class Teams {
   /** @param held the whole class, even if only one shard is graded */
   constructor(
     private readonly roster: Roster | undefined,
-    held: readonly Named[],
+    held: readonly NamedAuthor[],
   ) {
     const joined = roster?.students.filter(({ team }) => !isNoTeam(team));
     this.members = joined === undefined ? new Map() : groupBy(joined, ({ team }) => teamKey(team));
     this.areShared = roster?.grouping === "teams" || (roster?.grouping === "groups" && this.submitTogether(held));
   }
 
-  ownershipOf(submission: Named): Ownership {
+  ownershipOf(submission: NamedAuthor): Ownership {
     const { owners: authors, candidates } = this.matchOf(submission);
     const owners = this.withTeammates(authors);
     const possible = new Set(candidates.flatMap((student) => this.withTeammates([student])));
@@ -54,12 +54,12 @@ export class Teams {
     return [...teams].filter((team) => team !== undefined);
   }
 
-  private matchOf(submission: Named): Pick<Ownership, "owners" | "candidates"> {
+  private matchOf(submission: NamedAuthor): Pick<Ownership, "owners" | "candidates"> {
     return this.roster === undefined ? NOBODY : matchOf(this.roster.directory, submission.name, submission);
   }
 
   /** A "group" may be a tutorial. Groups count as teams only if most of those that submitted are small and did so once. */
-  private submitTogether(held: readonly Named[]): boolean {
+  private submitTogether(held: readonly NamedAuthor[]): boolean {
     const groups = held.flatMap((each) => this.teamsOf(this.matchOf(each).owners)).filter(({ length }) => length > 1);
     const submissions = [...groupBy(groups, ([{ team }]) => team).values()];
     const teams = submissions.filter(([members, ...more]) => more.length === 0 && members.length <= TEAM_SIZE_MAX);

@@ -9,23 +9,23 @@ import { inQuotes } from "./table/sheet";
 import type { Ownership, Teams } from "./teams";
 import { daysLate, type Timing } from "./timing";
 
-type Submission = Ownership & { timing: Timing };
+type TimedSubmission = Ownership & { timing: Timing };
 
 interface Books {
   late: LateRule;
   teams: Teams;
-  submissionsOf: (student: Enrolled) => readonly Submission[];
+  submissionsOf: (student: Enrolled) => readonly TimedSubmission[];
 }
 
-interface Field {
+interface RosterField {
   isFilled: (student: Enrolled) => boolean;
   /** Returns why the cell has no effect on the student's one submission, or undefined if it counts. */
-  whyUnused: (student: Enrolled, submission: Submission, books: Books) => string | undefined;
+  whyUnused: (student: Enrolled, submission: TimedSubmission, books: Books) => string | undefined;
 }
 
 const NO_DEADLINE = "there is no deadline (--due)";
 
-const FIELDS: Readonly<Record<string, Field>> = {
+const FIELDS: Readonly<Record<string, RosterField>> = {
   extension: {
     isFilled: ({ extension }) => extension !== "" && !extension.startsWith("0 "),
     whyUnused({ extension }, { timing }, { late }) {
@@ -69,7 +69,7 @@ export function unusedCells({ students, unreadTimes }: Roster, books: Books): st
   ];
 }
 
-function reasonFor(student: Enrolled, field: Field, books: Books): string | undefined {
+function reasonFor(student: Enrolled, field: RosterField, books: Books): string | undefined {
   const [submission, other] = books.submissionsOf(student);
   if (submission === undefined) return "no submission is matched to the student";
   return other === undefined ? field.whyUnused(student, submission, books) : "the student has several submissions";

@@ -6,7 +6,7 @@ import type { GradesFile } from "../result";
 import { attribute, type Attributed } from "../roster/attribution";
 import type { LateRule } from "../roster/lateness";
 import { recordOf, type Ledger } from "./ledger";
-import type { Results } from "./results";
+import type { ClassResults } from "./results";
 
 export interface ClassGrades {
   ledger: Ledger;
@@ -24,7 +24,7 @@ interface GradesOptions {
 }
 
 export function gradesOf(
-  { ledger, candidates, tested, provenance }: Results,
+  { ledger, candidates, tested, provenance }: ClassResults,
   { judged, worth, late, adjustments }: GradesOptions,
 ): ClassGrades {
   const { submissions, roster } = ledger;

@@ -5,7 +5,7 @@ import { kitRoot } from "../../base/kit-root";
 import { shareOf } from "../../dev/sample.fixture";
 import { folderWith } from "../folder/files.fixture";
 import { listDownload } from "../intake/download";
-import { anyTruth, downloadOf, write, zipOf, type Files, type Truth } from "../intake/downloads.fixture";
+import { anyTruth, downloadOf, write, zipOf, type DownloadFiles, type Truth } from "../intake/downloads.fixture";
 import type { HandedIn } from "../intake/handed-in";
 import { collectSubmission } from "../intake/submission";
 import { mainFileOf } from "../intake/rivals";
@@ -16,7 +16,7 @@ import { ledgerOf, type Ledger } from "./ledger";
 
 const scratch = join(folderWith(), "class");
 
-function ledgerFor(files: Files, roster?: string, all?: string[]): Ledger {
+function ledgerFor(files: DownloadFiles, roster?: string, all?: string[]): Ledger {
   rmSync(scratch, { recursive: true, force: true });
   write(scratch, { ".keep": "", ...files });
   const matches = { all, typed: all, typedForGradebook: undefined };
@@ -60,7 +60,7 @@ const STARTER = readFileSync(join(kitRoot(), "starter/raft.ts"), "utf8");
 const [FIRST, SECOND] = ["leekim_5014_90001_", "leekim_5014_90002_"];
 const DATED = "Lab 2_kim_attempt_2026-12-0";
 
-test.each<[string, Files]>([
+test.each<[string, DownloadFiles]>([
   ["a newer .rar", { [`${FIRST}raft.ts`]: OLD, [`${SECOND}lab.rar`]: "Rar!" }],
   ["newer JavaScript", { [`${FIRST}raft.ts`]: OLD, [`${SECOND}lab.zip`]: zipOf({ "raft.js": NEW }) }],
   ["a newer file of another name", { [`${FIRST}raft.ts`]: OLD, [`${SECOND}final.ts`]: NEW }],
@@ -94,7 +94,7 @@ test.each<[string, Files]>([
   expect(settled.submissions.map(outcomeOf)).toEqual([NEW]);
 });
 
-test.each<[string, Files, string[]]>([
+test.each<[string, DownloadFiles, string[]]>([
   ["a folder and its zip", { "kim/raft.ts": NEW, "kim.zip": zipOf({ "raft.ts": NEW }) }, [NEW]],
   ["a folder and another zip", { "kim/raft.ts": OLD, "kim.zip": zipOf({ "raft.ts": NEW }) }, ["open"]],
   ["a backup", { "kim/old/raft.ts": OLD, "kim/src/raft.ts": NEW }, [NEW]],

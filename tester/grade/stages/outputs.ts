@@ -4,7 +4,7 @@ import { Publication, type WantedOutputs } from "../class/publication";
 import type { ExecutorContext } from "../execute/executor";
 import { graderKit } from "../execute/grader-kit";
 import type { Copies } from "../folder/copies";
-import type { Past } from "../folder/graded-folder";
+import type { EarlierGrading } from "../folder/graded-folder";
 import { tellGrades } from "../folder/grades-file";
 import { wantedTimelines } from "../pages/timelines";
 import { tellRoster } from "../roster/roster-options";
@@ -15,7 +15,7 @@ import type { ClassGrades } from "./grades";
 interface OutputsOptions {
   wanted: WantedOutputs;
   timelines: Defaults["timelines"];
-  past: Past;
+  past: EarlierGrading;
   copies: Copies;
 }
 

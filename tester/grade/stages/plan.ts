@@ -7,24 +7,24 @@ import type { RegradeOptions } from "../folder/regrading";
 import type { HandedIn } from "../intake/handed-in";
 import type { Listener } from "../listener";
 import { shardOf } from "../merge";
-import type { Plan } from "../plan";
+import type { GradingPlan } from "../plan";
 import { Teams } from "../roster/teams";
 import type { Ledger } from "./ledger";
 
-interface PlanOptions {
-  tests: Plan;
+interface PlanStageOptions {
+  tests: GradingPlan;
   shard: Required<Choices>["shard"];
   again: RegradeOptions;
 }
 
 /** In a plan, `again.only` has the names of submissions, even if the instructor named students. */
-export interface ClassPlan extends PlanOptions {
+export interface ClassPlan extends PlanStageOptions {
   ledger: Ledger;
   list: ClassList;
 }
 
 /** @throws UsageError if --only names no submission of the shard */
-export function planOf(ledger: Ledger, { tests, shard, again }: PlanOptions, listener: Listener): ClassPlan {
+export function planOf(ledger: Ledger, { tests, shard, again }: PlanStageOptions, listener: Listener): ClassPlan {
   const list = classListOf(ledger);
   const only = again.only?.flatMap((name) => submissionsNamed(name, list, shardOf(ledger.submissions, shard)));
   for (const caution of again.only?.flatMap((name) => list.cautionFor(name)) ?? []) listener.note(shownLine(caution));

@@ -19,7 +19,7 @@ import { courseSettings } from "../settings";
 import type { Ledger } from "./ledger";
 import type { ClassPlan } from "./plan";
 
-export interface Results {
+export interface ClassResults {
   ledger: Ledger;
   /** The submissions of this shard. */
   candidates: readonly Candidate[];
@@ -46,7 +46,7 @@ export async function resultsOf(
   { ledger, tests, shard, again }: ClassPlan,
   { staging, lent, before, late, hunt, onStart }: ResultsOptions,
   context: ExecutorContext,
-): Promise<Results | undefined> {
+): Promise<ClassResults | undefined> {
   const { submissions, roster } = ledger;
   const labs = tests.labs.map(({ lab }) => lab);
   const all = withDialects(candidatesOf(submissions, staging, protocolBuiltIn(labs), lent), roster, submissions);

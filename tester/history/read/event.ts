@@ -23,7 +23,7 @@ export interface HistoryEvent {
 }
 
 /** An error in a line. `text` completes a sentence that starts with "line 7". */
-export interface Problem {
+export interface LineProblem {
   line: number;
   text: string;
 }

@@ -2,7 +2,7 @@
 import type { SearchHints } from "../../laws/linearizability/search-hints";
 import type { Model } from "../../laws/linearizability/model";
 import { AnyFormat } from "./any-format";
-import type { HistoryEvent, Problem } from "./event";
+import type { HistoryEvent, LineProblem } from "./event";
 import { keyValueWords } from "./key-value";
 import { grouped, OPERATIONS_MOST, PROBLEMS_MOST } from "./limits";
 import { Lines } from "./lines";
@@ -44,7 +44,7 @@ function modelWith(f = ""): ModelName | undefined {
 /** Reads a history in chunks, in any format listed in docs/reference/check-history.md. It keeps only the operations in memory. */
 export class HistoryReader {
   private readonly lines = new Lines((text, line) => this.take(text, line));
-  private readonly problems: Problem[] = [];
+  private readonly problems: LineProblem[] = [];
   private readonly format = new AnyFormat({
     event: (event) => this.event(event),
     problem: (line, text) => this.problem(line, text),

@@ -56,15 +56,15 @@ const ALIKE = [
   ['#inst "2020-01-01T01:00:00+01:00"', '#inst "2020-01-01T00:00:00.000Z"'],
 ];
 
-type Line = [process: number, type: string, f: string, value: string];
+type HistoryRow = [process: number, type: string, f: string, value: string];
 
-function edn(lines: readonly Line[], key = ""): string {
+function edn(lines: readonly HistoryRow[], key = ""): string {
   return lines
     .map(([process, type, f, value]) => `{:process ${process}, :type :${type}, :f :${f}, ${key} :value ${value}}`)
     .join("\n");
 }
 
-function log(lines: readonly Line[]): string {
+function log(lines: readonly HistoryRow[]): string {
   return lines
     .map(([process, type, f, value]) => `INFO  jepsen.util - ${process}\t:${type}\t:${f}\t${value}`)
     .join("\n");
@@ -77,7 +77,7 @@ function verdictOf(text: string): string {
 }
 
 /** Returns the invocation and the completion of one operation. */
-function did(process: number, f: string, answer: string, asked = "nil"): Line[] {
+function did(process: number, f: string, answer: string, asked = "nil"): HistoryRow[] {
   return [
     [process, "invoke", f, asked],
     [process, "ok", f, answer],
@@ -85,7 +85,7 @@ function did(process: number, f: string, answer: string, asked = "nil"): Line[] 
 }
 
 /** Returns a write of one value, followed by a read of another. */
-function written(first: string, second: string, [write, read] = ["write", "read"], asked = "nil"): Line[] {
+function written(first: string, second: string, [write, read] = ["write", "read"], asked = "nil"): HistoryRow[] {
   return [...did(0, write, "nil", first), ...did(1, read, second, asked)];
 }
 

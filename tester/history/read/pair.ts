@@ -1,10 +1,10 @@
 /** Pairs the invocations in a history with their completions. */
 import type { Operation } from "../../laws/linearizability/operation";
-import type { HistoryEvent, Problem } from "./event";
+import type { HistoryEvent, LineProblem } from "./event";
 import { spell } from "./value";
 import type { Vocabulary } from "./vocabulary";
 
-interface Open<Input> {
+interface OpenInvocation<Input> {
   event: HistoryEvent;
   invokedAt: number;
   input: Input;
@@ -17,16 +17,16 @@ export interface Paired<Input, Output> {
   /** The number of failed operations. They aren't in `operations`. */
   failed: number;
   /** The errors, in file order. A history with errors must not be checked. */
-  problems: Problem[];
+  problems: LineProblem[];
   /** Maps each event number to the time since the start, if the file has timestamps. */
   timesUs: ReadonlyMap<number, number>;
 }
 
 export class Pairing<Input, Output> {
-  readonly problems: Problem[] = [];
+  readonly problems: LineProblem[] = [];
   private readonly timesUs = new Map<number, number>();
   private readonly done: Operation<Input, Output>[] = [];
-  private readonly open = new Map<string, Open<Input>>();
+  private readonly open = new Map<string, OpenInvocation<Input>>();
   /** Clients that had an error. Their later events are skipped to avoid follow-on errors. */
   private readonly lost = new Set<string>();
   private last = -1;
@@ -84,7 +84,7 @@ export class Pairing<Input, Output> {
     return undefined;
   }
 
-  private finish({ event, input, invokedAt }: Open<Input>, output?: Output, returnedAt?: number): void {
+  private finish({ event, input, invokedAt }: OpenInvocation<Input>, output?: Output, returnedAt?: number): void {
     this.done.push({ client: event.client, input, output, invokedAt, returnedAt });
   }
 

@@ -4,38 +4,44 @@ import { EdnReader } from "./edn/reader";
 import { spell } from "./value";
 
 /** The test's own representation of a value, independent of the code under test. */
-type Tree =
+type ValueTree =
   | { kind: "atom"; text: string }
   | { kind: "long" | "big"; value: number }
   | { kind: "double"; value: number }
   | { kind: "decimal"; value: number; zeros: number }
   | { kind: "text"; value: string }
-  | { kind: "sequence" | "set" | "map"; items: Tree[] }
-  | { kind: "tagged"; tag: string; items: Tree[] };
+  | { kind: "sequence" | "set" | "map"; items: ValueTree[] }
+  | { kind: "tagged"; tag: string; items: ValueTree[] };
 
 const small = fc.integer({ min: -1, max: 2 });
-const leaf: fc.Arbitrary<Tree> = fc.oneof(
+const leaf: fc.Arbitrary<ValueTree> = fc.oneof(
   fc
     .constantFrom("nil", "true", "false", ":a", ":a/b", "a", "\\a", "\\1")
-    .map((text): Tree => ({ kind: "atom", text })),
-  fc.record({ kind: fc.constantFrom("long", "big"), value: small }) as fc.Arbitrary<Tree>,
-  small.map((value): Tree => ({ kind: "double", value })),
-  fc.tuple(small, fc.integer({ min: 0, max: 2 })).map(([value, zeros]): Tree => ({ kind: "decimal", value, zeros })),
-  fc.constantFrom("", "1", "1.0", "a", ":a", "nil", "[1]", '"', "\\a").map((value): Tree => ({ kind: "text", value })),
+    .map((text): ValueTree => ({ kind: "atom", text })),
+  fc.record({ kind: fc.constantFrom("long", "big"), value: small }) as fc.Arbitrary<ValueTree>,
+  small.map((value): ValueTree => ({ kind: "double", value })),
+  fc
+    .tuple(small, fc.integer({ min: 0, max: 2 }))
+    .map(([value, zeros]): ValueTree => ({ kind: "decimal", value, zeros })),
+  fc
+    .constantFrom("", "1", "1.0", "a", ":a", "nil", "[1]", '"', "\\a")
+    .map((value): ValueTree => ({ kind: "text", value })),
 );
-const { tree } = fc.letrec<{ tree: Tree }>((tie) => {
+const { tree } = fc.letrec<{ tree: ValueTree }>((tie) => {
   const items = fc.array(tie("tree"), { maxLength: 3 });
   return {
     tree: fc.oneof(
       { depthSize: "small" },
       leaf,
-      items.map((some): Tree => ({ kind: "sequence", items: some })),
-      items.map((some): Tree => ({ kind: "set", items: unlike(some) })),
-      items.map((some): Tree => ({
+      items.map((some): ValueTree => ({ kind: "sequence", items: some })),
+      items.map((some): ValueTree => ({ kind: "set", items: unlike(some) })),
+      items.map((some): ValueTree => ({
         kind: "map",
         items: unlike(some).flatMap((key, i) => [key, some[some.length - 1 - i]]),
       })),
-      fc.tuple(fc.constantFrom("a", "b"), tie("tree")).map(([tag, of]): Tree => ({ kind: "tagged", tag, items: [of] })),
+      fc
+        .tuple(fc.constantFrom("a", "b"), tie("tree"))
+        .map(([tag, of]): ValueTree => ({ kind: "tagged", tag, items: [of] })),
     ),
   };
 });
@@ -44,7 +50,7 @@ const { tree } = fc.letrec<{ tree: Tree }>((tie) => {
  * A slow but obviously correct equality check to compare against. It walks both values, and searches one set for each element of
  * the other.
  */
-function isSame(a: Tree, b: Tree): boolean {
+function isSame(a: ValueTree, b: ValueTree): boolean {
   if (a.kind !== b.kind) return false;
   if ("value" in a && "value" in b) return a.value === b.value;
   if (a.kind === "atom" && b.kind === "atom") return a.text === b.text;
@@ -57,17 +63,17 @@ function isSame(a: Tree, b: Tree): boolean {
   );
 }
 
-function unlike(items: readonly Tree[]): Tree[] {
+function unlike(items: readonly ValueTree[]): ValueTree[] {
   return items.filter((each, i) => !items.slice(0, i).some((other) => isSame(each, other)));
 }
 
-function entries(items: readonly Tree[]): [Tree, Tree][] {
-  return items.flatMap((key, i): [Tree, Tree][] => (i % 2 === 0 ? [[key, items[i + 1]]] : []));
+function entries(items: readonly ValueTree[]): [ValueTree, ValueTree][] {
+  return items.flatMap((key, i): [ValueTree, ValueTree][] => (i % 2 === 0 ? [[key, items[i + 1]]] : []));
 }
 
 /** Writes a value as EDN, in one of two equivalent styles. */
-function write(value: Tree, isOther: boolean): string {
-  const all = (items: readonly Tree[]) => items.map((each) => write(each, isOther));
+function write(value: ValueTree, isOther: boolean): string {
+  const all = (items: readonly ValueTree[]) => items.map((each) => write(each, isOther));
   const sign = (number: number) => (isOther && number >= 0 ? `+${number}` : String(number));
   switch (value.kind) {
     case "atom":

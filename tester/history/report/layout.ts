@@ -26,7 +26,7 @@ interface Lane {
   rows: number;
 }
 
-export interface Layout {
+export interface HistoryLayout {
   /** Sorted by left edge. */
   bars: Bar[];
   lanes: Lane[];
@@ -82,7 +82,7 @@ function clientsOf(bars: readonly Bar[]): string[] {
   return clients.sort((a, b) => rank(a) - rank(b) || byName(a, b));
 }
 
-function rowsOf(bars: readonly Bar[]): Pick<Layout, "lanes" | "rows"> {
+function rowsOf(bars: readonly Bar[]): Pick<HistoryLayout, "lanes" | "rows"> {
   const clients = clientsOf(bars);
   const lanes: Lane[] = [];
   let row = 0;
@@ -108,7 +108,7 @@ function highest(values: Iterable<number>): number {
 }
 
 /** Computes the chart's layout. The operations must be sorted by invocation. */
-export function layOut(shown: readonly PageOperation[], scale: Scale): Layout {
+export function layOut(shown: readonly PageOperation[], scale: Scale): HistoryLayout {
   const at = positions(shown, scale);
   const widthPx = highest(at.values()) + scale.narrowestPx;
   const bars = shown.map((operation): Bar => {

@@ -2,16 +2,22 @@ import { anomalyOf } from "./anomalies";
 import { type KeyValueInput } from "./model-operations";
 import type { Operation } from "./operation";
 
-type Asked = Operation<KeyValueInput, string>;
+type AnomalyOperation = Operation<KeyValueInput, string>;
 const at = (event: number): string => `${event}.000 s`;
 
 /** An operation of client `Cn` on key "k", with its times in seconds. */
-function asked(client: number, op: KeyValueInput["op"], value: string, invokedAt: number, returnedAt?: number): Asked {
+function asked(
+  client: number,
+  op: KeyValueInput["op"],
+  value: string,
+  invokedAt: number,
+  returnedAt?: number,
+): AnomalyOperation {
   const output = returnedAt === undefined ? undefined : op === "get" ? value : "";
   const input = { op, key: '"k"', value: op === "get" ? "" : value };
   return { client: `C${client}`, input, output, invokedAt, returnedAt };
 }
-const found = (...operations: Asked[]) => anomalyOf(operations, at);
+const found = (...operations: AnomalyOperation[]) => anomalyOf(operations, at);
 
 test("a lost append", () => {
   const [append, get] = [asked(2, "append", "b", 2, 3), asked(1, "get", "a", 4, 5)];

@@ -1,4 +1,4 @@
-import { firstMissing, type Missing } from "./missing";
+import { firstMissing, type MissedWrite } from "./missing";
 import { Writers, type KeyValueOperation, type Reading } from "./reading";
 
 /** An error in a key/value history that is visible without searching for an order. */
@@ -62,12 +62,12 @@ const BRIEF_MAX = 100;
 class AnomalyDescriber {
   constructor(private readonly instantOf: InstantOf) {}
 
-  lost({ get, write, mayBeHidden }: Missing): Anomaly {
+  lost({ get, write, mayBeHidden }: MissedWrite): Anomaly {
     const what = `${this.wrote(write)}, but ${this.get(get)} didn't see it, and neither did any other get.`;
     return this.anomaly("lost write", get, [write, get], what, expectedAnswer(write, mayBeHidden));
   }
 
-  stale({ get, write, mayBeHidden }: Missing, seenBy: KeyValueOperation): Anomaly {
+  stale({ get, write, mayBeHidden }: MissedWrite, seenBy: KeyValueOperation): Anomaly {
     const what = `${this.wrote(write)}, and ${this.get(seenBy)} saw it, but ${this.get(get)} didn't.`;
     return this.anomaly("stale read", get, [write, seenBy, get], what, expectedAnswer(write, mayBeHidden));
   }

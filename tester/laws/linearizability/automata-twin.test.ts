@@ -3,11 +3,17 @@ import { check } from "./check";
 import type { SearchHints } from "./search-hints";
 import { keyValueHints, keyValueStoreHints } from "./key-value";
 import { registerHints } from "./register";
-import { keyValueWorkload, mixedWorkload, registerWorkload, simulate, type Workload } from "./simulated.fixture";
+import {
+  keyValueWorkload,
+  mixedWorkload,
+  registerWorkload,
+  simulate,
+  type SimulatedWorkload,
+} from "./simulated.fixture";
 
 /** Checks histories twice: with the model's own automaton, and by calling the model for each state. */
 function agreement<Input, Output>(
-  workload: Workload<Input, Output>,
+  workload: SimulatedWorkload<Input, Output>,
   hints: SearchHints<Input, Output, string>,
 ): { linearizable: number; not: number } {
   const counts = { linearizable: 0, not: 0 };
@@ -28,7 +34,7 @@ function agreement<Input, Output>(
   return counts;
 }
 
-test.each<[string, Workload<never, never>, SearchHints<never, never, string>]>([
+test.each<[string, SimulatedWorkload<never, never>, SearchHints<never, never, string>]>([
   ["keys", keyValueWorkload(1), keyValueHints],
   ["keys that are only appended to", keyValueWorkload(1, { puts: true }), keyValueHints],
   ["keys of few texts", keyValueWorkload(1, { uniqueValues: true }), keyValueHints],

@@ -1,7 +1,7 @@
 import { WRONG, type Automaton } from "./automaton";
 import { keyValue, keyValueHints, keyValueStoreHints } from "./key-value";
 import type { RegisterInput, RegisterOutput } from "./model-operations";
-import { asked, partOf, times, type Asked } from "./operations.fixture";
+import { asked, partOf, times, type SampleOperation } from "./operations.fixture";
 import { registerHints } from "./register";
 import { Transitions } from "./transitions";
 
@@ -80,7 +80,7 @@ test("the general automaton asks the model once for each state and operation, ev
     return result;
   };
   const values = ["", ..."abcdefghi"];
-  const automaton = new Transitions<Asked["input"], string, string>(
+  const automaton = new Transitions<SampleOperation["input"], string, string>(
     { ...keyValue, step: (...given) => counted(keyValue.step(...given)) },
     { ...keyValueHints, canReach: (...given) => counted(keyValueHints.canReach(...given)) },
     (["put", "get"] as const).flatMap((op) => values.map((value) => asked(op, value, 0, 1))),

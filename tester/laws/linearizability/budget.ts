@@ -1,5 +1,5 @@
 /** The limits of a linearizability search. They are the same on every machine. */
-export interface Budget {
+export interface CheckBudget {
   /** The maximum number of transitions to try. */
   steps: number;
   /** The maximum memory for visited positions and states. */
@@ -7,4 +7,4 @@ export interface Budget {
 }
 
 /** The default limits. They allow a few seconds for each part, which is enough for all but extreme histories. */
-export const BUDGET: Budget = { steps: 50_000_000, memoryBytes: 512 * 1024 * 1024 };
+export const BUDGET: CheckBudget = { steps: 50_000_000, memoryBytes: 512 * 1024 * 1024 };

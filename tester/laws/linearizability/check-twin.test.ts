@@ -6,9 +6,10 @@ import type { Operation } from "./operation";
 import { keyValueWorkload, simulate } from "./simulated.fixture";
 import { WholeStore, wholeStoreHints } from "./whole-store.fixture";
 
-type Asked = Operation<KeyValueInput, string>;
+type CheckedOperation = Operation<KeyValueInput, string>;
 
-const judged = (operations: readonly Asked[], budget = BUDGET) => check(keyValue, operations, budget, keyValueHints);
+const judged = (operations: readonly CheckedOperation[], budget = BUDGET) =>
+  check(keyValue, operations, budget, keyValueHints);
 
 test("checking the whole store gives the same verdict as checking each key", () => {
   const counts = { linearizable: 0, not: 0, unknown: 0 };

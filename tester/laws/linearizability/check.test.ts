@@ -1,10 +1,11 @@
 import { BUDGET } from "./budget";
 import { check } from "./check";
 import { keyValue, keyValueHints } from "./key-value";
-import { asked, type Asked } from "./operations.fixture";
+import { asked, type SampleOperation } from "./operations.fixture";
 
-const judged = (operations: readonly Asked[], budget = BUDGET) => check(keyValue, operations, budget, keyValueHints);
-const kindOf = (...operations: Asked[]) => judged(operations).kind;
+const judged = (operations: readonly SampleOperation[], budget = BUDGET) =>
+  check(keyValue, operations, budget, keyValueHints);
+const kindOf = (...operations: SampleOperation[]) => judged(operations).kind;
 
 /** Histories with an obvious verdict. */
 describe("by hand", () => {

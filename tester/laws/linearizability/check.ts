@@ -1,10 +1,10 @@
-import { BUDGET, type Budget } from "./budget";
+import { BUDGET, type CheckBudget } from "./budget";
 import type { SearchHints } from "./search-hints";
 import type { Model } from "./model";
 import type { Operation } from "./operation";
 import { narrowed } from "./narrow";
 import { Part } from "./part";
-import { OrderFinder, type Found } from "./search";
+import { OrderFinder, type OrderSearchResult } from "./search";
 import { smallestOf } from "./smallest";
 
 /** One part of a linearizable history, with a valid order. The order may omit operations that never returned. */
@@ -14,7 +14,7 @@ interface OrderedPart<Input, Output> {
 }
 
 /** The result of checking a history for linearizability (Herlihy & Wing 1990). */
-export type Verdict<Input, Output> =
+export type HistoryVerdict<Input, Output> =
   | { kind: "linearizable"; parts: OrderedPart<Input, Output>[] }
   | {
       kind: "not";
@@ -37,12 +37,12 @@ export interface Spent {
 export function check<Input, Output, State extends string | number>(
   model: Model<Input, Output, State>,
   operations: readonly Operation<Input, Output>[],
-  budget: Budget = BUDGET,
+  budget: CheckBudget = BUDGET,
   hints?: SearchHints<Input, Output, State>,
   spent: Spent = { steps: 0 },
-): Verdict<Input, Output> {
+): HistoryVerdict<Input, Output> {
   const parts: OrderedPart<Input, Output>[] = [];
-  let unknown: Verdict<Input, Output> | undefined;
+  let unknown: HistoryVerdict<Input, Output> | undefined;
   for (const [name, some] of partsOf(model, operations)) {
     const part = new Part(model, hints, some);
     const search = new OrderFinder(part as never);
@@ -70,7 +70,7 @@ function partsOf<Input, Output>(
   return parts;
 }
 
-function noVerdictReason(found: Found, { steps, memoryBytes }: Budget): string {
+function noVerdictReason(found: OrderSearchResult, { steps, memoryBytes }: CheckBudget): string {
   const unit = steps === 1 ? "step" : "steps";
   if (found === "out of steps") return `no verdict after ${steps.toLocaleString("en-US")} ${unit} of the search`;
   return `no verdict within ${Math.round(memoryBytes / 1024 / 1024)} MiB of memory`;
@@ -80,9 +80,9 @@ function violation<Input, Output, State extends string | number>(
   name: string,
   part: Part<Input, Output, State>,
   search: OrderFinder,
-  budget: Budget,
+  budget: CheckBudget,
   spent: Spent,
-): Verdict<Input, Output> {
+): HistoryVerdict<Input, Output> {
   const { operations } = part;
   const { prefix, stuck } = search.stuck();
   const narrow = narrowed(part as never, search, budget, spent);

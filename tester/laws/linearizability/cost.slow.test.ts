@@ -2,7 +2,7 @@ import { check, type Spent } from "./check";
 import type { SearchHints } from "./search-hints";
 import { keyValueHints } from "./key-value";
 import { registerHints } from "./register";
-import { keyValueWorkload, registerWorkload, simulate, type Workload } from "./simulated.fixture";
+import { keyValueWorkload, registerWorkload, simulate, type SimulatedWorkload } from "./simulated.fixture";
 
 /** Plenty of steps for these histories, but little memory. */
 const BUDGET = { steps: 5_000_000, memoryBytes: 64 * 1024 * 1024 };
@@ -15,7 +15,7 @@ const longTexts: typeof appends = {
     draw(0, 99) === 0 ? { op: "get", key: "0", value: "" } : { op: "append", key: "0", value: `x ${tag} y` },
 };
 
-const WORKLOADS: [string, Workload<never, never>, SearchHints<never, never, string>][] = [
+const WORKLOADS: [string, SimulatedWorkload<never, never>, SearchHints<never, never, string>][] = [
   ["gets, puts and appends", keyValueWorkload(1), keyValueHints],
   ["appends", longTexts, keyValueHints],
   ["a register", registerWorkload(5), registerHints],

@@ -10,7 +10,7 @@ const BITS_MAX = 1 << 27;
 
 /** An n-gram index that quickly rules out most strings that aren't a substring of any of the given texts. */
 export class Grams {
-  private readonly filters = new Map<number, Filter>();
+  private readonly filters = new Map<number, BloomFilter>();
 
   constructor(private readonly texts: readonly string[]) {}
 
@@ -24,7 +24,7 @@ export class Grams {
     if (size === undefined) return true;
     let filter = this.filters.get(size);
     if (filter === undefined) {
-      filter = new Filter(size, this.texts);
+      filter = new BloomFilter(size, this.texts);
       this.filters.set(size, filter);
     }
     return filter.mayHold(text);
@@ -32,7 +32,7 @@ export class Grams {
 }
 
 /** A Bloom filter of all n-grams of one length. */
-class Filter {
+class BloomFilter {
   private readonly bits: Int32Array;
   /** The rolling hash's weight for the character that leaves the window. */
   private readonly leaving: number;

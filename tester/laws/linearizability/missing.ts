@@ -2,7 +2,7 @@ import { firstFrom } from "../../base/first-from";
 import type { KeyValueOperation, Reading } from "./reading";
 
 /** A write that a get should have seen, but didn't. */
-export interface Missing {
+export interface MissedWrite {
   get: KeyValueOperation;
   write: KeyValueOperation;
   /** Whether another put may have overwritten the write before the get. */
@@ -17,8 +17,11 @@ export interface Missing {
  * A write precedes a get if it had already returned, or if another get had already seen it. For speed, the first pass only counts
  * how many writes each get must see and how many it does see.
  */
-export function firstMissing(readings: readonly Reading[], writes: readonly KeyValueOperation[]): Missing | undefined {
-  const shown = new Shown(readings, writes);
+export function firstMissing(
+  readings: readonly Reading[],
+  writes: readonly KeyValueOperation[],
+): MissedWrite | undefined {
+  const shown = new SeenWrites(readings, writes);
   const due = shown.countDue();
   const first = readings.find((reading, i) => due[i] > shown.countDueIn(reading));
   if (first === undefined) return undefined;
@@ -37,7 +40,7 @@ export function firstMissing(readings: readonly Reading[], writes: readonly KeyV
 }
 
 /** Tracks which writes the gets saw, and when. A write is "due" for a get if that get must see it. */
-class Shown {
+class SeenWrites {
   /** The time by which each write must have taken effect: its return, or the return of the first get that saw it. */
   readonly dueAt = new Map<KeyValueOperation, number>();
   /** For each put, the writes that some get saw after it. */
@@ -69,7 +72,7 @@ class Shown {
   /** Returns the number of writes that each get must see. */
   countDue(): number[] {
     const due = this.writes.map((write) => ({ write, at: this.dueAt.get(write)! })).sort((a, b) => a.at - b.at);
-    const byInvocation = new Tally(this.writes.map(({ invokedAt }) => invokedAt));
+    const byInvocation = new FenwickTree(this.writes.map(({ invokedAt }) => invokedAt));
     const behind = this.tallyBehind();
     const counts = new Array<number>(this.readings.length);
     let next = 0;
@@ -108,7 +111,7 @@ function isAfter(write: KeyValueOperation, { returnedAt }: KeyValueOperation): b
 }
 
 /** A Fenwick tree for counting event times. All times that may be added must be known in advance. */
-class Tally {
+class FenwickTree {
   private readonly instants: Float64Array;
   private readonly sums: Int32Array;
   private total = 0;

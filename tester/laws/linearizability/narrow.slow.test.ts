@@ -6,11 +6,14 @@ import { Cut } from "./narrow";
 import type { Operation } from "./operation";
 import { Part } from "./part";
 import { registerHints } from "./register";
-import { keyValueWorkload, registerWorkload, simulate, type Workload } from "./simulated.fixture";
+import { keyValueWorkload, registerWorkload, simulate, type SimulatedWorkload } from "./simulated.fixture";
 import { isLinearizable } from "./twin.fixture";
 
 /** Checks that every window of a linearizable history is linearizable. @returns the number of windows checked */
-function cuts<Input, Output>(workload: Workload<Input, Output>, hints: SearchHints<Input, Output, string>): number {
+function cuts<Input, Output>(
+  workload: SimulatedWorkload<Input, Output>,
+  hints: SearchHints<Input, Output, string>,
+): number {
   let looked = 0;
   const { model } = workload;
   for (let seed = 1; seed <= 60; seed++) {

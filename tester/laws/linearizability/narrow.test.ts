@@ -1,6 +1,6 @@
 import { BUDGET } from "./budget";
 import { Cut, narrowed } from "./narrow";
-import { asked, partOf, times, type Asked } from "./operations.fixture";
+import { asked, partOf, times, type SampleOperation } from "./operations.fixture";
 import { Part } from "./part";
 import { keyValueStore, keyValueStoreHints } from "./key-value";
 import type { OrderFinder } from "./search";
@@ -29,7 +29,11 @@ describe("a history with a wrong get as its 100th operation", () => {
   const WRONG_AT = 99;
 
   /** Returns the operations left and the steps spent. `writes` replaces some of the history's gets, which all return "". */
-  function left(length: number, writes: Record<number, Asked["input"]["op"]>, steps = BUDGET.steps): [number, number] {
+  function left(
+    length: number,
+    writes: Record<number, SampleOperation["input"]["op"]>,
+    steps = BUDGET.steps,
+  ): [number, number] {
     const part = partOf(times(length, (i) => asked(writes[i] ?? "get", i === WRONG_AT ? "x" : "", 2 * i, 2 * i + 1)));
     const spent = { steps: 0 };
     const search = { horizon: 2 * WRONG_AT + 1 } as OrderFinder;

@@ -1,17 +1,17 @@
 /** Narrows a history that isn't linearizable to the operations that show the violation. */
-import type { Budget } from "./budget";
+import type { CheckBudget } from "./budget";
 import type { Operation } from "./operation";
 import type { Part } from "./part";
 import { OrderFinder } from "./search";
 
-type AnyOperation = Operation<unknown, unknown>;
+type UntypedOperation = Operation<unknown, unknown>;
 type AnyPart = Part<unknown, unknown, string | number>;
 
 /** A subset of a part's operations that still isn't linearizable. */
 export interface Narrowed {
   part: AnyPart;
   /** Maps an operation of the subset back to the original one. */
-  originalOf(operation: AnyOperation): AnyOperation;
+  originalOf(operation: UntypedOperation): UntypedOperation;
 }
 
 /** Parts up to this size are small enough to minimize without narrowing. */
@@ -28,8 +28,8 @@ const SOURCES_MAX = 100;
  * @param search the search that found no valid order
  * @param spent accumulates the steps spent on checking windows
  */
-export function narrowed(part: AnyPart, search: OrderFinder, budget: Budget, spent: { steps: number }): Narrowed {
-  const whole = { part, originalOf: (operation: AnyOperation) => operation };
+export function narrowed(part: AnyPart, search: OrderFinder, budget: CheckBudget, spent: { steps: number }): Narrowed {
+  const whole = { part, originalOf: (operation: UntypedOperation) => operation };
   if (part.hints === undefined || part.operations.length <= SHORT) return whole;
   const until = search.horizon;
   let end = part.returned;
@@ -62,8 +62,8 @@ function lastOverwrite(part: AnyPart, from: number): number | undefined {
  * the first write may have come before it, so its result isn't checked.
  */
 export class Cut {
-  readonly kept: AnyOperation[] = [];
-  private readonly originals = new Map<AnyOperation, AnyOperation>();
+  readonly kept: UntypedOperation[] = [];
+  private readonly originals = new Map<UntypedOperation, UntypedOperation>();
 
   constructor(
     private readonly part: AnyPart,
@@ -99,7 +99,7 @@ export class Cut {
     return { part: this.part.of(this.kept), originalOf: (made) => this.originals.get(made)! };
   }
 
-  private keep(operation: AnyOperation, made: AnyOperation): void {
+  private keep(operation: UntypedOperation, made: UntypedOperation): void {
     this.originals.set(made, operation);
     this.kept.push(made);
   }

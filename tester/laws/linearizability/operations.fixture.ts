@@ -4,7 +4,7 @@ import type { KeyValueInput } from "./model-operations";
 import type { Operation } from "./operation";
 import { Part } from "./part";
 
-export type Asked = Operation<KeyValueInput, string>;
+export type SampleOperation = Operation<KeyValueInput, string>;
 
 /** An operation on key "k", with its times as event numbers. For a get, `value` is the result. */
 export function asked(
@@ -13,12 +13,12 @@ export function asked(
   invokedAt: number,
   returnedAt?: number,
   key = "k",
-): Asked {
+): SampleOperation {
   const output = returnedAt === undefined ? undefined : op === "get" ? value : "";
   return { client: "C0", input: { op, key, value: op === "get" ? "" : value }, output, invokedAt, returnedAt };
 }
 
-export function partOf(operations: readonly Asked[]): Part<unknown, unknown, string | number> {
+export function partOf(operations: readonly SampleOperation[]): Part<unknown, unknown, string | number> {
   return new Part(keyValue, keyValueHints, operations);
 }
 

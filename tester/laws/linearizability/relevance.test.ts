@@ -1,11 +1,11 @@
 import { keyValueStore, keyValueStoreHints } from "./key-value";
-import { asked, partOf, times, type Asked } from "./operations.fixture";
+import { asked, partOf, times, type SampleOperation } from "./operations.fixture";
 import { Part } from "./part";
 import { Relevance } from "./relevance";
 import { keyValueWorkload, simulate } from "./simulated.fixture";
 
 test("a write affects the gets that contain its value, unless they ended before it or a put lies between them", () => {
-  const isBefore = (a: Asked, b: Asked): boolean => a.returnedAt! < b.invokedAt;
+  const isBefore = (a: SampleOperation, b: SampleOperation): boolean => a.returnedAt! < b.invokedAt;
   for (const seed of [1, 2, 3, 4, 5, 6]) {
     const all = simulate(keyValueWorkload(1, { uniqueValues: true }), {
       seed,
@@ -14,7 +14,7 @@ test("a write affects the gets that contain its value, unless they ended before 
       openPpm: 0,
       flawPpm: 0,
     });
-    const affects = (write: Asked, get: Asked): boolean =>
+    const affects = (write: SampleOperation, get: SampleOperation): boolean =>
       get.input.op === "get" &&
       get.output!.includes(write.input.value) &&
       !isBefore(get, write) &&

@@ -17,7 +17,7 @@ interface NumberedPart {
 const EXAMINED_MAX = 1_000;
 
 /** The indices of the operations whose results a write can affect. */
-type Answers = readonly number[];
+type AffectedOperations = readonly number[];
 
 /**
  * Computes which results each write can affect, given the timing. A write can't affect an operation that returned before the
@@ -28,7 +28,7 @@ export class Relevance {
    * The results that each write can affect. Undefined if the write isn't valid in every state, if a pending operation may need
    * it, or if it overlaps too many operations.
    */
-  private readonly answers: (Answers | undefined)[];
+  private readonly answers: (AffectedOperations | undefined)[];
   /** The invocation times of the operations that overwrite the whole state, in order. */
   private readonly invocations: number[] = [];
   /** For each entry of `invocations`, the earliest return time of that operation or any later one in the list. */
@@ -45,7 +45,7 @@ export class Relevance {
   }
 
   /** Returns the results that a write can affect, if known. The latest come first, since they stay unexplained the longest. */
-  answersThat(write: number): Answers | undefined {
+  answersThat(write: number): AffectedOperations | undefined {
     return this.answers[write];
   }
 
@@ -84,7 +84,7 @@ export class Relevance {
     }
   }
 
-  private find(write: number, underWay: ReadonlySet<number>): Answers | undefined {
+  private find(write: number, underWay: ReadonlySet<number>): AffectedOperations | undefined {
     const { part } = this;
     const until = this.forgottenAt(part.returnedAt[write]);
     if (this.open.some((other) => part.invokedAt[other] < until && this.mayMatter(write, other))) return undefined;

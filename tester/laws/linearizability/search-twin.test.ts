@@ -6,15 +6,15 @@ import type { Operation } from "./operation";
 import { keyValueWorkload, registerWorkload, simulate } from "./simulated.fixture";
 import { isLinearizable } from "./twin.fixture";
 
-type Asked = Operation<Parameters<typeof keyValue.step>[1], string>;
+type SearchedOperation = Operation<Parameters<typeof keyValue.step>[1], string>;
 
-function append(value: string, invokedAt: number, returnedAt?: number): Asked {
+function append(value: string, invokedAt: number, returnedAt?: number): SearchedOperation {
   const output = returnedAt === undefined ? undefined : "";
   return { client: "C0", input: { op: "append", key: "k", value }, output, invokedAt, returnedAt };
 }
 
 /** Returns `count` sequential gets with this result. */
-function gets(output: string, count: number, from: number): Asked[] {
+function gets(output: string, count: number, from: number): SearchedOperation[] {
   const input = { op: "get", key: "k", value: "" } as const;
   return Array.from({ length: count }, (_, i) => {
     return { client: "C1", input, output, invokedAt: from + 2 * i, returnedAt: from + 2 * i + 1 };

@@ -2,11 +2,17 @@ import { BUDGET } from "./budget";
 import { check } from "./check";
 import type { SearchHints } from "./search-hints";
 import { keyValue, keyValueHints, keyValueStoreHints } from "./key-value";
-import { asked, partOf, times, type Asked } from "./operations.fixture";
+import { asked, partOf, times, type SampleOperation } from "./operations.fixture";
 import { Part } from "./part";
 import { registerHints } from "./register";
 import { OrderFinder } from "./search";
-import { keyValueWorkload, mixedWorkload, registerWorkload, simulate, type Workload } from "./simulated.fixture";
+import {
+  keyValueWorkload,
+  mixedWorkload,
+  registerWorkload,
+  simulate,
+  type SimulatedWorkload,
+} from "./simulated.fixture";
 import { isLinearizable, isRightOrder } from "./twin.fixture";
 
 function searched(part: ReturnType<typeof partOf>, steps = 5_000) {
@@ -14,14 +20,14 @@ function searched(part: ReturnType<typeof partOf>, steps = 5_000) {
   return { found: search.run({ ...BUDGET, steps }), steps: search.steps, horizon: search.horizon };
 }
 
-const withoutHints = (operations: Asked[]) => new Part(keyValue, undefined, operations);
-const concurrent = (op: "put" | "append", values: string): Asked[] =>
+const withoutHints = (operations: SampleOperation[]) => new Part(keyValue, undefined, operations);
+const concurrent = (op: "put" | "append", values: string): SampleOperation[] =>
   [...values].map((value, i) => asked(op, value, i, 500 + i));
-const pending = (...values: string[]): Asked[] => values.map((value, i) => asked("append", value, i));
-const gets = (...values: string[]): Asked[] =>
+const pending = (...values: string[]): SampleOperation[] => values.map((value, i) => asked("append", value, i));
+const gets = (...values: string[]): SampleOperation[] =>
   values.map((value, i) => asked("get", value, 1_000 + 2 * i, 1_001 + 2 * i));
 
-test.each<[string, Asked[], string]>([
+test.each<[string, SampleOperation[], string]>([
   ["either of two pairs builds a value", [...pending("a", "bc", "ab", "c"), ...gets("abc", "abca")], "order"],
   [
     "equal appends are used up one by one",
@@ -43,7 +49,7 @@ test.each<[string, Asked[], string]>([
 });
 
 describe("pruning keeps the search within its budget", () => {
-  test.each<[string, Asked[], string, number]>([
+  test.each<[string, SampleOperation[], string, number]>([
     ["valid gets are taken at once", [...times(9, (i) => asked("get", "", i, 500 + i)), ...gets("x")], "none", 10],
     [
       "a wrong order of appends is a dead end",
@@ -69,7 +75,7 @@ describe("pruning keeps the search within its budget", () => {
     expect(searched(partOf(history), steps).steps).toBeLessThanOrEqual(steps);
   });
 
-  test.each<[string, Asked[], number]>([
+  test.each<[string, SampleOperation[], number]>([
     ["no put", [], 0],
     ["a put that begins after the get", [asked("put", "x", 2_000, 2_001), asked("put", "x", 2_002)], 0],
     ["a put of another value", [asked("put", "y", 900, 901)], 1],
@@ -111,7 +117,7 @@ test("seventy operations may be in progress", () => {
   expect(searched(partOf([...waiting, ...appends, ...gets("ab", "aba")]), 1e6).found).toBe("order");
 });
 
-test.each<[string, () => [Workload<unknown, unknown>, SearchHints<unknown, unknown, string>]]>([
+test.each<[string, () => [SimulatedWorkload<unknown, unknown>, SearchHints<unknown, unknown, string>]]>([
   ["unique values", () => [keyValueWorkload(1), keyValueHints]],
   ["repeated values", () => [keyValueWorkload(1, { uniqueValues: true }), keyValueHints]],
   ["values of several types", () => [mixedWorkload(), keyValueStoreHints('"', false)]],

@@ -1,10 +1,10 @@
 import { WRONG } from "./automaton";
-import type { Budget } from "./budget";
+import type { CheckBudget } from "./budget";
 import type { Part } from "./part";
 import { twice, WordSet } from "./word-set";
 
 /** The result of a search. `none` means that no valid order exists. */
-export type Found = "order" | "none" | "out of steps" | "out of memory";
+export type OrderSearchResult = "order" | "none" | "out of steps" | "out of memory";
 
 /** The number of upcoming observers that are checked for a dead end. */
 const LOOK_AHEAD = 16;
@@ -86,7 +86,7 @@ export class OrderFinder {
     this.linkAll();
   }
 
-  run(budget: Budget): Found {
+  run(budget: CheckBudget): OrderSearchResult {
     const cursor = new Int32Array(this.count + 1);
     const end = new Int32Array(this.count + 1);
     const lengthAt = new Int32Array(this.count + 1);

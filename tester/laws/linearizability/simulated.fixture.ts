@@ -12,7 +12,7 @@ import { type RegisterInput, type RegisterOutput } from "./model-operations";
 type Draw = (low: number, high: number) => number;
 
 /** The operations that clients issue, and the object's results. */
-export interface Workload<Input, Output> {
+export interface SimulatedWorkload<Input, Output> {
   model: Model<Input, Output, string>;
   /** Returns a client's next operation. `tag` is unique in the history. */
   ask(draw: Draw, tag: string): Input;
@@ -38,7 +38,10 @@ export interface Without {
 }
 
 /** Returns a workload on `keys` keys, in which all kinds of operations are equally likely. */
-export function keyValueWorkload(keys: number, without: Without = {}): Workload<KeyValueInput, KeyValueOutput> {
+export function keyValueWorkload(
+  keys: number,
+  without: Without = {},
+): SimulatedWorkload<KeyValueInput, KeyValueOutput> {
   const valueOf = (draw: Draw, tag: string) => (without.uniqueValues ? ["", "a", "b", "ab"][draw(0, 3)] : `x ${tag} y`);
   return {
     model: keyValue,
@@ -51,7 +54,7 @@ export function keyValueWorkload(keys: number, without: Without = {}): Workload<
 }
 
 /** Returns a workload on one key that holds strings and other values, as a history file may. See `keyValueStore`. */
-export function mixedWorkload(): Workload<KeyValueInput, KeyValueOutput> {
+export function mixedWorkload(): SimulatedWorkload<KeyValueInput, KeyValueOutput> {
   const [mark, other] = ['"', "1"];
   return {
     model: keyValueStore(mark),
@@ -65,7 +68,7 @@ export function mixedWorkload(): Workload<KeyValueInput, KeyValueOutput> {
 }
 
 /** Returns a workload on a register with few values, so that values repeat. */
-export function registerWorkload(values: number): Workload<RegisterInput, RegisterOutput> {
+export function registerWorkload(values: number): SimulatedWorkload<RegisterInput, RegisterOutput> {
   return {
     model: register("0"),
     ask(draw) {
@@ -79,7 +82,7 @@ export function registerWorkload(values: number): Workload<RegisterInput, Regist
 }
 
 /** The current and past states of one part of the object. */
-class Held {
+class PartStates {
   private readonly states: string[];
 
   constructor(
@@ -90,7 +93,7 @@ class Held {
   }
 
   /** Executes an operation and returns its result. With `isFlawed`, it injects an error. */
-  take<Input, Output>({ model, answer }: Workload<Input, Output>, input: Input, isFlawed: boolean): Output {
+  take<Input, Output>({ model, answer }: SimulatedWorkload<Input, Output>, input: Input, isFlawed: boolean): Output {
     const state = this.states.at(-1)!;
     const flaw = isFlawed ? this.draw(0, 2) : -1;
     const seen = flaw === 0 ? this.states[this.draw(0, this.states.length - 1)] : state;
@@ -104,13 +107,13 @@ class Held {
 
 /** Generates a history deterministically. Without injected errors, it is linearizable. */
 export function simulate<Input, Output>(
-  workload: Workload<Input, Output>,
+  workload: SimulatedWorkload<Input, Output>,
   { seed, clients, operations, openPpm, flawPpm }: Simulation,
 ): Operation<Input, Output>[] {
   const rng = xoroshiro128plus(seed);
   const draw: Draw = (low, high) => uniformInt(rng, low, high);
   const chance = (ppm: number) => draw(0, 999_999) < ppm;
-  const held = new Map<string, Held>();
+  const held = new Map<string, PartStates>();
   const history: Operation<Input, Output>[] = [];
   /** Each client's pending operation, with its result once it has executed. */
   const waiting = new Map<number, { operation: Operation<Input, Output>; answer?: Output }>();
@@ -131,7 +134,7 @@ export function simulate<Input, Output>(
       clientNames[client] = names++;
     } else if (open.answer === undefined) {
       const part = workload.model.partOf(open.operation.input);
-      const one = held.get(part) ?? new Held(workload.model.initial, draw);
+      const one = held.get(part) ?? new PartStates(workload.model.initial, draw);
       held.set(part, one);
       open.answer = one.take(workload, open.operation.input, chance(flawPpm));
     } else {

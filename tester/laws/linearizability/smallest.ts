@@ -1,4 +1,4 @@
-import type { Budget } from "./budget";
+import type { CheckBudget } from "./budget";
 import type { Part } from "./part";
 import { OrderFinder } from "./search";
 
@@ -12,7 +12,7 @@ import { OrderFinder } from "./search";
  */
 export function smallestOf(
   part: Part<unknown, unknown, string | number>,
-  budget: Budget,
+  budget: CheckBudget,
   spent = { steps: 0 },
 ): number[] {
   const { hints, operations } = part;

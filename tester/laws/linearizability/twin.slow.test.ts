@@ -3,7 +3,13 @@ import { check } from "./check";
 import type { SearchHints } from "./search-hints";
 import { keyValueHints, keyValueStoreHints } from "./key-value";
 import { registerHints } from "./register";
-import { keyValueWorkload, mixedWorkload, registerWorkload, simulate, type Workload } from "./simulated.fixture";
+import {
+  keyValueWorkload,
+  mixedWorkload,
+  registerWorkload,
+  simulate,
+  type SimulatedWorkload,
+} from "./simulated.fixture";
 import { isLinearizable, isRightOrder } from "./twin.fixture";
 import { shareOf } from "../../dev/sample.fixture";
 
@@ -11,7 +17,7 @@ const ONE_IN = 5;
 
 /** Counts the linearizable histories. Each is checked with and without search hints, and by the brute-force checker. */
 function agreement<Input, Output>(
-  workload: Workload<Input, Output>,
+  workload: SimulatedWorkload<Input, Output>,
   hints: SearchHints<Input, Output, string>,
   seeds: number,
 ): { linearizable: number; not: number; open: number } {

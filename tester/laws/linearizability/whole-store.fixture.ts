@@ -5,7 +5,7 @@ import { type KeyValueInput, type KeyValueOutput } from "./model-operations";
 import type { Model } from "./model";
 
 /** The value of each key, as an index into {@link WholeStore.values}. */
-type Row = Int32Array;
+type StoreState = Int32Array;
 
 /**
  * The key/value store as a single object whose state is the whole map. It is far slower than checking each key separately, and
@@ -17,7 +17,7 @@ export class WholeStore implements Model<KeyValueInput, KeyValueOutput, number> 
   private readonly keys: ReadonlyMap<string, number>;
   private readonly values: string[] = [""];
   private readonly valueIds = new Map<string, number>([["", 0]]);
-  private readonly rows: Row[];
+  private readonly rows: StoreState[];
   /** State numbers, grouped by hash. */
   private readonly ids = new Map<number, number[]>();
   private readonly hashes: number[] = [0];

@@ -3,7 +3,7 @@ import { endOfEvent } from "../../base/platform/end-of-event";
 import type { Effect, EventIn, Mailbox } from "../../engine/realm/mailbox";
 import { EventLoop, type LoopClock } from "../../engine/realm/event-loop";
 import type { NodeId } from "../../engine/trace/event";
-import type { FromNode, Trap } from "../frame";
+import type { FromNode, KillTrap } from "../frame";
 import type { RecordedTurn, RecordWriter } from "../record/record";
 import type { SavedFile } from "./saved-file";
 import type { WallClock } from "./wall-clock";
@@ -27,7 +27,7 @@ export class LiveNode {
   private readonly timerClock: LoopClock;
   private readonly loop: EventLoop;
   private readonly delaysUs = new Map<number, number>();
-  private trapped: Trap | undefined;
+  private trapped: KillTrap | undefined;
 
   constructor(
     private readonly id: NodeId,
@@ -39,7 +39,7 @@ export class LiveNode {
     this.loop = new EventLoop(this.timerClock, () => later(() => this.runRound()));
   }
 
-  trap(trap: Trap): void {
+  trap(trap: KillTrap): void {
     this.trapped = trap;
   }
 

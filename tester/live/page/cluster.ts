@@ -2,16 +2,16 @@
 import type { TraceEvent } from "../../engine/trace/event";
 import { condensed } from "../../report/cluster-view/condensed";
 import { Film } from "../../report/cluster-view/film";
-import { ClusterView } from "../../report/cluster-view/page/cluster-view";
-import type { Action } from "../../report/cluster-view/page/menu";
-import type { Target } from "../../report/cluster-view/sprite";
+import { ClusterViewer } from "../../report/cluster-view/page/cluster-view";
+import type { MenuAction } from "../../report/cluster-view/page/menu";
+import type { SpriteTarget } from "../../report/cluster-view/sprite";
 import type { ClusterStatus } from "../cluster-status";
 
 /** When the view holds more than `most` events, it keeps the last `kept` and drops nearly all older ones. */
 const EVENTS = { most: 40_000, mostWhilePaused: 200_000, kept: 10_000 };
 
 export class LiveView {
-  private readonly view: ClusterView;
+  private readonly view: ClusterViewer;
   private film: Film;
 
   constructor(
@@ -20,7 +20,7 @@ export class LiveView {
     private readonly command: (...words: string[]) => void,
   ) {
     this.film = new Film(status.protocol, status.servers.length);
-    this.view = new ClusterView(host, this.film, { isLive: true, actionsOf: (target) => this.actionsOf(target) });
+    this.view = new ClusterViewer(host, this.film, { isLive: true, actionsOf: (target) => this.actionsOf(target) });
   }
 
   show(status: ClusterStatus): void {
@@ -42,9 +42,9 @@ export class LiveView {
   }
 
   /** Returns the menu for a server or link, based on the cluster's current state even if the view shows an earlier time. */
-  private actionsOf(target: Target): Action[] {
+  private actionsOf(target: SpriteTarget): MenuAction[] {
     const { servers, cut } = this.status;
-    const action = (label: string, ...words: string[]): Action => ({ label, run: () => this.command(...words) });
+    const action = (label: string, ...words: string[]): MenuAction => ({ label, run: () => this.command(...words) });
     const heal = cut.length === 0 ? [] : [action("Heal all links", "heal")];
     if (target.kind === "server") {
       const { name, isUp, isPaused } = servers[target.id];

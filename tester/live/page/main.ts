@@ -29,19 +29,19 @@ function commandButton(text: string, words: () => string[]): HTMLButtonElement {
   return button(text, () => void command(...words()));
 }
 
-type Server = ClusterStatus["servers"][number];
+type ShownServer = ClusterStatus["servers"][number];
 
 /** One server's row: its role, a strip of its last minute, and its buttons. */
-class Lane {
+class ServerLane {
   private readonly lane = element("section", "lane");
   private readonly role = element("span", "role");
   private readonly facts = element("span", "faint");
   readonly strip = new Strip();
   private readonly life: HTMLElement;
   private readonly pace: HTMLButtonElement;
-  private now: Server;
+  private now: ShownServer;
 
-  constructor(server: Server) {
+  constructor(server: ShownServer) {
     this.now = server;
     const { name } = server;
     this.life = commandButton("", () => [this.now.isUp ? "kill" : "restart", name]);
@@ -52,12 +52,12 @@ class Lane {
     find("lanes").append(this.lane);
   }
 
-  show(server: Server, { atUs, protocol, servers, cut }: ClusterStatus): void {
+  show(server: ShownServer, { atUs, protocol, servers, cut }: ClusterStatus): void {
     this.now = server;
     const condition = conditionOf(server);
     this.lane.dataset["is"] = condition;
     const picture = pictureOf(protocol);
-    const isCut = (a: Server, b: Server): boolean => cut.includes(`${a.name} → ${b.name}`);
+    const isCut = (a: ShownServer, b: ShownServer): boolean => cut.includes(`${a.name} → ${b.name}`);
     const reached = servers.filter((other) => !isCut(server, other) && !isCut(other, server));
     const role = condition === "leader" || condition === "follower" ? roleWord(picture, condition) : condition;
     const isJoined = new Majority(servers.length, undefined).isMadeBy(reached.map(({ id }) => id));
@@ -72,7 +72,7 @@ class Lane {
   }
 }
 
-const lanes: Lane[] = [];
+const lanes: ServerLane[] = [];
 let before: ClusterStatus | undefined;
 let view: LiveView | undefined;
 
@@ -81,7 +81,7 @@ function show(status: ClusterStatus): void {
   if (view === undefined) fillClientForm(find("client"), status.role);
   view ??= new LiveView(find("cluster"), status, (...words) => void command(...words));
   view.show(status);
-  for (const server of servers) lanes[server.id] ??= new Lane(server);
+  for (const server of servers) lanes[server.id] ??= new ServerLane(server);
   for (const moment of moments) lanes.forEach(({ strip }, i) => strip.add(moment.atUs, moment.conditions[i]));
   for (const server of servers) lanes[server.id].show(server, status);
   const seconds = (atUs - (before?.atUs ?? 0)) / 1_000_000;

@@ -4,14 +4,14 @@ import type { Condition } from "../cluster-status";
 
 const SPAN_US = 60_000_000;
 
-interface Stretch {
+interface StripStretch {
   fromUs: number;
   condition: Condition;
 }
 
 export class Strip {
   readonly element = Object.assign(element("div", "strip"), { ariaHidden: "true" });
-  private stretches: Stretch[] = [];
+  private stretches: StripStretch[] = [];
 
   add(fromUs: number, condition: Condition): void {
     if (this.stretches.at(-1)?.condition !== condition) this.stretches.push({ fromUs, condition });

@@ -7,14 +7,14 @@ import { protocolOf } from "../../protocols/protocols";
 import type { RunOutcome } from "../../run/outcome";
 import type { ScenarioResult } from "../../run/result";
 import type { Scenario } from "../../course/scenario";
-import type { Delivery } from "../../run/debugger/deliveries";
+import type { DeliveredEvent } from "../../run/debugger/deliveries";
 import { inheritedFields, findScenario } from "../../course/registry";
 import { firstEvent } from "../../run/playthrough";
 import { printedBefore, storyOf } from "../../run/story";
 import { verdictOfLawResult } from "../../run/verdict";
 import type { EventOf, EventData } from "../../engine/trace/event";
 import { Trace } from "../../engine/trace/trace";
-import { Lateness } from "../lateness";
+import { TimerLateness } from "../lateness";
 import { headOf, readRecord, type LiveFacts, type RecordedHead } from "./record";
 import { TraceConverter } from "./trace-converter";
 
@@ -65,9 +65,9 @@ export function traceOfRecord(file: string, last = Infinity): Trace {
 }
 
 /** Returns the events that the nodes handled, numbered from 1, each with its position in the trace. */
-export function turnsOfRecord(file: string): Delivery[] {
+export function turnsOfRecord(file: string): DeliveredEvent[] {
   const converter = new TraceConverter();
-  const turns: Delivery[] = [];
+  const turns: DeliveredEvent[] = [];
   let n = 0;
   for (const line of readRecord(file)) {
     const eventCount = line.kind === "head" ? 1 : [...converter.tell(line)].length;
@@ -78,7 +78,7 @@ export function turnsOfRecord(file: string): Delivery[] {
   return turns;
 }
 
-export interface Judged {
+export interface RecordVerdict {
   breach: LawResult | undefined;
   /** The number of events checked, including the one with the violation. */
   events: number;
@@ -103,11 +103,11 @@ function forgiven(breach: LawResult, data: EventData, lateUs: number): LawResult
 }
 
 /** Checks a record against all laws. It streams the file, so the record can have any length. */
-export function judgeRecord(file: string): Judged {
+export function judgeRecord(file: string): RecordVerdict {
   const head = headOf(file);
   const law = lawsFor(head);
-  const lateness = new Lateness(scenarioOf(head.facts).network ?? reliable);
-  const judged: Judged = {
+  const lateness = new TimerLateness(scenarioOf(head.facts).network ?? reliable);
+  const judged: RecordVerdict = {
     breach: undefined,
     events: 0,
     answered: 0,
@@ -130,7 +130,7 @@ export function judgeRecord(file: string): Judged {
   return judged;
 }
 
-function count(judged: Judged, data: EventData): void {
+function count(judged: RecordVerdict, data: EventData): void {
   if (data.kind === "ok") judged.answered++;
   else if (data.kind === "invoke") judged.asked++;
   else if (data.kind === "crash") judged.crashes++;
@@ -142,7 +142,7 @@ function count(judged: Judged, data: EventData): void {
 const SHOWN_MAX = 1_000_000;
 
 /** Wraps a judged record as a test result, so that the usual reports can show it. The file's path serves as its token. */
-export function resultOfRecord(file: string, judged: Judged): ScenarioResult {
+export function resultOfRecord(file: string, judged: RecordVerdict): ScenarioResult {
   const { facts } = headOf(file);
   const { breach, events, virtualUs, rpcs, commits } = judged;
   const { seed, servers } = facts;

@@ -4,20 +4,20 @@ import { lawsFor } from "./judged-record";
 import { RecordReader, type Recorded, type RecordedHead } from "./record";
 import { TraceConverter } from "./trace-converter";
 
-export interface Watched {
+export interface WatchedRecord {
   file: string;
   /** The process has finished and recorded all events before this time. Undefined if the process isn't running. */
   doneUs?: number | undefined;
 }
 
 /** One record, and the lines that have been read from it but not yet checked. */
-interface Source {
+interface RecordTail {
   reader: RecordReader;
   lines: Recorded[];
 }
 
 export interface CheckRequest {
-  records: Watched[];
+  records: WatchedRecord[];
   nowUs: number;
 }
 
@@ -27,7 +27,7 @@ export interface CheckResult {
 }
 
 export class LawWatch {
-  private readonly sources = new Map<string, Source>();
+  private readonly sources = new Map<string, RecordTail>();
   private readonly converter = new TraceConverter();
   private readonly law: ReturnType<typeof lawsFor>;
   private events = 1;
@@ -37,12 +37,12 @@ export class LawWatch {
   }
 
   /** Checks new lines, up to the point in time at which all processes' records are complete. */
-  look(records: readonly Watched[], nowUs: number): CheckResult {
+  look(records: readonly WatchedRecord[], nowUs: number): CheckResult {
     const breach = this.firstViolation(records, nowUs);
     return { events: this.events, breach };
   }
 
-  private firstViolation(records: readonly Watched[], nowUs: number): LawResult | undefined {
+  private firstViolation(records: readonly WatchedRecord[], nowUs: number): LawResult | undefined {
     let untilUs = nowUs;
     for (const { file, doneUs = Infinity } of records) {
       const { reader, lines } = this.sourceOf(file);
@@ -65,7 +65,7 @@ export class LawWatch {
     return breach?.unknown === undefined ? breach : undefined;
   }
 
-  private sourceOf(file: string): Source {
+  private sourceOf(file: string): RecordTail {
     const known = this.sources.get(file) ?? { reader: new RecordReader(file), lines: [] };
     this.sources.set(file, known);
     return known;

@@ -4,7 +4,7 @@ import { dirname, join } from "node:path";
 import { copiedUntil } from "../remote/remote-process";
 import { lastInstantOf, readRecord, RecordWriter, startedWith, type Recorded, type RecordedHead } from "./record";
 
-interface Source {
+interface RecordCursor {
   lines: Generator<Recorded | RecordedHead>;
   next: Recorded | RecordedHead;
 }
@@ -19,7 +19,7 @@ export function recordsIn(data: string): string[] {
 
 /** Yields the lines of all files in time order, which is consistent with causality. */
 function* mergedLines(files: readonly string[]): Generator<Recorded | RecordedHead> {
-  const sources: Source[] = files.flatMap((file) => {
+  const sources: RecordCursor[] = files.flatMap((file) => {
     const lines = readRecord(file);
     const first = lines.next();
     return first.done ? [] : [{ lines, next: first.value }];

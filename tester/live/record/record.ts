@@ -67,7 +67,7 @@ export interface LiveFacts {
 }
 
 export type Recorded = RecordedTurn | RecordedAction;
-type Line = Recorded | RecordedCut | RecordedHead;
+type RecordLine = Recorded | RecordedCut | RecordedHead;
 
 /** The length of the hash at the start of each line. The hash covers that line and all earlier ones, so it reveals tampering. */
 const HASH_DIGITS = 16;
@@ -98,7 +98,7 @@ export function lastInstantOf(file: string): number {
   const descriptor = openSync(file, "r");
   const { text } = lastLine(descriptor);
   closeSync(descriptor);
-  return text === "" ? 0 : (JSON.parse(text.slice(HASH_DIGITS)) as Line).atUs;
+  return text === "" ? 0 : (JSON.parse(text.slice(HASH_DIGITS)) as RecordLine).atUs;
 }
 
 /** Tracks each node's saved state since its latest boot, so that the record needs to store only what each save changed. */
@@ -117,7 +117,7 @@ export class RecordWriter {
   private readonly descriptor: number;
   private hash = FIRST_HASH;
   /** The last line that the previous process wrote. */
-  readonly last: Line | undefined;
+  readonly last: RecordLine | undefined;
 
   /** Opens a record for appending. It drops a partial last line, whose event can't have had any effects yet. */
   constructor(private readonly file: string) {
@@ -126,10 +126,10 @@ export class RecordWriter {
     ftruncateSync(this.descriptor, end);
     if (text === "") return;
     this.hash = text.slice(0, HASH_DIGITS);
-    this.last = JSON.parse(text.slice(HASH_DIGITS)) as Line;
+    this.last = JSON.parse(text.slice(HASH_DIGITS)) as RecordLine;
   }
 
-  append(line: Line): void {
+  append(line: RecordLine): void {
     const json = JSON.stringify(
       line.kind === "turn" ? { ...line, effects: this.texts.of(line).packed(line.effects) } : line,
     );
@@ -195,12 +195,12 @@ export class RecordReader {
     return last;
   }
 
-  private parse(text: string): Line {
+  private parse(text: string): RecordLine {
     const json = text.slice(HASH_DIGITS);
     this.hash = nextHash(this.hash, json);
     if (!text.startsWith(this.hash))
       throw new DamagedRecord(`${this.file} was changed after the run: the checksum of a line doesn't match.`);
-    const line = JSON.parse(json) as Line;
+    const line = JSON.parse(json) as RecordLine;
     if (line.kind === "head") this.servers = line.facts.servers;
     // Earlier versions recorded only a fault's description, so parse its fields from that text.
     if (line.kind === "deed" && this.servers !== undefined)

@@ -13,12 +13,12 @@ export interface Replayed {
   events: number;
   effects: number;
   /** The first effect that differs from the real run, if any. */
-  difference?: Difference | undefined;
+  difference?: ReplayDifference | undefined;
   /** A message for the user, if the file is damaged. */
   damage?: string;
 }
 
-interface Difference {
+interface ReplayDifference {
   node: NodeId;
   atUs: number;
   event: string;
@@ -65,7 +65,10 @@ async function replay(file: string, replayed: Replayed, debugged?: Debugged): Pr
   }
 }
 
-function difference({ node, atUs, event, effects }: RecordedTurn, again: readonly Effect[]): Difference | undefined {
+function difference(
+  { node, atUs, event, effects }: RecordedTurn,
+  again: readonly Effect[],
+): ReplayDifference | undefined {
   const length = Math.max(effects.length, again.length);
   for (let i = 0; i < length; i++) {
     if (isSame(effects[i], again[i]) || isOlderImmediate(effects[i], again[i])) continue;

@@ -1,5 +1,5 @@
 /** Delta-encodes saved state for a record. A server saves its whole log for each new entry, so successive saves barely differ. */
-import { ChangingText, type Change } from "../../base/text/changing-text";
+import { ChangingText, type TextChange } from "../../base/text/changing-text";
 import type { Effect } from "../../engine/realm/mailbox";
 
 export class TextChanges {
@@ -19,7 +19,7 @@ export class TextChanges {
   unpacked(packed: readonly unknown[]): Effect[] {
     return (packed as Effect[]).map((effect) => {
       if (effect[0] !== "save") return effect;
-      const [kind, state, snapshot] = effect as unknown as ["save", Change, Change | null];
+      const [kind, state, snapshot] = effect as unknown as ["save", TextChange, TextChange | null];
       return [kind, this.state.apply(state), snapshot === null ? undefined : this.snapshot.apply(snapshot)];
     });
   }

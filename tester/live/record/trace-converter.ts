@@ -8,7 +8,7 @@ import type { Recorded, RecordedAction, RecordedTurn } from "./record";
 import { answerOf } from "../../engine/cluster/clerk";
 import type { ClerkRequest } from "../../engine/trace/operations";
 
-interface Call {
+interface RecordedCall {
   number: number;
   from: NodeId;
   to: NodeId;
@@ -17,10 +17,10 @@ interface Call {
 }
 
 /** The state of a node that is up. */
-interface Known {
+interface RunningNode {
   incarnation: number;
   /** The RPCs that the node is handling, keyed by the request number that the node's reply will refer to. */
-  requests: Map<number, Call>;
+  requests: Map<number, RecordedCall>;
   /** How many effects of the node's last event happened (`kept`), and how many were cut off by a crash (`cut`). */
   kept: number;
   cut: number;
@@ -28,9 +28,9 @@ interface Known {
 
 /** Converts a record's lines, which must come in time order. It numbers RPCs and operations as they appear. */
 export class TraceConverter {
-  private readonly calls = new Map<string, Call>();
+  private readonly calls = new Map<string, RecordedCall>();
   private readonly operations = new Map<string, { operation: number; isInJson: boolean }>();
-  private readonly nodes = new Map<NodeId, Known>();
+  private readonly nodes = new Map<NodeId, RunningNode>();
 
   *tell(line: Recorded): Iterable<EventData> {
     if (line.kind === "deed") {
@@ -98,7 +98,7 @@ export class TraceConverter {
     switch (effect[0]) {
       case "send": {
         const [, own, to, method, args] = effect;
-        const call: Call = { number: this.calls.size + 1, from: server, to, arrived: 0 };
+        const call: RecordedCall = { number: this.calls.size + 1, from: server, to, arrived: 0 };
         this.calls.set(this.keyOf(server, own), call);
         return { kind: "send", server, to, call: call.number, method, args };
       }
@@ -137,7 +137,7 @@ export class TraceConverter {
     return `${node}.${this.nodes.get(node)!.incarnation}.${own}`;
   }
 
-  private ownCall(node: NodeId, own: number): Call {
+  private ownCall(node: NodeId, own: number): RecordedCall {
     return this.calls.get(this.keyOf(node, own))!;
   }
 }

@@ -17,7 +17,7 @@ import { steadyUs } from "../node/wall-clock";
 const UNAUTHENTICATED_BYTES_MAX = 65_536;
 const COPY_EVERY_MS = 250;
 
-interface HostOptions {
+interface HostAgentOptions {
   address: string;
   port: number;
   data: string;
@@ -27,7 +27,7 @@ interface HostOptions {
 }
 
 /** Listens for clusters, and returns the port. @throws Error if the system refuses the address or port */
-export async function serveHost(options: HostOptions): Promise<number> {
+export async function serveHost(options: HostAgentOptions): Promise<number> {
   mkdirSync(options.data, { recursive: true });
   const busy = new Map<string, Promise<void>>();
   const server = createServer({ noDelay: true }, (socket) => void new Connection(socket, options, busy));
@@ -44,7 +44,7 @@ class Connection {
 
   constructor(
     private readonly socket: Socket,
-    private readonly options: HostOptions,
+    private readonly options: HostAgentOptions,
     /** For each folder in use, a promise that resolves when its process has exited. */
     private readonly busy: Map<string, Promise<void>>,
   ) {

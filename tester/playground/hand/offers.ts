@@ -3,7 +3,7 @@ import { mayRestart, type HandRules } from "../../course/hand-rules";
 import type { NodeId, TraceEvent } from "../../engine/trace/event";
 import type { Film } from "../../report/cluster-view/film";
 import type { Moment, ServerLook } from "../../report/cluster-view/moment";
-import type { Target } from "../../report/cluster-view/sprite";
+import type { SpriteTarget } from "../../report/cluster-view/sprite";
 import { placeAt, type Drive, type TimedMove } from "./drive";
 
 /** One menu item. Its move is computed only if the user chooses it. */
@@ -12,10 +12,10 @@ export interface Offer {
   move: () => TimedMove["move"];
 }
 
-type Link = { from: NodeId; to: NodeId };
+type LinkDirection = { from: NodeId; to: NodeId };
 
 /** A move that held or dropped a message. */
-interface Claim {
+interface MessageClaim {
   atUs: number;
   /** The index of the event that sent the message. */
   sent: number | undefined;
@@ -26,7 +26,7 @@ interface Claim {
 const offer = (label: string, move: TimedMove["move"]): Offer => ({ label, move: () => move });
 
 export class Offers {
-  private readonly claims: Claim[];
+  private readonly claims: MessageClaim[];
 
   constructor(
     private readonly rules: HandRules,
@@ -45,7 +45,7 @@ export class Offers {
       }));
   }
 
-  at(target: Target, moment: Moment): Offer[] {
+  at(target: SpriteTarget, moment: Moment): Offer[] {
     const made = this.drive.upTo(moment.atUs).map(({ move }) => move);
     switch (target.kind) {
       case "server":
@@ -88,13 +88,13 @@ export class Offers {
     const mend = offer("Restore the link", { kind: "mend", from, to });
     const cut = offer("Cut the link", { kind: "cut", from, to });
     if (open.length < 2) return open.length === 0 ? [mend] : [mend, cut];
-    const oneWay = (link: Link): Offer =>
+    const oneWay = (link: LinkDirection): Offer =>
       offer(`Cut only ${name(link.from)} → ${name(link.to)}`, { kind: "cutOneWay", ...link });
     return [cut, ...open.map(oneWay)];
   }
 
   private atMessage(
-    { message, isHeld }: Extract<Target, { kind: "message" }>,
+    { message, isHeld }: Extract<SpriteTarget, { kind: "message" }>,
     nowUs: number,
     made: readonly TimedMove["move"][],
   ): Offer[] {
@@ -118,7 +118,7 @@ export class Offers {
   }
 
   /** Returns the events up to index `place` that sent a message on a link. */
-  private sentOn({ from, to }: Link, place: number): TraceEvent[] {
+  private sentOn({ from, to }: LinkDirection, place: number): TraceEvent[] {
     const isSent = (event: TraceEvent): boolean =>
       (event.kind === "send" || event.kind === "answer") && event.server === from && event.to === to;
     return this.film.events.slice(0, place + 1).filter(isSent);
@@ -133,7 +133,7 @@ function connectionOf(node: NodeId, made: readonly TimedMove["move"][]): Offer {
   return offer("Disconnect", { kind: "disconnect", node });
 }
 
-function isCut({ from, to }: Link, made: readonly TimedMove["move"][]): boolean {
+function isCut({ from, to }: LinkDirection, made: readonly TimedMove["move"][]): boolean {
   const last = made.findLast((move) => {
     if (!("from" in move) || "newer" in move) return move.kind === "heal";
     return (

@@ -17,12 +17,12 @@ const GLOBALS = "/tester/realm/globals.d.ts";
 /** The worst rank that a completion can have. CodeMirror's `boost` is the negated rank, and must be at least -99. */
 const RANK_MAX = 99;
 
-export interface Submission {
+export interface EditedSubmission {
   files: Readonly<Record<string, string>>;
   protocol: string;
 }
 
-interface Offer {
+interface CompletionOffer {
   name: string;
   /** TypeScript's name for the kind of symbol: `method`, `local var`. */
   kind: string;
@@ -30,10 +30,10 @@ interface Offer {
   rank: number;
 }
 
-export interface Offers {
+export interface CompletionOffers {
   /** The start of the text that a completion replaces. If undefined, it replaces the word before the cursor. */
   from: number | undefined;
-  offers: readonly Offer[];
+  offers: readonly CompletionOffer[];
 }
 
 /** A symbol's signature, such as `(method) Raft.getState(): RaftState`, and its doc comment. */
@@ -42,7 +42,7 @@ export interface SymbolInfo {
   comment: string;
 }
 
-export class Language {
+export class EditorLanguage {
   private readonly service: ts.LanguageService;
   private replica!: ReplicaClass;
   private names: readonly string[] = [];
@@ -73,7 +73,7 @@ export class Language {
     this.service.getProgram();
   }
 
-  take({ files, protocol }: Submission): void {
+  take({ files, protocol }: EditedSubmission): void {
     this.replica = this.declarations.replicas[protocol];
     rmSync(OWN_FOLDER, { recursive: true });
     const entries = this.declarations.services.flatMap((service) => entriesOf(service, this.replica));
@@ -82,7 +82,7 @@ export class Language {
     for (const name of this.names) writeFileSync(pathOf(name), files[name]);
   }
 
-  offers(file: string, at: number): Offers | undefined {
+  offers(file: string, at: number): CompletionOffers | undefined {
     const found = this.service.getCompletionsAtPosition(pathOf(file), at, {});
     if (found === undefined) return undefined;
     // A deprecated name's sort text starts with a letter instead of a number, so it sorts last.

@@ -1,17 +1,17 @@
-/** The messages between the page and the TypeScript worker: calls to {@link Language}'s methods, and their results. */
+/** The messages between the page and the TypeScript worker: calls to {@link EditorLanguage}'s methods, and their results. */
 import type { Declarations } from "./declarations";
-import type { Language, Submission } from "./language";
+import type { EditorLanguage, EditedSubmission } from "./language";
 
-type Methods = Pick<Language, "offers" | "meaningOfOffer" | "meaning" | "problems" | "errors">;
-export type Method = keyof Methods;
-export type Arguments<M extends Method> = Parameters<Methods[M]>;
-export type Answer<M extends Method> = ReturnType<Methods[M]>;
+type Methods = Pick<EditorLanguage, "offers" | "meaningOfOffer" | "meaning" | "problems" | "errors">;
+export type LanguageMethod = keyof Methods;
+export type Arguments<M extends LanguageMethod> = Parameters<Methods[M]>;
+export type MethodResult<M extends LanguageMethod> = ReturnType<Methods[M]>;
 
 export type ToLanguage =
   /** Sent once, before any request. */
   | { kind: "load"; declarations: Declarations }
   /** A request. `written` is the current version of the submission. */
-  | { kind: "ask"; id: number; written: Submission; method: Method; given: Arguments<Method> };
+  | { kind: "ask"; id: number; written: EditedSubmission; method: LanguageMethod; given: Arguments<LanguageMethod> };
 
 /** A reply. It has `error` if the compiler itself crashed. */
-export type FromLanguage = { id: number; answer: Answer<Method> } | { id: number; error: string };
+export type FromLanguage = { id: number; answer: MethodResult<LanguageMethod> } | { id: number; error: string };

@@ -1,18 +1,18 @@
 /** The entry point of the TypeScript worker. */
-import { Language } from "./language";
-import type { Answer, Arguments, FromLanguage, Method, ToLanguage } from "./messages";
+import { EditorLanguage } from "./language";
+import type { MethodResult, Arguments, FromLanguage, LanguageMethod, ToLanguage } from "./messages";
 
-let language: Language | undefined;
+let language: EditorLanguage | undefined;
 
 addEventListener("message", ({ data }: MessageEvent<ToLanguage>) => {
   if (data.kind === "load") {
-    language = new Language(data.declarations);
+    language = new EditorLanguage(data.declarations);
     return;
   }
   const { id, written, method, given } = data;
   try {
     language!.take(written);
-    const answers = language![method] as (...given: Arguments<Method>) => Answer<Method>;
+    const answers = language![method] as (...given: Arguments<LanguageMethod>) => MethodResult<LanguageMethod>;
     postMessage({ id, answer: answers.apply(language, given) } satisfies FromLanguage);
   } catch (error) {
     postMessage({ id, error: String(error) } satisfies FromLanguage);

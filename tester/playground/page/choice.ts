@@ -7,7 +7,7 @@ import type { TestRequest } from "../messages";
 import { seedsIn } from "../seeds";
 import { keep, kept } from "./storage";
 
-export class Choice {
+export class TestChoice {
   private readonly lab = find<HTMLSelectElement>("lab");
   private readonly test = find<HTMLSelectElement>("test");
   private readonly seeds = find<HTMLInputElement>("seeds");

@@ -3,9 +3,9 @@ import { allowedMoves, serversByHand } from "../../course/hand-rules";
 import { BY_HAND_MAX_US, movesIn } from "../../engine/trace/moves";
 import { Film } from "../../report/cluster-view/film";
 import { momentOf, type Moment } from "../../report/cluster-view/moment";
-import { ClusterView } from "../../report/cluster-view/page/cluster-view";
-import type { Action } from "../../report/cluster-view/page/menu";
-import type { Target } from "../../report/cluster-view/sprite";
+import { ClusterViewer } from "../../report/cluster-view/page/cluster-view";
+import type { MenuAction } from "../../report/cluster-view/page/menu";
+import type { SpriteTarget } from "../../report/cluster-view/sprite";
 import { button, find } from "../../report/element";
 import type { RunOutcome } from "../../run/outcome";
 import { AFTERWARDS_US, cursorAt, Drive, type TimedMove } from "../hand/drive";
@@ -13,16 +13,16 @@ import { Offers } from "../hand/offers";
 import { nameFor } from "../hand/test-name";
 import type { ListedLab } from "../kit";
 import type { DriveRequest, DriveResult } from "../messages";
-import type { Scene } from "../scenes/scene";
+import type { DemoScene } from "../scenes/scene";
 import { HandRecord } from "./hand-record";
-import { OperationForm, type Operation } from "./operation-form";
-import { isSameCode, saveAs, type Files } from "./zip";
+import { OperationForm, type TypedOperation } from "./operation-form";
+import { isSameCode, saveAs, type EditorFiles } from "./zip";
 
 /** Figure 8 of the Raft paper needs five servers. */
 const USUAL_SERVERS = 5;
 
 export interface PageServices {
-  files(): Files;
+  files(): EditorFiles;
   run(asked: DriveRequest): Promise<DriveResult>;
   /** Shows the report and the timeline of a run. */
   explain(token: string): void;
@@ -30,7 +30,7 @@ export interface PageServices {
   openPlace(place: string): void;
 }
 
-interface Shown {
+interface ShownDrive {
   asked: DriveRequest;
   drive: Drive;
   outcome: RunOutcome;
@@ -38,7 +38,7 @@ interface Shown {
 }
 
 export class HandPane {
-  private readonly view: ClusterView;
+  private readonly view: ClusterViewer;
   private readonly record = new HandRecord(
     (atUs) => this.seek(atUs),
     (place) => this.around.openPlace(place),
@@ -48,7 +48,7 @@ export class HandPane {
   private readonly seed = find<HTMLInputElement>("seed");
   private lab!: ListedLab;
   /** Undefined while a recorded scene is shown. */
-  private shown: Shown | undefined;
+  private shown: ShownDrive | undefined;
   private readonly undone: { drive: Drive; atUs: number }[] = [];
   /** The task queue. Each task starts after the previous one finishes, so it sees the run that the previous task produced. */
   private tasks: Promise<void> = Promise.resolve();
@@ -57,10 +57,10 @@ export class HandPane {
   private isAtEnd = false;
 
   constructor(
-    private readonly scenes: readonly Scene[],
+    private readonly scenes: readonly DemoScene[],
     private readonly around: PageServices,
   ) {
-    this.view = new ClusterView(find("picture"), Film.of(scenes[0].events), {
+    this.view = new ClusterViewer(find("picture"), Film.of(scenes[0].events), {
       actionsOf: (target, moment) => this.actionsOf(target, moment),
       onMove: (place) => {
         this.isAtEnd = place === this.film.last;
@@ -182,7 +182,7 @@ export class HandPane {
     if (focused?.closest("[data-in]") && !focused.checkVisibility()) find(fallback).focus();
   }
 
-  private actionsOf(target: Target, moment: Moment): Action[] {
+  private actionsOf(target: SpriteTarget, moment: Moment): MenuAction[] {
     if (this.isOver) return [];
     return this.shown!.offers.at(target, moment).map(({ label, move }) => ({
       label,
@@ -199,7 +199,7 @@ export class HandPane {
   }
 
   /** Queues a task. When the task's turn comes, it runs only if a hand-driven run is on the screen. */
-  private queue(task: (shown: Shown) => Promise<unknown>): void {
+  private queue(task: (shown: ShownDrive) => Promise<unknown>): void {
     this.enqueue(async () => this.shown && task(this.shown));
   }
 
@@ -250,7 +250,7 @@ export class HandPane {
   }
 
   /** Makes moves at the cursor. They replace all later moves. */
-  private make(movesAt: (atUs: number, shown: Shown) => TimedMove["move"][]): void {
+  private make(movesAt: (atUs: number, shown: ShownDrive) => TimedMove["move"][]): void {
     this.view.pause();
     this.queue(async (shown) => {
       if (this.isOver) return;
@@ -272,7 +272,7 @@ export class HandPane {
   }
 
   /** A clerk runs one operation at a time. The operation goes to the first idle clerk of its class, or else to a new clerk. */
-  private ask({ client, op, args }: Operation): void {
+  private ask({ client, op, args }: TypedOperation): void {
     this.make((atUs, { drive, asked }) => {
       const classes = drive.upTo(atUs).flatMap(({ move }) => (move.kind === "clerk" ? [move.client] : []));
       const busy = this.now.clerks
@@ -317,7 +317,7 @@ export class HandPane {
     return how === "play";
   }
 
-  private async save({ asked }: Shown, title: string): Promise<void> {
+  private async save({ asked }: ShownDrive, title: string): Promise<void> {
     const driven = await this.around.run({ ...asked, title });
     if ("problem" in driven) return this.record.say(driven.problem, "problem");
     const { path, text } = driven.file!;

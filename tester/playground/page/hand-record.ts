@@ -7,7 +7,7 @@ import { gapsIn } from "../gaps";
 import type { Drive } from "../hand/drive";
 import { wordsOf } from "../hand/move-words";
 import { fragmentOf } from "../link";
-import type { Files } from "./zip";
+import type { EditorFiles } from "./zip";
 
 export class HandRecord {
   private items: { atUs: number; item: HTMLElement }[] = [];
@@ -31,7 +31,7 @@ export class HandRecord {
   }
 
   /** Tells the user that the servers reach a `todo` before any move can be made, and lists the lab part's `todo` calls. */
-  showGaps({ lab, what }: { lab: string; what: string }, files: Files): void {
+  showGaps({ lab, what }: { lab: string; what: string }, files: EditorFiles): void {
     const gaps = gapsIn(files, lab);
     const missing = gaps.length === 0 ? `${what}.` : `the missing parts of Lab ${lab.toUpperCase()}:`;
     this.say(`To drive your own servers, first write ${missing}`, "not-started");
@@ -41,7 +41,7 @@ export class HandRecord {
   }
 
   /** Updates the list of `todo` calls after an edit, and removes any other message. */
-  updateGaps(files: Files): void {
+  updateGaps(files: EditorFiles): void {
     const lab = this.unwrittenLab ?? "";
     const [first] = gapsIn(files, lab);
     if (first === undefined) this.say("");
@@ -52,7 +52,7 @@ export class HandRecord {
     this.say(verdictOf(outcome), outcome.verdict);
   }
 
-  show(drive: Drive, outcome: RunOutcome, files: Files, name: (node: NodeId) => string): void {
+  show(drive: Drive, outcome: RunOutcome, files: EditorFiles, name: (node: NodeId) => string): void {
     const { token, traceHash } = outcome;
     this.showVerdict(outcome);
     find("token").textContent = token;

@@ -10,10 +10,10 @@ import type { EditorState, Extension } from "@codemirror/state";
 import { hoverTooltip } from "@codemirror/view";
 import type { Problem } from "../../submission/compiler/problem";
 import type { SymbolInfo } from "../language/language";
-import type { Answer, Arguments, Method } from "../language/messages";
+import type { MethodResult, Arguments, LanguageMethod } from "../language/messages";
 import { element } from "../../report/element";
 
-export type Ask = <M extends Method>(method: M, ...given: Arguments<M>) => Promise<Answer<M>>;
+export type Ask = <M extends LanguageMethod>(method: M, ...given: Arguments<M>) => Promise<MethodResult<M>>;
 
 /** The editor checks for errors after the user has stopped typing for this long. */
 const PAUSE_MS = 500;

@@ -1,7 +1,7 @@
 /** The page's asynchronous client for the TypeScript worker. */
 import type { Declarations } from "../language/declarations";
-import type { Submission } from "../language/language";
-import type { Answer, Arguments, FromLanguage, Method, ToLanguage } from "../language/messages";
+import type { EditedSubmission } from "../language/language";
+import type { MethodResult, Arguments, FromLanguage, LanguageMethod, ToLanguage } from "../language/messages";
 import { startWorker } from "../start-worker";
 
 export class LanguageWorker {
@@ -18,11 +18,15 @@ export class LanguageWorker {
     this.worker.postMessage({ kind: "load", declarations } satisfies ToLanguage);
   }
 
-  ask<M extends Method>(written: Submission, method: M, ...given: Arguments<M>): Promise<Answer<M>> {
+  ask<M extends LanguageMethod>(
+    written: EditedSubmission,
+    method: M,
+    ...given: Arguments<M>
+  ): Promise<MethodResult<M>> {
     const id = ++this.asked;
     return new Promise((resolve, reject) => {
       this.waiting.set(id, (heard) =>
-        "error" in heard ? reject(new Error(heard.error)) : resolve(heard.answer as Answer<M>),
+        "error" in heard ? reject(new Error(heard.error)) : resolve(heard.answer as MethodResult<M>),
       );
       this.worker.postMessage({ kind: "ask", id, written, method, given } satisfies ToLanguage);
     });

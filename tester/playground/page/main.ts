@@ -3,14 +3,14 @@ import type { Role } from "../../submission/compiler/compile";
 import { showProblem } from "../../submission/compiler/problem";
 import { find } from "../../report/element";
 import type { Kit } from "../kit";
-import type { Submission } from "../language/language";
+import type { EditedSubmission } from "../language/language";
 import { linkedIn, type Linked } from "../link";
 import type { TestRequest, Assets, FromSuite } from "../messages";
-import { Choice } from "./choice";
+import { TestChoice } from "./choice";
 import { HandPane } from "./hand-pane";
 import type { Ask } from "./language-help";
 import type { LanguageWorker } from "./language-worker";
-import { Results } from "./results";
+import { ResultsPane } from "./results";
 import { SidePane } from "./side-pane";
 import { loadAssets, loadKit, loadLanguage, loadWasm } from "./site-files";
 import { SuiteWorker } from "./suite-worker";
@@ -23,9 +23,9 @@ class Playground {
   private suite: SuiteWorker | undefined;
   private asked: TestRequest | undefined;
   private readonly workspace: Workspace;
-  private readonly choice: Choice;
+  private readonly choice: TestChoice;
   private readonly hand: HandPane;
-  private readonly results = new Results((link) => this.follow(link));
+  private readonly results = new ResultsPane((link) => this.follow(link));
   private readonly side = new SidePane(
     (place) => this.openPlace(place),
     () => this.hand.pause(),
@@ -51,7 +51,7 @@ class Playground {
       explain: (token) => this.replay(token),
       openPlace: (place) => this.openPlace(place),
     });
-    this.choice = new Choice(kit.labs, (lab) => {
+    this.choice = new TestChoice(kit.labs, (lab) => {
       this.discardResults();
       this.workspace.setLab(lab);
       this.hand.setLab(lab);
@@ -88,7 +88,7 @@ class Playground {
     return true;
   }
 
-  private written(files: TestRequest["files"]): Submission {
+  private written(files: TestRequest["files"]): EditedSubmission {
     return { files, protocol: this.workspace.lab.protocol };
   }
 

@@ -5,7 +5,7 @@ import { element, find } from "../../report/element";
 
 const SIMPLE = ["string", "number", "boolean"];
 
-export interface Operation {
+export interface TypedOperation {
   /** The client class that has this operation, or "" for the service's own clerk. */
   client: string;
   op: string;
@@ -18,7 +18,7 @@ export class OperationForm {
   private offered: { client: string; op: string; takes: [name: string, type: string][] }[] = [];
   private inputs: HTMLInputElement[] = [];
 
-  constructor(ask: (operation: Operation) => void) {
+  constructor(ask: (operation: TypedOperation) => void) {
     this.choice.addEventListener("change", () => this.showArguments());
     this.form.addEventListener("submit", (event) => {
       event.preventDefault();

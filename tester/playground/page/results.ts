@@ -11,7 +11,7 @@ const LABELS: Readonly<Record<TestRow["verdict"], string>> = {
   "not-run": "– Not run",
 };
 
-export class Results {
+export class ResultsPane {
   readonly errors: ReportView;
   /** Compile errors, warnings and the tester's own errors. */
   readonly notes: ReportView;

@@ -1,7 +1,7 @@
 /** The page's local storage: a few groups of named strings. */
-export type Group = "submission" | `submission.${string}` | "choice";
+export type StorageGroup = "submission" | `submission.${string}` | "choice";
 
-export function kept(group: Group): Record<string, string> {
+export function kept(group: StorageGroup): Record<string, string> {
   try {
     return { ...(JSON.parse(localStorage.getItem(`raftlab.${group}`) ?? "{}") as Record<string, string>) };
   } catch {
@@ -13,7 +13,7 @@ export function kept(group: Group): Record<string, string> {
  * Writes only the given keys, because another tab may have changed the others. `undefined` removes a key.
  * @returns false if the browser refused to store the change
  */
-export function keep(group: Group, changes: Readonly<Record<string, string | undefined>>): boolean {
+export function keep(group: StorageGroup, changes: Readonly<Record<string, string | undefined>>): boolean {
   try {
     localStorage.setItem(`raftlab.${group}`, JSON.stringify({ ...kept(group), ...changes }));
     return true;

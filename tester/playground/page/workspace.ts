@@ -7,16 +7,16 @@ import { gapsIn } from "../gaps";
 import type { Kit, ListedLab } from "../kit";
 import { Editor } from "./editor";
 import type { Ask } from "./language-help";
-import { keep, kept, type Group } from "./storage";
+import { keep, kept, type StorageGroup } from "./storage";
 import { Tabs } from "./tabs";
-import { download, type Files } from "./zip";
+import { download, type EditorFiles } from "./zip";
 
 export class Workspace {
-  files: Files = {};
+  files: EditorFiles = {};
   lab!: ListedLab;
   private readonly editor: Editor;
   /** The files that the browser refused to store. */
-  private readonly unkept = new Map<Group, Files>();
+  private readonly unkept = new Map<StorageGroup, EditorFiles>();
   private readonly tabs = new Tabs(find("files"), (name) => this.open(name));
   private readonly example = find<HTMLSelectElement>("example");
 
@@ -26,7 +26,7 @@ export class Workspace {
    */
   constructor(
     private readonly kit: Kit,
-    private readonly linked: Files | undefined,
+    private readonly linked: EditorFiles | undefined,
     ask: Ask,
     private readonly changed: () => void,
   ) {
@@ -65,16 +65,16 @@ export class Workspace {
     this.editor.goTo(line);
   }
 
-  private get starter(): Files {
+  private get starter(): EditorFiles {
     return this.kit.starters[this.lab.starter];
   }
 
-  private get group(): Group {
+  private get group(): StorageGroup {
     return this.lab.starter === "" ? "submission" : `submission.${this.lab.starter}`;
   }
 
   /** The code from a link or an example, if the editor is showing either. This code never overwrites the user's stored code. */
-  private get foreign(): Files | undefined {
+  private get foreign(): EditorFiles | undefined {
     return this.linked ?? this.kit.examples[this.example.value];
   }
 
@@ -110,9 +110,9 @@ export class Workspace {
   }
 
   /** Updates and stores files. `undefined` removes a file. */
-  private change(changes: Partial<Files>): void {
+  private change(changes: Partial<EditorFiles>): void {
     const texts = Object.entries({ ...this.files, ...changes }).filter(([, text]) => text !== undefined);
-    this.files = Object.fromEntries(texts) as Files;
+    this.files = Object.fromEntries(texts) as EditorFiles;
     if (this.foreign === undefined && !keep(this.group, changes)) this.keepHere();
     this.changed();
   }
@@ -122,7 +122,7 @@ export class Workspace {
     find("unkept").hidden = false;
   }
 
-  private replace(changes: Partial<Files>): void {
+  private replace(changes: Partial<EditorFiles>): void {
     this.change(changes);
     this.show();
   }
@@ -151,10 +151,10 @@ export class Workspace {
   }
 
   /** Renames an incoming `Raft.ts` to `raft.ts` if that file exists, because file names may not differ only in case. */
-  private withKnownNames(files: Files): Files {
+  private withKnownNames(files: EditorFiles): EditorFiles {
     const known = (name: string): string => Object.keys(this.files).find((own) => folded(own) === folded(name)) ?? name;
     return Object.fromEntries(Object.entries(files).map(([name, text]) => [known(name), text]));
   }
 }
 
-const namesOf = (files: Files): string => Object.keys(files).join(", ");
+const namesOf = (files: EditorFiles): string => Object.keys(files).join(", ");

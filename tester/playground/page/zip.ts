@@ -1,14 +1,14 @@
 /** Compares and downloads a submission's files. */
 import { strToU8, zipSync } from "fflate";
 
-export type Files = Readonly<Record<string, string>>;
+export type EditorFiles = Readonly<Record<string, string>>;
 
-export function isSameCode(a: Files, b: Files): boolean {
+export function isSameCode(a: EditorFiles, b: EditorFiles): boolean {
   return Object.keys({ ...a, ...b }).every((name) => a[name] === b[name]);
 }
 
 /** Downloads the files as a zip that `raftlab submit-check` accepts. */
-export function download(files: Files): void {
+export function download(files: EditorFiles): void {
   const bytes = zipSync(Object.fromEntries(Object.entries(files).map(([name, text]) => [name, strToU8(text)])));
   saveAs("submission.zip", new Blob([bytes as BlobPart], { type: "application/zip" }));
 }

@@ -1,11 +1,11 @@
 /** The recorded scenes that the playground plays before a student has written any code. */
 import type { TraceEvent } from "../../engine/trace/event";
-import type { Step } from "../../report/cluster-view/player";
+import type { PlayerStep } from "../../report/cluster-view/player";
 
 /** A run of a correct Raft, reduced to what Figure 2 of the paper specifies. */
-export interface Scene {
+export interface DemoScene {
   title: string;
-  story: readonly Step[];
+  story: readonly PlayerStep[];
   events: readonly TraceEvent[];
 }
 

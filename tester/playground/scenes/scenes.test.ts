@@ -3,10 +3,10 @@ import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
 import { Film } from "../../report/cluster-view/film";
 import { momentOf } from "../../report/cluster-view/moment";
-import { SCENES, type Scene } from "./scene";
+import { SCENES, type DemoScene } from "./scene";
 
 const text = readFileSync(join(kitRoot(), SCENES), "utf8");
-const scenes = JSON.parse(text) as Scene[];
+const scenes = JSON.parse(text) as DemoScene[];
 
 /**
  * Returns a line for each caption. `L2:12*` is a leader in term 2 with entries from terms 1 and 2; `*` marks the last committed

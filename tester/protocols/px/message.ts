@@ -21,27 +21,27 @@ export type PaxosRequest =
   | { kind: "accept"; ballot: number; proposals: SlotCommand[]; decided?: number | undefined }
   | { kind: "decide"; ballot: number; decided: SlotCommand[]; snapshot: number };
 
-export interface Reply {
+export interface PaxosReply {
   promised: number;
   promise?: Promised;
 }
 
-type Fields = { [name: string]: unknown };
+type PaxosFields = { [name: string]: unknown };
 
 const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && (value as number) >= 0;
 
-function fieldsIn(value: unknown): Fields {
-  return typeof value === "object" && value !== null ? (value as Fields) : {};
+function fieldsIn(value: unknown): PaxosFields {
+  return typeof value === "object" && value !== null ? (value as PaxosFields) : {};
 }
 
 /** Returns undefined if `read` rejects any element. */
-function listOf<T>(value: unknown, read: (fields: Fields) => T | undefined): T[] | undefined {
+function listOf<T>(value: unknown, read: (fields: PaxosFields) => T | undefined): T[] | undefined {
   if (!Array.isArray(value)) return undefined;
   const items = value.map((each) => read(fieldsIn(each)));
   return items.includes(undefined) ? undefined : (items as T[]);
 }
 
-function slotCommandOf({ slot, command }: Fields): SlotCommand | undefined {
+function slotCommandOf({ slot, command }: PaxosFields): SlotCommand | undefined {
   return isCount(slot) && command !== undefined ? { slot, command: canonicalOf(command) } : undefined;
 }
 
@@ -67,7 +67,7 @@ export function requestOf({ method, args }: EventOf<"send">): PaxosRequest | und
   return read && { kind: "decide", ballot, ...read };
 }
 
-export function replyOf(json: JsonText): Reply | undefined {
+export function replyOf(json: JsonText): PaxosReply | undefined {
   const { promised, promise } = fieldsOf(json);
   if (!isCount(promised)) return undefined;
   if (promise === undefined) return { promised };

@@ -3,7 +3,7 @@ import type { JsonText } from "../../engine/trace/event";
 import { fieldsOf } from "../../engine/trace/json-text";
 
 /** A request between replicas. A field is undefined if it is missing or invalid. */
-export interface Message {
+export interface VrMessage {
   name: "prepare" | "commit" | "startViewChange" | "doViewChange" | "startView" | "recovery" | "other";
   view?: number | undefined;
   opNumber?: number | undefined;
@@ -17,12 +17,12 @@ const count = (value: unknown): number | undefined =>
   Number.isSafeInteger(value) && (value as number) >= 0 ? (value as number) : undefined;
 
 /** Parses a request. Returns undefined if it isn't addressed to a replica. */
-export function messageOf(method: string, args: JsonText): Message | undefined {
+export function messageOf(method: string, args: JsonText): VrMessage | undefined {
   if (!method.startsWith("Replica.")) return undefined;
   const name = method.slice("Replica.".length);
   const { view, opNumber, lastNormalView, commitNumber } = fieldsOf(args);
   return {
-    name: NAMES.includes(name) ? (name as Message["name"]) : "other",
+    name: NAMES.includes(name) ? (name as VrMessage["name"]) : "other",
     view: count(view),
     opNumber: count(opNumber),
     lastNormalView: count(lastNormalView),
@@ -30,12 +30,12 @@ export function messageOf(method: string, args: JsonText): Message | undefined {
   };
 }
 
-export interface Reply {
+export interface VrReply {
   view?: number | undefined;
   opNumber?: number | undefined;
 }
 
-export function replyOf(json: JsonText): Reply | undefined {
+export function replyOf(json: JsonText): VrReply | undefined {
   if (json === "null") return undefined;
   const { view, opNumber } = fieldsOf(json);
   return { view: count(view), opNumber: count(opNumber) };

@@ -28,14 +28,14 @@ getState() {
   return { term: this.term ?? 0, isLeader: false };
 }`;
 
-type Inspection = Pick<ExplainedResult, "runReport" | "trace"> & {
+type InspectedLines = Pick<ExplainedResult, "runReport" | "trace"> & {
   events: TraceEvent[];
   states: Inspected[];
   code: LoadedProgram["program"];
 };
 
 /** Runs the initial-election test on a Raft class with these members. `files` adds files or replaces raft.ts. */
-export async function inspected(members: string, files: Record<string, string> = {}): Promise<Inspection> {
+export async function inspected(members: string, files: Record<string, string> = {}): Promise<InspectedLines> {
   const code = await programOf({ "raft.ts": raftWith(members), ...files });
   const states: Inspected[] = [];
   const scenario = findScenario("2a", "initial-election")!;

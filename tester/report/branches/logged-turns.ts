@@ -15,7 +15,7 @@ export interface LoggedTurn {
 }
 
 /** A node's events that have not been assigned to a turn yet. */
-interface Open {
+interface UnassignedEvents {
   triggers: TraceEvent[];
   effects: TraceEvent[];
   isPaused: boolean;
@@ -27,7 +27,7 @@ const MESSAGES: ReadonlySet<string> = new Set(["deliver", "return", "noreply"]);
 /** Maps each trigger and effect to its turn, by event number. `states` is needed to separate the turns that follow a pause. */
 export function loggedTurns(events: readonly TraceEvent[], states: readonly Inspected[]): Map<number, LoggedTurn> {
   const turns = new Map<number, LoggedTurn>();
-  const nodes = new Map<NodeId, Open>();
+  const nodes = new Map<NodeId, UnassignedEvents>();
   let next = 0;
   for (const event of events) {
     if (event.kind === "boot") nodes.set(event.server, { triggers: [], effects: [], isPaused: false });
@@ -45,7 +45,7 @@ export function loggedTurns(events: readonly TraceEvent[], states: readonly Insp
   return turns;
 }
 
-function take(node: Open, event: TraceEvent): void {
+function take(node: UnassignedEvents, event: TraceEvent): void {
   if (event.kind === "pause" || event.kind === "resume") node.isPaused = event.kind === "pause";
   else if (isTrigger(event)) node.triggers[node.isPaused || MESSAGES.has(event.kind) ? "push" : "unshift"](event);
   else if (partOf(event) !== "other" || (event.kind === "crash" && event.kept + event.cut > 0))

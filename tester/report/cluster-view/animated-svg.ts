@@ -5,7 +5,7 @@ import { headingOf, latestNews } from "./captions";
 import type { Film } from "./film";
 import { legendOf } from "./legend";
 import { momentOf } from "./moment";
-import { Player, type Step } from "./player";
+import { Player, type PlayerStep } from "./player";
 import { emphasisOf, featuredNodes, sceneOf } from "./scene";
 import { box, clipped, text, widthOf, type Shape, type Sprite } from "./sprite";
 import { STYLE } from "./style";
@@ -13,7 +13,7 @@ import { STYLE } from "./style";
 interface SvgOptions {
   title: string;
   /** The steps to play. If absent, the animation plays the events between the indices `from` and `until`. */
-  story?: readonly Step[];
+  story?: readonly PlayerStep[];
   from?: number;
   until?: number;
   /** The step that the still picture shows. The default is the last frame. */

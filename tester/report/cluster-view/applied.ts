@@ -1,12 +1,12 @@
 /** Tracks the entries that each server has applied. These are known for every program, even if its log is unreadable. */
 import type { JsonText, NodeId, TraceEvent } from "../../engine/trace/event";
-import type { Entry } from "../../explain/server-state";
+import type { ObservedEntry } from "../../explain/server-state";
 import { Changes } from "./changes";
 
 /** The entries that one server has applied since its latest boot. */
 export interface Applied {
   /** The entries by index. All `Applied` values of one boot share this map, so it may also hold entries beyond `last`. */
-  entries: Map<number, Entry>;
+  entries: Map<number, ObservedEntry>;
   last: number;
   /** The last index that the server's snapshot covers. */
   snapshot: number;

@@ -4,9 +4,9 @@ import { brief } from "../../engine/trace/brief";
 import { secondsOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import { formatCall } from "../../engine/trace/operations";
 import { isIdle, EventDescriber } from "../../engine/trace/event-describer";
-import type { Film, Group } from "./film";
+import type { Film, FilmGroup } from "./film";
 import { titleOf } from "./moment";
-import type { Player, Step } from "./player";
+import type { Player, PlayerStep } from "./player";
 import { firstFrom } from "../../base/first-from";
 
 const LOSSES = {
@@ -97,7 +97,7 @@ function newsOf(film: Film, place: number): string | undefined {
 }
 
 /** Returns ` (G1)` for a server in a group, and "" otherwise. Each group counts its own terms. */
-export function groupNote(groups: readonly Group[], server: NodeId): string {
+export function groupNote(groups: readonly FilmGroup[], server: NodeId): string {
   const name = groups.find(({ servers }) => servers.includes(server))?.name ?? "";
   return name === "" ? "" : ` (${name})`;
 }
@@ -144,7 +144,7 @@ function openingOf(film: Film, place: number): string | undefined {
   return flight.until === place ? `${to} receives ${what} from ${from}` : `${from} sends ${what} to ${to}`;
 }
 
-const STEP_NAMES: Readonly<Record<Step["kind"], string>> = {
+const STEP_NAMES: Readonly<Record<PlayerStep["kind"], string>> = {
   event: "",
   cause: "▲ The cause",
   suspect: "▲ Possible cause",

@@ -9,7 +9,7 @@ import { AppliedLogs } from "./applied";
 import { Changes } from "./changes";
 import { ClientKinds } from "./client-kinds";
 import { Cuts } from "./cuts";
-import { MessageTracker, type Message } from "./messages";
+import { MessageTracker, type DrawnMessage } from "./messages";
 import { FLIGHT_MS, Pace } from "./pace";
 import { StatesOverTime } from "./states";
 import { Stretches, type Stretch } from "./stretches";
@@ -17,12 +17,12 @@ import { Stretches, type Stretch } from "./stretches";
 /** A message in flight. The event numbers in `message` are indices into the film's events. */
 export interface Flight extends Stretch {
   key: number;
-  message: Message;
+  message: DrawnMessage;
   /** The protocol's description of the message, cached on first use. */
   words?: { label: string; gist: Gist | undefined };
 }
 
-export interface Timer extends Stretch {
+export interface FilmTimer extends Stretch {
   server: NodeId;
   /** The timer's number in the trace. */
   timer: number;
@@ -31,12 +31,12 @@ export interface Timer extends Stretch {
 }
 
 /** A clerk's latest operation: the event index of its `invoke`, and that of its `ok` or of the clerk's crash. */
-interface Operation {
+interface LatestOperation {
   invoked: number;
   returned?: number;
 }
 
-export interface Group {
+export interface FilmGroup {
   servers: readonly NodeId[];
   /** The group's name, or "" if the run has no groups. */
   name: string;
@@ -65,13 +65,13 @@ export class Film {
   readonly pace = new Pace();
   readonly states: StatesOverTime;
   readonly flights = new Stretches<Flight>();
-  readonly timers = new Stretches<Timer>();
+  readonly timers = new Stretches<FilmTimer>();
   readonly cuts = new Cuts();
   readonly applied: AppliedLogs;
   readonly kinds: ClientKinds;
-  readonly groups: Changes<readonly Group[]>;
+  readonly groups: Changes<readonly FilmGroup[]>;
   /** The clerks that have started an operation. */
-  readonly clerks = new Map<NodeId, Changes<Operation | undefined>>();
+  readonly clerks = new Map<NodeId, Changes<LatestOperation | undefined>>();
   /** The indices of the events that aren't routine, in ascending order. */
   readonly news: number[] = [];
   /** Whether any log has had an entry. Until then, the view hides the logs. */
@@ -79,10 +79,10 @@ export class Film {
   /** Whether any leader's nextIndex is known. */
   hasProgress = false;
   readonly tracker = new MessageTracker();
-  private readonly flightOf = new Map<Message, Flight>();
+  private readonly flightOf = new Map<DrawnMessage, Flight>();
   private readonly flightsAt = new Map<number, Flight>();
   private readonly travelling = new Set<Flight>();
-  private readonly running: Map<number, Timer>[];
+  private readonly running: Map<number, FilmTimer>[];
 
   constructor(
     protocol: string,
@@ -93,8 +93,8 @@ export class Film {
     this.states = new StatesOverTime(this.picture.servers(servers));
     this.applied = new AppliedLogs(servers);
     this.kinds = new ClientKinds(servers);
-    this.groups = new Changes<readonly Group[]>([{ servers: all, name: "" }]);
-    this.running = all.map(() => new Map<number, Timer>());
+    this.groups = new Changes<readonly FilmGroup[]>([{ servers: all, name: "" }]);
+    this.running = all.map(() => new Map<number, FilmTimer>());
   }
 
   static of(events: readonly TraceEvent[], states: readonly Inspected[] = []): Film {
@@ -216,13 +216,13 @@ export class Film {
     if ("timer" in event) stop(event.timer);
     if (event.kind !== "arm") return;
     const { server, timer, delayUs, atUs } = event;
-    const made: Timer = { server, timer, delayUs, dueUs: atUs + delayUs, from: place };
+    const made: FilmTimer = { server, timer, delayUs, dueUs: atUs + delayUs, from: place };
     running.set(timer, made);
     this.timers.add(made);
   }
 
   private takeOfClerk({ kind, server }: TraceEvent & { server: NodeId }, place: number): void {
-    const operations = this.clerks.get(server) ?? new Changes<Operation | undefined>(undefined);
+    const operations = this.clerks.get(server) ?? new Changes<LatestOperation | undefined>(undefined);
     this.clerks.set(server, operations);
     if (kind === "invoke") operations.set(place, { invoked: place });
     else if (operations.last !== undefined) operations.set(place, { ...operations.last, returned: place });

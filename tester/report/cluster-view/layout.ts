@@ -1,6 +1,6 @@
 /** Positions the servers, clients, logs and frames. One unit is one pixel, so text has the same size at every width. */
 import type { NodeId } from "../../engine/trace/event";
-import type { Group } from "./film";
+import type { FilmGroup } from "./film";
 import type { Point } from "./sprite";
 
 /** The height of two lines of text above or below a server. */
@@ -27,15 +27,15 @@ export interface Area extends Point {
 }
 
 export interface Frame extends Area {
-  group: Group;
+  group: FilmGroup;
   height: number;
 }
 
-export interface Contents {
-  groups: readonly Group[];
+export interface LayoutContents {
+  groups: readonly FilmGroup[];
   clerks: number;
   /** Returns the height of a group's logs, or 0 if it shows none. */
-  logsPx(group: Group): number;
+  logsPx(group: FilmGroup): number;
   /** If the frames need several rows, the groups of these nodes come first. */
   featured: readonly NodeId[];
 }
@@ -43,7 +43,7 @@ export interface Contents {
 export class Layout {
   readonly seats = new Map<NodeId, Seat>();
   readonly frames: Frame[] = [];
-  readonly logs = new Map<Group, Area>();
+  readonly logs = new Map<FilmGroup, Area>();
   /** The centers of the clients' boxes. There may be fewer boxes than clients. */
   readonly desks: Point[] = [];
   deskPx = 0;
@@ -54,7 +54,7 @@ export class Layout {
   readonly height: number;
 
   constructor(
-    private readonly contents: Contents,
+    private readonly contents: LayoutContents,
     private readonly width: number,
   ) {
     const [first] = contents.groups;
@@ -62,7 +62,7 @@ export class Layout {
   }
 
   /** Places one ring, with the clients below it. Returns the height. */
-  private placeCluster(group: Group): number {
+  private placeCluster(group: FilmGroup): number {
     const { width } = this;
     const logsPx = this.contents.logsPx(group);
     const isBeside = logsPx > 0 && width >= BESIDE_MIN_PX;
@@ -89,7 +89,7 @@ export class Layout {
     const rest = groups.filter((group) => group !== small);
     const rows = Math.ceil(rest.length / Math.max(1, Math.floor((width + FRAME.gapPx) / (FRAME.minPx + FRAME.gapPx))));
     const columns = Math.ceil(rest.length / rows);
-    const isFeatured = ({ servers }: Group): number => Number(servers.some((id) => featured.includes(id)));
+    const isFeatured = ({ servers }: FilmGroup): number => Number(servers.some((id) => featured.includes(id)));
     if (rows > 1) rest.sort((a, b) => isFeatured(b) - isFeatured(a));
     const cell = (width + FRAME.gapPx) / columns;
     for (let first = 0; first < rest.length; first += columns) {
@@ -101,14 +101,14 @@ export class Layout {
   }
 
   /** Places a single server in the top left corner. Returns the width that it occupies. */
-  private placeSmall(group: Group): number {
+  private placeSmall(group: FilmGroup): number {
     this.frames.push({ group, x: 0, y: 0, ...SMALL_FRAME });
     this.seats.set(group.servers[0], { x: SMALL_FRAME.width / 2, y: 48, r: 20, side: 1, shift: 0 });
     return SMALL_FRAME.width + FRAME.gapPx;
   }
 
   /** Places a group's ring and logs in a frame. Returns the y coordinate of the frame's bottom edge. */
-  private placeFrame(group: Group, area: Area): number {
+  private placeFrame(group: FilmGroup, area: Area): number {
     const ringEnd = this.placeRing(group.servers, { ...area, y: area.y + FRAME.headPx }, "small");
     const logsPx = this.contents.logsPx(group);
     if (logsPx > 0) this.logs.set(group, { x: area.x + 4, y: ringEnd - 4, width: area.width - 6 });

@@ -3,11 +3,11 @@ import { shownLine } from "../../base/text/shown";
 import { brief } from "../../engine/trace/brief";
 import type { NodeId } from "../../engine/trace/event";
 import { RAFT_NUMBERS } from "../../engine/trace/numbers";
-import type { Progress } from "../../explain/picture";
+import type { PeerProgress } from "../../explain/picture";
 import type { Film } from "./film";
 import type { Area } from "./layout";
 import type { LogRow, ServerLook } from "./moment";
-import { box, hued, path, text, type Disk, type Emphasis, type Shape, type Sprite } from "./sprite";
+import { box, hued, path, text, type DiskLog, type Emphasis, type Shape, type Sprite } from "./sprite";
 
 const NAME_PX = 46;
 const ROW_PX = 29;
@@ -118,7 +118,7 @@ export class GroupLogs {
     ];
   }
 
-  private row({ id, isUp, role, log, progress }: ServerLook, columns: readonly number[]): Row {
+  private row({ id, isUp, role, log, progress }: ServerLook, columns: readonly number[]): UnplacedSprite {
     const { film } = this;
     const name = isUp && role === "leader" ? `${film.name(id)} ★` : film.name(id);
     const shapes = [text("name row", 0, CELL.heightPx / 2, name), ...cellsOf(log, columns, logWordsOf(film).snapshot)];
@@ -135,7 +135,7 @@ export class GroupLogs {
     return (disk === undefined ? emphasis?.nodes.includes(id) : id === disk.server) ? meant : undefined;
   }
 
-  private diskRow(columns: readonly number[]): Row {
+  private diskRow(columns: readonly number[]): UnplacedSprite {
     const { server, log, unsaved } = this.disk!;
     const [words, middle] = [logWordsOf(this.film), CELL.heightPx / 2];
     const shapes = [
@@ -155,10 +155,10 @@ export class GroupLogs {
   }
 }
 
-type Row = Omit<Sprite, "x" | "y">;
+type UnplacedSprite = Omit<Sprite, "x" | "y">;
 
 /** Returns the row for a server's disk and the first index that the disk lacks, or undefined if it has the whole log. */
-function diskRowOf(inMemory: LogRow, { server, first, terms }: Disk) {
+function diskRowOf(inMemory: LogRow, { server, first, terms }: DiskLog) {
   const last = first + terms.length - 1;
   const isSaved = (index: number): boolean => {
     const [own, saved] = [inMemory.knownAt(index)?.term, terms[index - first]];
@@ -173,7 +173,7 @@ function diskRowOf(inMemory: LogRow, { server, first, terms }: Disk) {
 }
 
 /** Draws the leader's nextIndex for a server as a triangle below that entry, and its matchIndex as a dot after the entry. */
-function progressOf({ next, match }: Progress, columns: readonly number[]): Shape[] {
+function progressOf({ next, match }: PeerProgress, columns: readonly number[]): Shape[] {
   const [nextAt, matchAt] = [next, match].map((index) => (index ? columns.indexOf(index) : -1));
   return [
     ...(nextAt < 0 ? [] : [nextSign(middleOf(nextAt), CELL.heightPx)]),

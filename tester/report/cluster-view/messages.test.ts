@@ -1,8 +1,8 @@
 import type { EventData } from "../../engine/trace/event";
 import { Trace } from "../../engine/trace/trace";
-import { MessageTracker, type Message } from "./messages";
+import { MessageTracker, type DrawnMessage } from "./messages";
 
-function found(events: EventData[]): Message[] {
+function found(events: EventData[]): DrawnMessage[] {
   const trace = new Trace();
   for (const event of events) trace.record(trace.events.length, event);
   const tracker = new MessageTracker();

@@ -1,9 +1,9 @@
 /** Pairs the events of a run into messages, for the timeline and the cluster view. */
-import type { EventOf, JsonText, LossReason, NodeId, Part, TraceEvent } from "../../engine/trace/event";
+import type { EventOf, JsonText, LossReason, NodeId, RpcPart, TraceEvent } from "../../engine/trace/event";
 
-export interface Message {
+export interface DrawnMessage {
   call: number;
-  part: Part;
+  part: RpcPart;
   /** 0 for the original, or the number of the duplicate. */
   copy: number;
   from: NodeId;
@@ -22,20 +22,20 @@ export interface Message {
 }
 
 /** An RPC: its request, and its replies that are still in flight. */
-interface Call {
-  request: Message;
+interface DrawnCall {
+  request: DrawnMessage;
   /** Whether the request has arrived or was lost. Any later arrival is a duplicate. */
   hasEnded: boolean;
-  replies: Message[];
+  replies: DrawnMessage[];
 }
 
 /** Pairs events into messages, one event at a time. An RPC is ignored if the tracker never saw its request being sent. */
 export class MessageTracker {
-  readonly found: Message[] = [];
-  private readonly calls = new Map<number, Call>();
+  readonly found: DrawnMessage[] = [];
+  private readonly calls = new Map<number, DrawnCall>();
 
   /** Processes the next event, and returns the message that it sends, holds, delivers or loses. */
-  see(event: TraceEvent): Message | undefined {
+  see(event: TraceEvent): DrawnMessage | undefined {
     if (event.kind === "send") return this.send(event);
     const call = "call" in event ? this.calls.get(event.call) : undefined;
     if (call === undefined) return undefined;
@@ -49,28 +49,33 @@ export class MessageTracker {
     return message;
   }
 
-  private send({ n, server, to, call, method, args }: EventOf<"send">): Message {
-    const sent: Message = { call, part: "request", copy: 0, from: server, to, method, json: args, args, sent: n };
+  private send({ n, server, to, call, method, args }: EventOf<"send">): DrawnMessage {
+    const sent: DrawnMessage = { call, part: "request", copy: 0, from: server, to, method, json: args, args, sent: n };
     this.found.push(sent);
     this.calls.set(call, { request: sent, hasEnded: false, replies: [] });
     return sent;
   }
 
-  private answer({ request, replies }: Call, { n, server, to, call, reply }: EventOf<"answer">): Message {
+  private answer({ request, replies }: DrawnCall, { n, server, to, call, reply }: EventOf<"answer">): DrawnMessage {
     const { method, args } = request;
-    const sent: Message = { call, part: "reply", copy: 0, from: server, to, method, json: reply, args, sent: n };
+    const sent: DrawnMessage = { call, part: "reply", copy: 0, from: server, to, method, json: reply, args, sent: n };
     this.found.push(sent);
     replies.push(sent);
     return sent;
   }
 
-  private end(call: Call, part: Part, ending: Pick<Message, "end" | "lost">, copy?: number): Message | undefined {
+  private end(
+    call: DrawnCall,
+    part: RpcPart,
+    ending: Pick<DrawnMessage, "end" | "lost">,
+    copy?: number,
+  ): DrawnMessage | undefined {
     const message = part === "reply" ? call.replies.shift() : this.nextCopy(call, copy);
     return message && Object.assign(message, ending);
   }
 
   /** Returns the original request the first time that one arrives or is lost, and a new duplicate each time after that. */
-  private nextCopy(call: Call, copy: number | undefined): Message {
+  private nextCopy(call: DrawnCall, copy: number | undefined): DrawnMessage {
     if (!call.hasEnded) {
       call.hasEnded = true;
       call.request.copy = copy ?? 0;

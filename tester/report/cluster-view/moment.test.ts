@@ -6,16 +6,16 @@ import { Film } from "./film";
 import { captionOf } from "./frames";
 import { columnsOf } from "./logs";
 import { momentOf, type LogRow, type Moment } from "./moment";
-import { Run } from "./run.fixture";
+import { RunBuilder } from "./run.fixture";
 import { sceneOf } from "./scene";
 
 const at = (film: Film, place = film.last, laterMs = 0): Moment =>
   momentOf(film, { place, ms: film.pace.ms[place] + laterMs });
-const endOf = (run: Run): Moment => at(Film.of(run.events));
+const endOf = (run: RunBuilder): Moment => at(Film.of(run.events));
 const termsOf = ({ last, knownAt }: LogRow) => Array.from({ length: last }, (_, i) => knownAt(i + 1)?.term);
 
 test("only isolated servers are cut off; those left without a majority are in a minority", () => {
-  const run = new Run(5);
+  const run = new RunBuilder(5);
   const faults = [
     run.fault({ verb: "cut", link: [0, 1] }),
     run.fault({
@@ -39,14 +39,14 @@ test("only isolated servers are cut off; those left without a majority are in a 
 });
 
 test("an inspected clerk isn't listed as a server", () => {
-  const run = new Run(3);
+  const run = new RunBuilder(3);
   const n = run.add({ kind: "boot", server: 3, incarnation: 1 });
   const film = Film.of(run.events, [{ n, server: 3, fields: "{}" }]);
   expect(at(film).servers.map(({ id }) => id)).toEqual([0, 1, 2]);
 });
 
 test("a message stays in flight long enough to be seen, and a held message waits", () => {
-  const run = new Run();
+  const run = new RunBuilder();
   const call = run.send(0, 1, "Raft.requestVote", { term: 1 });
   const sent = run.events.length - 1;
   run.wait(1).add({ kind: "deliver", server: 1, from: 0, call, copy: 0 });
@@ -58,7 +58,7 @@ test("a message stays in flight long enough to be seen, and a held message waits
 });
 
 test("a follower shows its newest timer, a leader its next timer, and a crashed server none", () => {
-  const run = new Run();
+  const run = new RunBuilder();
   for (const server of [0, 1]) {
     [5, 100, 400].forEach((ms, timer) => run.add({ kind: "arm", server, timer, delayUs: ms * 1_000 }));
   }
@@ -70,7 +70,7 @@ test("a follower shows its newest timer, a leader its next timer, and a crashed 
 });
 
 test("a candidate counts the votes of this election that have reached it", () => {
-  const run = new Run(5);
+  const run = new RunBuilder(5);
   const stand = (term: number, votes: readonly boolean[]): void => {
     run.add({ kind: "fire", server: 1, timer: term });
     const calls = votes.map((_, i) => run.send(1, i + 2, "Raft.requestVote", { term, candidateId: 1 }));
@@ -92,7 +92,7 @@ test.each([
   ["vr", ["primary", "backup"], "view 1"],
   ["px", ["leader", "acceptor"], "ballot 1"],
 ])("%s is labeled with its own terminology", (protocol, roles, term) => {
-  const film = Film.of(new Run(2, protocol).events);
+  const film = Film.of(new RunBuilder(2, protocol).events);
   const labels = sceneOf(film, at(film), 400)
     .layers.flat()
     .filter(({ target }) => target?.kind === "server");
@@ -100,7 +100,7 @@ test.each([
 });
 
 test("a clerk shows its open operation, and then the answer", () => {
-  const run = new Run();
+  const run = new RunBuilder();
   run.add({ kind: "invoke", server: 3, operation: 1, op: "get", key: "x" });
   expect(endOf(run).clerks).toMatchObject([{ id: 3, call: 'get("x")', result: undefined }]);
   run.add({ kind: "ok", server: 3, operation: 1, value: "1" });
@@ -108,7 +108,7 @@ test("a clerk shows its open operation, and then the answer", () => {
 });
 
 test("each group has a ring of its own, its own majority, and a caption with what it owns", () => {
-  const run = new Run(7);
+  const run = new RunBuilder(7);
   run.add({ kind: "step", text: "configuration 1", owns: { G1: ["0", "1", "2", "5"], G2: [] } });
   run.fault({
     verb: "partition",
@@ -136,7 +136,7 @@ test("each group has a ring of its own, its own majority, and a caption with wha
 
 describe("logs", () => {
   test("are drawn beside the ring if there is room, and below it otherwise", () => {
-    const run = new Run(5);
+    const run = new RunBuilder(5);
     run.add({ kind: "apply", server: 0, index: 1, command: '"a"' });
     const film = Film.of(run.events);
     const [wide, narrow] = [660, 376].map((width) => sceneOf(film, at(film), width));
@@ -147,7 +147,7 @@ describe("logs", () => {
   });
 
   test("applied entries are drawn if the program doesn't expose its log", () => {
-    const run = new Run();
+    const run = new RunBuilder();
     for (const server of [0, 1]) run.add({ kind: "apply", server, index: 1, command: '"a"' });
     run.add(
       { kind: "start", server: 0, command: '"b"' },
@@ -159,7 +159,7 @@ describe("logs", () => {
   });
 
   test("an entry is placed at the correct index even if earlier entries are unknown", () => {
-    const run = new Run();
+    const run = new RunBuilder();
     run.add(
       { kind: "start", server: 0, command: '"c"' },
       { kind: "started", server: 0, index: 3, term: 1, isLeader: true },
@@ -180,7 +180,7 @@ describe("logs", () => {
   });
 
   test("VR's op-number is read from a log wrapped in a custom class", () => {
-    const { events } = new Run(3, "vr");
+    const { events } = new RunBuilder(3, "vr");
     const states = [{ n: events.length - 1, server: 2, fields: '{"logSizes":{"base":4,"ops":[2]}}' }];
     expect(at(Film.of(events, states)).servers[2].log).toMatchObject({ last: 6, isApplied: false });
   });
@@ -222,7 +222,7 @@ describe("a film built incrementally", () => {
 });
 
 test.each([1, 2, 3, 4, 5, 7, 9])("%i servers fit into 376 px without touching", (count) => {
-  const film = Film.of(new Run(count).events);
+  const film = Film.of(new RunBuilder(count).events);
   const scene = sceneOf(film, at(film), 376);
   const seats = scene.layers.flat().filter(({ target }) => target?.kind === "server");
   for (const [i, { x, y }] of seats.entries()) {

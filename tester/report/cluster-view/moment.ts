@@ -1,11 +1,11 @@
 /** Computes everything that the view draws at one cursor position, without any geometry. */
 import type { EventOf, NodeId } from "../../engine/trace/event";
 import { formatCall, formatResult } from "../../engine/trace/operations";
-import { roleWord, type Progress } from "../../explain/picture";
-import type { Entry, Role, ServerState } from "../../explain/server-state";
+import { roleWord, type PeerProgress } from "../../explain/picture";
+import type { ObservedEntry, ServerRole, ObservedState } from "../../explain/server-state";
 import type { Applied } from "./applied";
 import type { IsOpen, Reach } from "./cuts";
-import type { Film, Flight, Group, Timer } from "./film";
+import type { Film, Flight, FilmGroup, FilmTimer } from "./film";
 import { FLIGHT_MS } from "./pace";
 
 /** A position in a film: the index of the latest event, and a screen time between that event and the next. */
@@ -21,7 +21,7 @@ export interface LogRow {
   snapshot: number;
   committed: number;
   last: number;
-  knownAt(index: number): Entry | undefined;
+  knownAt(index: number): ObservedEntry | undefined;
 }
 
 export interface ServerLook {
@@ -29,16 +29,16 @@ export interface ServerLook {
   isUp: boolean;
   isPaused: boolean;
   reach: Reach;
-  role: Role;
+  role: ServerRole;
   /** The protocol's word for the role, or `down`. */
   title: string;
   note: string;
   term: number | undefined;
   /** The timer to draw, and the fraction of it that is left. */
-  countdown: { timer: Timer; left: number } | undefined;
+  countdown: { timer: FilmTimer; left: number } | undefined;
   log: LogRow;
   /** The newest leader's nextIndex and matchIndex for this server. */
-  progress: Progress | undefined;
+  progress: PeerProgress | undefined;
 }
 
 export interface ClerkLook {
@@ -63,7 +63,7 @@ export interface Moment {
   servers: ServerLook[];
   clerks: ClerkLook[];
   messages: MessageLook[];
-  groups: readonly Group[];
+  groups: readonly FilmGroup[];
   isOpen: IsOpen;
 }
 
@@ -130,7 +130,7 @@ function instantOf({ events, pace }: Film, { place, ms }: Cursor): number {
   return spanMs === 0 ? atUs : atUs + ((next.atUs - atUs) * (ms - pace.ms[place])) / spanMs;
 }
 
-export function titleOf({ picture }: Film, state: ServerState): string {
+export function titleOf({ picture }: Film, state: ObservedState): string {
   if (!state.isUp) return state.term.value === undefined ? "not started" : "down";
   return roleWord(picture, state.role.value ?? "follower");
 }
@@ -139,7 +139,7 @@ export function titleOf({ picture }: Film, state: ServerState): string {
  * Picks the timer to draw. A leader shows the timer that is due first. Any other server shows the timer that is due last, because
  * it may have left stale election timers running.
  */
-function countdownOf(timers: readonly Timer[], role: Role, atUs: number): ServerLook["countdown"] {
+function countdownOf(timers: readonly FilmTimer[], role: ServerRole, atUs: number): ServerLook["countdown"] {
   const timer = timers.filter(({ delayUs }) => delayUs >= TIMER_MIN_US).at(role === "leader" ? 0 : -1);
   return timer && { timer, left: Math.max(0, Math.min(1, (timer.dueUs - atUs) / timer.delayUs)) };
 }
@@ -168,7 +168,7 @@ function isInferenceWrong(film: Film, place: number): boolean {
   });
 }
 
-function logOf(film: Film, applied: Applied, state: ServerState, isInferenceWrong: boolean): LogRow {
+function logOf(film: Film, applied: Applied, state: ObservedState, isInferenceWrong: boolean): LogRow {
   const committed = Math.max(state.commitIndex.value ?? 0, applied.last);
   const appliedAt = (index: number) => (index <= applied.last ? applied.entries.get(index) : undefined);
   const { value: log, isInferred } = state.log;

@@ -3,17 +3,17 @@ import { NASTY, obeyed } from "../../base/text/nasty.fixture";
 import { animatedSvg } from "./animated-svg";
 import { turnCaption } from "./captions";
 import { Film } from "./film";
-import { Player, type Step } from "./player";
-import { Run } from "./run.fixture";
+import { Player, type PlayerStep } from "./player";
+import { RunBuilder } from "./run.fixture";
 
 /** A run with a cut link and a crash, each after 30 seconds of heartbeats. */
-function quietRun(): { film: Film; story: Step[] } {
-  const run = new Run();
+function quietRun(): { film: Film; story: PlayerStep[] } {
+  const run = new RunBuilder();
   run.idle(30);
   const cut = run.fault({ verb: "cut", link: [1, 2] });
   run.idle(30);
   const crash = run.add({ kind: "crash", server: 1, incarnation: 1, kept: 0, cut: 0 });
-  const story: Step[] = [
+  const story: PlayerStep[] = [
     { place: cut, text: "the link is cut", kind: "cause" },
     { place: crash, text: "S1 crashes", kind: "violation" },
   ];
@@ -43,7 +43,7 @@ test("playback skips idle periods and reports how much it skipped", () => {
 });
 
 test("live playback shows whole rounds of an idle cluster and fast-forwards to changes", () => {
-  const run = new Run();
+  const run = new RunBuilder();
   const player = new Player(Film.of(run.events));
   const tick = (): void => {
     player.film.append(run.events.slice(player.film.last + 1));
@@ -109,7 +109,7 @@ describe("an animated SVG", () => {
   });
 
   test.each([NASTY.join(" "), "<a>&\u001b", "\ud800\uffff"])("escapes special characters (case %#)", (text) => {
-    const run = new Run();
+    const run = new RunBuilder();
     run.add({ kind: "invoke", server: 3, operation: 1, op: text, key: text });
     run.call(0, 1, text, text, text);
     const place = run.add({ kind: "apply", server: 0, index: 1, command: text });

@@ -1,11 +1,11 @@
 /** Moves a cursor through a film: by single steps, at the film's pace, or along a story. It uses no clock and no DOM. */
 import type { NodeId } from "../../engine/trace/event";
-import type { Disk } from "./sprite";
+import type { DiskLog } from "./sprite";
 import type { Film } from "./film";
 import type { Cursor } from "./moment";
 import { FLIGHT_MS } from "./pace";
 
-export interface Step {
+export interface PlayerStep {
   place: number;
   text: string;
   /** A `suspect` is a cause that the run doesn't prove. `stuck` marks the last progress before a timeout. */
@@ -13,11 +13,11 @@ export interface Step {
   /** The nodes that the step is about, besides the node of its event. */
   nodes?: readonly NodeId[] | undefined;
   /** Present if the step involves state that a server hasn't saved. */
-  disk?: Disk | undefined;
+  disk?: DiskLog | undefined;
 }
 
 /** Returns the index of a failure's first known or suspected cause, or of its violation if it has none. */
-export function causeOf(story: readonly Step[]): number {
+export function causeOf(story: readonly PlayerStep[]): number {
   return story.findIndex(({ kind }) => kind !== "event");
 }
 
@@ -45,10 +45,10 @@ export class Player {
 
   constructor(
     readonly film: Film,
-    readonly story: readonly Step[] = [],
+    readonly story: readonly PlayerStep[] = [],
   ) {}
 
-  get shownStep(): Step | undefined {
+  get shownStep(): PlayerStep | undefined {
     return this.step === undefined ? undefined : this.story[this.step];
   }
 

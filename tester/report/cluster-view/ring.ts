@@ -6,7 +6,7 @@ import { CLERK, type Layout, type Seat } from "./layout";
 import { logWordsOf } from "./logs";
 import { CRASHED, type ClerkLook, type Moment, type ServerLook } from "./moment";
 import { box, clipped, disc, hued, path, text, through, widthOf } from "./sprite";
-import type { Emphasis, Point, Shape, Sprite, Target } from "./sprite";
+import type { Emphasis, Point, Shape, Sprite, SpriteTarget } from "./sprite";
 
 /** The distance from a server's edge to its countdown, and to its highlight. */
 export const COUNTDOWN_PX = 4;
@@ -84,7 +84,7 @@ export function linkSprites(film: Film, { groups, isOpen }: Moment, { seats }: L
     const how = there === back ? (there ? "" : ", cut") : `, cut from ${there ? nameB : nameA}`;
     const [className, label] = [there && back ? "link" : "link cut", `link between ${nameA} and ${nameB}${how}`];
     const covers = there && back ? [] : [boxAround(along(from, to, 0.5), 14)];
-    const target: Target = { kind: "link", between: [a, b] };
+    const target: SpriteTarget = { kind: "link", between: [a, b] };
     return { key: `link ${a} ${b}`, x: 0, y: 0, className, shapes, target, label, covers };
   });
 }

@@ -4,7 +4,7 @@ import { recordedFault } from "../../engine/trace/fault-text";
 import { runEvent } from "../../engine/trace/run-event.fixture";
 import { Trace } from "../../engine/trace/trace";
 
-export class Run {
+export class RunBuilder {
   private readonly trace = new Trace();
   private atUs = 0;
   private calls = 0;

@@ -4,15 +4,15 @@ import { turnCaption } from "./captions";
 import { ClientKinds } from "./client-kinds";
 import { Film } from "./film";
 import { momentOf } from "./moment";
-import { Player, type Step } from "./player";
+import { Player, type PlayerStep } from "./player";
 import { along } from "./ring";
-import { Run } from "./run.fixture";
+import { RunBuilder } from "./run.fixture";
 import { emphasisOf, featuredNodes, sceneOf } from "./scene";
 import type { Sprite } from "./sprite";
 import { STYLE } from "./style";
 
 /** Returns the sprites of a story's last step, by key. */
-function drawn(film: Film, width: number, step: Step = { place: film.last, text: "", kind: "event" }) {
+function drawn(film: Film, width: number, step: PlayerStep = { place: film.last, text: "", kind: "event" }) {
   const player = new Player(film, [step]);
   player.goToStep(0);
   const scene = sceneOf(film, momentOf(film, player.cursor), width, emphasisOf(player), featuredNodes(film, [step]));
@@ -27,7 +27,7 @@ function textsOf({ shapes }: Sprite, className?: string): (string | undefined)[]
 }
 
 describe("a run with groups", () => {
-  const run = new Run(10);
+  const run = new RunBuilder(10);
   run.add({ kind: "step", text: "assign", owns: { A: ["0", "10"], B: ["2"], C: [] } });
   const elected = run.add({ kind: "state", server: 4, term: 1, isLeader: true });
   run.add({ kind: "boot", server: 10, incarnation: 1, runs: "auditor" }, { kind: "boot", server: 11, incarnation: 1 });
@@ -42,7 +42,7 @@ describe("a run with groups", () => {
     ...["A", "B", "C"].map((name, i) => ({ name, servers: [1, 2, 3].map((id) => id + 3 * i) })),
   ];
   const film = Film.of([{ ...run.events[0], facts: { groups } } as TraceEvent, ...run.events.slice(1)]);
-  const violation: Step = { place, text: "", kind: "violation" };
+  const violation: PlayerStep = { place, text: "", kind: "violation" };
 
   test.each([376, 630])("each server is inside the frame of its own group and of no other, at %i px", (width) => {
     const sprites = drawn(film, width);
@@ -123,7 +123,7 @@ describe("a run with groups", () => {
 });
 
 test.each([3, 5, 7])("among %i servers, every highlighted message has a label that covers no server", (servers) => {
-  const run = new Run(servers);
+  const run = new RunBuilder(servers);
   const ids = [...Array(servers).keys()];
   const args = { term: 1, prevLogIndex: 0, prevLogTerm: 0, entries: [{ term: 1, command: 1 }], leaderCommit: 0 };
   run.add({ kind: "start", server: 0, command: "1" });
@@ -145,7 +145,7 @@ test.each([3, 5, 7])("among %i servers, every highlighted message has a label th
 });
 
 test("a wrong result has an arrow from the server that sent it", () => {
-  const run = new Run();
+  const run = new RunBuilder();
   run.add({ kind: "invoke", server: 3, operation: 1, op: "get", key: "x" });
   const call = run.send(3, 1, "Server.get", {});
   run.add({ kind: "answer", server: 1, to: 3, call, reply: "{}" }, { kind: "return", server: 3, from: 1, call });
@@ -154,7 +154,7 @@ test("a wrong result has an arrow from the server that sent it", () => {
 });
 
 test("a leader that is cut off is drawn as a leader", () => {
-  const run = new Run();
+  const run = new RunBuilder();
   run.fault({ verb: "disconnect", nodes: [0] });
   const leader = drawn(Film.of(run.events), 400).get("server 0")!;
   expect(textsOf(leader)).toEqual(["S0", "term 1", "★ leader", "cut off"]);
@@ -166,17 +166,17 @@ test.each([
   ["has another entry there", [1, 7], "S0 has not saved its entry at index 2"],
   ["has every entry", [1, 1], undefined],
 ])("the saved log is shown only if it differs: the disk %s", (_, terms, label) => {
-  const run = new Run();
+  const run = new RunBuilder();
   for (const index of [1, 2]) {
     run.add({ kind: "start", server: 0, command: "1" }, { kind: "started", server: 0, index, term: 1, isLeader: true });
   }
   const film = Film.of(run.events);
-  const step: Step = { place: film.last, text: "", kind: "cause", disk: { server: 0, first: 1, terms } };
+  const step: PlayerStep = { place: film.last, text: "", kind: "cause", disk: { server: 0, first: 1, terms } };
   expect(drawn(film, 400, step).get("disk 0")?.label).toBe(label);
 });
 
 test("the entry that wasn't applied in time keeps its column, however long the log is", () => {
-  const run = new Run();
+  const run = new RunBuilder();
   for (let index = 1; index <= 300; index++)
     for (const server of index <= 100 ? [0, 1, 2] : [0]) run.add({ kind: "apply", server, index, command: "1" });
   const place = run.add({ kind: "unmet", demand: "agreement", servers: [1, 2], expected: "", got: "" });

@@ -1,11 +1,11 @@
 /** Assembles one frame from the rings, the clerks, the messages and the logs. */
 import type { NodeId } from "../../engine/trace/event";
-import type { Film, Group } from "./film";
+import type { Film, FilmGroup } from "./film";
 import { frameSprites } from "./frames";
 import { CLERK, Layout } from "./layout";
 import { GroupLogs } from "./logs";
 import type { Moment } from "./moment";
-import type { Player, Step } from "./player";
+import type { Player, PlayerStep } from "./player";
 import {
   clerkSprite,
   COUNTDOWN_PX,
@@ -16,9 +16,9 @@ import {
   serverSprite,
 } from "./ring";
 import { text, type Emphasis, type Sprite } from "./sprite";
-import { Traffic, type Spot } from "./traffic";
+import { Traffic, type NodeSpot } from "./traffic";
 
-export interface Scene {
+export interface SpriteScene {
   width: number;
   height: number;
   /** The layers, from back to front. Every scene has the same number of them. */
@@ -32,7 +32,7 @@ export function sceneOf(
   width: number,
   emphasis?: Emphasis,
   featured: readonly NodeId[] = [],
-): Scene {
+): SpriteScene {
   const { servers, groups } = moment;
   const withLogs = groups.filter(({ isPlain }) => film.hasEntries && !isPlain);
   const logs = new Map(
@@ -45,7 +45,7 @@ export function sceneOf(
       ),
     ]),
   );
-  const logsPx = (group: Group): number => logs.get(group)?.height ?? 0;
+  const logsPx = (group: FilmGroup): number => logs.get(group)?.height ?? 0;
   const layout = new Layout({ groups, clerks: moment.clerks.length, logsPx, featured }, width);
   const { seats, desks, deskPx, more } = layout;
   const clerks = seatedClerks(moment, layout, [...(emphasis?.nodes ?? []), ...featured]);
@@ -72,8 +72,8 @@ export function sceneOf(
 }
 
 /** Returns the points at which each node's messages start and end. */
-function spotsOf({ seats, desks, deskPx, hub }: Layout, clerks: readonly { id: NodeId }[]): Map<NodeId, Spot> {
-  const spots = new Map<NodeId, Spot>();
+function spotsOf({ seats, desks, deskPx, hub }: Layout, clerks: readonly { id: NodeId }[]): Map<NodeId, NodeSpot> {
+  const spots = new Map<NodeId, NodeSpot>();
   for (const [id, { x, y, r }] of seats) spots.set(id, { x, y, clearPx: r + COUNTDOWN_PX + 11 });
   clerks.forEach(({ id }, i) => {
     const [{ x, y }, reachPx] = [desks[i], deskPx / 2 - 14];
@@ -84,11 +84,11 @@ function spotsOf({ seats, desks, deskPx, hub }: Layout, clerks: readonly { id: N
 }
 
 /** Returns the nodes of a failure's cause and violation, including both ends of their messages. */
-export function featuredNodes(film: Film, story: readonly Step[]): NodeId[] {
+export function featuredNodes(film: Film, story: readonly PlayerStep[]): NodeId[] {
   return story.filter(({ kind }) => kind !== "event").flatMap((step) => nodesOf(film, step));
 }
 
-export function nodesOf(film: Film, { place, nodes = [] }: Step): NodeId[] {
+export function nodesOf(film: Film, { place, nodes = [] }: PlayerStep): NodeId[] {
   const event = film.events[place];
   const flight = film.flightAt(place);
   const ends = flight === undefined ? [] : [flight.message.from, flight.message.to];
@@ -126,7 +126,7 @@ function overdueEntries({ film, story, shownStep: step }: Player): Map<NodeId, n
 }
 
 /** Returns the event index of the message that an event sends, or else of the message that triggered its turn. */
-function messageMeant(film: Film, place: number, kind: Step["kind"] = "event"): number | undefined {
+function messageMeant(film: Film, place: number, kind: PlayerStep["kind"] = "event"): number | undefined {
   if (film.events[place].kind === "ok") return film.turnStart(place);
   if (film.flightAt(place) === undefined) return kind === "violation" ? undefined : film.turnStart(place);
   return kind === "event" ? place : arrivingLike(film, place);

@@ -3,9 +3,9 @@ import { abridged } from "../../base/text/abridged";
 import { shownLine } from "../../base/text/shown";
 import type { NodeId } from "../../engine/trace/event";
 import { hueOf } from "./colours";
-import type { Timer } from "./film";
+import type { FilmTimer } from "./film";
 import type { Box } from "./free-space";
-import type { Message } from "./messages";
+import type { DrawnMessage } from "./messages";
 
 export interface Point {
   x: number;
@@ -15,12 +15,12 @@ export interface Point {
 /** An SVG element without children. Its text is never markup. For elements other than `text`, the text is a tooltip. */
 export type Shape = [tag: string, attributes: Record<string, string | number>, text?: string];
 
-export type Target =
+export type SpriteTarget =
   | { kind: "server"; id: NodeId }
   | { kind: "clerk"; id: NodeId }
   | { kind: "link"; between: [NodeId, NodeId] }
-  | { kind: "message"; message: Message; isHeld: boolean }
-  | { kind: "timer"; timer: Timer };
+  | { kind: "message"; message: DrawnMessage; isHeld: boolean }
+  | { kind: "timer"; timer: FilmTimer };
 
 export interface Sprite extends Point {
   key: string;
@@ -28,7 +28,7 @@ export interface Sprite extends Point {
   shapes: Shape[];
   /** The fraction of a countdown that has elapsed. */
   spent?: number;
-  target?: Target;
+  target?: SpriteTarget;
   /** The tooltip and the accessible name. */
   label?: string;
   /** The areas that a message's label must not cover, relative to the sprite's position. */
@@ -42,13 +42,13 @@ export interface Emphasis {
   messageAt?: number | undefined;
   isMessageBad: boolean;
   index?: number | undefined;
-  disk?: Disk | undefined;
+  disk?: DiskLog | undefined;
   /** For each server that didn't apply an entry in time, the index of the first such entry. */
   overdue?: ReadonlyMap<NodeId, number> | undefined;
 }
 
 /** The log that a server has saved: the terms of its entries from index `first` on. */
-export interface Disk {
+export interface DiskLog {
   server: NodeId;
   first: number;
   terms: readonly (number | undefined)[];

@@ -1,4 +1,4 @@
-import { raftServers, type RaftState } from "../../explain/raft/server-tracker";
+import { raftServers, type ObservedRaftState } from "../../explain/raft/server-tracker";
 import type { Fault, EventData } from "../../engine/trace/event";
 import { recordedFault } from "../../engine/trace/fault-text";
 import type { Inspected } from "../../engine/trace/inspected";
@@ -6,7 +6,11 @@ import { Trace } from "../../engine/trace/trace";
 import { StatesOverTime } from "./states";
 
 /** Returns a function that gives the servers' states after each event. `inspected` holds the inspected fields. */
-function after(events: EventData[], inspected: Inspected[] = [], servers = 2): (place: number) => readonly RaftState[] {
+function after(
+  events: EventData[],
+  inspected: Inspected[] = [],
+  servers = 2,
+): (place: number) => readonly ObservedRaftState[] {
   const trace = new Trace();
   for (const event of events) trace.record(trace.events.length, event);
   const history = new StatesOverTime(raftServers(servers));
@@ -15,11 +19,12 @@ function after(events: EventData[], inspected: Inspected[] = [], servers = 2): (
       event,
       inspected.filter(({ n }) => n === event.n),
     );
-  return (place) => history.at(place) as readonly RaftState[];
+  return (place) => history.at(place) as readonly ObservedRaftState[];
 }
 
 const boot = (server: number, incarnation = 1): EventData => ({ kind: "boot", server, incarnation });
-const termsOf = ({ log: { value } }: RaftState) => value?.entries.slice(0, value.length).map(({ term }) => term);
+const termsOf = ({ log: { value } }: ObservedRaftState) =>
+  value?.entries.slice(0, value.length).map(({ term }) => term);
 
 const ELECTION: EventData[] = [
   boot(0),

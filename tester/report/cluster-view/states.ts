@@ -1,16 +1,16 @@
 /** Tracks the state of each server at each event. */
-import type { ServerState } from "../../explain/server-state";
+import type { ObservedState } from "../../explain/server-state";
 import type { Servers } from "../../explain/server-tracker";
 import type { NodeId, TraceEvent } from "../../engine/trace/event";
 import type { Inspected } from "../../engine/trace/inspected";
 import { Changes } from "./changes";
 
-function looksAlike(a: ServerState, b: ServerState): boolean {
+function looksAlike(a: ObservedState, b: ObservedState): boolean {
   const isSame = a.role.value === b.role.value && a.term.value === b.term.value;
   return isSame && a.isUp === b.isUp && a.isPaused === b.isPaused && a.isCut === b.isCut;
 }
 
-function hasSameLog(a: ServerState, b: ServerState): boolean {
+function hasSameLog(a: ObservedState, b: ObservedState): boolean {
   const [own, other] = [a.log.value, b.log.value];
   const hasSameRange = own?.first === other?.first && own?.length === other?.length;
   const hasSameLastTerm = own?.entries[own.length - 1]?.term === other?.entries[other.length - 1]?.term;
@@ -18,9 +18,9 @@ function hasSameLog(a: ServerState, b: ServerState): boolean {
 }
 
 export class StatesOverTime {
-  private readonly changes: Changes<ServerState>[];
+  private readonly changes: Changes<ObservedState>[];
   /** A coarser history of each server. It changes only with the role, term or connectivity, or at a crash, restart or pause. */
-  readonly spans: Changes<ServerState>[];
+  readonly spans: Changes<ObservedState>[];
   private count = 0;
 
   constructor(private readonly all: Servers) {
@@ -41,7 +41,7 @@ export class StatesOverTime {
     return isNews;
   }
 
-  private note(id: NodeId, from: number, state: ServerState): boolean {
+  private note(id: NodeId, from: number, state: ObservedState): boolean {
     const before = this.changes[id].last;
     if (before === state) return false;
     this.changes[id].set(from, state);
@@ -51,7 +51,7 @@ export class StatesOverTime {
   }
 
   /** Returns the servers' states after the event at index `place`. A negative index gives their states before the run. */
-  at(place: number): readonly ServerState[] {
+  at(place: number): readonly ObservedState[] {
     return this.changes.map((changes) => (place < 0 ? this.all.blank : changes.at(place)));
   }
 }

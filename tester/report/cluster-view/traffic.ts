@@ -22,7 +22,7 @@ const BENDS_PX = Array.from({ length: 33 }, (_, i) => (i % 2 === 0 ? -10 : 10) *
 const ARROW = { segments: 32, headPx: 11 };
 
 /** A node's position, and the distance from it at which its messages start. */
-export type Spot = Point & { clearPx: number };
+export type NodeSpot = Point & { clearPx: number };
 
 /** A message's path. Returns the point at a fraction of its length, shifted `asidePx` to the right. */
 type Way = (part: number, asidePx?: number) => Point;
@@ -35,7 +35,7 @@ export class Traffic {
 
   constructor(
     private readonly film: Film,
-    private readonly spots: ReadonlyMap<NodeId, Spot>,
+    private readonly spots: ReadonlyMap<NodeId, NodeSpot>,
     private readonly size: Pick<Box, "width" | "height">,
     beneath: readonly Sprite[],
   ) {

@@ -1,6 +1,6 @@
 /** Recognizes what a line of source code does, by the interface's names and the words that programs usually use. */
 
-export interface Action {
+export interface CodeAction {
   /** The first pattern that matches any line wins. */
   patterns: readonly RegExp[];
   /** The fraction of the frame above the line. Checks come before an action, and saves and follow-ups after it. */
@@ -20,11 +20,11 @@ function compares(name: string, operator = ORDER): string {
   return `(?:${name})[^&|;]*${operator}|${operator}[^&|;]*(?:${name})`;
 }
 
-function action(above: number, ...patterns: string[]): Action {
+function action(above: number, ...patterns: string[]): CodeAction {
   return { above, patterns: patterns.map((pattern) => new RegExp(pattern, "i")) };
 }
 
-function serviceAction(above: number, ...patterns: string[]): Action {
+function serviceAction(above: number, ...patterns: string[]): CodeAction {
   return { ...action(above, ...patterns), isOfService: true };
 }
 
@@ -130,6 +130,6 @@ export const ACTIONS = {
   boots: serviceAction(0.2, "new Raft\\(|raft\\.Make\\("),
   asks: serviceAction(0.4, "\\.call[(<]"),
   numbers: serviceAction(0.4, `\\+\\+[\\w.#]*(?:${SEQUENCE})|(?:${SEQUENCE})\\w*(?:\\+\\+| \\+= )`, SEQUENCE),
-} satisfies Record<string, Action>;
+} satisfies Record<string, CodeAction>;
 
 export type ActionName = keyof typeof ACTIONS;

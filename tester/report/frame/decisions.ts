@@ -4,7 +4,7 @@ import { isSameFunction } from "../branches/ran-line";
 import { codeOf, conditionOf, type Hit, type Search } from "./search";
 
 /** Returns undefined if there is no hit, or if several functions are equally likely. */
-type Step = (search: Search, hit: Hit | undefined) => Hit | undefined;
+type SearchStep = (search: Search, hit: Hit | undefined) => Hit | undefined;
 
 const COMPARES = / (?:[<>]=?|[=!]==?) |\.(?:has|includes)\(/;
 const DECLARATION = /^(?:export |abstract |async )*(?:class|function|default) /;
@@ -63,7 +63,7 @@ export function guardOf(search: Search, hit: Hit | undefined, subject: RegExp): 
 }
 
 /** A function that only stores its argument leaves the choice of the value to its caller. */
-export const sourceOfValue: Step = (search, first) =>
+export const sourceOfValue: SearchStep = (search, first) =>
   callerWhile(search, first, (hit) => {
     const body = search.bodyOf(hit);
     const parameters = wordsIn(/\(([^)]*)/.exec(body.replace(GO_RECEIVER, ""))?.[1] ?? "");
@@ -82,7 +82,7 @@ function declarationAround(search: Search, hit: Hit): string {
 }
 
 /** A class that never saves, or a function that reports back instead of saving, leaves the saving to its caller. */
-export const saverOf: Step = (search, first) =>
+export const saverOf: SearchStep = (search, first) =>
   callerWhile(search, first, (hit) => {
     const body = search.bodyOf(hit);
     const reportsBack = /\breturn \w+;?$/m.test(body) && SAVES.test(search.bodyOf(search.caller(hit)));
@@ -93,7 +93,7 @@ export const saverOf: Step = (search, first) =>
  * Finds what should have stopped a timer's callback, given the first line that ran. If the program keeps the timer's handle, the
  * callback may lack a check, or some other function may have forgotten to cancel it.
  */
-export const callbackOf: Step = (search, hit) => {
+export const callbackOf: SearchStep = (search, hit) => {
   const timer = hit && /(= )?(?:setTimeout|setInterval|time\.AfterFunc)\((.*)/.exec(codeOf(hit.line.text));
   if (hit === undefined || !timer) return hit;
   return timer[1] ? undefined : (movedTo(hit, calledBy(search, hit, timer[2]).at(0)) ?? hit);

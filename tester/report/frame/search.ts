@@ -6,7 +6,7 @@ import type { Violation } from "../../laws/violation";
 import type { RanLine, RunLines } from "../branches/lines-that-ran";
 import type { LoggedTurn } from "../branches/logged-turns";
 import type { Report } from "../branches/probed";
-import { ACTIONS, type Action, type ActionName } from "./actions";
+import { ACTIONS, type CodeAction, type ActionName } from "./actions";
 import { respelled } from "./go-syntax";
 import { placeAt } from "./site";
 
@@ -68,7 +68,7 @@ function mayHold(file: string, isOfService: boolean): boolean {
   return !(isOfService ? /raft/i : SERVICE_FILE).test(file);
 }
 
-function lineWith({ patterns, isOfService }: Action, lines: readonly RanLine[]): RanLine | undefined {
+function lineWith({ patterns, isOfService }: CodeAction, lines: readonly RanLine[]): RanLine | undefined {
   const own = lines.filter(({ file, part }) => part !== "head" && mayHold(file, isOfService === true));
   return patterns.flatMap((pattern) => own.find((line) => pattern.test(executedPart(line))) ?? []).at(0);
 }

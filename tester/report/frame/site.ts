@@ -24,7 +24,7 @@ export interface Site {
   values?: readonly Value[] | undefined;
 }
 
-export type Place = Pick<Site, "file" | "source" | "within" | "line">;
+export type SiteLine = Pick<Site, "file" | "source" | "within" | "line">;
 
 /** Returns the last line with code of each branch, including the branches inside it. */
 function lastLines(branches: readonly Branch[]): number[] {
@@ -35,7 +35,7 @@ function lastLines(branches: readonly Branch[]): number[] {
 }
 
 /** Finds the innermost named function around a line. Returns undefined if there is no function, or the file may not be quoted. */
-export function placeAt({ branches = [], texts = {} }: Code, file: string, line: number): Place | undefined {
+export function placeAt({ branches = [], texts = {} }: Code, file: string, line: number): SiteLine | undefined {
   if (!Object.hasOwn(texts, file)) return undefined;
   const lasts = lastLines(branches);
   const around = branches

@@ -7,15 +7,15 @@ import { pathIn } from "../source-lines";
 import { labName } from "./test-lines";
 import { WIDTH } from "./width";
 
-export type Gap = Pick<Violation, "todo" | "frames">;
+export type ReachedGap = Pick<Violation, "todo" | "frames">;
 
 /** Returns the location of the `todo`, such as `starter/raft.ts:85`, or the entry file if the location is unknown. */
-function gapPlace({ frames }: Gap, impl: string): Shown {
+function gapPlace({ frames }: ReachedGap, impl: string): Shown {
   return pathIn(impl, /\(?([\w./-]+:\d+:\d+)\)?$/.exec(frames[0] ?? "")?.[1] ?? "raft.ts");
 }
 
 /** Returns the message for a run that reached a `todo`. It never includes a stack trace. */
-export function notStartedText(gap: Gap, impl: string, paint: Paint, width = WIDTH): Shown {
+export function notStartedText(gap: ReachedGap, impl: string, paint: Paint, width = WIDTH): Shown {
   const { lab, what } = gap.todo ?? { lab: "2a", what: "the first gap" };
   const lines = [
     paint.strong(line`Not started: you still have to write ${shown(what)} for Lab ${labName(lab)}.`),

@@ -3,23 +3,23 @@ import { dressed, type Shown } from "../../base/text/shown";
 import type { Topic } from "../topics";
 
 /** Colors text. The text must already be escaped, because escaping it afterward would destroy the color codes. */
-type Painter = (text: Shown) => Shown;
+type TextPainter = (text: Shown) => Shown;
 
 type Colour = (text: string) => string;
 
-function painter(colour: Colour): Painter {
+function painter(colour: Colour): TextPainter {
   return (text) => dressed(text, colour);
 }
 
 /** The styles of a report. Colors may be turned off, so color must never be the only way to convey something. */
 export interface Paint {
-  good: Painter;
-  bad: Painter;
-  doubt: Painter;
-  strong: Painter;
-  faint: Painter;
+  good: TextPainter;
+  bad: TextPainter;
+  doubt: TextPainter;
+  strong: TextPainter;
+  faint: TextPainter;
   /** Colors the first node name (or `net` or `tester`) in a line. Each node has its own color. */
-  speaker: Painter;
+  speaker: TextPainter;
 }
 
 const SPEAKER = /\b(?:[SC](\d+)|net|tester)\b/;

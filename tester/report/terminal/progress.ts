@@ -20,7 +20,7 @@ export interface Progress {
 
 export const noProgress: Progress = { update: () => undefined, clear: () => undefined };
 
-class Bar implements Progress {
+class ProgressBar implements Progress {
   private bar: SingleBar | undefined;
   private drawnAtMs = 0;
 
@@ -67,5 +67,5 @@ class Bar implements Progress {
 
 /** Returns a progress bar if `stream` is a terminal. `what` names the unit being counted. */
 export function progressOn(stream: NodeJS.WriteStream, what = "runs"): Progress {
-  return stream.isTTY ? new Bar(stream, what) : noProgress;
+  return stream.isTTY ? new ProgressBar(stream, what) : noProgress;
 }

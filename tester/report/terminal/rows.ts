@@ -23,19 +23,19 @@ export function clipped(texts: readonly Shown[], rows: number, width: number): S
 }
 
 /** A part of a report: a function that returns as much of the part as fits in the given number of rows. */
-export type Part = (rows: number) => readonly Shown[];
+export type ReportPart = (rows: number) => readonly Shown[];
 
 /**
  * Returns the lines of all parts, in at most `rows` rows.
  * @param claims the parts in order of priority, each with a row limit. A part may appear again later with a higher limit.
  */
 export function shared(
-  parts: readonly Part[],
-  claims: readonly (readonly [Part, number])[],
+  parts: readonly ReportPart[],
+  claims: readonly (readonly [ReportPart, number])[],
   rows: number,
   width: number,
 ): Shown[] {
-  const given = new Map<Part, readonly Shown[]>();
+  const given = new Map<ReportPart, readonly Shown[]>();
   for (const [part, most] of claims) {
     const others = [...given].flatMap(([other, lines]) => (other === part ? [] : lines));
     const room = Math.min(most, rows - rowsOf(others, width));

@@ -13,7 +13,7 @@ import { notExercisedLines } from "./marks";
 import { mistakeSentences } from "./mistakes";
 import { clipped } from "./rows";
 import { WIDTH } from "./width";
-import { labName, labTitle, type Numbers } from "./test-lines";
+import { labName, labTitle, type LabNumbers } from "./test-lines";
 import type { Paint } from "./paint";
 import { whyCapped } from "../../score/part-score";
 import { rounded } from "../../score/rounded";
@@ -31,7 +31,7 @@ export interface SummaryOptions {
   first?: ExplainedResult | undefined;
   after?: ((lab: string) => string | undefined) | undefined;
   /** The lab numbers of the student's course, if it uses a different handout. */
-  numbers?: Numbers | undefined;
+  numbers?: LabNumbers | undefined;
   /** Returns the points of a lab part's hidden tests, which the handout doesn't include. */
   hiddenPoints?: ((lab: string) => number) | undefined;
   /** Returns the names of a lab part's optional tests, which check more than the student's course requires. */

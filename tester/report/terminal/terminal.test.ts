@@ -31,9 +31,9 @@ const many = fc.array(words, { maxLength: 30, size: "max" });
 const path = fc.nat(600).map((length) => `/${"p".repeat(length)}`);
 const texts = fc.record({ a: words, b: words, c: words, d: words, lines: many, frames: many, isHint: fc.boolean() });
 
-type Texts = Record<"a" | "b" | "c" | "d", string> & { lines: string[]; frames: string[]; isHint: boolean };
+type SampleTexts = Record<"a" | "b" | "c" | "d", string> & { lines: string[]; frames: string[]; isHint: boolean };
 
-function failureOf({ a, b, c, d, lines, frames, isHint }: Texts): ExplainedResult {
+function failureOf({ a, b, c, d, lines, frames, isHint }: SampleTexts): ExplainedResult {
   const violation = { ...VIOLATION, title: a, what: `${b}\n${c}`, expected: c, got: d, frames, evidence: lines };
   const run = { ...FAILED, violation, logs: lines, story: lines };
   const event = { n: 1, atUs: 0 };

@@ -10,7 +10,7 @@ import { codeContextOf } from "../code-context";
 import { briefBackground, briefCommands, briefEnding } from "../brief-failure";
 import { comparedLines, failureText, logSection, type FailureOptions } from "../failure";
 import { testNote } from "../test-note";
-import { notStartedText, type Gap } from "./not-started";
+import { notStartedText, type ReachedGap } from "./not-started";
 import { paintFor } from "./paint";
 import { printedIn } from "./server-logs";
 import { problemsText, warningsText } from "../problems";
@@ -44,7 +44,7 @@ export interface TerminalOptions extends Omit<SummaryOptions, "first"> {
   /** Receives the first failure to fix, once it has been printed. */
   remember?: (failure: ExplainedResult) => void;
   /** Returns the first `todo` of a lab part that is still in the submission's source. */
-  gapIn?: (lab: string) => Gap | undefined;
+  gapIn?: (lab: string) => ReachedGap | undefined;
 }
 
 /** The maximum number of rows for warnings and the "Not started" message. */

@@ -23,16 +23,16 @@ export function labName(lab: string): Shown {
 }
 
 /** The numbers that a student's own course gives to lab parts. */
-export type Numbers = Readonly<Record<string, string | undefined>>;
+export type LabNumbers = Readonly<Record<string, string | undefined>>;
 
 /** Formats `Lab 2A` or `Lab 2A (your Lab 3A)`. */
-export function labTitle(lab: string, numbers?: Numbers): Shown {
+export function labTitle(lab: string, numbers?: LabNumbers): Shown {
   const number = numbers?.[lab];
   return line`Lab ${labName(lab)}${number === undefined ? "" : line` (your Lab ${shownLine(number)})`}`;
 }
 
 /** Returns the header of a lab part's table. The table's numbers come from each test's first run. */
-export function tableHead(lab: string, numbers?: Numbers): Shown {
+export function tableHead(lab: string, numbers?: LabNumbers): Shown {
   const names = NUMBERS.map(([name, width]) => aligned(line`${name}`, width));
   return line`${padded(labTitle(lab, numbers), TITLE_WIDTH + 8)}${joined(names, "")}`;
 }
@@ -51,7 +51,7 @@ export function passedTable(
   results: readonly ScenarioResult[],
   rows: number,
   paint: Paint,
-  numbers?: Numbers,
+  numbers?: LabNumbers,
 ): Shown[] {
   const listed = results.length < rows ? results : results.slice(0, Math.max(0, rows - 2));
   const left = results.length - listed.length;

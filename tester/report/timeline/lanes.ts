@@ -1,6 +1,6 @@
 import type { NodeId } from "../../engine/trace/event";
 import type { Film } from "../cluster-view/film";
-import type { Step } from "../cluster-view/player";
+import type { PlayerStep } from "../cluster-view/player";
 import { featuredNodes, nodesOf } from "../cluster-view/scene";
 
 /**
@@ -8,7 +8,7 @@ import { featuredNodes, nodesOf } from "../cluster-view/scene";
  * the nodes in the story, latest first, and then the other servers of the failing groups. Without a story, nothing is hidden.
  */
 export function lanesToHide(
-  { film, steps, nodes }: { film: Film; steps: readonly Step[]; nodes: readonly NodeId[] },
+  { film, steps, nodes }: { film: Film; steps: readonly PlayerStep[]; nodes: readonly NodeId[] },
   most: number,
 ): Set<NodeId> {
   if (steps.length === 0 || nodes.length <= most) return new Set();

@@ -3,12 +3,17 @@ import { runReportOf } from "../../explain/run-report";
 import type { Broken, StoryLine } from "../../explain/diagnosis";
 import type { Violation } from "../../laws/violation";
 import { FAILED, VIOLATION } from "../../run/result.fixture";
-import { Run } from "../cluster-view/run.fixture";
+import { RunBuilder } from "../cluster-view/run.fixture";
 import { timelineReport } from "./page-content";
 import { openingOf, stepsOf } from "./steps";
 
 /** Returns the story of a run that ends in a violation, and the step at which its page opens. */
-function storyOf({ events }: Run, violation: Partial<Violation>, cause?: Partial<Broken>, story: StoryLine[] = []) {
+function storyOf(
+  { events }: RunBuilder,
+  violation: Partial<Violation>,
+  cause?: Partial<Broken>,
+  story: StoryLine[] = [],
+) {
   const { n, atUs } = events[events.length - 1];
   const outcome = {
     ...FAILED,
@@ -21,8 +26,8 @@ function storyOf({ events }: Run, violation: Partial<Violation>, cause?: Partial
   return { steps, texts: steps.map(({ text }) => text), opening: steps[openingOf(steps, events)] };
 }
 
-function timedOut(demand: DemandName = "agreement"): { run: Run; last: number } {
-  const run = new Run();
+function timedOut(demand: DemandName = "agreement"): { run: RunBuilder; last: number } {
+  const run = new RunBuilder();
   const last = run.wait(660).add({ kind: "apply", server: 1, index: 1, command: '"a"' });
   run.idle(14);
   run.add({ kind: "unmet", demand, servers: [2], expected: "", got: "" });
@@ -51,7 +56,7 @@ test("the timeline of a timeout opens at its cause, if known", () => {
 });
 
 test("a long story keeps ten steps, with the cause and the event that the last one contradicts", () => {
-  const run = new Run();
+  const run = new RunBuilder();
   run.add({ kind: "apply", server: 2, index: 1, command: '"a"' });
   const lines = Array.from({ length: 12 }, () => ({
     n: run.wait(1).fault({ verb: "disconnect", nodes: [1] }),
@@ -67,7 +72,7 @@ test("a long story keeps ten steps, with the cause and the event that the last o
 });
 
 test("a stale read is shown with the write that it missed", () => {
-  const run = new Run();
+  const run = new RunBuilder();
   run.add(
     { kind: "invoke", server: 4, operation: 1, op: "put", key: "x", value: "new" },
     { kind: "ok", server: 4, operation: 1 },

@@ -7,7 +7,7 @@ import type { RunReport, Failure } from "../../explain/run-report";
 import { protocolIn } from "../../protocols/protocols";
 import { groupsIn } from "../../engine/trace/groups";
 import { callOf, actionOf, groupNote } from "../cluster-view/captions";
-import { STORY_MAX, type Mark } from "./timeline-data";
+import { STORY_MAX, type TimelineMark } from "./timeline-data";
 import { TIMEOUTS } from "./wait";
 
 const STORY_MIN = 5;
@@ -16,13 +16,13 @@ const STUCK_MIN_US = 1_000_000;
 const CAPTION_MAX = 300;
 
 /** The order of marks that belong to the same event. */
-const ORDER: readonly Mark["kind"][] = ["turning point", "event", "stuck", "suspect", "cause", "violation"];
+const ORDER: readonly TimelineMark["kind"][] = ["turning point", "event", "stuck", "suspect", "cause", "violation"];
 
 /**
  * Returns the marks in order. Without a diagnosis, they are the run's turning points.
  * @param most the maximum number of steps
  */
-export function marksOf(events: readonly TraceEvent[], runReport: RunReport, most = STORY_MAX): Mark[] {
+export function marksOf(events: readonly TraceEvent[], runReport: RunReport, most = STORY_MAX): TimelineMark[] {
   const { failure, diagnosis, run } = runReport;
   const narrator = new Narrator(events, run.stats.servers);
   const turningPoints = events.filter(isTurningPoint);
@@ -44,8 +44,8 @@ export function marksOf(events: readonly TraceEvent[], runReport: RunReport, mos
 }
 
 /** Turns each line of evidence that names an event into a mark. The line's time is stripped, because a mark shows its own. */
-function evidenceOf({ violation: { evidence = [], evidenceAt = [] } }: Failure, end: number): Mark[] {
-  return evidence.flatMap((text, i): Mark[] =>
+function evidenceOf({ violation: { evidence = [], evidenceAt = [] } }: Failure, end: number): TimelineMark[] {
+  return evidence.flatMap((text, i): TimelineMark[] =>
     evidenceAt[i] <= end ? [{ n: evidenceAt[i], kind: "event", text: text.replace(/^[\d.]+ s +/, "") }] : [],
   );
 }
@@ -73,16 +73,16 @@ function isProgress(event: TraceEvent): boolean {
   return event.kind === "state" ? event.term > 0 : ["boot", "started", "apply", "ok"].includes(event.kind);
 }
 
-function inOrder(marks: Mark[]): Mark[] {
+function inOrder(marks: TimelineMark[]): TimelineMark[] {
   return marks.sort((a, b) => a.n - b.n || ORDER.indexOf(a.kind) - ORDER.indexOf(b.kind));
 }
 
-function withoutRepeats(marks: readonly Mark[], more: readonly Mark[]): Mark[] {
+function withoutRepeats(marks: readonly TimelineMark[], more: readonly TimelineMark[]): TimelineMark[] {
   return inOrder([...marks, ...more.filter(({ n }) => marks.every((mark) => mark.n !== n))]);
 }
 
 /** Returns the violation's mark. It gives the event and what was expected, because the headline already says the rest. */
-function violationMark({ violation }: Failure, event: TraceEvent, narrator: Narrator): Mark {
+function violationMark({ violation }: Failure, event: TraceEvent, narrator: Narrator): TimelineMark {
   const { what, expected, got, servers } = violation;
   const said = ["state", "apply", "ok"].includes(event.kind) ? narrator.sentence(event) : undefined;
   const sentences = [
@@ -95,9 +95,9 @@ function violationMark({ violation }: Failure, event: TraceEvent, narrator: Narr
 }
 
 /** Returns the mark of the first mistake. For an unexplained timeout, it also marks the point where progress stopped. */
-function causesOf({ failure, diagnosis }: RunReport, past: readonly TraceEvent[], narrator: Narrator): Mark[] {
+function causesOf({ failure, diagnosis }: RunReport, past: readonly TraceEvent[], narrator: Narrator): TimelineMark[] {
   const [{ origin }, rule] = [failure!, ruleAlone(failure!)];
-  const causes: Mark[] = [];
+  const causes: TimelineMark[] = [];
   if (origin?.isNews === true) {
     const nodes = diagnosis!.broken[0].servers;
     causes.push({ n: origin.n, kind: origin.isCertain ? "cause" : "suspect", text: origin.what, nodes, rule });
@@ -137,9 +137,9 @@ function counterpartsOf(past: readonly TraceEvent[], nodes: readonly NodeId[]): 
 }
 
 /** Merges consecutive network faults that happen at the same time into one step. */
-function merged(story: readonly Mark[], events: readonly TraceEvent[]): Mark[] {
-  const steps: Mark[] = [];
-  const isFault = ({ n, kind }: Mark): boolean => kind === "event" && events[n].kind === "fault";
+function merged(story: readonly TimelineMark[], events: readonly TraceEvent[]): TimelineMark[] {
+  const steps: TimelineMark[] = [];
+  const isFault = ({ n, kind }: TimelineMark): boolean => kind === "event" && events[n].kind === "fault";
   for (const mark of story) {
     const before = steps.at(-1);
     const isSame = before && isFault(before) && isFault(mark) && events[before.n].atUs === events[mark.n].atUs;
@@ -150,7 +150,7 @@ function merged(story: readonly Mark[], events: readonly TraceEvent[]): Mark[] {
 }
 
 /** Shortens a story to `most` steps by dropping those furthest from the `needed` steps. In a tie, the earlier step is dropped. */
-function shortened(story: readonly Mark[], needed: readonly Mark[], most: number): Mark[] {
+function shortened(story: readonly TimelineMark[], needed: readonly TimelineMark[], most: number): TimelineMark[] {
   const anchors = story.flatMap((mark, i) => (needed.includes(mark) ? [i] : []));
   const distance = (i: number): number => Math.min(...anchors.map((anchor) => Math.abs(anchor - i)));
   const kept = [...story.keys()].sort((a, b) => distance(a) - distance(b) || b - a).slice(0, most);
@@ -181,14 +181,14 @@ class Narrator {
     return request && `${name(event.server)} replies to ${name(event.to)}'s ${callOf(request)}`;
   }
 
-  marks(events: readonly TraceEvent[], kind: Mark["kind"] = "event"): Mark[] {
+  marks(events: readonly TraceEvent[], kind: TimelineMark["kind"] = "event"): TimelineMark[] {
     return events.flatMap((event) => {
       const text = this.sentence(event);
       return text === undefined ? [] : [{ n: event.n, kind, text }];
     });
   }
 
-  reworded(n: number, text: string): Mark {
+  reworded(n: number, text: string): TimelineMark {
     const event = this.events[n];
     return { n, kind: "event", text: (event && this.ownSentence(event)) ?? text };
   }

@@ -1,5 +1,5 @@
 /** The notes beside a turn in the timeline. */
-import type { ServerState } from "../../explain/server-state";
+import type { ObservedState } from "../../explain/server-state";
 import type { TraceEvent } from "../../engine/trace/event";
 import { perMethod } from "../../engine/trace/method-calls";
 import { formatCall, formatResult } from "../../engine/trace/operations";
@@ -62,8 +62,8 @@ function noteOf(event: TraceEvent, describer: EventDescriber): Note | undefined 
 export function notesOf(
   events: readonly TraceEvent[],
   describer: EventDescriber,
-  before?: ServerState,
-  after?: ServerState,
+  before?: ObservedState,
+  after?: ObservedState,
 ): Note[] {
   const notes: Note[] = [];
   const isNewRole = after?.role.value === "candidate" && before?.role.value !== "candidate";
@@ -79,7 +79,7 @@ export function notesOf(
   return [...notes, ...progressNotes(events, before, after)];
 }
 
-function progressNotes(events: readonly TraceEvent[], before?: ServerState, after?: ServerState): Note[] {
+function progressNotes(events: readonly TraceEvent[], before?: ObservedState, after?: ObservedState): Note[] {
   const notes: Note[] = [];
   const applies = events.flatMap((event) => (event.kind === "apply" ? [event.index] : []));
   const commit = after?.commitIndex.value;

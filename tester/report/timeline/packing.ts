@@ -2,7 +2,7 @@
  * Compresses a run for a page. Saved states, messages and inspected fields are long, and change little from one event to the
  * next, so each long string is stored as a diff against the previous one of the same kind. The packed data is then deflated.
  */
-import { ChangingText, type Change } from "../../base/text/changing-text";
+import { ChangingText, type TextChange } from "../../base/text/changing-text";
 import type { TraceEvent } from "../../engine/trace/event";
 import type { TimelineData } from "./timeline-data";
 
@@ -12,14 +12,14 @@ const WHOLE_MAX = 40;
 /** The fields of events that can be long. */
 const LONG = ["args", "reply", "command", "state", "snapshot", "text", "value"] as const;
 
-type Fields = { [name: string]: unknown };
+type PackedFields = { [name: string]: unknown };
 
-function eventSlot(event: Fields, name: string): string {
+function eventSlot(event: PackedFields, name: string): string {
   return `${String(event.kind)} ${name} ${String(event.server)}`;
 }
 
 /** Remembers the last long string of each kind. Packing and unpacking must visit the strings in the same order. */
-class Memory {
+class LastStrings {
   private readonly texts = new Map<string, ChangingText>();
 
   pack(slot: string, text: unknown): unknown {
@@ -27,7 +27,7 @@ class Memory {
   }
 
   unpack(slot: string, packed: unknown): unknown {
-    return Array.isArray(packed) ? this.textIn(slot).apply(packed as Change) : packed;
+    return Array.isArray(packed) ? this.textIn(slot).apply(packed as TextChange) : packed;
   }
 
   private textIn(slot: string): ChangingText {
@@ -36,9 +36,9 @@ class Memory {
 }
 
 export function packed(data: TimelineData): string {
-  const memory = new Memory();
+  const memory = new LastStrings();
   const events = data.events.map((event) => {
-    const { n: _, ...fields } = event as TraceEvent & Fields;
+    const { n: _, ...fields } = event as TraceEvent & PackedFields;
     for (const name of LONG) if (name in fields) fields[name] = memory.pack(eventSlot(fields, name), fields[name]);
     return fields;
   });
@@ -47,8 +47,8 @@ export function packed(data: TimelineData): string {
 }
 
 export function unpacked(json: string): TimelineData {
-  const data = JSON.parse(json) as { omitted: number; events: Fields[]; states: [number, number, unknown][] };
-  const memory = new Memory();
+  const data = JSON.parse(json) as { omitted: number; events: PackedFields[]; states: [number, number, unknown][] };
+  const memory = new LastStrings();
   data.events.forEach((event, i) => {
     for (const name of LONG) if (name in event) event[name] = memory.unpack(eventSlot(event, name), event[name]);
     event.n = data.omitted + i;

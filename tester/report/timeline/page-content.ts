@@ -18,7 +18,7 @@ import { withParting } from "../contrast";
 import { ClientKinds } from "../cluster-view/client-kinds";
 import { listingsOf } from "./listings";
 import { marksOf, ruleAlone } from "./marks";
-import { STORY_MAX, type Mark, type TimelineReport } from "./timeline-data";
+import { STORY_MAX, type TimelineMark, type TimelineReport } from "./timeline-data";
 import { waitUsOf } from "./wait";
 
 /** The maximum number of events on a page. In a longer run, the earliest events are dropped. */
@@ -27,7 +27,7 @@ const HEADLINE_MAX = 220;
 /** The Raft rules that an unsaved entry can break. */
 const SAVING_RULES = ["saved-before-answered", "entries-stored-as-sent"];
 
-export interface Drawn {
+export interface DrawnRun {
   runReport: RunReport;
   events: readonly TraceEvent[];
   /** The replicas' fields, if the run was inspected. */
@@ -73,7 +73,7 @@ function headingOf(run: RunReport["run"], failure: Failure, codeContext: CodeCon
 }
 
 /** Attaches the server's saved log to a mark, if the mark's mistake involves persistence. */
-function withDisk(mark: Mark, events: readonly TraceEvent[], { diagnosis }: RunReport): Mark {
+function withDisk(mark: TimelineMark, events: readonly TraceEvent[], { diagnosis }: RunReport): TimelineMark {
   const event = events[mark.n];
   const isAboutSaving = mark.rule !== undefined && SAVING_RULES.includes(diagnosis?.broken[0]?.rule ?? "");
   if (!isAboutSaving || !("server" in event)) return mark;
@@ -86,7 +86,7 @@ function withDisk(mark: Mark, events: readonly TraceEvent[], { diagnosis }: RunR
 }
 
 export function timelineReport(
-  { runReport, events, states = [], code, codeContext = {}, contrast, impl }: Drawn,
+  { runReport, events, states = [], code, codeContext = {}, contrast, impl }: DrawnRun,
   eventsMax = EVENTS_MAX,
 ): TimelineReport {
   const { token, verdict, reason, stats } = runReport.run;

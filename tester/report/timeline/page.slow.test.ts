@@ -14,7 +14,7 @@ import { graveFaults } from "../accessibility.fixture";
 import { hasChromium, launchChromium, NO_CHROMIUM } from "../chromium";
 import { runReportOf } from "../../explain/run-report";
 import { FORGETFUL, inspected } from "../branches/lines.fixture";
-import { Run } from "../cluster-view/run.fixture";
+import { RunBuilder } from "../cluster-view/run.fixture";
 import { pageParts } from "../page-parts";
 import { pageOfRun } from "./run-page";
 import { timelinePage } from "./html";
@@ -250,7 +250,7 @@ if (!hasChromium) {
   });
 
   test("repeats are one row until it is clicked", async () => {
-    const run = new Run();
+    const run = new RunBuilder();
     run.idle(10);
     const n = run.add({ kind: "unmet", demand: "calm", servers: [], expected: "calm", got: "" });
     const outcome = { ...FAILED, violation: { ...VIOLATION, n }, stats: { ...FAILED.stats, servers: 3 } };

@@ -2,7 +2,7 @@
 import { animatedSvg } from "../cluster-view/animated-svg";
 import { Film } from "../cluster-view/film";
 import { causeOf } from "../cluster-view/player";
-import { timelineReport, type Drawn } from "./page-content";
+import { timelineReport, type DrawnRun } from "./page-content";
 import { stepsOf } from "./steps";
 
 /** Virtual times in µs. If either is given, even a failed run is played event by event. */
@@ -12,7 +12,7 @@ export interface Between {
 }
 
 /** Returns the SVG's text. If the animation had to stop early, `cutAtUs` is the virtual time at which it stops. */
-export function svgOfRun(drawn: Drawn, { fromUs, untilUs }: Between = {}): { svg: string; cutAtUs?: number } {
+export function svgOfRun(drawn: DrawnRun, { fromUs, untilUs }: Between = {}): { svg: string; cutAtUs?: number } {
   const { headline, token, data } = timelineReport(drawn, Infinity);
   const { events } = data;
   const film = new Film(data.protocol, data.servers).append(events, data.states);

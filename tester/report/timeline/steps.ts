@@ -1,10 +1,10 @@
 /** Turns the marks of a failed run into the story that the cluster view plays. */
 import type { TraceEvent } from "../../engine/trace/event";
-import { causeOf, type Step } from "../cluster-view/player";
-import { isBad, STORY_MAX, type Mark, type TimelineData } from "./timeline-data";
+import { causeOf, type PlayerStep } from "../cluster-view/player";
+import { isBad, STORY_MAX, type TimelineMark, type TimelineData } from "./timeline-data";
 
 /** Returns the story's steps, each with its mark. A run that broke no law has no story. */
-export function stepsOf({ marks, omitted, events }: TimelineData): (Step & { mark: Mark })[] {
+export function stepsOf({ marks, omitted, events }: TimelineData): (PlayerStep & { mark: TimelineMark })[] {
   const end = marks.findIndex(({ kind }) => kind === "violation");
   const kept = marks.filter((mark, i) => end >= 0 && (i <= end || isBad(mark))).slice(-STORY_MAX);
   return kept.map((mark) => ({
@@ -19,7 +19,7 @@ export function stepsOf({ marks, omitted, events }: TimelineData): (Step & { mar
  * Returns the index of the step at which the page opens. That is the one that the headline describes: an error, or else a certain
  * cause, or else the violation. A run that timed out or exceeded a limit has nothing to show at its end, so any cause will do.
  */
-export function openingOf(steps: readonly Step[], events: readonly TraceEvent[]): number {
+export function openingOf(steps: readonly PlayerStep[], events: readonly TraceEvent[]): number {
   const violation = steps.findIndex(({ kind }) => kind === "violation");
   const { kind } = events[steps[violation].place];
   const isProven = kind !== "throw" && steps.some((step) => step.kind === "cause");

@@ -1,12 +1,12 @@
 /** The types of the data in a timeline page. */
-import type { Step } from "../cluster-view/player";
+import type { PlayerStep } from "../cluster-view/player";
 import type { Inspected } from "../../engine/trace/inspected";
 import type { TraceEvent } from "../../engine/trace/event";
 
-export interface Mark extends Omit<Step, "place" | "kind"> {
+export interface TimelineMark extends Omit<PlayerStep, "place" | "kind"> {
   n: number;
   /** A turning point is a fault, a crash or a new leader, in a run without a diagnosis. */
-  kind: Step["kind"] | "turning point";
+  kind: PlayerStep["kind"] | "turning point";
   /** The failure's line that starts with `Broken first:` or `Observed:`. */
   rule?: string;
 }
@@ -14,7 +14,7 @@ export interface Mark extends Omit<Step, "place" | "kind"> {
 export const STORY_MAX = 10;
 
 /** Whether a mark is the cause or the violation. Only these are red. */
-export function isBad({ kind }: Mark): boolean {
+export function isBad({ kind }: TimelineMark): boolean {
   return kind !== "event" && kind !== "turning point";
 }
 
@@ -63,7 +63,7 @@ export interface TimelineData {
   sources?: Record<number, string> | undefined;
   listings?: Listings | undefined;
   /** The marks in event order. Among the marks of one event, the violation comes last. */
-  marks: Mark[];
+  marks: TimelineMark[];
   /** The length of the wait that failed the test, if one did. */
   waitUs?: number | undefined;
   /** The number of events that were dropped from the start because the run is too long for a page. */

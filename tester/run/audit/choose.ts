@@ -3,7 +3,7 @@ import { groupBy } from "../../base/group-by";
 import type { Stream } from "../../engine/sim/random";
 import type { Audit } from "../../engine/trace/edit";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
-import { momentsIn, SYMPTOMS, type Moment } from "./moments";
+import { momentsIn, SYMPTOMS, type AuditMoment } from "./moments";
 import { majorityIn } from "../../protocols/protocols";
 
 /** The maximum number of audits per run for each kind of suspicious event. */
@@ -35,19 +35,19 @@ export function auditsOf(events: readonly TraceEvent[], options: AuditOptions, d
   }));
 }
 
-function isPowerCut({ kind }: Moment, { powerFails }: AuditOptions): boolean {
+function isPowerCut({ kind }: AuditMoment, { powerFails }: AuditOptions): boolean {
   // An unsaved acknowledgment does no harm until the leader counts it, so don't cut the power before then.
   if (powerFails === "nowhere" || kind === "acknowledged without saving") return false;
   return powerFails === "anywhere" || kind === "applied an entry that few servers had saved";
 }
 
 /** Picks a random moment. It favors early ones, because an audit has to replay the run up to its moment. */
-function ordinary(moments: readonly Moment[], dice: Stream): Moment {
+function ordinary(moments: readonly AuditMoment[], dice: Stream): AuditMoment {
   const [a, b] = [dice.pick(moments), dice.pick(moments)];
   return a.n < b.n ? a : b;
 }
 
-function membersOf({ kind, wanted, unwanted }: Moment, servers: number, size: number, dice: Stream): NodeId[] {
+function membersOf({ kind, wanted, unwanted }: AuditMoment, servers: number, size: number, dice: Stream): NodeId[] {
   const all = dice.shuffle(Array.from({ length: servers }, (_, id) => id));
   const isOrdered = kind === "voted for a lagging candidate" || kind === "acknowledged without saving";
   const first = isOrdered ? wanted : all.filter((id) => wanted.includes(id));

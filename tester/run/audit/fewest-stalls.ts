@@ -3,10 +3,10 @@ import type { ContinuationAudit } from "../../engine/trace/edit";
 import { isStall, roundOf, roundsOf } from "../../engine/trace/stalls";
 
 /** An audit that fails, with the stalls and the rounds that happen in it. */
-type Failing = ContinuationAudit & { only: readonly number[] };
+type FailingAudit = ContinuationAudit & { only: readonly number[] };
 
 /** Plays an audit. Returns undefined if it passes. */
-type Play = (audit: ContinuationAudit) => Promise<Failing | undefined>;
+type Play = (audit: ContinuationAudit) => Promise<FailingAudit | undefined>;
 
 /** The maximum number of rounds for removing chunks, and again for trying without stalls. */
 const ROUNDS_MAX = 50;
@@ -15,7 +15,7 @@ const ROUNDS_MAX = 50;
 const SHIFTS = [0, 20, 40, 60, 80];
 
 /** Returns undefined if the audit passes. */
-export async function withFewestStalls(audit: ContinuationAudit, play: Play): Promise<Failing | undefined> {
+export async function withFewestStalls(audit: ContinuationAudit, play: Play): Promise<FailingAudit | undefined> {
   const first = await play(audit);
   if (first === undefined) return undefined;
   // Most failures show in the round that causes them, and a run with one round is cheap.
@@ -27,7 +27,7 @@ export async function withFewestStalls(audit: ContinuationAudit, play: Play): Pr
   return (await withAnyTiming({ ...best, only: roundsOf(best.only) }, play)) ?? best;
 }
 
-async function withAnyTiming(audit: Failing, play: Play): Promise<Failing | undefined> {
+async function withAnyTiming(audit: FailingAudit, play: Play): Promise<FailingAudit | undefined> {
   for (const shift of SHIFTS) {
     const failing = await play({ ...audit, n: audit.n + shift });
     if (failing !== undefined) return failing;
@@ -36,7 +36,7 @@ async function withAnyTiming(audit: Failing, play: Play): Promise<Failing | unde
 }
 
 /** Removes chunks of decreasing size, the earliest stalls first. A round goes with its last stall. */
-async function withoutChunks(first: Failing, play: Play): Promise<Failing> {
+async function withoutChunks(first: FailingAudit, play: Play): Promise<FailingAudit> {
   let [best, rounds] = [first, 0];
   for (let size = best.only.length; size > 1;) {
     size = Math.ceil(Math.min(size, best.only.length) / 2);

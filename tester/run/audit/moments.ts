@@ -9,7 +9,7 @@ import type { EventOf, JsonText, NodeId, TraceEvent } from "../../engine/trace/e
 import { majorityIn } from "../../protocols/protocols";
 
 /** The ordinary events at which a server commits to something. */
-type Promised = "applied" | "first applied in a term" | "elected" | "new term" | "snapshot" | "answered";
+type CommitmentEvents = "applied" | "first applied in a term" | "elected" | "new term" | "snapshot" | "answered";
 
 /** Suspicious behaviors that few correct programs show. */
 export const SYMPTOMS = [
@@ -20,9 +20,9 @@ export const SYMPTOMS = [
 type Symptom = (typeof SYMPTOMS)[number];
 
 /** An event that is worth auditing, and the majority to keep running after it. */
-export interface Moment {
+export interface AuditMoment {
   n: number;
-  kind: Promised | Symptom;
+  kind: CommitmentEvents | Symptom;
   /** The servers to include in the surviving majority. The first one should start an election first. */
   wanted: readonly NodeId[];
   /** A server to exclude from the majority, because its state is too up to date to expose a bug. */
@@ -36,7 +36,7 @@ const LOOKED_AHEAD = 3;
 const TAIL_CHARS = 2_048;
 
 /** A server's state, as far as the trace shows it. */
-interface Seen {
+interface TracedServer {
   id: NodeId;
   saved: string;
   /** The event number of the last save, or 0 if there is none. */
@@ -53,7 +53,7 @@ interface Seen {
  * Returns a run's moments in order. Stops at the first `kill`, because nothing is required of a killed server.
  * @param mustSave whether the servers are required to persist their logs
  */
-export function momentsIn(events: readonly TraceEvent[], mustSave: boolean): Moment[] {
+export function momentsIn(events: readonly TraceEvent[], mustSave: boolean): AuditMoment[] {
   const reader = new MomentReader(events, mustSave);
   for (const event of events) {
     const { kind } = event;
@@ -64,8 +64,8 @@ export function momentsIn(events: readonly TraceEvent[], mustSave: boolean): Mom
 }
 
 class MomentReader {
-  readonly moments: Moment[] = [];
-  private readonly servers: Seen[];
+  readonly moments: AuditMoment[] = [];
+  private readonly servers: TracedServer[];
   private readonly majority: number;
   /** The command at each index, in the whole run. */
   private readonly commands: JsonText[] = [];
@@ -123,7 +123,7 @@ class MomentReader {
     }
   }
 
-  private note({ n }: TraceEvent, kind: Moment["kind"], wanted: readonly NodeId[], unwanted?: NodeId): void {
+  private note({ n }: TraceEvent, kind: AuditMoment["kind"], wanted: readonly NodeId[], unwanted?: NodeId): void {
     this.moments.push({ n, kind, wanted, unwanted });
   }
 
@@ -131,7 +131,7 @@ class MomentReader {
     return this.servers.filter(({ isLeader }) => isLeader).sort((a, b) => b.term - a.term)[0]?.id;
   }
 
-  private changes(server: Seen, event: EventOf<"state">): void {
+  private changes(server: TracedServer, event: EventOf<"state">): void {
     const isElected = event.isLeader && !server.isLeader;
     const isInNewTerm = event.term > server.term;
     server.term = event.term;
@@ -140,7 +140,7 @@ class MomentReader {
     else if (isInNewTerm) this.note(event, "new term", [server.id], this.leader());
   }
 
-  private applies(server: Seen, event: EventOf<"apply" | "applySnapshot">): void {
+  private applies(server: TracedServer, event: EventOf<"apply" | "applySnapshot">): void {
     const { servers } = this;
     server.applied = Math.max(server.applied, event.index);
     if (event.kind === "applySnapshot" || event.index <= this.highest) return;
@@ -157,7 +157,7 @@ class MomentReader {
    * Returns the servers whose disks lack a command. If saves are unreadable, returns those that haven't saved since the command
    * was submitted.
    */
-  private disksWithout(command: JsonText): Seen[] | undefined {
+  private disksWithout(command: JsonText): TracedServer[] | undefined {
     const { servers } = this;
     const lacking = servers.filter(({ saved }) => !contains(saved, command));
     this.isReadable ||= lacking.length < servers.length;
@@ -168,7 +168,7 @@ class MomentReader {
   }
 
   /** Handles a reply that contains `true`, such as a granted vote or an acknowledgment. */
-  private agrees(server: Seen, event: EventOf<"answer">): void {
+  private agrees(server: TracedServer, event: EventOf<"answer">): void {
     const asker = this.servers[event.to];
     if (asker === undefined || asker === server) return;
     const wanted = [asker.id, server.id];
@@ -179,19 +179,19 @@ class MomentReader {
       this.note(event, "voted for a lagging candidate", wanted);
   }
 
-  private isUnsaved({ saved }: Seen, request: JsonText): boolean {
+  private isUnsaved({ saved }: TracedServer, request: JsonText): boolean {
     if (!this.isReadable) return false;
     const coming = this.commands.slice(this.highest + 1, this.highest + 1 + LOOKED_AHEAD);
     return coming.some((command) => request.includes(command) && !contains(saved, command));
   }
 
-  private lacks({ saved, heard }: Seen, command: JsonText | undefined): boolean {
+  private lacks({ saved, heard }: TracedServer, command: JsonText | undefined): boolean {
     if (command === undefined) return false;
     return this.isReadable ? !contains(saved, command) : !heard.some((text) => text.includes(command));
   }
 }
 
-function idsOf(servers: readonly Seen[]): NodeId[] {
+function idsOf(servers: readonly TracedServer[]): NodeId[] {
   return servers.map(({ id }) => id);
 }
 

@@ -28,10 +28,10 @@ export function continuationAuditOf(
   return place && { kind: "continuation", ...place, names };
 }
 
-type Place = Pick<ContinuationAudit, "n" | "draw">;
+type AuditPlace = Pick<ContinuationAudit, "n" | "draw">;
 
 /** Picks the starting event, after all servers have booted. It is an early one, because the run must be replayed up to it. */
-function placeInCluster(events: readonly TraceEvent[], dice: Stream): Place | undefined {
+function placeInCluster(events: readonly TraceEvent[], dice: Stream): AuditPlace | undefined {
   const booted = allBootedAt(events);
   const moments = events.filter(({ n, kind }) => n > booted && (kind === "state" || kind === "apply"));
   if (moments.length === 0) return undefined;
@@ -43,7 +43,7 @@ function placeInCluster(events: readonly TraceEvent[], dice: Stream): Place | un
  * Picks the starting event and the group. A story can't issue a shard controller's operations itself, so it starts while
  * an operation is in progress, preferably a controller's. It targets the first group that this operation calls.
  */
-function placeInGroup(events: readonly TraceEvent[], dice: Stream): Place | undefined {
+function placeInGroup(events: readonly TraceEvent[], dice: Stream): AuditPlace | undefined {
   const groups = replicatedGroups(groupsIn(events[0] as EventOf<"run">));
   const others = new Set<number>();
   const begun = new Map<number, EventOf<"invoke">>();

@@ -8,20 +8,20 @@ import { fits, SERVERS_MIN, type Story } from "../../stories/story";
 /** The names of the stories of one audit. The last one demands progress. */
 export type Chain = readonly string[];
 
-export interface Planned {
+export interface PlannedAudit {
   chain: Chain;
   /** The cluster size that it prefers. */
   servers: number;
 }
 
 /** A test that may play audits. */
-interface Host {
+interface AuditHost {
   test: Scenario;
   setting: Setting;
 }
 
 /** @param first the story of the first two audits */
-const stallsPlan = (first: string): Planned[] => [
+const stallsPlan = (first: string): PlannedAudit[] => [
   { chain: [first, "silence"], servers: 3 },
   { chain: [first, "loss"], servers: 3 },
   { chain: ["stalls", "silence"], servers: 3 },
@@ -43,7 +43,7 @@ export function chainsOf(test: Scenario, seed: number): Chain[] {
 }
 
 /** Returns a story's audits. Earlier lab parts test the replica under a service, so those take the cheapest cluster. */
-export function plannedFor({ name, audits, sizes }: Story, subject: Subject): Planned[] {
+export function plannedFor({ name, audits, sizes }: Story, subject: Subject): PlannedAudit[] {
   const sizeOf = (i: number): number => (subject === "service" ? undefined : sizes?.[i]) ?? SERVERS_MIN;
   return (audits?.[subject] ?? []).map((rest, i) => ({ chain: [name, ...rest], servers: sizeOf(i) }));
 }
@@ -54,17 +54,17 @@ export function stallsOf(test: Scenario, seed: number): Chain[] {
 }
 
 /** Returns the test of these that suits an audit best, if any allows it. */
-export function bestHost(tests: readonly Scenario[], audit: Planned): Scenario | undefined {
+export function bestHost(tests: readonly Scenario[], audit: PlannedAudit): Scenario | undefined {
   return fitting(hostsAmong(tests), audit)[0]?.test;
 }
 
 /** Returns 0 if the story fits none of these tests, 2 if one of them also has the feature that it prefers, and otherwise 1. */
-function suitability(story: Story, hosts: readonly Host[]): number {
+function suitability(story: Story, hosts: readonly AuditHost[]): number {
   const fitting = hosts.filter(({ setting }) => fits(story, setting));
   return Math.min(1, fitting.length) + Number(fitting.some(({ setting }) => story.prefers && setting[story.prefers]));
 }
 
-function shareOf(test: Scenario, seed: number, plan: readonly Planned[], times: number): Chain[] {
+function shareOf(test: Scenario, seed: number, plan: readonly PlannedAudit[], times: number): Chain[] {
   const hosts = hostsAmong(test.relatives?.().own);
   const share = deal(Array.from({ length: times }, () => plan).flat(), hosts).get(test.name) ?? [];
   if ((test.goals?.length ?? 0) > 0) return share;
@@ -74,7 +74,7 @@ function shareOf(test: Scenario, seed: number, plan: readonly Planned[], times: 
 }
 
 /** Returns the tests that may play audits. Students must get the same deal as the grader, so hidden tests are a last resort. */
-function hostsAmong(tests: readonly Scenario[] = []): Host[] {
+function hostsAmong(tests: readonly Scenario[] = []): AuditHost[] {
   const hosts = tests
     .filter((test) => test.abilities?.isAudited && !faultsOf(test).includes("kill"))
     .map((test) => ({ test, setting: settingOf(test) }))
@@ -83,9 +83,9 @@ function hostsAmong(tests: readonly Scenario[] = []): Host[] {
 }
 
 /** Gives each audit to the fitting test that has the fewest so far. A tie goes to the earlier test. */
-function deal(plan: readonly Planned[], hosts: readonly Host[]): Map<string, Chain[]> {
+function deal(plan: readonly PlannedAudit[], hosts: readonly AuditHost[]): Map<string, Chain[]> {
   const shares = new Map(hosts.map(({ test }) => [test.name, [] as Chain[]]));
-  const load = ({ test }: Host): number => shares.get(test.name)!.length;
+  const load = ({ test }: AuditHost): number => shares.get(test.name)!.length;
   for (const audit of plan) {
     const [host] = fitting(hosts, audit).sort((a, b) => load(a) - load(b));
     if (host === undefined) continue;
@@ -96,9 +96,9 @@ function deal(plan: readonly Planned[], hosts: readonly Host[]): Map<string, Cha
 }
 
 /** A test must allow the first story. It leaves out any later one that it doesn't allow. */
-function fitting(hosts: readonly Host[], { chain, servers }: Planned): Host[] {
+function fitting(hosts: readonly AuditHost[], { chain, servers }: PlannedAudit): AuditHost[] {
   const stories = chain.map(storyNamed);
-  const wishes: ((host: Host) => boolean)[] = [
+  const wishes: ((host: AuditHost) => boolean)[] = [
     ({ setting }) => stories.every((story) => fits(story, setting)),
     ({ setting }) => setting.restarts || !stories.some(({ needs }) => needs?.includes("survivesCrashes")),
     ({ setting }) => setting.servers === servers,
@@ -110,6 +110,6 @@ function fitting(hosts: readonly Host[], { chain, servers }: Planned): Host[] {
   return wishes.reduce(preferring, allowed);
 }
 
-function preferring(hosts: Host[], isPreferred: (host: Host) => boolean): Host[] {
+function preferring(hosts: AuditHost[], isPreferred: (host: AuditHost) => boolean): AuditHost[] {
   return hosts.some(isPreferred) ? hosts.filter(isPreferred) : hosts;
 }

@@ -7,7 +7,7 @@ import { GivenUp, KitFault } from "../../base/fault";
 import { limitsOf } from "../limits";
 import { Pool } from "./pool";
 import { outcomeWith } from "../result.fixture";
-import { ChildRunner, type Ending } from "./child-runner";
+import { ChildRunner, type ChildEnding } from "./child-runner";
 import { NAMED, PROGRAM, REQUEST } from "./stub.fixture";
 
 const root = mkdtempSync(join(tmpdir(), "kit-"));
@@ -59,7 +59,7 @@ async function judged(
 }
 
 /** Returns how a child process that runs `code` ends. */
-async function ending(code: string): Promise<Ending> {
+async function ending(code: string): Promise<ChildEnding> {
   const runner = new ChildRunner(PROGRAM, "plain", { kit: kitWith(code), confinement: CONFINEMENT });
   try {
     return await runner.run(REQUEST);

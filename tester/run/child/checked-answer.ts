@@ -11,7 +11,7 @@ import { count, list, text, texts } from "../../engine/trace/bounded";
 import type { Inspected } from "../../engine/trace/inspected";
 import { Trace } from "../../engine/trace/trace";
 import { NEVER } from "../branch-log";
-import type { Choices } from "../choices";
+import type { RunChoices } from "../choices";
 import type { RunSize } from "../run-size";
 import type { Notice, FromChild, RunReply, RunRequest, PositionReport } from "./child-messages";
 import type { RunOutcome } from "../outcome";
@@ -36,7 +36,7 @@ const edit = z.discriminatedUnion("kind", [
 const choices = z.object({
   choices: list(z.object({ n: count, edit })),
   shape: text(200),
-}) satisfies z.ZodType<Choices>;
+}) satisfies z.ZodType<RunChoices>;
 
 const runSize = z.object({
   servers: count,

@@ -1,6 +1,6 @@
 import type { Program } from "../../engine/realm/program";
 import type { BranchTimes } from "../branch-log";
-import type { Choices } from "../choices";
+import type { RunChoices } from "../choices";
 import type { RunSize } from "../run-size";
 import type { RunOutcome } from "../outcome";
 import type { Inspected } from "../../engine/trace/inspected";
@@ -38,7 +38,7 @@ export interface RunRequest extends RunName {
 export interface RunReply {
   outcome: RunOutcome;
   trace?: string | undefined;
-  choices?: Choices | undefined;
+  choices?: RunChoices | undefined;
   runSize?: RunSize | undefined;
   situations?: Situation[] | undefined;
   /** The start time of each random fault. Sent along with `situations`. */

@@ -23,7 +23,7 @@ export interface FollowUp {
   number: number;
 }
 
-export type Ending = RunEnding & { followUp?: FollowUp | undefined };
+export type ChildEnding = RunEnding & { followUp?: FollowUp | undefined };
 
 type RunEnding =
   | { kind: "reply"; reply: RunReply }
@@ -54,7 +54,7 @@ const FOLLOW_UPS_MAX = 10_000;
 
 const NOWHERE: PositionReport = { server: -1, atUs: 0, goesOn: true };
 
-type Reason = "cpu" | "memory" | "stopped" | "distrusted" | "hung";
+type ChildKillReason = "cpu" | "memory" | "stopped" | "distrusted" | "hung";
 
 export interface ChildRunnerOptions {
   /** The folder of a built kit. Defaults to this kit. */
@@ -74,14 +74,14 @@ export class ChildRunner {
   private program: Program | undefined;
   private request: RunRequest | undefined;
   private followUp: FollowUp | undefined;
-  private settle: ((ending: Ending) => void) | undefined;
+  private settle: ((ending: ChildEnding) => void) | undefined;
   private printed = "";
   private location: PositionReport | undefined;
   /** The run's CPU time when the watchdog last saw a new position report. */
   private positionChangedAtMs = 0;
   private lastSeen: PositionReport | undefined;
   /** Why we are killing the child. */
-  private verdict: Reason | undefined;
+  private verdict: ChildKillReason | undefined;
   private complaint = "";
   private meter = new Meter();
   /** The current run's CPU time at the last watchdog check. */
@@ -126,7 +126,7 @@ export class ChildRunner {
     return !this.isGone && this.keptMb <= this.confinement.limits.retireMb && this.verdict === undefined;
   }
 
-  run(request: RunRequest): Promise<Ending> {
+  run(request: RunRequest): Promise<ChildEnding> {
     return new Promise((resolve) => {
       if (this.isGone) return resolve({ kind: "killed", how: this.printed.trim() || "it had already exited" });
       this.settle = resolve;
@@ -158,7 +158,7 @@ export class ChildRunner {
     this.end("stopped");
   }
 
-  private end(verdict: Reason): void {
+  private end(verdict: ChildKillReason): void {
     this.verdict ??= verdict;
     if (!this.isGone) this.group.kill();
   }

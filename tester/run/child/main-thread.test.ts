@@ -1,7 +1,7 @@
 /** Samples a busy thread: the main thread of a separate process, as in watcher.ts. */
 import { spawnSync } from "node:child_process";
 import { buildSync } from "esbuild";
-import type { Place } from "./places";
+import type { PausedPosition } from "./places";
 
 const LOOKS = 20;
 
@@ -20,7 +20,7 @@ const LOOKER = `
 `;
 
 /** Returns the stacks sampled from a function that loops until `isOver`. */
-function looksAt(spin: string): Place[][] {
+function looksAt(spin: string): PausedPosition[][] {
   const stdin = { contents: LOOKER, resolveDir: __dirname, loader: "ts" as const };
   const looker = buildSync({ stdin, bundle: true, platform: "node", write: false }).outputFiles[0].text;
   const main = `
@@ -35,7 +35,7 @@ function looksAt(spin: string): Place[][] {
     const spin = new Script(${JSON.stringify(spin)}, { filename: "spinning.js" }).runInThisContext();
     spin(() => Atomics.load(over, 0) > 0);
   `;
-  return JSON.parse(spawnSync(process.execPath, ["--eval", main], { encoding: "utf8" }).stdout) as Place[][];
+  return JSON.parse(spawnSync(process.execPath, ["--eval", main], { encoding: "utf8" }).stdout) as PausedPosition[][];
 }
 
 test.each([

@@ -1,5 +1,5 @@
 import { Session, type Debugger } from "node:inspector";
-import type { Place } from "./places";
+import type { PausedPosition } from "./places";
 
 /** The timeout for one sample. Native code can't be paused, so such a sample is empty. */
 const SAMPLE_LIMIT_MS = 1_000;
@@ -9,7 +9,7 @@ export class MainThread {
   private readonly session = new Session();
   /** The ids of the matching scripts. A frame's `url` is empty unless the script's name is a URL, which `submission.js` isn't. */
   private readonly scripts = new Set<string>();
-  private answer: ((places: Place[]) => void) | undefined;
+  private answer: ((places: PausedPosition[]) => void) | undefined;
 
   /** @param script the name of the script to report positions in */
   constructor(script: string) {
@@ -25,7 +25,7 @@ export class MainThread {
    * Returns the script's stack frames, innermost first. If the script isn't running, waits until it is. Empty if the thread can't
    * be paused.
    */
-  look(): Promise<Place[]> {
+  look(): Promise<PausedPosition[]> {
     return new Promise((resolve) => {
       const timer = setTimeout(() => this.answer?.([]), SAMPLE_LIMIT_MS);
       this.answer = (places) => {
@@ -57,7 +57,7 @@ export class MainThread {
     this.session.post("Debugger.resume");
   }
 
-  private placesOf(frames: Debugger.CallFrame[]): Place[] {
+  private placesOf(frames: Debugger.CallFrame[]): PausedPosition[] {
     return frames
       .filter(({ location }) => this.scripts.has(location.scriptId))
       .map(({ functionName, location, functionLocation }) => ({

@@ -1,7 +1,7 @@
 import { POSITION_MAX_BYTES } from "./child-messages";
-import { commonFrames, type Place } from "./places";
+import { commonFrames, type PausedPosition } from "./places";
 
-const place = (name: string, line: number): Place => ({ name, start: `${name}:0`, line, column: 5 });
+const place = (name: string, line: number): PausedPosition => ({ name, start: `${name}:0`, line, column: 5 });
 
 test("reports the innermost common frame at its lowest sampled line", () => {
   const stacks = [

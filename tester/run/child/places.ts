@@ -1,5 +1,5 @@
 /** A paused thread's position in one function of the compiled script. Lines and columns start at 1. */
-export interface Place {
+export interface PausedPosition {
   /** The function's name, or `""` if it is anonymous. */
   name: string;
   /** The function's start position, which distinguishes functions with the same name. */
@@ -12,7 +12,7 @@ export interface Place {
 const FRAMES_MAX = 12;
 const NAME_MAX = 200;
 
-function isBefore(a: Place, b: Place): boolean {
+function isBefore(a: PausedPosition, b: PausedPosition): boolean {
   return a.line < b.line || (a.line === b.line && a.column < b.column);
 }
 
@@ -20,11 +20,11 @@ function isBefore(a: Place, b: Place): boolean {
  * Returns the frames that all stack samples of a loop share, as stack trace lines. Each frame gets the earliest position sampled
  * in its function. Frames are listed innermost first, so the first one returned is the function that loops.
  */
-export function commonFrames(stacks: readonly Place[][]): string[] {
+export function commonFrames(stacks: readonly PausedPosition[][]): string[] {
   if (stacks.length === 0) return [];
   const outermostFirst = stacks.map((stack) => [...stack].reverse());
   const [first, ...others] = outermostFirst;
-  const common: Place[] = [];
+  const common: PausedPosition[] = [];
   for (const [depth, place] of first.entries()) {
     const same = others.map((stack) => stack[depth]);
     if (same.some((other) => other?.start !== place.start)) break;

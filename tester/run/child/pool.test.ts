@@ -4,9 +4,9 @@ import { GivenUp, KitFault } from "../../base/fault";
 import type { RunRequest } from "./child-messages";
 import { Pool } from "./pool";
 import { outcomeWith } from "../result.fixture";
-import { Folders, LONE, toyRaft } from "../toy.fixture";
+import { ToyFolders, LONE, toyRaft } from "../toy.fixture";
 
-const folders = new Folders();
+const folders = new ToyFolders();
 afterAll(() => folders.remove());
 
 const REQUEST: RunRequest = { lab: LONE.lab, scenario: LONE.name, seed: 3, edits: "", trace: "never" };

@@ -14,21 +14,21 @@ import { GivenUp, KitFault } from "../../base/fault";
 import type { Mode, RunReply, RunRequest } from "./child-messages";
 import { crashedOutcome, runawayOutcome, unknownOutcome, unloadableOutcome } from "./runaway";
 import { UNCONFINED, type Confinement } from "../sandbox/sandbox";
-import { ChildRunner, type Ending } from "./child-runner";
+import { ChildRunner, type ChildEnding } from "./child-runner";
 import type { SpareChildren } from "./spare-children";
 import type { Runner } from "../runner";
 import { worstOf } from "../worst";
 
-type OverLimit = Extract<Ending, { kind: "cpu" | "memory" }>;
+type LimitEnding = Extract<ChildEnding, { kind: "cpu" | "memory" }>;
 
 /** A run that got no reply. */
-type Failed = Extract<Ending, { kind: "fault" | "died" | "killed" }>;
+type NoReply = Extract<ChildEnding, { kind: "fault" | "died" | "killed" }>;
 
-function isFailed(ending: Ending): ending is Failed {
+function isFailed(ending: ChildEnding): ending is NoReply {
   return ending.kind === "fault" || ending.kind === "died" || ending.kind === "killed";
 }
 
-function isOverLimit(ending: Ending): ending is OverLimit {
+function isOverLimit(ending: ChildEnding): ending is LimitEnding {
   return ending.kind === "cpu" || ending.kind === "memory";
 }
 
@@ -37,7 +37,7 @@ function withoutFollowUps(request: RunRequest): RunRequest {
 }
 
 /** Returns a request that repeats only the run that was executing when the original request ended. */
-function runOf(request: RunRequest, { followUp }: Ending): RunRequest {
+function runOf(request: RunRequest, { followUp }: ChildEnding): RunRequest {
   return withoutFollowUps({ ...request, edits: followUp?.edits ?? request.edits });
 }
 
@@ -45,12 +45,12 @@ function runOf(request: RunRequest, { followUp }: Ending): RunRequest {
  * Whether a request ended in its audit with stalls. That is the last follow-up, so all others have passed. An exceeded limit or a
  * crashed process then proves nothing, since a thread may have been stalled.
  */
-function wasStalling({ edits }: RunRequest, { followUp }: Ending): boolean {
+function wasStalling({ edits }: RunRequest, { followUp }: ChildEnding): boolean {
   return parseEdits(followUp?.edits ?? "").some(hasStalls) && !parseEdits(edits).some(hasStalls);
 }
 
 /** If the request ended during a follow-up run, records that run's number and family in the outcome. */
-function endedIn({ followUp }: Ending, reply: RunReply): RunReply {
+function endedIn({ followUp }: ChildEnding, reply: RunReply): RunReply {
   if (followUp === undefined) return reply;
   const failed = isFailure(reply.outcome) && { failedFamilies: [familyOf(followUp.edits)] };
   return { ...reply, outcome: { ...reply.outcome, followUps: followUp.number, ...failed } };
@@ -115,26 +115,26 @@ export class Pool implements Runner {
   }
 
   /** Repeats only the run that exceeded a limit: the requested run, or the audit or walk that followed it. */
-  private async repeatAlone(request: RunRequest, ending: OverLimit, failed?: Failed): Promise<RunReply> {
+  private async repeatAlone(request: RunRequest, ending: LimitEnding, failed?: NoReply): Promise<RunReply> {
     if (wasStalling(request, ending)) return this.withoutStalls(request, ending);
     return this.afterKill(request, ending, await this.alone(runOf(request, ending), ending, failed));
   }
 
   /** A child that ends in a follow-up takes the earlier ones' failures with it. Finds them again, so that hanging hides none. */
-  private async afterKill(request: RunRequest, ending: Ending, own: RunReply): Promise<RunReply> {
+  private async afterKill(request: RunRequest, ending: ChildEnding, own: RunReply): Promise<RunReply> {
     const reply = endedIn(ending, own);
     if (!request.auditsAll || ending.followUp === undefined || !isFailure(reply.outcome)) return reply;
     return withEarlier(reply, await this.judge({ ...request, stopsBefore: ending.followUp.number }));
   }
 
   /** Returns the reply of the requested run alone, with a warning that its audit with stalls has no result. */
-  private async withoutStalls(request: RunRequest, ending: Ending): Promise<RunReply> {
+  private async withoutStalls(request: RunRequest, ending: ChildEnding): Promise<RunReply> {
     const reply = await this.alone(withoutFollowUps(request));
     return { ...reply, outcome: withUnfinishedAudit(reply.outcome, tokenOf(runOf(request, ending))) };
   }
 
   /** Returns the reply for a run that stayed within the limits. */
-  private async replyOf(request: RunRequest, ending: Exclude<Ending, OverLimit>): Promise<RunReply> {
+  private async replyOf(request: RunRequest, ending: Exclude<ChildEnding, LimitEnding>): Promise<RunReply> {
     switch (ending.kind) {
       case "reply":
         return ending.reply;
@@ -147,7 +147,7 @@ export class Pool implements Runner {
     }
   }
 
-  private async attempt(request: RunRequest): Promise<Ending> {
+  private async attempt(request: RunRequest): Promise<ChildEnding> {
     const runner = this.idle.pop() ?? this.spare?.take(this.program) ?? this.startChild("plain");
     this.all.add(runner);
     const ending = await runner.run(request);
@@ -162,7 +162,7 @@ export class Pool implements Runner {
     this.spare.put(runner);
   }
 
-  private async once(request: RunRequest, mode: Mode): Promise<Ending> {
+  private async once(request: RunRequest, mode: Mode): Promise<ChildEnding> {
     const runner = this.startChild(mode);
     const ending = await runner.run(request);
     this.stopChild(runner);
@@ -174,7 +174,7 @@ export class Pool implements Runner {
    * @param before the attempt that exceeded a limit, if there was one
    * @param failed an earlier attempt that got no reply. If it is given and this attempt gets none either, there is no retry.
    */
-  private async alone(request: RunRequest, before?: OverLimit, failed?: Failed): Promise<RunReply> {
+  private async alone(request: RunRequest, before?: LimitEnding, failed?: NoReply): Promise<RunReply> {
     const { sandbox, limits } = this.confinement;
     const language = languageOf(this.program);
     const ending = await this.once(
@@ -194,16 +194,16 @@ export class Pool implements Runner {
   }
 
   /** Retries a run that got no reply. There is only one retry. */
-  private async retry(request: RunRequest, before: Failed): Promise<RunReply> {
+  private async retry(request: RunRequest, before: NoReply): Promise<RunReply> {
     const ending = await this.once(request, "plain");
     if (isOverLimit(ending)) return this.repeatAlone(request, ending, before);
     return isFailed(ending) ? this.blameNoReply(request, before, ending) : this.replyOf(request, ending);
   }
 
   /** After two attempts without a reply, decides whether the kit, the machine or the submission is at fault. */
-  private async blameNoReply(request: RunRequest, ...failed: readonly [Failed, Failed]): Promise<RunReply> {
+  private async blameNoReply(request: RunRequest, ...failed: readonly [NoReply, NoReply]): Promise<RunReply> {
     for (const each of failed) if (each.kind === "fault") throw new KitFault(each.text);
-    const [before, last] = failed.map((each) => (each as Exclude<Failed, { kind: "fault" }>).how);
+    const [before, last] = failed.map((each) => (each as Exclude<NoReply, { kind: "fault" }>).how);
     const isOwn = failed.every(({ kind }) => kind === "died") && (await this.works());
     if (this.isClosed) throw new GivenUp();
     if (isOwn && wasStalling(request, failed[1])) return this.withoutStalls(request, failed[1]);

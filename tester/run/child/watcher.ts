@@ -10,7 +10,7 @@ import { workerData } from "node:worker_threads";
 import { RUN_CPU_LIMIT_MS } from "../limits";
 import { MainThread } from "./main-thread";
 import { POSITION_FD, type PositionReport } from "./child-messages";
-import { commonFrames, type Place } from "./places";
+import { commonFrames, type PausedPosition } from "./places";
 import { cpuMs } from "../../base/platform/cpu-clock";
 import { Watch } from "./watch";
 
@@ -53,7 +53,7 @@ function tick(): void {
 async function sampleStacks(): Promise<void> {
   const { server, atUs } = watch;
   const thread = new MainThread(SCRIPT);
-  const stacks: Place[][] = [];
+  const stacks: PausedPosition[][] = [];
   for (let i = 0; i < SAMPLES_MAX && stacks.length < SAMPLES_WANTED; i++) {
     const places = await thread.look();
     if (places.length > 0) stacks.push(places);

@@ -6,7 +6,7 @@ import { isTrigger, type Trigger } from "../../engine/trace/turns";
 import type { MailboxWrapper } from "../playthrough";
 
 /** An event as delivered to a node: its code receives an input and runs, and its actions are recorded. */
-export interface Delivery {
+export interface DeliveredEvent {
   /** The position among the run's deliveries, starting at 1. */
   number: number;
   node: NodeId;
@@ -36,14 +36,14 @@ function wordOf(event: TraceEvent): EventIn[0] | undefined {
 }
 
 /** An input that the trace records but that hasn't been delivered yet. A paused node gets its messages later. */
-interface Waiting {
+interface PendingInput {
   n: number;
   node: NodeId;
   word: EventIn[0];
 }
 
 /** Wraps a realm's mailbox, with callbacks before and after each event. */
-class Watched implements Mailbox {
+class WatchedMailbox implements Mailbox {
   private node: NodeId | undefined;
 
   constructor(
@@ -74,12 +74,12 @@ function bootedLast({ events }: Trace): NodeId {
 
 /** Records every event that is delivered to the nodes of a run. */
 export class Deliveries {
-  readonly all: Delivery[] = [];
-  private readonly waiting: Waiting[] = [];
+  readonly all: DeliveredEvent[] = [];
+  private readonly waiting: PendingInput[] = [];
   private seen = 0;
 
   readonly around: MailboxWrapper = (realm, trace) =>
-    new Watched(
+    new WatchedMailbox(
       realm,
       trace,
       (node, [word], atUs) => this.note(node, word, atUs, trace),
@@ -106,7 +106,11 @@ export class Deliveries {
  * Returns the delivery that produced trace event `n`. If no node produced the event, returns the next delivery, or the previous
  * delivery if the event is an unmet demand or the run has no more deliveries.
  */
-export function deliveryOf(n: number, events: readonly TraceEvent[], deliveries: readonly Delivery[]): Delivery {
+export function deliveryOf(
+  n: number,
+  events: readonly TraceEvent[],
+  deliveries: readonly DeliveredEvent[],
+): DeliveredEvent {
   const event = events[n];
   const before = deliveries.filter(({ from }) => from <= n).at(-1);
   const own = deliveries.find(({ cause }) => cause === n) ?? (isDoneIn(event, before) ? before : undefined);
@@ -114,7 +118,7 @@ export function deliveryOf(n: number, events: readonly TraceEvent[], deliveries:
   return own ?? next ?? deliveries.at(-1)!;
 }
 
-function isDoneIn(event: TraceEvent, deliveries: Delivery | undefined): boolean {
+function isDoneIn(event: TraceEvent, deliveries: DeliveredEvent | undefined): boolean {
   return wordOf(event) === undefined && "server" in event && event.server === deliveries?.node;
 }
 
@@ -127,7 +131,7 @@ export interface Stopping {
 export function stopIn(number: number, stop: Stopping): MailboxWrapper {
   let begun = 0;
   return (realm, trace) =>
-    new Watched(
+    new WatchedMailbox(
       realm,
       trace,
       () => {

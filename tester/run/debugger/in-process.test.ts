@@ -2,9 +2,9 @@ import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { compile } from "../gate/compile";
 import { debuggable } from "./in-process";
-import { Folders, toyRaft } from "../toy.fixture";
+import { ToyFolders, toyRaft } from "../toy.fixture";
 
-const folders = new Folders();
+const folders = new ToyFolders();
 afterAll(() => folders.remove());
 
 test("the source map points a debugger to the student's file", async () => {

@@ -13,9 +13,9 @@ import type { MailboxWrapper } from "../playthrough";
 import { runOnce } from "../run";
 import { judged } from "../verdict";
 import { Stop } from "./breakpoint";
-import type { Planned } from "../order/tally";
+import type { PlannedScenario } from "../order/tally";
 import type { ScenarioResult, SuiteResult } from "../result";
-import { Deliveries, stopIn, type Delivery } from "./deliveries";
+import { Deliveries, stopIn, type DeliveredEvent } from "./deliveries";
 import { scoreTest } from "../../score/test-score";
 
 /** Returns the program with an inline source map that points to the real files, so that a debugger can find the sources. */
@@ -30,7 +30,11 @@ export function debuggable(program: Program, impl: string): Program {
 }
 
 /** Chooses where the debugger should pause, given the finished run. */
-export type ChooseDelivery = (outcome: RunOutcome, trace: Trace, deliveries: readonly Delivery[]) => Delivery;
+export type ChooseDelivery = (
+  outcome: RunOutcome,
+  trace: Trace,
+  deliveries: readonly DeliveredEvent[],
+) => DeliveredEvent;
 
 /**
  * Executes one run in this process without a watchdog, so that breakpoints work and pauses don't time out.
@@ -40,7 +44,7 @@ export type ChooseDelivery = (outcome: RunOutcome, trace: Trace, deliveries: rea
  */
 export async function runInProcess(
   impl: string,
-  scenario: Planned,
+  scenario: PlannedScenario,
   seed: number,
   edits: string,
   { choose, protocol }: { choose?: ChooseDelivery | undefined; protocol?: string | undefined } = {},

@@ -16,18 +16,18 @@ const PRINTED_MAX_BYTES = 64 * 1_048_576;
 const ERRORS_MAX = 16_384;
 
 /** How the process ended: it printed a result, exceeded a limit, was stopped, crashed, or was killed from outside. */
-export type Ended =
+export type ToolEnding =
   | { kind: "printed"; text: string }
   | { kind: "cpu" | "memory" | "output" | "stopped" }
   | { kind: "died" | "killed"; how: string };
 
-type Reason = "cpu" | "memory" | "output" | "stopped" | "hung";
+type ToolKillReason = "cpu" | "memory" | "output" | "stopped" | "hung";
 
 /** Retries run one at a time, since a step that was slow under load may be fast alone. */
 const alone = pLimit(1);
 
 /** One execution of a tool that reads student code, in a killable process. */
-export class Attempt {
+export class ToolExecution {
   private readonly group: ProcessGroup;
   private readonly timer: NodeJS.Timeout;
   private readonly parts: Buffer[] = [];
@@ -35,7 +35,7 @@ export class Attempt {
   private readonly meter = new Meter();
   private readonly hangDetector = new HangDetector();
   /** Why we killed the process, if we did. */
-  verdict: Reason | undefined;
+  verdict: ToolKillReason | undefined;
   errors = "";
   cpuMs = 0;
   readonly ended: Promise<ProcessEnd>;
@@ -54,7 +54,7 @@ export class Attempt {
     return Buffer.concat(this.parts).toString("utf8");
   }
 
-  end(verdict: Reason): void {
+  end(verdict: ToolKillReason): void {
     this.verdict ??= verdict;
     this.group.kill();
   }
@@ -83,7 +83,7 @@ export class Attempt {
 }
 
 /** Waits for one of the kit's own tools to exit, and classifies the result. */
-async function endOf(attempt: Attempt): Promise<Ended> {
+async function endOf(attempt: ToolExecution): Promise<ToolEnding> {
   const end = await attempt.ended;
   const [{ verdict, errors }, text] = [attempt, attempt.printed()];
   if (verdict === "hung") return { kind: "killed", how: HANG_REASON };
@@ -97,9 +97,9 @@ async function endOf(attempt: Attempt): Promise<Ended> {
 
 /** Runs a command in a separate process. If it exceeds a limit or crashes, it is retried once, with no other retries running. */
 export class GateChild {
-  private attempt: Attempt | undefined;
+  private attempt: ToolExecution | undefined;
   private isStopped = false;
-  readonly ended: Promise<Ended>;
+  readonly ended: Promise<ToolEnding>;
 
   constructor(
     command: ChildCommand,
@@ -114,15 +114,15 @@ export class GateChild {
     this.attempt?.end("stopped");
   }
 
-  private async run(command: ChildCommand, sandbox: Sandbox): Promise<Ended> {
+  private async run(command: ChildCommand, sandbox: Sandbox): Promise<ToolEnding> {
     const first = await this.once(command, sandbox);
     if (first.kind === "printed" || first.kind === "stopped") return first;
     return alone(() => this.once(command, sandbox));
   }
 
-  private async once(command: ChildCommand, sandbox: Sandbox): Promise<Ended> {
+  private async once(command: ChildCommand, sandbox: Sandbox): Promise<ToolEnding> {
     if (this.isStopped) return { kind: "stopped" };
-    this.attempt = new Attempt(launchOf(command, sandbox), this.cpuLimitMs);
+    this.attempt = new ToolExecution(launchOf(command, sandbox), this.cpuLimitMs);
     return endOf(this.attempt);
   }
 }

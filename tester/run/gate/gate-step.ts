@@ -1,7 +1,7 @@
 import { existsSync, realpathSync } from "node:fs";
 import { resolve } from "node:path";
 import type { ChecksumMismatch } from "../../submission/compiler/checksum";
-import { GateChild, GATE_CPU_LIMIT_MS, type Ended } from "./gate-child";
+import { GateChild, GATE_CPU_LIMIT_MS, type ToolEnding } from "./gate-child";
 import { KitFault } from "../../base/fault";
 import type { Problem } from "../result";
 import { GATE_MEMORY_MB, type ChildCommand } from "../sandbox/child-command";
@@ -73,7 +73,7 @@ export class GateStep<T extends object> {
     this.child.stop();
   }
 
-  private async read(ended: Ended, folder: string): Promise<StepResult<T>> {
+  private async read(ended: ToolEnding, folder: string): Promise<StepResult<T>> {
     switch (ended.kind) {
       case "printed":
         return { answer: verifiedAnswer(JSON.parse(ended.text) as T | ChecksumMismatch) };

@@ -1,9 +1,9 @@
 import { compile } from "./compile";
-import { Folders, toyRaft } from "../toy.fixture";
+import { ToyFolders, toyRaft } from "../toy.fixture";
 import { preferTscErrors } from "./gate";
 import type { Typecheck } from "./typecheck";
 
-const folders = new Folders();
+const folders = new ToyFolders();
 afterAll(() => folders.remove());
 
 const TSC = { problems: Promise.resolve([{ text: "tsc's words" }]) } as Typecheck;

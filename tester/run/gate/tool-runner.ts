@@ -8,7 +8,7 @@ import { parentDeathSignal } from "../sandbox/parent-death-signal";
 import { endInWords, isFromOutside } from "../sandbox/process-end";
 import type { Sandbox } from "../sandbox/sandbox";
 import { HANG_REASON } from "../sandbox/hang-detector";
-import { Attempt, GATE_CPU_LIMIT_MS } from "./gate-child";
+import { ToolExecution, GATE_CPU_LIMIT_MS } from "./gate-child";
 import { excessOf, type StepOptions } from "./gate-step";
 
 const PRINTED_MAX = 16_384;
@@ -56,7 +56,7 @@ export class SandboxedToolRunner implements ToolRunner {
 
   async run(tool: Tool): Promise<ToolEnd> {
     const { signal } = this.options;
-    const attempt = new Attempt(launchOf(tool, this.sandbox), this.cpuLeftMs);
+    const attempt = new ToolExecution(launchOf(tool, this.sandbox), this.cpuLeftMs);
     const stop = (): void => attempt.end("stopped");
     signal?.addEventListener("abort", stop);
     if (signal?.aborted) stop();

@@ -3,7 +3,7 @@ import { UsageError } from "../../base/usage-error";
 import { checksumToArg } from "../../submission/compiler/checksum";
 import type { Role } from "../../submission/compiler/compile";
 import { kitRoot } from "../../base/kit-root";
-import type { Checked } from "../../submission/type-check/typecheck-child";
+import type { TypecheckReply } from "../../submission/type-check/typecheck-child";
 import { interfaceOf } from "./compile";
 import { folderAt, GateStep, type StepResult, type StepOptions } from "./gate-step";
 import type { Problem } from "../result";
@@ -19,11 +19,11 @@ export interface TypecheckOptions extends StepOptions {
   checker?: WarmChecker | undefined;
 }
 
-const NOTHING_FOUND: StepResult<Checked> = { answer: { diagnostics: [], contract: [], warnings: [] } };
+const NOTHING_FOUND: StepResult<TypecheckReply> = { answer: { diagnostics: [], contract: [], warnings: [] } };
 
 export class Typecheck {
-  private readonly said: Promise<StepResult<Checked>>;
-  private step: GateStep<Checked> | undefined;
+  private readonly said: Promise<StepResult<TypecheckReply>>;
+  private step: GateStep<TypecheckReply> | undefined;
   private isStopped = false;
   /** Type errors, followed by violations of the required interface. Rejects with a KitFault if the check itself fails. */
   readonly problems: Promise<Problem[]>;
@@ -52,7 +52,7 @@ export class Typecheck {
     this.step?.stop();
   }
 
-  private async check(): Promise<StepResult<Checked>> {
+  private async check(): Promise<StepResult<TypecheckReply>> {
     const { sandbox, options } = this;
     const [role, protocol, folder] = [roleInterface(this.role), interfaceOf(options.protocol), folderAt(this.dir)];
     // Don't use the cache when grading or in a sandbox: a cached result may date from a time when the machine was broken.
@@ -77,7 +77,7 @@ export function checkCommand(
   return typecheckCommand(kitRoot(), args, folder);
 }
 
-function problemsOf(said: StepResult<Checked>): Problem[] {
+function problemsOf(said: StepResult<TypecheckReply>): Problem[] {
   if ("excess" in said) return [said.excess];
   if ("breakdown" in said) return [{ text: "The TypeScript compiler crashed on this code." }];
   const checked = said.answer;

@@ -8,9 +8,9 @@ import type { Runner } from "../runner";
 import { runSuiteWith } from "../suite/suite";
 import type { SuiteOptions } from "../suite/options";
 
-type Ending = "pass" | "audit" | "law" | "error";
+type FakeEnding = "pass" | "audit" | "law" | "error";
 
-function outcomeOf(ending: Ending, { scenario, seed, followsUp }: RunRequest): RunOutcome {
+function outcomeOf(ending: FakeEnding, { scenario, seed, followsUp }: RunRequest): RunOutcome {
   const run = { token: `${scenario}/${seed}`, seed, stats: { ...FAILED.stats, events: 2_000 } };
   if (ending === "pass" || (ending === "audit" && !followsUp)) return outcomeWith({ ...run, verdict: "pass" });
   const violation = { ...VIOLATION, law: ending === "error" ? "submission" : "agreement", frames: ["at raft.ts:1:1"] };
@@ -18,7 +18,7 @@ function outcomeOf(ending: Ending, { scenario, seed, followsUp }: RunRequest): R
 }
 
 /** Runs one test for each ending, named by its position. Returns the failure that is shown, and the runs made until then. */
-async function suiteOf(endings: readonly Ending[], more: Partial<SuiteOptions> = {}) {
+async function suiteOf(endings: readonly FakeEnding[], more: Partial<SuiteOptions> = {}) {
   const made: string[] = [];
   let shown: { token: string; after: string } | undefined;
   const runner: Runner = {
@@ -39,7 +39,7 @@ async function suiteOf(endings: readonly Ending[], more: Partial<SuiteOptions> =
   return { shown, results: suite.scenarios };
 }
 
-test.each<[Ending[], string, string]>([
+test.each<[FakeEnding[], string, string]>([
   [["pass", "error", "law"], "1/1", "0+audits 1+audits"],
   [["audit", "pass", "error", "law"], "2/1", "0+audits 1 2"],
   [["audit", "audit", "pass"], "0/1", "0+audits 1 2"],

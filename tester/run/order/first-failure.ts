@@ -31,7 +31,7 @@ export interface Searched {
   report(failure: ScenarioResult): Promise<void>;
 }
 
-type Lead = Omit<Candidates, "others"> & { tally: Tally };
+type LeadTest = Omit<Candidates, "others"> & { tally: Tally };
 
 /** The choice doesn't depend on the order in which runs finish. */
 export class FirstFailure {
@@ -60,7 +60,7 @@ export class FirstFailure {
   }
 
   /** Returns the first early run that fails, or else the first test. Returns undefined until everything before it has ended. */
-  private lead(): Lead | undefined {
+  private lead(): LeadTest | undefined {
     const { early, tallies } = this.suite;
     const step = early.find(({ isDone, reply }) => !isDone || reply?.outcome.verdict === "fail");
     if (step?.isDone === false) return undefined;
@@ -76,13 +76,13 @@ export class FirstFailure {
     return undefined;
   }
 
-  private async chooseAndReport(lead: Lead, choose: Chooser): Promise<void> {
+  private async chooseAndReport(lead: LeadTest, choose: Chooser): Promise<void> {
     const chosen = await choose({ ...lead, others: this.others(lead) });
     if (chosen !== undefined) await this.suite.report(chosen);
   }
 
   /** A test without points is optional, so it is no candidate. */
-  private async *others({ tally: own, failure }: Lead): AsyncGenerator<ScenarioResult> {
+  private async *others({ tally: own, failure }: LeadTest): AsyncGenerator<ScenarioResult> {
     const { suite } = this;
     if (suite.endsAfter(failure)) return;
     for (const tally of suite.tallies.slice(this.passed)) {

@@ -1,5 +1,5 @@
 /** Decides from a test's runs so far whether it needs another. The answer doesn't depend on timing or on other tests. */
-import type { Schedule } from "../../course/tiers";
+import type { SeedSchedule } from "../../course/tiers";
 import { missedGoals, type GoalResult } from "../../laws/goals/goal";
 import type { RunOutcome } from "../outcome";
 import { COMES_TO_ITS_END } from "../scenario-error";
@@ -30,7 +30,7 @@ export function notExercisedIn(runs: readonly Goals[]): string[] {
  * @param isLost whether a run has cost the test its points
  */
 export function nextSeed(
-  { seeds, retries = [], afterFailure }: Schedule,
+  { seeds, retries = [], afterFailure }: SeedSchedule,
   runs: readonly RunOutcome[],
   isLost: boolean,
 ): number | undefined {

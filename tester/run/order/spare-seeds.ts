@@ -2,7 +2,7 @@
  * Decides how many seeds a test runs under the scale, once its lab part has failed somewhere. A single seed would let the salt
  * move the score. More runs never lower these numbers, so the order in which runs finish doesn't matter.
  */
-import { SEEDS_MAX, type Schedule } from "../../course/tiers";
+import { SEEDS_MAX, type SeedSchedule } from "../../course/tiers";
 import { isFailedFollowUp, isFailure } from "../../score/run";
 import type { RunOutcome } from "../outcome";
 import { isOutOfControl } from "./early-stop";
@@ -39,13 +39,13 @@ export function seedsMinAfter(tests: readonly (readonly RunOutcome[])[]): number
  * Returns the number of seeds that a test's share is out of, if a run ended it although other seeds passed. The seeds that it
  * didn't run count as failed. Otherwise, a program that passes only the public seed could give up early and keep half the points.
  */
-export function seedsOfEndedTest({ spares }: Schedule, runs: readonly RunOutcome[]): number | undefined {
+export function seedsOfEndedTest({ spares }: SeedSchedule, runs: readonly RunOutcome[]): number | undefined {
   return spares !== undefined && runs.some(endsTest) && disagree(runs) ? SEEDS_MAX : undefined;
 }
 
 /** Returns the next spare seed of a test, or undefined if it has enough. */
 export function spareSeed(
-  { spares = [] }: Schedule,
+  { spares = [] }: SeedSchedule,
   runs: readonly RunOutcome[],
   seedsMin: number,
 ): number | undefined {

@@ -12,22 +12,22 @@ const ENDINGS = {
   unknown: { verdict: "unknown" },
   audit: { verdict: "fail", followUps: 1 },
 } satisfies Record<string, Partial<RunOutcome>>;
-type Ending = keyof typeof ENDINGS;
-type Options = Partial<ConstructorParameters<typeof Tally>[2]>;
+type EndingName = keyof typeof ENDINGS;
+type TallyOverrides = Partial<ConstructorParameters<typeof Tally>[2]>;
 
 const PLAIN = { rules: { credit: "all" }, stopsAt: "lost points" } as const;
 const CAPPED = { rules: { credit: "all", safetyCap: 80 } } as const;
 
-const tallyWith = (options: Options = {}) => new Tally(TEST, { seeds: SEEDS }, { ...PLAIN, ...options });
+const tallyWith = (options: TallyOverrides = {}) => new Tally(TEST, { seeds: SEEDS }, { ...PLAIN, ...options });
 
-function reply(position: number, ending: Ending): RunReply {
+function reply(position: number, ending: EndingName): RunReply {
   const seed = SEEDS[position];
   return { outcome: outcomeWith({ seed, ...ENDINGS[ending] }), trace: `trace ${seed}`, states: [] };
 }
 
 const ORDERS = ["012", "021", "102", "120", "201", "210"].map((order) => [...order].map(Number));
 
-test.each<[Ending[], Options, string, number, number, number]>([
+test.each<[EndingName[], TallyOverrides, string, number, number, number]>([
   [["pass", "pass", "pass"], {}, "pass", 5, 3, 11],
   [["pass", "fail", "fail"], {}, "fail", 0, 2, 12],
   [["pass", "todo", "fail"], {}, "not-started", 0, 2, 12],

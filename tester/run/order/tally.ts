@@ -1,6 +1,6 @@
 /** Tracks the runs of one scenario in a suite. */
 import { groupBy } from "../../base/group-by";
-import type { Schedule, SeedCounts } from "../../course/tiers";
+import type { SeedSchedule, SeedCounts } from "../../course/tiers";
 import type { RunReply } from "../child/child-messages";
 import type { RunOutcome } from "../outcome";
 import type { ScenarioCard, ScenarioResult } from "../result";
@@ -13,7 +13,7 @@ import { scoreTest, type TestScore } from "../../score/test-score";
 import type { PartRules } from "../../score/rules";
 
 /** The scenario data that the suite needs. Only the child processes need the rest. */
-export interface Planned extends SeedCounts {
+export interface PlannedScenario extends SeedCounts {
   name: string;
   title: string;
   lab: string;
@@ -70,8 +70,8 @@ export class Tally {
   private spentMs = 0;
 
   constructor(
-    readonly scenario: Planned,
-    private readonly schedule: Schedule,
+    readonly scenario: PlannedScenario,
+    private readonly schedule: SeedSchedule,
     private readonly options: TallyOptions,
   ) {
     this.seeds = [...schedule.seeds];
@@ -262,6 +262,6 @@ export class Tally {
   }
 }
 
-function cardOf({ lab, name, title, points }: Planned): ScenarioCard {
+function cardOf({ lab, name, title, points }: PlannedScenario): ScenarioCard {
   return { lab, scenario: name, title, points };
 }

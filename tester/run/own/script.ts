@@ -13,7 +13,7 @@ import { didYouMean } from "../../engine/realm/near-name";
 /** The script's name in stack traces. */
 const SCRIPT = "own-scenario";
 
-export interface Surroundings {
+export interface ScriptSurroundings {
   nowUs(): number;
   /** Replaces `console.log`. */
   print(...values: unknown[]): void;
@@ -94,7 +94,7 @@ function dropped(value: unknown): void {
 }
 
 /** Returns the hook that long loops call periodically. It throws if virtual time hasn't advanced since the last call. */
-function loopWatch(surroundings: Surroundings): () => void {
+function loopWatch(surroundings: ScriptSurroundings): () => void {
   let lastUs: number | undefined;
   return () => {
     if (lastUs === surroundings.nowUs()) throw new Error(STANDS_STILL);
@@ -106,7 +106,7 @@ function loopWatch(surroundings: Surroundings): () => void {
  * Evaluates the script from scratch, so that no state survives from an earlier run, and returns its default export.
  * @throws whatever the script throws
  */
-export function definitionIn({ code }: OwnScript, surroundings: Surroundings): ScenarioDefinition {
+export function definitionIn({ code }: OwnScript, surroundings: ScriptSurroundings): ScenarioDefinition {
   const module: { exports: { default?: unknown } } = { exports: {} };
   const { print } = surroundings;
   const console = { log: print, info: print, warn: print, error: print, debug: print };

@@ -4,11 +4,11 @@ import {
   engineOptions,
   permissionOption,
   missingGuarantees,
-  type Probe,
+  type NodeProbe,
 } from "./node-abilities";
 
 /** Simulates a Node that rejects these options and names only the first, as Node 20 does. */
-function nodeWithout(refused: string[], answer = [true, true]): Probe {
+function nodeWithout(refused: string[], answer = [true, true]): NodeProbe {
   return (options) => {
     const bad = options.find((option) => refused.includes(option.split("=")[0]));
     return bad ? { stdout: "", stderr: `node: bad option: ${bad}\n` } : { stdout: JSON.stringify(answer), stderr: "" };
@@ -44,7 +44,7 @@ test.each([
 });
 
 test("Node internals aren't used if they are missing or crash the process", () => {
-  const aborts: Probe = (options) => ({
+  const aborts: NodeProbe = (options) => ({
     stdout: options.includes("--expose-internals") ? "" : "[false,true]",
     stderr: "",
   });

@@ -63,7 +63,7 @@ const TRIED = [
   `${HEAP_AT_FIRST}=16`,
 ];
 
-export interface Abilities {
+export interface NodeAbilities {
   /** The names of the command-line options that this Node accepts. */
   options: ReadonlySet<string>;
   /** Whether a realm can format its own stack traces (base/platform/stack-writer.ts). */
@@ -73,7 +73,7 @@ export interface Abilities {
 }
 
 /** Runs Node with these options and this script. */
-export type Probe = (options: readonly string[], script: string) => { stdout: string; stderr: string };
+export type NodeProbe = (options: readonly string[], script: string) => { stdout: string; stderr: string };
 
 const PROBE_LIMIT_MS = 60_000;
 
@@ -84,7 +84,7 @@ process.stdout.write(JSON.stringify([writers, typeof process._tickCallback === "
 /** Everything that the probe tests, for use as a cache key. */
 export const QUESTION = [...TRIED, ...PERMISSION_MODEL, SCRIPT].join(" ");
 
-const probeThisNode: Probe = (options, script) => {
+const probeThisNode: NodeProbe = (options, script) => {
   const how = { env: neededVariables(), encoding: "utf8", timeout: PROBE_LIMIT_MS, windowsHide: true } as const;
   const { stdout, stderr, error } = spawnSync(process.execPath, [...options, "--no-warnings", "-e", script], how);
   if (error !== undefined) throw error;
@@ -99,7 +99,10 @@ function nameOf(option: string): string {
  * Tries all options at once, then retries without those that Node rejects by name.
  * @throws MachineFault if Node doesn't start at all
  */
-export function abilitiesOf(probe: Probe, wanted: readonly string[] = [...TRIED, PERMISSION_MODEL[0]]): Abilities {
+export function abilitiesOf(
+  probe: NodeProbe,
+  wanted: readonly string[] = [...TRIED, PERMISSION_MODEL[0]],
+): NodeAbilities {
   const { stdout, stderr } = probe(wanted, SCRIPT);
   if (stdout !== "") {
     const [choosesStackWriters, drainsMicrotasks] = JSON.parse(stdout) as [boolean, boolean];
@@ -113,15 +116,15 @@ export function abilitiesOf(probe: Probe, wanted: readonly string[] = [...TRIED,
   return abilitiesOf(probe, [...wanted.filter((option) => !refused.includes(option)), ...renamed]);
 }
 
-let found: Abilities | undefined;
+let found: NodeAbilities | undefined;
 
-export function abilities(): Abilities {
+export function abilities(): NodeAbilities {
   found ??= abilitiesOf(probeThisNode);
   return found;
 }
 
 /** Returns the option that enables Node's permission model, or undefined if there is none. */
-export function permissionOption({ options }: Abilities): string | undefined {
+export function permissionOption({ options }: NodeAbilities): string | undefined {
   return PERMISSION_MODEL.find((option) => options.has(option));
 }
 
@@ -134,7 +137,7 @@ const UNCOLLECTED_SHARE = 0.25;
 /** Returns the V8 and Node options for a child, limited to those that this Node accepts. */
 export function engineOptions(
   { heapMb, isForRuns }: Pick<ChildCommand, "heapMb" | "isForRuns">,
-  { options, choosesStackWriters }: Abilities,
+  { options, choosesStackWriters }: NodeAbilities,
 ): string[] {
   const heap = [`${HEAP_LIMIT}=${heapMb}`, `${HEAP_AT_FIRST}=${Math.floor(heapMb * UNCOLLECTED_SHARE)}`];
   const stackWriter = choosesStackWriters ? [EXPOSE_STACK_WRITER] : [];
@@ -145,7 +148,7 @@ export function engineOptions(
 }
 
 /** Returns a sentence for each security guarantee that this Node can't give. Options that only save time are ignored. */
-export function missingGuarantees(has: Abilities): string[] {
+export function missingGuarantees(has: NodeAbilities): string[] {
   const lacks = (options: readonly string[]): boolean => options.some((option) => !has.options.has(nameOf(option)));
   const lacking: [isLacking: boolean, what: string, promise: string][] = [
     [

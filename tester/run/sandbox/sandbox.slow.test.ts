@@ -8,9 +8,9 @@ import { BUILT, builtPath } from "../../base/outputs";
 import { compile } from "../gate/compile";
 import { limitsOf } from "../limits";
 import { outcomeWith } from "../result.fixture";
-import { ChildRunner, type Ending } from "../child/child-runner";
+import { ChildRunner, type ChildEnding } from "../child/child-runner";
 import { NAMED, PROGRAM, REQUEST } from "../child/stub.fixture";
-import { Folders, toyRaft } from "../toy.fixture";
+import { ToyFolders, toyRaft } from "../toy.fixture";
 import { Typecheck } from "../gate/typecheck";
 import { runCommand } from "./child-command";
 import { fillSandboxCache } from "./sandbox-cache";
@@ -52,7 +52,7 @@ function kitWith(code: string): string {
 
 const LIMITS = limitsOf(512);
 
-async function ask(code: string, sandbox: Sandbox, prepare?: (kit: string) => void): Promise<Ending> {
+async function ask(code: string, sandbox: Sandbox, prepare?: (kit: string) => void): Promise<ChildEnding> {
   const kit = kitWith(code);
   prepare?.(kit);
   const runner = new ChildRunner(PROGRAM, "plain", { kit, confinement: { sandbox, limits: LIMITS } });
@@ -242,7 +242,7 @@ test("an endless message is rejected as too long", async () => {
 });
 
 test("every sandbox reports the same type errors and contract violations", async () => {
-  const folders = new Folders();
+  const folders = new ToyFolders();
   const impl = folders.add(toyRaft("this.missing();").replace("getState(): RaftState", "getState(): string"));
   const sandboxes: Sandbox[] = [{ kind: "none" }, { kind: "process" }, ...(strict === undefined ? [] : [strict])];
   const all = await Promise.all(sandboxes.map((sandbox) => new Typecheck(impl, "raft", sandbox).problems));
@@ -252,7 +252,7 @@ test("every sandbox reports the same type errors and contract violations", async
 });
 
 testStrict("the same run in every sandbox", async () => {
-  const folders = new Folders();
+  const folders = new ToyFolders();
   const compiled = await compile(
     folders.add(
       toyRaft("setInterval(() => void peers[me].call('Raft.requestVote', [Math.random(), Date.now()]), 50);"),

@@ -1,7 +1,7 @@
 /** A search's budget. It counts the cost of the runs, the elapsed time, or both. */
 import type { RunReply } from "../child/child-messages";
 
-export class Budget<Reply = RunReply> {
+export class SearchBudget<Reply = RunReply> {
   private paid: number | undefined;
   private readonly began: number;
 
@@ -13,16 +13,16 @@ export class Budget<Reply = RunReply> {
     this.began = meter.clock?.() ?? 0;
   }
 
-  static ofWallTime(limitMs: number): Budget {
-    return new Budget(limitMs, { clock: () => performance.now() });
+  static ofWallTime(limitMs: number): SearchBudget {
+    return new SearchBudget(limitMs, { clock: () => performance.now() });
   }
 
   /**
    * Returns a budget for the runs' CPU time.
    * @param clock adds this process's own CPU time
    */
-  static ofCpuTime(limitMs: number, clock = (): number => 0): Budget {
-    return new Budget<RunReply>(limitMs, { costOf: ({ outcome }) => outcome.cpuMs, clock });
+  static ofCpuTime(limitMs: number, clock = (): number => 0): SearchBudget {
+    return new SearchBudget<RunReply>(limitMs, { costOf: ({ outcome }) => outcome.cpuMs, clock });
   }
 
   pay(reply: Reply): void {

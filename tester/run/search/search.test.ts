@@ -1,5 +1,5 @@
 import { GivenUp, KitFault } from "../../base/fault";
-import { Budget } from "./budget";
+import { SearchBudget } from "./budget";
 import { search, type SearchPlan, type Strategy } from "./search";
 
 /** Searches three batches of numbers. Returns what the strategy saw, with the checkpoints in between. */
@@ -23,7 +23,8 @@ test("a strategy gets its replies in order, whichever run ends first", async () 
 });
 
 test("no batch starts after the budget is spent, but the first batch always runs", async () => {
-  const within = (limit: number) => searchWith({ budgets: [new Budget<number>(limit, { costOf: (cost) => cost })] });
+  const within = (limit: number) =>
+    searchWith({ budgets: [new SearchBudget<number>(limit, { costOf: (cost) => cost })] });
   expect(await within(0)).toMatchObject({ runs: 2, isComplete: false });
   expect(await within(10)).toMatchObject({ runs: 4, isComplete: false });
   expect(await within(11)).toMatchObject({ runs: 6, isComplete: true });
@@ -31,7 +32,7 @@ test("no batch starts after the budget is spent, but the first batch always runs
 
 test("a time budget is measured from its own start", async () => {
   let now = 100;
-  const budgets = [new Budget<number>(3, { clock: () => now })];
+  const budgets = [new SearchBudget<number>(3, { clock: () => now })];
   expect(await searchWith({ budgets, progress: () => now++ })).toMatchObject({ runs: 4, isComplete: false });
 });
 

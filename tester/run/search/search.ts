@@ -1,7 +1,7 @@
 /** The loop shared by all searches. A strategy chooses the runs, and the loop executes them until a budget is spent. */
 import { GivenUp, KitFault } from "../../base/fault";
 import type { RunReply, RunRequest } from "../child/child-messages";
-import type { Budget } from "./budget";
+import type { SearchBudget } from "./budget";
 
 /**
  * Yields a batch of runs, and receives their replies in the same order, so its choices don't depend on the number of jobs or on
@@ -18,7 +18,7 @@ export interface SearchPlan<Request = RunRequest, Reply = RunReply> {
   /** Executes one run. If it throws {@link GivenUp}, the search stops after this batch. */
   run(request: Request): Promise<Reply>;
   /** No new batch starts once any of these is spent. */
-  budgets?: readonly Budget<Reply>[];
+  budgets?: readonly SearchBudget<Reply>[];
   /** Whether to ignore this error and continue. A scenario may throw if edits have removed parts of it. */
   ignores?(fault: KitFault): boolean;
   /** Saves the state needed to resume later. Called after the strategy has received a batch's replies. */

@@ -11,7 +11,7 @@ import { languageOf } from "../../submission/languages";
 import { Auditor } from "../audit/auditor";
 import { Playthrough, type RunOptions } from "../playthrough";
 import { confirmFailure, type Run } from "../run";
-import { Budget } from "./budget";
+import { SearchBudget } from "./budget";
 import { search, type Strategy } from "./search";
 import { WALK_LENGTH } from "./walked-test";
 import { settingOf } from "../../course/setting";
@@ -59,7 +59,7 @@ export async function searchByWalks(
     // An audit costs about half a walk.
     return { cost: cost * (1 + (auditor.count - audits) / 2), failed };
   };
-  const budget = new Budget<Walked>(walkEventsOf(test), { costOf: ({ cost }) => cost });
+  const budget = new SearchBudget<Walked>(walkEventsOf(test), { costOf: ({ cost }) => cost });
   let { runs } = await search(walksOf(test, seed), { run, budgets: [budget] });
   for (const servers of allowedIn(test, test.abilities?.hasRanges ? ENDS : []))
     if (failed === undefined) await run({ kind: "walk", servers, draw: (seed % DRAW_MAX) + ++runs });

@@ -4,7 +4,7 @@ import type { RunOutcome } from "../outcome";
 import type { ScenarioResult } from "../result";
 import type { Runner } from "../runner";
 
-type Inspection = Required<Pick<ScenarioResult, "states" | "code">>;
+type StatesAndCode = Required<Pick<ScenarioResult, "states" | "code">>;
 
 /** A program, and the runner that executes it. */
 export interface Runnable {
@@ -17,7 +17,7 @@ const INSTRUMENTED_TRACE_MAX = 8_000_000;
 
 export class Inspector {
   /** By token. An early failure is reported twice, and shouldn't be rerun twice. */
-  private readonly known = new Map<string, Promise<Inspection | undefined>>();
+  private readonly known = new Map<string, Promise<StatesAndCode | undefined>>();
   private instrumented: Promise<Runnable | undefined> | undefined;
   private isClosed = false;
 
@@ -32,7 +32,7 @@ export class Inspector {
   }
 
   /** Returns undefined if the run can't be repeated. Its verdict stands, and the reports omit what is missing. */
-  of(run: RunOutcome, trace: string): Promise<Inspection | undefined> {
+  of(run: RunOutcome, trace: string): Promise<StatesAndCode | undefined> {
     if (!this.has(run)) this.known.set(run.token, this.inspect(run, trace));
     return this.known.get(run.token)!;
   }
@@ -42,7 +42,7 @@ export class Inspector {
     void this.instrumented?.then((built) => built?.runner.close());
   }
 
-  private async inspect(run: RunOutcome, trace: string): Promise<Inspection | undefined> {
+  private async inspect(run: RunOutcome, trace: string): Promise<StatesAndCode | undefined> {
     if (this.isClosed) return undefined;
     if (trace.length > INSTRUMENTED_TRACE_MAX) return replayed(run, this.graded);
     const instrumented = await (this.instrumented ??= this.instrument().catch(() => undefined));
@@ -50,7 +50,7 @@ export class Inspector {
   }
 }
 
-async function replayed(run: RunOutcome, { program, runner }: Runnable): Promise<Inspection | undefined> {
+async function replayed(run: RunOutcome, { program, runner }: Runnable): Promise<StatesAndCode | undefined> {
   const { lab, scenario, seed, edits, traceHash } = run;
   const { branches, probes, texts } = program;
   try {

@@ -1,11 +1,11 @@
 /** What a suite is asked to do, and how it reports its progress. */
-import type { Schedule, SeedChoice } from "../../course/tiers";
+import type { SeedSchedule, SeedChoice } from "../../course/tiers";
 import type { Program } from "../../engine/realm/program";
 import type { PartRules } from "../../score/rules";
 import type { TypecheckOptions } from "../gate/typecheck";
 import type { EarlyRun } from "../order/early-runs";
 import type { Chooser } from "../order/first-failure";
-import type { Planned } from "../order/tally";
+import type { PlannedScenario } from "../order/tally";
 import type { Problem, ScenarioResult } from "../result";
 import type { Runner } from "../runner";
 import type { Confinement } from "../sandbox/sandbox";
@@ -25,12 +25,12 @@ export interface SuiteOptions {
   impl: string;
   /** The submission's protocol. Defaults to each lab part's own. */
   protocol?: string;
-  scenarios: readonly Planned[];
+  scenarios: readonly PlannedScenario[];
   seeds: SeedChoice;
   /** The first seed, unless `seeds` is a range. */
   base: number;
   /** Returns a scenario's seeds. Overrides `seeds` and `base`. */
-  scheduleOf?: (scenario: Planned) => Schedule;
+  scheduleOf?: (scenario: PlannedScenario) => SeedSchedule;
   /** The schedule edits for every run, or `""` for none. Passing runs get follow-ups only if this is absent. */
   edits?: string;
   /** Runs to execute first, in this order. */

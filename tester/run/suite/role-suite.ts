@@ -13,7 +13,7 @@ import { Typecheck } from "../gate/typecheck";
 import { Inspector, type Runnable } from "./inspector";
 import { earlySteps, type EarlyStep } from "../order/early-runs";
 import { FirstFailure } from "../order/first-failure";
-import { Tally, type Planned } from "../order/tally";
+import { Tally, type PlannedScenario } from "../order/tally";
 import type { Problem, ScenarioResult } from "../result";
 import { UNCONFINED } from "../sandbox/sandbox";
 import type { RoleJob, SuiteJob, SuiteListener } from "./options";
@@ -26,7 +26,7 @@ function roleJobOf(job: SuiteJob): RoleJob {
   return { ...job, rules, takesSpares: rules.safetyCap === "scale" && seeds.kind === "tier" && seeds.tier === "grade" };
 }
 
-function tallyOf(scenario: Planned, options: RoleJob): Tally {
+function tallyOf(scenario: PlannedScenario, options: RoleJob): Tally {
   const { rules, seeds, base, scheduleOf, keepGoing, notesSituations } = options;
   return new Tally(scenario, scheduleOf?.(scenario) ?? scheduleFor(seeds, base, scenario), {
     rules,
@@ -39,7 +39,7 @@ function tallyOf(scenario: Planned, options: RoleJob): Tally {
 }
 
 /** The parts of a suite that need its compiled program. */
-interface Started {
+interface StartedSuite {
   runnable: Runnable;
   inspector: Inspector;
   runs: SeedRuns;
@@ -51,12 +51,12 @@ export class RoleSuite {
   private readonly tallies: Tally[];
   private readonly early: EarlyStep[];
   private readonly typechecked = deferred<void>();
-  private started: Started | undefined;
+  private started: StartedSuite | undefined;
   hash: string | undefined;
 
   constructor(
     private readonly role: Role,
-    scenarios: readonly Planned[],
+    scenarios: readonly PlannedScenario[],
     job: SuiteJob,
     private readonly listener: SuiteListener,
   ) {
@@ -131,14 +131,14 @@ export class RoleSuite {
     return [];
   }
 
-  private start(runnable: Runnable): Started {
+  private start(runnable: Runnable): StartedSuite {
     const inspector = new Inspector(runnable, () => this.instrumented(runnable));
     const reports = new Reports(runnable, inspector, this.options, this.listener);
     const runs = new SeedRuns(runnable, this.options, (lab) => reports.isCapped(lab));
     return (this.started = { runnable, inspector, runs, reports });
   }
 
-  private firstFailure({ runs, reports }: Started): FirstFailure {
+  private firstFailure({ runs, reports }: StartedSuite): FirstFailure {
     const { chooseFirst, seeds, endsAfter = () => false } = this.options;
     return new FirstFailure({
       tallies: this.tallies,
@@ -152,7 +152,7 @@ export class RoleSuite {
     });
   }
 
-  private workers({ runs }: Started, first: FirstFailure): Workers {
+  private workers({ runs }: StartedSuite, first: FirstFailure): Workers {
     const work: Work = {
       tallies: this.tallies,
       early: this.early,

@@ -3,7 +3,7 @@ import { KitFault, KitGap } from "../../base/fault";
 import { machineSentence } from "../../base/machine-error";
 import { labPart, protocolOfLab } from "../../course/registry";
 import type { Role } from "../../submission/compiler/compile";
-import type { Planned } from "../order/tally";
+import type { PlannedScenario } from "../order/tally";
 import type { SuiteResult } from "../result";
 import type { SuiteJob, SuiteListener, SuiteOptions } from "./options";
 import { RoleSuite } from "./role-suite";
@@ -32,14 +32,14 @@ export async function runSuiteWith(options: SuiteJob, listener: SuiteListener): 
 }
 
 /** The scenarios that share a role and a protocol, and therefore a program. */
-interface Group {
+interface ScenarioGroup {
   role: Role;
   protocol: string;
-  scenarios: Planned[];
+  scenarios: PlannedScenario[];
 }
 
-function groupsOf({ scenarios, protocol }: SuiteOptions): Group[] {
-  const groups = new Map<string, Group>();
+function groupsOf({ scenarios, protocol }: SuiteOptions): ScenarioGroup[] {
+  const groups = new Map<string, ScenarioGroup>();
   for (const role of new Set(["raft", ...scenarios.map(({ lab }) => labPart(lab).role)])) {
     for (const scenario of scenarios.filter(({ lab }) => labPart(lab).role === role)) {
       const spoken = protocol ?? protocolOfLab(scenario.lab);
@@ -52,7 +52,7 @@ function groupsOf({ scenarios, protocol }: SuiteOptions): Group[] {
 }
 
 async function runGroup(
-  { role, protocol, scenarios }: Group,
+  { role, protocol, scenarios }: ScenarioGroup,
   suite: SuiteResult,
   options: SuiteJob,
   listener: SuiteListener,

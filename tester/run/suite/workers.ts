@@ -6,7 +6,7 @@ import { addSpareSeeds, type Tally } from "../order/tally";
 import type { RoleJob } from "./options";
 
 /** A run that is about to start. */
-interface Step {
+interface NextRun {
   tally: Tally;
   position: number;
   seed: number;
@@ -47,7 +47,10 @@ export class Workers {
     for (const tally of tallies) tally.end();
   }
 
-  private async runRound(steps: Iterator<Step, undefined>, typechecked: Promise<unknown> | undefined): Promise<void> {
+  private async runRound(
+    steps: Iterator<NextRun, undefined>,
+    typechecked: Promise<unknown> | undefined,
+  ): Promise<void> {
     const { jobs } = this.options;
     const workers = Array.from({ length: jobs }, async (_, i) => {
       if (i >= workersAtFirst(jobs, this.work.early)) await typechecked;
@@ -57,7 +60,7 @@ export class Workers {
   }
 
   /** Yields all runs in starting order. Each is taken only when a worker is free. */
-  private *steps(): Generator<Step, undefined> {
+  private *steps(): Generator<NextRun, undefined> {
     yield* this.earlySteps();
     for (const tally of this.work.tallies) {
       for (const long of longTestsBefore(tally, this.work.tallies, this.options.jobs)) {
@@ -69,14 +72,14 @@ export class Workers {
   }
 
   /** Yields each test's next spare seed. The worker that runs it also runs the test's further ones. */
-  private *spareSteps(): Generator<Step, undefined> {
+  private *spareSteps(): Generator<NextRun, undefined> {
     for (const tally of this.work.tallies) {
       const next = tally.take();
       if (next !== undefined) yield { tally, ...next };
     }
   }
 
-  private *earlySteps(): Generator<Step> {
+  private *earlySteps(): Generator<NextRun> {
     for (const early of this.work.early) {
       const next = this.isEarlyCut ? undefined : early.tally.take(early.position);
       if (next === undefined) early.isDone = true;
@@ -84,10 +87,10 @@ export class Workers {
     }
   }
 
-  private async runSteps(steps: Iterator<Step, undefined>): Promise<void> {
+  private async runSteps(steps: Iterator<NextRun, undefined>): Promise<void> {
     for (let step = steps.next().value; step !== undefined;) {
       const reply = await this.work.run(step.tally, step.seed);
-      const further: Step | undefined = this.finish(step, reply);
+      const further: NextRun | undefined = this.finish(step, reply);
       if (reply === undefined) return;
       await this.work.afterRun();
       step = further ?? steps.next().value;
@@ -95,7 +98,7 @@ export class Workers {
   }
 
   /** Records a step's reply. Returns its test's next step, if the test now needs a retry or a spare seed. */
-  private finish({ tally, position, early }: Step, reply: RunReply | undefined): Step | undefined {
+  private finish({ tally, position, early }: NextRun, reply: RunReply | undefined): NextRun | undefined {
     const needsMore = tally.put(position, reply);
     const isRetried = needsMore && reply?.outcome.verdict === "pass";
     if (early !== undefined && !isRetried) Object.assign(early, { isDone: true, reply });

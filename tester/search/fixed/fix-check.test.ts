@@ -9,17 +9,17 @@ const NAME: RunName = { lab: "2a", scenario: "s", seed: 7, edits: "" };
 const FAULTS = Array.from({ length: 60 }, (_, i) => ({ kind: "fault", range: [i + 1] }));
 
 /** Returns the outcome of a run: the name of a violated law, or a verdict. */
-type Behaviour = (run: RunName) => string;
+type FakeOutcome = (run: RunName) => string;
 
-const always: Behaviour = () => "a-law";
-const never: Behaviour = () => "pass";
+const always: FakeOutcome = () => "a-law";
+const never: FakeOutcome = () => "pass";
 /** The failure appears only in another test of the lab part, on a late seed. */
 const inOtherTest =
-  (end: string): Behaviour =>
+  (end: string): FakeOutcome =>
   ({ scenario, seed }) =>
     scenario === "other" && seed === 19 ? end : "pass";
 
-function outcomeOf(run: RunName, behaviour: Behaviour): RunOutcome {
+function outcomeOf(run: RunName, behaviour: FakeOutcome): RunOutcome {
   const end = behaviour(run);
   const verdict = (["pass", "unknown", "not-started"] as const).find((each) => each === end);
   return outcomeWith({
@@ -28,9 +28,9 @@ function outcomeOf(run: RunName, behaviour: Behaviour): RunOutcome {
   });
 }
 
-function ask(before: Behaviour | undefined, after: Behaviour, suite: Partial<SuiteResult> = {}) {
+function ask(before: FakeOutcome | undefined, after: FakeOutcome, suite: Partial<SuiteResult> = {}) {
   const runSize = { dispensable: FAULTS, halvable: [] };
-  const reply = (run: RunName, behaviour: Behaviour) =>
+  const reply = (run: RunName, behaviour: FakeOutcome) =>
     Promise.resolve({ outcome: outcomeOf(run, behaviour), runSize } as unknown as RunReply);
   const test = (scenario: string) =>
     resultWith(Array.from({ length: 20 }, (_, i) => outcomeOf({ ...NAME, scenario, seed: i + 1 }, after)));
@@ -42,7 +42,7 @@ function ask(before: Behaviour | undefined, after: Behaviour, suite: Partial<Sui
 }
 
 test("fixed: the run, a hundred runs near it and the whole lab part pass, however rare the failure was", async () => {
-  const once: Behaviour = ({ seed, edits }) => (seed === 7 && edits === "" ? "a-law" : "pass");
+  const once: FakeOutcome = ({ seed, edits }) => (seed === 7 && edits === "" ? "a-law" : "pass");
   expect(await ask(once, never)).toMatchObject({ answer: "fixed", runs: 1 + 100 + 40 });
 });
 
@@ -66,7 +66,7 @@ test("masked: another test of the lab part still breaks the law", async () => {
 });
 
 test("masked: even if the run itself now fails earlier on a different law", async () => {
-  const after: Behaviour = (run) => (run.seed === 7 ? "another-law" : inOtherTest("a-law")(run));
+  const after: FakeOutcome = (run) => (run.seed === 7 ? "another-law" : inOtherTest("a-law")(run));
   expect(await ask(always, after)).toMatchObject({ answer: "masked", now: { verdict: "fail" } });
 });
 

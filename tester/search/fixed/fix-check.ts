@@ -18,10 +18,10 @@ import { likenessOf, type Likeness } from "./same-cause";
  * `unchanged`: the failed run fails as before. `broken elsewhere`: no run fails in the original way, but one violates another law
  * or has another cause, which may hide the first.
  */
-export type Answer = "fixed" | "masked" | "unchanged" | "broken elsewhere";
+export type FixVerdict = "fixed" | "masked" | "unchanged" | "broken elsewhere";
 
-export interface Finding {
-  answer: Answer;
+export interface FixFinding {
+  answer: FixVerdict;
   /** The failed run with the old code, or with the new code if the old is gone. `now` is the same run with the new code. */
   failed: RunOutcome;
   now: RunOutcome;
@@ -62,7 +62,7 @@ export async function checkFix(
   name: RunName,
   smaller: RunName | undefined,
   programs: Programs,
-): Promise<Finding | NoAnswer> {
+): Promise<FixFinding | NoAnswer> {
   // A failure that only an audit found can reappear only with audits enabled.
   const followsUp = parseEdits(name.edits).some(isAudit) || undefined;
   const request: RunRequest = { ...name, trace: "unless passed", followsUp };
@@ -114,7 +114,7 @@ function ends({ run, likeness }: Tried): boolean {
 }
 
 /** Only a passing run shows that the law holds. A run that ends early may not have gotten far enough to violate it. */
-function answerFrom(failed: RunOutcome, tried: readonly Tried[]): Finding | NoAnswer {
+function answerFrom(failed: RunOutcome, tried: readonly Tried[]): FixFinding | NoAnswer {
   const runs = tried.map(({ run }) => run);
   const facts = { failed, now: runs[0], runs: runs.length };
   const alike = tried.find(({ likeness }) => likeness !== "different");

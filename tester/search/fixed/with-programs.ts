@@ -7,7 +7,7 @@ import type { Program } from "../../engine/realm/program";
 import { Pool } from "../../run/child/pool";
 import { runSuiteWith } from "../../run/suite/suite";
 import type { SeedChoice } from "../../course/tiers";
-import { checkFix, type Finding, type NoAnswer } from "./fix-check";
+import { checkFix, type FixFinding, type NoAnswer } from "./fix-check";
 
 export interface FixPlan {
   failed: RunName;
@@ -23,7 +23,7 @@ export async function checkEdit(
   before: Program | undefined,
   after: Program,
   plan: FixPlan,
-): Promise<Finding | NoAnswer> {
+): Promise<FixFinding | NoAnswer> {
   const { failed, smaller, seeds, jobs, signal, progress = () => undefined } = plan;
   const turns = pLimit(jobs);
   const [old, edited] = [before && new Pool(before, turns), new Pool(after, turns)];

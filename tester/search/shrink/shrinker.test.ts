@@ -4,7 +4,7 @@ import { GivenUp, KitFault } from "../../base/fault";
 import type { RunReply, RunRequest } from "../../run/child/child-messages";
 import { useScope } from "../../course/registry";
 import type { RunName } from "../../course/run-name";
-import { Budget } from "../../run/search/budget";
+import { SearchBudget } from "../../run/search/budget";
 import type { SearchPlan } from "../../run/search/search";
 import { shrinkRun, type Shrunk } from "./shrinker";
 
@@ -145,7 +145,7 @@ test("unneeded edits are removed from the original token", async () => {
 
 test("when the budget runs out, the best run so far is returned and marked incomplete", async () => {
   const search = searchIn((edits) => runOf(["f7", "f31", "c3"], edits), {
-    budgets: [new Budget(12, { costOf: () => 1 })],
+    budgets: [new SearchBudget(12, { costOf: () => 1 })],
   });
   const { best, first, isComplete, runs } = await shrink(NAME, search);
   expect(isComplete).toBe(false);

@@ -10,7 +10,7 @@ import { search, type SearchPlan, type Strategy } from "../../run/search/search"
 import { editsWith, shortText } from "./edit-list";
 import { failsAlike } from "./same-failure";
 
-interface Failing {
+interface FailingSchedule {
   edits: readonly Edit[];
   runSize: RunSize;
   reply: RunReply;
@@ -18,9 +18,9 @@ interface Failing {
 
 export interface Shrunk {
   /** The original run. It is undefined if the run violates no law, in which case there is nothing to shrink. */
-  first: Failing | undefined;
+  first: FailingSchedule | undefined;
   /** The same as `first` if no smaller run was found. */
-  best: Failing | undefined;
+  best: FailingSchedule | undefined;
   token: string;
   runs: number;
   /** True if shrinking finished, meaning that no single step can be removed. */
@@ -75,31 +75,31 @@ export async function shrinkRun(
 }
 
 /** Pairs a run with its requested edits. Audit edits come from the result, because a different audit may have failed. */
-function failingOf(reply: RunReply | undefined, asked: readonly Edit[]): Failing | undefined {
+function failingOf(reply: RunReply | undefined, asked: readonly Edit[]): FailingSchedule | undefined {
   if (reply?.runSize === undefined) return undefined;
   const audits = asked.some(isAudit) ? parseEdits(reply.outcome.edits).filter(isAudit) : [];
   return { edits: [...asked.filter((edit) => !isAudit(edit)), ...audits], runSize: reply.runSize, reply };
 }
 
 /** A reader must think through every stall, so fewer stalls matter more than a shorter run. */
-function stallCount({ edits }: Failing): number {
+function stallCount({ edits }: FailingSchedule): number {
   const audit = ofKind(edits, "continuation").find(hasStalls);
   return audit === undefined ? 0 : (audit.only?.filter(isStall).length ?? Number.MAX_SAFE_INTEGER);
 }
 
-function isSmaller(one: Failing, other: Failing): boolean {
+function isSmaller(one: FailingSchedule, other: FailingSchedule): boolean {
   const difference = stallCount(one) - stallCount(other) || weightOf(one.runSize) - weightOf(other.runSize);
   return difference < 0 || (difference === 0 && one.edits.length < other.edits.length);
 }
 
 /** A run with fewer faults can still be longer. A run that only has shorter waits or fewer edits reads the same. */
-function isEasierToRead(one: Failing, other: Failing): boolean {
+function isEasierToRead(one: FailingSchedule, other: FailingSchedule): boolean {
   if (stallCount(one) < stallCount(other)) return true;
   const counts = ["servers", "faults", "commands", "delivered"] as const;
   return !isLonger(one, other) && counts.some((count) => one.runSize[count] < other.runSize[count]);
 }
 
-function isLonger(one: Failing, other: Failing): boolean {
+function isLonger(one: FailingSchedule, other: FailingSchedule): boolean {
   return stallCount(one) >= stallCount(other) && one.runSize.delivered > other.runSize.delivered;
 }
 
@@ -111,12 +111,12 @@ function isLonger(one: Failing, other: Failing): boolean {
 class Shrinker {
   /** The result of the original run. `first` is set too if that run can be shrunk. */
   reply: RunReply | undefined;
-  first: Failing | undefined;
+  first: FailingSchedule | undefined;
   /** The failing runs of the unedited scenario on other seeds. */
-  private readonly others: Failing[] = [];
+  private readonly others: FailingSchedule[] = [];
   /** The smallest run from each starting point. The last one is still being shrunk. */
-  private readonly bests: Failing[] = [];
-  private readonly tried = new Map<string, Failing | undefined>();
+  private readonly bests: FailingSchedule[] = [];
+  private readonly tried = new Map<string, FailingSchedule | undefined>();
 
   constructor(
     private readonly name: RunName,
@@ -138,18 +138,18 @@ class Shrinker {
     for (const start of this.starts()) yield* this.descendFrom(start);
   }
 
-  smallest(): Failing {
+  smallest(): FailingSchedule {
     const bests = (this.bests.length > 0 ? this.bests : this.starts()).filter((each) => !isLonger(each, this.first!));
     return bests.reduce((best, each) => (isSmaller(each, best) ? each : best), this.first!);
   }
 
-  private get best(): Failing {
+  private get best(): FailingSchedule {
     return this.bests.at(-1)!;
   }
 
   /** Returns the starting points. Comparing failures takes longer than a run, so only the smallest runs are compared. */
-  private starts(): Failing[] {
-    const starts: Failing[] = [];
+  private starts(): FailingSchedule[] {
+    const starts: FailingSchedule[] = [];
     for (const each of [this.first!, ...this.others].sort((a, b) => weightOf(a.runSize) - weightOf(b.runSize))) {
       if (starts.length === STARTS) break;
       if (each === this.first || this.isSameFailure(this.reply!, each.reply)) starts.push(each);
@@ -158,9 +158,9 @@ class Shrinker {
   }
 
   /** Applies coarse edits and then fine ones, and repeats until none helps. */
-  private *descendFrom(start: Failing): Strategy {
+  private *descendFrom(start: FailingSchedule): Strategy {
     this.bests.push(start);
-    for (let before: Failing | undefined; before !== this.best;) {
+    for (let before: FailingSchedule | undefined; before !== this.best;) {
       before = this.best;
       yield* this.takeBack();
       yield* this.coarse();

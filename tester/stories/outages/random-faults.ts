@@ -9,7 +9,7 @@ import { EVENLY, OFTEN, SOMETIMES, type NodeId, type Stage, type Story } from ".
 import { ELECTION_MS, HEARTBEAT_MS, ROUND_TRIP_MS } from "../times";
 
 /** One fault. `target` has just changed, and `other` is a random peer, if it has one. */
-type Move = (stage: Stage, target: NodeId, other: NodeId) => unknown;
+type FaultMove = (stage: Stage, target: NodeId, other: NodeId) => unknown;
 
 const STEPS = 12;
 
@@ -19,12 +19,12 @@ const WEIGHTS = [0, 0, 1, 1, 4];
 /** Half of the time, only this many of the latest requests may arrive again. */
 const RECENT = 20;
 
-const ISOLATIONS: readonly Move[] = [
+const ISOLATIONS: readonly FaultMove[] = [
   (stage, target, other) => isolate(stage, stage.dice.pick([target, other])),
   (stage, target) => isolate(stage, stage.cluster.claimant() ?? target),
 ];
 
-const OTHER_MOVES: readonly Move[] = [
+const OTHER_MOVES: readonly FaultMove[] = [
   ...ISOLATIONS,
   (stage) => stage.split(),
   ({ cluster, dice }, target, other) => (dice.chance(EVENLY) ? cluster.cut(target, other) : cluster.cut(other, target)),
@@ -53,7 +53,7 @@ export const randomFaults: Story = {
   walks: { elections: 2, log: 3, service: 2 },
   async play(stage) {
     const { cluster, dice, servers } = stage;
-    const moves = [...ISOLATIONS, ...OTHER_MOVES.flatMap((move) => Array<Move>(dice.pick(WEIGHTS)).fill(move))];
+    const moves = [...ISOLATIONS, ...OTHER_MOVES.flatMap((move) => Array<FaultMove>(dice.pick(WEIGHTS)).fill(move))];
     for (let step = 0; step < STEPS; step++) {
       await stage.workload.work();
       const target = await nextStateChange(stage);

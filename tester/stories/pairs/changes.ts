@@ -12,10 +12,10 @@ const RESTARTS_MAX = 6;
  * Changes a healthy cluster, and returns closed holds with more late messages. Most changes end with an entry that only a bare
  * majority has, so that a loss reveals whether one server has dropped it.
  */
-export type Change = (stage: Stage, leader: NodeId) => Promise<Hold[]>;
+export type ClusterChange = (stage: Stage, leader: NodeId) => Promise<Hold[]>;
 
 /** The logs grow within one term. */
-export const growth: Change = async (stage, leader) => {
+export const growth: ClusterChange = async (stage, leader) => {
   const { answers } = await shrinkToMajority(stage, leader);
   await stage.commit(leader, 1);
   await stage.commit(leader, stage.dice.int(1, 2));
@@ -23,7 +23,7 @@ export const growth: Change = async (stage, leader) => {
 };
 
 /** The leader and its followers compact their logs within one term. */
-export const compaction: Change = async (stage, leader) => {
+export const compaction: ClusterChange = async (stage, leader) => {
   const { members, answers } = await shrinkToMajority(stage, leader);
   await compact(stage, leader, members);
   await stage.commit(leader, stage.dice.pick([0, 1, 2]));
@@ -31,7 +31,7 @@ export const compaction: Change = async (stage, leader) => {
 };
 
 /** Followers fall behind, and install a snapshot from the same leader. */
-export const installation: Change = async (stage, leader) => {
+export const installation: ClusterChange = async (stage, leader) => {
   const { members, answers } = await shrinkToMajority(stage, leader);
   answers.drop();
   await catchUpAfter(stage, stage.except(...members), async () => {
@@ -43,7 +43,7 @@ export const installation: Change = async (stage, leader) => {
 };
 
 /** The followers restart, and sometimes the leader too. Each kind of request is the first to arrive after some restart. */
-export const restart: Change = async (stage, leader) => {
+export const restart: ClusterChange = async (stage, leader) => {
   const { cluster, dice } = stage;
   const late = await dice.pick(stage.setting.compacts ? [compaction, installation] : [growth])(stage, leader);
   const running = stage.except(leader).filter((id) => cluster.server(id).isRunning);
@@ -63,14 +63,14 @@ export const restart: Change = async (stage, leader) => {
 };
 
 /** The leader is deposed, and its successor replaces its last entries. */
-export const deposal: Change = async (stage, leader) => {
+export const deposal: ClusterChange = async (stage, leader) => {
   const { members, late } = await depose(stage, leader, (next) => stage.commit(next, 1));
   await stage.commit(members[0], stage.dice.int(0, 1));
   return late;
 };
 
 /** The leader is deposed, and installs a snapshot from its successor. */
-export const overtaking: Change = async (stage, leader) => {
+export const overtaking: ClusterChange = async (stage, leader) => {
   const { late } = await depose(stage, leader, (next) => compact(stage, next, [next]));
   return late;
 };

@@ -9,13 +9,13 @@ import { kindOf } from "./kinds";
 type Transit = Pick<Delivery, "to" | "n" | "before"> & { sent: { n: number } };
 
 /** A change that a message's receiver may go through while the message is in transit. */
-interface Changed {
+interface ReceiverChange {
   /** Completes "its receiver has". */
   text: string;
   holds: (run: RunView, transit: Transit) => boolean;
 }
 
-function did(text: string, kind: "apply" | "applySnapshot" | "boot"): Changed {
+function did(text: string, kind: "apply" | "applySnapshot" | "boot"): ReceiverChange {
   return { text, holds: (run, { to, sent, n }) => run.between(kind, to, sent.n, n).length > 0 };
 }
 
@@ -23,22 +23,22 @@ export const applied = did("applied more entries", "apply");
 export const installed = did("installed a snapshot", "applySnapshot");
 export const restarted = did("restarted", "boot");
 
-export const compacted: Changed = {
+export const compacted: ReceiverChange = {
   text: "compacted its log",
   holds: (run, { to, sent, n }) =>
     run.between("save", to, sent.n, n).some(({ snapshot }) => snapshot !== undefined) ||
     run.between("snapshot", to, sent.n, n).length > 0,
 };
 
-export const enteredTerm: Changed = {
+export const enteredTerm: ReceiverChange = {
   text: "entered a new term",
   holds: (run, { to, sent, before }) => !before.isLeader && before.term > run.stateAt(to, sent.n).term,
 };
 
-export const beenDeposed: Changed = { text: "been deposed", holds: ledEarlier({ isLeader: false }) };
-export const ledAgain: Changed = { text: "become leader again", holds: ledEarlier({ isLeader: true }) };
+export const beenDeposed: ReceiverChange = { text: "been deposed", holds: ledEarlier({ isLeader: false }) };
+export const ledAgain: ReceiverChange = { text: "become leader again", holds: ledEarlier({ isLeader: true }) };
 
-function ledEarlier(now: { isLeader: boolean }): Changed["holds"] {
+function ledEarlier(now: { isLeader: boolean }): ReceiverChange["holds"] {
   return (run, { to, sent, n, before }) => {
     const states: TermAndRole[] = [run.stateAt(to, sent.n), ...run.between("state", to, sent.n, n)];
     return before.isLeader === now.isLeader && states.some(({ isLeader, term }) => isLeader && term < before.term);
@@ -64,28 +64,28 @@ export function lateIn(run: RunView): Delivery[] {
 }
 
 /** The goal that some server gets held messages after the change, including every kind that was held for it. */
-export function lateAfter({ text, holds: hasChanged }: Changed): Goal {
+export function lateAfter({ text, holds: hasChanged }: ReceiverChange): Goal {
   return goal(`each kind of held answer arrives late, after its receiver has ${text}`, (run) =>
     outlastChange(run, hasChanged, "delivered"),
   );
 }
 
 /** Like {@link lateAfter}, but the held messages are lost. */
-export function lostAcross({ text, holds: hasChanged }: Changed): Goal {
+export function lostAcross({ text, holds: hasChanged }: ReceiverChange): Goal {
   return goal(`each kind of held answer is lost, after its receiver has ${text}`, (run) =>
     outlastChange(run, hasChanged, "dropped"),
   );
 }
 
 /** The goal that a new message to a server is lost after the change. It suits a follower, which waits for no answer. */
-export function lostSince({ text, holds: hasChanged }: Changed): Goal {
+export function lostSince({ text, holds: hasChanged }: ReceiverChange): Goal {
   return goal(`a message is lost, after its receiver has ${text}`, (run) =>
     heldIn(run).some((each) => each.fate === "dropped" && hasChanged(run, { ...each, sent: run.events[0] })),
   );
 }
 
 /** Whether each kind of message that was held for some server meets this fate after the server's change. */
-function outlastChange(run: RunView, hasChanged: Changed["holds"], fate: Held["fate"]): boolean {
+function outlastChange(run: RunView, hasChanged: ReceiverChange["holds"], fate: Held["fate"]): boolean {
   return [...groupBy(heldIn(run), ({ to }) => to).values()].some((held) => {
     const stale = held.filter((each) => each.fate === fate && hasChanged(run, each));
     if (stale.length === 0) return false;
@@ -101,7 +101,7 @@ function outlastChange(run: RunView, hasChanged: Changed["holds"], fate: Held["f
 }
 
 /** The goal that some server gets a request again after the change, for each kind of request that its peers had sent it. */
-export function repeatedAfter({ text, holds: hasChanged }: Changed): Goal {
+export function repeatedAfter({ text, holds: hasChanged }: ReceiverChange): Goal {
   return goal(`each kind of request arrives again, after its receiver has ${text}`, (run) => {
     const stale = run.deliveries.filter((each) => isCopy(each) && hasChanged(run, each));
     return [...groupBy(stale, ({ to }) => to).values()].some((own) => hasEveryKind(run, own));

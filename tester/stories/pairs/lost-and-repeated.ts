@@ -1,6 +1,6 @@
 /** Checks that every kind of message may be lost, and that every request may arrive twice in quick succession. */
 import type { Message } from "../../engine/net/message";
-import type { Change } from "./changes";
+import type { ClusterChange } from "./changes";
 import { KindsSeen } from "./kinds";
 import { electRepairer, openGap, spread } from "./repair";
 import { collectAnswers } from "./stale";
@@ -30,7 +30,7 @@ export const lostMessages: Story = {
  * Returns the story that loses messages after this change. Calls of every kind from before the change fail, so their
  * callers may retry in a new state. Then the first new message of each kind is lost too.
  */
-export function lostAfter(change: Change): Story["play"] {
+export function lostAfter(change: ClusterChange): Story["play"] {
   return async (stage, first) => {
     const { cluster } = stage;
     const { leader, answers } = await collectAnswers(stage, first);

@@ -1,21 +1,21 @@
 /** The pairs: messages of every kind arrive late or again (`stale-…`), or are lost (`lost-…`), after a change of their receiver. */
 import { reelect } from "../leaders/second-reign";
 import type { Story } from "../story";
-import { compaction, deposal, growth, installation, overtaking, restart, type Change } from "./changes";
+import { compaction, deposal, growth, installation, overtaking, restart, type ClusterChange } from "./changes";
 import * as has from "./goals";
 import { lateAfter, lostAcross, lostSince, repeatedAfter } from "./goals";
 import { lostAfter } from "./lost-and-repeated";
 import { secondCampaign } from "./second-campaign";
 import { staleAfter } from "./stale";
 
-type Details = Omit<Story, "name" | "summary" | "play">;
+type StoryDetails = Omit<Story, "name" | "summary" | "play">;
 
-function stale(name: string, occasion: string, change: Change, details: Details): Story {
+function stale(name: string, occasion: string, change: ClusterChange, details: StoryDetails): Story {
   const summary = `delivered old messages after ${occasion}`;
   return { name: `stale-${name}`, summary, family: "old messages", play: staleAfter(change), ...details };
 }
 
-function lost(name: string, occasion: string, change: Change, details: Details): Story {
+function lost(name: string, occasion: string, change: ClusterChange, details: StoryDetails): Story {
   const summary = `lost messages after ${occasion}`;
   return { name: `lost-${name}`, summary, family: "lost messages", play: lostAfter(change), ...details };
 }

@@ -6,13 +6,13 @@ import { HEARTBEAT_MS, OFTEN, ROUND_TRIP_MS, type NodeId, type Stage } from "../
 const REPAIR_MS = 6 * HEARTBEAT_MS;
 
 /** A cluster in which one server is cut off and has fallen behind. */
-interface Gap {
+interface LaggingCluster {
   leader: NodeId;
   laggard: NodeId;
 }
 
 /** Lets one server fall behind. Usually that is the leader, which is left with entries that no other server has. */
-export async function openGap(stage: Stage, first: NodeId): Promise<Gap> {
+export async function openGap(stage: Stage, first: NodeId): Promise<LaggingCluster> {
   const { cluster, dice, workload } = stage;
   const laggard = stage.setting.subject !== "elections" && dice.chance(OFTEN) ? first : dice.pick(stage.except(first));
   const rest = dice.shuffle(stage.except(laggard));
@@ -33,7 +33,7 @@ interface Repairer {
 }
 
 /** Elects a leader that doesn't know how far behind the laggard is. The former leader gets its request for a vote late. */
-export async function electRepairer(stage: Stage, { leader: former, laggard }: Gap): Promise<Repairer> {
+export async function electRepairer(stage: Stage, { leader: former, laggard }: LaggingCluster): Promise<Repairer> {
   const { cluster, dice } = stage;
   const members = [...dice.shuffle(stage.except(former, laggard)), laggard];
   const unheard = cluster.hold({ from: members, to: former, part: "request" });

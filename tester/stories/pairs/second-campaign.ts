@@ -1,11 +1,11 @@
 /** The change in which a candidate's votes become stale, because it runs again. */
 import { isUnsolicited, SAVED_MS } from "../../engine/faults/steering";
 import type { Message } from "../../engine/net/message";
-import { closeWhenAnswered, type Change } from "./changes";
+import { closeWhenAnswered, type ClusterChange } from "./changes";
 import { ELECTION_MS, ROUND_TRIP_MS, type NodeId, type Stage } from "../kit";
 
 /** A follower runs for leader, gets no answer, and runs again. */
-export const secondCampaign: Change = async (stage, leader) => {
+export const secondCampaign: ClusterChange = async (stage, leader) => {
   const { cluster, dice } = stage;
   const [candidate, ...voters] = dice.shuffle(stage.except(leader));
   stage.split([candidate, ...voters]);

@@ -2,7 +2,7 @@
 import { groupBy } from "../../base/group-by";
 import type { Hold } from "../../engine/cluster/verbs";
 import type { Message } from "../../engine/net/message";
-import type { Change } from "./changes";
+import type { ClusterChange } from "./changes";
 import { kindOf, KindsSeen } from "./kinds";
 import { electRepairer, openGap, spread } from "./repair";
 import { HEARTBEAT_MS, ROUND_TRIP_MS, USUALLY, type NodeId, type Stage, type Story } from "../kit";
@@ -14,7 +14,7 @@ const REPEATED_MAX = 60;
 const ENTRY_CHARS_MIN = 8;
 
 /** Returns the story that delivers stale messages after this change. */
-export function staleAfter(change: Change): Story["play"] {
+export function staleAfter(change: ClusterChange): Story["play"] {
   return async (stage, first) => {
     const { leader, answers } = await collectAnswers(stage, first);
     const early = requestsOfPeers(stage);

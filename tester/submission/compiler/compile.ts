@@ -34,7 +34,7 @@ export type { Origin } from "../sources";
 export type { Role } from "../../engine/realm/entries";
 export type { Compiled } from "./problem";
 
-type Script = Pick<Program, "script" | "map" | "inspected" | "branches" | "probes">;
+type CompiledScript = Pick<Program, "script" | "map" | "inspected" | "branches" | "probes">;
 
 const API = "raftlab";
 const ENTRY = "raftlab-entry";
@@ -63,7 +63,7 @@ function scriptOf(
   service: ServiceInterface | undefined,
   shown: ReadonlySet<string>,
   isSecret: boolean,
-): Script {
+): CompiledScript {
   const { counted, probed, name, branches, probes } = instrument(withoutComments(modules), shown, isSecret);
   const notes = branches.map((_, number) => `var ${name}${number}=${name}From;`).join("");
   const before = `"use strict";{let ${name}=0;globalThis[Symbol.for("raftlab.load")]((${name}Over,${name}Ran,${name}From,${name}Probe) => {${isSecret ? HIDE_FUNCTIONS : ""}${notes}`;
@@ -73,7 +73,12 @@ function scriptOf(
 }
 
 /** Like {@link scriptOf}, but without instrumentation, so that a debugger stops only in the student's own code. */
-function uncountedScriptOf(modules: string, map: string, replica: ReplicaClass, service?: ServiceInterface): Script {
+function uncountedScriptOf(
+  modules: string,
+  map: string,
+  replica: ReplicaClass,
+  service?: ServiceInterface,
+): CompiledScript {
   const before = `"use strict";globalThis[Symbol.for("raftlab.load")](() => {`;
   const after = `return submission;},${JSON.stringify(replica)},Object,${JSON.stringify(service)});`;
   return { script: before + nodeCodeFor(modules) + modules + after, map };

@@ -1,14 +1,14 @@
 /** Detects which skeleton a submission was written for, and which lab parts the kit can test with it. */
 import { posix } from "node:path";
 import type { RoleInterface } from "../../engine/realm/entries";
-import type { GoProgram, Part } from "../../engine/realm/go/program";
+import type { GoProgram, GoFeature } from "../../engine/realm/go/program";
 import type { CourseEdition, TestNeeds } from "../language";
 import type { SubmittedFile } from "../taken";
 import { gapOfExtension } from "./gaps";
 import { codeOf } from "./header";
 import { isCourseFile, KV_FOLDER, RAFT_FOLDERS, SERVICE_FOLDERS } from "./packages";
 import type { GoService } from "./service-table";
-import { asksToInstall, takesSnapshots, type Clues, type Skeleton } from "./skeletons/skeleton";
+import { asksToInstall, takesSnapshots, type SkeletonClues, type Skeleton } from "./skeletons/skeleton";
 import { SKELETONS } from "./skeletons/skeletons";
 import { exportedIn, missingNames, unknownSkeleton } from "./unknown-skeleton";
 
@@ -16,7 +16,7 @@ import { exportedIn, missingNames, unknownSkeleton } from "./unknown-skeleton";
 export type GoTarget = "raft" | "kv" | GoService;
 
 /** Each completes the sentence "The skeleton has no …". */
-const PARTS: Readonly<Record<Part, string>> = {
+const PARTS: Readonly<Record<GoFeature, string>> = {
   persistence: "persister",
   snapshots: "Snapshot method",
   store: "package kvraft",
@@ -34,7 +34,7 @@ export function raftFolderIn(files: readonly SubmittedFile[]): string {
   return usual ?? rafts[0] ?? posix.join(posix.dirname(service ?? older ?? ""), RAFT_FOLDERS[older ? 1 : 0]);
 }
 
-export function cluesIn(files: readonly SubmittedFile[]): Clues {
+export function cluesIn(files: readonly SubmittedFile[]): SkeletonClues {
   const folder = raftFolderIn(files);
   const own = files.filter((file) => file.name.endsWith(".go") && !isCourseFile(file));
   const raft = own.filter(({ name }) => posix.dirname(name) === folder);
@@ -53,7 +53,7 @@ export function skeletonOf(files: readonly SubmittedFile[]): Skeleton {
 }
 
 /** A Raft that has the interface for snapshots can be tested with them, whatever its skeleton. */
-function closestSkeleton(clues: Clues): Skeleton {
+function closestSkeleton(clues: SkeletonClues): Skeleton {
   const closest = SKELETONS.find((each) => each.fits(clues))!;
   const skeleton = asksToInstall(clues) ? { ...closest, installsAtOnce: false } : closest;
   const hasMore = takesSnapshots(clues) && skeleton.persister !== undefined;
@@ -70,7 +70,7 @@ function gapInParts(
   role: string,
   tests: readonly TestNeeds[],
 ): string | undefined {
-  const needs: [Part, boolean][] = [
+  const needs: [GoFeature, boolean][] = [
     ["services", role !== "raft" && role !== "kv"],
     ["store", role === "kv"],
     ["store-snapshots", role === "kv" && tests.some(({ maxRaftState = -1 }) => maxRaftState >= 0)],
@@ -109,7 +109,7 @@ export function targetOf(
   return name === "raft" ? { target: name } : storeOf(skeleton, clues);
 }
 
-function storeOf({ allows }: Skeleton, clues: Clues): { target: GoTarget } | { gap: string } {
+function storeOf({ allows }: Skeleton, clues: SkeletonClues): { target: GoTarget } | { gap: string } {
   const gap = "This store has no Raft, which its course allows, so there is no grade. Lend it one with --replica.";
   return allows.includes("store-without-raft") && exportedIn(clues).length === 0 ? { gap } : { target: "kv" };
 }

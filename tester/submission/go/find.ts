@@ -4,7 +4,7 @@ import { basename, join, resolve, sep } from "node:path";
 import { isDraft } from "../file-name";
 import { FolderTree } from "../folder-tree";
 import { textAt } from "../source-text";
-import { byName, Refusal, type Item, type Path, type Tree } from "../tree";
+import { byName, Refusal, type TreeItem, type Path, type Tree } from "../tree";
 import { isSourceName, mayBeIncluded } from "./constraints";
 import { headerOf } from "./header";
 import { GO_MOD } from "./module";
@@ -32,23 +32,23 @@ export interface GoPlace {
 }
 
 /** Caches the folder listings of a tree. */
-export class Folders {
-  private readonly listed = new Map<string, Item[]>();
+export class FolderListings {
+  private readonly listed = new Map<string, TreeItem[]>();
 
   constructor(readonly tree: Tree) {}
 
-  items(folder: Path): Item[] {
+  items(folder: Path): TreeItem[] {
     const key = folder.join("/");
     if (!this.listed.has(key)) this.listed.set(key, this.list(folder));
     return this.listed.get(key)!;
   }
 
-  has(folder: Path, name: string, kind: Item["kind"] = "file"): boolean {
+  has(folder: Path, name: string, kind: TreeItem["kind"] = "file"): boolean {
     return this.items(folder).some((item) => item.name === name && item.kind === kind);
   }
 
   /** Treats a folder with too many entries as empty: it holds logs or data, not a package. */
-  private list(folder: Path): Item[] {
+  private list(folder: Path): TreeItem[] {
     try {
       return this.tree.list(folder, NAMES_MAX).sort(byName);
     } catch (error) {
@@ -59,8 +59,8 @@ export class Folders {
 }
 
 /** Returns the folders that may contain a package, in breadth-first order from `top`. */
-function foldersBelow(folders: Folders, top: Path): Path[] {
-  const isLikely = ({ name }: Item): number => Number(name === "src" || RAFT_FOLDERS.includes(name));
+function foldersBelow(folders: FolderListings, top: Path): Path[] {
+  const isLikely = ({ name }: TreeItem): number => Number(name === "src" || RAFT_FOLDERS.includes(name));
   const queue = [top];
   // The queue grows during the loop.
   for (const folder of queue) {
@@ -75,14 +75,14 @@ function foldersBelow(folders: Folders, top: Path): Path[] {
   return queue;
 }
 
-function rootOf(folders: Folders, top: Path, raft: Path): Path {
+function rootOf(folders: FolderListings, top: Path, raft: Path): Path {
   for (let length = raft.length; length >= top.length; length--)
     if (folders.has(raft.slice(0, length), GO_MOD)) return raft.slice(0, length);
   return raft.length > top.length && RAFT_FOLDERS.includes(raft.at(-1)!) ? raft.slice(0, -1) : raft;
 }
 
 /** Scores a candidate folder, most important criterion first. The last one prefers more code, as a sign of more progress. */
-function meritsOf(folders: Folders, top: Path, raft: Path): number[] {
+function meritsOf(folders: FolderListings, top: Path, raft: Path): number[] {
   const sources = folders.items(raft).filter(({ name, kind }) => kind === "file" && isSourceName(name));
   const main = textAt(folders.tree, [...raft, RAFT_FILE]);
   const [steps, root] = [raft.slice(top.length), rootOf(folders, top, raft)];
@@ -104,7 +104,7 @@ function meritsOf(folders: Folders, top: Path, raft: Path): number[] {
 
 /** Returns the location of the raft.go that is most likely the real one, if any. */
 export function findGo(tree: Tree, top: Path): GoPlace | undefined {
-  const folders = new Folders(tree);
+  const folders = new FolderListings(tree);
   const all = foldersBelow(folders, top);
   const found = all.filter((folder) => folders.has(folder, RAFT_FILE));
   if (found.length === 0) return withoutRaft(folders, top, all);
@@ -114,7 +114,7 @@ export function findGo(tree: Tree, top: Path): GoPlace | undefined {
 }
 
 /** Finds the store in a repository that has one source tree for each assignment. Of several, the last is the newest. */
-function storeElsewhere(folders: Folders, top: Path, raft: Path, all: readonly Path[]): Path | undefined {
+function storeElsewhere(folders: FolderListings, top: Path, raft: Path, all: readonly Path[]): Path | undefined {
   if (raft.at(-1) !== RAFT_FOLDERS[1] || folders.has(raft.slice(0, -1), KV_FOLDER, "folder")) return undefined;
   const isStore = (folder: Path): boolean => folder.at(-1) === KV_FOLDER && folders.has(folder, "server.go");
   return all
@@ -123,7 +123,7 @@ function storeElsewhere(folders: Folders, top: Path, raft: Path, all: readonly P
 }
 
 /** Locates a submission that has services but no Raft. The course's first lab needs none, and an instructor may supply one. */
-function withoutRaft(folders: Folders, top: Path, all: readonly Path[]): GoPlace | undefined {
+function withoutRaft(folders: FolderListings, top: Path, all: readonly Path[]): GoPlace | undefined {
   const packages = all.slice(1).filter((folder) => folders.items(folder).some(({ name }) => isSourceName(name)));
   const newer = packages.find((folder) => SERVICE_FOLDERS.includes(folder.at(-1)!));
   const service = newer ?? packages.find((folder) => folder.at(-1) === KV_FOLDER);
@@ -133,7 +133,7 @@ function withoutRaft(folders: Folders, top: Path, all: readonly Path[]): GoPlace
   return { root: rootOf(folders, top, parent), raft, others: [], lacksRaft: true };
 }
 
-function bestOf(folders: Folders, top: Path, found: readonly Path[]): Path {
+function bestOf(folders: FolderListings, top: Path, found: readonly Path[]): Path {
   const ranked = found.map((folder) => ({ folder, merits: meritsOf(folders, top, folder) }));
   ranked.sort((a, b) => b.merits.map((merit, i) => merit - a.merits[i]).find((lead) => lead !== 0) ?? 0);
   return ranked[0].folder;
@@ -145,7 +145,8 @@ function bestOf(folders: Folders, top: Path, found: readonly Path[]): Path {
  */
 export function moduleAround(folder: string): string | undefined {
   const service = SERVICE_FOLDERS.find((name) => resolve(folder).split(sep).join("/").endsWith(`/${name}`));
-  const isPackage = (): boolean => new Folders(new FolderTree(folder)).items([]).some(({ name }) => isSourceName(name));
+  const isPackage = (): boolean =>
+    new FolderListings(new FolderTree(folder)).items([]).some(({ name }) => isSourceName(name));
   if (service !== undefined && isPackage()) return join(folder, ...service.split("/").map(() => ".."));
   const parent = join(folder, "..");
   const isInModule = [GO_MOD, "labrpc"].some((name) => existsSync(join(parent, name)));

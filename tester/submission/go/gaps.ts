@@ -43,7 +43,7 @@ export function gapOfExtension(files: readonly SubmittedFile[], { classes }: GoS
 }
 
 /** A name that the compiler reports as undefined. A member is written `Type.Member`. */
-export interface Missing {
+export interface UndefinedName {
   /** The last element of the package's path, or the name of the file's own package. */
   pkg: string;
   name: string;
@@ -54,9 +54,9 @@ const NO_MEMBER = /\(type \*?(?:"?[\w/]*?(\w+)"?\.)?(\w+) has no (?:field or )?m
 const NO_FIELD = /^unknown field (\w+) in struct literal of type (?:"?[\w/]*?(\w+)"?\.)?(\w+)/;
 
 /** Returns the name that a compiler error in this file reports as missing, if any. */
-export function missingIn(error: string, source: string): Missing | undefined {
+export function missingIn(error: string, source: string): UndefinedName | undefined {
   const header = headerOf(source);
-  const named = (alias: string | undefined, name: string): Missing => {
+  const named = (alias: string | undefined, name: string): UndefinedName => {
     const path = header.imports.find((each) => each.alias === alias)?.path;
     return { pkg: path === undefined ? (alias ?? header.package) : posix.basename(path), name };
   };

@@ -6,7 +6,7 @@ import { noteEditions, noteOwnReplicas } from "../../grade/class/language-notes"
 import { candidateOf } from "../../grade/intake/candidates";
 import { stage } from "../../grade/intake/staging";
 import { noListener } from "../../grade/listener";
-import type { Plan } from "../../grade/plan";
+import type { GradingPlan } from "../../grade/plan";
 import { asLent, isLent } from "../lent";
 import { filesIn } from "../sources";
 import { gapAmong } from "./build/blame";
@@ -32,7 +32,7 @@ function written(files: Record<string, string>): string {
   return folder;
 }
 
-const lentReplicaOf = (path: string) => replicaFrom(path, { labs: [{ lab: "4b" }] } as unknown as Plan);
+const lentReplicaOf = (path: string) => replicaFrom(path, { labs: [{ lab: "4b" }] } as unknown as GradingPlan);
 
 function candidate(files: Record<string, string>, lender = written(LENDER)) {
   return candidateOf("ada", written(files), mkdtempSync(join(root, "out-")), undefined, lentReplicaOf(lender));

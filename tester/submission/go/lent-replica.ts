@@ -10,7 +10,7 @@ import { FILE_BYTES_MAX } from "../source-text";
 import type { SubmittedFile } from "../taken";
 import { byName, Refusal, type Tree } from "../tree";
 import { familyOf, raftFolderIn, skeletonOf } from "./edition";
-import { Folders, RAFT_FILE } from "./find";
+import { FolderListings, RAFT_FILE } from "./find";
 import { headerOf } from "./header";
 import { API_FOLDER, importedBy, isCourseFile } from "./packages";
 import { takeGo } from "./take";
@@ -35,7 +35,7 @@ export function lentReplicaAt(path: string): LentReplica | undefined {
 
 /** Reads the package with the same rules as a submission, which excludes the course's tests. */
 function packageIn(tree: Tree, path: string): SubmittedFile[] {
-  if (!new Folders(tree).has([], RAFT_FILE))
+  if (!new FolderListings(tree).has([], RAFT_FILE))
     throw new UsageError(
       `--replica needs a file or a folder that contains ${RAFT_FILE}, but ${path} has no ${RAFT_FILE}.`,
     );

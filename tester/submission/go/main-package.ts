@@ -2,7 +2,7 @@
 import type { SubmittedFile } from "../taken";
 import { ADDED } from "./course-files";
 import { codeOf } from "./header";
-import type { Outline } from "./outline";
+import type { GoOutline } from "./outline";
 import type { GoClass, GoService } from "./service-table";
 import type { Skeleton } from "./skeletons/skeleton";
 
@@ -21,10 +21,10 @@ function mainFile(imports: readonly string[], init: string, more = ""): Submitte
 }
 
 /** The submission's folders, keyed by the names under which the main file imports them. */
-type Folders = Readonly<Record<string, string | undefined>>;
+type ImportedFolders = Readonly<Record<string, string | undefined>>;
 
 /** Builds the main file for Lab 2 or 3. `server` is an expression that creates a server from `boot`. */
-function serverFile(skeleton: Skeleton, folders: Folders, server: string, statement: string): SubmittedFile {
+function serverFile(skeleton: Skeleton, folders: ImportedFolders, server: string, statement: string): SubmittedFile {
   const own = Object.entries(folders).flatMap(([alias, folder]) => (folder ? `${alias} "submission/${folder}"` : []));
   const { make, start, message, index } = skeleton.names;
   const init = `_, _, _ = raft.${make}, labrpc.Ends, codec.Encode
@@ -37,7 +37,7 @@ ${statement}`;
 }
 
 /** Returns the main file of Lab 2, given the files of the Raft package. */
-export function raftFile(skeleton: Skeleton, folders: Folders, raft: readonly Outline[]): SubmittedFile {
+export function raftFile(skeleton: Skeleton, folders: ImportedFolders, raft: readonly GoOutline[]): SubmittedFile {
   const { make } = skeleton.names;
   const isVariadic = raft.some(({ functions }) => functions.some((each) => each.name === make && each.isVariadic));
   const own = isVariadic ? `realm.Variadic(raft.${make})` : `raft.${make}`;
@@ -49,7 +49,7 @@ export function raftFile(skeleton: Skeleton, folders: Folders, raft: readonly Ou
 }
 
 /** Returns the main file of Lab 3. */
-export function storeFile(skeleton: Skeleton, folders: Folders): SubmittedFile {
+export function storeFile(skeleton: Skeleton, folders: ImportedFolders): SubmittedFile {
   const server = "realm.KVServer(kvraft.StartKVServer(boot.Peers, boot.Me, disk.RaftlabPersister(), boot.Limit))";
   const clerk = "realm.NewClerk = func(ends []*labrpc.ClientEnd) realm.Clerk { return kvraft.MakeClerk(ends) }";
   return serverFile(skeleton, folders, server, clerk);
@@ -60,7 +60,7 @@ function pairsOf(names: Readonly<Record<string, string>>): string {
   return `labrpc.Pairs{${pairs.join(", ")}}`;
 }
 
-function classFile(name: string, each: GoClass, { declares }: Submitted): SubmittedFile {
+function classFile(name: string, each: GoClass, { declares }: SubmittedCode): SubmittedFile {
   const file = `${name}-${ADDED}`;
   if ("source" in each) return { name: file, text: HEAD + each.source };
   const constructor = each.constructors.find((one) => declares(each.package, one)) ?? each.constructors.at(-1);
@@ -70,7 +70,7 @@ function classFile(name: string, each: GoClass, { declares }: Submitted): Submit
   };
 }
 
-interface Submitted {
+interface SubmittedCode {
   /** Whether the submission's package in a folder declares a name. */
   declares: (folder: string, name: string) => boolean;
   /** Whether the submission's edition of the course runs all servers in one process. */
@@ -78,7 +78,10 @@ interface Submitted {
 }
 
 /** Returns the files of package main, which create the service's servers and clients with the submission's constructors. */
-export function serviceFiles({ classes, receiver, methods, fields }: GoService, submitted: Submitted): SubmittedFile[] {
+export function serviceFiles(
+  { classes, receiver, methods, fields }: GoService,
+  submitted: SubmittedCode,
+): SubmittedFile[] {
   const constructors = Object.keys(classes).map((name) => `{Class: "${name}", Function: new${name}}`);
   const init = `labrpc.Names.Receiver = ${JSON.stringify(receiver)}
 labrpc.Names.Methods, labrpc.Names.Fields = ${pairsOf(methods)}, ${pairsOf(fields)}

@@ -7,7 +7,7 @@ export interface Mention {
 }
 
 /** One Go file. Its text has no byte order mark. A file of the course's tester has only the student's additions. */
-export interface Outline extends SubmittedFile {
+export interface GoOutline extends SubmittedFile {
   /** The name in the package clause, or "" if there is none. */
   package: string;
   imports: Mention[];
@@ -21,11 +21,11 @@ export interface Outline extends SubmittedFile {
   functions: { name: string; isVariadic: boolean; request: string }[];
 }
 
-export function declares(files: readonly Outline[], name: string): boolean {
+export function declares(files: readonly GoOutline[], name: string): boolean {
   return files.some(({ declared }) => declared.includes(name));
 }
 
 /** Whether a file declares a Persister with the course's fields, which the build can connect to the simulated disk. */
-export function hasCourseFields({ fields }: Outline): boolean {
+export function hasCourseFields({ fields }: GoOutline): boolean {
   return fields.includes("Persister.raftstate") && fields.includes("Persister.snapshot");
 }

@@ -1,7 +1,7 @@
 /** Locates a Go submission, and tells the student which raft.go counts. */
 import { few } from "../../base/text/few";
 import { showName } from "../file-name";
-import type { Place } from "../taken";
+import type { SourceLocation } from "../taken";
 import { Refusal, type Path, type Tree } from "../tree";
 import { findGo, RAFT_FILE, type GoPlace } from "./find";
 import { takeGo } from "./take";
@@ -9,7 +9,7 @@ import { takeGo } from "./take";
 /** The maximum number of ignored files that a note names. */
 const NAMED_MAX = 3;
 
-export function placeOfGo(tree: Tree): Place | undefined {
+export function placeOfGo(tree: Tree): SourceLocation | undefined {
   const place = findGo(tree, []);
   if (place === undefined || place.lacksRaft) return place && { folder: place.root, notes: [] };
   const ignored = ignoredIn(tree, place).map((name) => showName(name));

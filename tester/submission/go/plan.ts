@@ -10,7 +10,7 @@ import { glueOf } from "./glue";
 import { headerOf } from "./header";
 import { COURSE_PREFIX, raftFile, serviceFiles, storeFile } from "./main-package";
 import { foldersFor, GO_MOD, languageIn } from "./module";
-import { declares, hasCourseFields, type Mention, type Outline } from "./outline";
+import { declares, hasCourseFields, type Mention, type GoOutline } from "./outline";
 import {
   API_FOLDER,
   GIVEN_FILES,
@@ -50,7 +50,7 @@ export interface GoPlan {
   language: number | undefined;
   isService: boolean;
   /** The submission's Go files that are in the packages. */
-  sources: Outline[];
+  sources: GoOutline[];
   /** The submission's other files that the build uses: go.mod and the embedded files. */
   data: SubmittedFile[];
   problems: Problem[];
@@ -79,7 +79,7 @@ const REFUSED = /^\/\/go:(linkname|wasmimport|wasmexport|cgo_)/;
 const READS = ["ReadRaftState", "ReadSnapshot", "RaftStateSize", "SnapshotSize"];
 
 /** Whether a file is a persister that can't be connected to the simulated disk. The kit's persister replaces it. */
-function isReplaced(file: Outline): boolean {
+function isReplaced(file: GoOutline): boolean {
   const isPersister = declares([file], "Persister") || posix.basename(posix.dirname(file.name)) === TESTER_FOLDER;
   return posix.basename(file.name) === PERSISTER_FILE && isPersister && !hasCourseFields(file);
 }
@@ -93,7 +93,7 @@ class Planner {
 
   constructor(
     private readonly files: readonly SubmittedFile[],
-    private readonly sources: readonly Outline[],
+    private readonly sources: readonly GoOutline[],
     isService: boolean,
     private readonly world: GoWorld,
   ) {
@@ -140,7 +140,7 @@ class Planner {
     return persister && (persister.folder === undefined ? this.raft : this.besideRaft(persister.folder));
   }
 
-  private filesIn(folder: string): Outline[] {
+  private filesIn(folder: string): GoOutline[] {
     return this.sources.filter((file) => posix.dirname(file.name) === folder && !isReplaced(file));
   }
 
@@ -157,7 +157,7 @@ class Planner {
   }
 
   addService(table: GoService): void {
-    const filesIn = (folder: string): Outline[] => this.filesIn(this.besideRaft(folder));
+    const filesIn = (folder: string): GoOutline[] => this.filesIn(this.besideRaft(folder));
     const named = this.world.holdsToSkeleton ? withOwnMethods(table, filesIn) : table;
     if (typeof named === "string") return void (this.plan.gap ??= named);
     const submitted = {
@@ -257,7 +257,7 @@ class Planner {
     return [{ ...this.course.persister(into, /\breturn clone\(/.test(own.text)), replaces }];
   }
 
-  private submitted({ name, text, directives, imports }: Outline): PlannedFile {
+  private submitted({ name, text, directives, imports }: GoOutline): PlannedFile {
     for (const { text: directive, line } of directives.filter((each) => REFUSED.test(each.text)))
       this.plan.problems.push({ file: name, line, text: `uses ${directive}, which isn't allowed in a submission` });
     const paths = imports.map((each): [string, string] => [each.text, this.resolved(name, each)]);
@@ -305,7 +305,7 @@ class Planner {
 /** @param sources the outlines of the Go files among `files` */
 export function planOf(
   files: readonly SubmittedFile[],
-  sources: readonly Outline[],
+  sources: readonly GoOutline[],
   target: GoTarget,
   world: GoWorld,
 ): GoPlan {

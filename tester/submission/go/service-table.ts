@@ -1,5 +1,5 @@
 /** Describes a lab's service in Go: its packages, constructors and RPC names. Each lab supplies its own table. */
-import type { Outline } from "./outline";
+import type { GoOutline } from "./outline";
 
 /** A class that the submission implements. It is created by the first of `constructors` that its package declares. */
 interface Constructed {
@@ -9,7 +9,7 @@ interface Constructed {
 }
 
 /** A class that the lab provides, such as a client that wraps the submission's clerk. */
-interface Written {
+interface ProvidedClass {
   /**
    * A Go file without a package clause. It declares a function `new<ClassName>`, and imports the submission's packages by
    * paths such as `course/kvsrv1`. All files of one table share a package.
@@ -24,7 +24,7 @@ interface Written {
  * ints (its number and `maxraftstate`). It returns its RPC receivers, including its Raft. A client's constructor has no
  * parameters. It returns a value with a method for each operation, whose arguments and results are passed as JSON.
  */
-export type GoClass = Constructed | Written;
+export type GoClass = Constructed | ProvidedClass;
 
 /** Maps one service to its names in Go. */
 export interface GoService {
@@ -44,7 +44,10 @@ export interface GoService {
 }
 
 /** Returns the table with the submission's own names for its steps, or what the kit lacks, to complete "raftlab …". */
-export function withOwnMethods(table: GoService, filesIn: (folder: string) => readonly Outline[]): GoService | string {
+export function withOwnMethods(
+  table: GoService,
+  filesIn: (folder: string) => readonly GoOutline[],
+): GoService | string {
   if (table.steps === undefined) return table;
   const files = filesIn(table.steps.package);
   const handlers = files.flatMap(({ functions }) => functions).filter(({ request }) => request !== "");

@@ -3,10 +3,10 @@ import { posix } from "node:path";
 import { isPortable, showName } from "../file-name";
 import { bytesIn, FILE_BYTES_MAX, sourceText } from "../source-text";
 import { FILES_MAX, TOTAL_BYTES_MAX, type SubmittedFile, type Taken } from "../taken";
-import { byName, Refusal, Unreadable, type Item, type Path, type Tree } from "../tree";
+import { byName, Refusal, Unreadable, type TreeItem, type Path, type Tree } from "../tree";
 import { isSourceName, mayBeIncluded } from "./constraints";
 import { embedPatternsIn, isEmbedded } from "./embeds";
-import { Folders, RAFT_FILE, type GoPlace } from "./find";
+import { FolderListings, RAFT_FILE, type GoPlace } from "./find";
 import { isCoursePackage } from "./gaps";
 import { headerOf } from "./header";
 import { foldersFor, GO_MOD } from "./module";
@@ -46,7 +46,7 @@ class GoFileSelector {
   private isNeeded = true;
 
   constructor(
-    private readonly folders: Folders,
+    private readonly folders: FolderListings,
     private readonly place: GoPlace,
   ) {}
 
@@ -97,7 +97,7 @@ class GoFileSelector {
   }
 
   /** Lists a folder, given its path from the root. */
-  private items(folder: Path): Item[] {
+  private items(folder: Path): TreeItem[] {
     return this.folders.items([...this.place.root, ...folder]);
   }
 
@@ -167,7 +167,7 @@ class GoFileSelector {
   }
 
   /** Reads a source file. An unreadable file rejects the submission only if Raft needs it, so that Lab 3 can't block Lab 2. */
-  private read(path: Path, kind: Item["kind"]): string | undefined {
+  private read(path: Path, kind: TreeItem["kind"]): string | undefined {
     try {
       if (kind === "link") throw new Unreadable("a link, and links are not followed");
       return sourceText(this.folders.tree.read([...this.place.root, ...path], FILE_BYTES_MAX));
@@ -185,5 +185,5 @@ class GoFileSelector {
 
 /** Returns the submission's files, named relative to the root. @throws Refusal if nothing can be graded */
 export function takeGo(tree: Tree, place: GoPlace): Taken {
-  return new GoFileSelector(new Folders(tree), place).all();
+  return new GoFileSelector(new FolderListings(tree), place).all();
 }

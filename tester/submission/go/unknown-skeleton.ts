@@ -1,19 +1,19 @@
 /** Detects code that may have been written for a skeleton that the kit doesn't know. It gets no grade, rather than a zero. */
 import { few } from "../../base/text/few";
-import { wordsOfStruct, type Clues, type Skeleton } from "./skeletons/skeleton";
+import { wordsOfStruct, type SkeletonClues, type Skeleton } from "./skeletons/skeleton";
 
 /** The maximum number of functions that a message names. */
 const NAMED_MAX = 10;
 
 /** Returns the Raft package's exported functions, and then its exported methods. A package without any has no skeleton at all. */
-export function exportedIn({ raft }: Clues): string[] {
+export function exportedIn({ raft }: SkeletonClues): string[] {
   const named = (pattern: RegExp): string[] => [...raft.matchAll(pattern)].map(([, name]) => name);
   const withoutPersister = /\bfunc\s*\((?![^()]*Persister\))[^()]*\)\s*([A-Z]\w*)\s*\(/g;
   return [...new Set([...named(/\bfunc\s+(?!MakePersister)([A-Z]\w*)/g), ...named(withoutPersister)])];
 }
 
 /** Returns the skeleton's names that the submission lacks. */
-export function missingNames({ names, rpc = "labrpc" }: Skeleton, clues: Clues): string[] {
+export function missingNames({ names, rpc = "labrpc" }: Skeleton, clues: SkeletonClues): string[] {
   if (exportedIn(clues).length === 0) return [];
   const { make, start, message, index } = names;
   const has = (pattern: string): boolean => new RegExp(pattern).test(clues.all);
@@ -33,7 +33,7 @@ export function missingNames({ names, rpc = "labrpc" }: Skeleton, clues: Clues):
 }
 
 /** @param difference how the submission differs from the closest skeleton, as a clause */
-export function unknownSkeleton({ title, names }: Skeleton, clues: Clues, difference: string): string {
+export function unknownSkeleton({ title, names }: Skeleton, clues: SkeletonClues, difference: string): string {
   return (
     `raftlab doesn't know this code's skeleton, so there is no grade. Its Raft has ${few(exportedIn(clues), NAMED_MAX, "more").join(", ")}. ` +
     `The closest skeleton is that of ${title}, with ${names.make}, ${names.start}, GetState and ${names.message}, but ${difference}. ` +

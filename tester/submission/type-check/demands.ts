@@ -3,14 +3,14 @@ import { clientsOf, serversOf, type ReplicaClass, type RoleInterface } from "../
 import { REPLICA_METHODS } from "../../engine/trace/replica-methods";
 
 /** A required class. `type` names its type in required-classes.ts or in {@link interfacesSource}. */
-export interface RequiredClass {
+export interface DemandedClass {
   file: string;
   className: string;
   type: string;
 }
 
 /** `newType` names the type of the constructor. */
-export interface RequiredExport extends RequiredClass {
+export interface RequiredExport extends DemandedClass {
   newType: string;
 }
 

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import * as ts from "typescript";
 import { Sources } from "../sources";
 import { entriesOf, presentPart, type ReplicaClass, type RoleInterface } from "../../engine/realm/entries";
-import { demandsOf, interfacesSource, type RequiredClass, type RequiredExport } from "./demands";
+import { demandsOf, interfacesSource, type DemandedClass, type RequiredExport } from "./demands";
 import { mayNeedExactJson, useExactJson } from "./exact-json";
 import { LIB_FILES } from "./lib";
 import type { Problem } from "../compiler/problem";
@@ -86,7 +86,7 @@ class Contract {
     this.checkMembers(symbol, instance, demanded);
   }
 
-  private checkMembers(owner: ts.Symbol, instance: ts.Type, demanded: RequiredClass): void {
+  private checkMembers(owner: ts.Symbol, instance: ts.Type, demanded: DemandedClass): void {
     const { file, className, type } = demanded;
     if (type === "Replica") this.checkProtocol(owner, instance, file);
     for (const wanted of this.demanded.get(type)!.getProperties()) {
@@ -115,7 +115,7 @@ class Contract {
     );
   }
 
-  private checkMember(found: ts.Symbol, wanted: ts.Symbol, { file, className }: RequiredClass): void {
+  private checkMember(found: ts.Symbol, wanted: ts.Symbol, { file, className }: DemandedClass): void {
     const member = `${className}.${found.name}`;
     const declaration = found.valueDeclaration;
     const modifiers = declaration === undefined ? 0 : ts.getCombinedModifierFlags(declaration);

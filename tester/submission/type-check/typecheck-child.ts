@@ -12,9 +12,9 @@ import { checksumFromArg, withVerifiedFiles } from "../compiler/checksum";
 import { checkUncached, typecheck, type TypeErrors } from "./typecheck";
 
 /** The result of the type check, or the error with which the compiler crashed on the submission. */
-export type Checked = TypeErrors | { broken: string };
+export type TypecheckReply = TypeErrors | { broken: string };
 
-export interface CheckRequest {
+export interface TypecheckRequest {
   role: RoleInterface;
   protocol: ProtocolInterface;
   folder: string;
@@ -25,7 +25,7 @@ function isKitError(error: Error): boolean {
   return "code" in error;
 }
 
-function check(store: string, { role, protocol: { replica }, folder }: CheckRequest): Checked {
+function check(store: string, { role, protocol: { replica }, folder }: TypecheckRequest): TypecheckReply {
   try {
     return store === "kept" ? typecheck(folder, role, replica) : checkUncached(folder, role, replica);
   } catch (error) {
@@ -46,7 +46,7 @@ function print(answer: object): void {
 }
 
 function checkOnce([store, role, protocol, checksum, folder]: readonly string[]): void {
-  const request = (): CheckRequest => ({
+  const request = (): TypecheckRequest => ({
     role: JSON.parse(role) as RoleInterface,
     protocol: JSON.parse(protocol) as ProtocolInterface,
     folder,
@@ -57,5 +57,5 @@ function checkOnce([store, role, protocol, checksum, folder]: readonly string[])
 
 endIfOrphaned();
 if (process.argv[2] === "serve")
-  createInterface(process.stdin).on("line", (text) => print(check("kept", JSON.parse(text) as CheckRequest)));
+  createInterface(process.stdin).on("line", (text) => print(check("kept", JSON.parse(text) as TypecheckRequest)));
 else checkOnce(process.argv.slice(2));

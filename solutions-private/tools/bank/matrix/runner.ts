@@ -3,7 +3,7 @@ import type { Program } from "../../../../tester/engine/realm/program";
 import type { RunOutcome } from "../../../../tester/run/outcome";
 import { hasOpenGoal } from "../../../../tester/run/order/schedule";
 import { RUN_CPU_LIMIT_MS } from "../../../../tester/run/limits";
-import type { Ending } from "../../../../tester/run/child/child-runner";
+import type { ChildEnding } from "../../../../tester/run/child/child-runner";
 import { WarmChild } from "../warm-child";
 import { nameOfCell, type Cell, type FirstKill } from "./cell";
 import type { PlannedRun } from "./part";
@@ -83,7 +83,7 @@ function cellFor({ lab, scenario }: PlannedRun, cells: Map<string, Cell>): Cell 
 }
 
 /** @param isLawDisabled if true, internal errors are ignored, since a run that continues past a violation may crash the tester */
-function endOf(ending: Ending, isLawDisabled: boolean): RunEnd {
+function endOf(ending: ChildEnding, isLawDisabled: boolean): RunEnd {
   if (ending.kind === "reply") return endOfOutcome(ending.reply.outcome);
   if (ending.kind === "fault") return isLawDisabled ? { cpuMs: 0 } : { cpuMs: 0, law: FAULT, what: ending.text };
   if (ending.kind === "unloadable") return { cpuMs: 0, law: "submission", what: ending.text };

@@ -7,7 +7,7 @@ import type { Bootable } from "../../../../tester/engine/realm/mailbox";
 import { Randomness } from "../../../../tester/engine/sim/random";
 import { printEdits } from "../../../../tester/engine/trace/edit";
 import { continuationAuditOf } from "../../../../tester/run/audit/place";
-import { bestHost, plannedFor, type Planned } from "../../../../tester/run/audit/plan";
+import { bestHost, plannedFor, type PlannedAudit } from "../../../../tester/run/audit/plan";
 import { Playthrough } from "../../../../tester/run/playthrough";
 import type { Story } from "../../../../tester/stories/story";
 
@@ -19,7 +19,7 @@ export interface StoryTrial {
 }
 
 /** Returns the audits of a story in a lab part. A story that only walks draw gets the two usual endings. */
-function auditsOf(story: Story, lab: string): Planned[] {
+function auditsOf(story: Story, lab: string): PlannedAudit[] {
   const { subject } = settingOf(scenariosOf(lab)[0]);
   const isDrawn = story.walks?.[subject] !== undefined || story.keepsFaults === true;
   return plannedFor(

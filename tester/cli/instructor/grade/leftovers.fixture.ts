@@ -19,7 +19,7 @@ import { toyRaft } from "../../../run/toy.fixture";
 import { badSubmission } from "../../../run/bad-submissions.fixture";
 
 /** How a killed command exited. */
-export interface Ended {
+export interface KilledCommand {
   code: number | null;
   signal: NodeJS.Signals | null;
   /** The time from the signal to the exit. */
@@ -79,13 +79,13 @@ export class EndedGradings {
     afterMs: number,
     args: string[],
     { happen, env }: KillOptions = {},
-  ): Promise<Ended> {
+  ): Promise<KilledCommand> {
     const child = spawn(process.execPath, [join(kitRoot(), builtPath("cli.js")), ...args], {
       cwd: this.folder,
       env: { ...process.env, ...env },
       stdio: "ignore",
     });
-    const ended = new Promise<Pick<Ended, "code" | "signal">>((resolve) =>
+    const ended = new Promise<Pick<KilledCommand, "code" | "signal">>((resolve) =>
       child.once("exit", (code, by) => resolve({ code, signal: by })),
     );
     await Promise.race([ended, pause(afterMs)]);

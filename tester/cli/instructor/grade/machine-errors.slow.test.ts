@@ -17,7 +17,7 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { kitRoot } from "../../../base/kit-root";
-import { Folders, toyRaft } from "../../../run/toy.fixture";
+import { ToyFolders, toyRaft } from "../../../run/toy.fixture";
 import { raftlab, type Printed } from "../../command.fixture";
 import { SmallDisk } from "./small-disk.fixture";
 import { onLinux } from "../../../base/platform/systems.fixture";
@@ -26,7 +26,7 @@ import { badSubmission } from "../../../run/bad-submissions.fixture";
 
 const CLI = join(kitRoot(), builtPath("cli.js"));
 
-const folders = new Folders();
+const folders = new ToyFolders();
 const impl = folders.add(`// @ts-nocheck\n${toyRaft(`console.log("I am", me);`)}`);
 const scratch = mkdtempSync(join(tmpdir(), "machine-"));
 const submissions = join(scratch, "class");

@@ -1,9 +1,9 @@
 /** Parses the options of the grading commands. */
 import { IANAZone } from "luxon";
 import { nearest, UsageError } from "../../../base/usage-error";
-import type { Target } from "../../../grade/class/result-files";
+import type { ResultTarget } from "../../../grade/class/result-files";
 import { CHOICES, countFrom, formatFrom, withValues, type ChoiceTexts } from "../../../grade/folder/choice-texts";
-import { optionOf, type Forgettable, type Choice, type Choices } from "../../../grade/folder/choices";
+import { optionOf, type Forgettable, type ChoiceName, type Choices } from "../../../grade/folder/choices";
 import { chooseJobs } from "../../../run/jobs";
 import { confinementFrom } from "../../../run/sandbox/choose-confinement";
 import { readFileUpTo, STANDARD_INPUT, textIn } from "../../../base/platform/text-file";
@@ -54,18 +54,18 @@ export function timeZoneFrom(text: string): string {
 }
 
 /** Returns the options with their values parsed. @throws UsageError */
-export function valuesFrom<T extends ChoiceTexts>(asked: T): Omit<T, Choice> & Choices {
+export function valuesFrom<T extends ChoiceTexts>(asked: T): Omit<T, ChoiceName> & Choices {
   return withValues({ ...asked, timeZone: asked.timeZone === undefined ? undefined : timeZoneFrom(asked.timeZone) });
 }
 
 /** Like {@link valuesFrom}, for a command without a graded folder: the course's settings give the other rules. */
-export function rulesFrom<T extends ChoiceTexts>(asked: T): Omit<T, Choice> & Choices & Defaults {
+export function rulesFrom<T extends ChoiceTexts>(asked: T): Omit<T, ChoiceName> & Choices & Defaults {
   const options = valuesFrom(asked);
   return withSettings(options, zoneNamed(options.timeZone ?? machineZoneName()));
 }
 
 /** Reads `--write`. @throws UsageError */
-export function targetFrom(text: string): Target {
+export function targetFrom(text: string): ResultTarget {
   const [, format, file] = /^([^=]*)=(.+)$/s.exec(text) ?? [];
   if (file === undefined)
     throw new UsageError(`--write takes a format and a file, such as gradescope=results.json, not "${text}".`);

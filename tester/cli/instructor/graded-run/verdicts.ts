@@ -8,7 +8,7 @@ export interface TestName {
   scenario: string;
 }
 
-type Run = Pick<RunOutcome, "token" | "verdict" | "violation">;
+type RunVerdict = Pick<RunOutcome, "token" | "verdict" | "violation">;
 
 /** A token with a long schedule would fill the screen. */
 const TOKEN_MAX = 200;
@@ -48,7 +48,7 @@ function resultOf({ verdict, failure, note = "" }: TestGrade): string {
 }
 
 /** Returns a message if these runs of one test give another result than the grade has. */
-export function disagreement(grade: Grade, runs: readonly Run[]): string | undefined {
+export function disagreement(grade: Grade, runs: readonly RunVerdict[]): string | undefined {
   const name = runs.length === 0 ? undefined : parseToken(runs[0].token);
   if (name === undefined || !isRecorded(grade, name)) return undefined;
   const test = testIn(grade, name);

@@ -1,6 +1,6 @@
 /** Parses `--break`, which selects the event at which the debugger pauses. */
 import type { ChooseDelivery } from "../../../run/debugger/in-process";
-import { deliveryOf, type Delivery } from "../../../run/debugger/deliveries";
+import { deliveryOf, type DeliveredEvent } from "../../../run/debugger/deliveries";
 import { nameOf, secondsOf, type TraceEvent } from "../../../engine/trace/event";
 import { line, shown } from "../../../base/text/shown";
 import { EventDescriber } from "../../../engine/trace/event-describer";
@@ -36,14 +36,19 @@ export function breakpointChoice(event: string): ChooseDelivery {
   };
 }
 
-function deliveryFrom(atUs: number, asked: string, { events }: Trace, deliveries: readonly Delivery[]): Delivery {
+function deliveryFrom(
+  atUs: number,
+  asked: string,
+  { events }: Trace,
+  deliveries: readonly DeliveredEvent[],
+): DeliveredEvent {
   const found = deliveries.find((chosen) => chosen.atUs >= atUs - HALF_A_MILLISECOND_US);
   if (found !== undefined) return found;
   const end = secondsOf(events.at(-1)!.atUs);
   throw new UsageError(`Nothing happens in the run at ${asked} or later. It ends at ${end}.`);
 }
 
-function announce(chosen: Delivery, events: readonly TraceEvent[]): Delivery {
+function announce(chosen: DeliveredEvent, events: readonly TraceEvent[]): DeliveredEvent {
   const servers = events[0].kind === "run" ? events[0].servers : 0;
   const where = line`${nameOf(chosen.node, servers)}, at ${secondsOf(chosen.atUs)}`;
   const cause =

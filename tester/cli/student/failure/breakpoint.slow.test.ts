@@ -1,12 +1,12 @@
 import { builtPath } from "../../../base/outputs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { Folders, toyRaft } from "../../../run/toy.fixture";
+import { ToyFolders, toyRaft } from "../../../run/toy.fixture";
 import { Trace } from "../../../engine/trace/trace";
 import type { TraceEvent } from "../../../engine/trace/event";
 import { raftlab, runNode } from "../../command.fixture";
 
-const folders = new Folders();
+const folders = new ToyFolders();
 afterAll(() => folders.remove());
 
 test("--in-process: a breakpoint in the student's TypeScript is hit without changing the run", async () => {

@@ -9,7 +9,7 @@ import { line, shownLine, shownLines } from "../../../base/text/shown";
 import { Trace } from "../../../engine/trace/trace";
 import { secondsOf } from "../../../engine/trace/event";
 import { explain } from "../../../explain/explain";
-import type { Drawn } from "../../../report/timeline/page-content";
+import type { DrawnRun } from "../../../report/timeline/page-content";
 import { svgOfRun, type Between } from "../../../report/timeline/run-svg";
 import { runAgain } from "../../rerun";
 import { chooseRun } from "../../choose";
@@ -30,9 +30,9 @@ export interface ExportOptions extends SubmissionAsked {
 }
 
 const FORMATS = ["perfetto", "jsonl", "log", "svg"] as const;
-type Format = (typeof FORMATS)[number];
+type ExportFormat = (typeof FORMATS)[number];
 
-function chooseFormat(to: string | undefined): Format {
+function chooseFormat(to: string | undefined): ExportFormat {
   const found = FORMATS.find((format) => format === to);
   if (found !== undefined) return found;
   const said = to === undefined ? "Name a format" : `"${to}" is not a format`;
@@ -48,7 +48,7 @@ function topicsIn(text: string): Topic[] {
   });
 }
 
-function chooseTopics(format: Format, { topics, ignore }: ExportOptions): ReadonlySet<Topic> {
+function chooseTopics(format: ExportFormat, { topics, ignore }: ExportOptions): ReadonlySet<Topic> {
   if (format !== "log" && (topics ?? ignore) !== undefined) {
     throw new UsageError("--topics and --ignore work only with --to log.");
   }
@@ -64,7 +64,7 @@ function instantIn(option: string, text: string | undefined): number | undefined
   throw new UsageError(`"${text}" is not a time for ${option}. Use seconds since the start of the run, such as 1.5.`);
 }
 
-function chooseInstants(format: Format, { from, until }: ExportOptions): Between {
+function chooseInstants(format: ExportFormat, { from, until }: ExportOptions): Between {
   if (format !== "svg" && (from ?? until) !== undefined) {
     throw new UsageError("--from and --until work only with --to svg.");
   }
@@ -74,7 +74,7 @@ function chooseInstants(format: Format, { from, until }: ExportOptions): Between
   return { fromUs, untilUs };
 }
 
-function svgText(shown: RunOutcome, trace: string, states: Drawn["states"], impl: string, between: Between): string {
+function svgText(shown: RunOutcome, trace: string, states: DrawnRun["states"], impl: string, between: Between): string {
   const { events } = Trace.parse(trace);
   const endUs = events[events.length - 1].atUs;
   if ((between.fromUs ?? -1) >= endUs)
@@ -95,7 +95,7 @@ function layoutFor(out: string | undefined, topics: ReadonlySet<Topic>): LogLayo
   return { topics, width, paint: topicPaint(isColoured(process.stdout, process.env)) };
 }
 
-function textOf(format: Format, jsonl: string, { token, violation }: RunOutcome, layout: LogLayout): string {
+function textOf(format: ExportFormat, jsonl: string, { token, violation }: RunOutcome, layout: LogLayout): string {
   if (format === "jsonl") return jsonl;
   const { events } = Trace.parse(jsonl);
   if (format === "perfetto") return `${JSON.stringify(perfettoOf(events, token, violation))}\n`;

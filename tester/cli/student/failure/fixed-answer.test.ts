@@ -1,9 +1,9 @@
 import { FAILED, outcomeWith, VIOLATION } from "../../../run/result.fixture";
-import type { Finding } from "../../../search/fixed/fix-check";
+import type { FixFinding } from "../../../search/fixed/fix-check";
 import { answerText } from "./fixed-answer";
 
 const FOUND = { failed: FAILED, now: outcomeWith({ seed: 7 }), runs: 541 };
-const said = (found: Finding): string => answerText(found, "starter", false, 80);
+const said = (found: FixFinding): string => answerText(found, "starter", false, 80);
 
 test("a `fixed` result says what was run", () => {
   expect(said({ ...FOUND, answer: "fixed" })).toBe(`Fixed.

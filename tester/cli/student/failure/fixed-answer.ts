@@ -1,6 +1,6 @@
 /** The messages of `raftlab fixed`, which compares the code before and after an edit. */
 import { counted } from "../../../base/text/counted";
-import type { Finding, NoAnswer } from "../../../search/fixed/fix-check";
+import type { FixFinding, NoAnswer } from "../../../search/fixed/fix-check";
 import { hung } from "../../../report/terminal/fitted";
 import { labName } from "../../../report/terminal/test-lines";
 import { replayCommand } from "../../../report/run-commands";
@@ -23,7 +23,7 @@ export function whyNoAnswer({ run, why }: NoAnswer): Shown {
   return line`No result: ${token} has no verdict with the new code. ${reason}`;
 }
 
-export function answerText(found: Finding, impl: string, isSameCode: boolean, width = Infinity): Shown {
+export function answerText(found: FixFinding, impl: string, isSameCode: boolean, width = Infinity): Shown {
   const { answer, shows, isSameCause } = found;
   const head = answer === "masked" && !isSameCause ? line`Still failing.` : line`${HEAD[answer]}`;
   const lines = [head, hung(line`  ${sentenceFor(found)}`, width, 2)];
@@ -50,7 +50,7 @@ function otherFailure(run: RunOutcome, failed: RunOutcome): Record<"how" | "diff
   return { how: line`fails for another reason`, difference: line`${titleIn(run)}. No run showed the original mistake` };
 }
 
-function sentenceFor({ answer, failed, now, shows, isSameCause, runs }: Finding): Shown {
+function sentenceFor({ answer, failed, now, shows, isSameCause, runs }: FixFinding): Shown {
   const token = shownLine(failed.token);
   const isPassing = now.verdict === "pass" || now.edits !== failed.edits;
   const state = isPassing ? line`${token} passes now` : line`${token} ${otherFailure(now, failed).how} now`;

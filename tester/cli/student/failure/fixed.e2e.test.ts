@@ -1,11 +1,11 @@
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { FAILURES } from "../../../report/run-commands";
-import { Folders, toyRaft } from "../../../run/toy.fixture";
+import { ToyFolders, toyRaft } from "../../../run/toy.fixture";
 import { raftlab } from "../../command.fixture";
 import { longTest } from "../../../dev/sample.fixture";
 
-const folders = new Folders();
+const folders = new ToyFolders();
 afterAll(() => folders.remove());
 
 const QUIET = toyRaft("");

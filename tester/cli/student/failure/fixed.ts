@@ -1,4 +1,4 @@
-import type { Finding } from "../../../search/fixed/fix-check";
+import type { FixFinding } from "../../../search/fixed/fix-check";
 import { fitted } from "../../../report/terminal/fitted";
 import { progressOn } from "../../../report/terminal/progress";
 import { EXIT } from "../../../run/outcome";
@@ -64,7 +64,7 @@ export async function fixed(text: string | undefined, options: FixedOptions): Pr
 }
 
 /** Builds the `--json` output. `runsBefore` and `failedBefore` are always 1: the old code is only tried on the failed run. */
-function jsonOf({ answer, failed, shows, runs }: Finding): unknown {
+function jsonOf({ answer, failed, shows, runs }: FixFinding): unknown {
   return {
     format: "raftlab/fixed/1",
     token: failed.token,

@@ -12,7 +12,7 @@ import { isOwnError } from "../../../run/order/simplicity";
 import { handoutHint } from "./handout-hint";
 import { changeOf, fieldsOf, fieldsReadIn } from "./hinted-fields";
 
-type Inspection = Pick<ExplainedResult, "runReport" | "trace" | "states" | "code">;
+type HintInputs = Pick<ExplainedResult, "runReport" | "trace" | "states" | "code">;
 
 export interface Hints {
   /** The name of the rule that was certainly broken first, or else of the law. */
@@ -24,10 +24,10 @@ export interface Hints {
 }
 
 /** A line that changes a field, and the start of the last turn in which it ran. */
-type Change = RanLine & Pick<TraceEvent, "n" | "atUs">;
+type FieldChange = RanLine & Pick<TraceEvent, "n" | "atUs">;
 
 /** The fields that matter to a failure, on one server and up to one event. */
-interface Subject {
+interface HintSubject {
   fields: readonly string[];
   server: number;
   n: number;
@@ -38,7 +38,7 @@ interface Subject {
 const CHANGES_MAX = 6;
 
 /** Returns undefined if the run has no diagnosis. */
-export function hintsFor(result: Inspection): Hints | undefined {
+export function hintsFor(result: HintInputs): Hints | undefined {
   const { failure, diagnosis } = result.runReport ?? {};
   if (failure === undefined || diagnosis === undefined) return undefined;
   const { law, n } = result.runReport!.run.violation!;
@@ -46,12 +46,12 @@ export function hintsFor(result: Inspection): Hints | undefined {
   return { rule, event, hints: [...eachHint(result)] };
 }
 
-export function hasHint(result: Inspection): boolean {
+export function hasHint(result: HintInputs): boolean {
   return eachHint(result).next().done !== true;
 }
 
 /** Yields the hints, vaguest first. The later ones take longer to work out. */
-function* eachHint(result: Inspection): Generator<Shown[]> {
+function* eachHint(result: HintInputs): Generator<Shown[]> {
   const { runReport, trace } = result;
   if (runReport?.diagnosis === undefined || trace === undefined) return;
   const { run, diagnosis, failure } = runReport;
@@ -67,10 +67,10 @@ function* eachHint(result: Inspection): Generator<Shown[]> {
 }
 
 function subjectOf(
-  { runReport }: Inspection,
+  { runReport }: HintInputs,
   { site }: CodeContext,
   events: readonly TraceEvent[],
-): Subject | undefined {
+): HintSubject | undefined {
   const broken = runReport!.failure?.origin?.isCertain ? runReport!.diagnosis!.broken[0] : undefined;
   if (broken !== undefined && fieldsOf(broken.rule).length > 0)
     return { fields: fieldsOf(broken.rule), server: broken.servers[0], n: broken.n, isOfRule: true };
@@ -80,14 +80,14 @@ function subjectOf(
   return fields.length === 0 ? undefined : { fields, server: event.server, n: site.n, isOfRule: false };
 }
 
-function* fieldHints(result: Inspection, subject: Subject, codeContext: CodeContext): Generator<Shown[]> {
+function* fieldHints(result: HintInputs, subject: HintSubject, codeContext: CodeContext): Generator<Shown[]> {
   const { fields, n, isOfRule } = subject;
   const report = failureText(result.runReport!, { impl: "", paint: paintFor(false), codeContext });
   const names = joined(fields.map(shownLine), ", ");
   if (isOfRule && !fields.some((field) => new RegExp(`\\b${field}\\b`).test(report)))
     yield [line`Find every place in your code that reads or changes: ${names}.`];
   const changes = lastChanges(result, subject);
-  const isFramed = (each: Change): boolean =>
+  const isFramed = (each: FieldChange): boolean =>
     each.file === codeContext.site?.file && report.includes(` ${each.line} | `);
   if (changes.every(isFramed)) return;
   const server = shownLine(nameOf(subject.server, result.runReport!.run.stats.servers));
@@ -98,12 +98,15 @@ function* fieldHints(result: Inspection, subject: Subject, codeContext: CodeCont
 }
 
 /** Returns the latest changes of the subject's fields, oldest turn first. */
-function lastChanges({ runReport, trace, states, code }: Inspection, { fields, server, n }: Subject): Change[] {
+function lastChanges(
+  { runReport, trace, states, code }: HintInputs,
+  { fields, server, n }: HintSubject,
+): FieldChange[] {
   if (!runReport || !trace || !states || !code) return [];
   const { events } = traceOf(runReport.run, trace);
   const run = new RunLines(events, states, code);
   const pattern = changeOf(fields);
-  const changes = new Map<string, Change>();
+  const changes = new Map<string, FieldChange>();
   for (const event of events.slice(0, n + 1)) {
     const turn = run.turnAt(event.n);
     if (turn?.trigger !== event || turn.server !== server) continue;
@@ -118,7 +121,7 @@ function isChange({ text, outcome }: RanLine, pattern: RegExp): boolean {
   return !isSkipped && pattern.test(text.replace(/\/\/.*/, ""));
 }
 
-function changeLines({ file, line: number, text, within, n, atUs }: Change): Shown[] {
+function changeLines({ file, line: number, text, within, n, atUs }: FieldChange): Shown[] {
   const place = `${file}:${number}${within.name === undefined ? "" : `, in ${within.name}`}`;
   return [line`  ${secondsOf(atUs)}, event ${n}: ${shownLine(place)}`, line`      ${shownLine(text.trim())}`];
 }

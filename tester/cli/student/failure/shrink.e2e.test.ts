@@ -3,10 +3,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { SHRINK_WITHIN_S } from "../../../run/limits";
 import { traceOf } from "../../../run/rerun.fixture";
-import { Folders, toyRaft } from "../../../run/toy.fixture";
+import { ToyFolders, toyRaft } from "../../../run/toy.fixture";
 import { raftlab } from "../../command.fixture";
 
-const folders = new Folders();
+const folders = new ToyFolders();
 afterAll(() => folders.remove());
 
 /** Every server claims to be leader from the start, so one term always has two leaders. */
@@ -21,18 +21,18 @@ const nobodyLeads = folders.add(
 const TOKEN = "2c/random-faults/1";
 
 /** Runs `raftlab shrink` and returns its output. */
-async function shrunk(token: string, impl: string): Promise<{ stdout: string; code: number | null; json: Written }> {
+async function shrunk(token: string, impl: string): Promise<{ stdout: string; code: number | null; json: ShrinkJson }> {
   const folder = mkdtempSync(join(tmpdir(), "shrunk-"));
   const file = join(folder, "shrunk.json");
   try {
     const { stdout, code } = await raftlab(["shrink", token, "--impl", impl, "--jobs", "2", "--json", file]);
-    return { stdout, code, json: JSON.parse(readFileSync(file, "utf8")) as Written };
+    return { stdout, code, json: JSON.parse(readFileSync(file, "utf8")) as ShrinkJson };
   } finally {
     rmSync(folder, { recursive: true });
   }
 }
 
-interface Written {
+interface ShrinkJson {
   smaller: { token: string; law: string; delivered: number; faults: number; commands: number };
 }
 

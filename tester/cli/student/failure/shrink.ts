@@ -16,7 +16,7 @@ import { say, widthOfOutput } from "../../say";
 import { submissionFolder, type SubmissionAsked } from "../../submission";
 import { UsageError } from "../../../base/usage-error";
 import { withPool } from "../../../run/child/with-pool";
-import { Budget } from "../../../run/search/budget";
+import { SearchBudget } from "../../../run/search/budget";
 import { cpuMs } from "../../../base/platform/cpu-clock";
 import { showFound } from "./show-found";
 
@@ -48,7 +48,7 @@ export async function shrink(token: string, options: ShrinkOptions): Promise<num
     line`Searching for a smaller run, using up to ${most} s of CPU time. Press Ctrl-C to stop and see the smallest so far.`,
   );
   const progress = progressOn(process.stderr, "CPU seconds");
-  const budget = Budget.ofCpuTime(seconds * 1_000, cpuMs);
+  const budget = SearchBudget.ofCpuTime(seconds * 1_000, cpuMs);
   const update = (): void => progress.update(Math.round(budget.spent / 1_000), seconds);
   const shrunk = await withPool(program, { jobs, signal }, (run) =>
     shrinkRun(name, { run, budgets: [budget], progress: update }),

@@ -18,9 +18,9 @@ const takenSchema = z.object({
   failures: z.array(z.object({ token: z.string(), rule: z.string(), hints: z.int().positive() })),
 });
 
-type Taken = z.infer<typeof takenSchema>;
+type HintsTaken = z.infer<typeof takenSchema>;
 
-function read(file: string): Taken {
+function read(file: string): HintsTaken {
   if (!existsSync(file)) return { format: "raftlab/hints/1", failures: [] };
   const { data } = takenSchema.safeParse(parsedJson(typedText(file, BYTES_MOST)));
   if (data !== undefined) return data;
@@ -31,7 +31,7 @@ function read(file: string): Taken {
 export function takeHint(token: string, rule: string, all: number, folder = projectRoot()): number {
   const file = join(folder, HINTS_FILE);
   const taken = read(file);
-  const isThis = (each: Taken["failures"][number]) => each.token === token && each.rule === rule;
+  const isThis = (each: HintsTaken["failures"][number]) => each.token === token && each.rule === rule;
   const before = taken.failures.find(isThis)?.hints ?? 0;
   if (before >= all) return before;
   const failures = [...taken.failures.filter((each) => !isThis(each)), { token, rule, hints: before + 1 }];

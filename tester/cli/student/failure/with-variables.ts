@@ -7,9 +7,9 @@ import { runAgain } from "../../rerun";
 import { sayAside } from "../../say";
 import { renumberedAudits } from "./moved-audits";
 
-type Variables = Readonly<Record<string, string>>;
+type TypedVariables = Readonly<Record<string, string>>;
 
-export function variablesOf(typed: readonly string[]): Variables {
+export function variablesOf(typed: readonly string[]): TypedVariables {
   return Object.fromEntries(
     typed.map((each) => {
       const [, name, value] = /^([A-Za-z_]\w*)=(.*)$/s.exec(each) ?? [];
@@ -24,7 +24,7 @@ export async function runWithVariables(
   chosen: ChosenRun,
   impl: string,
   inspects: "failed" | "all",
-  variables: Variables,
+  variables: TypedVariables,
 ): Promise<SuiteResult> {
   const plain = await runAgain(chosen, impl);
   const { shown: before, trace } = plain.scenarios[0] ?? {};

@@ -7,33 +7,33 @@ import type { Problem } from "../../../submission/compiler/problem";
 import { Typecheck } from "../../../run/gate/typecheck";
 import { compileIn } from "../../../run/gate/compile-in-child";
 import { labPart, protocolBuiltIn } from "../../../course/registry";
-import { gapsIn, type Gap } from "./gaps";
+import { gapsIn, type RemainingGap } from "./gaps";
 import { GAP_ADVICE, KitGap } from "../../../base/fault";
 import { gapInLab } from "../../../run/gate/gate";
 import type { Program } from "../../../engine/realm/program";
 
-export interface Part {
+export interface PartAcceptance {
   lab: string;
   /** Whether the tests can run. They may still fail. */
   isGradable: boolean;
   problems: Problem[];
   /** The remaining `todo` calls of this lab part. A test that reaches one counts as "not started". */
-  gaps: Gap[];
+  gaps: RemainingGap[];
 }
 
-export interface Acceptance {
+export interface AcceptanceReport {
   submission: Submission;
-  parts: Part[];
+  parts: PartAcceptance[];
   /** Likely mistakes that don't prevent grading. */
   warnings: Problem[];
 }
 
-type Found = Pick<Acceptance, "warnings"> & { problems: Problem[]; program?: Program };
+type CheckedProgram = Pick<AcceptanceReport, "warnings"> & { problems: Problem[]; program?: Program };
 
-type LabPart = ReturnType<typeof labPart>;
+type CheckedLabPart = ReturnType<typeof labPart>;
 
 /** Lab parts with the same role and protocol load the same program. */
-const programOf = ({ role, protocol }: LabPart): string => `${role} ${protocol}`;
+const programOf = ({ role, protocol }: CheckedLabPart): string => `${role} ${protocol}`;
 
 /** Turns an unsupported lab part into a problem, so that the other parts are still checked. */
 function gapAsProblem(error: unknown): { ok: false; problems: Problem[] } {
@@ -42,7 +42,7 @@ function gapAsProblem(error: unknown): { ok: false; problems: Problem[] } {
 }
 
 /** Returns a program's compile errors or, if it compiles, its type errors and warnings. */
-async function checkProgram(folder: string, { role, protocol }: LabPart): Promise<Found> {
+async function checkProgram(folder: string, { role, protocol }: CheckedLabPart): Promise<CheckedProgram> {
   const compiled = await compileIn({ kind: "none" }, folder, role, { protocol }).catch(gapAsProblem);
   if (!compiled.ok) return { problems: compiled.problems, warnings: [] };
   const typecheck = new Typecheck(folder, role, { kind: "none" }, { protocol });
@@ -50,10 +50,13 @@ async function checkProgram(folder: string, { role, protocol }: LabPart): Promis
 }
 
 /** Checks each program in a scratch folder that holds only the accepted files. */
-function problemsByProgram(files: readonly SubmittedFile[], parts: readonly LabPart[]): Promise<Map<string, Found>> {
+function problemsByProgram(
+  files: readonly SubmittedFile[],
+  parts: readonly CheckedLabPart[],
+): Promise<Map<string, CheckedProgram>> {
   return inScratchFolder(async (folder) => {
     stage(files, folder);
-    const found = new Map<string, Found>();
+    const found = new Map<string, CheckedProgram>();
     for (const part of parts) {
       if (!found.has(programOf(part))) found.set(programOf(part), await checkProgram(folder, part));
     }
@@ -62,8 +65,12 @@ function problemsByProgram(files: readonly SubmittedFile[], parts: readonly LabP
 }
 
 /** Checks a folder or zip for these lab parts. `protocol` overrides each lab part's own protocol. */
-export async function acceptanceOf(path: string, labs: readonly string[], protocol?: string): Promise<Acceptance> {
-  const partOf = (lab: string): LabPart => ({ ...labPart(lab), ...(protocol !== undefined && { protocol }) });
+export async function acceptanceOf(
+  path: string,
+  labs: readonly string[],
+  protocol?: string,
+): Promise<AcceptanceReport> {
+  const partOf = (lab: string): CheckedLabPart => ({ ...labPart(lab), ...(protocol !== undefined && { protocol }) });
   const submission = collectSubmission(realpathSync(path), protocol ?? protocolBuiltIn(labs));
   const { files, problem } = submission;
   const gaps = gapsIn(files);

@@ -2,7 +2,7 @@ import ts from "typescript";
 import type { SubmittedFile } from "../../../grade/intake/submission";
 
 /** A `todo` call that remains in a submission. */
-export interface Gap {
+export interface RemainingGap {
   lab: string;
   /** The unwritten function, such as `Raft.start`. */
   what: string;
@@ -11,9 +11,9 @@ export interface Gap {
 }
 
 /** Returns a file's `todo` calls with two string arguments, in source order. Ignores comments and strings. */
-function gapsOf({ name, text }: SubmittedFile): Gap[] {
+function gapsOf({ name, text }: SubmittedFile): RemainingGap[] {
   const source = ts.createSourceFile(name, text, ts.ScriptTarget.ES2022);
-  const gaps: Gap[] = [];
+  const gaps: RemainingGap[] = [];
   const visit = (node: ts.Node): void => {
     if (ts.isCallExpression(node) && ts.isIdentifier(node.expression) && node.expression.text === "todo") {
       const [lab, what] = node.arguments;
@@ -28,6 +28,6 @@ function gapsOf({ name, text }: SubmittedFile): Gap[] {
   return gaps;
 }
 
-export function gapsIn(files: readonly SubmittedFile[]): Gap[] {
+export function gapsIn(files: readonly SubmittedFile[]): RemainingGap[] {
   return files.filter(({ name }) => !name.endsWith(".json")).flatMap(gapsOf);
 }

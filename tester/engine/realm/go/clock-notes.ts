@@ -13,7 +13,7 @@ const [HEADER_BYTES, I32, MUTABLE, GLOBAL_EXPORT, FUNCTION_NAMES] = [8, 0x7f, 1,
 const EXPORTED = "isTimeAsked";
 const ASKING: readonly unknown[] = ["time.runtimeNow", "time.runtimeNano", "time.Sleep"];
 
-class Reader {
+class ByteReader {
   at = 0;
 
   constructor(private readonly bytes: Buffer) {}
@@ -52,20 +52,20 @@ function sized(bytes: Buffer): Buffer[] {
 
 /** Appends an item to a section that holds a vector. */
 function appended(section: Buffer, item: readonly number[]): Buffer {
-  const reader = new Reader(section);
+  const reader = new ByteReader(section);
   return Buffer.concat([Buffer.from(encoded(reader.number() + 1)), reader.rest(), Buffer.from(item)]);
 }
 
 /** Returns the function indexes and names if this is the `name` section, and an empty list otherwise. */
 function namesIn(custom: Buffer): [number, string][] {
-  const section = new Reader(custom);
+  const section = new ByteReader(custom);
   const parts = section.sized().toString() === "name" ? section.sections() : [];
-  const list = new Reader(parts.find(({ id }) => id === FUNCTION_NAMES)?.bytes ?? Buffer.of(0));
+  const list = new ByteReader(parts.find(({ id }) => id === FUNCTION_NAMES)?.bytes ?? Buffer.of(0));
   return Array.from({ length: list.number() }, () => [list.number(), list.sized().toString()]);
 }
 
 function withNote(body: Buffer, global: number): Buffer {
-  const reader = new Reader(body);
+  const reader = new ByteReader(body);
   // Each group of local variables has a count and a type.
   for (let numbers = 2 * reader.number(); numbers > 0; numbers--) reader.number();
   // A Go function's parameter is 0 when it starts, and not when it resumes.
@@ -75,13 +75,13 @@ function withNote(body: Buffer, global: number): Buffer {
 
 /** @param module the output of Go's linker, which imports only functions */
 export function withClockNotes(module: Buffer): Buffer {
-  const sections = new Reader(module.subarray(HEADER_BYTES)).sections();
-  const lengthOf = (wanted: number): number => new Reader(sections.find(({ id }) => id === wanted)!.bytes).number();
+  const sections = new ByteReader(module.subarray(HEADER_BYTES)).sections();
+  const lengthOf = (wanted: number): number => new ByteReader(sections.find(({ id }) => id === wanted)!.bytes).number();
   const [imports, globals] = [lengthOf(SECTION.imports), lengthOf(SECTION.globals)];
   const names = new Map(sections.flatMap(({ id, bytes }) => (id === SECTION.custom ? namesIn(bytes) : [])));
   const exported = [...Buffer.concat(sized(Buffer.from(EXPORTED))), GLOBAL_EXPORT, ...encoded(globals)];
   const noted = (code: Buffer): Buffer => {
-    const reader = new Reader(code);
+    const reader = new ByteReader(code);
     const bodies = Array.from({ length: reader.number() }, (_, i) => {
       const body = reader.sized();
       return ASKING.includes(names.get(imports + i)) ? withNote(body, globals) : body;

@@ -1,5 +1,5 @@
 /** The clock of one Go server. Go manages its own timers, so the host only needs to wake the server when the first one is due. */
-import { TIMER_MAX_MS, type Field } from "../wire";
+import { TIMER_MAX_MS, type WireField } from "../wire";
 
 const NS_A_US = 1_000;
 const TIMER_MIN_NS = 1_000_000;
@@ -62,7 +62,7 @@ export class GoClock {
   /**
    * Returns an `arm` effect that wakes the server for its next timer, or within `withinNs`. Returns undefined if none is needed.
    */
-  arm(withinNs: number): Field[] | undefined {
+  arm(withinNs: number): WireField[] | undefined {
     const delayNs = Math.max(TIMER_MIN_NS, Math.min(this.dueNs - this.nowNs, withinNs));
     if (delayNs > TIMER_MAX_MS * TIMER_MIN_NS) return undefined;
     for (const dueNs of this.armed.values()) if (dueNs <= this.nowNs + delayNs) return undefined;

@@ -1,5 +1,5 @@
 import { Descriptors, type Opening } from "./descriptors";
-import { KEPT_BYTES_MAX, NAMES_MAX, type FileError } from "./file-system";
+import { KEPT_BYTES_MAX, NAMES_MAX, type SystemCallError } from "./file-system";
 
 const READ: Opening = {
   creates: false,
@@ -16,7 +16,7 @@ function errorOf(call: () => unknown): number | undefined {
     call();
     return undefined;
   } catch (error) {
-    return (error as FileError).code;
+    return (error as SystemCallError).code;
   }
 }
 

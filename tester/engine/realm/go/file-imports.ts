@@ -1,7 +1,7 @@
 /** WASI's file functions (https://github.com/WebAssembly/WASI, preview 1). Each returns 0 or an error number. */
 import { posix } from "node:path";
 import { ROOT, type Descriptors } from "./descriptors";
-import { fail, FileError, type FileNode } from "./file-system";
+import { fail, SystemCallError, type FileNode } from "./file-system";
 
 /** The WebAssembly instance that calls these functions. */
 export interface FileUser {
@@ -19,7 +19,7 @@ const FILE_TYPES: Record<FileNode["kind"], number> = { null: 2, console: 2, fold
 const [CREATE, FOLDER, EXCLUSIVE, TRUNCATE, APPEND, MAY_WRITE] = [1, 2, 4, 8, 1, 64n];
 const [STAT_BYTES, ENTRY_BYTES] = [64, 24];
 
-type Calls = Record<string, (...args: never[]) => unknown>;
+type SystemCalls = Record<string, (...args: never[]) => unknown>;
 
 /** Returns the memory regions of an iovec list, which consists of pointers and lengths. */
 function piecesAt({ bytes }: FileUser, listAt: number, count: number): Buffer[] {
@@ -40,7 +40,7 @@ function writeStat({ bytes }: FileUser, { kind, number, size }: FileNode, at: nu
   bytes.writeBigUInt64LE(BigInt(size), at + 32);
 }
 
-function contents(user: FileUser): Calls {
+function contents(user: FileUser): SystemCalls {
   const read = (descriptor: number, listAt: number, count: number, position: number | undefined, readAt: number) => {
     const [piece] = piecesAt(user, listAt, count);
     user.bytes.writeUInt32LE(user.world.files.read(descriptor, piece.length, position).copy(piece), readAt);
@@ -78,7 +78,7 @@ function entriesOf({ system }: Descriptors, folder: string, first: number): Buff
   return Buffer.concat(entries.slice(first));
 }
 
-function openFiles(user: FileUser): Calls {
+function openFiles(user: FileUser): SystemCalls {
   const files = (): Descriptors => user.world.files;
   return {
     fd_prestat_get: (fd: number, at: number) =>
@@ -99,7 +99,7 @@ function openFiles(user: FileUser): Calls {
   };
 }
 
-function paths(user: FileUser): Calls {
+function paths(user: FileUser): SystemCalls {
   const system = () => user.world.files.system;
   const pathOf = (fd: number, at: number, length: number): string =>
     posix.resolve(user.world.files.get(fd).path, user.bytes.toString("utf8", at, at + length));
@@ -131,13 +131,13 @@ function paths(user: FileUser): Calls {
   };
 }
 
-function answering(call: Calls[string]): (...args: never[]) => number {
+function answering(call: SystemCalls[string]): (...args: never[]) => number {
   return (...args) => {
     try {
       call(...args);
       return 0;
     } catch (error) {
-      if (error instanceof FileError) return error.code;
+      if (error instanceof SystemCallError) return error.code;
       throw error;
     }
   };

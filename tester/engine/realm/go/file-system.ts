@@ -21,12 +21,12 @@ const ERRORS = {
 /**
  * A failed system call. It doesn't extend Error, because a stack trace is expensive and a program may fail a call in every event.
  */
-export class FileError {
+export class SystemCallError {
   constructor(readonly code: number) {}
 }
 
 export function fail(error: keyof typeof ERRORS): never {
-  throw new FileError(ERRORS[error]);
+  throw new SystemCallError(ERRORS[error]);
 }
 
 /**

@@ -6,11 +6,11 @@ import { ROOT, type Descriptors } from "./descriptors";
 import { fileImports } from "./file-imports";
 import { gobSize } from "./gob-size";
 import type { RawEffect } from "./protocol";
-import type { Note } from "./recorder";
-import { wasm, type Imports, type Module } from "./web-assembly";
+import type { NoteArguments } from "./recorder";
+import { wasm, type WasmImports, type WasmModule } from "./web-assembly";
 
 /** The state behind the imports, for one boot of a server. */
-export interface World {
+export interface BootState {
   /** The string arguments of the current event. */
   texts: readonly string[];
   /** Reads the clock, in nanoseconds from the start of the run. `isAsked` means that it is known to be for the program. */
@@ -33,12 +33,12 @@ export interface World {
   /** Called at a scheduling point. Returns the number of a stall, or 0 if the goroutine may continue. */
   pass(point: number, goroutine: number): number;
   /** Called only by an instrumented module. */
-  note?(note: Note, bytes: Buffer): void;
+  note?(note: NoteArguments, bytes: Buffer): void;
 }
 
 /** The WebAssembly instance that calls the imports. */
 export interface Served {
-  readonly world: World;
+  readonly world: BootState;
   /** The instance's memory. The buffer is replaced whenever the memory grows. */
   readonly bytes: Buffer;
   readonly words: DataView;
@@ -169,7 +169,7 @@ function mailbox(served: Served): Functions {
       served.world.effect(kind, [a, b, c, text(at, length), text(nextAt, nextLength)]);
     },
     pass: (point: number, goroutine: number) => served.world.pass(point, goroutine),
-    note: (...note: Note) => served.world.note?.(note, served.bytes),
+    note: (...note: NoteArguments) => served.world.note?.(note, served.bytes),
     textSize: (position: number) => Buffer.byteLength(given(position)),
     readText: (position: number, at: number) => void served.bytes.write(given(position), at),
     gobSize: (at: number, length: number) => gobSize(text(at, length)),
@@ -177,7 +177,7 @@ function mailbox(served: Served): Functions {
 }
 
 /** Returns the imports for one instance. All other WASI functions return "not supported". */
-export function importsFor(module: Module, served: Served): Imports {
+export function importsFor(module: WasmModule, served: Served): WasmImports {
   const refused = wasm.Module.imports(module).map(({ name }) => [name, () => NOT_SUPPORTED] as const);
   const files = fileImports(served);
   const own = { ...clockAndRandom(served), ...process(served), ...files, ...idling(served, files) };

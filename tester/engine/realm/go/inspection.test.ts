@@ -1,5 +1,5 @@
 import type { ReplicaClass } from "../entries";
-import { Inspection } from "./inspection";
+import { GoInspection } from "./inspection";
 
 const ENTRY = { kind: "struct", size: 8, fields: [["Term", 0, { kind: "int", size: 8 }]] };
 const LOG = { kind: "slice", size: 24, elem: { kind: "pointer", size: 8, elem: ENTRY } };
@@ -7,10 +7,13 @@ const RAFT = JSON.stringify({ kind: "struct", size: 24, fields: [["logs", 0, LOG
 const [ARRAY_AT, ENTRIES_AT] = [64, 100_000];
 
 /** Fake memory for a Raft whose log is a `[]*Entry`. It counts the reads of entries. */
-class Memory {
+class FakeMemory {
   readonly bytes = Buffer.alloc(4_000_000);
   readonly reads = jest.spyOn(this.bytes, "readBigInt64LE");
-  private readonly inspection = new Inspection([0, 0, 0, RAFT], { fields: [], log: "log" } as unknown as ReplicaClass);
+  private readonly inspection = new GoInspection([0, 0, 0, RAFT], {
+    fields: [],
+    log: "log",
+  } as unknown as ReplicaClass);
   private free = ENTRIES_AT;
 
   /** Truncates the log at `from`, appends new entries, and returns what the inspection reports. */
@@ -26,7 +29,7 @@ class Memory {
 }
 
 test("only changes to a log are reported", () => {
-  const memory = new Memory();
+  const memory = new FakeMemory();
   expect(memory.replace(0, [])).toBe('{"log":[0]}');
   expect(memory.replace(0, [1, 1, 1, 2])).toBe('{"log":[0,{"term":1},{"term":1},{"term":1},{"term":2}]}');
   expect(memory.replace(4, [])).toBe("");
@@ -36,13 +39,13 @@ test("only changes to a log are reported", () => {
 });
 
 test("a growing log of pointers isn't read again in each event", () => {
-  const memory = new Memory();
+  const memory = new FakeMemory();
   for (let i = 0; i < 1_000; i++) expect(memory.replace(i, [7])).toBe(`{"log":[${i},{"term":7}]}`);
   expect(memory.reads.mock.calls.length).toBeLessThan(5_000);
 });
 
 test("a log that is rebuilt in every event is read only occasionally, and its final state is reported", () => {
-  const memory = new Memory();
+  const memory = new FakeMemory();
   for (let i = 0; i < 300; i++) memory.replace(0, Array<number>(1_000).fill(1));
   expect(memory.reads.mock.calls.length).toBeLessThan(30_000);
   const reported = Array.from({ length: 100 }, () => memory.replace(2, []));
@@ -63,7 +66,7 @@ test.each([
     ];
     const bytes = Buffer.from(new BigInt64Array([0n, 3n, 32n, 40n, 2n, 7n]).buffer);
     const replica = { fields: [], log: "log", showsAllFields } as unknown as ReplicaClass;
-    const inspection = new Inspection([0, 0, 0, JSON.stringify({ kind: "struct", size: 32, fields })], replica);
+    const inspection = new GoInspection([0, 0, 0, JSON.stringify({ kind: "struct", size: 32, fields })], replica);
     expect([inspection.changes(bytes), inspection.changes(bytes)]).toEqual([expected, ""]);
   },
 );

@@ -3,26 +3,26 @@ import type { ReplicaClass } from "../entries";
 import { valueText, type ValueShape } from "./values";
 
 /** A Go type, as described by inside/realm/layout.go. */
-interface Shape {
+interface GoType {
   kind: string;
   size: number;
-  elem?: Shape;
-  fields?: [name: string, offset: number, shape: Shape][];
+  elem?: GoType;
+  fields?: [name: string, offset: number, shape: GoType][];
 }
 
-/** A Raft's address, the type pointers that tag a string and an int in a Go interface value, and the Raft's `Shape`. */
-export type Layout = [address: number, stringType: number, intType: number, shape: string];
+/** A Raft's address, the type pointers that tag a string and an int in a Go interface value, and the Raft's `GoType`. */
+export type MemoryLayout = [address: number, stringType: number, intType: number, shape: string];
 
 /** A value in memory. */
-interface Place {
+interface MemoryValue {
   at: number;
-  shape: Shape;
+  shape: GoType;
 }
 
-type Named = [name: string, place: Place];
+type NamedValue = [name: string, place: MemoryValue];
 
 /** A field that is shown as text. `shape` is undefined for a map, which shows only its size. */
-interface Shown {
+interface TextField {
   name: string;
   at: number;
   shape: ValueShape | undefined;
@@ -30,9 +30,9 @@ interface Shown {
 
 /** The locations of a Raft's fields and log, and the pointers that were followed to find them. */
 interface Places {
-  fields: Named[];
-  log: Place | undefined;
-  all: Shown[];
+  fields: NamedValue[];
+  log: MemoryValue | undefined;
+  all: TextField[];
   pointers: [at: number, target: number][];
 }
 
@@ -52,11 +52,11 @@ const LOG = /^(raft)?(logs?|(log)?entries)$/i;
 
 const INTEGER = /^u?int\d*$/;
 
-const STRING: Shape = { kind: "string", size: 16 };
-const INT: Shape = { kind: "int", size: 8 };
+const STRING: GoType = { kind: "string", size: 16 };
+const INT: GoType = { kind: "int", size: 8 };
 
 /** Converts a type for `valueText`. Returns undefined for a type that can't be shown, such as a mutex, a channel or a peer. */
-function valueShapeOf({ kind, size, elem, fields }: Shape): ValueShape | undefined {
+function valueShapeOf({ kind, size, elem, fields }: GoType): ValueShape | undefined {
   if (INTEGER.test(kind)) return { kind: kind.startsWith("u") ? "uint" : "int", size };
   if (kind === "bool" || kind === "string" || kind === "interface") return { kind, size };
   if (kind === "float64") return { kind: "float", size };
@@ -71,7 +71,7 @@ function valueShapeOf({ kind, size, elem, fields }: Shape): ValueShape | undefin
   return shown.length === 0 ? undefined : { kind: "struct", size, fields: shown };
 }
 
-export class Inspection {
+export class GoInspection {
   private readonly reported = new Map<string, string>();
   private texts = new Map<string, string>();
   private reportedLog: string[] | undefined;
@@ -82,7 +82,7 @@ export class Inspection {
   private known: Places | undefined;
 
   constructor(
-    private readonly layout: Layout,
+    private readonly layout: MemoryLayout,
     private readonly replica: ReplicaClass,
   ) {}
 
@@ -105,9 +105,9 @@ export class Inspection {
   private places(): Places {
     if (this.known?.pointers.every(([at, target]) => this.word(at) === target)) return this.known;
     const pointers: Places["pointers"] = [];
-    const raft = { at: this.layout[0], shape: JSON.parse(this.layout[3]) as Shape };
+    const raft = { at: this.layout[0], shape: JSON.parse(this.layout[3]) as GoType };
     const all = this.fieldsOf(raft, pointers);
-    const fields = this.replica.fields.flatMap((name): Named[] => {
+    const fields = this.replica.fields.flatMap((name): NamedValue[] => {
       const found = all.find(([own]) => own.toLowerCase() === name.toLowerCase());
       return found === undefined ? [] : [[name, found[1]]];
     });
@@ -116,7 +116,7 @@ export class Inspection {
   }
 
   /** Lists the fields to show as text. Those of a nested struct are listed one by one, and a sync/atomic type as its value. */
-  private shownIn(name: string, { at, shape }: Place): Shown[] {
+  private shownIn(name: string, { at, shape }: MemoryValue): TextField[] {
     const { kind, elem, fields } = shape;
     if (kind === "pointer" && elem?.fields !== undefined && this.word(at) !== 0)
       return this.shownIn(name, { at: this.word(at), shape: elem });
@@ -129,7 +129,7 @@ export class Inspection {
   }
 
   /** Returns the member `all` of `Inspected.fields`, if a field's text has changed. */
-  private changedTexts(all: readonly Shown[]): string[] {
+  private changedTexts(all: readonly TextField[]): string[] {
     const texts = new Map(
       all.map(({ name, at, shape }) => [name, (shape ? valueText(this.bytes, at, shape) : this.mapText(at)) ?? ""]),
     );
@@ -144,7 +144,7 @@ export class Inspection {
     return this.word(at) === 0 ? "nil" : `map of size ${this.word(this.word(at))}`;
   }
 
-  private changedFields(fields: readonly Named[]): string[] {
+  private changedFields(fields: readonly NamedValue[]): string[] {
     return fields.flatMap(([name, place]) => {
       const json = JSON.stringify(this.valueAt(place)) as string | undefined;
       if (json === undefined || this.reported.get(name) === json) return [];
@@ -154,7 +154,7 @@ export class Inspection {
   }
 
   /** Decodes only the entries whose bytes have changed, because comparing bytes is much faster than decoding them. */
-  private changedLog(log: Place | undefined): string[] {
+  private changedLog(log: MemoryValue | undefined): string[] {
     const elem = log?.shape.elem;
     if (log === undefined || elem === undefined || elem.size === 0) return [];
     const [first, length] = [this.word(log.at), Math.min(this.word(log.at + 8), ENTRIES_MAX)];
@@ -182,12 +182,12 @@ export class Inspection {
   }
 
   /** Returns a struct's fields, followed by those of nested structs. Records in `pointers` each pointer that it follows. */
-  private fieldsOf({ at, shape }: Place, pointers: Places["pointers"]): Named[] {
+  private fieldsOf({ at, shape }: MemoryValue, pointers: Places["pointers"]): NamedValue[] {
     if (shape.kind === "pointer" && shape.elem?.fields !== undefined) {
       pointers.push([at, this.word(at)]);
       return this.word(at) === 0 ? [] : this.fieldsOf({ at: this.word(at), shape: shape.elem }, pointers);
     }
-    const own = (shape.fields ?? []).map(([name, offset, of]): Named => [name, { at: at + offset, shape: of }]);
+    const own = (shape.fields ?? []).map(([name, offset, of]): NamedValue => [name, { at: at + offset, shape: of }]);
     return [...own, ...own.flatMap(([, place]) => this.fieldsOf(place, pointers))];
   }
 
@@ -196,7 +196,7 @@ export class Inspection {
   }
 
   /** Decodes a value, or returns undefined if its type can't be shown. */
-  private valueAt({ at, shape: { kind, size, elem, fields } }: Place): unknown {
+  private valueAt({ at, shape: { kind, size, elem, fields } }: MemoryValue): unknown {
     this.valuesLeft--;
     if (kind === "bool") return this.bytes[at] !== 0;
     if (INTEGER.test(kind)) return size === 8 ? Number(this.bytes.readBigInt64LE(at)) : this.bytes.readIntLE(at, size);
@@ -216,12 +216,12 @@ export class Inspection {
 
   private heldAt(at: number): unknown {
     const [, stringType, intType] = this.layout;
-    const shape = { [stringType]: STRING, [intType]: INT }[this.word(at)] as Shape | undefined;
+    const shape = { [stringType]: STRING, [intType]: INT }[this.word(at)] as GoType | undefined;
     return shape && this.valueAt({ at: this.word(at + 8), shape });
   }
 
   /** Decodes a struct, lowercasing the first letter of each name for the viewer. A sync/atomic type is shown as its value. */
-  private structAt(at: number, fields: NonNullable<Shape["fields"]>): unknown {
+  private structAt(at: number, fields: NonNullable<GoType["fields"]>): unknown {
     const values = fields.map(([name, offset, shape]) => {
       return [name[0].toLowerCase() + name.slice(1), this.valueAt({ at: at + offset, shape })] as const;
     });

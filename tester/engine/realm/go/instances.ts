@@ -1,7 +1,7 @@
 /** A pool of instances of one Go module. Resetting a used instance is much faster than creating a new one. */
-import { importsFor, type Served, type World } from "./imports";
-import type { Step } from "./protocol";
-import { wasm, type Module } from "./web-assembly";
+import { importsFor, type Served, type BootState } from "./imports";
+import type { GoStep } from "./protocol";
+import { wasm, type WasmModule } from "./web-assembly";
 
 /** An instance whose memory has grown beyond this size isn't worth resetting. */
 const KEPT_BYTES_MAX = 24 * 1_048_576;
@@ -9,7 +9,7 @@ const KEPT_BYTES_MAX = 24 * 1_048_576;
 /** The maximum size of the pool, which is enough for seven servers and their clerks. */
 const KEPT_MAX = 24;
 
-interface Exports {
+interface GoExports {
   memory: { buffer: ArrayBuffer };
   _initialize(): void;
   step(kind: number, a: number, b: number, c: number, withStalls: number): number;
@@ -19,16 +19,16 @@ interface Exports {
 
 /** One instance of the module, which runs one server or clerk at a time. */
 export class Instance implements Served {
-  readonly isTimeAsked: Exports["isTimeAsked"];
-  private readonly exports: Exports;
+  readonly isTimeAsked: GoExports["isTimeAsked"];
+  private readonly exports: GoExports;
   private view: Buffer;
   private wordView: DataView;
 
   constructor(
-    module: Module,
-    public world: World,
+    module: WasmModule,
+    public world: BootState,
   ) {
-    this.exports = new wasm.Instance(module, importsFor(module, this)).exports as Exports;
+    this.exports = new wasm.Instance(module, importsFor(module, this)).exports as GoExports;
     this.isTimeAsked = this.exports.isTimeAsked;
     this.view = Buffer.from(this.exports.memory.buffer);
     this.wordView = new DataView(this.view.buffer);
@@ -60,7 +60,7 @@ export class Instance implements Served {
   }
 
   /** Delivers one event. Returns the id of the oldest call from the tester that is still blocked, or 0 if there is none. */
-  step({ kind, numbers, texts }: Step, withStalls: boolean): number {
+  step({ kind, numbers, texts }: GoStep, withStalls: boolean): number {
     this.world.texts = texts;
     return this.exports.step(kind, numbers[0] ?? 0, numbers[1] ?? 0, numbers[2] ?? 0, Number(withStalls));
   }
@@ -71,10 +71,10 @@ export class Instances {
   /** The memory of an instance that has never run. */
   private pristine: Buffer | undefined;
 
-  constructor(private readonly module: Module) {}
+  constructor(private readonly module: WasmModule) {}
 
   /** Returns an uninitialized instance. A reused one may have a larger memory, but that doesn't change Go's addresses. */
-  take(world: World): Instance {
+  take(world: BootState): Instance {
     const used = this.free.pop();
     if (used === undefined) {
       const fresh = new Instance(this.module, world);

@@ -1,7 +1,7 @@
-import { Goroutines, type Point } from "./points";
+import { Goroutines, type InstrumentedPoint } from "./points";
 
 const KINDS = ["lock", "access", "unlock", "lock", "start"] as const;
-const POINTS = KINDS.map((kind, line): Point => ({
+const POINTS = KINDS.map((kind, line): InstrumentedPoint => ({
   file: "a.go",
   line,
   kind,

@@ -18,7 +18,7 @@ const ACTIONS = {
   access: "used %",
 };
 
-export interface Point {
+export interface InstrumentedPoint {
   file: string;
   line: number;
   kind: keyof typeof ACTIONS;
@@ -38,23 +38,23 @@ const SUBJECT_MAX = 60;
 const KILL_CHECK = /^(is)?killed$/i;
 
 /** A goroutine that is woken through a channel runs at once, so only a stall lets others act before it does. */
-const ON_CHANNELS: readonly (Point["kind"] | undefined)[] = ["send", "receive", "select"];
+const ON_CHANNELS: readonly (InstrumentedPoint["kind"] | undefined)[] = ["send", "receive", "select"];
 
-interface Goroutine {
+interface GoroutineProgress {
   /** The number of its latest point. */
   last: number;
   /** Its latest unlock, unless it has taken a lock since. */
-  unlock?: Point | undefined;
+  unlock?: InstrumentedPoint | undefined;
   /** The number of locks that it holds. This is an estimate, which only affects the choice of stalls. */
   locks: number;
 }
 
 export class Goroutines {
-  private readonly all = new Map<number, Goroutine>();
+  private readonly all = new Map<number, GoroutineProgress>();
   /** The goroutines that have passed a point in this turn. */
   private readonly running = new Set<number>();
 
-  constructor(private readonly points: readonly (Point | undefined)[]) {}
+  constructor(private readonly points: readonly (InstrumentedPoint | undefined)[]) {}
 
   /** @param released the goroutine whose stall this turn ends */
   beginTurn(released?: number): void {
@@ -79,7 +79,7 @@ export class Goroutines {
     return this.windowOf(before, number, hasWaited ? "wait" : point.kind === "lock" ? "gap" : "step");
   }
 
-  private windowOf({ last, unlock, locks }: Goroutine, number: number, kind: Window["kind"]): Window {
+  private windowOf({ last, unlock, locks }: GoroutineProgress, number: number, kind: Window["kind"]): Window {
     const point = this.points[number]!;
     return {
       key: Math.max(0, last + 1) * this.points.length + number,
@@ -97,7 +97,11 @@ export class Goroutines {
   }
 }
 
-function after({ unlock, locks }: Goroutine, point: Point | undefined, last: number): Goroutine {
+function after(
+  { unlock, locks }: GoroutineProgress,
+  point: InstrumentedPoint | undefined,
+  last: number,
+): GoroutineProgress {
   switch (point?.kind) {
     case undefined:
       return { last, locks: 0 };
@@ -117,7 +121,7 @@ function after({ unlock, locks }: Goroutine, point: Point | undefined, last: num
 }
 
 /** Returns a phrase such as `released rf.mu at raft/raft.go:212 (in ticker)`. */
-function actionAt(point: Point): string {
+function actionAt(point: InstrumentedPoint): string {
   const action = ACTIONS[point.kind].replace("%", () => point.subject.slice(0, SUBJECT_MAX));
   return `${action} at ${point.file}:${point.line} (in ${point.function})`;
 }

@@ -1,10 +1,10 @@
 /** A compiled submission in Go. Its script is a WebAssembly module in base64. */
 import type { Probe, Program } from "../program";
-import type { Point } from "./points";
+import type { InstrumentedPoint } from "./points";
 import type { ValueShape } from "./values";
 
 /** What a course's labs may include: Labs 2C, 2D, 3A and 3B, in that order, and the services of Labs 1, 4 and 5. */
-export type Part = "persistence" | "snapshots" | "store" | "store-snapshots" | "services";
+export type GoFeature = "persistence" | "snapshots" | "store" | "store-snapshots" | "services";
 
 export interface GoProbe extends Probe {
   /** The type of a read or a test. */
@@ -23,9 +23,9 @@ export interface GoProgram extends Program {
     /** The first source line of each loop, keyed by its position. */
     loops: Record<string, string>;
     /** The scheduling points, by number. */
-    points?: Point[] | undefined;
+    points?: InstrumentedPoint[] | undefined;
     /** The skeleton that the submission was written for. */
-    skeleton: { title: string; parts: readonly Part[] };
+    skeleton: { title: string; parts: readonly GoFeature[] };
     /** The environment variables that a replay adds. */
     environment?: Readonly<Record<string, string>> | undefined;
   };

@@ -6,7 +6,7 @@ import { parametersOf } from "../../trace/method-calls";
 import type { MethodCall } from "../../trace/replica-methods";
 import type { ServerClass, ServiceInterface } from "../entries";
 import type { Boot, EventIn } from "../mailbox";
-import type { Field } from "../wire";
+import type { WireField } from "../wire";
 
 /** The event kinds, in the same order as in inside/realm/realm.go. */
 const EVENTS = [
@@ -28,13 +28,13 @@ const EVENTS = [
 ] as const;
 
 /** One call of the module's `step`. */
-export interface Step {
+export interface GoStep {
   kind: number;
   numbers: readonly number[];
   texts: readonly string[];
 }
 
-function step(kind: (typeof EVENTS)[number], numbers: readonly number[] = [], ...texts: string[]): Step {
+function step(kind: (typeof EVENTS)[number], numbers: readonly number[] = [], ...texts: string[]): GoStep {
   return { kind: EVENTS.indexOf(kind), numbers, texts };
 }
 
@@ -53,13 +53,13 @@ export function bootStep({
   snapshotEvery = 0,
   state = "",
   snapshot = "",
-}: Boot): Step {
+}: Boot): GoStep {
   if (role === "clerk") return step("clerk", [servers, client, serial]);
   return step("server", [servers, me, role === "raft" ? snapshotEvery : maxRaftState], state, snapshot, `${serial}`);
 }
 
 /** Returns the boot step for a program that designs its own messages. The last string is a `Node` (inside/service/service.go). */
-export function nodeStep(boot: Boot, service: ServiceInterface): Step {
+export function nodeStep(boot: Boot, service: ServiceInterface): GoStep {
   const { me, runs, maxRaftState, state = "", snapshot = "" } = boot;
   const serverOf = (name: string | undefined): ServerClass => service.otherServers?.[name ?? ""] ?? service.server;
   const { groups: all = [{ name: "", servers: [...Array(boot.servers).keys()], runs: undefined }] } = boot;
@@ -79,7 +79,7 @@ export function nodeStep(boot: Boot, service: ServiceInterface): Step {
   );
 }
 
-export function stepOf(event: Exclude<EventIn, ["boot", ...unknown[]]>): Step {
+export function stepOf(event: Exclude<EventIn, ["boot", ...unknown[]]>): GoStep {
   switch (event[0]) {
     case "request":
       return step("request", [event[1]], event[2], event[3]);
@@ -109,7 +109,7 @@ export function stepOf(event: Exclude<EventIn, ["boot", ...unknown[]]>): Step {
 }
 
 /** Returns the step that calls a method unknown to the Go labs' tester. Capitalizes the name, and passes arguments as JSON. */
-function methodStep([name, ...args]: MethodCall): Step {
+function methodStep([name, ...args]: MethodCall): GoStep {
   const texts = parametersOf(name).map(([, type], i) => (type === "Json" ? `${args[i]}` : JSON.stringify(args[i])));
   return step("method", [texts.length], exported(name), ...texts);
 }
@@ -122,7 +122,7 @@ function exported(name: string): string {
 export type RawEffect = [a: number, b: number, c: number, first: string, second: string];
 
 /** Decoders for the effects, in the same order as in inside/host/host.go. The realm handles the last three itself. */
-export const EFFECTS: readonly ((...raw: RawEffect) => Field[])[] = [
+export const EFFECTS: readonly ((...raw: RawEffect) => WireField[])[] = [
   (call, to, _, method, args) => ["send", call, to, method, args],
   (request, _b, _c, reply) => ["answer", request, reply],
   (_a, _b, _c, state) => ["save", state, undefined],

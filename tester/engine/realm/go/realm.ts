@@ -3,18 +3,18 @@ import { createHash } from "node:crypto";
 import { StringDecoder } from "node:string_decoder";
 import { EffectChecker } from "../effects";
 import { misuse, type Boot, type Bootable, type Effect, type EventIn, type Mailbox, type RunWarning } from "../mailbox";
-import { EFFECT_COUNT_MAX, EFFECTS_MAX, type Field } from "../wire";
+import { EFFECT_COUNT_MAX, EFFECTS_MAX, type WireField } from "../wire";
 import { GoClock } from "./clock";
 import { Descriptors } from "./descriptors";
 import { environmentWith } from "./environment";
 import { gobSize } from "./gob-size";
-import { Exit, type World } from "./imports";
-import { Inspection, type Layout } from "./inspection";
+import { Exit, type BootState } from "./imports";
+import { GoInspection, type MemoryLayout } from "./inspection";
 import { Instances, type Instance } from "./instances";
 import { Goroutines } from "./points";
 import { LoggedLines, PrintAllowance } from "./prints";
 import type { GoProgram } from "./program";
-import { bootStep, DUMP, EFFECTS, GO_KILL_GRACE_US, nodeStep, stepOf, type Step, type RawEffect } from "./protocol";
+import { bootStep, DUMP, EFFECTS, GO_KILL_GRACE_US, nodeStep, stepOf, type GoStep, type RawEffect } from "./protocol";
 import { review } from "./review";
 import { crashOf, deadlockOf, stackOverflow } from "./stacks";
 import { Twin } from "./twin";
@@ -60,7 +60,7 @@ export class LoadedGo implements Bootable {
   }
 }
 
-class GoRealm implements Mailbox, World {
+class GoRealm implements Mailbox, BootState {
   readonly hasOwnMicrotasks = true;
   readonly mayWait = true;
   readonly hasOwnTimers = true;
@@ -74,7 +74,7 @@ class GoRealm implements Mailbox, World {
   private readonly clock = new GoClock();
   /** Undefined before the boot, and after the program has ended. */
   private instance: Instance | undefined;
-  private inspection: Inspection | undefined;
+  private inspection: GoInspection | undefined;
   private twin: Twin | undefined;
   private diceKey = "";
   private draws = 0;
@@ -82,9 +82,9 @@ class GoRealm implements Mailbox, World {
    * The current event's unvalidated effects, and their size in characters. The `state` effect is stored separately because it
    * must come last.
    */
-  private effects: Field[][] = [];
+  private effects: WireField[][] = [];
   private size = 0;
-  private state: Field[] | undefined;
+  private state: WireField[] | undefined;
   private failure: Effect | undefined;
   /** These two fields buffer the submission's output until a line is complete. */
   private readonly decoder = new StringDecoder();
@@ -183,7 +183,7 @@ class GoRealm implements Mailbox, World {
     this.run(hasOwnMessages ? nodeStep(boot, service!) : bootStep(boot));
   }
 
-  private run(step: Step): void {
+  private run(step: GoStep): void {
     this.clock.idle(Infinity);
     const waiting = this.call((instance) => instance.step(step, this.chooseStall !== undefined)) ?? 0;
     if (waiting !== this.waiting) this.waitedNs = 0;
@@ -251,7 +251,7 @@ class GoRealm implements Mailbox, World {
     return environmentWith(this.loaded.program.go.environment);
   }
 
-  private prints(lines: readonly string[]): Field[][] {
+  private prints(lines: readonly string[]): WireField[][] {
     return lines.flatMap((line) => this.allowance.take(line, this.nowUs) ?? []).map((line) => ["log", "log", line]);
   }
 
@@ -260,13 +260,13 @@ class GoRealm implements Mailbox, World {
     const { replica, go } = this.loaded.program;
     if (this.isInKillGrace && (fields[0] === "send" || fields[0] === "save")) return;
     if (fields[0] === "state") this.state = fields;
-    else if (fields[0] === "layout") this.inspection = new Inspection(fields.slice(1) as Layout, replica);
+    else if (fields[0] === "layout") this.inspection = new GoInspection(fields.slice(1) as MemoryLayout, replica);
     else if (fields[0] === "goroutines") this.failure = deadlockOf(raw[3], DEADLOCK_S, go.loops);
     else if (fields[0] === "holdTimers") this.clock.holdTimers(fields[1] === true);
     else this.add(fields);
   }
 
-  private add(fields: Field[]): void {
+  private add(fields: WireField[]): void {
     if (this.effects.length > EFFECT_COUNT_MAX || this.size > EFFECTS_MAX) throw new Flood();
     for (const field of fields) if (typeof field === "string") this.size += field.length;
     this.effects.push(fields);

@@ -7,12 +7,12 @@ import { Waits } from "./waits";
 const [RAN, READ, WAIT, WOKE, ENTER, EXIT, LEAVE] = [0, 1, 2, 3, 4, 5, 6];
 
 /** The arguments of a note. Its number is that of a branch, a probe or a line. */
-export type Note = [kind: number, number: number, goroutine: number, address: number];
+export type NoteArguments = [kind: number, number: number, goroutine: number, address: number];
 
 /** The maximum number of lines in one turn, after which values are left out. */
 const TURN_MAX = 1_000;
 
-export class Recorder {
+export class GoRecorder {
   /** True while the kit calls the submission with its locks opened (inside/realm/peek.go). */
   isMuted = false;
   readonly waits: Waits;
@@ -26,7 +26,7 @@ export class Recorder {
     this.waits = new Waits(probes, (line) => this.lines.push(line));
   }
 
-  note([kind, number, goroutine, address]: Note, bytes: Buffer, nowUs: number): void {
+  note([kind, number, goroutine, address]: NoteArguments, bytes: Buffer, nowUs: number): void {
     if (this.isMuted) return;
     if (goroutine !== this.goroutine) this.waits.block();
     this.goroutine = goroutine;

@@ -1,6 +1,6 @@
 /** Examines a Go server or client after its run, for likely mistakes that cost no points. Nothing here reaches the trace. */
 import type { RunWarning } from "../mailbox";
-import type { World } from "./imports";
+import type { BootState } from "./imports";
 import type { Instance } from "./instances";
 import { LEAKED_MIN, leaksIn } from "./leaks";
 import { DUMP, EFFECTS, WAKE, type RawEffect } from "./protocol";
@@ -17,8 +17,8 @@ const WITH_STALLS = false;
 export function review(instance: Instance): RunWarning[] {
   const { world } = instance;
   const warnings: RunWarning[] = [];
-  const listen = (effect: World["effect"]): void => {
-    instance.world = Object.assign(Object.create(world) as World, { effect });
+  const listen = (effect: BootState["effect"]): void => {
+    instance.world = Object.assign(Object.create(world) as BootState, { effect });
   };
   const dumpAfter = (jumps: number): string => {
     let dump = "";

@@ -5,11 +5,11 @@
  * long as both have the same effects.
  */
 import { Descriptors } from "./descriptors";
-import type { World } from "./imports";
+import type { BootState } from "./imports";
 import type { Instance, Instances } from "./instances";
 import type { GoProbe } from "./program";
 import { EFFECTS, type RawEffect } from "./protocol";
-import { Recorder, type Note } from "./recorder";
+import { GoRecorder, type NoteArguments } from "./recorder";
 
 /** A time that the graded instance's program asked for, or the time at which all its goroutines were blocked. */
 interface Anchor {
@@ -21,7 +21,7 @@ interface Anchor {
 const WITH_ADDRESSES: readonly unknown[] = ["layout", "goroutines"];
 
 /** What the graded instance got and did in one step, in order. */
-class Script {
+class StepScript {
   firstNs: number | undefined;
   lastNs = 0;
   readonly anchors: Anchor[] = [];
@@ -30,8 +30,8 @@ class Script {
   readonly effects: string[] = [];
 }
 
-export class Twin implements World {
-  readonly recorder: Recorder;
+export class Twin implements BootState {
+  readonly recorder: GoRecorder;
   /** True once the twin has acted differently. It then stops. */
   isLost = false;
   texts: readonly string[] = [];
@@ -39,23 +39,23 @@ export class Twin implements World {
   readonly skewNs: number;
   readonly environment: readonly string[];
   private readonly instance: Instance;
-  private script = new Script();
+  private script = new StepScript();
   /** The position in the script's anchors. */
   private next = 0;
   private effects: string[] = [];
   private nowNs = 0;
   private nowUs = 0;
 
-  constructor(instances: Instances, probes: readonly GoProbe[], graded: World) {
-    this.recorder = new Recorder(probes);
+  constructor(instances: Instances, probes: readonly GoProbe[], graded: BootState) {
+    this.recorder = new GoRecorder(probes);
     this.skewNs = graded.skewNs;
     this.environment = graded.environment;
     this.instance = instances.take(this);
   }
 
   /** Returns a world for the graded instance that also writes the script. */
-  watch(graded: World): World {
-    return Object.assign(Object.create(graded) as World, {
+  watch(graded: BootState): BootState {
+    return Object.assign(Object.create(graded) as BootState, {
       readClockNs: (isAsked: boolean) => {
         const atNs = (this.script.lastNs = graded.readClockNs(isAsked));
         this.script.firstNs ??= atNs;
@@ -80,7 +80,7 @@ export class Twin implements World {
 
   /** Makes a call to the graded instance, and then the same call to the twin, even if the first one throws. */
   both<Result>(graded: Instance, nowUs: number, call: (instance: Instance) => Result): Result {
-    this.script = new Script();
+    this.script = new StepScript();
     let hasCrashed = true;
     try {
       const result = call(graded);
@@ -131,7 +131,7 @@ export class Twin implements World {
     this.effects.push(keyOf(kind, raw));
   }
 
-  note(note: Note, bytes: Buffer): void {
+  note(note: NoteArguments, bytes: Buffer): void {
     this.recorder.note(note, bytes, this.nowUs);
   }
 

@@ -2,22 +2,22 @@
 import type { GoProbe } from "./program";
 
 /** A call of a function that may take a lock. */
-interface Call {
+interface LockingCall {
   /** The line of its latest `return`, `break` or `continue`, or of its closing brace. 0 if it has passed none since it locked. */
   exit: number;
 }
 
 /** The last time that a lock was taken. */
-interface Hold {
+interface LockHold {
   probe: number;
   atUs: number;
   goroutine: number;
-  call: Call | undefined;
+  call: LockingCall | undefined;
   /** The goroutine's outermost call. Once that has ended, another goroutine may have the same number. */
-  root: Call | undefined;
+  root: LockingCall | undefined;
 }
 
-interface Wait {
+interface GoroutineWait {
   probe: number;
   goroutine: number;
   /** The address of the lock that the goroutine will hold afterward, or 0. */
@@ -32,13 +32,13 @@ interface Wait {
 
 export class Waits {
   /** Each goroutine's unfinished waits, outermost first. There are several only while it evaluates the operands of one. */
-  private readonly open = new Map<number, Wait[]>();
+  private readonly open = new Map<number, GoroutineWait[]>();
   /** The waits that the running goroutine has begun. They may still end without blocking. */
-  private fresh: Wait[] = [];
+  private fresh: GoroutineWait[] = [];
   /** The waits that are blocked at a lock. */
-  private readonly queued = new Set<Wait>();
-  private readonly calls = new Map<number, Call[]>();
-  private readonly holds = new Map<number, Hold>();
+  private readonly queued = new Set<GoroutineWait>();
+  private readonly calls = new Map<number, LockingCall[]>();
+  private readonly holds = new Map<number, LockHold>();
   private lastId = 0;
 
   constructor(
@@ -61,7 +61,7 @@ export class Waits {
   end(goroutine: number, probe: number, atUs: number): void {
     if (!this.open.get(goroutine)?.some((each) => each.probe === probe)) return;
     // An inner wait is still open only if it ended in a panic.
-    let wait: Wait;
+    let wait: GoroutineWait;
     do this.close((wait = pop(this.open, goroutine)!));
     while (wait.probe !== probe);
     if (wait.lock === 0) return;
@@ -103,18 +103,18 @@ export class Waits {
     for (const wait of this.queued) this.announce(wait);
   }
 
-  private close(wait: Wait): void {
+  private close(wait: GoroutineWait): void {
     this.queued.delete(wait);
     if (wait.id === undefined) this.fresh.splice(this.fresh.indexOf(wait), 1);
     else this.report(`${wait.probe} -${wait.id}`);
   }
 
-  private announce(wait: Wait): void {
+  private announce(wait: GoroutineWait): void {
     const reason = this.reasonOf(wait);
     if (reason !== wait.reason) this.report(`${wait.probe} +${wait.id} ${(wait.reason = reason)}`.trim());
   }
 
-  private reasonOf(wait: Wait): string {
+  private reasonOf(wait: GoroutineWait): string {
     const waitsFor = this.probes[wait.probe]?.waitsFor ?? "";
     if (waitsFor === "reply") return wait.rpc === undefined ? "" : `reply ${wait.rpc}`;
     if (!this.queued.has(wait)) return waitsFor;

@@ -2,7 +2,7 @@
 import { apply, ErrorBuiltin, hide, install, put, realm, TypeErrorBuiltin } from "./builtins";
 import { queueMicrotask, setTimeout } from "./timers";
 
-type Listener = (event: { type: "abort"; target: AbortSignal }) => void;
+type AbortListener = (event: { type: "abort"; target: AbortSignal }) => void;
 
 function errorNamed(name: string, message: string): Error {
   const error = new ErrorBuiltin(message);
@@ -15,11 +15,11 @@ let abort: (signal: AbortSignal, reason: unknown) => void;
 
 class AbortSignal {
   #reason: unknown;
-  #onabort: Listener | null = null;
-  #listeners: Listener[] = [];
+  #onabort: AbortListener | null = null;
+  #listeners: AbortListener[] = [];
   /** The signals that `any` has derived from this one. */
   readonly #dependents: AbortSignal[] = [];
-  readonly #callOnabort: Listener = (event) => this.#onabort?.(event);
+  readonly #callOnabort: AbortListener = (event) => this.#onabort?.(event);
 
   static {
     abort = (signal, reason = errorNamed("AbortError", "This operation was aborted")): void => {
@@ -60,11 +60,11 @@ class AbortSignal {
     return this.#reason;
   }
 
-  get onabort(): Listener | null {
+  get onabort(): AbortListener | null {
     return this.#onabort;
   }
 
-  set onabort(listener: Listener | null) {
+  set onabort(listener: AbortListener | null) {
     this.#onabort = listener;
     this.#add(this.#callOnabort);
   }
@@ -73,24 +73,24 @@ class AbortSignal {
     if (this.#reason !== undefined) throw this.#reason as Error;
   }
 
-  addEventListener(type: string, listener: Listener): void {
+  addEventListener(type: string, listener: AbortListener): void {
     if (typeof listener !== "function") throw new TypeErrorBuiltin("addEventListener needs a function to call");
     if (type === "abort") this.#add(listener);
   }
 
-  removeEventListener(type: string, listener: Listener): void {
+  removeEventListener(type: string, listener: AbortListener): void {
     if (type !== "abort") return;
     const all = this.#listeners;
     this.#listeners = [];
     for (let i = 0; i < all.length; i++) if (all[i] !== listener) put(this.#listeners, this.#listeners.length, all[i]);
   }
 
-  #has(listener: Listener): boolean {
+  #has(listener: AbortListener): boolean {
     for (let i = 0; i < this.#listeners.length; i++) if (this.#listeners[i] === listener) return true;
     return false;
   }
 
-  #add(listener: Listener): void {
+  #add(listener: AbortListener): void {
     if (this.#reason === undefined && !this.#has(listener)) put(this.#listeners, this.#listeners.length, listener);
   }
 

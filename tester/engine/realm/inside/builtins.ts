@@ -7,14 +7,16 @@
  * Methods that look up other methods can't be captured safely, such as `split` (`Symbol.split`) and `then` (`Symbol.species`).
  */
 
-type Method = (this: never, ...args: never[]) => unknown;
+type BuiltinMethod = (this: never, ...args: never[]) => unknown;
 
 /** Converts a method to a function that takes `this` as its first argument. */
-export const uncurry = Function.prototype.bind.bind(Function.prototype.call as Method) as <F>(method: Method) => F;
+export const uncurry = Function.prototype.bind.bind(Function.prototype.call as BuiltinMethod) as <F>(
+  method: BuiltinMethod,
+) => F;
 
 /** Converts a property's getter to a function that takes the object. Call it only before the submission runs. */
 export function captureGetter<F>(prototype: object, name: PropertyKey): F {
-  return uncurry<F>(Object.getOwnPropertyDescriptor(prototype, name)!.get as Method);
+  return uncurry<F>(Object.getOwnPropertyDescriptor(prototype, name)!.get as BuiltinMethod);
 }
 
 export const indexOf = uncurry<(text: string, what: string, from?: number) => number>(String.prototype.indexOf);

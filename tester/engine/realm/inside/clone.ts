@@ -67,7 +67,7 @@ function named<T>(name: unknown, names: readonly string[], things: readonly T[])
   return undefined;
 }
 
-type Copies = Map<object, unknown>;
+type Clones = Map<object, unknown>;
 
 function refuse(what: string): never {
   const error = new ErrorBuiltin(`${what} could not be cloned`);
@@ -75,12 +75,12 @@ function refuse(what: string): never {
   throw error;
 }
 
-function remember<T>(copies: Copies, original: object, copy: T): T {
+function remember<T>(copies: Clones, original: object, copy: T): T {
   mapSet(copies, original, copy);
   return copy;
 }
 
-function cloneMembers(from: object, to: object, copies: Copies): void {
+function cloneMembers(from: object, to: object, copies: Clones): void {
   const names = keys(from);
   for (let i = 0; i < names.length; i++) {
     const name = names[i]!;
@@ -88,7 +88,7 @@ function cloneMembers(from: object, to: object, copies: Copies): void {
   }
 }
 
-function cloneArray(from: unknown[], copies: Copies): unknown[] {
+function cloneArray(from: unknown[], copies: Clones): unknown[] {
   const to = remember<unknown[]>(copies, from, []);
   to.length = from.length;
   cloneMembers(from, to, copies);
@@ -96,7 +96,7 @@ function cloneArray(from: unknown[], copies: Copies): unknown[] {
 }
 
 /** Clones a Map. It lists the entries first, because cloning one may run a getter of the submission that changes the Map. */
-function cloneMap(from: object, copies: Copies): Map<unknown, unknown> {
+function cloneMap(from: object, copies: Clones): Map<unknown, unknown> {
   const to = remember(copies, from, new MapBuiltin<unknown, unknown>());
   const found: unknown[] = [];
   forEachOfMap(from, (value, key) => {
@@ -107,7 +107,7 @@ function cloneMap(from: object, copies: Copies): Map<unknown, unknown> {
   return to;
 }
 
-function cloneSet(from: object, copies: Copies): Set<unknown> {
+function cloneSet(from: object, copies: Clones): Set<unknown> {
   const to = remember(copies, from, new SetBuiltin<unknown>());
   const found: unknown[] = [];
   forEachOfSet(from, (value) => put(found, found.length, value));
@@ -115,7 +115,7 @@ function cloneSet(from: object, copies: Copies): Set<unknown> {
   return to;
 }
 
-function cloneBuffer(from: object, copies: Copies): ArrayBuffer {
+function cloneBuffer(from: object, copies: Clones): ArrayBuffer {
   const size = sizeOfBuffer(from) ?? refuse("an object that only claims to be an ArrayBuffer");
   const to = remember(copies, from, new BufferBuiltin(size));
   const source = new BytesBuiltin(from as ArrayBuffer);
@@ -124,7 +124,7 @@ function cloneBuffer(from: object, copies: Copies): ArrayBuffer {
   return to;
 }
 
-function cloneView(from: ArrayBufferView, copies: Copies): unknown {
+function cloneView(from: ArrayBufferView, copies: Clones): unknown {
   const { buffer, offset, bytes } = byteRangeOf(from);
   const copy = clone(buffer, copies) as ArrayBuffer;
   const name = typedArrayName(from);
@@ -133,7 +133,7 @@ function cloneView(from: ArrayBufferView, copies: Copies): unknown {
   return remember(copies, from, new View(copy, offset, elementsOf(from)));
 }
 
-function cloneError(from: object, copies: Copies): Error {
+function cloneError(from: object, copies: Clones): Error {
   const { name, message, stack } = from as { name?: unknown; message?: unknown; stack?: unknown };
   const ErrorClass = named(name, ERROR_NAMES, ERRORS) ?? ErrorBuiltin;
   const to = remember(copies, from, new ErrorClass(message as string));
@@ -142,7 +142,7 @@ function cloneError(from: object, copies: Copies): Error {
   return to;
 }
 
-function cloneObject(from: object, copies: Copies): unknown {
+function cloneObject(from: object, copies: Clones): unknown {
   if (isArray(from)) return cloneArray(from, copies);
   if (isView(from)) return cloneView(from, copies);
   const kind = kindOf(from);
@@ -170,7 +170,7 @@ function cloneObject(from: object, copies: Copies): unknown {
   }
 }
 
-function clone(value: unknown, copies: Copies): unknown {
+function clone(value: unknown, copies: Clones): unknown {
   if (typeof value === "function") {
     const { name } = value as { name?: unknown };
     refuse(typeof name === "string" && name !== "" ? `function ${name}` : "a function");

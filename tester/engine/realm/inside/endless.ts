@@ -9,7 +9,7 @@ const WATCHED_STEPS = 100_000;
 const NEWLINE = 10;
 
 /** A loop or a function that was still running after the step limit was exceeded. */
-interface Place {
+interface RunningCode {
   /** The number of this loop or function in the script. It is lower than the numbers of those nested inside it. */
   number: number;
   /** The loop's header, such as `while (votes < 2)`, or "" for a function. */
@@ -20,11 +20,11 @@ interface Place {
   /** The number of the last observed step that ran in this loop or function. */
   last: number;
   /** The previous item in a linked list of all observed loops and functions. */
-  before: Place | undefined;
+  before: RunningCode | undefined;
 }
 
-const places = new Map<number, Place>();
-let latest: Place | undefined;
+const places = new Map<number, RunningCode>();
+let latest: RunningCode | undefined;
 let watched = 0;
 let readingsBefore = 0;
 
@@ -34,7 +34,7 @@ function depthOf(frames: string): number {
   return depth;
 }
 
-function newPlace(number: number, header: string): Place {
+function newPlace(number: number, header: string): RunningCode {
   const frames = framesOf(new ErrorBuiltin());
   latest = { number, header, frames, depth: depthOf(frames), last: 0, before: latest };
   mapSet(places, number, latest);
@@ -42,7 +42,7 @@ function newPlace(number: number, header: string): Place {
 }
 
 /** Returns the outermost loop or function, which contains or calls all the others and is the one that never finishes. */
-function outermostPlace(): Place {
+function outermostPlace(): RunningCode {
   let found = latest!;
   for (let place = latest; place !== undefined; place = place.before) {
     const isOver = place.last < WATCHED_STEPS / 2;

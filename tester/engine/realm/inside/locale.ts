@@ -4,11 +4,11 @@ import { apply, put } from "./builtins";
 const LOCALE = "en-US";
 const ZONE = "UTC";
 
-type Method = (this: unknown, ...args: unknown[]) => unknown;
+type LocaleMethod = (this: unknown, ...args: unknown[]) => unknown;
 
 /** Wraps the method `prototype[name]`. The function `completed` fills in the arguments that a caller omits. */
 function installCompleted(prototype: object, name: string, completed: (args: unknown[]) => unknown[]): void {
-  const members = prototype as Record<string, Method>;
+  const members = prototype as Record<string, LocaleMethod>;
   const original = members[name]!;
   const { [name]: replacement } = {
     [name](this: unknown, ...args: unknown[]): unknown {

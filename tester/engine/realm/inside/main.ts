@@ -6,7 +6,7 @@
  * error whose stack is being formatted, which comes from V8. The host copies the effects' fields out of the outbox.
  */
 import type { Boot, EventIn } from "../mailbox";
-import type { Field } from "../wire";
+import type { WireField } from "../wire";
 import { slowDown } from "./apply";
 import { apply, parse } from "./builtins";
 import { busyFrames } from "./busy-line";
@@ -23,7 +23,7 @@ import { reportError } from "./thrown";
 import { fire } from "./timers";
 
 /** Handles one event. Its fields are in the order of {@link EventIn}. The most frequent kinds are checked first. */
-function deliver(nowUs: number, kind: EventIn[0], a: Field, b: Field, c: Field, d: Field): void {
+function deliver(nowUs: number, kind: EventIn[0], a: WireField, b: WireField, c: WireField, d: WireField): void {
   try {
     resetSteps();
     setNow(nowUs);
@@ -70,7 +70,7 @@ const entryPoints = {
   collect,
   outbox,
   /** JSON versions of `deliver` and `collect`, for an engine whose values the host can't read directly. */
-  deliverJson: (text: string): void => void apply(deliver, undefined, parse(text) as Field[]),
+  deliverJson: (text: string): void => void apply(deliver, undefined, parse(text) as WireField[]),
   collectJson: (): string => effectsAsJson(collect()),
   inspect: inspectReplica,
   printedAt: takePlaces,

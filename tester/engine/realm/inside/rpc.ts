@@ -77,23 +77,23 @@ function call(to: number, method: string, args: unknown): Promise<unknown> {
   return new PromiseBuiltin((resolve) => mapSet(waiting, id, resolve));
 }
 
-interface Peer {
+interface PeerHandle {
   call(method: string, args: unknown): Promise<unknown>;
 }
 
-function peerAt(to: number): Peer {
+function peerAt(to: number): PeerHandle {
   return { call: (method: string, args: unknown) => call(to, method, args) };
 }
 
 /** Returns the submission's `peers` array. `servers` is its length, and `first` is the number of its first server. */
-export function peersOf(servers: number, first = 0): Peer[] {
-  const peers: Peer[] = [];
+export function peersOf(servers: number, first = 0): PeerHandle[] {
+  const peers: PeerHandle[] = [];
   for (let i = 0; i < servers; i++) put(peers, i, peerAt(first + i));
   return peers;
 }
 
 /** Returns the submission's `connect` function, which looks up a server by its name. */
-export function connectAmong(servers: number): (name: unknown) => Peer {
+export function connectAmong(servers: number): (name: unknown) => PeerHandle {
   return (name) => {
     const to = typeof name === "string" ? +slice(name, 1) : -1;
     if (isSafeInteger(to) && to >= 0 && to < servers && name === "S" + to) return peerAt(to);

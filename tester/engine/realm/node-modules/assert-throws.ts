@@ -1,12 +1,12 @@
 /** Implements the assertions about exceptions and rejections. */
-import { failure, show, type Message } from "./assertion-error";
+import { failure, show, type AssertionMessage } from "./assertion-error";
 import { isDeepStrictEqual, isObject } from "./deep-equal";
 import { wrongType } from "./errors";
 
 /** The value that was thrown, in a box because it may be `undefined`. */
 type Caught = { error: unknown } | undefined;
 
-type Expectation = [expected?: unknown, message?: Message];
+type Expectation = [expected?: unknown, message?: AssertionMessage];
 
 function caughtFrom(work: () => unknown): Caught {
   if (typeof work !== "function") throw wrongType("fn", "a function");

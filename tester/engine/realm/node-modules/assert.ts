@@ -1,11 +1,11 @@
 /** Implements `node:assert` and `node:assert/strict`. */
 import { errorAssertions } from "./assert-throws";
-import { AssertionError, failure, show, type Message } from "./assertion-error";
+import { AssertionError, failure, show, type AssertionMessage } from "./assertion-error";
 import { isDeepEqual, isDeepStrictEqual, isLooselyEqual } from "./deep-equal";
 import { wrongType } from "./errors";
 
 type Relation = (actual: unknown, expected: unknown) => boolean;
-type Assertion = (actual: unknown, expected: unknown, message?: Message) => void;
+type Assertion = (actual: unknown, expected: unknown, message?: AssertionMessage) => void;
 
 function assertion(operator: string, words: string, holds: Relation): Assertion {
   return (actual, expected, message) => {
@@ -24,12 +24,12 @@ function matches(text: unknown, pattern: unknown): boolean | undefined {
   return typeof text === "string" ? pattern.test(text) : undefined;
 }
 
-function ok(actual: unknown, message?: Message): void {
+function ok(actual: unknown, message?: AssertionMessage): void {
   if (!actual)
     throw failure(message, `The asserted condition is ${show(actual)}`, { actual, expected: true, operator: "==" });
 }
 
-function fail(message?: Message): never {
+function fail(message?: AssertionMessage): never {
   throw failure(message, "Failed", { operator: "fail" });
 }
 

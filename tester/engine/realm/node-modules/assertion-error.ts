@@ -11,9 +11,9 @@ export function show(value: unknown): string {
   return text.length <= VALUE_MAX ? text : `${text.slice(0, VALUE_MAX)}…`;
 }
 
-export type Message = string | Error | undefined;
+export type AssertionMessage = string | Error | undefined;
 
-interface Details {
+interface AssertionDetails {
   actual?: unknown;
   expected?: unknown;
   operator?: string;
@@ -23,7 +23,7 @@ export class AssertionError extends Error {
   readonly code = "ERR_ASSERTION";
   declare generatedMessage: boolean;
 
-  constructor({ message, actual, expected, operator }: Details & { message?: string }) {
+  constructor({ message, actual, expected, operator }: AssertionDetails & { message?: string }) {
     super(message ?? `${show(actual)} ${operator} ${show(expected)}`);
     Object.assign(this, { generatedMessage: message === undefined, actual, expected, operator });
   }
@@ -31,7 +31,7 @@ export class AssertionError extends Error {
 AssertionError.prototype.name = "AssertionError";
 
 /** Returns the error to throw: the caller's own, or one with the caller's message, or else one with the default message. */
-export function failure(message: Message, defaultMessage: string, details: Details): Error {
+export function failure(message: AssertionMessage, defaultMessage: string, details: AssertionDetails): Error {
   if (message instanceof Error) return message;
   const error = new AssertionError({ ...details, message: message ?? defaultMessage });
   error.generatedMessage = message === undefined;

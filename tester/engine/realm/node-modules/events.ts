@@ -2,7 +2,7 @@
 import { onAbort, throwIfAborted, type Abortable } from "./abortable";
 
 type Emitter = NodeJS.EventEmitter;
-type Source = Emitter | AbortSignal;
+type EventOrigin = Emitter | AbortSignal;
 type Name = string | symbol;
 
 /** The bundler replaces the call to `require` with the package's code. */
@@ -12,7 +12,7 @@ const emitterClass = require("events/events.js");
 
 /** Passes each event to `take`, and an error or an abort to `fail`. Returns a function that removes all its listeners. */
 function subscribe(
-  source: Source,
+  source: EventOrigin,
   name: Name,
   { signal }: Abortable,
   take: (...args: unknown[]) => void,
@@ -32,7 +32,7 @@ function subscribe(
   };
 }
 
-async function once(source: Source, name: Name, options: Abortable = {}): Promise<unknown[]> {
+async function once(source: EventOrigin, name: Name, options: Abortable = {}): Promise<unknown[]> {
   throwIfAborted(options.signal);
   return new Promise((resolve, reject) => {
     const take = (...args: unknown[]): void => {
@@ -55,7 +55,7 @@ class EventQueue implements AsyncIterableIterator<unknown[]> {
   readonly #readers: ((next: Next | Promise<Next>) => void)[] = [];
   #unsubscribe: (() => void) | undefined;
 
-  constructor(source: Source, name: Name, options: Abortable) {
+  constructor(source: EventOrigin, name: Name, options: Abortable) {
     const take = (...value: unknown[]): void => this.#add(() => ({ value, done: false }));
     this.#unsubscribe = subscribe(source, name, options, take, (error) => {
       this.#add(() => Promise.reject(error));
@@ -88,12 +88,12 @@ class EventQueue implements AsyncIterableIterator<unknown[]> {
   }
 }
 
-function on(source: Source, name: Name, options: Abortable = {}): EventQueue {
+function on(source: EventOrigin, name: Name, options: Abortable = {}): EventQueue {
   return new EventQueue(source, name, options);
 }
 
 /** A realm's signals have no limit to set. */
-function setMaxListeners(count: number, ...sources: Source[]): void {
+function setMaxListeners(count: number, ...sources: EventOrigin[]): void {
   if (sources.length === 0) emitterClass.defaultMaxListeners = count;
   for (const source of sources) if ("on" in source) source.setMaxListeners(count);
 }

@@ -10,7 +10,7 @@ import { compactionChecks } from "./save-checks";
 import { savedVoteChecks } from "./vote-checks";
 
 /** The fields that programs encode in different ways, as the report names them. */
-export type Field =
+export type EncodedField =
   | "lastLogIndex"
   | "prevLogIndex"
   | "leaderCommit"
@@ -20,7 +20,7 @@ export type Field =
   | "a compacted log";
 
 export class ConfirmedReadings {
-  readonly unconfirmed = new Set<Field>();
+  readonly unconfirmed = new Set<EncodedField>();
   private readonly compacted: ReadonlySet<string>;
 
   constructor(private readonly readings: Readings) {
@@ -38,7 +38,7 @@ export class ConfirmedReadings {
     );
   }
 
-  private test(field: Field, checks: readonly Check[]): void {
+  private test(field: EncodedField, checks: readonly Check[]): void {
     if (!isConfirmed(checks)) this.unconfirmed.add(field);
   }
 

@@ -3,21 +3,21 @@ import { groupBy } from "../../../base/group-by";
 import type { NodeId, TraceEvent } from "../../../engine/trace/event";
 import { isTrigger } from "../../../engine/trace/turns";
 import type { Violation } from "../../../laws/violation";
-import type { Finding } from "../findings";
+import type { RaftFinding } from "../findings";
 
 /**
  * If servers seem to break a rule more than once and then apply new commands as usual, the program has a habit, which may be a convention
  * that we misread. A finding about a habit stays only if the violation confirms it.
  */
 export function withoutHabits(
-  found: readonly Finding[],
+  found: readonly RaftFinding[],
   events: readonly TraceEvent[],
   violation: Violation,
-): Finding[] {
+): RaftFinding[] {
   const healthyUntil = lastHealthyEvents(events.slice(0, violation.n));
   const outlived = found.filter(({ servers, n }) => n < (healthyUntil.get(servers[0]) ?? 0));
   const byRule = groupBy(outlived, ({ rule }) => rule);
-  const isHabit = ({ rule }: Finding): boolean => new Set(byRule.get(rule)?.map(({ atUs }) => atUs)).size > 1;
+  const isHabit = ({ rule }: RaftFinding): boolean => new Set(byRule.get(rule)?.map(({ atUs }) => atUs)).size > 1;
   const confirmed = new Set(found.filter((each) => isAtViolation(each, events, violation)).map(({ rule }) => rule));
   return found.filter((each) => !isHabit(each) || confirmed.has(each.rule));
 }
@@ -35,7 +35,7 @@ function lastHealthyEvents(events: readonly TraceEvent[]): Map<NodeId, number> {
 }
 
 /** Whether a finding is about the turn, the index or the election in which a server violated the law. */
-function isAtViolation({ n, index, term }: Finding, events: readonly TraceEvent[], violation: Violation): boolean {
+function isAtViolation({ n, index, term }: RaftFinding, events: readonly TraceEvent[], violation: Violation): boolean {
   const last = events.at(violation.n);
   if (last === undefined || !("server" in last)) return false;
   if (last.kind === "state" ? term === last.term : "index" in last && index === last.index) return true;

@@ -71,14 +71,14 @@ export function lastIndexChecks(readings: Readings, read: (state: string) => Sav
 }
 
 /** The end of the log that a candidate reports, with its last save and the last index that it has accepted. */
-interface Candidacy extends LogEnd {
+interface ReportedLogEnd extends LogEnd {
   state: string | undefined;
   accepted: number | undefined;
 }
 
-function candidaciesIn(readings: Readings): Candidacy[] {
+function candidaciesIn(readings: Readings): ReportedLogEnd[] {
   const [states, accepted] = [new Map<NodeId, string>(), new Map<NodeId, number>()];
-  const found = new Map<string, Candidacy>();
+  const found = new Map<string, ReportedLogEnd>();
   for (const event of readings.events.filter((each) => "server" in each)) {
     const { server } = event;
     if (event.kind === "save") states.set(server, event.state);

@@ -1,6 +1,6 @@
 import type { EventOf, NodeId, TraceEvent } from "../../../engine/trace/event";
 import type { Turn } from "../../../engine/trace/turns";
-import type { Findings } from "../findings";
+import type { RaftFindings } from "../findings";
 import type { Observer, Scene, World } from "../world";
 
 /**
@@ -8,7 +8,7 @@ import type { Observer, Scene, World } from "../world";
  * is applied to `scene.now`. docs/internals/diagnosis.md shows how to add a detector.
  */
 export abstract class Detector implements Observer {
-  constructor(protected readonly findings: Findings) {}
+  constructor(protected readonly findings: RaftFindings) {}
 
   begin?(scene: Scene): void;
   end?(scene: Scene): void;
@@ -34,7 +34,7 @@ export abstract class Detector implements Observer {
   }
 
   /** The server at fault must come first in the list of servers. */
-  protected report(...finding: Parameters<Findings["add"]>): void {
+  protected report(...finding: Parameters<RaftFindings["add"]>): void {
     this.findings.add(...finding);
   }
 }

@@ -1,4 +1,4 @@
-import type { Findings } from "../findings";
+import type { RaftFindings } from "../findings";
 import { AppliedEntries } from "./commits/applied-entries";
 import { LeaderCommits } from "./commits/leader-commits";
 import type { Detector } from "./detector";
@@ -32,7 +32,7 @@ import { ReportedTerm } from "./terms/reported-term";
 import { TermsGrow } from "./terms/terms-grow";
 
 /** Creates the detectors for one run. If two report the same event, the one listed earlier takes priority. */
-export function detectorsFor(findings: Findings): Detector[] {
+export function detectorsFor(findings: RaftFindings): Detector[] {
   const oneVote = new OneVote(findings);
   const appendSuccess = new AppendSuccess(findings);
   const leaderCommits = new LeaderCommits(findings);

@@ -12,11 +12,11 @@ import { lostEntry } from "./lost-entry";
 import { lostLeaderFacts } from "./lost-leaders";
 import { replicationFacts } from "./replication";
 
-type Counter = (end: Ending) => Fact[];
+type FactFinder = (end: Ending) => Fact[];
 
-const PROGRESS_COUNTERS: readonly Counter[] = [unsettled, replicationFacts];
+const PROGRESS_COUNTERS: readonly FactFinder[] = [unsettled, replicationFacts];
 
-const COUNTERS: Readonly<Partial<Record<string, readonly Counter[]>>> = {
+const COUNTERS: Readonly<Partial<Record<string, readonly FactFinder[]>>> = {
   leader: [shortTimeouts, lostLeaderFacts, electionFacts],
   calm: [shortTimeouts, lostLeaderFacts],
   "same-term": [shortTimeouts, lostLeaderFacts],

@@ -10,7 +10,7 @@ import { REPEATS_MIN, fact, LATELY, type Ending } from "./ending";
 import { refusals } from "./refusals";
 
 /** The RPCs that the leader sent to one follower in its current term. */
-interface Link {
+interface FollowerCalls {
   leader: Seen;
   follower: Seen;
   sent: readonly SeenCall[];
@@ -23,7 +23,7 @@ export function replicationFacts(end: Ending): Fact[] {
   if (leader === undefined || end.isLate(end.last(leader.id, "state")!)) return [];
   const links = end.up.filter((each) => each !== leader).map((follower) => linkOf(end, leader, follower));
   const owed = links.filter(({ follower, lately }) => lately.length > 0 || end.violation.servers.includes(follower.id));
-  const first = (count: (end: Ending, link: Link) => Fact[]): Fact[] =>
+  const first = (count: (end: Ending, link: FollowerCalls) => Fact[]): Fact[] =>
     owed.flatMap((link) => count(end, link)).slice(0, 1);
   const [taking, unheard, refused] = [notTaken(end, leader), first(noMessages), first(refusals)];
   const orElse = (facts: Fact[]): Fact[] => (facts.length > 0 ? facts : stillWaiting(end, leader, owed));
@@ -34,7 +34,7 @@ export function replicationFacts(end: Ending): Fact[] {
   return orElse([...first(notOffered), ...first(followerBehind)]);
 }
 
-function linkOf(end: Ending, leader: Seen, follower: Seen): Link {
+function linkOf(end: Ending, leader: Seen, follower: Seen): FollowerCalls {
   const sent = end.calls.filter(({ send, request, isByLeader }) => {
     const isOfTerm = request === undefined ? isByLeader : request.kind !== "vote" && request.term === leader.term;
     return send.server === leader.id && send.to === follower.id && isOfTerm;
@@ -57,7 +57,7 @@ function notTaken(end: Ending, { id, term }: Seen): Fact[] {
   );
 }
 
-function noMessages(end: Ending, { leader, follower, sent, lately }: Link): Fact[] {
+function noMessages(end: Ending, { leader, follower, sent, lately }: FollowerCalls): Fact[] {
   const [from, to] = [end.name(leader.id), end.name(follower.id)];
   if (!sent.some(({ send }) => end.isLate(send))) {
     const since = sent.at(-1)?.send ?? end.last(leader.id, "state")!;
@@ -69,7 +69,7 @@ function noMessages(end: Ending, { leader, follower, sent, lately }: Link): Fact
   return fact("no-reply", text, [follower.id], { at: [end.violation.n, lately[0].delivery!.at.n] });
 }
 
-function sameSnapshot(end: Ending, { leader, follower, lately }: Link): Fact[] {
+function sameSnapshot(end: Ending, { leader, follower, lately }: FollowerCalls): Fact[] {
   const index = endOf(lately.at(-1)?.request);
   const same = lately.filter(({ request }) => request?.kind === "install" && request.lastIncludedIndex === index);
   if (same.length < REPEATS_MIN) return [];
@@ -82,7 +82,7 @@ function sameSnapshot(end: Ending, { leader, follower, lately }: Link): Fact[] {
 }
 
 /** Reports a leader that never sent the last command it accepted. */
-function notSent(end: Ending, { id, term }: Seen, links: readonly Link[]): Fact[] {
+function notSent(end: Ending, { id, term }: Seen, links: readonly FollowerCalls[]): Fact[] {
   const started = end.eventsOf("started", id).findLast((each) => each.isLeader && each.term === term);
   const start = end.eventsOf("start", id).findLast(({ n }) => n < (started?.n ?? 0));
   if (started === undefined || start === undefined) return [];
@@ -107,7 +107,7 @@ function notSent(end: Ending, { id, term }: Seen, links: readonly Link[]): Fact[
 }
 
 /** Reports an entry from the leader's term that a majority has confirmed, but that the leader hasn't applied. */
-function notApplied(end: Ending, leader: Seen, links: readonly Link[]): Fact[] {
+function notApplied(end: Ending, leader: Seen, links: readonly FollowerCalls[]): Fact[] {
   const heard = links.map(({ sent }) =>
     highest(
       sent.filter(({ isReturned }) => isReturned),
@@ -144,7 +144,7 @@ function notApplied(end: Ending, leader: Seen, links: readonly Link[]): Fact[] {
 }
 
 /** Reports a leader that has applied entries but doesn't send them to a follower, or doesn't report them as committed. */
-function notOffered(end: Ending, { leader, follower, sent, lately }: Link): Fact[] {
+function notOffered(end: Ending, { leader, follower, sent, lately }: FollowerCalls): Fact[] {
   const [from, to, applied] = [end.name(leader.id), end.name(follower.id), appliedBy(leader)];
   if (lately.length < REPEATS_MIN) return [];
   // The leader has had no chance to report what it applied after its last request.
@@ -168,7 +168,7 @@ function notOffered(end: Ending, { leader, follower, sent, lately }: Link): Fact
     : [];
 }
 
-function followerBehind(end: Ending, { follower, lately }: Link): Fact[] {
+function followerBehind(end: Ending, { follower, lately }: FollowerCalls): Fact[] {
   const accepted = lately.filter(
     ({ reply, delivery }) => reply?.yes === true && delivery!.incarnation === follower.incarnation,
   );
@@ -183,7 +183,7 @@ function followerBehind(end: Ending, { follower, lately }: Link): Fact[] {
 }
 
 /** Names the server that is behind, if its messages don't show why. It relies only on `start` and on what was applied. */
-function stillWaiting(end: Ending, leader: Seen, links: readonly Link[]): Fact[] {
+function stillWaiting(end: Ending, leader: Seen, links: readonly FollowerCalls[]): Fact[] {
   const [name, applied] = [end.name(leader.id), appliedBy(leader)];
   const own = end.eventsOf("started", leader.id).filter(({ isLeader, term }) => isLeader && term === leader.term);
   const open = own.find((each) => each.index > applied && !end.isLate(each));

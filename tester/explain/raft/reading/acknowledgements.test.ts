@@ -5,7 +5,7 @@ import { World } from "../world";
 const NOTHING = null as unknown as object;
 
 /** S0 leads term 1 with nine entries, and sends S1 the first eight. No handler returns a reply. */
-class Stage extends TraceBuilder {
+class AcknowledgedLog extends TraceBuilder {
   private readonly log = [1, 2, 3, 4, 5, 6, 7, 8, 9].map((index) => ({ term: 1, command: `command ${index}` }));
 
   constructor() {
@@ -39,11 +39,11 @@ class Stage extends TraceBuilder {
   private applied = 0;
 }
 
-const found = (stage: Stage): string[] =>
+const found = (stage: AcknowledgedLog): string[] =>
   brokenRules(stage.events).flatMap(({ rule, what }) => (rule === "majority-elects" ? [] : what));
 
 test("one-way messages are read as acknowledgments of earlier requests", () => {
-  const stage = new Stage();
+  const stage = new AcknowledgedLog();
   stage.acknowledges(1);
   stage.acknowledges(2);
   const { calls, hasSuccesses, events } = new World(stage.events);
@@ -54,7 +54,7 @@ test("one-way messages are read as acknowledgments of earlier requests", () => {
 });
 
 test("reports a commit that no acknowledgment justifies", () => {
-  const stage = new Stage();
+  const stage = new AcknowledgedLog();
   for (let upTo = 1; upTo < 7; upTo++) stage.acknowledges(upTo);
   stage.acknowledges(7, 8);
   expect(found(stage)).toEqual([
@@ -63,7 +63,7 @@ test("reports a commit that no acknowledgment justifies", () => {
 });
 
 test("reports a follower that acknowledges more than it was sent", () => {
-  const stage = new Stage();
+  const stage = new AcknowledgedLog();
   for (let upTo = 1; upTo < 10; upTo++) stage.acknowledges(upTo);
   stage.sends(10);
   // S1 has saved all the entries that it claims, so nothing is reported unless "committed-by-a-majority" is violated too.

@@ -10,7 +10,7 @@ import { answeredBy, isNothing } from "./one-way";
 import { groupBy } from "../../../base/group-by";
 
 /** A message from a follower to its leader that may be an acknowledgment. */
-interface Candidate {
+interface PossibleAcknowledgement {
   call: number;
   form: string;
   /** The message's integers, by JSON path. */
@@ -54,13 +54,13 @@ function candidatesIn(
   servers: number,
   messages: Messages,
   evidence: Evidence,
-): ReadonlyMap<number, Candidate> {
+): ReadonlyMap<number, PossibleAcknowledgement> {
   const replied = new Set(
     events.flatMap((event) => (event.kind === "answer" && !isNothing(event.reply) ? [event.call] : [])),
   );
   /** Keyed by `leader follower`. */
   const sent = new Map<string, Unanswered>();
-  const candidates = new Map<number, Candidate>();
+  const candidates = new Map<number, PossibleAcknowledgement>();
   for (const event of events) {
     if (event.kind === "deliver") noteDelivery(sent, event, messages.requestOf(event.call), replied.has(event.call));
     if (event.kind !== "send" || event.server >= servers || messages.requestOf(event.call) !== undefined) continue;
@@ -92,7 +92,11 @@ function noteDelivery(
   if (own.term === request.term && !isReplied) own.ends.set(end, call);
 }
 
-function candidateOf({ call, args }: EventOf<"send">, form: string, ends: ReadonlyMap<number, number>): Candidate {
+function candidateOf(
+  { call, args }: EventOf<"send">,
+  form: string,
+  ends: ReadonlyMap<number, number>,
+): PossibleAcknowledgement {
   const numbers = [...scalarsIn(parseJson(args))].filter((each): each is [string, number] => isInteger(each[1]));
   const fitting = numbers.flatMap(([path, value]) => {
     const request = ends.get(value);
@@ -103,7 +107,10 @@ function candidateOf({ call, args }: EventOf<"send">, form: string, ends: Readon
 }
 
 /** Returns the JSON path at which these messages, all of one form, report the last index received from the leader. */
-function indexPathOf(own: readonly Candidate[], commits: ReadonlyMap<number, number>): string | undefined {
+function indexPathOf(
+  own: readonly PossibleAcknowledgement[],
+  commits: ReadonlyMap<number, number>,
+): string | undefined {
   const committing = own.filter(({ call }) => commits.has(call));
   return [...new Set(own.flatMap(({ ends }) => [...ends.keys()]))].find((path) => {
     const fitting = own.filter(({ ends }) => ends.has(path));
@@ -118,7 +125,7 @@ function indexPathOf(own: readonly Candidate[], commits: ReadonlyMap<number, num
 /** Returns the highest index that a server applies when it receives each possible acknowledgment. */
 function commitsOn(
   events: readonly TraceEvent[],
-  candidates: ReadonlyMap<number, Candidate>,
+  candidates: ReadonlyMap<number, PossibleAcknowledgement>,
 ): ReadonlyMap<number, number> {
   const commits = new Map<number, number>();
   for (const item of turnsOf(events)) {

@@ -10,7 +10,7 @@ export const MOST = 0.8;
 const COMMAND_LENGTH_MIN = 4;
 
 /** The state of a server in the turn in which it sent or saved something. */
-interface Context {
+interface TurnContext {
   /** The term and the role at the end of the turn. */
   term?: number | undefined;
   isLeader: boolean;
@@ -44,7 +44,7 @@ export class Evidence {
   readonly firstCommandAt: number;
   /** The first event in which each server made or had a snapshot. */
   private readonly snapshotAt = new Map<NodeId, number>();
-  private readonly contexts = new Map<number, Context>();
+  private readonly contexts = new Map<number, TurnContext>();
 
   constructor(events: readonly TraceEvent[], turns: readonly Turn[]) {
     const commands = new Map<NodeId, string>();
@@ -128,7 +128,7 @@ export class Evidence {
   }
 
   /** Returns the context of a send, a reply or a save, given its event number. */
-  at(n: number): Context {
+  at(n: number): TurnContext {
     return this.contexts.get(n) ?? { isLeader: false, hasRisen: false, isAnswering: false, applied: [] };
   }
 

@@ -2,7 +2,7 @@ import { brokenRules, diagnose } from "../diagnose";
 import { TraceBuilder } from "../trace-builder.fixture";
 import { World } from "../world";
 
-type Entry = (index: number) => object;
+type EntryMaker = (index: number) => object;
 
 /** S0 leads term 1 and accepts four commands. After each one, it saves the state that `stateOf` returns. */
 function leader(stateOf: (first: number, last: number) => object): TraceBuilder {
@@ -31,11 +31,11 @@ function cutAt(stage: TraceBuilder, index: number, state: object, snapshot?: str
   return new World(stage.events);
 }
 
-function row(entry: Entry, first: number, last: number): object[] {
+function row(entry: EntryMaker, first: number, last: number): object[] {
   return Array.from({ length: Math.max(0, last - first + 1) }, (_, i) => entry(first + i));
 }
 
-const plain: Entry = (index) => ({ term: 1, command: `command ${index}` });
+const plain: EntryMaker = (index) => ({ term: 1, command: `command ${index}` });
 const figure13 = (first: number, last: number): object => {
   return {
     currentTerm: 1,
@@ -56,7 +56,7 @@ test("a log trimmed without its snapshot is still parsed, and the missing snapsh
 });
 
 test("entries may carry their own index and be preceded by the snapshot's last entry", () => {
-  const indexed: Entry = (Index) => ({ Term: 1, Index, Data: Index === 0 ? null : `command ${Index}` });
+  const indexed: EntryMaker = (Index) => ({ Term: 1, Index, Data: Index === 0 ? null : `command ${Index}` });
   const state = (first: number, last: number): object => {
     return { HardState: { Term: 1, Vote: 1 }, Entries: row(indexed, first - 1, last) };
   };
@@ -66,7 +66,7 @@ test("entries may carry their own index and be preceded by the snapshot's last e
 });
 
 test("a field named Term beside one named Index is the snapshot's term, not the server's", () => {
-  const indexed: Entry = (Index) => ({ Index, Term: 1, Command: `command ${Index}` });
+  const indexed: EntryMaker = (Index) => ({ Index, Term: 1, Command: `command ${Index}` });
   const state = (first: number, last: number, curTerm = 1): object => {
     return { curTerm, entries: row(indexed, first, last), Last: { Index: first - 1, Term: first > 1 ? 1 : 0 } };
   };
@@ -105,7 +105,7 @@ test("votes stored in a list by term count as unknown, not missing", () => {
 });
 
 test("a command may be inside a wrapper", () => {
-  const wrapped: Entry = (index) => ({ term: 1, id: 7 * index, data: { buf: `command ${index}` } });
+  const wrapped: EntryMaker = (index) => ({ term: 1, id: 7 * index, data: { buf: `command ${index}` } });
   const state = (first: number, last: number): object => ({ term: 1, vote: 0, log: row(wrapped, first, last) });
   const world = new World(leader(state).events);
   expect(world.read(JSON.stringify(state(1, 2)))?.entries.map(({ command }) => command)).toEqual([
@@ -116,7 +116,7 @@ test("a command may be inside a wrapper", () => {
 
 test("commands may be stored as JSON text or in an opaque encoding", () => {
   const commandsOf = (write: (command: string) => unknown): (string | undefined)[] => {
-    const entry: Entry = (index) => ({ term: 1, data: write(`command ${index}`) });
+    const entry: EntryMaker = (index) => ({ term: 1, data: write(`command ${index}`) });
     const state = (first: number, last: number): object => ({ term: 1, vote: 0, log: row(entry, first, last) });
     return new World(leader(state).events).read(JSON.stringify(state(1, 1)))!.entries.map(({ command }) => command);
   };

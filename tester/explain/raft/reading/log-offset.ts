@@ -13,7 +13,7 @@ export const BASE = /^(last_?included_?index|snapshot_?(last_?)?index)$/i;
 const IN_FIRST = "^";
 
 /** One save, used to infer the layout of saved states. */
-export interface Sample {
+export interface SaveSample {
   server: NodeId;
   root: unknown;
   n: number;
@@ -25,7 +25,7 @@ export interface Sample {
  * How to convert an item's position to its log index: position + `add` + the number at `path`, if there is a path. A state
  * without that number was saved before the first snapshot, so its items have the index position + `whole`.
  */
-export interface Place {
+export interface IndexOffset {
   path?: string;
   add: number;
   whole: number;
@@ -49,14 +49,14 @@ function isBlank(item: unknown, entry: EntryShape): boolean {
 }
 
 /** Returns the number to add to a position to get its log index. */
-export function shiftIn(root: unknown, list: List, place: Place): number {
+export function shiftIn(root: unknown, list: List, place: IndexOffset): number {
   const { path, add, whole } = place;
   const savedOffset = path === undefined ? undefined : numberAt(root, list, path);
   return savedOffset === undefined || isBeforeFirstCut(root, list, place) ? whole : add + savedOffset;
 }
 
 /** Whether the program's numbering changes at the first compaction, and this log hasn't been compacted yet. */
-export function isBeforeFirstCut(root: unknown, list: List, { path, changesNumbering }: Place): boolean {
+export function isBeforeFirstCut(root: unknown, list: List, { path, changesNumbering }: IndexOffset): boolean {
   return changesNumbering === true && (numberAt(root, list, path!) ?? 0) <= 0;
 }
 
@@ -70,10 +70,10 @@ export interface Misplaced {
 
 /** Infers the mapping from positions in a saved log to log indices. */
 export class IndexMapper {
-  private readonly known: { sample: Sample; list: List; shift: number | undefined }[];
+  private readonly known: { sample: SaveSample; list: List; shift: number | undefined }[];
 
   constructor(
-    samples: readonly Sample[],
+    samples: readonly SaveSample[],
     log: string,
     private readonly entry: EntryShape,
     private readonly evidence: Evidence,
@@ -95,7 +95,7 @@ export class IndexMapper {
   }
 
   /** Returns the mapping for the whole run. With snapshots, it looks for a saved number that tracks the start of the log. */
-  place(add: number): Place | undefined {
+  place(add: number): IndexOffset | undefined {
     const isKeyed = this.known.every(({ list }) => list.isKeyed);
     const hasSnapshot = ({ sample }: (typeof this.known)[0]): boolean =>
       this.evidence.hasSnapshot(sample.server, sample.n);

@@ -16,7 +16,7 @@ function isCode(name: string): boolean {
   return KIND.test(name) && !/(rpc|action)_?(id|seq|no|num|count|index)/i.test(name);
 }
 
-export class Forms {
+export class MessageForms {
   private readonly paths = new Map<string, readonly string[]>();
 
   constructor(sends: readonly { send: EventOf<"send">; root: unknown }[], events: readonly TraceEvent[]) {

@@ -6,13 +6,13 @@ import type { LogEnd, RaftRequest, SeenEntry } from "../message";
 import type { Saved } from "../saved-state";
 import { entryOf } from "./entries";
 import type { Evidence } from "./evidence";
-import { Forms } from "./message-forms";
+import { MessageForms } from "./message-forms";
 import { Ids } from "./ids";
 import { isInteger, isObject, listsIn, nameAt, rowOf, scalarsIn, valueAt } from "./json";
-import { RequestReader, type Sample, type Shape } from "./request-reader";
+import { RequestReader, type RequestSample, type RequestShape } from "./request-reader";
 
 export class Messages {
-  private readonly shapes = new Map<string, Shape>();
+  private readonly shapes = new Map<string, RequestShape>();
   private readonly requests = new Map<number, RaftRequest>();
   private readonly forms = new Map<number, string>();
   private readonly formsOfLeaders = new Set<string>();
@@ -29,7 +29,7 @@ export class Messages {
     read: (state: string) => Saved | undefined,
   ) {
     const samples = samplesOf(events, servers, read);
-    const forms = new Forms(samples, events);
+    const forms = new MessageForms(samples, events);
     const byForm = groupBy(samples, ({ send, root }) => forms.formOf(send.method, root));
     for (const [form, own] of byForm) {
       for (const { send } of own) this.forms.set(send.call, form);
@@ -47,7 +47,7 @@ export class Messages {
     }
   }
 
-  private learn(form: string, shape: Shape | undefined): void {
+  private learn(form: string, shape: RequestShape | undefined): void {
     if (shape !== undefined) this.shapes.set(form, shape);
   }
 
@@ -79,7 +79,7 @@ export class Messages {
     return shift;
   }
 
-  private candidates(byForm: ReadonlyMap<string, readonly Sample[]>): [id: unknown, node: NodeId][] {
+  private candidates(byForm: ReadonlyMap<string, readonly RequestSample[]>): [id: unknown, node: NodeId][] {
     return [...this.shapes].flatMap(([form, { kind, candidate }]) => {
       if (kind !== "vote" || candidate === undefined) return [];
       return byForm.get(form)!.map(({ root, send }): [unknown, NodeId] => [valueAt(root, candidate), send.server]);
@@ -138,7 +138,7 @@ export class Messages {
     }
   }
 
-  private readAppend(root: unknown, shape: Shape, term: number): RaftRequest {
+  private readAppend(root: unknown, shape: RequestShape, term: number): RaftRequest {
     const [index, indexTerm] = [integerAt(root, shape.index), integerAt(root, shape.indexTerm)];
     const { entries: path, entry } = shape;
     const isBare = path === undefined || lacksList(root, path);
@@ -157,7 +157,7 @@ export class Messages {
     };
   }
 
-  private commitIn(root: unknown, { commit, commitShift = 0 }: Shape): number | null | undefined {
+  private commitIn(root: unknown, { commit, commitShift = 0 }: RequestShape): number | null | undefined {
     // This form has no commit index. Unless another form has one, assume that we just failed to find the field.
     if (commit === null) return this.tellsCommits ? null : undefined;
     const sentCommit = integerAt(root, commit);
@@ -186,8 +186,8 @@ function samplesOf(
   events: readonly TraceEvent[],
   servers: number,
   read: (state: string) => Saved | undefined,
-): Sample[] {
-  const disks = new Map<NodeId, Sample["disk"]>();
+): RequestSample[] {
+  const disks = new Map<NodeId, RequestSample["disk"]>();
   return events.flatMap((event) => {
     if (event.kind === "save") disks.set(event.server, lazily(read, event.state));
     if (event.kind !== "send" || event.server >= servers) return [];
@@ -196,7 +196,7 @@ function samplesOf(
 }
 
 /** Defers parsing a saved state until it is first needed, because most never are. */
-function lazily(read: (state: string) => Saved | undefined, state: string): Sample["disk"] {
+function lazily(read: (state: string) => Saved | undefined, state: string): RequestSample["disk"] {
   let done: { value: Saved | undefined } | undefined;
   return () => (done ??= { value: read(state) }).value;
 }

@@ -2,7 +2,7 @@
 import { methodName, type EventOf, type TraceEvent } from "../../../engine/trace/event";
 import { parseJson } from "../../../engine/trace/json-text";
 import { isTurn, turnsOf, type Turn } from "../../../engine/trace/turns";
-import { Forms } from "./message-forms";
+import { MessageForms } from "./message-forms";
 import { isObject, scalarsIn, valueAt } from "./json";
 
 /** The fraction of replies that must be empty for a program to count as one-way. */
@@ -21,7 +21,7 @@ interface Echo {
 }
 
 /** A message that may be a reply, because it goes to the sender of a request that is being handled. */
-interface Answer {
+interface PossibleReply {
   send: EventOf<"send">;
   /** The requests from this message's receiver that were being handled when it was sent. */
   asked: EventOf<"deliver">[];
@@ -68,7 +68,7 @@ function answersIn(
 ): { answered: ReadonlyMap<number, number>; formOf: (call: number) => string } {
   const sends = events.filter((event): event is EventOf<"send"> => event.kind === "send" && event.server < servers);
   const samples = sends.map((send) => ({ send, root: parseJson(send.args) }));
-  const forms = new Forms(samples, events);
+  const forms = new MessageForms(samples, events);
   const known = new Map(samples.map(({ send, root }) => [send.call, forms.formOf(send.method, root)]));
   const formOf = (call: number): string => known.get(call) ?? "";
   const answers = turnsOf(events).flatMap((item) => (isTurn(item) && item.server < servers ? answersOf(item) : []));
@@ -87,7 +87,7 @@ function answersIn(
  * else the one whose form gets this form of reply elsewhere in the run. If that leaves several, the reply stays unpaired.
  */
 function paired(
-  answers: readonly Answer[],
+  answers: readonly PossibleReply[],
   formOf: (call: number) => string,
   roots: ReadonlyMap<number, unknown>,
 ): ReadonlyMap<number, number> {
@@ -126,7 +126,7 @@ function echoIn(pairs: readonly (readonly [answer: unknown, request: unknown])[]
   });
 }
 
-function answersOf({ trigger, waited, effects }: Turn): Answer[] {
+function answersOf({ trigger, waited, effects }: Turn): PossibleReply[] {
   const handled = [trigger, ...waited].filter((each): each is EventOf<"deliver"> => each.kind === "deliver");
   return effects.flatMap((send) => {
     if (send.kind !== "send") return [];

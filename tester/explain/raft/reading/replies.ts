@@ -29,7 +29,7 @@ interface Count {
 }
 
 /** The layout of the replies to one form of request. */
-interface Shape {
+interface ReplyShape {
   term?: string | undefined;
   /** The path of the verdict, and whether each of its values (as JSON) means yes. */
   verdict?: { path: string; values: ReadonlyMap<string, boolean> } | undefined;
@@ -56,7 +56,7 @@ interface ReadReply {
 
 /** Finds the verdict field by its usual names, or from the replies whose meaning is proven (proven-answers.ts). */
 export class Replies {
-  private readonly shapes = new Map<string, Shape>();
+  private readonly shapes = new Map<string, ReplyShape>();
   private readonly texts = new Map<JsonText, Scalars>();
 
   constructor(
@@ -120,7 +120,7 @@ export class Replies {
 }
 
 /** Whether a reply names the candidate as the server that it voted for. Returns undefined if replies have no such field. */
-function isVoteFor(candidate: NodeId | undefined, scalars: Scalars, { voted }: Shape): boolean | undefined {
+function isVoteFor(candidate: NodeId | undefined, scalars: Scalars, { voted }: ReplyShape): boolean | undefined {
   if (voted === undefined || candidate === undefined) return undefined;
   return scalars.get(voted.path) === candidate + voted.above;
 }
@@ -130,7 +130,7 @@ function candidateOf(request: RaftRequest | undefined): NodeId | undefined {
 }
 
 /** Finds the field that holds the candidate's ID in every reply that was certainly a yes, for at least two candidates. */
-function votedIn(all: readonly ReadReply[], term: string | undefined): Shape["voted"] {
+function votedIn(all: readonly ReadReply[], term: string | undefined): ReplyShape["voted"] {
   const yesses = all.filter(({ isYes, candidate }) => isYes === true && candidate !== undefined);
   const paths = new Set(yesses.flatMap(({ scalars }) => [...scalars.keys()]));
   for (const path of paths) {
@@ -157,20 +157,20 @@ function numbersIn(all: readonly ReadReply[]): ReadonlySet<string> {
   return found;
 }
 
-function upToOf(scalars: Scalars, { upTo }: Shape): number | undefined {
+function upToOf(scalars: Scalars, { upTo }: ReplyShape): number | undefined {
   const value = upTo && scalars.get(upTo.path);
   return upTo !== undefined && isInteger(value) ? value - upTo.above : undefined;
 }
 
 /** Infers the verdict from the reported index: the request's last index means yes, and null means no. */
-function hasAll(scalars: Scalars, shape: Shape, request: RaftRequest | undefined): boolean | undefined {
+function hasAll(scalars: Scalars, shape: ReplyShape, request: RaftRequest | undefined): boolean | undefined {
   if (shape.upTo !== undefined && scalars.get(shape.upTo.path) === null) return false;
   const upTo = upToOf(scalars, shape);
   return upTo !== undefined && upTo === endOf(request) ? true : undefined;
 }
 
 /** Finds the field that holds the request's last index when the reply is a yes, and usually something else when it is a no. */
-function upToIn(all: readonly ReadReply[], shape: Shape): Shape["upTo"] {
+function upToIn(all: readonly ReadReply[], shape: ReplyShape): ReplyShape["upTo"] {
   const observed = all
     .filter(({ end }) => end !== undefined)
     .map((each) => ({ ...each, isYes: verdictOf(each.scalars, shape) ?? each.isYes }));
@@ -195,14 +195,14 @@ function upToIn(all: readonly ReadReply[], shape: Shape): Shape["upTo"] {
  * Returns a shape in which no number counts as a yes. A numeric field may be a backtracking hint, which keeps its default value
  * both on success and when a server in a later term rejects the request.
  */
-function certain(shape: Shape): Shape {
+function certain(shape: ReplyShape): ReplyShape {
   if (shape.verdict === undefined) return shape;
   const { path, values } = shape.verdict;
   const left = [...values].filter(([value, isYes]) => !isYes || !/^\d/.test(value));
   return { ...shape, verdict: { path, values: new Map(left) } };
 }
 
-function verdictOf(scalars: Scalars, { verdict, numbers }: Shape): boolean | undefined {
+function verdictOf(scalars: Scalars, { verdict, numbers }: ReplyShape): boolean | undefined {
   const booleans = [...scalars.keys()].filter((path) => typeof scalars.get(path) === "boolean");
   const flags = booleans.filter((path) => !IS_NO.test(path));
   const named = pathBy(
@@ -219,13 +219,13 @@ function verdictOf(scalars: Scalars, { verdict, numbers }: Shape): boolean | und
 }
 
 /** Whether a verdict field that was learned from other replies also fits all of these replies. */
-function fits({ verdict }: Shape, all: readonly ReadReply[]): boolean {
+function fits({ verdict }: ReplyShape, all: readonly ReadReply[]): boolean {
   return (
     verdict !== undefined && all.every(({ scalars }) => verdict.values.has(JSON.stringify(scalars.get(verdict.path))))
   );
 }
 
-function shapeOf(all: readonly ReadReply[]): Shape {
+function shapeOf(all: readonly ReadReply[]): ReplyShape {
   const paths = [...new Set(all.flatMap(({ scalars }) => [...scalars.keys()]))];
   const known = all.filter((each) => each.term !== undefined);
   const shares = paths.map((path) => {
@@ -265,10 +265,10 @@ function isNameOfServer(path: string, all: readonly ReadReply[]): boolean {
   return isSame && new Set(names.values()).size === names.size && names.size > 1;
 }
 
-type Verdict = NonNullable<Shape["verdict"]> & { explained: number; yesses: number };
+type VerdictField = NonNullable<ReplyShape["verdict"]> & { explained: number; yesses: number };
 
 /** Infers what the values at a path mean. Returns undefined if they don't distinguish yes from no. */
-function verdictAt(path: string, all: readonly ReadReply[]): Verdict | undefined {
+function verdictAt(path: string, all: readonly ReadReply[]): VerdictField | undefined {
   const counts = countsAt(path, all);
   if (counts === undefined) return undefined;
   const values = new Map<string, boolean>();

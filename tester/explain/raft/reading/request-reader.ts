@@ -14,7 +14,7 @@ const SAMPLES = 200;
 const NEARLY_ALL = 0.98;
 
 /** The JSON paths of the fields in one form of request. A missing field has no path. */
-export interface Shape {
+export interface RequestShape {
   kind: RaftRequest["kind"];
   term: string;
   candidate?: string | undefined;
@@ -31,7 +31,7 @@ export interface Shape {
 }
 
 /** A request, its parsed JSON, and its sender's saved state at the time. */
-export interface Sample {
+export interface RequestSample {
   send: EventOf<"send">;
   root: unknown;
   disk: () => Saved | undefined;
@@ -89,7 +89,7 @@ export function pathBy(paths: readonly string[], names: readonly RegExp[]): stri
  * entry a number matches, who sends the request, and when.
  */
 export class RequestReader {
-  private readonly samples: readonly Sample[];
+  private readonly samples: readonly RequestSample[];
   private readonly scalars: readonly string[];
   private readonly integers: readonly string[];
   private knownTerm: string | undefined;
@@ -97,7 +97,7 @@ export class RequestReader {
   constructor(
     /** The form's name: its method, plus its kind if the method has several. */
     private readonly name: string,
-    all: readonly Sample[],
+    all: readonly RequestSample[],
     private readonly evidence: Evidence,
   ) {
     // Drop duplicates, because most messages are identical heartbeats.
@@ -114,7 +114,7 @@ export class RequestReader {
    * Returns the form's layout, or undefined if it isn't one of Raft's requests or can't be identified with certainty.
    * @param knownTerm the name of the term field in the program's other requests
    */
-  shape(knownTerm?: string): Shape | undefined {
+  shape(knownTerm?: string): RequestShape | undefined {
     this.knownTerm = knownTerm;
     if (this.hasVerdict() || IS_PRE_VOTE.test(this.name)) return undefined;
     const term = this.termPath();
@@ -136,7 +136,7 @@ export class RequestReader {
   }
 
   /** Returns the fraction of samples that pass a test, or 0 if there are none. A result of undefined skips the sample. */
-  private shareOf(test: (sample: Sample) => boolean | undefined): number {
+  private shareOf(test: (sample: RequestSample) => boolean | undefined): number {
     const outcomes = this.samples.flatMap((sample) => test(sample) ?? []);
     return outcomes.length === 0 ? 0 : outcomes.filter(Boolean).length / outcomes.length;
   }
@@ -144,7 +144,7 @@ export class RequestReader {
   /** Returns the path whose number passes the test in most samples. A number that never changes proves nothing. */
   private provenPath(
     paths: readonly string[],
-    test: (value: number, sample: Sample) => boolean | undefined,
+    test: (value: number, sample: RequestSample) => boolean | undefined,
   ): string | undefined {
     const shares = paths.map((path) => {
       const values = new Set<number>();
@@ -222,7 +222,7 @@ export class RequestReader {
     return this.shareOf(({ send: { n } }) => evidence.at(n).hasRisen && !evidence.at(n).isAnswering) >= MOST;
   }
 
-  private vote(term: string): Shape | undefined {
+  private vote(term: string): RequestShape | undefined {
     const candidate = pathBy(this.scalars.filter(mayBeId), NAMES.candidate);
     const isVote = IS_VOTE.test(this.name) || (!this.isByLeaders() && this.isByCandidates());
     if (candidate === undefined && !isVote) return undefined;
@@ -245,7 +245,7 @@ export class RequestReader {
     });
   }
 
-  private snapshot(term: string): Shape | undefined {
+  private snapshot(term: string): RequestShape | undefined {
     const named = pathBy(this.integers, [/includ.*(index|idx)/i, /snap.*(index|idx)/i, ...NAMES.lastIndex]);
     const { snapshotTexts } = this.evidence;
     const isText = (value: unknown): boolean => typeof value === "string" && snapshotTexts.has(value);
@@ -264,9 +264,9 @@ export class RequestReader {
   /** Returns the path that holds the last index of the snapshot being sent or, failing that, of any snapshot. */
   private snapshotEnd(paths: readonly string[]): string | undefined {
     const { snapshots, snapshotEnds } = this.evidence;
-    const endsAt = ({ root }: Sample, index: unknown): boolean =>
+    const endsAt = ({ root }: RequestSample, index: unknown): boolean =>
       [...scalarsIn(root).values()].some((text) => snapshotEnds.get(text as string) === index);
-    const tests = [endsAt, (_: Sample, index: unknown) => snapshots.has(index as number)];
+    const tests = [endsAt, (_: RequestSample, index: unknown) => snapshots.has(index as number)];
     for (const test of tests) {
       const end = paths.find((path) => this.shareOf((sample) => test(sample, valueAt(sample.root, path))) >= MOST);
       if (end !== undefined) return end;
@@ -274,7 +274,7 @@ export class RequestReader {
     return undefined;
   }
 
-  private append(term: string): Shape | undefined {
+  private append(term: string): RequestShape | undefined {
     const lists = this.samples.flatMap(({ root }) => listsIn(root).map(({ path }) => rowOf(root, path)!));
     const entries = this.entriesPath(lists);
     if (entries === undefined) return lists.length === 0 ? this.withoutEntries(term) : undefined;
@@ -292,7 +292,7 @@ export class RequestReader {
   }
 
   /** Recognizes a heartbeat that has a log position but never carries entries. */
-  private withoutEntries(term: string): Shape | undefined {
+  private withoutEntries(term: string): RequestShape | undefined {
     const index = pathBy(this.integers, NAMES.prevIndex);
     const indexTerm = pathBy(this.integers, NAMES.prevTerm);
     if (index === undefined || indexTerm === undefined) return undefined;
@@ -346,7 +346,7 @@ export class RequestReader {
   }
 
   /** Recognizes a leader's message that has no log position. */
-  private heartbeat(term: string): Shape | undefined {
+  private heartbeat(term: string): RequestShape | undefined {
     if (!IS_APPEND.test(this.name) && !this.isByLeaders()) return undefined;
     const others = this.withoutNames(this.integers).filter((path) => path !== term);
     // Look for the commit index only if it is the sole number besides the term. Other numbers may affect its meaning.
@@ -363,7 +363,7 @@ export class RequestReader {
   }
 
   /** Whether the run supports a layout: the term is usually the sender's, and a leader's request usually comes from a leader. */
-  private isSupported({ term, kind }: Shape): boolean {
+  private isSupported({ term, kind }: RequestShape): boolean {
     const { evidence } = this;
     if (kind === "vote") return this.shareOf(({ send }) => evidence.at(send.n).isAnswering) < 0.5;
     const known = this.samples.filter(({ send }) => evidence.at(send.n).term !== undefined);
@@ -375,7 +375,7 @@ export class RequestReader {
   }
 
   /** Returns the offset from the indices in messages to the commands' real indices, or undefined if no command shows it. */
-  wireShift({ index, entries, entry }: Shape): number | undefined {
+  wireShift({ index, entries, entry }: RequestShape): number | undefined {
     if (index === undefined || entries === undefined || entry === undefined) return undefined;
     const shifts = this.samples.flatMap(({ root }) => {
       const list = rowOf(root, entries);
@@ -387,13 +387,13 @@ export class RequestReader {
   }
 
   /** Returns the number of the first sampled event that sends entries, or Infinity. */
-  firstEntryAt({ entries }: Shape): number {
+  firstEntryAt({ entries }: RequestShape): number {
     const filled = entries && this.samples.find(({ root }) => (rowOf(root, entries)?.items.length ?? 0) > 0);
     return filled ? filled.send.n : Infinity;
   }
 
   /** Returns the index that messages before event `n` use for an empty log, which we recognize by a last term of 0 or less. */
-  emptyEndBefore(n: number, { index, indexTerm }: Shape): number | undefined {
+  emptyEndBefore(n: number, { index, indexTerm }: RequestShape): number | undefined {
     if (index === undefined || indexTerm === undefined) return undefined;
     const ofNoTerm = this.samples.filter(({ send, root }) => send.n < n && !((valueAt(root, indexTerm) as number) > 0));
     const values = ofNoTerm.flatMap(({ root }) => (valueAt(root, index) as number | undefined) ?? []);
@@ -401,7 +401,7 @@ export class RequestReader {
   }
 
   /** Returns the offset for the commit index: `shift` if the leader's applied entries support that, and otherwise 0. */
-  commitShift(path: Shape["commit"], shift: number): number {
+  commitShift(path: RequestShape["commit"], shift: number): number {
     if (typeof path !== "string" || shift === 0) return 0;
     const values = this.samples.map(({ root, send: { n } }) => ({ value: valueAt(root, path) as number, n }));
     if (values.some(({ value }) => value < 0)) return shift;

@@ -15,8 +15,8 @@ import {
   IndexMapper,
   shiftIn,
   type Misplaced,
-  type Place,
-  type Sample,
+  type IndexOffset,
+  type SaveSample,
 } from "./log-offset";
 
 /** The approximate number of saves to sample, spread evenly over the run. */
@@ -30,7 +30,7 @@ const START = /(incl|snap|base|first|start).*(index|idx)$|(base|offset|start)$/i
 const BASE_TERM = /(incl|snap|base|last|offset|start).*term/i;
 
 /** The layout of a program's saved states. */
-interface Shape {
+interface SaveShape {
   term: string;
   /** The path of the vote. It is undefined if no vote is saved, and `"?"` if an unidentified field may be the vote. */
   vote: string | undefined;
@@ -41,7 +41,7 @@ interface Shape {
 interface LogShape {
   path: string;
   entry: EntryShape;
-  place: Place;
+  place: IndexOffset;
   /** Whether the first item is a dummy entry, either for index 0 or for the last index that a snapshot covers. */
   hasSentinel: boolean;
   baseTerm: string | undefined;
@@ -61,7 +61,7 @@ function rootOf(state: string): unknown {
   return parts.length === 0 ? root : { ...root, ...Object.fromEntries(parts) };
 }
 
-function samplesOf(saves: readonly EventOf<"save">[], evidence: Evidence): Sample[] {
+function samplesOf(saves: readonly EventOf<"save">[], evidence: Evidence): SaveSample[] {
   const every = Math.ceil(saves.length / SAMPLES);
   return saves.flatMap(({ n, server, state }, i) => {
     if (i % every !== 0 && i < saves.length - 5) return [];
@@ -70,7 +70,7 @@ function samplesOf(saves: readonly EventOf<"save">[], evidence: Evidence): Sampl
   });
 }
 
-function termPathOf(samples: readonly Sample[]): string | undefined {
+function termPathOf(samples: readonly SaveSample[]): string | undefined {
   const paths = scalarPaths(samples);
   const share = (path: string): number => {
     const known = samples.filter(({ term }) => term !== undefined);
@@ -87,7 +87,7 @@ function termPathOf(samples: readonly Sample[]): string | undefined {
 }
 
 /** Returns the path of the list with the most commands, or else of one that is named like a log. */
-function logPathOf(samples: readonly Sample[], evidence: Evidence): string | undefined {
+function logPathOf(samples: readonly SaveSample[], evidence: Evidence): string | undefined {
   const hits = new Map<string, number>();
   for (const { root } of samples) {
     for (const { path, items } of listsIn(root)) {
@@ -102,11 +102,11 @@ function logPathOf(samples: readonly Sample[], evidence: Evidence): string | und
 }
 
 function shapeOf(
-  samples: readonly Sample[],
+  samples: readonly SaveSample[],
   evidence: Evidence,
   term: string | undefined,
-  found: Entries | undefined,
-): Shape | undefined {
+  found: SampledEntries | undefined,
+): SaveShape | undefined {
   const log = logShapeOf(samples, evidence, term, found);
   if (term === undefined || (log === undefined && evidence.hasCommands)) return undefined;
   const scalars = scalarPaths(samples);
@@ -119,7 +119,7 @@ function shapeOf(
 }
 
 /** The log's entries in the sampled saves, before their indices are known. */
-interface Entries {
+interface SampledEntries {
   path: string;
   lists: readonly List[];
   entry: EntryShape;
@@ -128,7 +128,7 @@ interface Entries {
   add: number | undefined;
 }
 
-function entriesIn(samples: readonly Sample[], evidence: Evidence): Entries | undefined {
+function entriesIn(samples: readonly SaveSample[], evidence: Evidence): SampledEntries | undefined {
   const path = logPathOf(samples, evidence);
   if (path === undefined) return undefined;
   const lists = samples.flatMap(({ root }) => listOf(root, path) ?? []);
@@ -139,10 +139,10 @@ function entriesIn(samples: readonly Sample[], evidence: Evidence): Entries | un
 }
 
 function logShapeOf(
-  samples: readonly Sample[],
+  samples: readonly SaveSample[],
   evidence: Evidence,
   term: string | undefined,
-  found: Entries | undefined,
+  found: SampledEntries | undefined,
 ): LogShape | undefined {
   const place = found?.add === undefined ? undefined : found.placing.place(found.add);
   if (found?.add === undefined || place === undefined) return undefined;
@@ -161,9 +161,9 @@ function logShapeOf(
 /** Whether the number at `path` is the term of the entry just before the log, in every save where that term is known. */
 function isTermBefore(
   path: string,
-  samples: readonly Sample[],
+  samples: readonly SaveSample[],
   log: string,
-  place: Place,
+  place: IndexOffset,
   evidence: Evidence,
 ): boolean {
   const matches = samples.flatMap(({ root }) => {
@@ -186,7 +186,12 @@ function beginsWithSentinel(lists: readonly List[], { snapshots }: Evidence): bo
 }
 
 /** Whether compacted logs start right after the snapshot, which means that the first compaction removed the dummy entry. */
-function dropsSentinel(samples: readonly Sample[], log: string, place: Place, { snapshots }: Evidence): boolean {
+function dropsSentinel(
+  samples: readonly SaveSample[],
+  log: string,
+  place: IndexOffset,
+  { snapshots }: Evidence,
+): boolean {
   const cut = samples.flatMap(({ root }) => {
     const list = listOf(root, log);
     const first = list === undefined || list.isKeyed ? 0 : shiftIn(root, list, place);
@@ -200,7 +205,7 @@ function dropsSentinel(samples: readonly Sample[], log: string, place: Place, { 
 
 /** Whether a layout is plausible: no entry has term 0, and no log is compacted before the first command. */
 function isPossible(
-  samples: readonly Sample[],
+  samples: readonly SaveSample[],
   log: LogShape | undefined,
   { firstCommandAt, hasCommands }: Evidence,
 ): boolean {
@@ -216,8 +221,8 @@ function isGapless({ items }: List): boolean {
 
 /** Parses the states that the servers of one run save, whatever their fields are called. */
 export class SavedStates {
-  private readonly samples: readonly Sample[];
-  private readonly shape: Shape | undefined;
+  private readonly samples: readonly SaveSample[];
+  private readonly shape: SaveShape | undefined;
   /** Whether we found the term and the log, but can't tell which indices the entries have. */
   readonly isUnplaced: boolean;
   readonly misplaced: Misplaced | undefined;

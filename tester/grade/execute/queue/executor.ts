@@ -40,7 +40,7 @@ const JOB_OPTIONS: JobsOptions = {
 const ENDED: JobType[] = ["completed", "failed"];
 const ANYWHERE: JobType[] = ["waiting", "active", "delayed", ...ENDED];
 
-interface Waiter {
+interface WaitingJob {
   job: GradingJob;
   /** True if this grader added the job. Otherwise the job may be left over from an interrupted grader. */
   isHandedOut: boolean;
@@ -53,7 +53,7 @@ export function patienceFor(timeoutMs: number): number {
 }
 
 export class QueueExecutor {
-  private readonly waiting = new Map<string, Waiter>();
+  private readonly waiting = new Map<string, WaitingJob>();
   private readonly timers: NodeJS.Timeout[];
   private readonly refused: (error: unknown) => void;
   /** Fires when the queue has made no progress for too long. It is independent of polling, which hangs while Redis does. */

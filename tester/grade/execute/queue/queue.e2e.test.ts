@@ -54,10 +54,10 @@ async function startGrader(go?: string, patienceMs?: number): Promise<Grader> {
   };
 }
 
-type Grade = (name: string, signal: AbortSignal, earlier?: readonly EarlierResult[]) => Promise<Done | undefined>;
+type GradeByName = (name: string, signal: AbortSignal, earlier?: readonly EarlierResult[]) => Promise<Done | undefined>;
 
 function startWorker(
-  grade: Grade = async (name) => doneFor(name),
+  grade: GradeByName = async (name) => doneFor(name),
   {
     atOnce = 1,
     patienceMs = undefined as number | undefined,

@@ -18,13 +18,13 @@ const LOCK_MS = 30_000;
 /** How often a job may be requeued after its worker dies. It is high, so that machine shutdowns don't leave a job ungraded. */
 const STALLED_MAX = 20;
 
-type Executor = Pick<LocalExecutor, "check" | "execute" | "close">;
+type WorkerExecutor = Pick<LocalExecutor, "check" | "execute" | "close">;
 
 export interface WorkerContext {
   kit: GraderKit;
   atOnce: number;
   /** Creates the local executor, which stops when `signal` aborts. */
-  executorFor(signal: AbortSignal): Executor;
+  executorFor(signal: AbortSignal): WorkerExecutor;
   signal: AbortSignal;
   tell: Tell;
   /** How long to wait for Redis to come back. */
@@ -70,7 +70,7 @@ export async function work(address: QueueAddress, context: WorkerContext): Promi
 
 /** Runs a worker's jobs until the worker is stopped or its machine fails. */
 class JobRunner {
-  readonly executor: Executor;
+  readonly executor: WorkerExecutor;
   readonly broken = new AbortController();
   readonly signal: AbortSignal;
   /** The jobs in progress. If Redis loses a job and the grader adds it again, a worker can receive it twice. */

@@ -11,7 +11,7 @@ export interface Grid {
 }
 
 /** `whole` shrinks the cells, down to a minimum, to fit the class in view. `names` leaves room for symbols and names. */
-export type Size = "whole" | "names";
+export type GridSize = "whole" | "names";
 
 const CELL_PX = 18;
 /** The height of the column labels, which are written vertically. */
@@ -20,7 +20,12 @@ const SMALLEST = { widthPx: 1, heightPx: 2 };
 /** The smallest row height or column width at which a label is legible. */
 export const LEGIBLE_PX = 11;
 
-export function gridFor(size: Size, view: { widthPx: number; heightPx: number }, rows: number, columns: number): Grid {
+export function gridFor(
+  size: GridSize,
+  view: { widthPx: number; heightPx: number },
+  rows: number,
+  columns: number,
+): Grid {
   const namesPx = Math.min(200, Math.round(view.widthPx * 0.35));
   if (size === "names")
     return { widthPx: CELL_PX, heightPx: CELL_PX, leftPx: namesPx, topPx: LABELS_PX, rows, columns };

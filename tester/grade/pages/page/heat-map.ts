@@ -1,8 +1,8 @@
 /** The class report's heat map of submissions and tests: its order, scrolling and selection. */
 import { element, find } from "../../../report/element";
-import { MARKS, type ClassData, type Mark } from "../class-data";
+import { MARKS, type ClassData, type GradeMark } from "../class-data";
 import { columnsBy, rowsBy, type ColumnOrder, type RowOrder } from "../heat-order";
-import { cellAt, gridFor, type Grid, type Size } from "./grid";
+import { cellAt, gridFor, type Grid, type GridSize } from "./grid";
 import { HeatPainter } from "./heat-painter";
 import { linkTo } from "./names";
 
@@ -56,7 +56,7 @@ export class HeatMap {
     this.columns = columnsBy(value("heat-columns") as ColumnOrder, data);
     const gridIn = (heightPx: number) =>
       gridFor(
-        value("heat-size") as Size,
+        value("heat-size") as GridSize,
         { widthPx: frame.clientWidth, heightPx },
         this.rows.length,
         this.columns.length,
@@ -144,7 +144,7 @@ export class HeatMap {
     const submission = this.submissionAt(row);
     const number = this.columns[column];
     const { lab, scenario, title, ran, passed } = this.data.tests[number];
-    const { sign, word } = MARKS[submission.marks[number] as Mark];
+    const { sign, word } = MARKS[submission.marks[number] as GradeMark];
     const failure = submission.failures.find(([test]) => test === number);
     const why = failure === undefined ? "" : `: ${this.data.causes[failure[1]]} (${lab}/${scenario}/${failure[2]})`;
     const points = submission.noGrade ?? `${submission.points} points`;

@@ -1,8 +1,8 @@
 /** Draws the visible part of the heat map on a canvas. */
-import { MARKS, type ClassData, type Mark } from "../class-data";
+import { MARKS, type ClassData, type GradeMark } from "../class-data";
 import { LEGIBLE_PX, type Grid } from "./grid";
 
-export interface Picture {
+export interface HeatPicture {
   grid: Grid;
   /** The size and the scroll offset of the visible area. */
   view: { widthPx: number; heightPx: number; xPx: number; yPx: number };
@@ -35,7 +35,7 @@ export class HeatPainter {
     this.context = canvas.getContext("2d", { alpha: false })!;
   }
 
-  draw(picture: Picture): void {
+  draw(picture: HeatPicture): void {
     this.readColours();
     this.fit(picture.view);
     this.cells(picture);
@@ -54,7 +54,7 @@ export class HeatPainter {
     this.page = { paper: style.backgroundColor, ink: style.color, focus: style.outlineColor };
   }
 
-  private fit({ widthPx, heightPx }: Picture["view"]): void {
+  private fit({ widthPx, heightPx }: HeatPicture["view"]): void {
     const { canvas, context } = this;
     const scale = devicePixelRatio;
     const [width, height] = [Math.round(widthPx * scale), Math.round(heightPx * scale)];
@@ -67,7 +67,7 @@ export class HeatPainter {
     context.fillRect(0, 0, widthPx, heightPx);
   }
 
-  private cells({ grid, view, rows, columns, chosen }: Picture): void {
+  private cells({ grid, view, rows, columns, chosen }: HeatPicture): void {
     const { context } = this;
     const { widthPx, heightPx, leftPx, topPx } = grid;
     context.textAlign = "center";
@@ -77,7 +77,7 @@ export class HeatPainter {
     for (const row of inView(rows.length, heightPx, view.yPx, view.heightPx - topPx)) {
       const yPx = topPx + row * heightPx - view.yPx;
       for (const column of inView(columns.length, widthPx, view.xPx, view.widthPx - leftPx)) {
-        const mark = this.data.submissions[rows[row]].marks[columns[column]] as Mark;
+        const mark = this.data.submissions[rows[row]].marks[columns[column]] as GradeMark;
         this.cell(mark, { xPx: leftPx + column * widthPx - view.xPx, yPx, widthPx, heightPx }, isSigned);
       }
     }
@@ -92,7 +92,7 @@ export class HeatPainter {
   }
 
   private cell(
-    mark: Mark,
+    mark: GradeMark,
     box: { xPx: number; yPx: number; widthPx: number; heightPx: number },
     isSigned: boolean,
   ): void {
@@ -109,7 +109,7 @@ export class HeatPainter {
     context.fillText(MARKS[mark].sign, xPx + widthPx / 2 - 0.5, yPx + heightPx / 2);
   }
 
-  private rowNames({ grid, view, rows, chosen }: Picture): void {
+  private rowNames({ grid, view, rows, chosen }: HeatPicture): void {
     const { context } = this;
     const { heightPx, leftPx, topPx } = grid;
     context.fillStyle = this.page.paper;
@@ -128,7 +128,7 @@ export class HeatPainter {
     }
   }
 
-  private columnNames({ grid, view, columns, chosen, isByLab }: Picture): void {
+  private columnNames({ grid, view, columns, chosen, isByLab }: HeatPicture): void {
     const { context } = this;
     const { widthPx, leftPx, topPx } = grid;
     context.fillStyle = this.page.paper;

@@ -1,7 +1,7 @@
 import { counted } from "../../../base/text/counted";
 import { escape, table } from "../../../report/markup";
 import type { Grade } from "../../result";
-import type { Cluster, TestCluster } from "../failure-clusters";
+import type { FailureCluster, TestCluster } from "../failure-clusters";
 import { testMarkup } from "./tests-section";
 import { nameOfTest } from "../test-column";
 import { nameLink, replayMarkup } from "../markup";
@@ -15,14 +15,14 @@ const CAUSES_SHOWN = 40;
 const INTRODUCTION =
   "Each line names a requirement that submissions broke, starting with the most common, so the first lines are what to teach again. Open a line to see the students and an example run.";
 
-interface Context {
+interface CausesContext {
   grades: readonly Grade[];
   /** Returns a submission's folder for use in commands. */
   implOf: (submission: string) => string | undefined;
 }
 
 /** Lists the class's failures by cause and then by test, with the affected submissions and an example run. */
-export function causesSection(clusters: readonly Cluster[], context: Context): string {
+export function causesSection(clusters: readonly FailureCluster[], context: CausesContext): string {
   const shown = clusters.slice(0, CAUSES_SHOWN);
   const rest = clusters.length - shown.length;
   const more = rest === 0 ? "" : `\n<p>The list leaves out ${counted(rest, "more mistake")}.</p>`;
@@ -36,7 +36,7 @@ ${shown.map((cluster, number) => clusterMarkup(cluster, number, context)).join("
 
 const TEST_HEADS = `<th scope="col">Test</th><th scope="col" class="number">Submissions</th><th scope="col">Who</th><th scope="col">Example run</th>`;
 
-function clusterMarkup(cluster: Cluster, number: number, context: Context): string {
+function clusterMarkup(cluster: FailureCluster, number: number, context: CausesContext): string {
   const { cause, sources, submissions, failures, tests } = cluster;
   const source = sources.length === 1 ? ` <span class="faint">${escape(sources[0])}</span>` : "";
   const share = ((submissions.length / context.grades.length) * 100).toFixed(1);
@@ -49,7 +49,7 @@ ${table('class="lines"', TEST_HEADS, rows)}${otherTests(tests.slice(TESTS_SHOWN)
 </details>`;
 }
 
-function testRow(test: TestCluster, cause: number, context: Context): string {
+function testRow(test: TestCluster, cause: number, context: CausesContext): string {
   const { submissions, example } = test;
   const name = context.grades[example.submission].submission;
   const impl = context.implOf(name);
@@ -63,7 +63,11 @@ function otherTests(tests: readonly TestCluster[]): string {
   return `\n<p class="faint">Also in ${names.join(", ")}.</p>`;
 }
 
-function whoMarkup(submissions: readonly number[], of: { cause: number; test?: string }, { grades }: Context): string {
+function whoMarkup(
+  submissions: readonly number[],
+  of: { cause: number; test?: string },
+  { grades }: CausesContext,
+): string {
   const names = submissions.slice(0, NAMES_SHOWN).map((number) => nameLink(grades[number].submission));
   const rest = submissions.length - names.length;
   if (rest === 0) return names.join(", ");

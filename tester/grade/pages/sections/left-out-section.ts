@@ -7,7 +7,7 @@ import { dependsOnMachine } from "../../execute/repetition";
 import type { Grade, LabGrade } from "../../result";
 import { nameLink } from "../markup";
 
-interface Line {
+interface LeftOutLine {
   submission: string;
   what: string;
   because: string;
@@ -36,7 +36,7 @@ ${lists.join("\n")}
 }
 
 /** Returns a row for each submission's lab parts with this status. Parts with the same reason share a row. */
-function linesOf(grades: readonly Grade[], status: LabGrade["status"] | "unsupported" | "open"): Line[] {
+function linesOf(grades: readonly Grade[], status: LabGrade["status"] | "unsupported" | "open"): LeftOutLine[] {
   return grades.flatMap(({ submission, labs }) => {
     const own = labs.filter(
       (each) => (each.isOpen ? "open" : each.isUnsupported ? "unsupported" : each.status) === status,
@@ -55,7 +55,7 @@ function reasonOf({ because = "", problems }: LabGrade): string {
   return `${because} ${problemLine(problems[0])}${more}`;
 }
 
-function unknownOf(grades: readonly Grade[]): Line[] {
+function unknownOf(grades: readonly Grade[]): LeftOutLine[] {
   return grades.flatMap(({ submission, labs }) =>
     labs.flatMap(({ lab, tests }) =>
       tests
@@ -66,7 +66,7 @@ function unknownOf(grades: readonly Grade[]): Line[] {
 }
 
 /** Returns a row for each lab part with tests that gave a different result when they were repeated. */
-function notedOf(grades: readonly Grade[]): Line[] {
+function notedOf(grades: readonly Grade[]): LeftOutLine[] {
   return grades.flatMap(({ submission, labs }) =>
     labs.flatMap(({ lab, tests }) => {
       const noted = tests.filter(dependsOnMachine);
@@ -77,7 +77,7 @@ function notedOf(grades: readonly Grade[]): Line[] {
   );
 }
 
-function list(title: string, consequence: string, lines: readonly Line[]): string {
+function list(title: string, consequence: string, lines: readonly LeftOutLine[]): string {
   if (lines.length === 0) return "";
   const rows = lines.map(
     ({ submission, what, because }) =>

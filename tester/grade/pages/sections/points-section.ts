@@ -6,7 +6,7 @@ import { distributionOf, medianOf, type Bin } from "../distribution";
 import { sheetOf } from "../../sheet";
 import { rounded } from "../../../score/rounded";
 
-interface Panel {
+interface PointsPanel {
   title: string;
   /** The points of the submissions that have a grade. */
   values: number[];
@@ -15,14 +15,14 @@ interface Panel {
   idle: string[];
 }
 
-function panelsOf(grades: readonly Grade[]): Panel[] {
-  const total: Panel = {
+function panelsOf(grades: readonly Grade[]): PointsPanel[] {
+  const total: PointsPanel = {
     title: "All labs",
     values: grades.filter(hasTotal).map((grade) => sheetOf(grade).earned),
     most: sheetOf(grades[0]).points,
     idle: [],
   };
-  const labs = grades[0].labs.map(({ lab, points }): Panel => {
+  const labs = grades[0].labs.map(({ lab, points }): PointsPanel => {
     const own = grades.flatMap((grade) => grade.labs.filter((each) => each.lab === lab));
     const idle = (["not-run", "rejected"] as const).flatMap((status) => {
       const found = own.filter((each) => each.status === status).length;
@@ -51,7 +51,7 @@ ${panels.map(panelMarkup).join("\n")}
 </section>`;
 }
 
-function panelMarkup({ title, values, most, idle }: Panel): string {
+function panelMarkup({ title, values, most, idle }: PointsPanel): string {
   const bins = distributionOf(values, most);
   const highest = Math.max(1, ...bins.map((bin) => bin.count));
   const median = medianOf(values);

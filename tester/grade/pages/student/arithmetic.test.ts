@@ -14,7 +14,7 @@ const GRADES = fc.sample(anyScoredGrade, { numRuns: 1_000, seed: 76 });
 /** A printed product may be this far from the exact one, because the points are rounded so that they add up. */
 const CENT = 0.0101;
 
-interface Row {
+interface ArithmeticRow {
   label: string;
   detail: string;
   amount: number;
@@ -27,7 +27,7 @@ function linesOf(grade: Grade): string[] {
 }
 
 /** Returns the rows of the first table after the line `from`. */
-function tableAfter(lines: readonly string[], from: number): Row[] {
+function tableAfter(lines: readonly string[], from: number): ArithmeticRow[] {
   const rest = lines.slice(lines.findIndex((line, i) => i > from && line.includes("|")) + 1);
   const end = rest.findIndex((line) => !line.includes("|"));
   return rest.slice(0, end < 0 ? undefined : end).map((line) => {
@@ -42,7 +42,7 @@ function tableAfter(lines: readonly string[], from: number): Row[] {
 }
 
 /** Adds up a table. A row that states a sum must equal the rows above it, and isn't added. */
-function addedUp(rows: readonly Row[]): number {
+function addedUp(rows: readonly ArithmeticRow[]): number {
   let sum = 0;
   for (const { label, amount } of rows) {
     if (/^(Sum of the tests|Score|Subtotal|Total)$/.test(label)) expect(amount).toBeCloseTo(sum, 6);

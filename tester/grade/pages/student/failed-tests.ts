@@ -11,7 +11,7 @@ import { markOf } from "../test-column";
 import type { FailedTests } from "./losses";
 import { labsInWords, testAnchor } from "./words";
 
-export interface RunOptions {
+export interface FailedTestOptions {
   /** The submission's folder for use in commands. Only the instructor's page has it. */
   impl?: string | undefined;
   /** Whether to show runs with hidden seeds in full. Never set this for students if a later class will use the same salt. */
@@ -23,7 +23,7 @@ export interface RunOptions {
 /** Returns the heading and the body as markup. The anchor is that of the test that is shown in full. */
 export function explained(
   { lab, tests }: FailedTests,
-  options: RunOptions,
+  options: FailedTestOptions,
 ): { anchor: string; heading: string; body: string[] } {
   const shown = easiestToStudy(tests, options);
   const others = tests.filter((test) => test !== shown);
@@ -39,7 +39,7 @@ export function explained(
 }
 
 /** Prefers a test with points, then a failure with a public seed, and then one with a timeline. */
-function easiestToStudy(all: readonly TestGrade[], { timelineOf }: RunOptions): TestGrade {
+function easiestToStudy(all: readonly TestGrade[], { timelineOf }: FailedTestOptions): TestGrade {
   const counted = all.filter(({ points }) => points > 0);
   const tests = counted.length > 0 ? counted : all;
   const hasTimeline = (test: TestGrade): boolean => test.failure !== undefined && timelineOf(test) !== undefined;
@@ -60,7 +60,7 @@ function causeHeading(lab: LabGrade, { scenario, failure }: TestGrade, tests: nu
   return `${sign} ${tests} tests break the same ${shared}: ${escape(failure!.cause)} <span class="faint">${escape(labsInWords([lab]))}, ${word}</span>`;
 }
 
-function testParts(lab: LabGrade, test: TestGrade, options: RunOptions): string[] {
+function testParts(lab: LabGrade, test: TestGrade, options: FailedTestOptions): string[] {
   if (isMasked(test)) return [`<p>${HIDDEN_TEST_WORDS}</p>`];
   const why = [test.note, test.reason].flatMap((each) => (each === undefined ? [] : [`<p>${isolated(each)}</p>`]));
   const failure = test.failure === undefined ? [] : failureParts(lab, test, options);
@@ -74,7 +74,7 @@ function deductedRun({ cappedBy: run, failure }: TestGrade): string {
 }
 
 /** Returns one line for a failed test whose cause is already explained under another test. */
-function otherTest({ lab }: LabGrade, test: TestGrade, options: RunOptions): string {
+function otherTest({ lab }: LabGrade, test: TestGrade, options: FailedTestOptions): string {
   const isWithheld = failedOnHiddenSeed(test) && !options.showHidden;
   const timeline = isWithheld ? undefined : options.timelineOf(test);
   const run = isWithheld ? "a hidden seed" : replayMarkup(test.failure!.token, options.impl ?? DEFAULT_IMPL);
@@ -89,7 +89,7 @@ function withoutReplay(message: string): string {
   return end < 0 ? message : message.slice(0, end).trimEnd();
 }
 
-function failureParts({ lab }: LabGrade, test: TestGrade, options: RunOptions): string[] {
+function failureParts({ lab }: LabGrade, test: TestGrade, options: FailedTestOptions): string[] {
   const { token, message, outline = "" } = test.failure!;
   if (failedOnHiddenSeed(test) && !options.showHidden) {
     const more = `npx raftlab test ${lab}/${test.scenario} --seeds 1000`;

@@ -6,13 +6,13 @@ import { rounded } from "../../../score/rounded";
 import { isRounding } from "../../../score/scale";
 import type { Grade } from "../../result";
 import type { GradeSheet } from "../../sheet";
-import { explained, type RunOptions } from "./failed-tests";
+import { explained, type FailedTestOptions } from "./failed-tests";
 import { lossesOf, type FailedTests, type LoneDeduction, type Loss, type UntestedLabs } from "./losses";
 import { shownCorrections } from "./total-table";
 import { labAnchor, labsInWords, pointsInWords, testAnchor, weightInWords } from "./words";
 
 /** Returns nothing if nothing went wrong. */
-export function lossesSection(grade: Grade, sheet: GradeSheet, options: RunOptions): string[] {
+export function lossesSection(grade: Grade, sheet: GradeSheet, options: FailedTestOptions): string[] {
   const all = lossesOf(grade.labs, sheet);
   const losses = all.filter((loss) => !isByRounding(loss));
   const rounding = sumBy(all.filter(isByRounding), ({ cost }) => cost);
@@ -36,7 +36,7 @@ function correctionsInWords({ corrections }: GradeSheet): string {
   return [...new Set(corrections.map(({ kind }) => words[kind]))].join(" and ");
 }
 
-function articleOf(loss: Loss, options: RunOptions): string {
+function articleOf(loss: Loss, options: FailedTestOptions): string {
   if (loss.kind === "tests") return testsArticle(loss, options);
   return loss.kind === "labs" ? labsArticle(loss) : deductionArticle(loss);
 }
@@ -55,7 +55,7 @@ function costInWords(cost: number): string {
   return rounded(cost) === 0 ? "costs less than 0.01 points" : `costs ${pointsInWords(cost)}`;
 }
 
-function testsArticle(loss: FailedTests, options: RunOptions): string {
+function testsArticle(loss: FailedTests, options: FailedTestOptions): string {
   const { anchor, heading, body } = explained(loss, options);
   const remarks = [...originOfCost(loss), ...loss.shared.map((each) => sharedInWords(loss, each))];
   const origin = remarks.length === 0 ? [] : [`<p class="faint">${remarks.join(" ")}</p>`];

@@ -2,7 +2,7 @@
 import { shownLine } from "../../../base/text/shown";
 import { nearest, UsageError } from "../../../base/usage-error";
 import type { AuthorInfo } from "../../intake/author-info";
-import type { Directory, Known } from "./directory";
+import type { Directory, KnownStudent } from "./directory";
 import { confirmedOwners } from "./owners";
 
 /** Normalizes a submission's name to its printed form, so that a suggested `--match` option still matches when pasted. */
@@ -60,7 +60,7 @@ export class Confirmed {
   }
 
   /** @throws UsageError if a match for one of these submissions names a student who isn't in the table */
-  checkStudents<T extends Known>(names: readonly string[], directory: Directory<T>, table: string): void {
+  checkStudents<T extends KnownStudent>(names: readonly string[], directory: Directory<T>, table: string): void {
     for (const name of names) {
       const who = this.of(name);
       if (!who || confirmedOwners(directory, who).length > 0) continue;

@@ -4,7 +4,7 @@ import type { Person } from "../table/person";
 import { handleOf, mailboxOf, plainSpellingsOf, squeezed, teamOf, rotationsOf, wordsOf } from "./spellings";
 
 /** A student from a roster has all of these fields. One from a grade has only name, id and login. */
-export type Known = Pick<Student, "name" | "id" | "login"> & Partial<Person>;
+export type KnownStudent = Pick<Student, "name" | "id" | "login"> & Partial<Person>;
 
 /** The limit on people with the same name. Each submission is compared with all of them, so this bounds the work. */
 const NAMESAKES_MAX = 50;
@@ -31,16 +31,16 @@ function indexOf<T>(
   return (text) => (text === "" ? [] : ((lists ??= built()).get(keyFor(text)) ?? []));
 }
 
-function handlesOf({ id, login, handles = [id, login] }: Known): readonly string[] {
+function handlesOf({ id, login, handles = [id, login] }: KnownStudent): readonly string[] {
   return handles;
 }
 
 /** Returns the number in a Moodle identifier such as `Participant 40213`. */
-export function participantNumberOf({ participant = "" }: Known): string {
+export function participantNumberOf({ participant = "" }: KnownStudent): string {
   return /(?<!\d)\d+$/.exec(participant)?.[0] ?? "";
 }
 
-export class Directory<T extends Known> {
+export class Directory<T extends KnownStudent> {
   /** Finds people by any id, login or email address. Several may match, as one student's id can be another's Canvas number. */
   readonly byHandle;
   readonly byMailbox;

@@ -1,6 +1,6 @@
 /** The result of matching a submission to students, and the messages that report it. */
 import { inQuotes } from "../table/sheet";
-import type { Directory, Known } from "./directory";
+import type { Directory, KnownStudent } from "./directory";
 
 /** A match is exact if it has no `reasons`. */
 export interface Match<T> {
@@ -47,12 +47,12 @@ export function together<T>(matches: readonly Match<T>[]): Match<T> {
   };
 }
 
-export function labelOf({ name, login, id, handles = [] }: Known): string {
+export function labelOf({ name, login, id, handles = [] }: KnownStudent): string {
   return name || login || id || (handles.at(0) ?? "");
 }
 
 /** Returns a label that distinguishes students with the same name: `Kim Lee (kl4)`. */
-export function fullLabelOf(person: Known): string {
+export function fullLabelOf(person: KnownStudent): string {
   const handle = person.login || person.id;
   return person.name === "" || handle === "" ? labelOf(person) : `${person.name} (${handle})`;
 }
@@ -63,7 +63,11 @@ export function isExact({ owners, reasons }: Match<unknown>): boolean {
 }
 
 /** Returns a warning if a submission is assigned to someone other than the student whom its id or login identifies. */
-export function overruledInWords(submission: string, owners: readonly Known[], identified: readonly Known[]): string[] {
+export function overruledInWords(
+  submission: string,
+  owners: readonly KnownStudent[],
+  identified: readonly KnownStudent[],
+): string[] {
   if (owners.length === 0 || identified.length === 0 || identified.some((each) => owners.includes(each))) return [];
   const [given, named] = [owners, identified].map((people) => people.map(fullLabelOf).join(" and "));
   return [`${inQuotes(submission)} is credited to ${given}, although its id or login belongs to ${named}.`];
@@ -78,7 +82,7 @@ export function shellWord(text: string): string {
 }
 
 /** Returns the lines that describe an inexact match, with the option that confirms it. */
-export function matchInWords<T extends Known>(
+export function matchInWords<T extends KnownStudent>(
   submission: string,
   { owners, candidates, reasons }: Match<T>,
   { directory, option }: { directory: Directory<T>; option: string },

@@ -1,7 +1,7 @@
 /** Matches a submission's name to students. Only an id or a login is certain. Anything else is a guess or a suggestion. */
 import { TOGETHER } from "../../intake/gradescope-export";
 import type { AuthorInfo } from "../../intake/author-info";
-import { participantNumberOf, type Directory, type Known } from "./directory";
+import { participantNumberOf, type Directory, type KnownStudent } from "./directory";
 import { doubt, exact, fullLabelOf, guess, guessByName, isExact, labelOf, NOBODY, together, type Match } from "./match";
 import { sameStudent } from "./same-student";
 import { handleOf, isSameName, mayBeOne, wordsOf } from "./spellings";
@@ -17,7 +17,7 @@ export function isAssignmentName(text: string): boolean {
 const COPY = /( ?\(\d+\)|[-_ ]+(v?\d\d?|copy|new|final|late|main|master))$/i;
 
 /** @param authorInfo additional information from the download and from the instructor */
-export function matchOf<T extends Known>(
+export function matchOf<T extends KnownStudent>(
   directory: Directory<T>,
   submission: string,
   authorInfo: AuthorInfo = {},
@@ -31,9 +31,9 @@ export function matchOf<T extends Known>(
 }
 
 /** Matches the students whom the instructor named in the gradebook, so that the grade has their late days and extensions. */
-function throughConfirmed<T extends Known>(
+function throughConfirmed<T extends KnownStudent>(
   directory: Directory<T>,
-  students: readonly Known[],
+  students: readonly KnownStudent[],
   own: Match<T>,
 ): Match<T> {
   const linked = together(students.map((student) => sameStudent(directory, student)));
@@ -44,7 +44,11 @@ function throughConfirmed<T extends Known>(
 }
 
 /** Matches through the gradebook, which maps a platform's user number to an id and login. These outrank the folder's name. */
-function throughGradebook<T extends Known>(directory: Directory<T>, student: Known, own: Match<T>): Match<T> {
+function throughGradebook<T extends KnownStudent>(
+  directory: Directory<T>,
+  student: KnownStudent,
+  own: Match<T>,
+): Match<T> {
   const linked = sameStudent(directory, student);
   if (isExact(linked)) return linked;
   // A match by name alone doesn't count if the number in the submission's name has already ruled that student out.
@@ -52,7 +56,11 @@ function throughGradebook<T extends Known>(directory: Directory<T>, student: Kno
   return { ...linked, reasons: [`the gradebook lists it under ${fullLabelOf(student)}`, ...linked.reasons] };
 }
 
-function matchOfName<T extends Known>(directory: Directory<T>, submission: string, authorInfo: AuthorInfo): Match<T> {
+function matchOfName<T extends KnownStudent>(
+  directory: Directory<T>,
+  submission: string,
+  authorInfo: AuthorInfo,
+): Match<T> {
   const search = new OwnerFinder(directory, authorInfo);
   const { submitters = [], author } = authorInfo;
   if (author !== undefined) return search.one(author);
@@ -62,14 +70,14 @@ function matchOfName<T extends Known>(directory: Directory<T>, submission: strin
 }
 
 /** Returns the people in a `--match` value: a student, a team, or students joined by `+`. Empty if any name is ambiguous. */
-export function confirmedOwners<T extends Known>(directory: Directory<T>, who: string): readonly T[] {
+export function confirmedOwners<T extends KnownStudent>(directory: Directory<T>, who: string): readonly T[] {
   const found = directory.called(who);
   if (found.length > 0) return found.length === 1 ? found : [];
   const each = who.split("+").map((part) => directory.called(part));
   return each.every(({ length }) => length === 1) ? [...new Set(each.flat())] : directory.team(who);
 }
 
-class OwnerFinder<T extends Known> {
+class OwnerFinder<T extends KnownStudent> {
   constructor(
     private readonly directory: Directory<T>,
     private readonly authorInfo: AuthorInfo,
@@ -82,7 +90,7 @@ class OwnerFinder<T extends Known> {
   }
 
   /** Matches a Gradescope submitter. If the student has no id, looks up the submission's number in Gradescope's table. */
-  submitter(student: Known, part: string): Match<T> {
+  submitter(student: KnownStudent, part: string): Match<T> {
     const match = sameStudent(this.directory, student);
     const listed = student.id === "" ? this.directory.bySubmission(part.slice(part.lastIndexOf("_") + 1)) : [];
     return exact(listed) ?? (match === NOBODY ? (this.partial(student.name) ?? NOBODY) : match);

@@ -1,11 +1,11 @@
 /** Finds a student from one table in another: from a roster in a gradebook, or from Gradescope's metadata in a roster. */
 import { isParticipant } from "../table/person";
-import type { Directory, Known } from "./directory";
+import type { Directory, KnownStudent } from "./directory";
 import { doubt, exact, guess, guessByName, labelOf, NOBODY, type Match } from "./match";
 import { handleOf, isSameName, mailboxOf, mayBeOne } from "./spellings";
 
 /** Returns the fields in which two records conflict: `id`, `login`, both or neither. */
-function differences({ id, login }: Known, { ids = [], logins = [] }: Known): string[] {
+function differences({ id, login }: KnownStudent, { ids = [], logins = [] }: KnownStudent): string[] {
   const differs = (own: string, others: readonly string[]): boolean =>
     own !== "" && others.length > 0 && !others.some((other) => handleOf(other) === handleOf(own));
   // Compare like with like: not an email address with a plain login, and not a platform's user number with an id.
@@ -14,11 +14,11 @@ function differences({ id, login }: Known, { ids = [], logins = [] }: Known): st
 }
 
 /** Matches by id or login first. A matching name doesn't count if the id or the login differs. */
-export function sameStudent<T extends Known>(directory: Directory<T>, student: Known): Match<T> {
+export function sameStudent<T extends KnownStudent>(directory: Directory<T>, student: KnownStudent): Match<T> {
   return byIdOrLogin(directory, student) ?? byLikeness(directory, student) ?? NOBODY;
 }
 
-function byIdOrLogin<T extends Known>(directory: Directory<T>, student: Known): Match<T> | undefined {
+function byIdOrLogin<T extends KnownStudent>(directory: Directory<T>, student: KnownStudent): Match<T> | undefined {
   const { name, id, login } = student;
   const isNamesake = (person: T): boolean => isSameName(name, person.name);
   const isOwnId = ({ ids = [] }: T): boolean => ids.some((each) => handleOf(each) === handleOf(id));
@@ -39,7 +39,7 @@ function byIdOrLogin<T extends Known>(directory: Directory<T>, student: Known): 
   return guess(found, `the ${what} is the same, although the name differs`);
 }
 
-function byLikeness<T extends Known>(directory: Directory<T>, student: Known): Match<T> | undefined {
+function byLikeness<T extends KnownStudent>(directory: Directory<T>, student: KnownStudent): Match<T> | undefined {
   const { name, login } = student;
   const namesakes = directory.byName(name);
   const mailed = [...directory.byMailbox(login), ...directory.byHandle(mailboxOf(login))];

@@ -57,14 +57,14 @@ export function keyOf(text: string): string {
 }
 
 /** The meaning of a column name. The column with the lower rank takes priority. */
-export interface Known {
+export interface KnownColumn {
   meaning: Meaning;
   rank: number;
 }
 
-const KNOWN: ReadonlyMap<string, Known> = new Map(
+const KNOWN: ReadonlyMap<string, KnownColumn> = new Map(
   Object.entries(NAMES).flatMap(([meaning, names]) =>
-    names.split(",").map((name, rank): [string, Known] => [keyOf(name), { meaning: meaning as Meaning, rank }]),
+    names.split(",").map((name, rank): [string, KnownColumn] => [keyOf(name), { meaning: meaning as Meaning, rank }]),
   ),
 );
 
@@ -86,7 +86,7 @@ export function remarkIn(name: string): string {
 const NAME_CHARS_MAX = 200;
 
 /** Looks up a column name, ignoring case, accents, punctuation and any remark in parentheses. */
-export function knownAs(name: string): Known | undefined {
+export function knownAs(name: string): KnownColumn | undefined {
   if (name.length > NAME_CHARS_MAX || assignmentIn(name) !== undefined) return undefined;
   return KNOWN.get(keyOf(name)) ?? KNOWN.get(keyOf(name.replace(/[([].*/s, "")));
 }

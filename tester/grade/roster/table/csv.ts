@@ -7,9 +7,9 @@ import {
   tooManyCells,
   tooManyRows,
   type Cell,
-  type Layout,
+  type CsvLayout,
   type Row,
-  type Sheet,
+  type TableSheet,
 } from "./sheet";
 
 /** Semicolons come from locales with a decimal comma, tabs from Excel's "Unicode Text", and bars from databases. */
@@ -28,7 +28,7 @@ const SAMPLE_CHARS = 65_536;
 const QUOTINGS: readonly Options[] = [{}, { trim: true }, { trim: true, relax_quotes: true }];
 
 /** @param scoreOf rates how much a row looks like the header; the separator that gives the best row wins @throws TableError */
-export function csvSheet(text: string, scoreOf: (cells: readonly string[]) => number): Sheet {
+export function csvSheet(text: string, scoreOf: (cells: readonly string[]) => number): TableSheet {
   const mark = text.startsWith("\uFEFF") ? "\uFEFF" : "";
   const [line = "", named] = SEPARATOR_LINE.exec(text.slice(mark.length)) ?? [];
   const whole = text.slice(mark.length + line.length);
@@ -84,7 +84,7 @@ function rowsIn(text: string, delimiter: string, firstNumber: number): Row[] {
 }
 
 /** Formats rows as CSV in the original file's layout. A cell is quoted if it was quoted before, or if it needs to be. */
-export function csvText(rows: readonly (readonly Cell[])[], { mark, separator, lineEnd, closing }: Layout): string {
+export function csvText(rows: readonly (readonly Cell[])[], { mark, separator, lineEnd, closing }: CsvLayout): string {
   const written = ({ text, quoted }: Cell): string =>
     quoted || text.includes(separator) || /["\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
   return mark + rows.map((cells) => cells.map(written).join(separator)).join(lineEnd) + closing;

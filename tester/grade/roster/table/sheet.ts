@@ -12,7 +12,7 @@ export interface Row {
   readonly cells: readonly Cell[];
 }
 
-export interface Layout {
+export interface CsvLayout {
   /** The byte order mark, or "". */
   readonly mark: string;
   readonly separator: string;
@@ -21,9 +21,9 @@ export interface Layout {
   readonly closing: string;
 }
 
-export interface Sheet {
+export interface TableSheet {
   readonly rows: readonly Row[];
-  readonly layout: Layout;
+  readonly layout: CsvLayout;
   /** The sheet's name, set only for a workbook. Only sheets without a name (CSV files) are checked for shifted cells. */
   readonly name?: string;
 }

@@ -14,11 +14,11 @@ import {
   ROWS_MAX,
   tooManyRows,
   type Row,
-  type Sheet,
+  type TableSheet,
 } from "./sheet";
 
 /** The text of a CSV file, or the sheets of a workbook. */
-export type Source = string | readonly Sheet[];
+export type TableSource = string | readonly TableSheet[];
 
 export interface Column {
   readonly index: number;
@@ -56,7 +56,7 @@ function scoreOf(texts: readonly string[], named: readonly string[]): number {
 }
 
 /** Returns the row with the most known column names. The first row wins a tie. */
-function headerOf({ rows }: Sheet, named: readonly string[]): Row | undefined {
+function headerOf({ rows }: TableSheet, named: readonly string[]): Row | undefined {
   const top = rows.slice(0, TOP_ROWS);
   const scores = top.map((row) => scoreOf(textsOf(row), named));
   const best = Math.max(0, ...scores);
@@ -67,7 +67,7 @@ export function listOf(names: readonly string[]): string {
   return few(names.map(inQuotes), COLUMNS_SHOWN).join(", ");
 }
 
-function withoutHeader(sheets: readonly Sheet[]): TableError {
+function withoutHeader(sheets: readonly TableSheet[]): TableError {
   const top = sheets.flatMap(({ rows }) => rows.slice(0, TOP_ROWS)).map((row) => textsOf(row).filter(Boolean));
   const widest = top.reduce((best, texts) => (texts.length > best.length ? texts : best), []);
   if (widest.length === 0) return new TableError("it has no students in it");
@@ -75,18 +75,18 @@ function withoutHeader(sheets: readonly Sheet[]): TableError {
 }
 
 export class Table {
-  readonly sheet: Sheet;
+  readonly sheet: TableSheet;
   readonly header: Row;
   readonly columns: readonly Column[];
   /** The rows below the header, without empty rows, footers and repeated headers. */
   readonly rows: readonly Row[];
   /** The titles, footers and repeated headers. */
   readonly skipped: readonly Row[];
-  private readonly otherSheets: readonly Sheet[];
+  private readonly otherSheets: readonly TableSheet[];
   private readonly byMeaning = new Map<Meaning, Column[]>();
 
   /** @param named additional column names that identify the header @throws TableError */
-  constructor(source: Source, named: readonly string[] = []) {
+  constructor(source: TableSource, named: readonly string[] = []) {
     const keys = named.map(keyOf).filter(Boolean);
     const sheets = typeof source === "string" ? [csvSheet(source, (cells) => scoreOf(cells, keys))] : source;
     const tables = sheets.filter((sheet) => headerOf(sheet, keys) !== undefined);

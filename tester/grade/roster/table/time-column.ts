@@ -2,7 +2,7 @@
 import type { Zone } from "luxon";
 import type { DateLocale } from "../parse-date";
 import type { DateOrder } from "../time/day";
-import { readingsOf, TimeError, type Reading } from "../time/readings";
+import { readingsOf, TimeError, type TimeReading } from "../time/readings";
 import { isAmbiguousZone, zoneFrom } from "../time/zone";
 import { remarkIn } from "./columns";
 import type { Labs } from "./lab-columns";
@@ -70,7 +70,7 @@ export class TimeColumn {
   }
 
   /** Returns the cell's time, or undefined if it has none. @throws RowError if the time is ambiguous */
-  read(row: Row): Reading | undefined {
+  read(row: Row): TimeReading | undefined {
     const all = this.readings(row);
     const fitting = all.filter(({ order }) => order === undefined || order === (this.order?.is ?? order));
     if (fitting.length > 1) {
@@ -89,7 +89,7 @@ export class TimeColumn {
     return reading;
   }
 
-  private readings(row: Row): Reading[] {
+  private readings(row: Row): TimeReading[] {
     try {
       return readingsOf(this.timeIn(row), this.options.zone, this.zone);
     } catch (error) {

@@ -1,14 +1,14 @@
 /** Reads the sheets of an Excel workbook, `.xlsx`. */
 import { zipSync } from "fflate";
 import type { Range, SheetJSWorkSheet } from "node-xlsx";
-import { CELLS_MAX, TableError, tooManyCells, type Layout, type Row, type Sheet } from "./sheet";
+import { CELLS_MAX, TableError, tooManyCells, type CsvLayout, type Row, type TableSheet } from "./sheet";
 import { tooLargeUnpacked, UNPACKED_BYTES_MAX, workbookParts } from "./workbook-parts";
 
 /** The CSV layout for writing a gradebook that was read from a workbook. */
-const LAYOUT: Layout = { mark: "", separator: ",", lineEnd: "\n", closing: "\n" };
+const LAYOUT: CsvLayout = { mark: "", separator: ",", lineEnd: "\n", closing: "\n" };
 
 /** A cell as SheetJS returns it. */
-interface Value {
+interface CellValue {
   /** The cell's type: `z` has no value, and `e` is an error such as #N/A. */
   t: string;
   v?: string | number | boolean | Date;
@@ -18,7 +18,7 @@ interface Value {
   f?: string;
 }
 
-export function workbookSheets(bytes: Uint8Array): Sheet[] {
+export function workbookSheets(bytes: Uint8Array): TableSheet[] {
   // oxlint-disable-next-line typescript/no-require-imports -- it is large, and only a workbook needs it
   const { parse } = require("node-xlsx") as typeof import("node-xlsx");
   const sheets: SheetJSWorkSheet[] = [];
@@ -30,7 +30,7 @@ export function workbookSheets(bytes: Uint8Array): Sheet[] {
   try {
     const options = { range, dense: true, cellDates: true, UTC: true, sheetStubs: true, nodim: true };
     const names = parse(Buffer.from(zipSync(workbookParts(bytes), { level: 0 })), options).map(({ name }) => name);
-    const size = new Size();
+    const size = new WorkbookSize();
     return sheets.map((sheet, i) => ({ name: names[i], rows: rowsOf(sheet, size), layout: LAYOUT }));
   } catch (error) {
     if (error instanceof TableError) throw error;
@@ -38,7 +38,7 @@ export function workbookSheets(bytes: Uint8Array): Sheet[] {
   }
 }
 
-class Size {
+class WorkbookSize {
   private cells = 0;
   private chars = 0;
 
@@ -49,20 +49,23 @@ class Size {
   }
 }
 
-function rowsOf(sheet: SheetJSWorkSheet, size: Size): Row[] {
+function rowsOf(sheet: SheetJSWorkSheet, size: WorkbookSize): Row[] {
   // Both the rows and their cells are arrays with holes.
-  const values = (sheet["!data"] ?? []) as Value[][];
+  const values = (sheet["!data"] ?? []) as CellValue[][];
   fillMerged(values, sheet["!merges"] ?? [], size);
   return Object.entries(values).map(([index, row]) => {
     size.add(row.length);
-    const cells = Array.from(row, (value: Value | undefined) => ({ text: value ? textOf(value) : "", quoted: false }));
+    const cells = Array.from(row, (value: CellValue | undefined) => ({
+      text: value ? textOf(value) : "",
+      quoted: false,
+    }));
     for (const { text } of cells) size.add(0, text.length);
     return { number: Number(index) + 1, cells };
   });
 }
 
 /** A cell that spans several rows, such as a team's name, belongs to each of them. */
-function fillMerged(values: Value[][], merges: readonly Range[], size: Size): void {
+function fillMerged(values: CellValue[][], merges: readonly Range[], size: WorkbookSize): void {
   for (const { s: start, e: end } of merges) {
     const value = values.at(start.r)?.at(start.c);
     if (value === undefined) continue;
@@ -72,7 +75,7 @@ function fillMerged(values: Value[][], merges: readonly Range[], size: Size): vo
   }
 }
 
-function textOf({ t: type, v: value, w: shown = "", f: formula }: Value): string {
+function textOf({ t: type, v: value, w: shown = "", f: formula }: CellValue): string {
   // A formula that was never computed must not look like an empty cell.
   if (type === "z" || value === undefined) return formula === undefined ? "" : `=${formula}`;
   if (type === "e") return shown || "#VALUE!";

@@ -35,14 +35,14 @@ function wordOf(text: string): string {
   return text.toLowerCase().replace(/[.॰]$/, "");
 }
 
-interface Words {
+interface CalendarWords {
   months: ReadonlyMap<string, number>;
   weekdays: ReadonlySet<string>;
 }
 
-const wordsByLanguage = new Map<string, Words>();
+const wordsByLanguage = new Map<string, CalendarWords>();
 
-function wordsOf(locale: string): Words {
+function wordsOf(locale: string): CalendarWords {
   if (!wordsByLanguage.has(locale)) {
     const lengths = ["long", "short"] as const;
     const months = lengths.flatMap((length) => [

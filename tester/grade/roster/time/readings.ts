@@ -3,7 +3,7 @@ import { DateTime, type Zone } from "luxon";
 import { daysFrom, type Day } from "./day";
 import { isAmbiguousZone, zoneFrom } from "./zone";
 
-export interface Reading extends Pick<Day, "order" | "isShort"> {
+export interface TimeReading extends Pick<Day, "order" | "isShort"> {
   /** For a date without a time, this is the start of the day. */
   moment: DateTime;
   hasTime: boolean;
@@ -36,19 +36,19 @@ function spelledOut(text: string): string {
     .replace(/^([\d-]{10})T(\d\d)(\d\d)(\d\d)?(?!\d)/, (_, day, h, m, s) => `${day}T${h}:${m}${s ? `:${s}` : ""}`);
 }
 
-interface Parts {
+interface TimeParts {
   day: string;
   clock?: { hour: number; minute: number; second?: number };
   zone?: string;
 }
 
-function withoutClock(text: string): Parts {
+function withoutClock(text: string): TimeParts {
   const [, day = text, zone = ""] = /^(.+) \(?([^\s()]+)\)?$/.exec(text) ?? [];
   return isZone(zone) ? { day, zone } : { day: text };
 }
 
 /** Returns undefined for an impossible time, such as 13:00 AM. */
-function partsOf(text: string): Parts | undefined {
+function partsOf(text: string): TimeParts | undefined {
   // Don't accept a dotted time such as `9.12` at the start of the text, where it could be the beginning of a date.
   const found = [...text.matchAll(CLOCK)].filter(({ 0: all, index }) => index > 0 || !/^\d+\./.test(all)).at(-1);
   if (found === undefined) return withoutClock(text);
@@ -78,7 +78,7 @@ export class TimeError extends Error {
  * @param otherwise the zone to use if the text has none
  * @throws TimeError if the zone's name is ambiguous
  */
-export function readingsOf(text: string, own?: Zone, otherwise = own): Reading[] {
+export function readingsOf(text: string, own?: Zone, otherwise = own): TimeReading[] {
   const plain = text.normalize("NFKC").replace(/\s+/g, " ").replace(/[−–]/g, "-").trim();
   const parts = plain.length > TEXT_CHARS_MAX ? undefined : partsOf(spelledOut(plain));
   if (parts === undefined) return [];
@@ -94,7 +94,7 @@ export function readingsOf(text: string, own?: Zone, otherwise = own): Reading[]
 }
 
 /** Returns the last second of a deadline: `23:59` includes that whole minute, and a date includes the whole day. */
-export function deadlineOf({ moment, hasTime, hasSeconds }: Reading): DateTime {
+export function deadlineOf({ moment, hasTime, hasSeconds }: TimeReading): DateTime {
   if (!hasTime) return moment.endOf("day").startOf("second");
   return hasSeconds ? moment : moment.plus({ seconds: 59 });
 }

@@ -5,7 +5,7 @@ import { spell, type Value } from "../value";
 import type { Syntax } from "./reader";
 
 /** A map's fields, keyed by their lowercase names, such as `process`. */
-export type Fields = ReadonlyMap<string, Value>;
+export type EdnFields = ReadonlyMap<string, Value>;
 
 /** How each syntax writes the name of a field or a type. */
 const WRITTEN: Readonly<Record<Syntax, (name: string) => string>> = {
@@ -25,7 +25,7 @@ function plainName(spelling: string): string {
  * Returns the fields of a map, which may be tagged (`#jepsen.history.Op{…}`). If a name appears in several forms, `:key` wins,
  * then `"key"`.
  */
-export function fieldsOf(value: Value): Fields | undefined {
+export function fieldsOf(value: Value): EdnFields | undefined {
   if (value.kind === "tagged") return fieldsOf(value.of);
   if (value.kind !== "map") return undefined;
   const fields = new Map<string, Value>();
@@ -44,7 +44,7 @@ function nameOf(value: Value | undefined): string | undefined {
 }
 
 /** Returns the event or an error message. Returns undefined for an event from the nemesis (Jepsen's fault injector). */
-export function eventOf(fields: Fields, line: number, syntax: Syntax): HistoryEvent | string | undefined {
+export function eventOf(fields: EdnFields, line: number, syntax: Syntax): HistoryEvent | string | undefined {
   const written = WRITTEN[syntax];
   const process = fields.get("process");
   if (process?.kind !== "number" && process?.kind !== "text" && process?.kind !== "keyword") {
@@ -64,7 +64,7 @@ export function eventOf(fields: Fields, line: number, syntax: Syntax): HistoryEv
 }
 
 /** Jepsen's `:time` is in nanoseconds. */
-function timeUsOf(fields: Fields): number | undefined {
+function timeUsOf(fields: EdnFields): number | undefined {
   const time = fields.get("time");
   const timeNs = time?.kind === "number" ? Number(time.spelling.replace("N", "")) : NaN;
   return Number.isFinite(timeNs) ? Math.round(timeNs / 1000) : undefined;

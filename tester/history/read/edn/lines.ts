@@ -2,8 +2,8 @@
 import { quote, type FormatReader, type Sink } from "../event";
 import { grouped, LINE_MOST, TOO_DEEP, TOO_MANY } from "../limits";
 import type { Value } from "../value";
-import { eventOf, fieldsOf, type Fields } from "./fields";
-import { EdnReader, type Fault, type Syntax } from "./reader";
+import { eventOf, fieldsOf, type EdnFields } from "./fields";
+import { EdnReader, type ReadFault, type Syntax } from "./reader";
 
 /** An event that spans more lines than this is treated as unterminated. */
 const EVENT_LINES_MAX = 50;
@@ -80,7 +80,7 @@ class EdnEvents implements FormatReader {
     }
   }
 
-  private event(fields: Fields, line: number): void {
+  private event(fields: EdnFields, line: number): void {
     const event = eventOf(fields, line, this.syntax);
     if (typeof event === "string") this.sink.problem(line, event);
     else if (event !== undefined) this.sink.event(event);
@@ -92,7 +92,7 @@ class EdnEvents implements FormatReader {
     this.isLost = true;
   }
 
-  private faultIn(text: string, fault: Fault): string {
+  private faultIn(text: string, fault: ReadFault): string {
     if (fault === "too deep") return TOO_DEEP;
     if (fault === "too many") return TOO_MANY;
     return `isn't a complete ${EVENT_IS[this.syntax]}: ${quote(text.split("\n", 1)[0])}`;
@@ -147,7 +147,7 @@ export class EdnFormat implements FormatReader {
 }
 
 /** Parses a text that holds exactly one value, such as the last column of a log line. */
-export function ednValue(text: string): Value | Fault {
+export function ednValue(text: string): Value | ReadFault {
   const reader = new EdnReader(text);
   const value = reader.next();
   if (typeof value === "string") return value;

@@ -7,10 +7,10 @@ import { tagged } from "./tagged";
  * The reason that the reader returned no value: the text is exhausted, ends inside a value, has a syntax error, nests too deeply,
  * or has too many values.
  */
-export type Fault = "nothing" | "unfinished" | "malformed" | "too deep" | "too many";
+export type ReadFault = "nothing" | "unfinished" | "malformed" | "too deep" | "too many";
 
 /** An unfinished construct: a collection, a tag, or `#_`, which discards the next value. */
-interface Open {
+interface OpenConstruct {
   readonly kind: "sequence" | "map" | "set" | "tag" | "discard";
   /** The bracket that closes a collection. */
   readonly end: string;
@@ -48,7 +48,7 @@ export type Syntax = "EDN" | "JSON";
 /** Reads the values of a text one at a time. It uses an explicit stack, so deep nesting can't overflow the call stack. */
 export class EdnReader {
   at = 0;
-  private open: Open[] = [];
+  private open: OpenConstruct[] = [];
   /** The offset of the next backslash, cached so that the text is scanned for backslashes only once. */
   private backslash = -1;
 
@@ -58,7 +58,7 @@ export class EdnReader {
   ) {}
 
   /** Returns the next value. Don't call it again after a fault. */
-  next(): Value | Fault {
+  next(): Value | ReadFault {
     for (let values = 0; ;) {
       const read = this.step();
       if (read === undefined) continue;
@@ -70,7 +70,7 @@ export class EdnReader {
   }
 
   /** Consumes one token. Returns the value that the token completes, if any. */
-  private step(): Value | Fault | undefined {
+  private step(): Value | ReadFault | undefined {
     this.skipBlank();
     const { text } = this;
     if (this.at >= text.length) return this.open.length === 0 ? "nothing" : "unfinished";
@@ -100,7 +100,7 @@ export class EdnReader {
   }
 
   /** Consumes a colon, a number, `true`, `false` or `null`. */
-  private jsonToken(sign: string): Value | Fault | undefined {
+  private jsonToken(sign: string): Value | ReadFault | undefined {
     if (sign === ":") {
       this.at++;
       const open = this.open.at(-1);
@@ -112,12 +112,12 @@ export class EdnReader {
     return atom.kind === "number" || atom.kind === "boolean" ? atom : "malformed";
   }
 
-  private push(open: Open): Fault | undefined {
+  private push(open: OpenConstruct): ReadFault | undefined {
     this.open.push(open);
     return this.open.length > DEPTH_MOST ? "too deep" : undefined;
   }
 
-  private close(sign: string): Value | Fault {
+  private close(sign: string): Value | ReadFault {
     const open = this.open.pop();
     if (open === undefined || open.end !== sign) return "malformed";
     this.at++;
@@ -139,7 +139,7 @@ export class EdnReader {
     }
   }
 
-  private dispatch(): Value | Fault | undefined {
+  private dispatch(): Value | ReadFault | undefined {
     const sign = this.text[++this.at];
     if (sign === "{") {
       this.at++;
@@ -173,7 +173,7 @@ export class EdnReader {
     return text.slice(from, this.at);
   }
 
-  private character(): Value | Fault {
+  private character(): Value | ReadFault {
     const from = ++this.at;
     const first = this.text.codePointAt(from);
     if (first === undefined) return this.open.length === 0 ? "malformed" : "unfinished";
@@ -182,7 +182,7 @@ export class EdnReader {
     return characterOf(this.text.slice(from, this.at)) ?? "malformed";
   }
 
-  private readText(): Value | Fault {
+  private readText(): Value | ReadFault {
     const { text } = this;
     let read = "";
     for (let at = this.at + 1; ;) {
@@ -207,7 +207,7 @@ function indexOrEnd(text: string, sign: string, from: number): number {
 }
 
 /** Parses the escape after a backslash in a string: a single character, an octal code, or `u` with a hexadecimal code. */
-function escapeAt(text: string, at: number): { meant: string; end: number } | Fault {
+function escapeAt(text: string, at: number): { meant: string; end: number } | ReadFault {
   if (at >= text.length) return "unfinished";
   const simple = ESCAPES.get(text[at]);
   if (simple !== undefined) return { meant: simple, end: at + 1 };
@@ -219,7 +219,7 @@ function escapeAt(text: string, at: number): { meant: string; end: number } | Fa
   return "malformed";
 }
 
-function collect({ kind, items }: Open): Value | undefined {
+function collect({ kind, items }: OpenConstruct): Value | undefined {
   if (kind === "sequence") return { kind, items };
   if (kind === "set") {
     const elements = new Set(items.map(spell));

@@ -1,4 +1,4 @@
-import { layOut, type Bar, type Layout } from "../layout";
+import { layOut, type Bar, type HistoryLayout } from "../layout";
 import type { PageOperation } from "../history-report";
 import { clientName } from "../words";
 import { element } from "../../../report/element";
@@ -14,7 +14,7 @@ const NARROWEST_PX = 150;
 
 /** The chart of lanes and bars. Only the bars near the viewport are in the DOM, so a history can have any length. */
 export class Chart {
-  private layout!: Layout;
+  private layout!: HistoryLayout;
   private drawn = new Map<Bar, HTMLElement>();
   private chosen: Bar | undefined;
   private stepPx = STEP_PX;

@@ -25,7 +25,7 @@ export interface Dialect extends Protocol {
 }
 
 /** How a dialect differs from Raft. `laws[0]` checks the changed rule, and its title is the first sentence of the rule's text. */
-interface Changed extends Partial<Pick<Dialect, "without" | "differences" | "voting" | "topics">> {
+interface DialectChange extends Partial<Pick<Dialect, "without" | "differences" | "voting" | "topics">> {
   name: string;
   laws: readonly [Law, ...Law[]];
   /** The rest of the rule's description for students. */
@@ -35,7 +35,7 @@ interface Changed extends Partial<Pick<Dialect, "without" | "differences" | "vot
   handout?: readonly HandoutChange[];
 }
 
-export function dialect({ laws, explanation, after, handout = [], without = [], ...own }: Changed): Dialect {
+export function dialect({ laws, explanation, after, handout = [], without = [], ...own }: DialectChange): Dialect {
   const [{ name: changed, title }] = laws;
   const stated = `${after.find}\n- **${title}.** Your course requires this, but the paper doesn't. ${explanation}`;
   return {

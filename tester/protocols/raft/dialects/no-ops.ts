@@ -9,7 +9,7 @@ import { dialect } from "./dialect";
 const NO_OP = "null";
 
 /** The last entry that a server applied. `command` is missing if the entry was part of a snapshot. */
-interface Latest {
+interface LastApplied {
   index: number;
   command?: JsonText;
 }
@@ -50,7 +50,7 @@ const termsBeginWithANoOp: Law = {
   kinds: ["boot", "start", "started", "apply", "applySnapshot"],
   fold: ({ servers }) => {
     const first = new FirstCommands();
-    const applied = new Map<NodeId, Latest>();
+    const applied = new Map<NodeId, LastApplied>();
     return (event) => {
       if (event.kind === "boot") applied.delete(event.server);
       if (event.kind === "start") first.ask(event);
@@ -73,7 +73,7 @@ const termsBeginWithANoOp: Law = {
 };
 
 /** Whether the entry before an index is certainly not a no-op. Entries in a snapshot can't be inspected. */
-function lacksNoOp(index: number, before: Latest | undefined): boolean {
+function lacksNoOp(index: number, before: LastApplied | undefined): boolean {
   if (index === 1) return true;
   return before?.index === index - 1 && before.command !== undefined && canonical(before.command) !== NO_OP;
 }

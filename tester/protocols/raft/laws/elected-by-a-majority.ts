@@ -3,7 +3,7 @@ import { counted } from "../../../base/text/counted";
 import { nameOf, type EventOf, type NodeId } from "../../../engine/trace/event";
 import type { Majority } from "../../../engine/trace/majority";
 import type { HappenedBefore } from "../../../laws/happened-before";
-import type { Finding, Law } from "../../../laws/law";
+import type { ViolationDetails, Law } from "../../../laws/law";
 
 interface Standing {
   term: number;
@@ -95,7 +95,7 @@ export const electedByAMajority: Law = {
     const arrivals = new TermArrivals(before);
     /** The terms that had a leader, split by whether a majority had learned of the term or campaigned in it. */
     const elected = new Set<number>();
-    const unelected = new Map<number, Finding>();
+    const unelected = new Map<number, ViolationDetails>();
     return (event) => {
       if (event.kind === "send") return void arrivals.ask(event.server);
       if (event.kind === "end") return missingElection(unelected, elected, arrivals.firstTerm);
@@ -122,15 +122,19 @@ export const electedByAMajority: Law = {
 };
 
 function missingElection(
-  unelected: ReadonlyMap<number, Finding>,
+  unelected: ReadonlyMap<number, ViolationDetails>,
   elected: ReadonlySet<number>,
   firstTerm: number,
-): Finding | undefined {
+): ViolationDetails | undefined {
   if (unelected.size > 1 && unelected.size > elected.size) return [...unelected.values()][0];
   return firstTerm > 1 ? unelected.get(firstTerm) : undefined;
 }
 
-function termEnteredWithoutElection({ server, term }: EventOf<"state">, majority: Majority, servers: number): Finding {
+function termEnteredWithoutElection(
+  { server, term }: EventOf<"state">,
+  majority: Majority,
+  servers: number,
+): ViolationDetails {
   const name = nameOf(server, servers);
   return {
     servers: [server],
@@ -145,7 +149,7 @@ function tooFewVoters(
   voters: readonly NodeId[],
   majority: Majority,
   servers: number,
-): Finding {
+): ViolationDetails {
   const name = nameOf(server, servers);
   const others = voters.length === 0 ? "none" : voters.map((id) => nameOf(id, servers)).join(", ");
   return {

@@ -4,7 +4,7 @@ import type { EventOf, NodeId, TraceEvent } from "../../../engine/trace/event";
 /** A field must match this many different terms to count as the term field. A constant could match a single term. */
 const TERMS_MIN = 2;
 
-interface Answer {
+interface RevealingReply {
   server: NodeId;
   call: number;
   atUs: number;
@@ -19,7 +19,7 @@ interface Answer {
  */
 export class RevealedTerms {
   private readonly methods: string[] = [];
-  private readonly answers: Answer[] = [];
+  private readonly answers: RevealingReply[] = [];
   private readonly arrived = new Set<number>();
   private readonly shown = new Map<NodeId, number>();
 
@@ -61,13 +61,13 @@ export class RevealedTerms {
   }
 
   /** Returns the replies that the server sent at `atUs`. They include all the replies of its current turn. */
-  private ofTurn({ server, atUs }: { server: NodeId; atUs: number }): Answer[] {
+  private ofTurn({ server, atUs }: { server: NodeId; atUs: number }): RevealingReply[] {
     let begin = this.answers.length;
     while (begin > 0 && this.answers[begin - 1].atUs === atUs) begin--;
     return this.answers.slice(begin).filter((answer) => answer.server === server);
   }
 
-  private numbersOf({ call, reply }: Answer): [field: string, number: number][] {
+  private numbersOf({ call, reply }: RevealingReply): [field: string, number: number][] {
     return numbersIn(JSON.parse(reply), this.methods[call]!);
   }
 }

@@ -7,7 +7,7 @@ import { RevealedTerms } from "./revealed-terms";
 const SAVED_WITHIN_US = 1_000_000;
 
 /** One server's term, as `getState` reported it. */
-interface Shown {
+interface StatedTerm {
   term: number;
   sinceUs: number;
   /** The highest term that must survive a crash, because the server was still sending messages long after entering it. */
@@ -28,7 +28,7 @@ export const termsNeverGoBack: Law = {
   source: "Raft §5.1",
   kinds: ["send", "answer", "return", "crash", "boot", "state", "stall"],
   fold: ({ servers }) => {
-    const shown = new Map<NodeId, Shown>();
+    const shown = new Map<NodeId, StatedTerm>();
     const revealed = new RevealedTerms(servers);
     /** The servers on which a stall may have delayed a save. */
     const stalled = new Set<NodeId>();

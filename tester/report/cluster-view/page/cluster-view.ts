@@ -3,19 +3,19 @@ import { element } from "../../element";
 import type { Film } from "../film";
 import { legendOf } from "../legend";
 import { momentOf, type Moment } from "../moment";
-import { Player, type Step } from "../player";
+import { Player, type PlayerStep } from "../player";
 import { emphasisOf, featuredNodes, sceneOf } from "../scene";
-import type { Target } from "../sprite";
+import type { SpriteTarget } from "../sprite";
 import { STYLE } from "../style";
 import { Controls } from "./controls";
-import { Menu, type Action } from "./menu";
-import { Stage, svgElement } from "./stage";
+import { Menu, type MenuAction } from "./menu";
+import { SvgStage, svgElement } from "./stage";
 
 interface ViewOptions {
   /** Called when the view moves its own cursor, but not when the page moves it with `goTo`. */
   onMove?: (place: number) => void;
   /** Returns the actions for a target. If there are any, a click, Enter or Space on the target opens a menu. */
-  actionsOf?: (target: Target, moment: Moment) => Action[];
+  actionsOf?: (target: SpriteTarget, moment: Moment) => MenuAction[];
   /** True if the film records a running cluster. Playback then follows the cluster, and never ends. */
   isLive?: boolean;
   /** Called when playing or stepping reaches the end of the film. Returns true if the film has grown or will grow. */
@@ -28,11 +28,11 @@ const WIDTH_MIN_PX = 300;
 
 const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
 
-export class ClusterView {
+export class ClusterViewer {
   player!: Player;
   /** The state that is drawn now, or undefined while the film is empty. */
   moment: Moment | undefined;
-  private readonly stage = new Stage((target) => this.actionsOf(target).length > 0);
+  private readonly stage = new SvgStage((target) => this.actionsOf(target).length > 0);
   private readonly controls = new Controls(this);
   private readonly menu = new Menu();
   private readonly legend = element("ul", "cv-legend");
@@ -60,7 +60,7 @@ export class ClusterView {
     this.load(film);
   }
 
-  load(film: Film, story: readonly Step[] = []): void {
+  load(film: Film, story: readonly PlayerStep[] = []): void {
     this.player = new Player(film, story);
     this.controls.load(story);
     this.legend.replaceChildren();
@@ -175,7 +175,7 @@ export class ClusterView {
     this.controls.show(player, moment.atUs, this.place);
   }
 
-  private actionsOf(target: Target): Action[] {
+  private actionsOf(target: SpriteTarget): MenuAction[] {
     return (this.moment && this.options.actionsOf?.(target, this.moment)) ?? [];
   }
 

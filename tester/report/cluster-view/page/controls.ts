@@ -3,7 +3,7 @@ import { shownLines } from "../../../base/text/shown";
 import { secondsOf } from "../../../engine/trace/event";
 import { button, element } from "../../element";
 import { headingOf, latestNews, turnCaption } from "../captions";
-import { causeOf, type Player, type Step } from "../player";
+import { causeOf, type Player, type PlayerStep } from "../player";
 import { svgElement } from "./stage";
 
 const SPEEDS = [0.25, 0.5, 1, 2, 4, 16];
@@ -83,7 +83,7 @@ export class Controls {
     return Number(this.speeds.value);
   }
 
-  load(story: readonly Step[]): void {
+  load(story: readonly PlayerStep[]): void {
     this.cause = causeOf(story);
     this.toCause.hidden = this.cause < 0 || story[this.cause].kind === "violation";
     // Reserve space for the longest caption, so that the picture never moves.

@@ -1,7 +1,7 @@
 /** The small menu that opens on a server, a link, a message or a timer. */
 import { button, element } from "../../element";
 
-export interface Action {
+export interface MenuAction {
   label: string;
   run(): void;
 }
@@ -21,7 +21,7 @@ export class Menu {
     });
   }
 
-  open(title: string, actions: readonly Action[], opener: SVGElement, at?: { x: number; y: number }): void {
+  open(title: string, actions: readonly MenuAction[], opener: SVGElement, at?: { x: number; y: number }): void {
     const menu = this.element;
     this.opener = opener;
     menu.ariaLabel = title;

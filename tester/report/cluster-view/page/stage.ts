@@ -1,7 +1,7 @@
 /** Draws scenes into an SVG element. Each frame updates only the sprites that have changed. */
 import { shownLine } from "../../../base/text/shown";
-import type { Scene } from "../scene";
-import { rounded, type Shape, type Sprite, type Target } from "../sprite";
+import type { SpriteScene } from "../scene";
+import { rounded, type Shape, type Sprite, type SpriteTarget } from "../sprite";
 
 /** A page may shrink the picture, but its text must stay readable. */
 const SCALE_MIN = 0.8;
@@ -14,23 +14,23 @@ export function svgElement([tag, attributes, text]: Shape): SVGElement {
 }
 
 /** A sprite's element, and its contents in the previous frame. */
-interface Drawn {
+interface DrawnSprite {
   element: SVGElement;
   sprite: Sprite;
   look: string;
   transform: string;
 }
 
-export class Stage {
+export class SvgStage {
   readonly element = svgElement(["svg", { role: "group", "aria-label": "The cluster" }]);
   private readonly layers: SVGElement[] = [];
-  private drawn = new Map<string, Drawn>();
+  private drawn = new Map<string, DrawnSprite>();
   private viewBox = "";
 
   /** @param isActive returns whether a target is clickable */
-  constructor(private readonly isActive: (target: Target) => boolean) {}
+  constructor(private readonly isActive: (target: SpriteTarget) => boolean) {}
 
-  draw({ width, height, layers }: Scene): void {
+  draw({ width, height, layers }: SpriteScene): void {
     const viewBox = `0 0 ${width} ${Math.ceil(height)}`;
     if (viewBox !== this.viewBox) {
       this.element.setAttribute("viewBox", (this.viewBox = viewBox));
@@ -55,13 +55,13 @@ export class Stage {
     for (const { element } of before.values()) element.remove();
   }
 
-  targetOf(event: Event): { target: Target; element: SVGElement; label: string } | undefined {
+  targetOf(event: Event): { target: SpriteTarget; element: SVGElement; label: string } | undefined {
     const element = (event.target as Element).closest<SVGElement>("[role=button]");
     const sprite = this.drawn.get(element?.dataset.key ?? "")?.sprite;
     return sprite?.target && { target: sprite.target, element: element!, label: shownLine(sprite.label ?? "") };
   }
 
-  private update(drawn: Drawn, sprite: Sprite): void {
+  private update(drawn: DrawnSprite, sprite: Sprite): void {
     const { element } = drawn;
     const { key, x, y, className, shapes, spent, label, target } = sprite;
     drawn.sprite = sprite;

@@ -1,8 +1,8 @@
 import type { Palette } from "../../cluster-view/colours";
 import type { FreeSpace } from "../../cluster-view/free-space";
-import type { Message } from "../../cluster-view/messages";
+import type { DrawnMessage } from "../../cluster-view/messages";
 import { fitting, LABEL_PX, line, plate, SMALL_FONT } from "./canvas";
-import type { Choice, Run } from "./run";
+import type { TimelineSelection, PageRun } from "./run";
 import type { View } from "./view";
 
 /** The maximum number of messages to draw. If more are in view, they are sampled evenly. */
@@ -10,7 +10,7 @@ const MOST = 2_500;
 /** Below this row height, arrows have no labels or arrowheads. */
 const WORDS_PX = 15;
 
-export interface Line {
+export interface Segment {
   x1: number;
   y1: number;
   x2: number;
@@ -20,12 +20,12 @@ export interface Line {
 /** Draws messages as arrows between lanes. Requests are solid, replies are dashed, and a lost message ends in a cross. */
 export class Arrows {
   constructor(
-    private readonly run: Run,
+    private readonly run: PageRun,
     private readonly view: View,
     private readonly pen: CanvasRenderingContext2D,
   ) {}
 
-  draw(colours: Palette, { message: chosen }: Choice): void {
+  draw(colours: Palette, { message: chosen }: TimelineSelection): void {
     const { pen, view } = this;
     const isReadable = view.rowPx >= WORDS_PX;
     pen.globalAlpha = isReadable ? 1 : Math.max(0.12, Math.min(0.7, view.rowPx / WORDS_PX));
@@ -35,7 +35,7 @@ export class Arrows {
   }
 
   /** Draws the labels for which there is room, starting with the selected message and those that are part of the failure. */
-  labels(colours: Palette, { message: chosen }: Choice, space: FreeSpace): void {
+  labels(colours: Palette, { message: chosen }: TimelineSelection, space: FreeSpace): void {
     if (this.view.rowPx < WORDS_PX) return;
     const messages = this.inView();
     const important = messages.filter((message) => message.sent === chosen?.sent || this.isBad(message));
@@ -44,19 +44,19 @@ export class Arrows {
     for (const message of [...important, ...others]) this.label(message, colours, space);
   }
 
-  private inView(): Message[] {
+  private inView(): DrawnMessage[] {
     const visible = this.view.messagesInView();
     const step = Math.ceil(visible.length / MOST);
     return visible.filter((_, i) => i % step === 0);
   }
 
   /** Whether the sending of this message is the failure's cause (known or suspected) or is the violation itself. */
-  private isBad({ sent }: Message): boolean {
+  private isBad({ sent }: DrawnMessage): boolean {
     return this.run.steps.some(({ kind, place }) => place === sent && kind !== "event" && kind !== "stuck");
   }
 
   /** Returns a message's line, or undefined if it is out of view. */
-  private lineOf(message: Message): Line | undefined {
+  private lineOf(message: DrawnMessage): Segment | undefined {
     const { view } = this;
     const [x1, x2] = [view.x(message.from), view.x(message.to)];
     if (x1 === undefined || x2 === undefined) return undefined;
@@ -69,7 +69,7 @@ export class Arrows {
     return { x1: x1 + side, y1, x2: x1 + (x2 - x1) * part - (part === 1 ? side : 0), y2 };
   }
 
-  private arrow(message: Message, isChosen: boolean, isReadable: boolean, colours: Palette): void {
+  private arrow(message: DrawnMessage, isChosen: boolean, isReadable: boolean, colours: Palette): void {
     const { pen } = this;
     const at = this.lineOf(message);
     if (at === undefined) return;
@@ -85,7 +85,7 @@ export class Arrows {
     else if (message.end !== undefined || isBad) this.head(at);
   }
 
-  private head({ x1, y1, x2, y2 }: Line): void {
+  private head({ x1, y1, x2, y2 }: Segment): void {
     const { pen } = this;
     const angle = Math.atan2(y2 - y1, x2 - x1);
     pen.save();
@@ -99,7 +99,7 @@ export class Arrows {
     pen.restore();
   }
 
-  private cross({ x2, y2 }: Line, colour: string): void {
+  private cross({ x2, y2 }: Segment, colour: string): void {
     const { pen } = this;
     pen.strokeStyle = colour;
     pen.lineWidth = 1.2;
@@ -108,7 +108,7 @@ export class Arrows {
   }
 
   /** Draws a message's label near the receiver. Each delivery has its own row, so labels collide less often there. */
-  private label(message: Message, colours: Palette, space: FreeSpace): void {
+  private label(message: DrawnMessage, colours: Palette, space: FreeSpace): void {
     const { pen } = this;
     const at = this.lineOf(message);
     if (at === undefined) return;

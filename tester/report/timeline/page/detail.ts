@@ -3,10 +3,10 @@ import { methodName, secondsOf, type TraceEvent } from "../../../engine/trace/ev
 import { shown } from "../../../base/text/shown";
 import { brief } from "../../../engine/trace/brief";
 import { ALL, nodeOf } from "../../../engine/trace/turns";
-import type { Message } from "../../cluster-view/messages";
+import type { DrawnMessage } from "../../cluster-view/messages";
 import { element } from "../../element";
 import { isBad } from "../timeline-data";
-import type { Choice, Run } from "./run";
+import type { TimelineSelection, PageRun } from "./run";
 
 /** The limits of the panel: events per turn, characters per message, and messages per turn. */
 const EVENTS_MAX = 40;
@@ -24,11 +24,11 @@ function pretty(json: string): string {
 /** The panel for the selected event: the node's input, its actions, and the changes to its state. */
 export class Detail {
   constructor(
-    private readonly run: Run,
+    private readonly run: PageRun,
     private readonly panel: HTMLElement,
   ) {}
 
-  show({ place, message }: Choice): void {
+  show({ place, message }: TimelineSelection): void {
     const { run } = this;
     const event = run.events[place];
     const node = nodeOf(event);
@@ -77,7 +77,7 @@ export class Detail {
     return brief(shown(text).trimEnd(), 160);
   }
 
-  private messages(first: number, last: number, chosen: Message | undefined): HTMLElement[] {
+  private messages(first: number, last: number, chosen: DrawnMessage | undefined): HTMLElement[] {
     const messages = new Set(chosen === undefined ? [] : [chosen]);
     for (let place = first; place <= last; place++) {
       const message = this.run.messageAt(place);
@@ -89,7 +89,7 @@ export class Detail {
     return [...messages].slice(0, MESSAGES_MAX).map((message) => this.message(message, message.sent === chosen?.sent));
   }
 
-  private message(message: Message, isChosen: boolean): HTMLElement {
+  private message(message: DrawnMessage, isChosen: boolean): HTMLElement {
     const { run } = this;
     const { from, to, part, method, call, sent, end, lost, json, held } = message;
     const box = element("details", isChosen ? "message chosen" : "message");

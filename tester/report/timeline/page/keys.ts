@@ -1,19 +1,19 @@
 /** The keyboard shortcuts of the timeline page. */
 import { nodeOf } from "../../../engine/trace/turns";
 import { find } from "../../element";
-import type { ClusterView } from "../../cluster-view/page/cluster-view";
-import { isBad, type Mark } from "../timeline-data";
-import type { Choice, Run } from "./run";
+import type { ClusterViewer } from "../../cluster-view/page/cluster-view";
+import { isBad, type TimelineMark } from "../timeline-data";
+import type { TimelineSelection, PageRun } from "./run";
 import type { View } from "./view";
 
 /** The part of the page that the keyboard controls. */
-interface Timeline {
-  readonly run: Run;
+interface KeyboardTarget {
+  readonly run: PageRun;
   readonly view: View;
-  readonly cluster: ClusterView;
-  readonly choice: Choice;
-  choose(choice: Choice): void;
-  goToMark(mark: Mark): void;
+  readonly cluster: ClusterViewer;
+  readonly choice: TimelineSelection;
+  choose(choice: TimelineSelection): void;
+  goToMark(mark: TimelineMark): void;
   step(direction: 1 | -1): void;
   zoom(factor: number): void;
   setAxis(): void;
@@ -21,7 +21,7 @@ interface Timeline {
 }
 
 /** Returns the event index of the selected node's next or previous visible turn. */
-function along({ run, view, choice }: Timeline, direction: 1 | -1): number | undefined {
+function along({ run, view, choice }: KeyboardTarget, direction: 1 | -1): number | undefined {
   const { shown } = view.rows;
   const now = run.turnOf[choice.place];
   const { node } = run.turns[now];
@@ -31,7 +31,7 @@ function along({ run, view, choice }: Timeline, direction: 1 | -1): number | und
 }
 
 /** Returns the event index of the nearest turn in the neighboring lane. */
-function beside({ run, view, choice }: Timeline, direction: 1 | -1): number | undefined {
+function beside({ run, view, choice }: KeyboardTarget, direction: 1 | -1): number | undefined {
   const now = run.turnOf[choice.place];
   const lane = view.lanes.indexOf(nodeOf(run.events[choice.place]));
   const node = view.lanes[lane < 0 ? 0 : lane + direction];
@@ -45,7 +45,7 @@ function beside({ run, view, choice }: Timeline, direction: 1 | -1): number | un
 }
 
 /** Returns the index of the event at the other end of the selected event's message. */
-function otherEnd({ run, choice }: Timeline): number | undefined {
+function otherEnd({ run, choice }: KeyboardTarget): number | undefined {
   const { first, last } = run.turns[run.turnOf[choice.place]];
   for (let place = choice.place; place <= last; place++) {
     const { sent, end } = run.messageAt(place) ?? {};
@@ -60,11 +60,11 @@ function isTyping({ target }: KeyboardEvent): boolean {
   return target instanceof HTMLSelectElement;
 }
 
-export function keysOf(timeline: Timeline): (event: KeyboardEvent) => void {
+export function keysOf(timeline: KeyboardTarget): (event: KeyboardEvent) => void {
   const go = (place: number | undefined): void => {
     if (place !== undefined) timeline.choose({ place });
   };
-  const goToMark = (mark: Mark | undefined): void => mark && timeline.goToMark(mark);
+  const goToMark = (mark: TimelineMark | undefined): void => mark && timeline.goToMark(mark);
   const { run, cluster } = timeline;
   const actions: { [key: string]: () => void } = {
     n: () => timeline.step(1),

@@ -1,12 +1,12 @@
 /** The headings above the lanes, and the buttons that hide and show lanes. */
 import type { NodeId } from "../../../engine/trace/event";
 import { button, element, find } from "../../element";
-import type { Run } from "./run";
+import type { PageRun } from "./run";
 import type { View } from "./view";
 
 export class LaneHeads {
   constructor(
-    private readonly run: Run,
+    private readonly run: PageRun,
     private readonly view: View,
     private readonly onToggle: (node: NodeId) => void,
   ) {}

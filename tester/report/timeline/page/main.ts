@@ -4,11 +4,11 @@ import { shownLine } from "../../../base/text/shown";
 import { ALL } from "../../../engine/trace/turns";
 import { DARK, LIGHT } from "../../cluster-view/colours";
 import { find } from "../../element";
-import type { Mark } from "../timeline-data";
+import type { TimelineMark } from "../timeline-data";
 import { unpacked } from "../packing";
-import { ClusterView } from "../../cluster-view/page/cluster-view";
-import type { Action } from "../../cluster-view/page/menu";
-import type { Target } from "../../cluster-view/sprite";
+import { ClusterViewer } from "../../cluster-view/page/cluster-view";
+import type { MenuAction } from "../../cluster-view/page/menu";
+import type { SpriteTarget } from "../../cluster-view/sprite";
 import { openingOf } from "../steps";
 import { fieldLists, serverTable } from "./server-table";
 import { CodeView } from "./code-view";
@@ -17,16 +17,16 @@ import { keysOf } from "./keys";
 import { nearest } from "./nearest";
 import { Overview } from "./overview";
 import { Painter } from "./painter";
-import { Run, type Choice } from "./run";
+import { PageRun, type TimelineSelection } from "./run";
 import { LaneHeads } from "./lane-heads";
 import { lanesToHide } from "../lanes";
 import { MarkList } from "./mark-list";
 import { GUTTER_PX, View, type Filter } from "./view";
 
-async function read(): Promise<Run> {
+async function read(): Promise<PageRun> {
   const bytes = bytesOf(find("data").textContent!.trim());
   const stream = new Blob([bytes]).stream().pipeThrough(new DecompressionStream("deflate-raw"));
-  const run = new Run(unpacked(await new Response(stream).text()));
+  const run = new PageRun(unpacked(await new Response(stream).text()));
   find("data").remove();
   return run;
 }
@@ -34,12 +34,12 @@ async function read(): Promise<Run> {
 const FOLLOW_MS = 200;
 const DARK_SCHEME = matchMedia("(prefers-color-scheme: dark)");
 
-type Panel = "story" | "detail" | "servers" | "code";
+type PanelName = "story" | "detail" | "servers" | "code";
 
 class Timeline {
   readonly view: View;
-  readonly cluster: ClusterView;
-  choice: Choice = { place: 0 };
+  readonly cluster: ClusterViewer;
+  choice: TimelineSelection = { place: 0 };
   private readonly frame = find("frame");
   private readonly canvas = find<HTMLCanvasElement>("canvas");
   private readonly painter: Painter;
@@ -48,12 +48,12 @@ class Timeline {
   private readonly code: CodeView | undefined;
   private readonly story: MarkList;
   private readonly heads: LaneHeads;
-  private panel: Panel = "story";
+  private panel: PanelName = "story";
   private following: ReturnType<typeof setTimeout> | undefined;
   private isDue = false;
   private hasWidth = false;
 
-  constructor(readonly run: Run) {
+  constructor(readonly run: PageRun) {
     this.view = new View(run);
     this.painter = new Painter(run, this.view, this.canvas.getContext("2d", { alpha: false })!);
     this.overview = new Overview(run, this.view, find<HTMLCanvasElement>("overview"), (part) => this.goTo(part));
@@ -61,7 +61,7 @@ class Timeline {
     this.detail = new Detail(run, find("detail"));
     this.code = run.listings && new CodeView(run.listings);
     this.story = new MarkList(run, find("story"), (mark) => this.goToMark(mark));
-    this.cluster = new ClusterView(find("cluster"), run.film, {
+    this.cluster = new ClusterViewer(find("cluster"), run.film, {
       onMove: (place) => this.followSoon(place),
       actionsOf: (target) => this.actionsOf(target),
     });
@@ -92,7 +92,7 @@ class Timeline {
   }
 
   /** Selects an event in the timeline and in the cluster view. */
-  choose(choice: Choice, where: "near" | "centre" = "near"): void {
+  choose(choice: TimelineSelection, where: "near" | "centre" = "near"): void {
     this.cluster.goTo(choice.place);
     this.follow(choice, where);
   }
@@ -105,7 +105,7 @@ class Timeline {
   }
 
   /** Scrolls an event into view, and shows its details. */
-  private follow(choice: Choice, where: "near" | "centre" = "near"): void {
+  private follow(choice: TimelineSelection, where: "near" | "centre" = "near"): void {
     clearTimeout(this.following);
     this.following = undefined;
     this.choice = choice;
@@ -133,7 +133,7 @@ class Timeline {
   }
 
   /** Selects a clicked event. Inside the playground, it also tells the editor which line printed or threw in that turn. */
-  private click(choice: Choice): void {
+  private click(choice: TimelineSelection): void {
     this.choose(choice);
     if (this.panel !== "code" || choice.message !== undefined) this.open("detail");
     const { run } = this;
@@ -156,7 +156,7 @@ class Timeline {
     find("servers").replaceChildren(serverTable(this.run, this.run.history.at(place)), ...fieldLists(this.run, place));
   }
 
-  private open(panel: Panel): void {
+  private open(panel: PanelName): void {
     if (panel !== this.panel) find("panel").scrollTop = 0;
     this.panel = panel;
     for (const tab of find("tabs").children) {
@@ -183,13 +183,13 @@ class Timeline {
   }
 
   /** The mark whose caption the cluster view shows, or else the mark at the selected event. */
-  private get mark(): Mark | undefined {
+  private get mark(): TimelineMark | undefined {
     const { run, cluster, choice } = this;
     const { step } = cluster.player;
     return step === undefined ? run.marks.findLast(({ n }) => run.placeOf(n) === choice.place) : run.steps[step].mark;
   }
 
-  goToMark(mark: Mark): void {
+  goToMark(mark: TimelineMark): void {
     const step = this.run.steps.findIndex((each) => each.mark === mark);
     if (step >= 0) this.cluster.goToStep(step);
     else this.choose({ place: this.run.placeOf(mark.n) }, "centre");
@@ -201,7 +201,7 @@ class Timeline {
   }
 
   /** Returns the menu of a server or a message in the cluster view. Its one item opens the details. */
-  private actionsOf(target: Target): Action[] {
+  private actionsOf(target: SpriteTarget): MenuAction[] {
     if (target.kind === "server") return [{ label: "Show its state", run: () => this.open("servers") }];
     if (target.kind !== "message") return [];
     const { message } = target;
@@ -272,7 +272,7 @@ class Timeline {
       () => (find("sift").ariaExpanded = String(!find("filters").toggleAttribute("hidden"))),
     );
     for (const tab of find("tabs").children) {
-      tab.addEventListener("click", () => this.open(tab.getAttribute("aria-controls") as Panel));
+      tab.addEventListener("click", () => this.open(tab.getAttribute("aria-controls") as PanelName));
     }
     const site = this.run.listings?.site;
     if (site !== undefined) find("site").addEventListener("click", () => this.openCode(site.n));

@@ -1,8 +1,8 @@
 import { secondsOf } from "../../../engine/trace/event";
 import { element } from "../../element";
-import { isBad, type Mark } from "../timeline-data";
+import { isBad, type TimelineMark } from "../timeline-data";
 import { SIGNS } from "./remarks";
-import type { Run } from "./run";
+import type { PageRun } from "./run";
 
 /** The list shows at most this many marks, taken from around the selected one. */
 const LISTED_MAX = 40;
@@ -13,9 +13,9 @@ export class MarkList {
   private current: HTMLElement | undefined;
 
   constructor(
-    private readonly run: Run,
+    private readonly run: PageRun,
     private readonly list: HTMLElement,
-    onGo: (mark: Mark) => void,
+    onGo: (mark: TimelineMark) => void,
   ) {
     list.addEventListener("click", (event) => {
       const button = (event.target as HTMLElement).closest("button");
@@ -25,13 +25,13 @@ export class MarkList {
   }
 
   /** Returns the mark after or before the selected one. If none is selected, it searches from event `n`. */
-  from(n: number, chosen: Mark | undefined, direction: 1 | -1): Mark | undefined {
+  from(n: number, chosen: TimelineMark | undefined, direction: 1 | -1): TimelineMark | undefined {
     const { marks } = this.run;
     if (chosen !== undefined) return marks[marks.indexOf(chosen) + direction];
     return direction === 1 ? marks.find((mark) => mark.n > n) : marks.findLast((mark) => mark.n < n);
   }
 
-  show(n: number, chosen: Mark | undefined): void {
+  show(n: number, chosen: TimelineMark | undefined): void {
     const { list, run } = this;
     const { marks } = run;
     const now = chosen === undefined ? marks.findLastIndex((mark) => mark.n <= n) : marks.indexOf(chosen);
@@ -59,7 +59,7 @@ export class MarkList {
     panel.scrollTop = Math.min(button.offsetTop, Math.max(panel.scrollTop, lowest));
   }
 
-  private item(mark: Mark): HTMLElement {
+  private item(mark: TimelineMark): HTMLElement {
     const { run } = this;
     const button = element("button", isBad(mark) ? "bad" : "");
     button.dataset.mark = String(run.marks.indexOf(mark));

@@ -1,22 +1,22 @@
 /** Finds the event or message under a click. */
-import type { Line } from "./arrows";
-import type { Choice, Run } from "./run";
+import type { Segment } from "./arrows";
+import type { TimelineSelection, PageRun } from "./run";
 import type { View } from "./view";
 
 /** The maximum distance between a click and the thing that it selects. */
 const REACH_PX = 9;
 
-function distance(x: number, y: number, { x1, y1, x2, y2 }: Line): number {
+function distance(x: number, y: number, { x1, y1, x2, y2 }: Segment): number {
   const [dx, dy] = [x2 - x1, y2 - y1];
   const along = Math.max(0, Math.min(1, ((x - x1) * dx + (y - y1) * dy) / (dx * dx + dy * dy || 1)));
   return Math.hypot(x - (x1 + along * dx), y - (y1 + along * dy));
 }
 
 /** Returns what a click on the canvas selects: a nearby turn, or else a nearby message, or else the row. */
-export function nearest(run: Run, view: View, x: number, y: number): Choice {
+export function nearest(run: PageRun, view: View, x: number, y: number): TimelineSelection {
   const row = rowAt(run, view, x, y);
   if (row.distancePx <= REACH_PX) return { place: row.place };
-  let best = { choice: { place: row.place } as Choice, distancePx: REACH_PX };
+  let best = { choice: { place: row.place } as TimelineSelection, distancePx: REACH_PX };
   for (const message of view.messagesInView()) {
     const [x1, x2] = [view.x(message.from), view.x(message.to)];
     if (x1 === undefined || x2 === undefined) continue;
@@ -29,7 +29,7 @@ export function nearest(run: Run, view: View, x: number, y: number): Choice {
   return best.choice;
 }
 
-function rowAt(run: Run, view: View, x: number, y: number): { place: number; distancePx: number } {
+function rowAt(run: PageRun, view: View, x: number, y: number): { place: number; distancePx: number } {
   const { shown } = view.rows;
   let best: { place: number; distancePx: number; score: number } | undefined;
   const { from, to } = view.shownInView();

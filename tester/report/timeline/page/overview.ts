@@ -1,7 +1,7 @@
 import type { Palette } from "../../cluster-view/colours";
 import { isBad } from "../timeline-data";
 import { colourOfTerm, SMALL_FONT } from "./canvas";
-import type { Run } from "./run";
+import type { PageRun } from "./run";
 import { SIGNS } from "./remarks";
 import type { View } from "./view";
 
@@ -15,7 +15,7 @@ export class Overview {
   private still: HTMLCanvasElement | undefined;
 
   constructor(
-    private readonly run: Run,
+    private readonly run: PageRun,
     private readonly view: View,
     private readonly canvas: HTMLCanvasElement,
     onGo: (part: number) => void,

@@ -1,12 +1,12 @@
 import type { NodeId } from "../../../engine/trace/event";
 import type { Palette } from "../../cluster-view/colours";
 import { FreeSpace } from "../../cluster-view/free-space";
-import type { ServerState } from "../../../explain/server-state";
+import type { ObservedState } from "../../../explain/server-state";
 import { Arrows } from "./arrows";
 import { colourOfTerm, fitting, FONT, line, plate, READABLE_PX, SMALL_FONT } from "./canvas";
 import { Periods } from "./periods";
 import { Remarks } from "./remarks";
-import type { Choice, Operation, Run } from "./run";
+import type { TimelineSelection, TimelineSpan, PageRun } from "./run";
 import { GUTTER_PX, type View } from "./view";
 
 const BAND_PX = { follower: 3, candidate: 6, leader: 9 } as const;
@@ -25,7 +25,7 @@ export class Painter {
   private hatchOf: Palette | undefined;
 
   constructor(
-    private readonly run: Run,
+    private readonly run: PageRun,
     private readonly view: View,
     private readonly pen: CanvasRenderingContext2D,
   ) {
@@ -34,7 +34,7 @@ export class Painter {
     this.periods = new Periods(run, view, pen);
   }
 
-  draw(colours: Palette, choice: Choice): void {
+  draw(colours: Palette, choice: TimelineSelection): void {
     const { pen, view } = this;
     pen.setTransform(devicePixelRatio, 0, 0, devicePixelRatio, 0, 0);
     pen.fillStyle = colours.paper;
@@ -58,7 +58,7 @@ export class Painter {
     this.remarks.marks(colours, "signs");
   }
 
-  private cursor(colours: Palette, { place }: Choice): void {
+  private cursor(colours: Palette, { place }: TimelineSelection): void {
     const { pen, view, run } = this;
     const y = view.y(run.turnOf[place]);
     const half = Math.max(2, Math.min(12, view.rowPx / 2));
@@ -88,7 +88,7 @@ export class Painter {
   }
 
   /** Draws a period in which a server's state doesn't change. */
-  private band(x: number, from: number, to: number, state: ServerState, colours: Palette): void {
+  private band(x: number, from: number, to: number, state: ObservedState, colours: Palette): void {
     const { pen, view } = this;
     const half = view.lanePx / 2 - 3;
     if (state.isPaused || state.isCut) {
@@ -146,7 +146,7 @@ export class Painter {
     return this.hatch ?? colours.shade;
   }
 
-  private operation({ node, fromTurn, toTurn, isOpen, column }: Operation, colours: Palette): void {
+  private operation({ node, fromTurn, toTurn, isOpen, column }: TimelineSpan, colours: Palette): void {
     const { pen, view } = this;
     const x = view.x(node);
     const [from, to] = [view.y(fromTurn), view.y(toTurn)];

@@ -5,7 +5,7 @@ import type { FreeSpace } from "../../cluster-view/free-space";
 import type { Fold } from "../folds";
 import { QUIET_US } from "../rows";
 import { fitting, FONT, line, plate, READABLE_PX, SMALL_FONT } from "./canvas";
-import type { Run } from "./run";
+import type { PageRun } from "./run";
 import { GUTTER_PX, type View } from "./view";
 
 /** A quiet period that is at least this many rows high is drawn as a band. */
@@ -20,7 +20,7 @@ export class Periods {
   private readonly contents = new WeakMap<Fold, string>();
 
   constructor(
-    private readonly run: Run,
+    private readonly run: PageRun,
     private readonly view: View,
     private readonly pen: CanvasRenderingContext2D,
   ) {}

@@ -2,10 +2,10 @@ import type { Palette } from "../../cluster-view/colours";
 import { boxAround, type Box, type FreeSpace } from "../../cluster-view/free-space";
 import { notesOf, type Note } from "../notes";
 import { firstFrom } from "../../../base/first-from";
-import { isBad, type Mark } from "../timeline-data";
+import { isBad, type TimelineMark } from "../timeline-data";
 import { ALL } from "../../../engine/trace/turns";
 import { colourOfTerm, fitting, FONT, LABEL_PX, line, plate, READABLE_PX, SMALL_FONT } from "./canvas";
-import type { Run } from "./run";
+import type { PageRun } from "./run";
 import { GUTTER_PX, type View } from "./view";
 
 export const SIGNS = {
@@ -41,7 +41,7 @@ export class Remarks {
   private unprinted: { notes: Note[]; beside: Box }[] = [];
 
   constructor(
-    private readonly run: Run,
+    private readonly run: PageRun,
     private readonly view: View,
     private readonly pen: CanvasRenderingContext2D,
   ) {
@@ -188,7 +188,7 @@ export class Remarks {
     }
   }
 
-  private sign(mark: Mark, y: number, colours: Palette): void {
+  private sign(mark: TimelineMark, y: number, colours: Palette): void {
     const { pen } = this;
     pen.fillStyle = isBad(mark) ? colours.bad : colours.ink;
     pen.font = "13px system-ui, sans-serif";

@@ -1,21 +1,21 @@
-import type { Fact } from "../../../explain/picture";
-import type { ServerState } from "../../../explain/server-state";
+import type { StateFact } from "../../../explain/picture";
+import type { ObservedState } from "../../../explain/server-state";
 import { methodName, nameOf, type NodeId, type TraceEvent } from "../../../engine/trace/event";
 import { EventDescriber } from "../../../engine/trace/event-describer";
 import { stallsIn } from "../../../engine/trace/stalls";
 import { spansOf, type Span } from "../../../engine/trace/turns";
-import type { Message } from "../../cluster-view/messages";
+import type { DrawnMessage } from "../../cluster-view/messages";
 import { Film } from "../../cluster-view/film";
 import type { StatesOverTime } from "../../cluster-view/states";
 import { Stretches, type Stretch } from "../../cluster-view/stretches";
 import { AllFields } from "../all-fields";
 import type { Fold } from "../folds";
 import { stepsOf } from "../steps";
-import type { Mark, TimelineData } from "../timeline-data";
+import type { TimelineMark, TimelineData } from "../timeline-data";
 import { formatCall } from "../../../engine/trace/operations";
 
 /** A clerk's operation or a thread's stall, from the turn in which it started to the turn in which it ended. */
-export interface Operation {
+export interface TimelineSpan {
   node: NodeId;
   fromTurn: number;
   toTurn: number;
@@ -27,9 +27,9 @@ export interface Operation {
 }
 
 /** The selection in the timeline: an event's index, and optionally one of its messages. */
-export interface Choice {
+export interface TimelineSelection {
   place: number;
-  message?: Message;
+  message?: DrawnMessage;
 }
 
 /** The events of a cluster that only keeps in touch, and those of them that say nothing about what it does. */
@@ -37,7 +37,7 @@ const SILENT = new Set(["arm", "disarm", "fire", "noreply"]);
 const ROUTINE = new Set([...SILENT, "send", "deliver", "answer", "return", "lose", "save", "log"]);
 
 /** A run, with the lookup tables that the page needs. A "place" is an index into `events`. */
-export class Run {
+export class PageRun {
   readonly events: readonly TraceEvent[];
   readonly servers: number;
   readonly turns: readonly Span[];
@@ -46,15 +46,15 @@ export class Run {
   readonly film: Film;
   readonly history: StatesOverTime;
   readonly fields: AllFields;
-  readonly operations: readonly Operation[];
+  readonly operations: readonly TimelineSpan[];
   /** The servers, followed by the clerks. */
   readonly nodes: readonly NodeId[];
-  readonly marks: readonly Mark[];
+  readonly marks: readonly TimelineMark[];
   readonly steps: ReturnType<typeof stepsOf>;
   /** The turns of the marks and of the failure's line, which are never folded. */
   private readonly keyTurns: ReadonlySet<number>;
   /** The messages, by the turns during which they are in flight. */
-  private readonly flights = new Stretches<Stretch & { message: Message }>();
+  private readonly flights = new Stretches<Stretch & { message: DrawnMessage }>();
 
   constructor(private readonly data: TimelineData) {
     this.film = new Film(data.protocol, data.servers).append(data.events, data.states);
@@ -137,27 +137,27 @@ export class Run {
     return kinds.of(node) ?? (groups.last[0].name === "" ? "" : "clerk");
   }
 
-  factsOf(state: ServerState, id: NodeId): Fact[] {
+  factsOf(state: ObservedState, id: NodeId): StateFact[] {
     const peers = this.film.groups.last.find(({ servers }) => servers.includes(id))?.servers;
     return this.film.picture.factsOf(state, (peer) => this.name(peers?.[peer] ?? peer));
   }
 
   /** Returns the message that the event at index `place` sends, holds, delivers or loses. */
-  messageAt(place: number): Message | undefined {
+  messageAt(place: number): DrawnMessage | undefined {
     return this.film.flightAt(place)?.message;
   }
 
   /** Returns the messages that are in flight during any turn from `first` to `last`. */
-  messagesIn(first: number, last: number): Message[] {
+  messagesIn(first: number, last: number): DrawnMessage[] {
     return this.flights.at(first, last).map(({ message }) => message);
   }
 
   /** Returns the turns in which a message starts and ends. A message that is still in flight ends in the run's last turn. */
-  turnsOf({ sent, end = this.events.length - 1 }: Message): [from: number, to: number] {
+  turnsOf({ sent, end = this.events.length - 1 }: DrawnMessage): [from: number, to: number] {
     return [this.turnOf[sent], this.turnOf[end]];
   }
 
-  label({ sent, end = sent }: Message): string {
+  label({ sent, end = sent }: DrawnMessage): string {
     return this.film.wordsOf(this.film.flightAt(end)!).label;
   }
 
@@ -165,8 +165,8 @@ export class Run {
     return [...new Set(this.film.tracker.found.map(({ method }) => methodName(method)))].sort();
   }
 
-  private stallsOf(): Operation[] {
-    const found: Operation[] = [];
+  private stallsOf(): TimelineSpan[] {
+    const found: TimelineSpan[] = [];
     for (const { stall, end } of stallsIn(this.events)) {
       const [fromTurn, toTurn] = [stall.n, end?.n ?? Infinity].map((n) => this.turnOf[this.placeOf(n)]);
       const beside = found.filter((each) => each.node === stall.server && each.toTurn >= fromTurn);
@@ -178,9 +178,9 @@ export class Run {
     return found;
   }
 
-  private operationsOf(): Operation[] {
-    const open = new Map<number, Operation>();
-    const found: Operation[] = [];
+  private operationsOf(): TimelineSpan[] {
+    const open = new Map<number, TimelineSpan>();
+    const found: TimelineSpan[] = [];
     this.events.forEach((event, place) => {
       if (event.kind === "invoke") {
         const [fromTurn, toTurn] = [this.turnOf[place], this.turns.length - 1];

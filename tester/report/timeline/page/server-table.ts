@@ -1,7 +1,7 @@
-import type { Known, ServerState } from "../../../explain/server-state";
+import type { Known, ObservedState } from "../../../explain/server-state";
 import { nodeOf } from "../../../engine/trace/turns";
 import { element } from "../../element";
-import type { Run } from "./run";
+import type { PageRun } from "./run";
 
 function word({ value, isInferred }: Known<string>): string {
   return value === undefined ? "?" : `${isInferred ? "~" : ""}${value}`;
@@ -13,7 +13,7 @@ function row(cellName: "th" | "td", head: string, cells: readonly string[]): HTM
 }
 
 /** Returns a table with one row for each server. It omits the columns that are unknown for all servers. */
-export function serverTable(run: Run, states: readonly ServerState[]): HTMLElement {
+export function serverTable(run: PageRun, states: readonly ObservedState[]): HTMLElement {
   const facts = states.map((state, id) => run.factsOf(state, id));
   const columns = [...facts[0].keys()].filter((i) => i === 0 || facts.some((own) => own[i].text.value !== undefined));
   const rows = states.map(({ isUp, isPaused, term }, id) => {
@@ -29,7 +29,7 @@ export function serverTable(run: Run, states: readonly ServerState[]): HTMLEleme
 const toggled = new Map<number, boolean>();
 
 /** Returns a list of all fields for each server. The list of the server that acts at `place` comes first, and is open. */
-export function fieldLists(run: Run, place: number): HTMLElement[] {
+export function fieldLists(run: PageRun, place: number): HTMLElement[] {
   const acting = nodeOf(run.events[place]);
   const servers = run.nodes.slice(0, run.servers).sort((a, b) => Number(b === acting) - Number(a === acting));
   return servers.flatMap((id, i) => {

@@ -1,10 +1,10 @@
 import type { NodeId } from "../../../engine/trace/event";
 import { firstFrom } from "../../../base/first-from";
-import type { Message } from "../../cluster-view/messages";
+import type { DrawnMessage } from "../../cluster-view/messages";
 import { foldsOf, type Fold } from "../folds";
 import { rowsOf, type Axis, type Rows } from "../rows";
 import { ALL, type Span } from "../../../engine/trace/turns";
-import type { Run } from "./run";
+import type { PageRun } from "./run";
 
 /** The width of the time column, to the left of the lanes. */
 export const GUTTER_PX = 84;
@@ -46,7 +46,7 @@ export class View {
   };
   axis: Axis = "rows";
   /** Caches whether each message passes the filter, because this is checked on every frame. */
-  private readonly passing = new Map<Message, boolean>();
+  private readonly passing = new Map<DrawnMessage, boolean>();
   private scale: number = SCALES.rows.usual;
   rows!: Rows;
   private folds: readonly Fold[] = [];
@@ -56,7 +56,7 @@ export class View {
   scrollPx = 0;
   scrollXPx = 0;
 
-  constructor(private readonly run: Run) {
+  constructor(private readonly run: PageRun) {
     this.arrange();
   }
 
@@ -180,7 +180,7 @@ export class View {
   }
 
   /** Returns the visible messages in view. Those that stay within a fold are left out. */
-  messagesInView(): Message[] {
+  messagesInView(): DrawnMessage[] {
     const { first, last } = this.turnsInView();
     const folds = this.foldsInView();
     const starts = [first, ...folds.map((fold) => fold.last + 1)];
@@ -189,7 +189,7 @@ export class View {
     return [...all].filter((message) => message.from !== message.to && this.isVisible(message));
   }
 
-  private isVisible(message: Message): boolean {
+  private isVisible(message: DrawnMessage): boolean {
     const { hidden } = this.filter;
     if (hidden.has(message.from) || hidden.has(message.to)) return false;
     if (this.isUnfiltered) return true;
@@ -203,7 +203,7 @@ export class View {
     return method === "" && term === undefined && words === "";
   }
 
-  private passes(message: Message): boolean {
+  private passes(message: DrawnMessage): boolean {
     const { filter } = this;
     const { method, json, args } = message;
     if (filter.method !== "" && !method.endsWith(`.${filter.method}`)) return false;

@@ -2,20 +2,20 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { MachineFault } from "../../../base/fault";
-import type { Point } from "../../../engine/realm/go/points";
+import type { InstrumentedPoint } from "../../../engine/realm/go/points";
 import type { GoProbe } from "../../../engine/realm/go/program";
 import type { Branch } from "../../../engine/realm/program";
 import { asLent, isLent } from "../../lent";
 import type { SubmittedFile } from "../../taken";
 import { courseNamesIn } from "../course-names";
 import { headerOf } from "../header";
-import type { Outline } from "../outline";
+import type { GoOutline } from "../outline";
 import { isCourseFile } from "../packages";
 import type { GoPlan } from "../plan";
-import { runTool, type Site } from "./site";
+import { runTool, type BuildSite } from "./site";
 import { builtAdapter } from "./toolchain";
 
-interface Line {
+interface AdapterLine {
   file: string;
   line: number;
 }
@@ -23,16 +23,16 @@ interface Line {
 export interface Rewritten {
   /** The new text of each file, by name. A file that the build doesn't need is absent. */
   texts: Record<string, string>;
-  loops: Line[];
-  points: Point[];
+  loops: AdapterLine[];
+  points: InstrumentedPoint[];
   /** Only an instrumented rewrite has these two. */
   branches?: Branch[];
   probes?: GoProbe[];
   /** The names that this Go's standard library lacks, each with the members that its package or type does have. */
-  unknown: (Line & { name: string; known: string[] })[];
+  unknown: (AdapterLine & { name: string; known: string[] })[];
 }
 
-export async function outlinesOf(files: readonly SubmittedFile[], site: Site): Promise<Outline[]> {
+export async function outlinesOf(files: readonly SubmittedFile[], site: BuildSite): Promise<GoOutline[]> {
   const sources = files
     .filter(({ name }) => name.endsWith(".go"))
     .map((file) => ({
@@ -40,7 +40,7 @@ export async function outlinesOf(files: readonly SubmittedFile[], site: Site): P
       text: file.text.replace(/^\ufeff/, ""),
       course: isCourseFile(file) ? courseNamesIn(headerOf(file.text).package) : undefined,
     }));
-  const outlines = await ask<Outline[]>("outline", sources, site);
+  const outlines = await ask<GoOutline[]>("outline", sources, site);
   // A file that is reduced to its additions loses its comments, but must stay secret if it is lent.
   const lent = new Set(files.filter(({ text }) => isLent(text)).map(({ name }) => name));
   return outlines.map((each) =>
@@ -57,7 +57,7 @@ export function rewrite(
   plan: GoPlan,
   compiled: string,
   how: "plain" | "full" | "instrumented",
-  site: Site,
+  site: BuildSite,
 ): Promise<Rewritten> {
   const { packages, isService } = plan;
   // A student can copy the marker. A course lends only the Raft under a service, so the marker exempts no other file from stalls.
@@ -69,7 +69,7 @@ export function rewrite(
 }
 
 /** @throws MachineFault if the adapter fails. It tolerates errors in the code, so the cause may be a full disk. */
-async function ask<Answer>(command: string, request: object, site: Site): Promise<Answer> {
+async function ask<Answer>(command: string, request: object, site: BuildSite): Promise<Answer> {
   const [from, to] = ["request.json", "answer.json"].map((name) => join(site.scratch, name));
   writeFileSync(from, JSON.stringify(request));
   const failure = await runTool(site, await builtAdapter(site.go), [command, from, to]);

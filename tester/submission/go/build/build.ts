@@ -15,7 +15,7 @@ import { isIncluded, MINOR_MIN } from "../constraints";
 import { ADDED } from "../course-files";
 import { cluesIn, targetOf, type GoTarget } from "../edition";
 import { gapSentence } from "../gaps";
-import { hasCourseFields, type Outline } from "../outline";
+import { hasCourseFields, type GoOutline } from "../outline";
 import { planOf, type GoPackage, type GoPlan, type GoWorld, type Use } from "../plan";
 import { recordedVersion } from "../recorded-version";
 import { optionalClassesOf, withoutClasses } from "../service-table";
@@ -28,7 +28,7 @@ import { outlinesOf, rewrite, type Rewritten } from "./adapter";
 import { errorsIn, gapAmong, plainText, problemsAmong } from "./blame";
 import { keepModule, keptModule } from "./kept-modules";
 import { mayBecomeStandard, mayBeNewer, newerSyntaxIn, notInThisGo, unknownSyntaxIn } from "./newer-names";
-import { OverLimit, runTool, type Site } from "./site";
+import { OverLimit, runTool, type BuildSite } from "./site";
 import { compiledPackages, GO_INSIDE, isOnLinux, isStandard, toolchain, type Toolchain } from "./toolchain";
 
 /** A module needs no source map, because Go's runtime tracks line numbers itself. */
@@ -73,7 +73,7 @@ async function buildTarget(
   files: readonly SubmittedFile[],
   target: GoTarget,
   order: BuildRequest,
-  site: Site,
+  site: BuildSite,
 ): Promise<Compiled> {
   const sources = await outlinesOf(files, site);
   const build = (each: GoTarget): Promise<Compiled> =>
@@ -100,7 +100,7 @@ async function buildPlan(
   plan: GoPlan,
   target: GoTarget,
   { role: demanded, protocol: { name, replica }, environment, isInstrumented }: BuildRequest,
-  site: Site,
+  site: BuildSite,
 ): Promise<Compiled> {
   const { go } = site;
   if (plan.gap !== undefined) throw new KitGap(gapSentence(plan.gap));
@@ -138,7 +138,12 @@ async function buildPlan(
 }
 
 /** Builds the module, unless it is in the cache. */
-async function moduleOf(plan: GoPlan, rewritten: Rewritten, packages: string, site: Site): Promise<Buffer | Problem[]> {
+async function moduleOf(
+  plan: GoPlan,
+  rewritten: Rewritten,
+  packages: string,
+  site: BuildSite,
+): Promise<Buffer | Problem[]> {
   const { go, runner } = site;
   const key = checksumOf([
     { name: go.version, contents: JSON.stringify([packages, plan.packages, plan.language, rewritten]) },
@@ -150,7 +155,7 @@ async function moduleOf(plan: GoPlan, rewritten: Rewritten, packages: string, si
 }
 
 /** Returns the first line of each loop in these files, keyed by `file:line`. */
-function quotedLoops({ loops }: Rewritten, files: readonly Outline[]): Record<string, string> {
+function quotedLoops({ loops }: Rewritten, files: readonly GoOutline[]): Record<string, string> {
   const lines = new Map(files.map(({ name, text }) => [name, text.split("\n")]));
   const quoted: Record<string, string> = {};
   for (const { file, line } of loops)
@@ -177,7 +182,12 @@ function identityOf(plan: GoPlan): { files: string[]; hash: string } {
 }
 
 /** Returns the module, or the problems of the first package that fails to compile. */
-async function built(plan: GoPlan, rewritten: Rewritten, packages: string, site: Site): Promise<Buffer | Problem[]> {
+async function built(
+  plan: GoPlan,
+  rewritten: Rewritten,
+  packages: string,
+  site: BuildSite,
+): Promise<Buffer | Problem[]> {
   const all = await compileAll(plan, rewritten, packages, site);
   if (all.length === 0) return linked(plan, site);
   const newer = [...plan.unknown, ...rewritten.unknown.filter(mayBeNewer)].filter((use) =>
@@ -229,7 +239,7 @@ function mayFollowFrom({ file, text }: Problem, use: Use): boolean {
   return file === use.file && (isItsName || / imported (as \S+ )?and not used/.test(text));
 }
 
-function archiveOf({ scratch }: Site, position: number): string {
+function archiveOf({ scratch }: BuildSite, position: number): string {
   return join(scratch, `${position}.a`);
 }
 
@@ -238,7 +248,7 @@ async function compileAll(
   plan: GoPlan,
   { texts, branches }: Rewritten,
   compiled: string,
-  site: Site,
+  site: BuildSite,
 ): Promise<Problem[]> {
   const { scratch, go } = site;
   const sources = join(scratch, "src");
@@ -269,7 +279,7 @@ function embedsOf({ files, embedded = [] }: GoPackage, sources: string): string 
 }
 
 /** @throws MachineFault if the linker rejects code that compiled */
-async function linked({ language = Infinity, packages }: GoPlan, site: Site): Promise<Buffer> {
+async function linked({ language = Infinity, packages }: GoPlan, site: BuildSite): Promise<Buffer> {
   const [list, module] = ["packages", "module.wasm"].map((name) => join(site.scratch, name));
   const hasOldTimers = language < FRESH_TIMERS && site.go.minor < ONLY_FRESH_TIMERS;
   // Make rand.Seed a no-op: servers that pass it the same number would get the same timeouts.

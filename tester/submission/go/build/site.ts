@@ -3,7 +3,7 @@ import type { Problem } from "../../compiler/problem";
 import type { ToolRunner } from "../../language";
 import { TARGET, type Toolchain } from "./toolchain";
 
-export interface Site {
+export interface BuildSite {
   go: Toolchain;
   /** The only folder that the tools write to. */
   scratch: string;
@@ -18,7 +18,7 @@ export class OverLimit extends Error {
 }
 
 /** Returns undefined if the tool succeeds, and its output if it fails. @throws OverLimit */
-export async function runTool(site: Site, program: string, args: readonly string[]): Promise<string | undefined> {
+export async function runTool(site: BuildSite, program: string, args: readonly string[]): Promise<string | undefined> {
   const { go, scratch, runner } = site;
   const env = { ...TARGET, GOMAXPROCS: "2" };
   const end = await runner.run({ line: [program, ...args], env, reads: [go.tools, go.cache], scratch });

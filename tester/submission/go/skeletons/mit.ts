@@ -1,10 +1,10 @@
 /** The editions of MIT's 6.824 and 6.5840 from 2020 to 2026. */
-import { asksToInstall, takesSnapshots, type Clues, type Skeleton } from "./skeleton";
+import { asksToInstall, takesSnapshots, type SkeletonClues, type Skeleton } from "./skeleton";
 
 const OLDER_SAVES = ["SaveRaftState", "SaveStateAndSnapshot"];
 
 /** The course changed its number, and with it the name of its module, in 2023. */
-const hasNewNumber = ({ all }: Clues): boolean => all.includes('"6.5840/');
+const hasNewNumber = ({ all }: SkeletonClues): boolean => all.includes('"6.5840/');
 
 const mit2020: Skeleton = {
   title: "MIT 6.824 of 2020",

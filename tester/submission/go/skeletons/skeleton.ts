@@ -1,9 +1,9 @@
 /** Describes the code that a course hands out, and what its own tester requires (docs/extending/a-go-skeleton.md). */
-import type { Part } from "../../../engine/realm/go/program";
+import type { GoFeature } from "../../../engine/realm/go/program";
 import type { Liberty } from "../../../engine/realm/program";
 
 /** What a submission's files show of their skeleton. */
-export interface Clues {
+export interface SkeletonClues {
   /** The name of the Raft package's folder. */
   folder: string;
   /** The student's code without its comments: in the Raft package, and in all packages. */
@@ -20,7 +20,7 @@ export interface Skeleton {
   /** The skeletons of one family can run their services on each other's Raft. By default a skeleton is its own family. */
   family?: string;
   /** Whether the submission was written for this skeleton. The first in skeletons.ts that fits is used. */
-  fits(clues: Clues): boolean;
+  fits(clues: SkeletonClues): boolean;
   /** The names in package raft: its constructor, its method for a new command, its message type, and that type's index field. */
   names: { make: string; start: string; message: string; index: string };
   /** The import path of the RPC package, unless it ends in `labrpc`. */
@@ -30,7 +30,7 @@ export interface Skeleton {
   /** The persister's folder, unless it is in package raft, its methods that save, and whether it copies the caller's bytes. */
   persister?: { folder?: string; saves: readonly string[]; copies: boolean };
   /** What the course's labs include besides elections and the log. The other lab parts get no grade. */
-  parts: readonly Part[];
+  parts: readonly GoFeature[];
   /** What the course's tester accepts, although raftlab's own labs don't. */
   allows: readonly Liberty[];
   /** True if the course's tester never calls `CondInstallSnapshot`, even if a Raft has that method. */
@@ -47,11 +47,11 @@ export function wordsOfStruct(code: string, name: string): string[] {
 }
 
 /** Whether a Raft has the interface for snapshots that MIT introduced in 2021. */
-export function takesSnapshots({ raft }: Clues): boolean {
+export function takesSnapshots({ raft }: SkeletonClues): boolean {
   return /\)\s*Snapshot\s*\(/.test(raft) && /\bSnapshotValid\b/.test(raft);
 }
 
 /** Whether the submitted tester asks Raft before it installs a snapshot. Some students add that call to a later edition. */
-export function asksToInstall({ tester }: Clues): boolean {
+export function asksToInstall({ tester }: SkeletonClues): boolean {
   return /\bCondInstallSnapshot\b/.test(tester);
 }

@@ -18,7 +18,7 @@ const ZONE = /^(?:z|utc?|gmt|([ecmp])([sd])t)$/;
 const MONTHS = " jan feb mar apr may jun jul aug sep oct nov dec";
 
 /** The remaining input, and the parts of the date parsed so far. A missing part is -1. */
-class Reader {
+class DateReader {
   /** The numbers of the calendar date, in the order in which they appear. */
   first = 1;
   second = 1;
@@ -81,7 +81,7 @@ const DIGITS = /^\d+/;
 const numberOf = (digits = "0"): number => NumberBuiltin(digits);
 const fractionMs = (digits = ""): number => NumberBuiltin(slice(digits + "000", 0, 3));
 
-function readIso(reader: Reader): void {
+function readIso(reader: DateReader): void {
   const day = reader.take(ISO_DAY);
   if (day === null) return;
   for (let i = 1; i <= 3; i++) if (day[i] !== undefined) reader.addToDay(numberOf(day[i]));
@@ -95,7 +95,7 @@ function readIso(reader: Reader): void {
   reader.setZone(time[5], numberOf(time[6]), numberOf(time[7]));
 }
 
-function readNumber(reader: Reader, n: number): void {
+function readNumber(reader: DateReader, n: number): void {
   reader.hasNumber = true;
   if (reader.skip(":")) {
     const isDouble = reader.skip(":");
@@ -122,7 +122,7 @@ function readNumber(reader: Reader, n: number): void {
 }
 
 /** Reads a word. Unknown words, such as the name of a weekday, are allowed only before the first number. */
-function readWord(reader: Reader, word: string): void {
+function readWord(reader: DateReader, word: string): void {
   const month = word.length < 3 ? -1 : indexOf(MONTHS, " " + slice(word, 0, 3));
   const zone = execOf(ZONE, word);
   if ((word === "am" || word === "pm") && reader.timeParts > 0) {
@@ -137,7 +137,7 @@ function readWord(reader: Reader, word: string): void {
   }
 }
 
-function readOffset(reader: Reader, sign: string): void {
+function readOffset(reader: DateReader, sign: string): void {
   const digits = reader.take(DIGITS)?.[0] ?? "";
   const n = numberOf(digits);
   if (slice(reader.rest, 0, 1) === ":") reader.setZone(sign, n, -1);
@@ -146,7 +146,7 @@ function readOffset(reader: Reader, sign: string): void {
   else reader.setZone(sign, floor(n / 100), n % 100);
 }
 
-function readToken(reader: Reader): void {
+function readToken(reader: DateReader): void {
   const found = reader.take(TOKEN)!;
   const token = found[0];
   const isSign = token === "+" || token === "-";
@@ -159,7 +159,7 @@ function readToken(reader: Reader): void {
 }
 
 /** Skips a comment in parentheses, which may be nested. */
-function skipComment(reader: Reader): void {
+function skipComment(reader: DateReader): void {
   for (let depth = 1; depth > 0 && reader.rest !== "";) {
     const token = reader.take(TOKEN)![0];
     depth += token === "(" ? 1 : token === ")" ? -1 : 0;
@@ -167,7 +167,7 @@ function skipComment(reader: Reader): void {
 }
 
 /** Returns midnight on the parsed date. The order is month, day, year, unless the first number can only be a year. */
-function dayMs({ first, second, third, namedMonth, isIso }: Reader): number {
+function dayMs({ first, second, third, namedMonth, isIso }: DateReader): number {
   if (isIso) return midnightMs(first, second, third);
   const isYearFirst = first < 1 || first > 31;
   if (namedMonth > 0)
@@ -187,14 +187,14 @@ function midnightMs(year: number, month: number, day: number): number {
   return year >= 0 && year < 100 ? UTC(year + 400, month - 1, day) - 146_097 * 86_400_000 : UTC(year, month - 1, day);
 }
 
-function timeOfDayMs({ hour, timeMs, halfDayHours }: Reader): number {
+function timeOfDayMs({ hour, timeMs, halfDayHours }: DateReader): number {
   if (halfDayHours >= 0) return hour > 12 ? NaN : ((hour % 12) + halfDayHours) * 3_600_000 + timeMs;
   return hour < 24 || (hour === 24 && timeMs === 0) ? hour * 3_600_000 + timeMs : NaN;
 }
 
 /** Returns the milliseconds since 1970, or NaN if the string isn't a valid date. */
 export function parseDate(text: string): number {
-  const reader = new Reader(lowerCaseOf(text));
+  const reader = new DateReader(lowerCaseOf(text));
   readIso(reader);
   while (reader.isValid && reader.rest !== "") readToken(reader);
   if (!reader.isValid || reader.numbers === 0) return NaN;

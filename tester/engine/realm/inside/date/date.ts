@@ -79,7 +79,7 @@ function installUtcParts(prototype: Record<string, unknown>): void {
 const UTC_TEXT = /^(\w+), (\d+) (\w+) (-?\d+) (.*) GMT$/;
 
 /** The two halves of `toString`'s result, such as `Wed Jan 01 2020` and `00:00:00 GMT+0000 (…)`. */
-interface Texts {
+interface DateHalves {
   day: string;
   time: string;
 }
@@ -88,7 +88,7 @@ const ZONE = "GMT+0000 (Coordinated Universal Time)";
 const INVALID = "Invalid Date";
 
 /** Returns undefined for an invalid date. @throws TypeError if the value isn't a Date */
-function textsOf(date: Date): Texts | undefined {
+function textsOf(date: Date): DateHalves | undefined {
   const ms = timeOf(date);
   if (ms !== ms) return undefined;
   const found = execOf(UTC_TEXT, toUTCString(date))!;

@@ -15,18 +15,18 @@ const FIELDS_MAX = 100;
 /** The kit's channel of applied messages. It is compiled with the submission, so only its name identifies it. */
 const APPLY_CHANNEL = "ApplyChannel";
 
-type Entries = object;
+type EntryIterator = object;
 
 /** The captured methods of Map or Set. `size` and `entries` throw for any other object. */
-interface Collection {
+interface CollectionMethods {
   name: string;
   prototype: object;
   size(collection: object): number;
-  entries(collection: object): Entries;
-  next(entries: Entries): { value: [key: unknown, value: unknown] };
+  entries(collection: object): EntryIterator;
+  next(entries: EntryIterator): { value: [key: unknown, value: unknown] };
 }
 
-function captureCollection(name: string, empty: Map<unknown, unknown> | Set<unknown>): Collection {
+function captureCollection(name: string, empty: Map<unknown, unknown> | Set<unknown>): CollectionMethods {
   const prototype = getPrototypeOf(empty) as Set<unknown>;
   const { next } = getPrototypeOf(empty.entries()) as { next: () => unknown };
   return {
@@ -75,7 +75,7 @@ function listText(count: number, textMax: number, itemAt: (i: number) => string)
   return text;
 }
 
-function collectionText(kind: Collection, value: object, depth: number): string {
+function collectionText(kind: CollectionMethods, value: object, depth: number): string {
   try {
     const size = kind.size(value);
     const entries = kind.entries(value);

@@ -5,7 +5,7 @@ import type { Seen, SeenCall } from "../../seen";
 import type { World } from "../../world";
 
 /** The highest index that each follower has acknowledged, by leader and term. */
-class Tally {
+class AcknowledgedIndices {
   private readonly leaders = new Map<NodeId, Map<number, Map<NodeId, number>>>();
 
   note(leader: NodeId, term: number, follower: NodeId, index: number): void {
@@ -39,9 +39,9 @@ class Tally {
 
 export class Acknowledgements {
   /** The entries that followers received and accepted. */
-  readonly confirmed = new Tally();
+  readonly confirmed = new AcknowledgedIndices();
   /** Like `confirmed`, but also counts entries that a follower claims to have although the leader never sent them. */
-  readonly claimed = new Tally();
+  readonly claimed = new AcknowledgedIndices();
 
   /** Records an RPC whose reply has reached the leader. */
   hear(call: SeenCall, now: Seen, world: World): void {

@@ -1,6 +1,6 @@
 /** Checks that a server applies each entry once, in order, and only when it can know that the entry is committed (Raft §5.3). */
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
-import type { Findings } from "../../findings";
+import type { RaftFindings } from "../../findings";
 import { isOfTurn, type Seen } from "../../seen";
 import type { Scene } from "../../world";
 import { Detector } from "../detector";
@@ -15,7 +15,7 @@ export class AppliedEntries extends Detector {
   private readonly installs = new Map<NodeId, { n: number; index: number }>();
 
   constructor(
-    findings: Findings,
+    findings: RaftFindings,
     private readonly leaders: LeaderCommits,
   ) {
     super(findings);

@@ -1,5 +1,5 @@
 import type { NodeId } from "../../../../engine/trace/event";
-import type { Finding } from "../../findings";
+import type { RaftFinding } from "../../findings";
 import { mayCarryMore } from "../../message";
 import { lastIndex, termOfEntry } from "../../saved-state";
 import type { World } from "../../world";
@@ -8,7 +8,7 @@ import type { World } from "../../world";
  * Returns the extra proof needed to blame a leader for committing too early. If a majority may have stored the entry, the leader
  * may have learned that from a message that we can't read, so the same event must also violate "committed-by-a-majority".
  */
-export function proofOf(world: World, leader: NodeId, index: number): Pick<Finding, "provenBy"> {
+export function proofOf(world: World, leader: NodeId, index: number): Pick<RaftFinding, "provenBy"> {
   const others = Array.from({ length: world.servers }, (_, id) => id).filter((id) => id !== leader);
   const { disk, savesNothing } = world.server(leader);
   const term = disk === undefined || savesNothing ? undefined : termOfEntry(disk, index);

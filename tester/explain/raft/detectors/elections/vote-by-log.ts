@@ -1,6 +1,6 @@
 /** Checks that a server votes only for a candidate whose log is at least as up to date as its own (Raft §5.4.1). */
 import type { EventOf } from "../../../../engine/trace/event";
-import type { Findings } from "../../findings";
+import type { RaftFindings } from "../../findings";
 import { isBehind } from "../../message";
 import { logEnd } from "../../saved-state";
 import { isAnsweredAlone, ownEnd } from "../../seen";
@@ -11,7 +11,7 @@ import { endWords, voteCallOf } from "./vote-calls";
 
 export class VoteByLog extends Detector {
   constructor(
-    findings: Findings,
+    findings: RaftFindings,
     private readonly votes: OneVote,
   ) {
     super(findings);

@@ -1,11 +1,11 @@
 /** Finds the real vote requests in a turn. Pre-votes don't count. */
 import type { EventOf } from "../../../../engine/trace/event";
 import type { LogEnd, VoteRequest } from "../../message";
-import type { Delivery, SeenCall } from "../../seen";
+import type { SeenDelivery, SeenCall } from "../../seen";
 import type { Scene } from "../../world";
 
 export type VoteCall = SeenCall & { request: VoteRequest };
-type DeliveredVoteCall = VoteCall & { delivery: Delivery };
+type DeliveredVoteCall = VoteCall & { delivery: SeenDelivery };
 
 export function isVoteCall(call: SeenCall | undefined): call is VoteCall {
   return call?.request?.kind === "vote" && !call.isProbe;

@@ -1,5 +1,5 @@
 /** Checks that a rejected AppendEntries changes nothing, and that a successful one removes only conflicts (Raft §5.3). */
-import type { Findings } from "../../findings";
+import type { RaftFindings } from "../../findings";
 import { savedEntry, lastIndex, termOfEntry, type Saved } from "../../saved-state";
 import { isSettledAround } from "../../seen";
 import type { Scene } from "../../world";
@@ -9,7 +9,7 @@ import type { AppendSuccess } from "./append-success";
 
 export class LogAfterAppend extends AppendDetector {
   constructor(
-    findings: Findings,
+    findings: RaftFindings,
     private readonly successes: AppendSuccess,
   ) {
     super(findings);

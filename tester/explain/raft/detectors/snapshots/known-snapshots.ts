@@ -1,5 +1,5 @@
 import type { NodeId } from "../../../../engine/trace/event";
-import type { Findings } from "../../findings";
+import type { RaftFindings } from "../../findings";
 import type { Scene } from "../../world";
 import { Detector } from "../detector";
 
@@ -23,7 +23,7 @@ export class KnownSnapshots extends Detector {
 
 export abstract class SnapshotDetector extends Detector {
   constructor(
-    findings: Findings,
+    findings: RaftFindings,
     protected readonly snapshots: KnownSnapshots,
   ) {
     super(findings);
