@@ -3,6 +3,7 @@ import { mkdirSync } from "node:fs";
 import type { Socket } from "node:net";
 import { join } from "node:path";
 import type { Readable } from "node:stream";
+import { deferred } from "../base/deferred";
 import { system } from "../base/platform/system";
 import { kitRoot } from "../base/kit-root";
 import { limitsOf, MEMORY_LIMIT_MB } from "../run/limits";
@@ -47,9 +48,9 @@ export class LiveProcess implements ServerProcess {
   private readonly group: ProcessGroup;
   private socket: Socket | undefined;
   private printed = "";
-  private hasJoined: (() => void) | undefined;
+  private readonly joining = deferred<void>();
   /** Resolves when the process has connected to the switchboard. */
-  readonly joined = new Promise<void>((resolve) => (this.hasJoined = resolve));
+  readonly joined = this.joining.promise;
   readonly gone: Promise<string>;
 
   constructor(name: string, word: string, { data, port, secret, originUs, disk }: JoinOptions) {
@@ -72,7 +73,7 @@ export class LiveProcess implements ServerProcess {
 
   join(socket: Socket): void {
     this.socket = socket;
-    this.hasJoined?.();
+    this.joining.resolve();
   }
 
   write(message: ToNode): void {

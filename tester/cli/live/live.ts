@@ -1,4 +1,5 @@
 /** `raftlab live`: runs the submission as real processes until Ctrl-C. */
+import { deferred } from "../../base/deferred";
 import { counted } from "../../base/text/counted";
 import type { LawResult } from "../../laws/violation";
 import { networkNamed } from "../../live/networks";
@@ -35,9 +36,9 @@ export async function live(asked: LiveAsked): Promise<number> {
   await prepare(data, asked, program, facts);
   const remote = await remoteServers(asked, data, program);
   let isOver = false;
-  let end!: (gap?: Thrown) => void;
-  const ended = new Promise<Thrown | undefined>((resolve) => (end = resolve)).finally(() => (isOver = true));
-  interruptSignal().addEventListener("abort", () => end());
+  const { promise, resolve: end } = deferred<Thrown | undefined>();
+  const ended = promise.finally(() => (isOver = true));
+  interruptSignal().addEventListener("abort", () => end(undefined));
   const paint = paintOfOutput();
   const tell = (node: NodeId, what: Shown): void => {
     if (isOver) return;

@@ -1,4 +1,5 @@
 /** Real time, in microseconds since the start of a run. */
+import { deferred } from "../../base/deferred";
 import type { RunClock, Scheduled } from "../../engine/sim/simulator";
 
 /** Returns the machine's monotonic clock in µs. All processes on a machine share it. */
@@ -15,13 +16,10 @@ export class WallClock implements RunClock {
   private scheduled = 0;
   private readonly timers = new Map<Scheduled, NodeJS.Timeout>();
   private isStopped = false;
-  private readonly stopped: Promise<void>;
-  private hasStopped!: () => void;
+  private readonly stopped = deferred<void>();
 
   /** @param originUs the value of {@link steadyUs} at the start of the run */
-  constructor(private readonly originUs: number) {
-    this.stopped = new Promise((resolve) => (this.hasStopped = resolve));
-  }
+  constructor(private readonly originUs: number) {}
 
   get nowUs(): number {
     return (this.leastUs = Math.max(this.leastUs, steadyUs() - this.originUs));
@@ -51,14 +49,14 @@ export class WallClock implements RunClock {
 
   /** Resolves when {@link stop} is called. Real time advances on its own, so there is nothing else to do. */
   run(): Promise<void> {
-    return this.stopped;
+    return this.stopped.promise;
   }
 
   stop(): void {
     this.isStopped = true;
     for (const timer of this.timers.values()) clearTimeout(timer);
     this.timers.clear();
-    this.hasStopped();
+    this.stopped.resolve();
   }
 
   private wait(scheduled: Scheduled): void {

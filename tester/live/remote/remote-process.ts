@@ -2,6 +2,7 @@
 import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { connect, type Socket } from "node:net";
 import { join } from "node:path";
+import { deferred } from "../../base/deferred";
 import { UsageError } from "../../base/usage-error";
 import type { Program } from "../../engine/realm/program";
 import { kitIdentity } from "../../run/kit-identity";
@@ -32,11 +33,11 @@ export function copiedUntil(folder: string): number | undefined {
 
 export class RemoteProcess implements ServerProcess {
   pid: number | undefined;
-  readonly gone: Promise<string>;
+  private readonly ending = deferred<string>();
+  readonly gone = this.ending.promise;
   private readonly folder: string;
   private readonly socket: Socket;
   private waiting: ((refused?: string) => void) | undefined;
-  private end!: (how: string) => void;
 
   constructor(
     private readonly remote: RemoteServer,
@@ -44,13 +45,12 @@ export class RemoteProcess implements ServerProcess {
   ) {
     this.folder = join(remote.data, remote.name);
     mkdirSync(this.folder, { recursive: true });
-    this.gone = new Promise((resolve) => (this.end = resolve));
     const { hostname, port } = new URL(`tcp://${remote.address}`);
     this.socket = connect({ host: hostname, port: Number(port) || PORT, noDelay: true });
     onJson(this.socket, (message: FromHost | undefined) => this.take(message));
     this.socket.on("close", () => {
       this.waiting?.(`${remote.address} doesn't respond. Run raftlab live host on that machine first.`);
-      this.end(`${remote.address} can't be reached`);
+      this.ending.resolve(`${remote.address} can't be reached`);
     });
   }
 
@@ -140,7 +140,7 @@ export class RemoteProcess implements ServerProcess {
         return this.hear(message.output);
       case "gone":
         rmSync(join(this.folder, "copied-until"), { force: true });
-        this.end(message.how);
+        this.ending.resolve(message.how);
         return void this.socket.destroy();
     }
   }

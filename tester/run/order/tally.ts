@@ -1,4 +1,5 @@
 /** Tracks the runs of one scenario in a suite. */
+import { deferred } from "../../base/deferred";
 import { groupBy } from "../../base/group-by";
 import type { SeedSchedule, SeedCounts } from "../../course/tiers";
 import type { RunReply } from "../child/child-messages";
@@ -43,9 +44,10 @@ export function addSpareSeeds(tallies: readonly Tally[]): boolean {
 
 /** Hands out seeds and collects their outcomes. The result doesn't depend on the order in which runs finish. */
 export class Tally {
-  readonly ended: Promise<void>;
+  private readonly ending = deferred<void>();
+  readonly ended = this.ending.promise;
   /** Resolves `ended`. */
-  end!: () => void;
+  end = this.ending.resolve;
   isUnaudited: true | undefined;
   private takesSpares: boolean;
   /** The fewest seeds that the test must run because its lab part has failed. Once it is above 0, each new seed is a spare. */
@@ -77,7 +79,6 @@ export class Tally {
     this.seeds = [...schedule.seeds];
     this.last = this.seeds.length - 1;
     this.takesSpares = options.takesSpares ?? false;
-    this.ended = new Promise((resolve) => (this.end = resolve));
   }
 
   /** The number of runs needed, based on the results so far. */
