@@ -66,9 +66,12 @@ export function machineSentence(error: unknown): string | undefined {
   // `instanceof MachineFault` would fail, because each bundle has its own copy of the class.
   if (error instanceof Error && error.name === "MachineFault") return error.message;
   if (!isSystemError(error)) return undefined;
-  const at = (error.syscall === "rename" ? error.dest : error.path) ?? UNNAMED;
-  const sentence = SENTENCES[error.code]?.(at);
-  return capital(sentence ?? `${at} can't be used (${error.syscall}: ${error.code}): fix the problem, ${AGAIN}.`);
+  const path = error.syscall === "rename" ? error.dest : error.path;
+  const at = path ?? UNNAMED;
+  const general = `${at} can't be used (${error.syscall}: ${error.code}): fix the problem, ${AGAIN}.`;
+  const sentence = SENTENCES[error.code]?.(at) ?? general;
+  // A sentence may start with the path, which must keep its case.
+  return path === undefined ? sentence[0].toUpperCase() + sentence.slice(1) : sentence;
 }
 
 /** Runs optional work, such as caching results, and ignores machine errors, so that a full disk can't change a verdict. */
@@ -79,8 +82,4 @@ export function unlessRefused<Result>(work: () => Result): Result | undefined {
     if (machineSentence(error) === undefined) throw error;
     return undefined;
   }
-}
-
-function capital(sentence: string): string {
-  return sentence.startsWith(UNNAMED) ? `T${sentence.slice(1)}` : sentence;
 }

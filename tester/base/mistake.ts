@@ -1,10 +1,20 @@
 import type { BuildFailure } from "esbuild";
 import { UsageError } from "./usage-error";
 
-/** Returns the error for a mistake in a course's or a student's code: the file, the line and one sentence. */
-export function mistakeAt(file: string, line: number | undefined, text: string): UsageError {
+/** A mistake in a course's or a student's code. */
+export class CodeMistake extends UsageError {
+  constructor(
+    readonly file: string,
+    message: string,
+  ) {
+    super(message);
+  }
+}
+
+/** Returns the error for a mistake, whose message has the file, the line and one sentence. */
+export function mistakeAt(file: string, line: number | undefined, text: string): CodeMistake {
   const sentence = text.split("\n")[0].replace(/[^.?]$/, "$&.");
-  return new UsageError(`${file}${line === undefined ? "" : `:${line}`}: ${sentence}`);
+  return new CodeMistake(file, `${file}${line === undefined ? "" : `:${line}`}: ${sentence}`);
 }
 
 /** Converts an esbuild failure to an error for its first mistake. Any other error is returned unchanged. */

@@ -23,7 +23,6 @@ export class TimerLateness {
   }
 
   see(atUs: number, event: EventData): void {
-    const sentUs = atUs + this.transitUs;
     switch (event.kind) {
       case "pause":
         return void this.pauses.set(event.server, this.pausesOf(event.server) + 1);
@@ -35,11 +34,11 @@ export class TimerLateness {
       case "fire":
         return this.come(`timer ${event.server}.${event.timer}`, atUs);
       case "send":
-        return this.expect(`request ${event.call}`, event.to, sentUs);
+        return this.expectMessage(`request ${event.call}`, event.to, atUs);
       case "deliver":
         return this.come(`request ${event.call}`, atUs);
       case "answer":
-        return this.expect(`reply ${event.call}`, event.to, sentUs);
+        return this.expectMessage(`reply ${event.call}`, event.to, atUs);
       case "return":
         return this.come(`reply ${event.call}`, atUs);
       default:
@@ -50,8 +49,11 @@ export class TimerLateness {
     return this.pauses.get(server) ?? 0;
   }
 
+  private expectMessage(what: string, server: NodeId, sentAtUs: number): void {
+    if (!this.hasChanged) this.expect(what, server, sentAtUs + this.transitUs);
+  }
+
   private expect(what: string, server: NodeId, atUs: number): void {
-    if (this.hasChanged && !what.startsWith("timer")) return;
     this.due.set(what, { server, atUs, pauses: this.pausesOf(server) });
   }
 

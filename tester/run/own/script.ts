@@ -3,8 +3,7 @@ import { createRequire, isBuiltin } from "node:module";
 import { compileFunction } from "node:vm";
 import { originalPositionFor, TraceMap } from "@jridgewell/trace-mapping";
 import * as api from "../../api";
-import { mistakeAt } from "../../base/mistake";
-import { UsageError } from "../../base/usage-error";
+import { CodeMistake, mistakeAt } from "../../base/mistake";
 import { currentCourse } from "../../course/course";
 import { OWN_FOLDER } from "../../course/own-scenario";
 import { isScenario, type OwnScript, type ScenarioDefinition } from "../../course/scenario";
@@ -127,8 +126,8 @@ function placeIn(stack: string, { map }: OwnScript): { source: string; line: num
 }
 
 /** Converts anything thrown by a scenario or its laws into a message with the file and line. */
-export function mistakeOf(thrown: unknown, script: OwnScript): UsageError {
-  if (thrown instanceof UsageError && thrown.message.startsWith(`${OWN_FOLDER}/`)) return thrown;
+export function mistakeOf(thrown: unknown, script: OwnScript): CodeMistake {
+  if (thrown instanceof CodeMistake && thrown.file.startsWith(`${OWN_FOLDER}/`)) return thrown;
   const { stack = "", message = String(thrown), cause } = Object(thrown) as Partial<Error>;
   const place = placeIn(`${(Object(cause) as Partial<Error>).stack}\n${stack}`, script);
   const text = message.replace(/^(test|it|describe|expect) is not defined$/, `$&. ${JEST_FILE}`);
