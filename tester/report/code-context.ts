@@ -25,9 +25,9 @@ export interface CodeContext {
   printed?: Print[] | undefined;
 }
 
-type Inspection = Pick<ExplainedResult, "runReport" | "trace" | "states" | "code">;
+type CodeInputs = Pick<ExplainedResult, "runReport" | "trace" | "states" | "code">;
 
-export function codeContextOf(result: Inspection): CodeContext {
+export function codeContextOf(result: CodeInputs): CodeContext {
   const { runReport, trace, states, code } = result;
   if (runReport?.failure === undefined || !trace || !states || !code) return {};
   const { events } = traceOf(runReport.run, trace);

@@ -65,7 +65,7 @@ export interface HostOptions {
 
 export type { Started } from "./process";
 
-interface Operation {
+interface OpenOperation {
   clerk: NodeId;
   isInJson: boolean;
   answered: (value: string | undefined) => void;
@@ -85,7 +85,7 @@ export class Host implements Nodes {
   /** The clerks' ids follow the servers' ids. */
   private readonly clerks: Process[] = [];
   private readonly budgets: Budget[];
-  private readonly operations = new Map<number, Operation>();
+  private readonly operations = new Map<number, OpenOperation>();
   private operationNumber = 0;
   private readonly lateness: Stream;
   /** The seconds of virtual time in which a command was submitted. */

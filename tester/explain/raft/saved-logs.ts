@@ -4,7 +4,7 @@ import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import { groupsIn, GroupView } from "../../engine/trace/groups";
 import type { Inspected } from "../../engine/trace/inspected";
 import type { ObservedEntry } from "../server-state";
-import type { Saved } from "./saved-state";
+import type { SavedState } from "./saved-state";
 import { SNAPSHOT_INDEX, type SavedLogChange } from "./server-tracker";
 import { World } from "./world";
 
@@ -24,7 +24,7 @@ export function withSavedLogs(events: readonly TraceEvent[], states: readonly In
 }
 
 /** Returns what a server has on its disk at event `n`, or undefined if it has saved nothing that can be read. */
-export function savedAt(events: readonly TraceEvent[], server: NodeId, n: number): Saved | undefined {
+export function savedAt(events: readonly TraceEvent[], server: NodeId, n: number): SavedState | undefined {
   const save = events.findLast((event) => event.kind === "save" && event.server === server && event.n <= n);
   if (save?.kind !== "save") return undefined;
   const run = events[0] as EventOf<"run">;
@@ -46,7 +46,7 @@ function logsOfGroups(events: readonly TraceEvent[]): Inspected[] {
 
 function logsIn(events: readonly TraceEvent[]): Inspected[] {
   const world = new World(events);
-  const disks = new Map<NodeId, Saved>();
+  const disks = new Map<NodeId, SavedState>();
   const found: Inspected[] = [];
   for (const event of events) {
     const saved = event.kind === "save" ? world.savedStates.read(event.state) : undefined;
@@ -58,7 +58,7 @@ function logsIn(events: readonly TraceEvent[]): Inspected[] {
   return found;
 }
 
-function changeOf(before: Saved | undefined, { base, entries }: Saved): SavedLogChange | undefined {
+function changeOf(before: SavedState | undefined, { base, entries }: SavedState): SavedLogChange | undefined {
   const old = before?.base === base ? before.entries : undefined;
   let kept = 0;
   const isKept = (i: number): boolean => old?.[i]?.term === entries[i].term && old[i].command === entries[i].command;

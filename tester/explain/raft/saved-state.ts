@@ -2,7 +2,7 @@ import type { NodeId } from "../../engine/trace/event";
 import type { LogEnd, SeenEntry } from "./message";
 
 /** A server's persistent state in the form of Figure 2. reading/saves.ts parses it. */
-export interface Saved {
+export interface SavedState {
   term: number;
   /** Null if the server hasn't voted. Undefined if the vote can't be read. */
   votedFor: NodeId | null | undefined;
@@ -13,23 +13,23 @@ export interface Saved {
   baseTerm: number;
 }
 
-export const NOTHING: Saved = { term: 0, votedFor: null, entries: [], base: 0, baseTerm: 0 };
+export const NOTHING: SavedState = { term: 0, votedFor: null, entries: [], base: 0, baseTerm: 0 };
 
-export function lastIndex({ base, entries }: Saved): number {
+export function lastIndex({ base, entries }: SavedState): number {
   return base + entries.length;
 }
 
 /** Returns the entry at an index, or undefined if the log ends before it or the snapshot covers it. */
-export function savedEntry({ base, entries }: Saved, index: number): SeenEntry | undefined {
+export function savedEntry({ base, entries }: SavedState, index: number): SeenEntry | undefined {
   return entries[index - base - 1];
 }
 
 /** Returns the term at an index, or undefined if the index is before `base` or past the end of the log. */
-export function termOfEntry({ base, baseTerm, entries }: Saved, index: number): number | undefined {
+export function termOfEntry({ base, baseTerm, entries }: SavedState, index: number): number | undefined {
   return index === base ? baseTerm : entries[index - base - 1]?.term;
 }
 
-export function logEnd(saved: Saved): LogEnd {
+export function logEnd(saved: SavedState): LogEnd {
   const index = lastIndex(saved);
   return { index, term: termOfEntry(saved, index)! };
 }

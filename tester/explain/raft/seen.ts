@@ -1,7 +1,7 @@
 /** The state of each server and each RPC, as far as the trace has revealed it. */
 import type { EventOf, NodeId } from "../../engine/trace/event";
 import type { LogEnd, RaftReply, RaftRequest } from "./message";
-import { logEnd, NOTHING, type Saved } from "./saved-state";
+import { logEnd, NOTHING, type SavedState } from "./saved-state";
 import { ReportedLog } from "./reported-log";
 import type { Trigger, Turn } from "../../engine/trace/turns";
 
@@ -10,7 +10,7 @@ export interface ServerSummary {
   term: number;
   isLeader: boolean;
   /** The saved state, or undefined if it can't be read. */
-  disk: Saved | undefined;
+  disk: SavedState | undefined;
 }
 
 export interface SeenCall {
@@ -67,7 +67,7 @@ class VolatileNode {
   led = new Set<number>();
 
   /** @param booted the saved state at boot, or undefined if it can't be read */
-  constructor(readonly booted: Saved | undefined) {
+  constructor(readonly booted: SavedState | undefined) {
     this.term = booted?.term ?? 0;
   }
 }
@@ -79,7 +79,7 @@ export class Seen extends VolatileNode implements ServerSummary {
   bootAt = 0;
   isUp = false;
   isKilled = false;
-  disk: Saved | undefined = NOTHING;
+  disk: SavedState | undefined = NOTHING;
   /** The last save, and the snapshot on disk. */
   save?: EventOf<"save">;
   snapshot?: string;

@@ -4,7 +4,7 @@ import type { Majority } from "../../engine/trace/majority";
 import { ConfirmedReadings, type EncodedField } from "./confirming/confirmed-readings";
 import { endOf, mayCarryMore, type RaftReply, type RaftRequest } from "./message";
 import { readingsOf, type Readings } from "./reading/readings";
-import { lastIndex, NOTHING, termOfEntry, type Saved } from "./saved-state";
+import { lastIndex, NOTHING, termOfEntry, type SavedState } from "./saved-state";
 import { isTurn, type Trigger, type Turn } from "../../engine/trace/turns";
 import { isOfTurn, isSettled, Seen, type SeenCall, type ServerSummary } from "./seen";
 import { majorityIn } from "../../protocols/protocols";
@@ -52,7 +52,7 @@ export class World {
   private readonly confirmed: ConfirmedReadings;
   private readonly starts = new Map<JsonText, number>();
   /** Caches the last parsed state, because several detectors read the same save in a row. */
-  private newest: { state: string; saved: Saved | undefined } | undefined;
+  private newest: { state: string; saved: SavedState | undefined } | undefined;
 
   constructor(trace: readonly TraceEvent[]) {
     this.run = trace[0] as EventOf<"run">;
@@ -68,7 +68,7 @@ export class World {
   }
 
   /** Returns undefined if the state can't be read. */
-  read(state: string): Saved | undefined {
+  read(state: string): SavedState | undefined {
     if (this.newest?.state !== state) this.newest = { state, saved: this.confirmed.read(state) };
     return this.newest.saved;
   }

@@ -3,7 +3,7 @@ import type { Branch, Code, Probe } from "../../engine/realm/program";
 import { placeIn, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import type { Inspected } from "../../engine/trace/inspected";
 import { loggedTurns, type LoggedTurn } from "./logged-turns";
-import { executionsOf, reportsIn, valuesIn, type Report, type Value } from "./probed";
+import { executionsOf, reportsIn, valuesIn, type Report, type ProbedValue } from "./probed";
 import { isSameFunction, type ListedLine } from "./ran-line";
 
 /** A line that ran. */
@@ -99,7 +99,7 @@ export class RunLines {
   }
 
   /** Returns the values that a line read in a turn: by default, the last time that it ran, or the time that it threw. */
-  valuesOf(turn: LoggedTurn, place: SourceLine, execution = this.executionOf(turn, place)): Value[] {
+  valuesOf(turn: LoggedTurn, place: SourceLine, execution = this.executionOf(turn, place)): ProbedValue[] {
     const source = this.texts.get(place.file)?.slice(place.line - 1, this.lastLineOf(place)) ?? [];
     return valuesIn(execution ?? [], source.join("\n"));
   }

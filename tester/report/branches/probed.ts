@@ -8,7 +8,7 @@ export interface Report {
 }
 
 /** An expression as the student wrote it, and its value. */
-export interface Value {
+export interface ProbedValue {
   text: string;
   value: string;
 }
@@ -42,7 +42,7 @@ function asWritten(text: string, source: string): string | undefined {
 }
 
 /** Returns the values that one execution of a statement read, in order and each once. */
-export function valuesIn(execution: readonly Report[], source: string): Value[] {
+export function valuesIn(execution: readonly Report[], source: string): ProbedValue[] {
   const values = new Map<string, string>();
   for (const { probe, result } of execution) {
     const text = probe.kind === "read" ? asWritten(probe.text, source) : undefined;

@@ -1,7 +1,7 @@
 /** The place in a submission that a code frame shows. */
 import type { Branch, Code } from "../../engine/realm/program";
 import { LINE_BREAK } from "../branches/lines-that-ran";
-import type { Value } from "../branches/probed";
+import type { ProbedValue } from "../branches/probed";
 
 export interface Site {
   /** Relative to the submission's folder. */
@@ -21,7 +21,7 @@ export interface Site {
   note: string;
   isOfCondition?: boolean;
   /** The values that the marked line read. */
-  values?: readonly Value[] | undefined;
+  values?: readonly ProbedValue[] | undefined;
 }
 
 export type SiteLine = Pick<Site, "file" | "source" | "within" | "line">;

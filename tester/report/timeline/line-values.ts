@@ -1,14 +1,14 @@
 /** Collects the values that each line read in each event, within a budget that keeps a page small and quick to write. */
 import type { RunLines } from "../branches/lines-that-ran";
 import type { LoggedTurn } from "../branches/logged-turns";
-import type { Value } from "../branches/probed";
+import type { ProbedValue } from "../branches/probed";
 import { VALUES_LEFT_OUT, type Listings } from "./timeline-data";
 
 /** The characters of probes' reports to read. A turn that reports the same as another costs nothing. */
 const REPORTS_MAX = 250_000;
 const VALUES_MAX = 8;
 
-export function valuesText(values: readonly Value[]): string {
+export function valuesText(values: readonly ProbedValue[]): string {
   return values
     .slice(0, VALUES_MAX)
     .map(({ text, value }) => `${text} = ${value}`)

@@ -2,7 +2,7 @@
 import type { EventOf } from "../../../engine/trace/event";
 import type { RaftReply, RaftRequest } from "../message";
 import type { Readings } from "../reading/readings";
-import type { Saved } from "../saved-state";
+import type { SavedState } from "../saved-state";
 import { isConfirmed, type Check } from "./check";
 import { commitChecks, lastIndexChecks, prevIndexChecks, snapshotIndexChecks } from "./message-checks";
 import { successChecks } from "./reply-checks";
@@ -42,7 +42,7 @@ export class ConfirmedReadings {
     if (!isConfirmed(checks)) this.unconfirmed.add(field);
   }
 
-  read(state: string): Saved | undefined {
+  read(state: string): SavedState | undefined {
     const isHidden = this.unconfirmed.has("a compacted log") && this.compacted.has(state);
     const saved = isHidden ? undefined : this.readings.savedStates.read(state);
     return saved && this.unconfirmed.has("votedFor") ? { ...saved, votedFor: undefined } : saved;

@@ -2,7 +2,7 @@
 import type { EventOf, NodeId } from "../../../engine/trace/event";
 import { endOf, type AppendRequest, type LogEnd } from "../message";
 import type { Readings } from "../reading/readings";
-import { lastIndex, type Saved } from "../saved-state";
+import { lastIndex, type SavedState } from "../saved-state";
 import { check, type Check } from "./check";
 
 /** Accepted entries should be at the indices where they are applied, and a log with no entries should end at index 0. */
@@ -61,7 +61,7 @@ export function snapshotIndexChecks({ events, messages, evidence }: Readings): C
 }
 
 /** A candidate's last index should be the end of its saved log or, without one, of the entries that it has accepted. */
-export function lastIndexChecks(readings: Readings, read: (state: string) => Saved | undefined): Check[] {
+export function lastIndexChecks(readings: Readings, read: (state: string) => SavedState | undefined): Check[] {
   return candidaciesIn(readings).flatMap(({ index, term, state = "", accepted = 0 }) => {
     const disk = read(state);
     const end = disk === undefined ? accepted : lastIndex(disk);

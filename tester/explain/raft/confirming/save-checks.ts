@@ -2,7 +2,7 @@
 import { groupBy } from "../../../base/group-by";
 import type { EventOf, TraceEvent } from "../../../engine/trace/event";
 import type { Readings } from "../reading/readings";
-import { termOfEntry, type Saved } from "../saved-state";
+import { termOfEntry, type SavedState } from "../saved-state";
 import type { Check } from "./check";
 
 /** Returns the checks, and the states that they speak for: those that a server saves from its first snapshot on. */
@@ -17,7 +17,7 @@ export function compactionChecks(readings: Readings): { checks: Check[]; states:
 class DiskHistory {
   readonly checks: Check[] = [];
   readonly states: string[] = [];
-  private disk: Saved | undefined;
+  private disk: SavedState | undefined;
   private snapshot = "";
   /** The indices at which the snapshot on disk may end. */
   private ends: readonly number[] = [];
@@ -75,8 +75,8 @@ class DiskHistory {
 
   /** A wrong term for the snapshot speaks against our reading only if the right one is elsewhere in the save. */
   private resultOf(
-    { base, baseTerm, entries }: Saved,
-    had: Saved | undefined,
+    { base, baseTerm, entries }: SavedState,
+    had: SavedState | undefined,
     numbers: readonly number[],
   ): Check["result"] {
     const { evidence } = this.readings;

@@ -1,7 +1,7 @@
 /** For an entry that was applied and later replaced, counts the servers that had saved it at the time (Raft §5.3, §5.5). */
 import type { NodeId } from "../../../engine/trace/event";
 import type { Fact } from "../../diagnosis";
-import { savedEntry, type Saved } from "../saved-state";
+import { savedEntry, type SavedState } from "../saved-state";
 import type { World } from "../world";
 import { fact, type Ending } from "./ending";
 
@@ -10,7 +10,7 @@ export function lostEntry(end: Ending): Fact[] {
   const { n } = end.violation;
   const last = world.events[n];
   if (last?.kind !== "apply" || world.saves.unread > 0) return [];
-  const isReadable = (disk: Saved): boolean => disk.entries.every(({ command }) => command !== undefined);
+  const isReadable = (disk: SavedState): boolean => disk.entries.every(({ command }) => command !== undefined);
   const { index } = last;
   const first = end.eventsOf("apply").find((each) => each.index === index && each.command !== last.command);
   if (first === undefined || first.n >= n) return [];
@@ -26,8 +26,8 @@ export function lostEntry(end: Ending): Fact[] {
   return fact("unsaved-entry", `When ${end.name(first.server)} applied index ${index}, only ${count}`);
 }
 
-function disksAt(world: World, until: number): ReadonlyMap<NodeId, Saved> {
-  const disks = new Map<NodeId, Saved>();
+function disksAt(world: World, until: number): ReadonlyMap<NodeId, SavedState> {
+  const disks = new Map<NodeId, SavedState>();
   for (const event of world.events.slice(0, until)) {
     const saved = event.kind === "save" ? world.read(event.state) : undefined;
     if (event.kind === "save" && saved !== undefined) disks.set(event.server, saved);

@@ -3,7 +3,7 @@ import { groupBy } from "../../../base/group-by";
 import type { EventOf, NodeId, TraceEvent } from "../../../engine/trace/event";
 import { parseJson } from "../../../engine/trace/json-text";
 import type { LogEnd, RaftRequest, SeenEntry } from "../message";
-import type { Saved } from "../saved-state";
+import type { SavedState } from "../saved-state";
 import { entryOf } from "./entries";
 import type { Evidence } from "./evidence";
 import { MessageForms } from "./message-forms";
@@ -26,7 +26,7 @@ export class Messages {
     events: readonly TraceEvent[],
     servers: number,
     private readonly evidence: Evidence,
-    read: (state: string) => Saved | undefined,
+    read: (state: string) => SavedState | undefined,
   ) {
     const samples = samplesOf(events, servers, read);
     const forms = new MessageForms(samples, events);
@@ -185,7 +185,7 @@ function lastOf(index: number, term: number): LogEnd {
 function samplesOf(
   events: readonly TraceEvent[],
   servers: number,
-  read: (state: string) => Saved | undefined,
+  read: (state: string) => SavedState | undefined,
 ): RequestSample[] {
   const disks = new Map<NodeId, RequestSample["disk"]>();
   return events.flatMap((event) => {
@@ -196,8 +196,8 @@ function samplesOf(
 }
 
 /** Defers parsing a saved state until it is first needed, because most never are. */
-function lazily(read: (state: string) => Saved | undefined, state: string): RequestSample["disk"] {
-  let done: { value: Saved | undefined } | undefined;
+function lazily(read: (state: string) => SavedState | undefined, state: string): RequestSample["disk"] {
+  let done: { value: SavedState | undefined } | undefined;
   return () => (done ??= { value: read(state) }).value;
 }
 

@@ -1,7 +1,7 @@
 /** Infers the layout of one form of request: which of Raft's requests it is, and where its fields are. */
 import type { EventOf, NodeId } from "../../../engine/trace/event";
 import type { RaftRequest } from "../message";
-import { lastIndex, logEnd, type Saved } from "../saved-state";
+import { lastIndex, logEnd, type SavedState } from "../saved-state";
 import { entryShapeOf, shiftOf, type EntryShape } from "./entries";
 import { MOST, type Evidence } from "./evidence";
 import { commonest, isInteger, listsIn, nameAt, rowOf, scalarPaths, scalarsIn, valueAt, type List } from "./json";
@@ -34,7 +34,7 @@ export interface RequestShape {
 export interface RequestSample {
   send: EventOf<"send">;
   root: unknown;
-  disk: () => Saved | undefined;
+  disk: () => SavedState | undefined;
 }
 
 /** Patterns for the name of each field, most reliable first. */
@@ -238,7 +238,7 @@ export class RequestReader {
   }
 
   /** Returns the path whose number matches the value that `shown` reads from the sender's saved state. */
-  private pathOnDisk(paths: readonly string[], shown: (saved: Saved) => number): string | undefined {
+  private pathOnDisk(paths: readonly string[], shown: (saved: SavedState) => number): string | undefined {
     return this.provenPath(paths, (value, { disk }) => {
       const saved = disk();
       return saved && value === shown(saved);

@@ -1,7 +1,7 @@
 import type { EventOf, NodeId } from "../../../engine/trace/event";
 import { bytesOf } from "../../../base/text/base64";
 import { parseJson } from "../../../engine/trace/json-text";
-import type { Saved } from "../saved-state";
+import type { SavedState } from "../saved-state";
 import { entryOf, entryShapeOf, isSupported, type EntryShape } from "./entries";
 import { MOST, type Evidence } from "./evidence";
 import type { Ids } from "./ids";
@@ -285,7 +285,7 @@ export class SavedStates {
   }
 
   /** Returns undefined if the state can't be read. */
-  read(state: string): Saved | undefined {
+  read(state: string): SavedState | undefined {
     const { shape } = this;
     const root = shape && rootOf(state);
     const term = shape && valueAt(root, shape.term);
@@ -314,7 +314,7 @@ export class SavedStates {
   }
 }
 
-type SavedLog = Omit<Saved, "term" | "votedFor">;
+type SavedLog = Omit<SavedState, "term" | "votedFor">;
 
 const NO_LOG: SavedLog = { entries: [], base: 0, baseTerm: 0 };
 

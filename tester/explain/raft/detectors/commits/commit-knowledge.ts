@@ -1,7 +1,7 @@
 /** Tracks which entries one server can know to be committed, during one incarnation. */
 import type { NodeId } from "../../../../engine/trace/event";
 import type { AppendRequest } from "../../message";
-import { lastIndex, termOfEntry, type Saved } from "../../saved-state";
+import { lastIndex, termOfEntry, type SavedState } from "../../saved-state";
 import { isSettled, type Seen, type SeenCall } from "../../seen";
 
 export class CommitKnowledge {
@@ -64,7 +64,7 @@ export class CommitKnowledge {
   }
 
   /** Whether the log lacks the entry at prevLogIndex. Entries received earlier in this term count as present, even if unsaved. */
-  private lacksPrevious(disk: Saved | undefined, { prevLogIndex: prev, prevLogTerm }: AppendRequest): boolean {
+  private lacksPrevious(disk: SavedState | undefined, { prevLogIndex: prev, prevLogTerm }: AppendRequest): boolean {
     return disk !== undefined && prev > disk.base && prev > this.matched && termOfEntry(disk, prev) !== prevLogTerm;
   }
 }

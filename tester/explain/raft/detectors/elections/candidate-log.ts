@@ -1,6 +1,6 @@
 /** Checks that a RequestVote carries the index and term of the candidate's last entry (Raft §5.4.1). */
 import { isBehind, type LogEnd } from "../../message";
-import { lastIndex, logEnd, type Saved } from "../../saved-state";
+import { lastIndex, logEnd, type SavedState } from "../../saved-state";
 import { ownEnd, type Seen } from "../../seen";
 import type { Scene, World } from "../../world";
 import { Detector } from "../detector";
@@ -44,7 +44,7 @@ function isSame(one: LogEnd, other: LogEnd): boolean {
   return one.index === other.index && one.term === other.term;
 }
 
-function endsAt(log: Saved | undefined, end: LogEnd): boolean {
+function endsAt(log: SavedState | undefined, end: LogEnd): boolean {
   return log !== undefined && isSame(logEnd(log), end);
 }
 

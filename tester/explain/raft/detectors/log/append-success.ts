@@ -2,7 +2,7 @@
 import { brief } from "../../../../engine/trace/brief";
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import type { SeenEntry } from "../../message";
-import { savedEntry, lastIndex, termOfEntry, type Saved } from "../../saved-state";
+import { savedEntry, lastIndex, termOfEntry, type SavedState } from "../../saved-state";
 import { isAnsweredAlone, isSettled, type Seen } from "../../seen";
 import type { Scene } from "../../world";
 import { firstIn } from "../detector";
@@ -11,8 +11,8 @@ import { isInMemory } from "./entry-in-memory";
 
 /** A successful AppendEntries, with the follower's saved log before the request and at the time of the reply. */
 interface Success extends AnsweredAppend {
-  had: Saved;
-  has: Saved;
+  had: SavedState;
+  has: SavedState;
 }
 
 export class AppendSuccess extends AppendDetector {
@@ -92,7 +92,7 @@ export class AppendSuccess extends AppendDetector {
   }
 }
 
-function savedInstead(log: Saved, index: number): string {
+function savedInstead(log: SavedState, index: number): string {
   const term = termOfEntry(log, index);
   if (term === undefined) return `its saved log ends at index ${lastIndex(log)}`;
   return `its saved entry at that index has term ${term}`;

@@ -1,7 +1,7 @@
 /** Checks that a follower truncates its log only on a conflict (Raft §5.3), for truncations that are saved in a later turn. */
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import { endOf, type AppendRequest } from "../../message";
-import { savedEntry, lastIndex, type Saved } from "../../saved-state";
+import { savedEntry, lastIndex, type SavedState } from "../../saved-state";
 import type { SeenCall } from "../../seen";
 import type { Scene } from "../../world";
 import { Detector } from "../detector";
@@ -36,7 +36,7 @@ export class LateCuts extends Detector {
 }
 
 /** Whether a message starts within the log, and neither its entries nor its previous entry conflict with the log. */
-function fits({ prevLogIndex: prev, prevLogTerm, entries }: AppendRequest, log: Saved): boolean {
+function fits({ prevLogIndex: prev, prevLogTerm, entries }: AppendRequest, log: SavedState): boolean {
   const isSame = (term: number, index: number): boolean => (savedEntry(log, index)?.term ?? term) === term;
   return prev >= log.base && isSame(prevLogTerm, prev) && entries.every(({ term }, i) => isSame(term, prev + 1 + i));
 }

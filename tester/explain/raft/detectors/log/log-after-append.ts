@@ -1,6 +1,6 @@
 /** Checks that a rejected AppendEntries changes nothing, and that a successful one removes only conflicts (Raft §5.3). */
 import type { RaftFindings } from "../../findings";
-import { savedEntry, lastIndex, termOfEntry, type Saved } from "../../saved-state";
+import { savedEntry, lastIndex, termOfEntry, type SavedState } from "../../saved-state";
 import { isSettledAround } from "../../seen";
 import type { Scene } from "../../world";
 import { firstIn } from "../detector";
@@ -27,7 +27,7 @@ export class LogAfterAppend extends AppendDetector {
     if (yes === true && isSaved && before.term <= append.request.term) this.checkLength(append, had, has);
   }
 
-  private checkRefusal(append: AnsweredAppend, had: Saved, has: Saved): void {
+  private checkRefusal(append: AnsweredAppend, had: SavedState, has: SavedState): void {
     const { prevLogIndex: prev, entries, term } = append.request;
     const isChanged = has.entries.some((entry, i) => {
       const index = has.base + 1 + i;
@@ -40,7 +40,7 @@ export class LogAfterAppend extends AppendDetector {
     this.blame("refusal-changes-nothing", append, did, prev + 1);
   }
 
-  private checkLength(append: AnsweredAppend, had: Saved, has: Saved): void {
+  private checkLength(append: AnsweredAppend, had: SavedState, has: SavedState): void {
     const { prevLogIndex: prev, entries } = append.request;
     const [end, oldEnd, newEnd] = [prev + entries.length, lastIndex(had), lastIndex(has)];
     const from = this.name(append.call.send.server);

@@ -3,7 +3,7 @@ import { brief } from "../../../../engine/trace/brief";
 import type { EventOf, JsonText } from "../../../../engine/trace/event";
 import { parseJson } from "../../../../engine/trace/json-text";
 import { isObject } from "../../reading/json";
-import { savedEntry, type Saved } from "../../saved-state";
+import { savedEntry, type SavedState } from "../../saved-state";
 import type { Scene, World } from "../../world";
 import { Detector } from "../detector";
 
@@ -16,7 +16,7 @@ export class SavedCommands extends Detector {
   }
 
   /** A leader only appends. So if a saved command turns into one that `start` never received, the program mutated the object. */
-  private checkUnchanged(save: EventOf<"save">, had: Saved, has: Saved, world: World): void {
+  private checkUnchanged(save: EventOf<"save">, had: SavedState, has: SavedState, world: World): void {
     for (const [i, { term, command }] of has.entries.entries()) {
       const index = has.base + 1 + i;
       const own = savedEntry(had, index);
@@ -27,7 +27,7 @@ export class SavedCommands extends Detector {
     }
   }
 
-  private checkOnce(save: EventOf<"save">, { base, entries }: Saved, world: World): void {
+  private checkOnce(save: EventOf<"save">, { base, entries }: SavedState, world: World): void {
     const indices = new Map<string, number>();
     for (const [i, { term, command }] of entries.entries()) {
       if (command === undefined || world.timesStarted(command) !== 1) continue;

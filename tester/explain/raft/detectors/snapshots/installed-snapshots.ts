@@ -3,7 +3,7 @@ import type { EventOf } from "../../../../engine/trace/event";
 import { parseJson } from "../../../../engine/trace/json-text";
 import type { InstallRequest } from "../../message";
 import { listsIn } from "../../reading/json";
-import { lastIndex, termOfEntry, type Saved } from "../../saved-state";
+import { lastIndex, termOfEntry, type SavedState } from "../../saved-state";
 import { isSettledAround, type Seen } from "../../seen";
 import type { Scene } from "../../world";
 import { Detector, firstIn } from "../detector";
@@ -62,8 +62,8 @@ export class InstalledSnapshots extends Detector {
 /** The first save of a turn, and the saved log before and after that turn. */
 interface DiskChange {
   save: EventOf<"save">;
-  had: Saved;
-  has: Saved;
+  had: SavedState;
+  has: SavedState;
 }
 
 /** Whether a message that carries a snapshot also carries the entries after it. */

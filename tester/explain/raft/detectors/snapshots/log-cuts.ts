@@ -1,14 +1,14 @@
 /** Checks that log compaction keeps the entries after the snapshot, and the term of the last discarded entry (Raft §7). */
 import type { EventOf } from "../../../../engine/trace/event";
 import { mayCarryMore, type SeenEntry } from "../../message";
-import { lastIndex, termOfEntry, type Saved } from "../../saved-state";
+import { lastIndex, termOfEntry, type SavedState } from "../../saved-state";
 import { isSettled } from "../../seen";
 import type { Scene } from "../../world";
 import { Detector } from "../detector";
 
 export class LogCuts extends Detector {
   /** Checks a save whose log starts at a later index than the previous save's log. */
-  check(save: EventOf<"save">, had: Saved, has: Saved, scene: Scene): void {
+  check(save: EventOf<"save">, had: SavedState, has: SavedState, scene: Scene): void {
     if (isOwnSnapshot(scene, had)) this.checkOwnCut(save, had, has);
     else if (isInstalledInPause(scene, had, has) && lastIndex(has) < lastIndex(had)) {
       const what = discardedEntriesText(this.name(save.server), had, has);
@@ -16,7 +16,7 @@ export class LogCuts extends Detector {
     }
   }
 
-  private checkOwnCut(save: EventOf<"save">, had: Saved, has: Saved): void {
+  private checkOwnCut(save: EventOf<"save">, had: SavedState, has: SavedState): void {
     const [name, index] = [this.name(save.server), has.base];
     const term = termOfEntry(had, index);
     if (term === undefined) return;
@@ -31,7 +31,7 @@ export class LogCuts extends Detector {
   }
 }
 
-export function discardedEntriesText(name: string, had: Saved, has: Saved): string {
+export function discardedEntriesText(name: string, had: SavedState, has: SavedState): string {
   return `${name} installs a snapshot up to index ${has.base} and discards its entries from index ${lastIndex(has) + 1} to ${lastIndex(had)}, although its log matches the snapshot`;
 }
 
@@ -40,7 +40,7 @@ function isPrefix(prefix: readonly SeenEntry[], log: readonly SeenEntry[]): bool
 }
 
 /** Whether only the server's own snapshot can have shortened the log in this turn. */
-function isOwnSnapshot({ turn: { trigger, waited }, now, call }: Scene, had: Saved): boolean {
+function isOwnSnapshot({ turn: { trigger, waited }, now, call }: Scene, had: SavedState): boolean {
   if (trigger.kind === "return" || waited.length > 0) return false;
   if (trigger.kind !== "deliver") return isSettled(now);
   if (!isSettled(now, trigger.call) || (call !== undefined && mayCarryMore(call.request))) return false;
@@ -52,7 +52,7 @@ function isOwnSnapshot({ turn: { trigger, waited }, now, call }: Scene, had: Sav
  * Whether a snapshot that matches the log arrived during a pause. The log must also end in the sender's term, so that no other
  * queued message can have removed its entries.
  */
-function isInstalledInPause({ turn, world }: Scene, had: Saved, has: Saved): boolean {
+function isInstalledInPause({ turn, world }: Scene, had: SavedState, has: SavedState): boolean {
   return turn.waited.some((each) => {
     const request = each.kind === "deliver" ? world.requestOf(each) : undefined;
     if (request?.kind !== "install" || request.lastIncludedIndex !== has.base) return false;

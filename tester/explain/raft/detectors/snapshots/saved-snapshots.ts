@@ -1,6 +1,6 @@
 /** Checks that a saved log starts where its snapshot ends, and that this index never decreases (Raft §7, Figure 13). */
 import type { EventOf } from "../../../../engine/trace/event";
-import { lastIndex, type Saved } from "../../saved-state";
+import { lastIndex, type SavedState } from "../../saved-state";
 import type { Seen } from "../../seen";
 import type { Scene } from "../../world";
 import { SnapshotDetector } from "./known-snapshots";
@@ -50,7 +50,7 @@ export class SavedSnapshots extends SnapshotDetector {
    * Checks a save whose log starts at the same index as before. Compacted entries must not reappear, and an old snapshot must not
    * trim the log again.
    */
-  private checkUncut(save: EventOf<"save">, had: Saved, has: Saved, { now, turn: { trigger } }: Scene): void {
+  private checkUncut(save: EventOf<"save">, had: SavedState, has: SavedState, { now, turn: { trigger } }: Scene): void {
     const at = has.entries.findIndex(
       ({ term, command }, i) => had.entries[i]?.term === term && had.entries[i].command !== command,
     );
@@ -69,6 +69,6 @@ export class SavedSnapshots extends SnapshotDetector {
 }
 
 /** Whether a later save in the same turn compacts the log further. */
-function isCutLater({ n }: EventOf<"save">, { base }: Saved, { turn, world }: Scene): boolean {
+function isCutLater({ n }: EventOf<"save">, { base }: SavedState, { turn, world }: Scene): boolean {
   return turn.effects.some((each) => each.kind === "save" && each.n > n && (world.read(each.state)?.base ?? 0) > base);
 }
