@@ -7,7 +7,7 @@ import type { Diagnosis, Explanation } from "./diagnosis";
 import { traceOf } from "./parsed-trace";
 import { readAgainFor } from "./read-again";
 import { explainRun } from "./service/explain-service";
-import { explainStalls } from "./stalled-run";
+import { explainStalls, outlastsStalls } from "./stalled-run";
 
 interface TracedRun {
   shown: RunOutcome;
@@ -26,7 +26,7 @@ const runReports = new WeakMap<RunOutcome, RunReport>();
 /** Returns the report on a run. It has a diagnosis if the run failed and left a trace. Each run is diagnosed once. */
 export function explain({ shown: run, trace }: TracedRun): RunReport {
   let runReport = runReports.get(run);
-  if (runReport === undefined) runReports.set(run, (runReport = runReportOf(run, diagnosisOf(run, trace))));
+  if (runReport === undefined) runReports.set(run, (runReport = reportOn(run, trace)));
   return runReport;
 }
 
@@ -41,6 +41,14 @@ export function withRunReports(suite: SuiteResult): ExplainedSuite {
   return { ...suite, scenarios: suite.scenarios.map(withRunReport) };
 }
 
+function reportOn(run: RunOutcome, jsonl: string | undefined): RunReport {
+  const diagnosis = diagnosisOf(run, jsonl);
+  return runReportOf(
+    diagnosis !== undefined && outlastsStalls(diagnosis) ? { ...run, stalls: undefined } : run,
+    diagnosis,
+  );
+}
+
 function diagnosisOf(run: RunOutcome, jsonl: string | undefined): Diagnosis | undefined {
   const { violation, verdict } = run;
   if (violation === undefined || jsonl === undefined || verdict !== "fail") return undefined;
@@ -49,7 +57,7 @@ function diagnosisOf(run: RunOutcome, jsonl: string | undefined): Diagnosis | un
   // A hunt is an exercise in which the student must find the bug, so it gets no diagnosis.
   if (first.kind === "run" && first.facts.isHunt) return undefined;
   const found = diagnoseSafely(events, violation);
-  const explanation = run.stalls === undefined ? found : explainStalls(events, found.broken);
+  const explanation = run.stalls === undefined || outlastsStalls(found) ? found : explainStalls(events, found.broken);
   const rule = first.kind === "run" && first.facts.hasOwnHandout ? undefined : explanation.broken[0]?.rule;
   return { ...explanation, readAgain: readAgainFor(rule, protocolIn(events).name) };
 }

@@ -6,6 +6,14 @@ import type { Broken, Explanation } from "./diagnosis";
 
 const STALLS_MAX = 3;
 
+/** The facts about an exchange that repeats without effect. */
+const REPEATING = ["refusals", "same-snapshot"];
+
+/** A stall can lead servers into an exchange, but can't keep them there. So such an exchange explains more than the stall. */
+export function outlastsStalls({ facts = [] }: Explanation): boolean {
+  return facts.some(({ kind }) => REPEATING.includes(kind));
+}
+
 /** The story has the start and the end of the last stalls, and the latest change of their servers in between. */
 export function explainStalls(events: readonly TraceEvent[], broken: Broken[]): Explanation {
   const describer = new EventDescriber([], (events[0] as EventOf<"run">).servers);

@@ -2,7 +2,7 @@
 import { findScenario } from "../../../tester/course/registry";
 import { LoadedProgram } from "../../../tester/engine/realm/realm";
 import type { Inspected } from "../../../tester/engine/trace/inspected";
-import { withRunReport } from "../../../tester/explain/explain";
+import { explain, withRunReport } from "../../../tester/explain/explain";
 import { codeContextOf } from "../../../tester/report/code-context";
 import { runOnce } from "../../../tester/run/run";
 import { buildProgram } from "../../programs/build";
@@ -106,4 +106,21 @@ test("a clerk that hangs is framed at its innermost wait", async () => {
   const { says, line } = await stuck("3a/basic", { file: "client.ts", find, replace: "await new Promise(() => {});" });
   expect(says).toContain("C0 has waited at client.ts, and nothing has woken it.");
   expect(line).toContain("new Promise");
+});
+
+test("a stall isn't blamed for an exchange that repeats without effect", async () => {
+  const changes = [raft("reply.retryFrom ?? prevLogIndex", "prevLogIndex + 1")];
+  const program = new LoadedProgram(await buildProgram({ name: "stuck", changes }, "raft"));
+  const { outcome, trace } = await runOnce(program, findScenario("2b", "follower-failure")!, 1, "");
+  const shown = { ...outcome, stalls: ["A goroutine was delayed."] };
+  expect(explain({ shown, trace: trace.jsonlWithin(Infinity) }).failure!.facts[0]).toMatch(
+    / rejected \d+ AppendEntries/,
+  );
+});
+
+test("a clerk that never leaves its server is framed where it judges a reply", async () => {
+  const find = "this.leader = (this.leader + 1) % this.servers.length;";
+  const { says, line } = await stuck("3a/basic", { file: "client.ts", find, replace: "" });
+  expect(says).toMatch(/^C0 waits for its append\. Its last \d+ requests went to S0,/);
+  expect(line).toContain('reply?.status === "ok"');
 });

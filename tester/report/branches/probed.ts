@@ -45,7 +45,7 @@ function asWritten(text: string, source: string): string | undefined {
 export function valuesIn(execution: readonly Report[], source: string): ProbedValue[] {
   const values = new Map<string, string>();
   for (const { probe, result } of execution) {
-    const text = probe.kind === "read" ? asWritten(probe.text, source) : undefined;
+    const text = probe.kind === "read" && !probe.text.includes("=>") ? asWritten(probe.text, source) : undefined;
     if (text !== undefined && text !== result && !values.has(text)) values.set(text, result);
   }
   return [...values].map(([text, value]) => ({ text, value }));

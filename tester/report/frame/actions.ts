@@ -81,6 +81,7 @@ export const ACTIONS = {
     "(?:election|deadline).* = .*(?:setTimeout|now\\()",
     "Math\\.random|\\brand\\.(?:Int|Float)",
   ),
+  draws: action(0.6, "Math\\.random|\\brand\\.(?:Int|Float)"),
   pacesHeartbeats: action(
     0.7,
     "(?:setTimeout|setInterval|sleep|now|time\\.After|NewTicker|Reset)\\((?!\\) [<>]).*beat",
@@ -113,6 +114,8 @@ export const ACTIONS = {
   applies: action(0.6, "apply\\w*(?:\\.send\\(| <- )"),
   setsApplied: action(0.5, sets("\\w*applied\\w*")),
   encodes: action(0.4, ENCODES, "persister\\.save\\("),
+  saves: action(0.7, "persister\\.save\\w*\\("),
+  choosesSnapshot: action(0.3, `if .*(?:next|prev)[^&|;]*${ORDER}[^&|;]*(?:${BASE})`),
   decodes: action(0.1, DECODES, "readRaftState\\("),
   compacts: action(0.5, "\\.(?:compact|trim|discard|reset(?!\\w*(?:time|elect|dead)))\\w*\\([^)]", sets(BASE)),
   buildsInstall: action(0.5, "lastIncludedTerm(?::| =) "),

@@ -12,7 +12,7 @@ const BY_RULE = new Map(Object.entries({ ...RULE_LEADS, ...SERVICE_RULE_LEADS })
 const BY_LAW = new Map(Object.entries({ ...LAW_LEADS, ...SERVICE_LAW_LEADS }));
 
 /** A missing value in a function this short usually comes from its arguments. */
-const ACCESSOR_LINES = 3;
+const ACCESSOR_LINES = 5;
 
 /**
  * Follows the strongest lead: a certain rule, then a stack, then facts and guesses, and last the law.
@@ -93,14 +93,17 @@ function thrownAt(search: Search, frames: readonly string[], message: string): H
   return (hit !== undefined && isMissing ? missingEntry(search, hit) : undefined) ?? hit;
 }
 
-/** A missing log entry may be the fault of the code that last moved the commit index, or the start of the log. */
+/** A missing log entry may be the fault of the code that last moved nextIndex, the commit index or the log's start. */
 function missingEntry(search: Search, hit: Hit): Hit | undefined {
   const isApplying = /appl/i.test(hit.line.text + hit.line.within.name);
   const hasSnapshot = search.past().some((event) => event.kind === "save" && !!event.snapshot);
+  const values = search.run.lines.valuesOf(hit.turn, hit.line);
+  if (values.some(({ text, value }) => /prev|next/i.test(text) && value.startsWith("-")))
+    return search.latest("backsUp");
   if (!hasSnapshot) return (isApplying ? search.latest("copiesCommit") : undefined) ?? hit;
   const usesOffset = /included|base|offset|snap|\w\(.*\)[\].]/i.test(hit.line.text);
   const install = freshInstall(search);
-  if (!isApplying) return install?.turn === hit.turn ? { ...install, above: 0.5 } : hit;
+  if (!isApplying) return install?.turn === hit.turn ? { ...install, above: 0.5 } : search.here("choosesSnapshot");
   if (!usesOffset) return hit;
   const boot = search.back("boot");
   return install ?? (boot.lead.at[0] > search.back("apply").lead.at[0] ? boot.here("decodes") : undefined);

@@ -1,6 +1,8 @@
 /** Says which action to look for, for each rule and law of Raft. A lead that isn't listed gets no frame. */
 import type { RuleName } from "../../explain/raft/rule";
-import { callbackOf, predicateOf, saverOf, sourceOfValue } from "./decisions";
+import type { RanLine } from "../branches/lines-that-ran";
+import { isSameFunction } from "../branches/ran-line";
+import { callbackOf, guardOf, predicateOf, saverOf, sourceOfValue } from "./decisions";
 import { END_OF_LOG, type ActionName } from "./actions";
 import type { Hit, LawLocator, Locator, Search } from "./search";
 
@@ -88,11 +90,21 @@ function earlyCommit(search: Search): Hit | undefined {
   const assumed = search.latest("assumesMatch");
   if (assumed !== undefined) return assumed;
   const source = setsMatch(search);
-  const isAssumed = source !== undefined && END_OF_LOG.test(source.line.text) && !/\bme\b/.test(source.line.text);
-  if (search.is("unfit-reply") || isAssumed) return source;
+  if (search.is("unfit-reply") || (source !== undefined && isAssumed(search, source))) return source;
   const isKept = search.earlier.here("setsNext") && !/match/i.test(search.bodyOf(search.earlier.here("setsNext")));
   if (isKept) return search.earlier.here("setsNext");
-  return search.is("earlier-term") ? setsMatch(search) : miscounted(search);
+  if (!search.is("earlier-term")) return miscounted(search);
+  const guard = guardOf(search, source, /term/i);
+  return guard !== undefined && !isSameFunction(guard.line, source?.line) ? guard : source;
+}
+
+/** Whether a follower's progress is set from the end of the leader's log, directly or through a local variable. */
+function isAssumed({ run }: Search, { line, turn }: Hit): boolean {
+  const [, name] = /[=,] (\w+)\)?;?\s*$/.exec(line.text) ?? [];
+  const defines = (each: RanLine): boolean =>
+    isSameFunction(each, line) && new RegExp(`\\b${name} :?= `).test(each.text);
+  const definition = name === undefined ? undefined : run.lines.linesOf(turn).find(defines);
+  return !/\bme\b/.test(line.text) && END_OF_LOG.test((definition ?? line).text);
 }
 
 /** Returns the installation of a snapshot, if the server has applied no entry since. */
@@ -121,8 +133,7 @@ export const RULE_LEADS: Partial<Record<RuleName, Locator>> = {
   },
   "timer-reset-by-the-right-things": here("resetsTimer"),
   "leader-steps-down": here("setsTerm"),
-  "only-leaders-append": (search) =>
-    search.turn?.trigger?.kind === "fire" ? callbackOf(search, search.here("anything")) : undefined,
+  "only-leaders-append": deposedSender,
   "leader-leads-on": timedOutLeader,
   "append-tells-the-own-log": (search) => (search.is("wrong-term") ? search.here("buildsAppend") : undefined),
   "previous-entry-checked": (search) => checked(search, search.here("checksPrevious", "readsEntries"), /prev/i),
@@ -152,6 +163,12 @@ export const RULE_LEADS: Partial<Record<RuleName, Locator>> = {
   "requests-are-answered": here("anything"),
 };
 
+/** If the program cancels its heartbeat timer somewhere, then the function that steps down should have. */
+function deposedSender(search: Search): Hit | undefined {
+  if (search.turn?.trigger?.kind !== "fire") return search.caller(search.here("sends"));
+  return callbackOf(search, search.here("anything")) ?? shifted(search.latest("follows"), 0.5);
+}
+
 /** A ticker must check the role before an election. A timer is usually cleared when the server becomes leader. */
 function timedOutLeader(search: Search): Hit | undefined {
   if (search.here("campaigns") === undefined) return shifted(decided(search, search.here("follows")), 0.8);
@@ -161,6 +178,8 @@ function timedOutLeader(search: Search): Hit | undefined {
 
 /** A server that has compacted nothing since its boot still has the snapshot that it restored. */
 function wrongSnapshot(search: Search): Hit | undefined {
+  const save = search.event?.kind === "save" && !search.here("compacts") ? search.here("saves") : undefined;
+  if (save !== undefined && /\b(nil|null|undefined)\)|""\)/.test(save.line.text)) return save;
   const [compaction, restoration] = [search.latest("compacts"), restores(search)];
   const isRestored =
     restoration !== undefined &&
@@ -177,7 +196,14 @@ function lastCut(search: Search): Hit | undefined {
     .at(0);
 }
 
+/** Returns the decision that made a server leader in the violation's turn. */
+function wonElection(search: Search): Hit | undefined {
+  return earlyLeader(search) ?? search.caller(search.here("leads")) ?? search.here("leads");
+}
+
 export const LAW_LEADS: Record<string, LawLocator> = {
+  "elected-by-a-majority": wonElection,
+  "one-leader-a-term": wonElection,
   submission: (search) => (search.turn?.trigger?.kind === "boot" ? search.here("decodes") : undefined),
   "snapshots-cover-what-was-applied": wrongSnapshot,
   "same-command-same-index": lastCut,

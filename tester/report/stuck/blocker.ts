@@ -39,7 +39,7 @@ function timerAt(period: Period, spots: readonly Spot[]): Blocker | undefined {
   }
   const hasLapsed = isRepeating ? isIdle : set.event.n <= period.from;
   return hasLapsed
-    ? { ...hit, kind: "lapse", says: `At ${timeOf(set)}, ${period.name} ran ${place} for the last time.` }
+    ? { ...hit, kind: "lapse", says: `${period.name} has set no timer at ${place} since ${timeOf(set)}.` }
     : undefined;
 }
 

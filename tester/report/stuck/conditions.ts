@@ -74,7 +74,7 @@ function blockerIn(period: Period, timed: Timed, { detour, skipped, endsLoop }: 
   }
   const hit = period.hitAt(timed, place, 0.5, execution);
   const says =
-    spot.line === place.line
+    spot.line === place.line || period.hasRun(timed.turn, spot.branch)
       ? `${when} found the condition at ${placeOf(place)} ${result}.`
       : `${when} didn't reach ${placeOf(spot)}, because the condition at ${placeOf(place)} was ${result}.`;
   return { ...hit, line: { ...hit.line, outcome: `${result}` }, kind: "condition", says };

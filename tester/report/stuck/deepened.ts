@@ -37,7 +37,11 @@ function resetOf(period: Period, blocker: Blocker, { probe, result }: Report, pe
   const cause =
     others.find(({ line }) => line.line !== blocker.line.line) ?? waitBefore(period, resets, period.openWaits());
   if (cause === undefined) return blocker;
-  return { ...cause, says: `${probe.text} was ${result} at ${placeOf(blocker.line)}. ${cause.says}` };
+  // A flag that is rightly set while a request is under way shouldn't hold back the next one for long.
+  return {
+    ...(cause.kind === "wait" ? blocker : cause),
+    says: `${probe.text} was ${result} at ${placeOf(blocker.line)}. ${cause.says}`,
+  };
 }
 
 /** If a variable decided a condition, goes on to the line that computed it, or to what kept a flag from being reset. */

@@ -72,10 +72,19 @@ function noHeartbeat(search: Search): Hit | undefined {
 
 const timeouts: Locator = (search) => search.latest("setsTimeout");
 
+/** If all timeouts are equal although a random number is drawn, the line that draws it may be in a helper. */
+function sameTimeouts(search: Search): Hit | undefined {
+  const timer = timeouts(search);
+  const draw = search.from(timer?.n).here("draws");
+  const bounds = draw ? search.run.lines.valuesOf(draw.turn, draw.line).filter(({ text }) => /^\w+$/.test(text)) : [];
+  const hasRange = new Set(bounds.map(({ value }) => value)).size === bounds.length;
+  return hasRange ? (draw ?? timer) : timer;
+}
+
 /** The leads by kind of fact. The first kind that a run has decides. */
 export const ELECTION_LEADS: Record<string, Locator> = {
   "old-timer": oldTimer,
-  "same-timeouts": timeouts,
+  "same-timeouts": sameTimeouts,
   "short-timeouts": timeouts,
   "same-term": (search) => search.latest("campaigns"),
   "one-by-one": (search) => search.back("send", /vote/i).here("sends"),

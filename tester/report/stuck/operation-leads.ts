@@ -1,5 +1,6 @@
 /** Finds the line to mark for each fact about an operation that is stuck or slow. */
 import type { Branch } from "../../engine/realm/program";
+import type { RanLine } from "../branches/lines-that-ran";
 import type { LoggedTurn } from "../branches/logged-turns";
 import { shifted } from "../frame/raft-leads";
 import type { Hit, Locator, Recording, Search } from "../frame/search";
@@ -10,6 +11,9 @@ import { Period } from "./period";
 import { exitOf, framing, periodOf, waitOfRequest, whyNotSent } from "./questions";
 import { timerFiredAt } from "./timers";
 import { blockerAt } from "./waits";
+
+/** A retry takes a few turns: the failure, a timeout, and a pause. */
+const RECENT_TURNS = 4;
 
 function branchesOf({ code }: Recording, { ran }: LoggedTurn): Branch[] {
   return ran
@@ -81,7 +85,9 @@ function silentClerk(search: Search): Hit | undefined {
 
 /** Returns the first decision that the clerk made when a reply arrived. */
 function judgedReply({ run, turn, lead }: Search): Hit | undefined {
-  const line = turn && run.lines.linesOf(turn).find(({ outcome }) => outcome !== undefined);
+  const decides = ({ outcome, text }: RanLine): boolean =>
+    outcome !== undefined && /\b(if|switch)\b(?!.*(debug|verbose))/i.test(text);
+  const line = turn && run.lines.linesOf(turn).find(decides);
   return line && { line, turn, n: lead.at[0], above: 0.4 };
 }
 
@@ -92,7 +98,13 @@ function sentByTimer(search: Search): Hit | undefined {
   return timer?.turn === request.turn ? timer : framing(shifted(request.here("changesLog"), 0.4), timer);
 }
 
-const retries: Locator = (search) => shifted(search.here("asks"), 0.2);
+/** Frames what the clerk decided when its last request failed. */
+function retries(search: Search): Hit | undefined {
+  const ended = search.past().filter(({ kind }) => kind === "return" || kind === "noreply" || kind === "fire");
+  const decisions = ended.slice(0, RECENT_TURNS).flatMap(({ n }) => judgedReply(search.from(n)) ?? []);
+  const judged = decisions.find(({ turn }) => turn.trigger?.kind !== "fire") ?? decisions.at(0);
+  return shifted(judged, 0.3) ?? shifted(search.latest("asks"), 0.2);
+}
 
 /** The leads by kind of fact. The first kind that a run has decides. */
 export const OPERATION_LEADS: Record<string, Locator> = {
@@ -101,7 +113,7 @@ export const OPERATION_LEADS: Record<string, Locator> = {
   "leader-refuses": unanswered,
   "reply-not-taken": judgedReply,
   "no-leader-asked": retries,
-  "stuck-meanwhile": (search) => shifted(search.latest("asks"), 0.2),
+  "stuck-meanwhile": retries,
   "many-requests": retries,
   "sent-by-timer": sentByTimer,
   "timer-waited": timerFiredAt,

@@ -66,12 +66,24 @@ function isConfirmed({ run, turn, lead }: Search): boolean {
   return numbers.length === 0 || Math.max(...numbers) >= (lead.index ?? 0);
 }
 
+/** Whether the server's own commit index, as it last read it, is beyond the last entry that it applied. */
+function isCommitAhead(search: Search): boolean {
+  const { run, turn } = search;
+  const applied = search.from(run.events.length - 1).back("apply").event;
+  const reads = turn === undefined ? [] : run.lines.reportsOf(turn);
+  const commit = reads.findLast(({ probe }) => probe.kind === "read" && /^\w+\.#?commit\w*$/.test(probe.text));
+  return search.is("commit-announced") || (applied?.kind === "apply" && Number(commit?.result) > applied.index);
+}
+
 /** Frames what stops the applier. If the applier only waits to be woken, it frames the code that moved the commit index. */
 function notApplied(search: Search): Hit | undefined {
   const { run, lead } = search;
-  const applied = search.back("apply").lead.at[0];
+  const applied = search.from(run.events.length - 1).back("apply").lead.at[0];
   const commit = search.latest("commits");
-  if (commit === undefined || commit.n < applied || search.from(applied).turn === commit.turn) {
+  const hasApplied = commit !== undefined && search.from(applied).turn === commit.turn;
+  // The applier ran after the last change of the commit index, but stopped short of it.
+  if (hasApplied && isCommitAhead(search)) return shifted(search.from(applied).here("applies"), 0.5);
+  if (commit === undefined || commit.n < applied || hasApplied) {
     const blocker = whyNotHere(search, "commits");
     const source = search.here("readsCommit");
     if (blocker !== undefined || source !== undefined) return framing(source, blocker);

@@ -1,4 +1,5 @@
 /** Explains a run that made no progress: who is stuck, and where in the code. It says only what the recording shows. */
+import { nameOf, secondsOf } from "../../engine/trace/event";
 import type { Fact } from "../../explain/diagnosis";
 import { absentServers } from "../../explain/absent-servers";
 import type { RunReport } from "../../explain/run-report";
@@ -30,12 +31,21 @@ export function stuckIn({ run, diagnosis, failure }: RunReport, recording: Recor
   const { n } = run.violation!;
   const keeper = keeperOf(run.violation!, fact, recording);
   if (keeper !== undefined) return { hit: keeper, sentences: [keeper.says!], isLocked: true };
-  if (fact === undefined || run.stalls) return undefined;
+  if (run.stalls) return undefined;
+  if (fact === undefined) return failure?.origin === undefined ? firstWaiting(run, diagnosis) : undefined;
   const { nodes = [], at = [n] } = fact;
   const hit = leads[fact.kind](new Search(recording, { ...fact, nodes, at }));
   const naming = nodes.length > 0 ? undefined : facts.find((each) => each.nodes !== undefined);
   const absent = nodes.length > 0 ? absentServers(recording.events, at[0], nodes[0]) : undefined;
   return { hit, sentences: [naming?.text, fact.text, hit?.says, absent].flatMap((text) => text ?? []) };
+}
+
+/** Without a fact, says what the first of the violation's servers was waiting for. */
+function firstWaiting({ violation, stats }: RunReport["run"], diagnosis: RunReport["diagnosis"]): Stuck | undefined {
+  const waiting = diagnosis?.waiting.find(({ server }) => violation!.servers.includes(server));
+  if (waiting === undefined || (diagnosis!.facts ?? []).length > 0) return undefined;
+  const state = `${nameOf(waiting.server, stats.servers)} ${waiting.text.split(";")[0]}`;
+  return { hit: undefined, sentences: [violation!.what, `${state} (since ${secondsOf(waiting.sinceUs)}).`] };
 }
 
 /** Looks for a lock that is never released, in a deadlock or where a fact says that progress stopped. */

@@ -18,10 +18,15 @@ const LONG_US = 100_000;
 const OBJECTS: Record<string, string> = { timer: "a timer", lock: "a lock", channel: "a channel" };
 
 /** Whether a wait comes before a spot in its function, or in an earlier pass of a loop around both. */
-function precedes({ outline }: Period, wait: Spot, spot: Spot): boolean {
+function precedes(period: Period, wait: Spot, spot: Spot): boolean {
+  const { outline } = period;
   const [first, second] = [wait, spot].map(({ branch }) => outline.around(branch));
   if (first.at(-1) !== second.at(-1)) return false;
-  return wait.line < spot.line || first.some((branch) => outline.isLoop(branch) && second.includes(branch));
+  // A retry after a reply doesn't keep the requests going, unless it has always done so.
+  const isRetry = /\.call[(<]/i.test(outline.textAt(wait)) && period.lastRunOf([spot]) === undefined;
+  return (
+    (wait.line < spot.line && !isRetry) || first.some((branch) => outline.isLoop(branch) && second.includes(branch))
+  );
 }
 
 /** Returns the newest wait that has held up one of the spots for at least half of the period. */

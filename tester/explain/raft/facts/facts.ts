@@ -10,7 +10,7 @@ import { Ending, fact } from "./ending";
 import { compactionFacts, trafficFacts } from "./excess";
 import { lostEntry } from "./lost-entry";
 import { lostLeaderFacts } from "./lost-leaders";
-import { replicationFacts } from "./replication";
+import { replicationFacts, silentLeader } from "./replication";
 
 type FactFinder = (end: Ending) => Fact[];
 
@@ -19,7 +19,7 @@ const PROGRESS_COUNTERS: readonly FactFinder[] = [unsettled, replicationFacts];
 const COUNTERS: Readonly<Partial<Record<string, readonly FactFinder[]>>> = {
   leader: [shortTimeouts, lostLeaderFacts, electionFacts],
   calm: [shortTimeouts, lostLeaderFacts],
-  "same-term": [shortTimeouts, lostLeaderFacts],
+  "same-term": [shortTimeouts, lostLeaderFacts, silentLeader],
   agreement: PROGRESS_COUNTERS,
   operation: PROGRESS_COUNTERS,
   "longest-wait": PROGRESS_COUNTERS,

@@ -2,12 +2,15 @@
 import { counted } from "../../../base/text/counted";
 import { brief } from "../../../engine/trace/brief";
 import { canonical } from "../../../engine/trace/canonical";
-import { secondsOf } from "../../../engine/trace/event";
+import { secondsOf, type TraceEvent } from "../../../engine/trace/event";
 import type { Fact } from "../../diagnosis";
 import { endOf } from "../message";
 import { appliedBy, type Seen, type SeenCall } from "../seen";
 import { REPEATS_MIN, fact, LATELY, type Ending } from "./ending";
 import { refusals } from "./refusals";
+
+/** A leader that sends heartbeats at all sends them more often than this. */
+const SILENCE_US = 700_000;
 
 /** The RPCs that the leader sent to one follower in its current term. */
 interface FollowerCalls {
@@ -19,7 +22,7 @@ interface FollowerCalls {
 }
 
 export function replicationFacts(end: Ending): Fact[] {
-  const [leader] = end.up.filter(({ isLeader }) => isLeader).sort((a, b) => b.term - a.term);
+  const leader = newestLeader(end);
   if (leader === undefined || end.isLate(end.last(leader.id, "state")!)) return [];
   const links = end.up.filter((each) => each !== leader).map((follower) => linkOf(end, leader, follower));
   const owed = links.filter(({ follower, lately }) => lately.length > 0 || end.violation.servers.includes(follower.id));
@@ -57,13 +60,37 @@ function notTaken(end: Ending, { id, term }: Seen): Fact[] {
   );
 }
 
+/** Reports the newest leader, if it has stopped sending to a server that the violation names. */
+export function silentLeader(end: Ending): Fact[] {
+  const leader = newestLeader(end);
+  if (leader === undefined) return [];
+  const others = end.up.filter((each) => each !== leader && end.violation.servers.includes(each.id));
+  const links = others.map((follower) => linkOf(end, leader, follower));
+  const link = links.find((each) => end.violation.atUs - lastSend(end, each).atUs > SILENCE_US);
+  return link === undefined ? [] : silence(end, link);
+}
+
+function newestLeader(end: Ending): Seen | undefined {
+  return end.up
+    .filter(({ isLeader }) => isLeader)
+    .sort((a, b) => b.term - a.term)
+    .at(0);
+}
+
+function lastSend(end: Ending, { leader, sent }: FollowerCalls): TraceEvent {
+  return sent.at(-1)?.send ?? end.last(leader.id, "state")!;
+}
+
+function silence(end: Ending, link: FollowerCalls): Fact[] {
+  const { leader, follower } = link;
+  const since = lastSend(end, link);
+  const text = `${end.name(leader.id)}, leader of term ${leader.term}, has sent ${end.name(follower.id)} nothing since ${secondsOf(since.atUs)}`;
+  return fact("no-heartbeat", text, [leader.id, follower.id], { at: [end.violation.n, since.n] });
+}
+
 function noMessages(end: Ending, { leader, follower, sent, lately }: FollowerCalls): Fact[] {
   const [from, to] = [end.name(leader.id), end.name(follower.id)];
-  if (!sent.some(({ send }) => end.isLate(send))) {
-    const since = sent.at(-1)?.send ?? end.last(leader.id, "state")!;
-    const text = `${from}, leader of term ${leader.term}, has sent ${to} nothing since ${secondsOf(since.atUs)}`;
-    return fact("no-heartbeat", text, [leader.id, follower.id], { at: [end.violation.n, since.n] });
-  }
+  if (!sent.some(({ send }) => end.isLate(send))) return silence(end, { leader, follower, sent, lately });
   if (lately.length < REPEATS_MIN || end.world.isOneWay || lately.some(({ answer }) => answer !== undefined)) return [];
   const text = `${to} received ${lately.length} requests from ${from} ${LATELY} and replied to none`;
   return fact("no-reply", text, [follower.id], { at: [end.violation.n, lately[0].delivery!.at.n] });
