@@ -12,7 +12,7 @@ const KEPT_US = 1_000_000;
 const CALLS_MAX = 3;
 
 /** What `Inspected.probed` says about the holder of a lock. */
-interface Hold {
+interface LockHolder {
   waiter: Wait;
   /** Undefined if the holder has ended. */
   holder: Wait | undefined;
@@ -35,7 +35,7 @@ export function keptLock(run: Recording, nodes: readonly NodeId[], n: number): H
   return undefined;
 }
 
-function holdsIn(period: Period): Hold[] {
+function holdsIn(period: Period): LockHolder[] {
   const waits = period.openWaits();
   return waits.flatMap((waiter) => {
     const [, id, probe, atUs, line] = /^lock (\d+) (\d+) (\d+) (\d+)$/.exec(waiter.object)?.map(Number) ?? [];
@@ -47,13 +47,13 @@ function holdsIn(period: Period): Hold[] {
 }
 
 /** A holder may itself wait for a lock. Follows such waits to their end, or until they would repeat. */
-function lastInChain(first: Hold, all: readonly Hold[]): Hold {
+function lastInChain(first: LockHolder, all: readonly LockHolder[]): LockHolder {
   const chain = new Set([first]);
   for (const { holder } of chain) chain.add(all.find(({ waiter }) => waiter === holder) ?? first);
   return [...chain].at(-1)!;
 }
 
-function keeperOf(period: Period, hold: Hold): Hit | undefined {
+function keeperOf(period: Period, hold: LockHolder): Hit | undefined {
   const { waiter, holder, taken, atUs, exit } = hold;
   const lock = waiter.probe.text.replace(/\.R?Lock\(\)$/, "");
   const waiting = `Since ${timeOf(waiter)}, ${period.name} has waited at ${placeOf(waiter.probe)} for ${lock}.`;
@@ -72,14 +72,14 @@ function keeperOf(period: Period, hold: Hold): Hit | undefined {
 }
 
 /** Whether the holder left the code that should have released the lock. A `return` that calls a function may not have ended. */
-function hasLeft({ outline }: Period, { waiter, holder, taken }: Hold, exit: SourceLine): boolean {
+function hasLeft({ outline }: Period, { waiter, holder, taken }: LockHolder, exit: SourceLine): boolean {
   if (holder === undefined) return true;
   const text = outline.textAt(exit);
   if (!/\b(continue|break|goto)\b/.test(text)) return !text.includes("(");
   return holder === waiter && waiter.probe.file === taken.file && waiter.probe.line <= taken.line;
 }
 
-function turnOfExit(period: Period, { waiter, atUs, exit }: Hold): Timed {
+function turnOfExit(period: Period, { waiter, atUs, exit }: LockHolder): Timed {
   const ranExit = ({ turn, event }: Timed): boolean =>
     event.atUs >= atUs &&
     period.run.lines.linesOf(turn).some(({ file, line }) => file === exit!.file && line === exit!.line);
