@@ -7,7 +7,7 @@ const search = (...args: string[]): ReturnType<typeof raftlab> =>
 test("search reports the first stub of an unfinished program", async () => {
   const { code, stdout } = await search("2a", "--impl", "starter");
   expect(code).toBe(1);
-  expect(stdout).toContain("the constructor of Raft is still to be written");
+  expect(stdout).toContain("you still have to write the constructor of Raft");
 });
 
 test("a test without random faults is searched on further seeds", async () => {

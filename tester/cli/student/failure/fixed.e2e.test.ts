@@ -48,18 +48,18 @@ test("compares the saved failing code with the current code, and reports Unchang
   expect([same.code, other.code]).toEqual([1, 1]);
 });
 
-test("reports Masked when the failed run takes another path but similar runs still break the law", async () => {
+test("reports Still failing when the failed run takes another path but similar runs still break the law", async () => {
   const impl = await failedBy(EVERYONE_LEADS);
   writeFileSync(join(impl, "raft.ts"), SOME_LEAD);
   const { stdout, code } = await raftlab(["fixed", TOKEN, "--impl", impl]);
-  expect(stdout).toMatch(/^(Masked, not fixed|Unchanged)\./);
+  expect(stdout).toMatch(/^Still failing\.\n[^]*A leader is elected by a majority/);
   expect(code).toBe(1);
 });
 
-test("a failure that wasn't saved gives a one-line error", async () => {
+test("a failure that wasn't saved is checked with the current code alone", async () => {
   rmSync(join(FAILURES, "2a-initial-election-999.json.gz"), { force: true });
-  const { stderr, code } = await raftlab(["fixed", "2a/initial-election/999", "--impl", "starter"]);
-  expect(stderr).toContain("The tester has no saved failure for 2a/initial-election/999.");
+  const { stdout, code } = await raftlab(["fixed", "2a/initial-election/999", "--impl", folders.add(EVERYONE_LEADS)]);
+  expect(stdout).toContain("Unchanged.\n  2a/initial-election/999 still breaks the same law");
   expect(code).toBe(1);
 });
 
