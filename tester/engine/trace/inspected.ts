@@ -27,7 +27,7 @@ export interface Inspected {
    * - A wait gives `+` and an id when it begins, and `-` and that id when it ends. An id is unique within a realm. If it is known
    *   what the wait is for, that follows: `14 +7 reply 5` for the realm's RPC 5, `14 +7 timer 3` for its timer 3,
    *   or one of `timer`, `lock`, `channel` and `condition`.
-   * - In Go, `lock` may go on to describe the holder: `14 +7 lock 6 9 1320000 88`. The numbers are the holder's own wait (0 if the
+   * - In a language with threads, `lock` may go on to describe the holder: `14 +7 lock 6 9 1320000 88`. The numbers are the holder's own wait (0 if the
    *   holder has ended), the probe and the µs at which it took the lock, and the line of the last `return`, `break`, `continue` or
    *   closing brace that it has passed in that function since (0 if none). If these change, the `+` line is repeated with its id.
    *

@@ -1,6 +1,7 @@
 /** Formats a code frame: consecutive lines of one function, with a marker and a note under one of them. */
 import { codeFrameColumns } from "@babel/code-frame";
 import { cutShown, line, shownLine, type Shown } from "../../base/text/shown";
+import { languageOfFile } from "../../submission/languages";
 import { CODE_MAX, pathIn } from "../source-lines";
 import { columnsOf, cutTo, wrapped } from "../terminal/fitted";
 import type { Paint } from "../terminal/paint";
@@ -59,10 +60,9 @@ function spanIn(
     const start = Math.min(escaped(source[marked - 1].slice(0, column - 1)).length, text.length - 1);
     return [start, start + 1];
   }
+  const inOtherLanguage = isOfCondition ? languageOfFile(file)?.syntax.conditionIn(text) : undefined;
+  if (inOtherLanguage !== undefined) return inOtherLanguage;
   const opening = isOfCondition ? /^[\s}]*(else )?(if|while) ?\((?=.)/.exec(text) : null;
-  // Go's conditions have no parentheses, and may follow a statement.
-  const inGo = isOfCondition ? /^([\s}]*(?:else )?(?:if|for) (?:[^;]*; )?)(.+?)( \{.*)?$/.exec(text) : null;
-  if (inGo !== null && file.endsWith(".go")) return [inGo[1].length, inGo[1].length + inGo[2].length];
   if (opening === null) return [text.search(/\S/), text.length];
   let end = opening[0].length;
   for (let depth = 0; end < text.length && (depth > 0 || text[end] !== ")"); end++)

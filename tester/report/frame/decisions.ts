@@ -1,4 +1,5 @@
 /** Follows calls from the line that took an action to the line that decided on it. It goes by the code's structure, not by names. */
+import { languageOfFile } from "../../submission/languages";
 import type { RanLine } from "../branches/lines-that-ran";
 import { isSameFunction } from "../branches/ran-line";
 import { codeOf, conditionOf, type Hit, type Search } from "./search";
@@ -8,7 +9,6 @@ type SearchStep = (search: Search, hit: Hit | undefined) => Hit | undefined;
 
 const COMPARES = / (?:[<>]=?|[=!]==?) |\.(?:has|includes)\(/;
 const DECLARATION = /^(?:export |abstract |async )*(?:class|function|default) /;
-const GO_RECEIVER = /^func \([^)]*\)/;
 const SAVES = /persist|save|dirty/i;
 /** The most calls to follow upward, which also ends a recursion. */
 const CALLS_MAX = 3;
@@ -66,7 +66,8 @@ export function guardOf(search: Search, hit: Hit | undefined, subject: RegExp): 
 export const sourceOfValue: SearchStep = (search, first) =>
   callerWhile(search, first, (hit) => {
     const body = search.bodyOf(hit);
-    const parameters = wordsIn(/\(([^)]*)/.exec(body.replace(GO_RECEIVER, ""))?.[1] ?? "");
+    const plain = languageOfFile(hit.line.file)?.syntax.withoutReceiver(body) ?? body;
+    const parameters = wordsIn(/\(([^)]*)/.exec(plain)?.[1] ?? "");
     const value = / = (?:(?:Math\.)?max\((?:[^,]*[.[][^,]*, )?)?(\w+)(?:[;),]|\s*$)/.exec(codeOf(hit.line.text))?.[1];
     // If the function passes the argument to another, or counts with it, then it judges the value itself.
     const judges = new RegExp(String.raw`\bif \(.*\w[([]${value}\b[^;]* [=!]==? |=>.*\b${value}\b`).test(body);

@@ -3,7 +3,7 @@ import { placeIn } from "../../engine/trace/event";
 import type { RunReport } from "../../explain/run-report";
 import type { Broken, Diagnosis, Fact } from "../../explain/diagnosis";
 import { protocolIn } from "../../protocols/protocols";
-import { firstBlocked, isDeadlock, lastStall } from "../stuck/held-goroutines";
+import { firstBlocked, isDeadlock, lastStall } from "../stuck/held-threads";
 import { freshInstall, LAW_LEADS, RULE_LEADS } from "./raft-leads";
 import { Search, type Hit, type Recording } from "./search";
 import { SERVICE_FACT_LEADS, SERVICE_LAW_LEADS, SERVICE_RULE_LEADS } from "./service-leads";
@@ -85,7 +85,7 @@ function hitAt(search: Search, frame: string | undefined, note: string): Hit | u
 }
 
 function thrownAt(search: Search, frames: readonly string[], message: string): Hit | undefined {
-  // These are V8's words for reading a property of a missing value, and Go's for a missing element.
+  // These are V8's words for reading a property of a missing value, and other languages' for a missing element.
   const isMissing = /of undefined|out of range/.test(message);
   const inner = hitAt(search, frames[0], "the run stopped here");
   const isAccessor = isMissing && search.bodyOf(inner).split("\n").length <= ACCESSOR_LINES;

@@ -3,11 +3,11 @@ import type { Code } from "../../engine/realm/program";
 import type { NodeId, TraceEvent } from "../../engine/trace/event";
 import type { Variant } from "../../explain/diagnosis";
 import type { Violation } from "../../laws/violation";
+import { languageOfFile, LANGUAGES } from "../../submission/languages";
 import type { RanLine, RunLines } from "../branches/lines-that-ran";
 import type { LoggedTurn } from "../branches/logged-turns";
 import type { Report } from "../branches/probed";
 import { ACTIONS, type CodeAction, type ActionName } from "./actions";
-import { respelled } from "./go-syntax";
 import { placeAt } from "./site";
 
 /** A line, and the turn in which it ran. */
@@ -42,8 +42,6 @@ export interface Recording {
 }
 
 const SERVICE_FILE = /server|client|clerk|kv|service|machine|session/i;
-/** In Go, the folder tells Raft from a service. */
-const GO_RAFT_FILE = /(^|\/)raft[^/]*\/.*\.go$/;
 const PRINTS =
   /^\s*(if \([\w.]*debug\w*\) )?(console\.\w+|(\w+\.)?(debug\w*|trace|d?print(f|ln)?|logf)|(this\.)?log)\(/i;
 /** Longer lines are cut, which bounds the time that a pattern can take. */
@@ -51,7 +49,9 @@ const LINE_MAX = 240;
 
 /** Returns a line without its comment, spelled as in TypeScript. A line that only prints counts as empty. */
 export function codeOf(text: string): string {
-  return PRINTS.test(text) ? "" : respelled(text.slice(0, LINE_MAX).replace(/\/\/.*/, ""));
+  if (PRINTS.test(text)) return "";
+  const code = text.slice(0, LINE_MAX).replace(/\/\/.*/, "");
+  return LANGUAGES.reduce((each, { syntax }) => syntax.respelled(each), code).replace(/ ([=!]=) /g, " $1= ");
 }
 
 /** Leaves out the statement that follows a condition on the same line. */
@@ -64,7 +64,8 @@ function executedPart({ text, outcome }: RanLine): string {
 }
 
 function mayHold(file: string, isOfService: boolean): boolean {
-  if (file.endsWith(".go")) return GO_RAFT_FILE.test(file) !== isOfService;
+  const language = languageOfFile(file);
+  if (language !== undefined) return language.syntax.isRaftFile(file) !== isOfService;
   return !(isOfService ? /raft/i : SERVICE_FILE).test(file);
 }
 

@@ -1,5 +1,7 @@
-/** Explains a Go server whose goroutines wait for a lock that is never released: who took it, and what kept it. */
+/** Explains a server whose threads wait for a lock that is never released: who took it, and what kept it. */
 import { secondsOf, type NodeId } from "../../engine/trace/event";
+import { THREAD } from "../../engine/trace/stalls";
+import { languageOfFile } from "../../submission/languages";
 import type { SourceLine } from "../branches/lines-that-ran";
 import type { Hit, Recording } from "../frame/search";
 import type { Spot } from "./outline";
@@ -24,7 +26,7 @@ interface LockHolder {
 
 /** Returns the line that keeps a lock of one of these nodes at event `n`, with sentences about it. */
 export function keptLock(run: Recording, nodes: readonly NodeId[], n: number): Hit | undefined {
-  if (!run.code.probes?.[0]?.file.endsWith(".go")) return undefined;
+  if (!languageOfFile(run.code.probes?.[0]?.file ?? "")?.hasThreads) return undefined;
   for (const node of nodes) {
     const period = new Period(run, node, 0, n);
     const holds = period.life.some(({ kind }) => kind === "crash") ? [] : holdsIn(period);
@@ -57,13 +59,13 @@ function keeperOf(period: Period, hold: LockHolder): Hit | undefined {
   const { waiter, holder, taken, atUs, exit } = hold;
   const lock = waiter.probe.text.replace(/\.R?Lock\(\)$/, "");
   const waiting = `Since ${timeOf(waiter)}, ${period.name} has waited at ${placeOf(waiter.probe)} for ${lock}.`;
-  const who = holder === waiter ? "The same goroutine" : "A goroutine";
+  const who = holder === waiter ? `The same ${THREAD}` : `A ${THREAD}`;
   const locked = `${waiting} ${who} locked it at ${placeOf(taken)} at ${secondsOf(atUs)}`;
   if (exit !== undefined && hasLeft(period, hold, exit)) {
     const says = `${locked}, and passed ${placeOf(exit)} without unlocking it.`;
     return { ...period.hitAt(turnOfExit(period, hold), exit, 0.6, []), note: `${lock} is still locked`, says };
   }
-  // The holder may be waiting for a goroutine that the tester has stalled.
+  // The holder may be waiting for a thread that the tester has stalled.
   if (holder === undefined || holder.object === "lock") return undefined;
   const says = `${locked}, and still holds it${holder === waiter ? "" : ` while it waits ${waitText(holder)}`}.`;
   const call = holder.object === "channel" ? undefined : callOf(period, holder.probe, taken);
@@ -98,7 +100,7 @@ function waitText({ probe, object }: Wait): string {
 
 /**
  * Returns a call that leads to a wait from the function that took the lock, if there is only one such path. A call in a helper's
- * loop comes first, because it often lacks a `go`.
+ * loop comes first, because it should often have started a thread.
  */
 function callOf({ outline }: Period, wait: SourceLine, taken: SourceLine): SourceLine | undefined {
   const [inner, outer] = [wait, taken].map((place) => outline.spotAt(place));
@@ -108,7 +110,9 @@ function callOf({ outline }: Period, wait: SourceLine, taken: SourceLine): Sourc
   const longer = (path: Spot[]): Spot[][] =>
     outline
       .callersOf(outline.functionOf(path[0].branch))
-      .flatMap((caller) => (/^\s*go /.test(outline.textAt(caller)) ? [] : [[caller, ...path]]));
+      .flatMap((caller) =>
+        languageOfFile(wait.file)?.syntax.startsThread(outline.textAt(caller)) ? [] : [[caller, ...path]],
+      );
   let paths = isInLocker(inner) ? [] : [[inner]];
   for (let calls = 0; calls < CALLS_MAX; calls++) {
     paths = paths.flatMap(longer);

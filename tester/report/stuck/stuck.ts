@@ -7,7 +7,7 @@ import type { Violation } from "../../laws/violation";
 import { protocolIn } from "../../protocols/protocols";
 import { Search, type Hit, type Locator, type Recording } from "../frame/search";
 import { ELECTION_LEADS } from "./election-leads";
-import { isDeadlock } from "./held-goroutines";
+import { isDeadlock } from "./held-threads";
 import { keptLock } from "./locks";
 import { OPERATION_LEADS } from "./operation-leads";
 import { REPLICATION_LEADS } from "./replication-leads";

@@ -1,5 +1,6 @@
 /** Finds the wait that holds up a line, and says what it waits for. */
 import type { EventOf, TraceEvent } from "../../engine/trace/event";
+import { languageOfFile } from "../../submission/languages";
 import { executionsOf } from "../branches/probed";
 import type { Hit } from "../frame/search";
 import type { Spot } from "./outline";
@@ -40,13 +41,14 @@ export function waitBefore(period: Period, spots: readonly Spot[], waits: readon
     .filter(({ event, probe }) => event.atUs <= latestUs && !places.has(probe) && places.add(probe));
   const holdsUp = (at: readonly Spot[]): boolean => at.some((each) => spots.some((to) => precedes(period, each, to)));
   const spotsOf = ({ probe }: Wait): Spot[] => [outline.spotAt(probe) ?? []].flat();
-  // Go has no `await` at the call of a function that blocks.
-  const callersOf = (wait: Wait): Spot[] =>
-    wait.probe.file.endsWith(".go")
-      ? spotsOf(wait)
-          .flatMap(({ branch }) => outline.callersOf(outline.functionOf(branch)))
-          .filter((caller) => !/^\s*go /.test(outline.textAt(caller)))
-      : [];
+  // A language with threads has no `await` at the call of a function that blocks.
+  const callersOf = (wait: Wait): Spot[] => {
+    const language = languageOfFile(wait.probe.file);
+    if (!language?.hasThreads) return [];
+    return spotsOf(wait)
+      .flatMap(({ branch }) => outline.callersOf(outline.functionOf(branch)))
+      .filter((caller) => !language.syntax.startsThread(outline.textAt(caller)));
+  };
   const wait = long.find((each) => holdsUp(spotsOf(each))) ?? long.find((each) => holdsUp(callersOf(each)));
   return wait && blockerAt(period, wait);
 }

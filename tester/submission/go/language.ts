@@ -14,6 +14,7 @@ import { isCourseFile } from "./packages";
 import { placeOfGo } from "./place";
 import { recordedVersion, VERSION_FILE } from "./recorded-version";
 import { GO_PROGRAMS, releaseAt } from "./release";
+import { GO_SYNTAX } from "./syntax";
 import { takeGo } from "./take";
 
 export const go: Language<"go"> = {
@@ -58,6 +59,7 @@ export const go: Language<"go"> = {
   waitsForService: true,
   hasThreads: true,
 
+  syntax: GO_SYNTAX,
   reword: withGoWarnings,
   withOwnNames: withGoNames,
   doubtAbout,

@@ -1,8 +1,8 @@
-import { respelled } from "./go-syntax";
+import { respelled } from "./syntax";
 
 test.each([
-  ["\tif (a || b) && c == d {", "\tif ((a || b) && c === d) {"],
-  ["\t} else if n := len(rf.log); n != 0 {", "\t} else if (n = rf.log.length; n !== 0) {"],
+  ["\tif (a || b) && c == d {", "\tif ((a || b) && c == d) {"],
+  ["\t} else if n := len(rf.log); n != 0 {", "\t} else if (n = rf.log.length; n != 0) {"],
   ["\tfor !rf.killed() {", "\twhile (!rf.killed()) {"],
   ["\tfor i := range rf.peers {", "\tfor i = range rf.peers {"],
   ["\trf.log = append(rf.log, entry)", "\trf.log.push(entry)"],
