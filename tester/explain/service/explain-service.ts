@@ -18,6 +18,8 @@ import { ServiceRun, type RpcAttempt, type ServiceOperation } from "./service-ru
 /** A story includes only the last few faults, and the last few attempts of a client. */
 const FAULTS_MAX = 3;
 const ATTEMPTS_MAX = 2;
+/** A request that was sent this shortly before the run ended may still have been on its way. */
+const UNDER_WAY_US = 50_000;
 
 /** The demands that limit a size or a duration. No single event explains their failure. */
 const LIMIT_DEMANDS: readonly string[] = ["state-size", "snapshot-size", "no-snapshot", "operation-speed"];
@@ -76,9 +78,11 @@ function attemptLines(run: ServiceRun, operation: ServiceOperation): StoryLine[]
     if (answer === undefined) return arrival === undefined ? "never arrives" : "gets no reply";
     return `gets ${brief(answer.reply, 32)}${isReturned ? "" : ", but the reply is lost"}`;
   };
-  const outcomes = [...new Set(operation.attempts.map(outcomeOf).reverse())].slice(0, ATTEMPTS_MAX).reverse();
+  const endUs = run.events.at(-1)!.atUs;
+  const attempts = operation.attempts.filter(({ send, answer }) => answer || endUs - send.atUs > UNDER_WAY_US);
+  const outcomes = [...new Set(attempts.map(outcomeOf).reverse())].slice(0, ATTEMPTS_MAX).reverse();
   return outcomes.map((outcome) => {
-    const same = operation.attempts.filter((each) => outcomeOf(each) === outcome);
+    const same = attempts.filter((each) => outcomeOf(each) === outcome);
     const servers = [...new Set(same.map(({ send }) => send.to))].sort((a, b) => a - b).map(run.name);
     const { send, answer } = same.at(-1)!;
     const times = same.length === 1 ? "" : ` (${same.length} times)`;

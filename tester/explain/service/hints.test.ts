@@ -143,8 +143,8 @@ class ClientTrace {
     return this.diagnosis(law).layer;
   }
 
-  story(): string[] {
-    return this.diagnosis("linearizable").story.map(({ text }) => text);
+  story(law = "linearizable"): string[] {
+    return this.diagnosis(law).story.map(({ text }) => text);
   }
 
   private diagnosis(law: string): Explanation {
@@ -416,4 +416,11 @@ test("a clerk that has been stuck for long is reported when a server exceeds a b
   expect(clients.facts("budget")).toEqual([
     "C0 has waited for its get since 0.004 s. It has sent its last 4 requests to S2, and none to another server.",
   ]);
+});
+
+test("a request that is on its way when the run ends isn't said to be lost", () => {
+  const clients = new ClientTrace();
+  clients.refusedGet(3);
+  clients.sends({});
+  expect(clients.story("operation")).toEqual(["C0's get request to S0 gets {} (3 times)"]);
 });

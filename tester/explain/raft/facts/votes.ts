@@ -24,11 +24,14 @@ export function voteFacts(end: Ending, asked: readonly SeenCall[]): Fact[] {
   const found = [...ignoredVotes(end, answered), ...refusedVote(end, answered), ...splitVotes(end, lately)];
   const last = answered.findLast(({ reply }) => !reply!.yes) ?? answered.at(-1)!;
   if (found.length > 0) return [found[0], ...fact("votes", count)];
-  return fact("few-votes", `${waitingIn(end, last)}. ${count}`, [last.send.to], { at: [last.delivery!.at.n] });
+  // A late copy of a request is rightly refused, so the first arrival shows the reason.
+  const arrival = end.eventsOf("deliver", last.send.to).find(({ call }) => call === last.send.call)!;
+  return fact("few-votes", `${waitingIn(end, last)}. ${count}`, [last.send.to], { at: [arrival.n] });
 }
 
 function waitingIn(end: Ending, { send, request }: SeenCall): string {
-  return `${end.name(send.server)} waits for votes in term ${request!.term}`;
+  const hasMovedOn = end.world.server(send.server).term > request!.term;
+  return `${end.name(send.server)} ${hasMovedOn ? "asked" : "waits"} for votes in term ${request!.term}`;
 }
 
 /** Finds a candidate that received a majority of the votes while it was still in their term, but never led that term. */

@@ -399,3 +399,15 @@ test("a short snapshot isn't mistaken for the message's kind", () => {
   const { messages } = readingsOf(stage.events, 3);
   expect(calls.map((call) => messages.formOf(call))).toEqual(["Raft.installSnapshot", "Raft.installSnapshot"]);
 });
+
+test("an index that keeps pace with the term for a while isn't read as the term", () => {
+  const stage = new TraceBuilder();
+  for (const [i, term] of [1, 2, 3, 4, 5, 6, 7, 8, 9, 9].entries()) {
+    stage.fire(0);
+    stage.state(0, term, "leader");
+    const call = stage.appendEntries(0, 1, term, [i, i], [term]);
+    stage.answer(call, { stored: [i + 1] });
+    stage.state(1, term);
+  }
+  expect(brokenRules(stage.events).map(({ rule }) => rule)).not.toContain("one-current-term");
+});

@@ -49,6 +49,7 @@ interface ReadReply {
   term: number | undefined;
   /** Its term when the request arrived. */
   termBefore: number | undefined;
+  requestTerm: number;
   /** The last log index that the request covers. */
   end: number | undefined;
   candidate: NodeId | undefined;
@@ -75,6 +76,7 @@ export class Replies {
         isYes: verdicts.get(event.call),
         term: evidence.at(event.n).term,
         termBefore: evidence.at(event.n).termBefore,
+        requestTerm: requests.requestOf(event.call)!.term,
         end: endOf(requests.requestOf(event.call)),
         candidate: candidateOf(requests.requestOf(event.call)),
       };
@@ -228,9 +230,9 @@ function fits({ verdict }: ReplyShape, all: readonly ReadReply[]): boolean {
 function shapeOf(all: readonly ReadReply[]): ReplyShape {
   const paths = [...new Set(all.flatMap(({ scalars }) => [...scalars.keys()]))];
   const known = all.filter((each) => each.term !== undefined);
-  const shares = paths.map((path) => {
-    return { path, count: known.filter((each) => each.scalars.get(path) === each.term).length };
-  });
+  const shares = paths
+    .filter((path) => !outrunsTerm(path, known))
+    .map((path) => ({ path, count: known.filter((each) => each.scalars.get(path) === each.term).length }));
   const [best] = shares.sort((a, b) => b.count - a.count);
   const term = best !== undefined && best.count >= MOST * known.length ? best.path : undefined;
   const telling = paths.filter((path) => path !== term && !mayBeTerm(path, all) && !isNameOfServer(path, all));
@@ -243,6 +245,11 @@ function shapeOf(all: readonly ReadReply[]): ReplyShape {
   // If several fields explain the verdicts equally well, choose the one that says yes least often.
   const [verdict] = verdicts.sort((a, b) => b.explained - a.explained || a.yesses - b.yesses);
   return { term, verdict, numbers: numbersIn(all), voted: votedIn(all, term) };
+}
+
+/** An index keeps pace with the term while each leader appends one entry. But no term is higher than any that its server knows. */
+function outrunsTerm(path: string, known: readonly ReadReply[]): boolean {
+  return known.some(({ scalars, term, requestTerm }) => Number(scalars.get(path)) > Math.max(term!, requestTerm));
 }
 
 /** Terms 0 and 1 look like no and yes. A reply may hold the term that its server had before the request. */
