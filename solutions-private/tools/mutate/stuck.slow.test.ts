@@ -94,6 +94,13 @@ test.each([
   expect((await stuck("2b/basic-agreement", raft(find, replace))).line).toContain(marked);
 });
 
+test("an applier that stops early isn't blamed on a request to an absent follower", async () => {
+  const [loop, exit] = ["while (this.lastApplied < this.commitIndex) {", "if (this.lastApplied === 1) return;"];
+  const { says, line } = await stuck("2b/disconnected-follower", raft(loop, `${loop}\n${exit}`));
+  expect(says).not.toContain("has waited");
+  expect(line).toBe(exit);
+});
+
 test("a slow operation names who waits for a timer", async () => {
   const find = "const reply = await this.ask(operation);";
   const clerk = await stuck("3a/speed", { file: "client.ts", find, replace: `await sleep(60);\n${find}` });

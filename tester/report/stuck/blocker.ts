@@ -89,7 +89,8 @@ function stoppedTimer(period: Period, spots: readonly Spot[], turns: readonly Ti
  * @param peer the only peer that the spots didn't run for
  */
 export function blockerOf(period: Period, targets: readonly Spot[], peer?: NodeId): Blocker | undefined {
-  const [waits, turns] = [period.openWaits(), turnsOf(period, peer)];
+  const waits = period.openWaits().filter(({ isOvertaken }) => peer !== undefined || !isOvertaken);
+  const turns = turnsOf(period, peer);
   const levels = callChain(period, targets);
   const all = levels.flat();
   const newTurns = new Set(period.turns.map(({ turn }) => turn));

@@ -20,6 +20,8 @@ export interface Wait extends Timed {
   position: number;
   /** What it is for, as `Inspected.probed` words it: `reply 5`, `timer` or "". */
   object: string;
+  /** Whether a reply has ended a later wait at the same place. Then this wait holds up only its own task. */
+  isOvertaken?: boolean;
 }
 
 export class Period {
@@ -87,15 +89,21 @@ export class Period {
   /** Returns the waits that are open at the end of the period, oldest first. */
   openWaits(): Wait[] {
     const open = new Map<string, Wait>();
+    /** For each place, the event at which the latest wait began that a reply has ended. */
+    const answered = new Map<Probe, number>();
     for (const timed of this.lifeTurns.toReversed()) {
       if (!/ [+-]/.test(timed.turn.probed)) continue;
       for (const [position, { probe, result }] of this.run.lines.reportsOf(timed.turn).entries()) {
         const [, sign, id, object] = (probe.kind === "wait" && /^([+-])(\d+) ?(.*)/.exec(result)) || [];
         if (sign === "+") open.set(id, { ...(open.get(id) ?? { ...timed, id: Number(id), probe, position }), object });
-        if (sign === "-") open.delete(id);
+        const ended = sign === "-" ? open.get(id) : undefined;
+        if (ended === undefined) continue;
+        open.delete(id);
+        if (timed.event.kind === "return" && ended.object.startsWith("reply"))
+          answered.set(ended.probe, Math.max(ended.event.n, answered.get(ended.probe) ?? 0));
       }
     }
-    return [...open.values()];
+    return [...open.values()].map((wait) => ({ ...wait, isOvertaken: wait.event.n < (answered.get(wait.probe) ?? 0) }));
   }
 
   /** Returns a hit at a line of a turn. Without an execution, the frame shows the values of the line's last one. */
