@@ -201,12 +201,17 @@ export class TerminalReport {
     if (this.first.verdict === "fail") this.options.remember?.(this.first);
   }
 
+  /** If the lab part's first and most basic test fails, a remaining `todo` is mentioned too, even though no run reached it. */
+  private gapBefore(first: ExplainedResult): ReachedGap | undefined {
+    if (first.verdict === "not-started") return first.shown?.violation;
+    return this.part.at(0)?.verdict === "fail" ? this.options.gapIn?.(first.lab) : undefined;
+  }
+
   private printFirst(first: ExplainedResult): void {
-    const { impl, paint, gapIn } = this.options;
+    const { impl, paint } = this.options;
     this.first = first;
     const isGap = first.verdict === "not-started";
-    // If the lab part's first and most basic test fails, also mention a remaining `todo`, even though no run reached it.
-    const gap = isGap ? first.shown?.violation : this.part.at(0)?.verdict === "fail" ? gapIn?.(first.lab) : undefined;
+    const gap = this.gapBefore(first);
     const warnings = isGap || this.heldWarnings.length === 0 ? [] : [warningsText(this.heldWarnings, impl, this.width)];
     const gapText = gap === undefined ? [] : [notStartedText(gap, impl, paintFor(false), this.width)];
     const preface = clipped([...gapText, ...warnings], this.isBrief ? PREFACE_ROWS : Infinity, this.width);
