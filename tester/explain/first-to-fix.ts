@@ -13,7 +13,7 @@ const LOOK_AHEAD_EVENTS = 5_000;
 const LOOK_AHEAD = 10;
 
 /** Sorts the easiest failure to fix first: the simpler kind of run, and then one whose cause is known. */
-export function byEaseOfFixing(a: ExplainedResult, b: ExplainedResult): number {
+function byEaseOfFixing(a: ExplainedResult, b: ExplainedResult): number {
   return bySimplicity(a.shown!, b.shown!) || Number(hasKnownCause(b)) - Number(hasKnownCause(a));
 }
 

@@ -167,7 +167,7 @@ export class ServiceRun {
 }
 
 /** Returns the string values in a JSON text, with their quotes. */
-export function textsIn(json: string): string[] {
+function textsIn(json: string): string[] {
   return (json.match(/"(?:[^"\\]|\\.)*":?/g) ?? []).filter((text) => !text.endsWith(":"));
 }
 
