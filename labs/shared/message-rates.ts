@@ -40,5 +40,11 @@ export async function quietSeconds(stage: ScenarioContext, seconds: number): Pro
   const links = countLinks(stage);
   await stage.cluster.sleep(seconds * 1_000);
   const why = `an idle leader may send each peer at most ${QUIET_MESSAGES_A_SECOND} per second`;
-  atMostOnEachLink(stage, links, heartbeatsIn(seconds), `in ${seconds} idle seconds`, why);
+  atMostOnEachLink(
+    stage,
+    links,
+    heartbeatsIn(seconds),
+    `in ${seconds} idle ${seconds === 1 ? "second" : "seconds"}`,
+    why,
+  );
 }

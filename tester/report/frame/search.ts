@@ -43,7 +43,7 @@ export interface Recording {
 
 const SERVICE_FILE = /server|client|clerk|kv|service|machine|session/i;
 const PRINTS =
-  /^\s*(if \([\w.]*debug\w*\) )?(console\.\w+|(\w+\.)?(debug\w*|trace|d?print(f|ln)?|logf)|(this\.)?log)\(/i;
+  /^\s*(if \([\w.]*debug\w*\) )?(console\.\w+|(\w+\.)*(debug\w*|trace|d?print(f|ln)?|logf)|(this\.)?log)\(/i;
 /** Longer lines are cut, which bounds the time that a pattern can take. */
 const LINE_MAX = 240;
 
