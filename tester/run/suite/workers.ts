@@ -98,12 +98,12 @@ export class Workers {
   }
 
   /** Records a step's reply. Returns its test's next step, if the test now needs a retry or a spare seed. */
-  private finish({ tally, position, early }: NextRun, reply: RunReply | undefined): NextRun | undefined {
-    const needsMore = tally.put(position, reply);
-    const isRetried = needsMore && reply?.outcome.verdict === "pass";
-    if (early !== undefined && !isRetried) Object.assign(early, { isDone: true, reply });
-    if (reply === undefined) return undefined;
-    if (early !== undefined && this.options.endsAfter?.(tally.resultOf(reply))) this.isEarlyCut = true;
+  private finish({ tally, position, early }: NextRun, answer: RunReply | undefined): NextRun | undefined {
+    const needsMore = tally.put(position, answer);
+    const isRetried = needsMore && answer?.outcome.verdict === "pass";
+    if (early !== undefined && !isRetried) Object.assign(early, { isDone: true, reply: answer });
+    if (answer === undefined) return undefined;
+    if (early !== undefined && this.options.endsAfter?.(tally.resultOf(answer))) this.isEarlyCut = true;
     this.forgoSparesIfLast(tally);
     this.work.progress(++this.done);
     return needsMore ? { tally, ...tally.take()!, early: isRetried ? early : undefined } : undefined;
