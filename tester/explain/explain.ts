@@ -43,10 +43,8 @@ export function withRunReports(suite: SuiteResult): ExplainedSuite {
 
 function reportOn(run: RunOutcome, jsonl: string | undefined): RunReport {
   const diagnosis = diagnosisOf(run, jsonl);
-  return runReportOf(
-    diagnosis !== undefined && outlastsStalls(diagnosis) ? { ...run, stalls: undefined } : run,
-    diagnosis,
-  );
+  const omitsStalls = run.stalls && diagnosis && outlastsStalls(diagnosis, traceOf(run, jsonl!).events);
+  return runReportOf(omitsStalls ? { ...run, stalls: undefined } : run, diagnosis);
 }
 
 function diagnosisOf(run: RunOutcome, jsonl: string | undefined): Diagnosis | undefined {
@@ -57,7 +55,8 @@ function diagnosisOf(run: RunOutcome, jsonl: string | undefined): Diagnosis | un
   // A hunt is an exercise in which the student must find the bug, so it gets no diagnosis.
   if (first.kind === "run" && first.facts.isHunt) return undefined;
   const found = diagnoseSafely(events, violation);
-  const explanation = run.stalls === undefined || outlastsStalls(found) ? found : explainStalls(events, found.broken);
+  const explanation =
+    run.stalls === undefined || outlastsStalls(found, events) ? found : explainStalls(events, found.broken);
   const rule = first.kind === "run" && first.facts.hasOwnHandout ? undefined : explanation.broken[0]?.rule;
   return { ...explanation, readAgain: readAgainFor(rule, protocolIn(events).name) };
 }

@@ -9,9 +9,13 @@ const STALLS_MAX = 3;
 /** The facts about an exchange that repeats without effect. */
 const REPEATING = ["refusals", "same-snapshot"];
 
-/** A stall can lead servers into an exchange, but can't keep them there. So such an exchange explains more than the stall. */
-export function outlastsStalls({ facts = [] }: Explanation): boolean {
-  return facts.some(({ kind }) => REPEATING.includes(kind));
+/**
+ * Whether the facts explain more than the stalls. A stall can lead servers into an exchange, but can't keep them there. And if a
+ * server is stuck only after many stalls, they have probably just shifted the schedule.
+ */
+export function outlastsStalls({ facts = [] }: Explanation, events: readonly TraceEvent[]): boolean {
+  if (facts.some(({ kind }) => REPEATING.includes(kind))) return true;
+  return facts.some(({ at }) => at !== undefined) && stallsIn(events).length > STALLS_MAX;
 }
 
 /** The story has the start and the end of the last stalls, and the latest change of their servers in between. */

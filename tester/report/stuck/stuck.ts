@@ -2,6 +2,7 @@
 import { nameOf, secondsOf } from "../../engine/trace/event";
 import type { Fact } from "../../explain/diagnosis";
 import { absentServers } from "../../explain/absent-servers";
+import { isAboutProgress } from "../../explain/ranking";
 import type { RunReport } from "../../explain/run-report";
 import type { Violation } from "../../laws/violation";
 import { protocolIn } from "../../protocols/protocols";
@@ -48,8 +49,8 @@ function firstWaiting({ violation, stats }: RunReport["run"], diagnosis: RunRepo
   return { hit: undefined, sentences: [violation!.what, `${state} (since ${secondsOf(waiting.sinceUs)}).`] };
 }
 
-/** Looks for a lock that is never released, in a deadlock or where a fact says that progress stopped. */
+/** Looks for a lock that is never released, in a deadlock or where progress stopped. */
 function keeperOf(violation: Violation, fact: Fact | undefined, recording: Recording): Hit | undefined {
-  if (fact === undefined && !isDeadlock(violation)) return undefined;
+  if (fact === undefined && !isDeadlock(violation) && !isAboutProgress(violation)) return undefined;
   return keptLock(recording, [...new Set([...(fact?.nodes ?? []), ...violation.servers])], violation.n);
 }
