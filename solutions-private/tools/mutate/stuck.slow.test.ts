@@ -104,7 +104,7 @@ test("an applier that stops early isn't blamed on a request to an absent followe
 test("a slow operation names who waits for a timer", async () => {
   const find = "const reply = await this.ask(operation);";
   const clerk = await stuck("3a/speed", { file: "client.ts", find, replace: `await sleep(60);\n${find}` });
-  expect(clerk.says).toMatch(/C0 spends 60\.\d ms of that waiting for a timer/);
+  expect(clerk.says).toMatch(/C0 spends at least 60\.\d ms of that waiting for a timer/);
   expect(clerk.line).toContain("await sleep(60)");
 });
 
@@ -128,6 +128,25 @@ test("a stall isn't blamed for an exchange that repeats without effect", async (
 test("a clerk that never leaves its server is framed where it judges a reply", async () => {
   const find = "this.leader = (this.leader + 1) % this.servers.length;";
   const { says, line } = await stuck("3a/basic", { file: "client.ts", find, replace: "" });
-  expect(says).toMatch(/^C0 waits for its append\. Its last \d+ requests went to S0,/);
+  expect(says).toMatch(/^C0 waits for its append\. The last \d+ of its \d+ requests went to S0,/);
   expect(line).toContain('reply?.status === "ok"');
+});
+
+test("a heartbeat that skips the commit is framed where it returns", async () => {
+  const find = "const lastNewIndex = ";
+  const early = "if (args.entries.length === 0) return { term: this.currentTerm, success: true };";
+  const always = raft("if (args.leaderCommit > this.commitIndex) {", "{");
+  expect((await stuck("2b/basic-agreement", raft(find, `${early}\n${find}`), always)).line).toContain(early);
+});
+
+test("a turn that never ends proves nothing about the server's role", async () => {
+  const changes = [
+    raft(
+      "this.replicateToAll();\n    this.heartbeatTimer",
+      "for (let i = 0; i < 5_100; i++) this.replicateToAll();\nthis.heartbeatTimer",
+    ),
+  ];
+  const program = new LoadedProgram(await buildProgram({ name: "stuck", changes }, "raft"));
+  const { outcome, trace } = await runOnce(program, findScenario("2a", "initial-election")!, 1, "");
+  expect(explain({ shown: outcome, trace: trace.jsonlWithin(Infinity) }).diagnosis!.broken).toEqual([]);
 });

@@ -1,6 +1,6 @@
 /** Explains a failed run of Raft. */
 import type { Violation } from "../../laws/violation";
-import type { NodeId, TraceEvent } from "../../engine/trace/event";
+import { isEndless, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import { leadersAtEnd } from "../run-view";
 import { withoutHabits } from "./confirming/habits";
 import { detectorsFor } from "./detectors/detectors";
@@ -66,9 +66,16 @@ const ELECTION_US = 5_000_000;
 /** The rules that affect only liveness. Breaking them can't violate a safety law. */
 const LIVENESS_RULES: readonly RuleName[] = [ELECTION_TIMING_RULE, "requests-are-answered"];
 
+/** The tester asks for a server's state only when a turn ends, so it knows nothing of a turn that a limit has cut off. */
+function isInUnfinishedTurn({ servers, atUs }: RaftFinding, last: TraceEvent | undefined): boolean {
+  const isCut = last?.kind === "overrun" || (last?.kind === "throw" && isEndless(last.error));
+  return isCut && last.server === servers[0] && last.atUs === atUs;
+}
+
 /** Whether a finding can have led to the violation. */
 function matters(finding: RaftFinding, { events }: World, violation: Violation): boolean {
   const { rule, n, provenBy } = finding;
+  if (isInUnfinishedTurn(finding, events[violation.n])) return false;
   if (provenBy !== undefined && (provenBy !== violation.law || n !== violation.n)) return false;
   if (LIVENESS_RULES.includes(rule)) return isAboutProgress(violation) || violation.law === "submission";
   if (rule === "snapshot-saved-with-its-state")

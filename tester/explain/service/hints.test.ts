@@ -254,7 +254,7 @@ describe("a get is stuck", () => {
     const clients = grouped();
     clients.unansweredGet(0, 0);
     expect(clients.facts("operation").at(-1)).toBe(
-      "C0 waits for its get. Its last 4 requests went to S0, which has applied up to index 0, and never replied.",
+      "C0 waits for its get. The last 4 of its 8 requests went to S0, which has applied up to index 0, and never replied.",
     );
   });
 
@@ -275,7 +275,7 @@ describe("a get is stuck", () => {
 test("reports a clerk that contacts only one follower", () => {
   const clients = new ClientTrace();
   clients.refusedGet(8);
-  expect(clients.facts("operation").at(-1)).toMatch(/^C0 waits for its get\. Its last 4 requests went to S0,/);
+  expect(clients.facts("operation").at(-1)).toMatch(/^C0 waits for its get\. The last 4 of its 8 requests went to S0,/);
 });
 
 test.each([

@@ -68,7 +68,7 @@ export function slowOperations(run: ServiceRun): Record<string, Observation> {
   const last = delays.at(-1);
   const waits =
     last &&
-    `${run.name(last.fire.server)} spends ${mean(sumBy(delays, lengthOf) / 1_000)} ms of that waiting for a timer before it ${STEPS[last.step]}.`;
+    `${run.name(last.fire.server)} spends at least ${mean(sumBy(delays, lengthOf) / 1_000)} ms of that waiting for a timer before it ${STEPS[last.step]}.`;
   const text = [`${takes}${sends}.`, waits ?? []].flat().join(" ");
   if (sends !== "") return { "many-requests": { text, nodes: [invoke.server], at: [(endedBy?.send ?? invoke).n] } };
   if (last === undefined) return { "time-spent": { text } };

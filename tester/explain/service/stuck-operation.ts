@@ -80,7 +80,7 @@ function serversAsked(run: ServiceRun, { invoke, attempts }: ServiceOperation): 
   const last =
     recent.findLast(({ isAtLeader, answer }) => isAtLeader && answer) ?? recent.findLast((each) => each.isAtLeader);
   if (last === undefined) {
-    const text = `${waits} Its last ${recent.length} requests went to ${followersAsked(run, recent)}`;
+    const text = `${waits} The last ${recent.length} of its ${attempts.length} requests went to ${followersAsked(run, recent)}`;
     return { "no-leader-asked": { text, nodes: [clerk], at: [recent.at(-1)!.send.n] } };
   }
   const leader = last.send.to;

@@ -9,6 +9,8 @@ import { Period } from "./period";
 import { exitOf, framing, waitOfRequest, whyNotHere } from "./questions";
 import { timerFiredAt } from "./timers";
 
+const CALLS_TO_COMMIT = 3;
+
 function refused(search: Search): Hit | undefined {
   const leader = search.on(1);
   if (search.is("impossible-entry")) return leader.latest("buildsAppend");
@@ -71,8 +73,15 @@ function isCommitAhead(search: Search): boolean {
   const { run, turn } = search;
   const applied = search.from(run.events.length - 1).back("apply").event;
   const reads = turn === undefined ? [] : run.lines.reportsOf(turn);
-  const commit = reads.findLast(({ probe }) => probe.kind === "read" && /^\w+\.#?commit\w*$/.test(probe.text));
-  return search.is("commit-announced") || (applied?.kind === "apply" && Number(commit?.result) > applied.index);
+  const commit = reads.findLast(
+    ({ probe }) => probe.kind === "read" && /^(?!arg|req)\w+\.#?commit\w*$/.test(probe.text),
+  );
+  return search.is("commit-announced") || Number(commit?.result) > (applied?.kind === "apply" ? applied.index : 0);
+}
+
+/** Whether the turn was kept from moving the commit index, although that index isn't known to be ahead. */
+function isCommitSkipped(search: Search): boolean {
+  return !isCommitAhead(search) && whyNotHere(search, "commits") !== undefined;
 }
 
 /** Frames what stops the applier. If the applier only waits to be woken, it frames the code that moved the commit index. */
@@ -83,7 +92,7 @@ function notApplied(search: Search): Hit | undefined {
   const hasApplied = commit !== undefined && search.from(applied).turn === commit.turn;
   // The applier ran after the last change of the commit index, but stopped short of it.
   if (hasApplied && isCommitAhead(search)) return shifted(search.from(applied).here("applies"), 0.5);
-  if (commit === undefined || commit.n < applied || hasApplied) {
+  if (commit === undefined || commit.n < applied || hasApplied || isCommitSkipped(search)) {
     const blocker = whyNotHere(search, "commits");
     const source = search.here("readsCommit");
     if (blocker !== undefined || source !== undefined) return framing(source, blocker);
@@ -96,6 +105,12 @@ function notApplied(search: Search): Hit | undefined {
   );
   const blocker = deepened(period, blockerOf(period, ofCommands.length > 0 ? ofCommands : applies));
   return blocker === undefined || blocker.kind === "signal" ? framing(shifted(commit, 0.5), blocker) : blocker;
+}
+
+/** A server without peers must commit when it accepts a command. */
+function alone(search: Search): Hit | undefined {
+  const start = search.back("start");
+  return whyNotHere(start, "commits", CALLS_TO_COMMIT) ?? start.here("changesLog") ?? search.latest("campaigns");
 }
 
 const offered: Locator = (search) => search.latest("offersEntries") ?? search.latest("buildsAppend");
@@ -123,7 +138,7 @@ export const REPLICATION_LEADS: Record<string, Locator> = {
   "not-sent": offered,
   "not-offered": offered,
   "not-committed": notCommitted,
-  alone: (search) => search.back("start").here("changesLog") ?? search.latest("campaigns"),
+  alone,
   "commit-not-told": (search) => search.latest("tellsCommit") ?? search.latest("buildsAppend"),
   "not-applied": notApplied,
   "leader-waits": notCommitted,
