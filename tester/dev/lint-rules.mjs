@@ -10,9 +10,28 @@ function forbid(message, selectors) {
 
 const WAIT = "AwaitExpression > CallExpression[callee.property.name=/^until(Over)?$/]";
 
+/** The `printWidth` of `.oxfmtrc.json`. */
+const WIDTH = 120;
+/** Matches a line that can't be wrapped, because it has a directive or a URL. */
+const UNBREAKABLE = /oxlint-disable|@ts-expect-error|https?:\/\//;
+
+/** Reports each line of a comment that is too wide. The formatter wraps only some of them. */
+function checkCommentWidth(context) {
+  const { sourceCode } = context;
+  for (const { loc } of sourceCode.getAllComments()) {
+    for (let line = loc.start.line; line <= loc.end.line; line++) {
+      const text = sourceCode.lines[line - 1];
+      if (text.length <= WIDTH || UNBREAKABLE.test(text)) continue;
+      const excess = { start: { line, column: WIDTH }, end: { line, column: text.length } };
+      context.report({ loc: excess, message: `Wrap this comment at ${WIDTH} columns.` });
+    }
+  }
+}
+
 export default {
   meta: { name: "raftlab" },
   rules: {
+    "comment-width": { createOnce: (context) => ({ Program: () => checkCommentWidth(context) }) },
     // Spreading a literal into another literal only keeps the formatter from breaking a line.
     "no-literal-spread": forbid("Inline these members, and let the formatter break the line.", [
       "SpreadElement > ObjectExpression",

@@ -15,29 +15,37 @@ const VIOLATIONS = {
   files: ["eslint(no-restricted-imports)", 'export { c } from "../platform/files";'],
   size: ["eslint(complexity)", `f(() => ${"a && ".repeat(15)}a);`],
   promise: ["typescript(no-floating-promises)", "Promise.resolve();"],
+  width: ["raftlab(comment-width)", "// ".padEnd(121, "a"), `/** ${"a ".repeat(60)}*/`],
 };
 type ViolationKind = keyof typeof VIOLATIONS;
 
-const ALLOWED = ["declare function f(...all: unknown[]): void;", "f(...a, await a.until(f), Math.PI);"];
+const ALLOWED = [
+  "declare function f(...all: unknown[]): void;",
+  "f(...a, await a.until(f), Math.PI);",
+  "// ".padEnd(120, "a"),
+  "// https://".padEnd(121, "a"),
+  `f("// ${"a ".repeat(60)}");`,
+];
 const LINES = [...ALLOWED, ...new Set(Object.values(VIOLATIONS).flatMap(([, ...lines]) => lines))];
 
 const EVERYWHERE: ViolationKind[] = ["spread", "name"];
-const PRODUCT: ViolationKind[] = [...EVERYWHERE, "chance", "size", "promise"];
+const KIT: ViolationKind[] = [...EVERYWHERE, "width"];
+const PRODUCT: ViolationKind[] = [...KIT, "chance", "size", "promise"];
 const EXPECTED: Record<string, ViolationKind[]> = {
   "labs/2a/a.ts": [...PRODUCT, "wait", "node"],
-  "labs/2a/a.test.ts": [...EVERYWHERE, "chance"],
+  "labs/2a/a.test.ts": [...KIT, "chance"],
   "starter/a.ts": EVERYWHERE,
-  "solutions-private/tools/bank/a.ts": [...EVERYWHERE, "size"],
+  "solutions-private/tools/bank/a.ts": [...KIT, "size"],
   "solutions-private/programs/hostile/a.ts": EVERYWHERE,
   "solutions-private/programs/hostile/a/a.ts": [],
   "tester/cli/a.ts": [...PRODUCT, "output"],
-  "tester/cli/a.test.ts": [...EVERYWHERE, "chance"],
+  "tester/cli/a.test.ts": [...KIT, "chance"],
   "tester/cli/say.ts": PRODUCT,
   "tester/course/a.ts": [...PRODUCT, "wait"],
-  "tester/engine/realm/a.ts": [...EVERYWHERE, "size", "promise"],
+  "tester/engine/realm/a.ts": [...KIT, "size", "promise"],
   "tester/explain/a.ts": [...PRODUCT, "output", "node"],
   "tester/explain/raft/a.ts": [...PRODUCT, "node"],
-  "tester/grade/page/a.ts": [...EVERYWHERE, "chance", "size", "output"],
+  "tester/grade/page/a.ts": [...KIT, "chance", "size", "output"],
   "tester/report/a.ts": [...PRODUCT, "output", "files"],
 };
 
