@@ -1,8 +1,9 @@
 /**
  * The fixed interface. A submission imports these names `from "raftlab"`.
  *
- * It mirrors the interface from the lecture: `rf.Start(command) → (index, term, isLeader)`, an `ApplyMsg` for each committed
- * entry, RPCs between peers, a persister, `GetState` and `Kill`. docs/students/interface.md explains every line.
+ * It mirrors the interface from the lecture: `rf.Start(command) → (index, term, isLeader)`, an `ApplyMsg` for each
+ * committed entry, RPCs between peers, a persister, `GetState` and `Kill`. docs/students/interface.md explains every
+ * line.
  */
 
 /** A value that can be sent to another server, to the disk or to the service. It is always copied, never shared. */
@@ -23,8 +24,8 @@ interface JsonObject {
 }
 
 /**
- * The classes whose methods peers can call. If you declare yours, as the starter does, `call` knows the argument and reply
- * types of each method:
+ * The classes whose methods peers can call. If you declare yours, as the starter does, `call` knows the argument and
+ * reply types of each method:
  *
  *     declare module "raftlab" {
  *       interface Callable {
@@ -66,16 +67,21 @@ interface Inferred {
   readonly isInferred: true;
 }
 
-/** A handle for calling one server of the cluster, from another server or from a clerk. `peers[me]` is the server itself. */
+/**
+ * A handle for calling one server of the cluster, from another server or from a clerk. `peers[me]` is the server
+ * itself.
+ */
 export interface Peer {
   /**
-   * Calls a public method of the peer. `"Raft.x"` calls `x` on its Raft, and `"KVServer.x"` calls `x` on its key/value server.
+   * Calls a public method of the peer. `"Raft.x"` calls `x` on its Raft, and `"KVServer.x"` calls `x` on its key/value
+   * server.
    *
-   * `args` is sent as JSON, so the peer gets a copy. A value that JSON can't represent throws a TypeError that names it. If the
-   * class is declared in {@link Callable}, the reply has the method's return type. You can also give the type yourself:
-   * `call<RequestVoteReply>("Raft.requestVote", args)`.
-   * @returns a copy of the method's reply, or `undefined` within 7,000 ms if no reply arrives: a message was lost, or the peer is
-   * down, cut off or slow. The promise never rejects.
+   * `args` is sent as JSON, so the peer gets a copy. A value that JSON can't represent throws a TypeError that names
+   * it. If the class is declared in {@link Callable}, the reply has the method's return type. You can also give the
+   * type yourself: `call<RequestVoteReply>("Raft.requestVote", args)`.
+   *
+   * @returns a copy of the method's reply, or `undefined` within 7,000 ms if no reply arrives: a message was lost, or
+   *   the peer is down, cut off or slow. The promise never rejects.
    */
   call<Reply = Inferred, Method extends MethodName = MethodName>(
     method: Method,
@@ -148,7 +154,10 @@ export function todo(lab: string, what: string): never {
 /** The global key of the simulator's optional hook, which gets each message and returns how long to delay it, in ms. */
 const ON_APPLY = Symbol.for("raftlab.onApply");
 
-/** The channel from Raft to the service (Lab 3): `for await (const msg of channel)`. It has one reader. Delivery may lag. */
+/**
+ * The channel from Raft to the service (Lab 3): `for await (const msg of channel)`. It has one reader. Delivery may
+ * lag.
+ */
 export class ApplyChannel implements ApplyCh, AsyncIterable<ApplyMsg> {
   private readonly queue: ApplyMsg[] = [];
   private wake: (() => void) | undefined;

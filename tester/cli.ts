@@ -84,7 +84,10 @@ Exit codes: 0 linearizable; 1 not linearizable, or bad usage; 2 unknown: the
 budget ran out, or the file is unreadable, empty or malformed; 3 an error in
 raftlab or the machine.`;
 
-/** The commands for instructors. They are in a separate bundle (cli/instructor/instructors.ts), which handouts don't include. */
+/**
+ * The commands for instructors. They are in a separate bundle (cli/instructor/instructors.ts), which handouts don't
+ * include.
+ */
 const INSTRUCTORS = [
   "mutants",
   "grade",
@@ -400,14 +403,18 @@ function addLiveCommand(raftlab: Command): void {
   live.allowExcessArguments();
 }
 
-/** Commander would report a mistyped subcommand as "too many arguments", because the parent has an action of its own. */
+/**
+ * Commander would report a mistyped subcommand as "too many arguments", because the parent has an action of its own.
+ */
 function rejectUnknownSubcommand(parent: Command, chosen: Command): void {
   const [word] = parent.args;
   if (chosen !== parent || word === undefined) return;
   throw new UsageError(`There is no command "live ${word}". See raftlab live --help.`);
 }
 
-/** Returns the options of a live command. If the default lab part hasn't been released yet, a released one replaces it. */
+/**
+ * Returns the options of a live command. If the default lab part hasn't been released yet, a released one replaces it.
+ */
 function withReleasedLab(command: Command): object {
   const options = command.optsWithGlobals<{ lab: string }>();
   if (command.getOptionValueSourceWithGlobals("lab") !== "default") return options;
@@ -569,8 +576,8 @@ export function program(): Command {
 const WRITERS = new Set(["grade", "grade-one", "merge", "worker", "bundle", "handout", "jplag-export", "mutants"]);
 
 /**
- * Replaces `--variables` with the options from the environment. With `--watch`, those options are always inserted, before the
- * typed ones, so that typed options override them.
+ * Replaces `--variables` with the options from the environment. With `--watch`, those options are always inserted,
+ * before the typed ones, so that typed options override them.
  */
 function withVariables(argv: readonly string[]): string[] {
   const isWatch = argv[2] === "test" && argv.includes("--watch");
@@ -593,7 +600,9 @@ export function main(): void {
     .finally(end);
 }
 
-/** Runs the command. In a course folder, it uses the kit that was built for that course. Help and `init` need no course. */
+/**
+ * Runs the command. In a course folder, it uses the kit that was built for that course. Help and `init` need no course.
+ */
 export function start(): void {
   const [first = "help", ...rest] = process.argv.slice(2);
   const isPlain =

@@ -6,7 +6,10 @@ interface Bound {
   because: string;
 }
 
-/** The time limits in milliseconds, and the message limit, for every correct program. The handouts state the same numbers. */
+/**
+ * The time limits in milliseconds, and the message limit, for every correct program. The handouts state the same
+ * numbers.
+ */
 export interface Bounds {
   /** The time to elect a leader if no messages are lost. */
   leaderWithinMs: Bound;
@@ -30,9 +33,9 @@ export type RaftRules =
   | "raft-tie-breaker";
 
 /**
- * Limits what the tests require: `all` means everything that the kit can check, and `go-labs` means only what MIT's labs require.
- * `auto` is like `all`, except that a submission that isn't in TypeScript gets the scope of that language's usual course. With
- * defaults before 0.6, that exception doesn't apply to grades and handouts.
+ * Limits what the tests require: `all` means everything that the kit can check, and `go-labs` means only what MIT's
+ * labs require. `auto` is like `all`, except that a submission that isn't in TypeScript gets the scope of that
+ * language's usual course. With defaults before 0.6, that exception doesn't apply to grades and handouts.
  */
 export type Scope = "auto" | "all" | "go-labs";
 
@@ -54,15 +57,15 @@ export interface Grading {
   /** The weight of each lab part in the total. A part that isn't listed is graded only if `--labs` names it. */
   labs: Readonly<Record<string, number>>;
   /**
-   * `all`: every seed must pass; `fraction`: a test earns points in proportion to the seeds that pass. It has no effect if
-   * `safetyCap` is `"scale"`.
+   * `all`: every seed must pass; `fraction`: a test earns points in proportion to the seeds that pass. It has no effect
+   * if `safetyCap` is `"scale"`.
    */
   credit: "all" | "fraction";
   /**
-   * What it costs if a run violates a safety law, or an audit or a walk fails. With `"scale"`, each costs a percentage of the lab
-   * part's points, and a test earns the share of its seeds that pass. A number is the lab part's maximum score, out of 100. With
-   * `"none"`, a test earns no points if one of its audits or walks fails. The default is `"scale"`. It is 80 with the defaults
-   * of 0.4 and 0.5, and `"none"` with those of 0.3.
+   * What it costs if a run violates a safety law, or an audit or a walk fails. With `"scale"`, each costs a percentage
+   * of the lab part's points, and a test earns the share of its seeds that pass. A number is the lab part's maximum
+   * score, out of 100. With `"none"`, a test earns no points if one of its audits or walks fails. The default is
+   * `"scale"`. It is 80 with the defaults of 0.4 and 0.5, and `"none"` with those of 0.3.
    */
   safetyCap?: number | "scale" | "none";
   pages: {
@@ -72,7 +75,10 @@ export interface Grading {
     showHiddenRuns: boolean;
   };
   late: {
-    /** The deadline of each lab part, such as 2026-10-01 23:59. If several parts are graded together, the latest one applies. */
+    /**
+     * The deadline of each lab part, such as 2026-10-01 23:59. If several parts are graded together, the latest one
+     * applies.
+     */
     due: Readonly<Record<string, string>>;
     /** The penalty for each late day, as a percentage of the points earned. */
     percentADay: number;

@@ -35,7 +35,9 @@ export async function askFirst(cluster: Cluster, candidate: NodeId, voter: NodeI
   cluster.resume(voter);
 }
 
-/** Holds all messages from each server that enters a new term. A pre-vote passes, since its sender stays in its term. */
+/**
+ * Holds all messages from each server that enters a new term. A pre-vote passes, since its sender stays in its term.
+ */
 export function holdCandidates(cluster: Cluster, among: readonly NodeId[]): Hold {
   const term = highestTerm(cluster);
   return cluster.hold({ from: among, where: ({ from }) => cluster.server(from).term > term });
@@ -46,7 +48,10 @@ export function askersIn({ caught }: Hold): NodeId[] {
   return [...new Set(caught.filter(({ part, isAnswer }) => part === "request" && !isAnswer).map(({ from }) => from))];
 }
 
-/** Pauses each of the next two candidates as soon as its requests are held, so that they share a term. Returns the paused servers. */
+/**
+ * Pauses each of the next two candidates as soon as its requests are held, so that they share a term. Returns the
+ * paused servers.
+ */
 export async function pauseTwoCandidates(cluster: Cluster, requests: Hold): Promise<NodeId[]> {
   const candidates: NodeId[] = [];
   const next = (): NodeId | undefined => askersIn(requests)[candidates.length];
@@ -74,6 +79,7 @@ async function holdNextCandidates(cluster: Cluster, leader: NodeId, early: NodeI
 
 /**
  * Disconnects the leader, and delivers the requests of two candidates together, until there is a new leader.
+ *
  * @param favorite returns which candidate's request a voter gets first, as 0 or 1. The voters are numbered from 0.
  * @param early a follower that loses the leader before the others do, so that it is the first candidate
  */
@@ -96,8 +102,8 @@ export async function askAtOnce(
 }
 
 /**
- * Brings all servers into a term without a leader, by losing the votes for the next candidate. Returns a hold that keeps this
- * candidate from asking again in that term. The caller must drop it.
+ * Brings all servers into a term without a leader, by losing the votes for the next candidate. Returns a hold that
+ * keeps this candidate from asking again in that term. The caller must drop it.
  */
 export async function failElection(cluster: Cluster, leader: NodeId): Promise<Hold> {
   const sent = cluster.capture({ part: "request" });

@@ -5,8 +5,8 @@ import { smallAtRest, SNAPSHOT_EVERY, twoSnapshots } from "./compaction";
 export type Absence = "disconnect" | "crash";
 
 /**
- * MIT's snapshot test. In each round, one server is down or disconnected while the others commit past a snapshot. In every third
- * round, that server is the leader. It must then catch up from the snapshot and the entries after it.
+ * MIT's snapshot test. In each round, one server is down or disconnected while the others commit past a snapshot. In
+ * every third round, that server is the leader. It must then catch up from the snapshot and the entries after it.
  */
 export async function catchingUp(stage: ScenarioContext, absence: Absence, rounds: number): Promise<void> {
   const { cluster, demands } = stage;

@@ -9,7 +9,10 @@ export async function anotherLeads({ cluster, demands }: ScenarioContext): Promi
   cluster.reconnect(leader);
 }
 
-/** Disconnects the leader. The next leader must have all committed entries, and append new ones after them (Raft §5.4.3). */
+/**
+ * Disconnects the leader. The next leader must have all committed entries, and append new ones after them (Raft
+ * §5.4.3).
+ */
 export async function anotherLeaderCommits({ cluster, demands }: ScenarioContext): Promise<void> {
   const command = cluster.command("set t");
   const index = await demands.agree("set t", { command });
@@ -23,8 +26,8 @@ export async function anotherLeaderCommits({ cluster, demands }: ScenarioContext
 
 /** Disconnects the leader. The next leader must accept a client's writes, and must have the earlier ones (Raft §8). */
 export async function anotherServes({ cluster, demands, clients }: ScenarioContext, clerk: Clerk): Promise<void> {
-  // Stop losing messages. A new leader may back up over a long log one entry at a time (Raft §5.3), and on a lossy network it
-  // would be deposed before it finished.
+  // Stop losing messages. A new leader may back up over a long log one entry at a time (Raft §5.3), and on a lossy
+  // network it would be deposed before it finished.
   if (cluster.isLossy) cluster.become(reliable);
   await clients.append(clerk, "k9", "(v1)");
   const leader = await demands.leader();

@@ -15,8 +15,8 @@ interface Committed {
 }
 
 /**
- * Clients submit commands to any server that accepts them, while servers randomly crash, restart, disconnect and reconnect. At
- * the end all servers restart, and each command that a client saw committed must still be at its index.
+ * Clients submit commands to any server that accepts them, while servers randomly crash, restart, disconnect and
+ * reconnect. At the end all servers restart, and each command that a client saw committed must still be at its index.
  */
 export async function churn(stage: ScenarioContext): Promise<void> {
   const { cluster, demands } = stage;

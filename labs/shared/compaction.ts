@@ -12,7 +12,10 @@ import {
 /** In Lab 2D, the tester gives each server a snapshot after this many entries, as MIT's tests do. */
 export const SNAPSHOT_EVERY = 10;
 
-/** A server that is this many entries behind needs a snapshot, even if its leader keeps some entries that the snapshot covers. */
+/**
+ * A server that is this many entries behind needs a snapshot, even if its leader keeps some entries that the snapshot
+ * covers.
+ */
 export const BEYOND_A_TAIL = 2 * SNAPSHOT_EVERY;
 
 /** The maximum delay before the tester gives a server a snapshot that is due. */
@@ -41,7 +44,10 @@ export async function fill({ demands }: ScenarioContext, index: number): Promise
   return last;
 }
 
-/** Commits `atLeast` commands or more, so that the log ends at a snapshot, and waits until that is taken. Returns its index. */
+/**
+ * Commits `atLeast` commands or more, so that the log ends at a snapshot, and waits until that is taken. Returns its
+ * index.
+ */
 export async function upToASnapshot(stage: ScenarioContext, atLeast = 1): Promise<number> {
   let last = await burst(stage, atLeast - 1);
   // A change of leader can add entries, so the first try may overshoot.
@@ -52,8 +58,8 @@ export async function upToASnapshot(stage: ScenarioContext, atLeast = 1): Promis
 }
 
 /**
- * Commits enough commands for two snapshots, and waits until they are taken. After two, even a program that keeps some old
- * entries for lagging servers must have compacted its log.
+ * Commits enough commands for two snapshots, and waits until they are taken. After two, even a program that keeps some
+ * old entries for lagging servers must have compacted its log.
  */
 export async function twoSnapshots(stage: ScenarioContext): Promise<void> {
   let last = await burst(stage, SNAPSHOT_EVERY);
@@ -63,8 +69,10 @@ export async function twoSnapshots(stage: ScenarioContext): Promise<void> {
 }
 
 /**
- * Disconnects a server, and commits `count` + 1 commands. Then fails all pending requests to that server. Otherwise a leader that
- * sends one request at a time would wait seconds for a timeout, and the test's next fault would miss the snapshot transfer.
+ * Disconnects a server, and commits `count` + 1 commands. Then fails all pending requests to that server. Otherwise a
+ * leader that sends one request at a time would wait seconds for a timeout, and the test's next fault would miss the
+ * snapshot transfer.
+ *
  * @returns the index of the last command
  */
 export async function misses(stage: ScenarioContext, absent: NodeId, count: number): Promise<number> {
@@ -77,7 +85,10 @@ export async function misses(stage: ScenarioContext, absent: NodeId, count: numb
   return last;
 }
 
-/** Makes a server miss more than one snapshot interval. The next snapshot is then far off, so it can't repair a faulty transfer. */
+/**
+ * Makes a server miss more than one snapshot interval. The next snapshot is then far off, so it can't repair a faulty
+ * transfer.
+ */
 export async function fallsBehind(stage: ScenarioContext, absent: NodeId): Promise<void> {
   const { cluster } = stage;
   await misses(
@@ -88,8 +99,8 @@ export async function fallsBehind(stage: ScenarioContext, absent: NodeId): Promi
 }
 
 /**
- * Waits until the cluster is idle, and checks that the logs are short. A server may keep the entries since its snapshot, plus one
- * interval of older entries for lagging servers.
+ * Waits until the cluster is idle, and checks that the logs are short. A server may keep the entries since its
+ * snapshot, plus one interval of older entries for lagging servers.
  */
 export async function smallAtRest({ cluster, demands }: ScenarioContext, commandBytes = COMMAND_BYTES): Promise<void> {
   await cluster.sleep(SETTLE_MS);
@@ -106,13 +117,16 @@ export function snapshots({ cluster }: ScenarioContext, from?: NodeId, to?: Node
   return { from, to, part: "request", where: ({ text }) => carries(cluster, text, "endsWith") };
 }
 
-/** Like `snapshots`, but also selects replies, from any server. In some protocols a lagging server fetches its snapshot. */
+/**
+ * Like `snapshots`, but also selects replies, from any server. In some protocols a lagging server fetches its snapshot.
+ */
 export function snapshotsTo({ cluster }: ScenarioContext, to: NodeId): Selector {
   return { to, where: ({ text }) => carries(cluster, text, "endsWith") };
 }
 
 /**
- * Selects requests that carry a snapshot or a piece of one. Any long request counts, since an encoded piece can't be recognized.
+ * Selects requests that carry a snapshot or a piece of one. Any long request counts, since an encoded piece can't be
+ * recognized.
  */
 export function pieces({ cluster }: ScenarioContext, from?: NodeId, to?: NodeId): Selector {
   const where: Selector["where"] = ({ text }) => text.length > PIECE_CHARS || carries(cluster, text, "includes");

@@ -17,8 +17,8 @@ import { latestOfEachLink } from "./messages";
 const STANDS_WITHIN_MS = 3_000;
 
 /**
- * Sets up three servers so that one of them could vote twice in a term (Raft §5.2). Two candidates in the same term are paused,
- * their vote requests are held, and the voter has just restarted. The duel itself checks nothing; the laws do.
+ * Sets up three servers so that one of them could vote twice in a term (Raft §5.2). Two candidates in the same term are
+ * paused, their vote requests are held, and the voter has just restarted. The duel itself checks nothing; the laws do.
  */
 export class Duel {
   /** The candidate that is meant to win. `second` must lose. */
@@ -31,7 +31,10 @@ export class Duel {
   private readonly stoodAtUs = new Map<NodeId, number>();
   /** The candidates that have asked for votes, in the order in which they asked. */
   private readonly standing: NodeId[] = [];
-  /** Some programs send their replies as requests. From this time on, such replies from the candidates are no longer held. */
+  /**
+   * Some programs send their replies as requests. From this time on, such replies from the candidates are no longer
+   * held.
+   */
   private answersFromUs = Infinity;
 
   private constructor(
@@ -51,8 +54,8 @@ export class Duel {
   }
 
   /**
-   * Returns the time at which a candidate raised its term, or Infinity if it hasn't. The time is recorded on the first call after
-   * that, and is exact because {@link oneStands} calls this after every event.
+   * Returns the time at which a candidate raised its term, or Infinity if it hasn't. The time is recorded on the first
+   * call after that, and is exact because {@link oneStands} calls this after every event.
    */
   private standsSinceUs(id: NodeId): number {
     const { cluster, stoodAtUs } = this;
@@ -83,9 +86,10 @@ export class Duel {
   }
 
   /**
-   * Starts a duel. The voter crashes, and the other two become candidates whose requests are held. Each is paused once it has
-   * raised its term. With pre-votes (Ongaro's thesis §9.6), the first candidate gets its pre-vote from the second. The second
-   * gets its pre-vote from the voter, which restarts just for that.
+   * Starts a duel. The voter crashes, and the other two become candidates whose requests are held. Each is paused once
+   * it has raised its term. With pre-votes (Ongaro's thesis §9.6), the first candidate gets its pre-vote from the
+   * second. The second gets its pre-vote from the voter, which restarts just for that.
+   *
    * @param loser the second candidate; a random one by default
    */
   static async begin(cluster: Cluster, voter: NodeId, loser?: NodeId): Promise<Duel> {
@@ -110,9 +114,9 @@ export class Duel {
   }
 
   /**
-   * Waits until the server is willing to vote. A program with pre-votes may reject all vote requests for one timeout after it
-   * starts or hears from a leader (Ongaro's thesis §4.2.3). The wait can't spoil the duel, because a server that uses pre-votes
-   * doesn't raise its term while it gets no replies.
+   * Waits until the server is willing to vote. A program with pre-votes may reject all vote requests for one timeout
+   * after it starts or hears from a leader (Ongaro's thesis §4.2.3). The wait can't spoil the duel, because a server
+   * that uses pre-votes doesn't raise its term while it gets no replies.
    */
   private async untilReadyToVote(id: NodeId): Promise<void> {
     const { cluster } = this;
@@ -124,9 +128,11 @@ export class Duel {
   }
 
   /**
-   * Starts a duel whose voter is the leader and doesn't crash. The voter learns of the new term from a candidate's reply.
-   * @param then what the voter does once it has saved that term. A restart suits a program whose deposed leader would start an
-   * election at once.
+   * Starts a duel whose voter is the leader and doesn't crash. The voter learns of the new term from a candidate's
+   * reply.
+   *
+   * @param then what the voter does once it has saved that term. A restart suits a program whose deposed leader would
+   *   start an election at once.
    */
   static async beginWithLeader(cluster: Cluster, voter: NodeId, then: "stays up" | "restarts"): Promise<Duel> {
     const unheard = cluster.hold({ from: voter, part: "request" });
@@ -159,8 +165,8 @@ export class Duel {
   }
 
   /**
-   * Makes both candidates raise their terms without the voter's help. Each is paused when its election timer expires. If they ask
-   * for pre-votes, their requests then cross, so each grants the other's before it raises its own term.
+   * Makes both candidates raise their terms without the voter's help. Each is paused when its election timer expires.
+   * If they ask for pre-votes, their requests then cross, so each grants the other's before it raises its own term.
    */
   private async bothStand(): Promise<void> {
     const { cluster, first, second } = this;
@@ -208,7 +214,10 @@ export class Duel {
     await cluster.sleep(ARRIVAL_MS);
   }
 
-  /** Like `ask`, but a duplicate arrives with the request. The voter may reply to the duplicate before it has saved its vote. */
+  /**
+   * Like `ask`, but a duplicate arrives with the request. The voter may reply to the duplicate before it has saved its
+   * vote.
+   */
   async askTwice(candidate: NodeId, to: NodeId): Promise<void> {
     const requests = this.holds.get(candidate)?.caught.filter((message) => message.to === to) ?? [];
     await Promise.all([
@@ -225,7 +234,10 @@ export class Duel {
     return cluster.reach("the first candidate wins the election", () => cluster.server(first).isLeader, SAVED_MS);
   }
 
-  /** Lets the second candidate request the vote of a server that has already voted for the first. The second must not win. */
+  /**
+   * Lets the second candidate request the vote of a server that has already voted for the first. The second must not
+   * win.
+   */
   async tryAgain(server: NodeId): Promise<void> {
     await this.untilReadyToVote(server);
     await this.ask(this.second, server);

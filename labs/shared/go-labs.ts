@@ -1,12 +1,14 @@
-/** Settings of the "go-labs" scope that several lab parts share. They follow MIT's handouts and tests from 2020 to 2026. */
+/**
+ * Settings of the "go-labs" scope that several lab parts share. They follow MIT's handouts and tests from 2020 to 2026.
+ */
 import type { ScenarioDefinition } from "raftlab/kit";
 
 /** MIT's tests use only these cluster sizes. */
 export const GO_LABS_SERVERS = [3, 5, 7];
 
 /**
- * The shared settings for a lab part with a service. Random walks count as going beyond MIT's course, because they duplicate
- * clients' requests, which MIT's network never does.
+ * The shared settings for a lab part with a service. Random walks count as going beyond MIT's course, because they
+ * duplicate clients' requests, which MIT's network never does.
  */
 export const GO_LABS_SERVICE = { servers: GO_LABS_SERVERS, walksGoBeyond: true };
 
@@ -22,8 +24,9 @@ export const BEYOND = {
 };
 
 /**
- * Returns a variant of a test in which the network never duplicates a clerk's request. A new request then proves that the clerk
- * is done with the previous one, as MIT's handout says, so a server only has to remember each clerk's latest request.
+ * Returns a variant of a test in which the network never duplicates a clerk's request. A new request then proves that
+ * the clerk is done with the previous one, as MIT's handout says, so a server only has to remember each clerk's latest
+ * request.
  */
 export function askedOnce(story: ScenarioDefinition): ScenarioDefinition {
   return { ...story, asksOnce: true, title: `${story.title} (no duplicates)` };

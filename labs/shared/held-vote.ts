@@ -25,8 +25,8 @@ export async function nextCandidate(cluster: Cluster, leader: NodeId): Promise<N
 }
 
 /**
- * In a cluster of three, disconnects the leader until another server asks for votes. Then reconnects the leader to the voter, and
- * holds the candidate's requests. Pre-votes aren't held. This step checks nothing itself.
+ * In a cluster of three, disconnects the leader until another server asks for votes. Then reconnects the leader to the
+ * voter, and holds the candidate's requests. Pre-votes aren't held. This step checks nothing itself.
  */
 export async function holdVote(cluster: Cluster, leader: NodeId): Promise<HeldVote> {
   const candidate = await nextCandidate(cluster, leader);

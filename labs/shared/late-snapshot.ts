@@ -22,16 +22,20 @@ const COMMIT_WITHIN_MS = 1_500;
 /** Time for a leader that batches commands to send them. */
 const SENT_WITHIN_MS = 12;
 
-/** Whether the receiver of a late snapshot has merely stored the covered entries, or also knows that they are committed. */
+/**
+ * Whether the receiver of a late snapshot has merely stored the covered entries, or also knows that they are committed.
+ */
 export type Knowledge = "stored" | "committed";
 
 /**
- * Delivers a snapshot to a server that has already acknowledged later entries, and is part of the bare majority that stores them.
- * Then disconnects the sender. The next leader must have those entries.
+ * Delivers a snapshot to a server that has already acknowledged later entries, and is part of the bare majority that
+ * stores them. Then disconnects the sender. The next leader must have those entries.
+ *
  * @param covered "committed" if the receiver has also just learned that the snapshot's entries are committed
  */
 export async function lateSnapshot(stage: ScenarioContext, covered: Knowledge): Promise<void> {
-  // Try with one snapshot and with two, because a program that keeps some covered entries sends a snapshot only after the second.
+  // Try with one snapshot and with two, because a program that keeps some covered entries sends a snapshot only after
+  // the second.
   for (const snapshots of [1, 2]) await sendLate(stage, covered, snapshots);
   const wanted = covered === "stored" ? snapshotOfStoredEntries : snapshotOfAppliedEntries;
   for (const extra of [SNAPSHOT_EVERY / 2, BEYOND_A_TAIL])
@@ -48,8 +52,8 @@ async function sendLate(stage: ScenarioContext, covered: Knowledge, count: numbe
   const leader = await demands.leader();
   const [late, other] = cluster.dice.shuffle(cluster.except(leader));
 
-  // Submit commands up to the index of a snapshot, and two beyond it. Hold all of them on their way to `late`, and the last two
-  // on their way to `other`.
+  // Submit commands up to the index of a snapshot, and two beyond it. Hold all of them on their way to `late`, and the
+  // last two on their way to `other`.
   const commands = Array.from({ length: within + 2 }, () => cluster.command("set t"));
   const toLate = { from: leader, to: late, part: "request" } as const;
   const entries = cluster.hold({ ...toLate, where: carriesOneOf(commands) });
@@ -91,8 +95,9 @@ async function sendLate(stage: ScenarioContext, covered: Knowledge, count: numbe
 }
 
 /**
- * The way for a leader that sends no snapshot while its entries await a reply. The calls with the entries fail, so the leader
- * sends its snapshot. Copies of those calls then arrive just before it.
+ * The way for a leader that sends no snapshot while its entries await a reply. The calls with the entries fail, so the
+ * leader sends its snapshot. Copies of those calls then arrive just before it.
+ *
  * @param extra the number of additional entries that the snapshot covers
  */
 async function lostEntriesArrive(stage: ScenarioContext, covered: Knowledge, extra: number): Promise<void> {
@@ -134,8 +139,9 @@ async function loseUntil(cluster: Cluster, calls: Selector, isOver: () => boolea
 }
 
 /**
- * Delivers a snapshot to a server that has already applied past it, although the server's own snapshot is older. The server needs
- * nothing from the new snapshot (Raft §7). It is paused during the setup, and gets the entries before it gets the snapshot.
+ * Delivers a snapshot to a server that has already applied past it, although the server's own snapshot is older. The
+ * server needs nothing from the new snapshot (Raft §7). It is paused during the setup, and gets the entries before it
+ * gets the snapshot.
  */
 export async function overtakenSnapshot(stage: ScenarioContext): Promise<void> {
   const isSent = (await overtake(stage, 0)) || (await overtake(stage, BEYOND_A_TAIL));
@@ -144,6 +150,7 @@ export async function overtakenSnapshot(stage: ScenarioContext): Promise<void> {
 
 /**
  * Returns whether the leader sent a snapshot.
+ *
  * @param extra the number of additional entries that the paused server misses
  */
 async function overtake(stage: ScenarioContext, extra: number): Promise<boolean> {
@@ -163,8 +170,8 @@ async function overtake(stage: ScenarioContext, extra: number): Promise<boolean>
   );
   await sleeper.refuseHeartbeats();
   await cluster.sleep(ANNOUNCED_WITHIN_MS);
-  // A leader may back up only one entry per rejection, which is too slow if the server missed many. In that case, compact the
-  // leader's whole log, so that it has to send the snapshot at once.
+  // A leader may back up only one entry per rejection, which is too slow if the server missed many. In that case,
+  // compact the leader's whole log, so that it has to send the snapshot at once.
   await cluster.snapshot(leader, extra > 0 ? end : cluster.dice.int(last + 1, end - 1));
   const isSent = await sleeper.untilSnapshot();
   await cluster.sleep(ANNOUNCED_WITHIN_MS);
@@ -174,8 +181,8 @@ async function overtake(stage: ScenarioContext, extra: number): Promise<boolean>
 }
 
 /**
- * Like {@link lateSnapshot} with "stored", but for programs that send entries only with heartbeats. The followers are paused
- * until all messages have been sent.
+ * Like {@link lateSnapshot} with "stored", but for programs that send entries only with heartbeats. The followers are
+ * paused until all messages have been sent.
  */
 export async function snapshotBehindEntries(stage: ScenarioContext): Promise<void> {
   const isSent = (await sendBehind(stage, 0)) || (await sendBehind(stage, BEYOND_A_TAIL));
@@ -184,6 +191,7 @@ export async function snapshotBehindEntries(stage: ScenarioContext): Promise<voi
 
 /**
  * Returns whether the leader sent a snapshot.
+ *
  * @param extra the number of additional entries that the snapshot covers
  */
 async function sendBehind(stage: ScenarioContext, extra: number): Promise<boolean> {
@@ -192,8 +200,8 @@ async function sendBehind(stage: ScenarioContext, extra: number): Promise<boolea
   const leader = await demands.leader();
   const [late, other] = cluster.dice.shuffle(cluster.except(leader));
   const commands = Array.from({ length: extra + 4 }, () => cluster.command("set t"));
-  // Submits commands, and waits for the leader to send them. The wait is short, because a leader that gets no replies may step
-  // down.
+  // Submits commands, and waits for the leader to send them. The wait is short, because a leader that gets no replies
+  // may step down.
   const start = async (some: readonly string[], to: NodeId): Promise<void> => {
     const sent = cluster.capture({ from: leader, to, where: carriesOneOf(some.slice(-1)) });
     for (const command of some) {
@@ -236,8 +244,9 @@ async function sendBehind(stage: ScenarioContext, extra: number): Promise<boolea
 }
 
 /**
- * Reconnects a server, which gets a snapshot. Its reply reaches the leader only after the leader has taken the next snapshot, and
- * must not be mistaken for a reply to the newer one.
+ * Reconnects a server, which gets a snapshot. Its reply reaches the leader only after the leader has taken the next
+ * snapshot, and must not be mistaken for a reply to the newer one.
+ *
  * @param waitMs how long to wait for the leader to send the next snapshot, which is then lost
  */
 export async function lateAnswer(stage: ScenarioContext, leader: NodeId, absent: NodeId, waitMs = 0): Promise<void> {

@@ -17,7 +17,10 @@ export function countLinks({ cluster }: ScenarioContext): readonly Link[] {
   );
 }
 
-/** Returns how many heartbeats are allowed in `seconds`. This includes one extra, because counting may start just before one. */
+/**
+ * Returns how many heartbeats are allowed in `seconds`. This includes one extra, because counting may start just before
+ * one.
+ */
 export function heartbeatsIn(seconds: number): number {
   return Math.ceil(QUIET_MESSAGES_A_SECOND * seconds) + 1;
 }

@@ -3,8 +3,8 @@ import type { ScenarioContext } from "raftlab/kit";
 import { anotherServes } from "./change-of-leader";
 
 /**
- * The limit on the average latency. An operation should wait for a round trip to a majority, not for a heartbeat. The limit is a
- * third of the shortest heartbeat interval that MIT's tests allow.
+ * The limit on the average latency. An operation should wait for a round trip to a majority, not for a heartbeat. The
+ * limit is a third of the shortest heartbeat interval that MIT's tests allow.
  */
 const EACH_MS = 33.3;
 

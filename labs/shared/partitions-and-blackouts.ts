@@ -2,10 +2,16 @@
 import { blackouts, LEADER_WITHIN_MS, repartition, type Cluster, type ScenarioContext } from "raftlab/kit";
 import { workload } from "./workload";
 
-/** The faults begin after this many entries. Partitions may stop all progress, and the servers must have something to forget. */
+/**
+ * The faults begin after this many entries. Partitions may stop all progress, and the servers must have something to
+ * forget.
+ */
 const ENTRIES_BEFORE = 3;
 
-/** Partitions come and go, and meanwhile all servers crash at once, `times` times. The partitions also separate `clerks`. */
+/**
+ * Partitions come and go, and meanwhile all servers crash at once, `times` times. The partitions also separate
+ * `clerks`.
+ */
 async function partitionsAndBlackouts(cluster: Cluster, times: number, clerks: readonly number[] = []): Promise<void> {
   const hasApplied = (id: number): boolean => cluster.server(id).applied >= ENTRIES_BEFORE;
   await cluster.reach("the first operations are applied", () => cluster.servers.some(hasApplied), LEADER_WITHIN_MS);

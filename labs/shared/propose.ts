@@ -1,7 +1,10 @@
 import { ARRIVAL_MS, SETTLE_MS, type NodeId, type ScenarioContext } from "raftlab/kit";
 import { carriesOneOf } from "./messages";
 
-/** Gives a leader `count` commands, and waits until the last has traveled to `peers`, where it arrives, is held or is lost. */
+/**
+ * Gives a leader `count` commands, and waits until the last has traveled to `peers`, where it arrives, is held or is
+ * lost.
+ */
 export async function propose(
   { cluster, demands }: ScenarioContext,
   leader: NodeId,

@@ -1,6 +1,6 @@
 /**
- * Steps that direct a client's reads to a chosen server. If any server may answer reads, the client would otherwise rarely pick
- * the server under test.
+ * Steps that direct a client's reads to a chosen server. If any server may answer reads, the client would otherwise
+ * rarely pick the server under test.
  */
 import { SETTLE_MS, type Clerk, type Cluster, type NodeId, type ScenarioContext } from "raftlab/kit";
 

@@ -7,7 +7,10 @@ export const HEARTBEAT_WITHIN_MS = 1_200;
 /** The label of the command that replaces the first of a server's old, uncommitted entries. */
 const REPLACING = "set y";
 
-/** Crashes right after the next message that says something. A program that replies with requests also sends empty replies. */
+/**
+ * Crashes right after the next message that says something. A program that replies with requests also sends empty
+ * replies.
+ */
 export const afterItsReply: CrashPlan = (effects) => {
   const reply = effects.findIndex(
     (effect) => effect[0] === "send" || (effect[0] === "answer" && !/^(null|true|\{\})?$/.test(effect[2])),
@@ -31,8 +34,9 @@ export interface Entries {
 }
 
 /**
- * Submits commands. As soon as `leader` and `holder` have committed them, one of the two crashes and the other is disconnected.
- * The one that restarts must have the commands (Raft §5.3, Figure 2).
+ * Submits commands. As soon as `leader` and `holder` have committed them, one of the two crashes and the other is
+ * disconnected. The one that restarts must have the commands (Raft §5.3, Figure 2).
+ *
  * @param meanwhile runs after the commands are submitted, and before they are committed
  */
 export async function savedByTwo(
@@ -63,8 +67,9 @@ export async function savedByTwo(
 }
 
 /**
- * Makes `holder` a former leader whose log ends in `length` entries that no other server has. Leaves `holder` and `absent`
- * disconnected.
+ * Makes `holder` a former leader whose log ends in `length` entries that no other server has. Leaves `holder` and
+ * `absent` disconnected.
+ *
  * @param missed the number of entries that the other two commit meanwhile
  */
 export async function withAnOldTail({ cluster, demands }: ScenarioContext, length: number, missed = 1): Promise<Roles> {
@@ -80,6 +85,7 @@ export async function withAnOldTail({ cluster, demands }: ScenarioContext, lengt
 
 /**
  * Replaces a server's last entry with a committed one, and restarts that server. It must never apply the old entry.
+ *
  * @param justBefore a fault to inject at the server right before the new entry arrives
  */
 export async function replacedOnDisk(stage: ScenarioContext, justBefore: (holder: NodeId) => unknown): Promise<void> {

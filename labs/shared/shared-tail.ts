@@ -13,8 +13,8 @@ export interface SharedTail {
 const HEARTBEAT_MS = 250;
 
 /**
- * Gives the leader and one follower `count` entries that can't be committed, while the others elect a new leader. The follower
- * restarts a few times, but must still count as only one replica. This step checks nothing itself.
+ * Gives the leader and one follower `count` entries that can't be committed, while the others elect a new leader. The
+ * follower restarts a few times, but must still count as only one replica. This step checks nothing itself.
  */
 export async function shareTail({ cluster, demands }: ScenarioContext, count: number): Promise<SharedTail> {
   const former = await demands.leader();

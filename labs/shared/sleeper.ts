@@ -1,11 +1,14 @@
-/** Makes a leader of any design send a snapshot to a server that is about to receive the same entries the ordinary way. */
+/**
+ * Makes a leader of any design send a snapshot to a server that is about to receive the same entries the ordinary way.
+ */
 import { ARRIVAL_MS, type Cluster, type Hold, type NodeId, type ScenarioContext, type Selector } from "raftlab/kit";
 import { pieces } from "./compaction";
 import { carriesOneOf, ANNOUNCED_WITHIN_MS } from "./messages";
 
 /**
- * A paused server that receives some entries, while its leader is led to believe that the server lacks them. A leader that
- * advances `nextIndex` only on replies already believes so. A leader that advances it when sending must get a rejection first.
+ * A paused server that receives some entries, while its leader is led to believe that the server lacks them. A leader
+ * that advances `nextIndex` only on replies already believes so. A leader that advances it when sending must get a
+ * rejection first.
  */
 export class Sleeper {
   private readonly cluster: Cluster;
@@ -32,8 +35,8 @@ export class Sleeper {
   }
 
   /**
-   * If the next heartbeat overtakes the held entries, briefly resumes the server so that it rejects that heartbeat. Then delivers
-   * the entries.
+   * If the next heartbeat overtakes the held entries, briefly resumes the server so that it rejects that heartbeat.
+   * Then delivers the entries.
    */
   async refuseHeartbeats(): Promise<void> {
     const { cluster, id } = this;
@@ -50,8 +53,8 @@ export class Sleeper {
   }
 
   /**
-   * Delivers the rejections to the leader, and then the leader's snapshot (or its first piece) to the server. Returns whether the
-   * leader sent a snapshot.
+   * Delivers the rejections to the leader, and then the leader's snapshot (or its first piece) to the server. Returns
+   * whether the leader sent a snapshot.
    */
   async untilSnapshot(): Promise<boolean> {
     const { cluster } = this;

@@ -5,8 +5,8 @@ import { SETTLE_MS, type Clerk, type NodeId, type ScenarioContext } from "raftla
 export const MAX_RAFT_STATE = 1_000;
 
 /**
- * Raft's state may grow to this multiple of `maxRaftState`. MIT's tests allow the same slack, for entries that arrive during a
- * snapshot.
+ * Raft's state may grow to this multiple of `maxRaftState`. MIT's tests allow the same slack, for entries that arrive
+ * during a snapshot.
  */
 const SLACK = 8;
 

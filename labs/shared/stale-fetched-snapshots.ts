@@ -11,9 +11,10 @@ const overtaken = goal("a held snapshot reaches a server that has installed anot
 );
 
 /**
- * The stale snapshot test for protocols in which a lagging server may fetch its snapshot, which then arrives in a reply. The
- * first snapshot is held, and the server gets another one. The first arrives after the server has applied a few more entries,
- * taken more snapshots, or switched to another leader. The service must not roll back, and no entry may be lost.
+ * The stale snapshot test for protocols in which a lagging server may fetch its snapshot, which then arrives in a
+ * reply. The first snapshot is held, and the server gets another one. The first arrives after the server has applied a
+ * few more entries, taken more snapshots, or switched to another leader. The service must not roll back, and no entry
+ * may be lost.
  */
 export default scenario(
   "a stale snapshot arrives late, several times",
@@ -36,8 +37,8 @@ export default scenario(
       cluster.disconnect(absent);
       await twoSnapshots(stage);
       const stale = await holdFirstSnapshot(stage, absent);
-      // The server may never catch up here, because some programs wait for the held reply instead of asking for a second
-      // snapshot.
+      // The server may never catch up here, because some programs wait for the held reply instead of asking for a
+      // second snapshot.
       const { applied } = cluster.server(await demands.leader());
       const hasCaughtUp = (): boolean => cluster.server(absent).applied >= applied;
       if (await cluster.reach("another snapshot overtakes the held one", hasCaughtUp, SETTLE_MS)) await goOn(stage);

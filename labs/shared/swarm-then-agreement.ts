@@ -5,8 +5,8 @@ import { anotherLeaderCommits } from "./change-of-leader";
 const STEPS = 30;
 
 /**
- * Injects random faults while commands are submitted. Then a majority is healed and must reach agreement, and after that the
- * whole cluster must agree. Finally, a new leader must take over.
+ * Injects random faults while commands are submitted. Then a majority is healed and must reach agreement, and after
+ * that the whole cluster must agree. Finally, a new leader must take over.
  */
 export async function swarmThenAgreement(stage: ScenarioContext, faults: { crashes: boolean }): Promise<void> {
   const { cluster, demands } = stage;

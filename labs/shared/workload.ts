@@ -10,7 +10,10 @@ export interface Workload {
   keys: "own" | number;
   /** The longest pause before an operation. The default is 10 ms. */
   thinkMs?: number;
-  /** The fractions of gets and puts, in parts per million: 450,000 and 50,000 by default. The other operations are appends. */
+  /**
+   * The fractions of gets and puts, in parts per million: 450,000 and 50,000 by default. The other operations are
+   * appends.
+   */
   getPpm?: number;
   putPpm?: number;
 }
@@ -20,8 +23,8 @@ const GET_PPM = 450_000;
 const PUT_PPM = 50_000;
 
 /**
- * Runs a workload while `meanwhile` injects faults. `meanwhile` must leave all servers healthy, because all remaining operations
- * must then complete. At the end, a new leader takes over, and all keys are read again.
+ * Runs a workload while `meanwhile` injects faults. `meanwhile` must leave all servers healthy, because all remaining
+ * operations must then complete. At the end, a new leader takes over, and all keys are read again.
  */
 export async function workload(
   stage: ScenarioContext,
@@ -60,7 +63,10 @@ interface Step {
   key: string;
 }
 
-/** One client's operations. They are chosen up front, so that one client's timing doesn't affect another's random choices. */
+/**
+ * One client's operations. They are chosen up front, so that one client's timing doesn't affect another's random
+ * choices.
+ */
 class ClientWork {
   readonly keys: readonly string[];
   private readonly steps: readonly Step[];

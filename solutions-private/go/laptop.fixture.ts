@@ -13,7 +13,8 @@ const ON_A_LAPTOP: GoChange[] = [
 ];
 
 /**
- * The copy has no go.mod and is next to a backup. The files from laptop/ panic if anything behaves differently than on a laptop.
+ * The copy has no go.mod and is next to a backup. The files from laptop/ panic if anything behaves differently than on
+ * a laptop.
  */
 export function writeLaptop(folder: string): string {
   const files = changedReference(ON_A_LAPTOP).filter(({ name }) => name.startsWith("raft/"));

@@ -1,4 +1,7 @@
-/** Runs like-gob/, which needs the real encoding/gob and so can't be a submission. Like every server, it runs as WebAssembly. */
+/**
+ * Runs like-gob/, which needs the real encoding/gob and so can't be a submission. Like every server, it runs as
+ * WebAssembly.
+ */
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";

@@ -1,4 +1,7 @@
-/** Correct variants of the Go reference that rely on the course's support code. Each combines several changes, to save builds. */
+/**
+ * Correct variants of the Go reference that rely on the course's support code. Each combines several changes, to save
+ * builds.
+ */
 import { readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { courseNamesIn } from "../../tester/submission/go/course-names";
@@ -19,7 +22,10 @@ export const standInFile = (name: string, source: string): GoChange => newFile(n
 const TYPE =
   /^(Persister|(GetState|Start)(Args|Reply)|Lab\w+|ClientEnd|Raft|ApplyMsg|T(gid|shid|num)|IService|\w*(Clnt|Clerk)|(Inc|Dec|Null)(Rep)?|ShardConfig)$/;
 
-/** Returns a file, in the first of these folders, that compiles only if the kit provides every name that it lists for them. */
+/**
+ * Returns a file, in the first of these folders, that compiles only if the kit provides every name that it lists for
+ * them.
+ */
 export function usesOfNames(...[own, ...others]: string[]): GoChange {
   // The 2025 edition has its own persister, with fewer methods.
   const isWanted = (name: string): boolean => own !== "raft1" || !name.includes("Persister");
@@ -165,7 +171,10 @@ export const OF_2025: GoChange[] = [
   usesOfNames("raft1", "tester1", "raftapi"),
 ];
 
-/** A leader starts its term with a no-op. The service never sees it, because commands are numbered separately from entries. */
+/**
+ * A leader starts its term with a no-op. The service never sees it, because commands are numbered separately from
+ * entries.
+ */
 export const HIDES_A_NO_OP: GoChange[] = [
   [RAFT, "\tCommand interface{}\n}", "Command interface{}\nNumber int\n}"],
   [

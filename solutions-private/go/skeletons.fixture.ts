@@ -19,7 +19,10 @@ const WITH_INDEX: GoChange[] = [
   [SNAPSHOT, "Save(state.Bytes(), rf.snapshot)", "SaveRaftState(state.Bytes())"],
 ];
 
-/** Both courses' testers accept these: a first term of −1, the placeholder at index 0 on applyCh, and whole logs in each message. */
+/**
+ * Both courses' testers accept these: a first term of −1, the placeholder at index 0 on applyCh, and whole logs in each
+ * message.
+ */
 export const LOOSE: GoChange[] = [
   [RAFT, "\trf.committed = sync", "rf.currentTerm = -1\nrf.committed = sync"],
   [RAFT, "\tgo rf.applier()\n", "go func() { applyCh <- ApplyMsg{Command: 0}; rf.applier() }()\n"],

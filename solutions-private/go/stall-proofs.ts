@@ -1,4 +1,7 @@
-/** The wrong program that proves each story with traps, as changes to the Go reference. Each is correct unless a goroutine is delayed. */
+/**
+ * The wrong program that proves each story with traps, as changes to the Go reference. Each is correct unless a
+ * goroutine is delayed.
+ */
 import type { GoChange } from "./wrong-forms";
 
 export interface StallProof {

@@ -1,6 +1,6 @@
 /**
- * Legal ways to encode Raft's messages and saved state, as changes to the Go reference. One build has them all: the variable STYLE
- * chooses one, and BUG adds a mistake.
+ * Legal ways to encode Raft's messages and saved state, as changes to the Go reference. One build has them all: the
+ * variable STYLE chooses one, and BUG adds a mistake.
  */
 import type { GoChange } from "./wrong-forms";
 

@@ -1,4 +1,7 @@
-/** Tests that the goals of Labs 1, 4 and 5 are false without their situations. The bank's designs show that they can be reached. */
+/**
+ * Tests that the goals of Labs 1, 4 and 5 are false without their situations. The bank's designs show that they can be
+ * reached.
+ */
 import { waitsForStore } from "../../labs/shared/goals/controllers";
 import { leaderIsReelected } from "../../labs/shared/goals/service-leaders";
 import { hasKnownSteps, waitsForGroup } from "../../labs/shared/goals/shard-moves";

@@ -1,4 +1,7 @@
-/** Tests the goals of Labs 2C and 2D. Each story reaches its goal, and misses it without any one of the steps marked with "!". */
+/**
+ * Tests the goals of Labs 2C and 2D. Each story reaches its goal, and misses it without any one of the steps marked
+ * with "!".
+ */
 import * as logs from "../../labs/shared/goals/compacted-logs";
 import * as crashes from "../../labs/shared/goals/crashes";
 import * as votes from "../../labs/shared/goals/second-vote";
@@ -10,7 +13,9 @@ import { IndexedRun } from "../../tester/laws/goals/run-view";
 
 const snapshotOf = (index: string): string => `entries 1 to ${index}: abcdef`;
 
-/** The events of each verb. A message is named by its sender and a digit, so that S1 sends messages 10, 11, and so on. */
+/**
+ * The events of each verb. A message is named by its sender and a digit, so that S1 sends messages 10, 11, and so on.
+ */
 const VERBS: Record<string, (...words: string[]) => object[]> = {
   enters: (term) => [{ kind: "state", term: +term, isLeader: false }],
   leads: (term) => [{ kind: "fire" }, { kind: "state", term: +term, isLeader: true }],

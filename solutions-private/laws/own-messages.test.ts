@@ -1,4 +1,7 @@
-/** Tests that checks that rely on our handout's messages skip a program with its own. The rest of each law still applies. */
+/**
+ * Tests that checks that rely on our handout's messages skip a program with its own. The rest of each law still
+ * applies.
+ */
 import { onlyGetAndPut } from "../../labs/shared/lock/laws";
 import { keyIn } from "../../labs/shared/sharded/config";
 import { oneConfigPerNumber, stepsComeInOrder } from "../../labs/shared/sharded/laws-of-controllers";

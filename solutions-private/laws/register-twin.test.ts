@@ -1,4 +1,6 @@
-/** Compares the version law, which needs no search, with the kit's linearizability search on a plain model of the store. */
+/**
+ * Compares the version law, which needs no search, with the kit's linearizability search on a plain model of the store.
+ */
 import fc from "fast-check";
 import { versionsAreLinearizable } from "../../labs/shared/versioned/laws";
 import type { Json } from "../../tester/api";

@@ -1,4 +1,6 @@
-/** Scripts the moves of shards. By default, C0 moves shard 0 from G1 to G2 for configuration 2, and every reply is OK. */
+/**
+ * Scripts the moves of shards. By default, C0 moves shard 0 from G1 to G2 for configuration 2, and every reply is OK.
+ */
 import { ALL_SHARDS, keyIn, type Config } from "../../labs/shared/sharded/config";
 import type { Json } from "../../tester/api";
 import { C0, C2, G1, G2, Script, STORE } from "./script.fixture";

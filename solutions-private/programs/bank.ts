@@ -78,7 +78,10 @@ function sourcesOver(protocol: string): Sources {
   return applyChanges({ [file]: own, "server.ts": renamed, "client.ts": client }, others[protocol].service);
 }
 
-/** Returns the text of each file of a program. @throws Error with the program's name if a change doesn't apply exactly once */
+/**
+ * Returns the text of each file of a program. @throws Error with the program's name if a change doesn't apply exactly
+ * once
+ */
 export function sourcesOf(changed: Changed): Sources {
   const { protocol, folder, isElective } = changed;
   if (isElective) return applyChanges(versionedSources(changed), changed);

@@ -20,6 +20,7 @@ export function writeProgram(folder: string, changed: Changed): void {
 
 /**
  * Compiles a bank program without a type check.
+ *
  * @throws Error with the program's name if a change doesn't apply or the text doesn't compile
  */
 export function buildProgram(changed: Changed, role: Role): Promise<Program> {

@@ -33,7 +33,9 @@ export interface Changed {
   name: string;
   /** The protocol that the program implements; Raft by default. */
   protocol?: string;
-  /** A folder under programs/, such as `variants/outbox`. Its files replace the reference's before the changes apply. */
+  /**
+   * A folder under programs/, such as `variants/outbox`. Its files replace the reference's before the changes apply.
+   */
   folder?: string;
   /** Marks a program for Labs 1, 4 and 5, whose changes apply to their reference (versioned/program.ts). */
   isElective?: true;
@@ -54,7 +56,9 @@ export interface Mutant extends Changed {
   source: string;
   /** Public reports of the same mistake in real systems: repository and number. */
   report?: string;
-  /** Why no test can distinguish it from a correct program through the interface. Absent if the mutant must be caught. */
+  /**
+   * Why no test can distinguish it from a correct program through the interface. Absent if the mutant must be caught.
+   */
   indistinguishable?: string | undefined;
 }
 

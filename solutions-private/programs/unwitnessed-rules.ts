@@ -1,6 +1,6 @@
 /**
- * Raft rules that the diagnosis never names, because no single event can prove a violation. The bank and the hunts use them to
- * classify bugs.
+ * Raft rules that the diagnosis never names, because no single event can prove a violation. The bank and the hunts use
+ * them to classify bugs.
  */
 import { rule, type Rule } from "../../tester/explain/diagnosis";
 import { RULES } from "../../tester/explain/raft/rule";

@@ -1,4 +1,6 @@
-/** Shared tests for the banks of protocols other than Raft: there are enough programs, all differ, and each compiles. */
+/**
+ * Shared tests for the banks of protocols other than Raft: there are enough programs, all differ, and each compiles.
+ */
 import { sourcesOf, type Bank } from "./bank";
 import { buildProgram } from "./build";
 

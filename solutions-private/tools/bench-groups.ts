@@ -13,11 +13,16 @@ import { say } from "./commands";
 const COUNTS = [3, 10, 30];
 const ROUNDS = 9;
 
-/** How long the servers run. It is the same for every number of groups, so that V8's warm-up affects all runs equally. */
+/**
+ * How long the servers run. It is the same for every number of groups, so that V8's warm-up affects all runs equally.
+ */
 const LIFE_MS = 6_000;
 const OPERATIONS_PER_GROUP = 2;
 
-/** Every group elects a leader and sends heartbeats, while a clerk writes. With no operations, the run only boots the servers. */
+/**
+ * Every group elects a leader and sends heartbeats, while a clerk writes. With no operations, the run only boots the
+ * servers.
+ */
 function storyOf(count: number, operations: number): Scenario {
   const groups = Array.from({ length: count }, (_, i) => ({ name: `G${i + 1}`, size: 3 }));
   const config = { num: 1, shards: new Array<string>(12).fill("G1"), groups: { G1: ["S1", "S2", "S3"] } };
@@ -71,7 +76,9 @@ async function costAfterBoots(program: LoadedProgram, count: number, seed: numbe
   return { events: more("events"), insideMs: more("insideMs"), outsideMs: more("outsideMs") };
 }
 
-/** Prints the median time per event for each number of groups. Their runs are interleaved. Run this on an idle machine. */
+/**
+ * Prints the median time per event for each number of groups. Their runs are interleaved. Run this on an idle machine.
+ */
 export async function benchGroups(): Promise<number> {
   const program = new LoadedProgram(await buildProgram(variants[0], "sharded"));
   const samples = COUNTS.map((): Cost[] => []);

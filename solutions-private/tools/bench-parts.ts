@@ -1,4 +1,6 @@
-/** Microbenchmarks for `npm run bench -- --json`: booting, scaling, random numbers, the checker and the timeline page. */
+/**
+ * Microbenchmarks for `npm run bench -- --json`: booting, scaling, random numbers, the checker and the timeline page.
+ */
 import { readFileSync } from "node:fs";
 import { Session } from "node:inspector/promises";
 import { join } from "node:path";
@@ -48,7 +50,10 @@ async function sample(program: LoadedProgram, story: Scenario, count: number): P
   return runs;
 }
 
-/** Runs each workload at increasing sizes. `growth` is the ratio of the cost per unit at consecutive sizes, so 1 means linear. */
+/**
+ * Runs each workload at increasing sizes. `growth` is the ratio of the cost per unit at consecutive sizes, so 1 means
+ * linear.
+ */
 async function linearityOf(program: LoadedProgram, bootMs: number, multiples: readonly number[]): Promise<object[]> {
   const figures: object[] = [];
   for (const { name, unit, least, story, unitsOf } of WORKS) {
@@ -68,7 +73,9 @@ async function linearityOf(program: LoadedProgram, bootMs: number, multiples: re
 /** Matches the functions that generate random numbers and their keys, in the host and in a realm. */
 const DRAWING = /^(drawBlock|keyOf|dice)\d*$/;
 
-/** Profiles a test's runs. Returns the ratio of their total time to the time that isn't spent generating random numbers. */
+/**
+ * Profiles a test's runs. Returns the ratio of their total time to the time that isn't spent generating random numbers.
+ */
 export async function drawingRatio(program: LoadedProgram, test: Scenario): Promise<number> {
   const session = new Session();
   session.connect();

@@ -1,4 +1,7 @@
-/** `npm run tools -- bench`: measures each test's CPU time per run. A slow test isn't an error, as the machine may be busy. */
+/**
+ * `npm run tools -- bench`: measures each test's CPU time per run. A slow test isn't an error, as the machine may be
+ * busy.
+ */
 import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";

@@ -1,4 +1,6 @@
-/** Helpers that run the kit's other commands in the kit's folder. Like the tools themselves, they return an exit code. */
+/**
+ * Helpers that run the kit's other commands in the kit's folder. Like the tools themselves, they return an exit code.
+ */
 import { spawnSync } from "node:child_process";
 import { kitRoot } from "../../tester/base/kit-root";
 import { builtPath, type OutputName } from "../../tester/base/outputs";
@@ -46,7 +48,10 @@ export function format(...files: readonly string[]): number {
   return run(process.execPath, ["node_modules/oxfmt/bin/oxfmt", ...files]);
 }
 
-/** Runs steps in order and returns the worst exit code. It continues after a failure, but not after an interrupt or an error. */
+/**
+ * Runs steps in order and returns the worst exit code. It continues after a failure, but not after an interrupt or an
+ * error.
+ */
 export function inTurn<Step>(steps: readonly Step[], take: (step: Step) => number): number {
   let worst: number = EXIT.pass;
   for (const step of steps) {

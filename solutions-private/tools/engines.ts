@@ -1,4 +1,7 @@
-/** `npm run tools -- engines`: checks that QuickJS and the Node versions from `npm run nodes` produce the same traces as this Node. */
+/**
+ * `npm run tools -- engines`: checks that QuickJS and the Node versions from `npm run nodes` produce the same traces as
+ * this Node.
+ */
 import { execFileSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
@@ -27,7 +30,9 @@ const MUTANTS = 60;
 const SEEDS = 20;
 const QUICKJS = "QuickJS";
 
-/** A run's token and hashes. `unworded` is a hash of the run's events that omits exception messages and stack traces. */
+/**
+ * A run's token and hashes. `unworded` is a hash of the run's events that omits exception messages and stack traces.
+ */
 type Hashed = Record<"token" | "traceHash" | "unworded", string>;
 
 type Compared = Record<"host" | "run", string> & { is: "same" | "worded" | "differing" };

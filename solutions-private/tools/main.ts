@@ -33,7 +33,9 @@ import { showStatus, trust, writePage, type TrustOptions } from "./trust/trust";
 import { measureWaiting } from "./waiting/main";
 import { runZoo } from "./zoo";
 
-/** The default time budget. It leaves room for the build and the last samples, so that the total stays under two hours. */
+/**
+ * The default time budget. It leaves room for the build and the last samples, so that the total stays under two hours.
+ */
 const TRUST_MINUTES = 100;
 
 const NOTES = `
@@ -154,7 +156,8 @@ function addMutate(tools: Command): void {
     .option("--rescore", "try no new mutants: only score the failing ones again")
     .addOption(new Option("--list <names...>", "print these lists").choices(Object.keys(LISTS)))
     .option("--write <out>", "only write a folder for each mutant")
-    // Imported lazily, because this tool loads the TypeScript compiler, which is slow to load and which no other tool needs.
+    // Imported lazily, because this tool loads the TypeScript compiler, which is slow to load and which no other tool
+    // needs.
     .action(
       exitWith(async (dir: string, options: MutateOptions) => (await import("./mutate/main.js")).mutate(dir, options)),
     );

@@ -1,4 +1,7 @@
-/** Records the playground's scenes from runs of the reference. Students see them, so messages keep only Figure 2's fields. */
+/**
+ * Records the playground's scenes from runs of the reference. Students see them, so messages keep only Figure 2's
+ * fields.
+ */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../tester/base/kit-root";
@@ -16,7 +19,9 @@ import { buildProgram } from "../programs/build";
 
 const SEED = 1;
 
-/** One step of a scene: its moves in token syntax, and its caption. scenes.test.ts checks that the captions are true. */
+/**
+ * One step of a scene: its moves in token syntax, and its caption. scenes.test.ts checks that the captions are true.
+ */
 type Beat = readonly [moves: string, caption: string];
 
 const SCRIPTS: Readonly<Record<string, readonly Beat[]>> = {

@@ -1,4 +1,7 @@
-/** Runs the hostile programs in every sandbox, under the current Node version and each one that `npm run nodes` has installed. */
+/**
+ * Runs the hostile programs in every sandbox, under the current Node version and each one that `npm run nodes` has
+ * installed.
+ */
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../tester/base/kit-root";

@@ -3,14 +3,17 @@ export class KitFault extends Error {
   override readonly name: string = "KitFault";
 }
 
-/** A problem with the machine, such as a full disk. The message is one sentence that says what to do. The exit code is 3. */
+/**
+ * A problem with the machine, such as a full disk. The message is one sentence that says what to do. The exit code is
+ * 3.
+ */
 export class MachineFault extends KitFault {
   override readonly name: string = "MachineFault";
 }
 
 /**
- * The course allows something that the kit doesn't support, so retrying won't help. The message is a full sentence, and suits
- * both a student and an instructor.
+ * The course allows something that the kit doesn't support, so retrying won't help. The message is a full sentence, and
+ * suits both a student and an instructor.
  */
 export class KitGap extends KitFault {}
 

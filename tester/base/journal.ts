@@ -1,4 +1,6 @@
-/** An append-only journal that lets long-running work resume. It has one line of JSON for each finished piece of work. */
+/**
+ * An append-only journal that lets long-running work resume. It has one line of JSON for each finished piece of work.
+ */
 import { appendFileSync, existsSync, readFileSync, statSync, truncateSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { withFile } from "./machine-error";
@@ -10,6 +12,7 @@ export interface JournalFormat<Entry> {
   keyOf(entry: Entry): string;
   /**
    * Returns the entry in a line, or undefined to skip the line. Throws for a bad line that must not be skipped.
+   *
    * @param value the parsed line, or undefined if it isn't JSON
    * @param place the file and line number, for error messages
    */
@@ -81,7 +84,10 @@ export class Journal<Entry> {
   }
 }
 
-/** Returns the complete lines. Also removes a partial last line from the file, so that the next entry isn't appended to it. */
+/**
+ * Returns the complete lines. Also removes a partial last line from the file, so that the next entry isn't appended to
+ * it.
+ */
 function wholeLines(file: string): string[] {
   const bytes = readFileSync(file);
   const end = bytes.lastIndexOf("\n") + 1;

@@ -25,7 +25,10 @@ export function kitRoot(): string {
   return found;
 }
 
-/** Returns the folder that the tester writes its output to: the course folder, the project that installed the kit, or the kit. */
+/**
+ * Returns the folder that the tester writes its output to: the course folder, the project that installed the kit, or
+ * the kit.
+ */
 export function projectRoot(): string {
   const above = dirname(kitRoot());
   const course = dirname(dirname(above));

@@ -19,7 +19,10 @@ export function systemCode(error: unknown): string | undefined {
   return isSystemError(error) ? error.code : undefined;
 }
 
-/** Runs `work`, and adds `path` to any system error that it throws. Node's error for a failed write doesn't name the file. */
+/**
+ * Runs `work`, and adds `path` to any system error that it throws. Node's error for a failed write doesn't name the
+ * file.
+ */
 export function withFile<T>(path: string, work: () => T): T {
   try {
     return work();
@@ -74,7 +77,9 @@ export function machineSentence(error: unknown): string | undefined {
   return path === undefined ? sentence[0].toUpperCase() + sentence.slice(1) : sentence;
 }
 
-/** Runs optional work, such as caching results, and ignores machine errors, so that a full disk can't change a verdict. */
+/**
+ * Runs optional work, such as caching results, and ignores machine errors, so that a full disk can't change a verdict.
+ */
 export function unlessRefused<Result>(work: () => Result): Result | undefined {
   try {
     return work();

@@ -2,8 +2,8 @@ import { mkdirSync, statSync } from "node:fs";
 import { dirname } from "node:path";
 
 /**
- * Creates a folder and its parents. `mkdirSync` with `recursive` would loop forever on a file system such as /proc, which reports
- * a missing parent although the parent exists.
+ * Creates a folder and its parents. `mkdirSync` with `recursive` would loop forever on a file system such as /proc,
+ * which reports a missing parent although the parent exists.
  */
 export function makeFolder(path: string): void {
   try {

@@ -9,7 +9,10 @@ export const SITE = `${BUILT}/site`;
 /** The folder of the website files that are the same for every course. */
 export const SITE_PARTS = `${BUILT}/site-parts`;
 
-/** The runtime of a build output: Node, a server's realm, a submission's script, or a browser. `bundling.ts` has their options. */
+/**
+ * The runtime of a build output: Node, a server's realm, a submission's script, or a browser. `bundling.ts` has their
+ * options.
+ */
 export type OutputRuntime = "node" | "realm" | "submission" | "page";
 
 /**
@@ -101,7 +104,10 @@ export type OutputName = keyof typeof TABLE;
 
 export const OUTPUTS: Readonly<Record<OutputName, BuildOutput>> = TABLE;
 
-/** The packages that stay in node_modules instead of being bundled, each with the distributions besides the kit that need it. */
+/**
+ * The packages that stay in node_modules instead of being bundled, each with the distributions besides the kit that
+ * need it.
+ */
 export const EXTERNALS: Readonly<Record<string, readonly Distribution[]>> = {
   "cli-progress": ["package", "gradescope"],
   esbuild: ["package", "gradescope"],

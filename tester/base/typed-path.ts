@@ -2,7 +2,10 @@ import { readTextFile } from "./platform/text-file";
 import { systemCode } from "./machine-error";
 import { UsageError } from "./usage-error";
 
-/** The error codes that indicate a bad path from the user. Any other code, such as that for a full disk, is a machine error. */
+/**
+ * The error codes that indicate a bad path from the user. Any other code, such as that for a full disk, is a machine
+ * error.
+ */
 const TYPED_WRONG: ReadonlySet<string> = new Set([
   "ENOENT",
   "ENOTDIR",

@@ -4,8 +4,8 @@ import { withFile } from "./machine-error";
 import { makeFolder } from "./make-folder";
 
 /**
- * Writes a file atomically, so that a kill or a full disk never leaves a partial file. An existing path that isn't a regular
- * file, such as a device or a pipe, is written to directly.
+ * Writes a file atomically, so that a kill or a full disk never leaves a partial file. An existing path that isn't a
+ * regular file, such as a device or a pipe, is written to directly.
  */
 export function writeWholeFile(file: string, text: string | Uint8Array): void {
   makeFolder(dirname(file));

@@ -29,6 +29,7 @@ export function sumsOf(contents: FolderContents): string {
 
 /**
  * Returns the checksums that an earlier run of the same command wrote.
+ *
  * @throws UsageError if the checksum file lists none of this command's files, which means that another program wrote it
  */
 function writtenBefore(folder: string, contents: FolderContents): Sums {
@@ -59,7 +60,9 @@ export interface KeptFile {
   beside?: string;
 }
 
-/** One update of a folder. It compares the current files with the previous run's checksums and with the new contents. */
+/**
+ * One update of a folder. It compares the current files with the previous run's checksums and with the new contents.
+ */
 class Update {
   private readonly before: Sums;
 
@@ -107,7 +110,9 @@ class Update {
     return { path, beside };
   }
 
-  /** Whether `place` is unused, or holds an unmodified version of `path`. A symlink or a folder there is never replaced. */
+  /**
+   * Whether `place` is unused, or holds an unmodified version of `path`. A symlink or a folder there is never replaced.
+   */
   private isReplaceable(place: string, path: string): boolean {
     const file = join(this.folder, place);
     const found = lstatSync(file, { throwIfNoEntry: false });
@@ -126,9 +131,11 @@ class Update {
 }
 
 /**
- * Writes `contents` and their {@link SUMS} into `folder`. With `force`, the folder doesn't have to be empty: files from an
- * earlier run are replaced, and all others are kept. A file that the user has changed is kept, and its new version is written
- * next to it. A file that `isGivenOnce` selects is kept even if it is unchanged here, as the user may have edited it in a clone.
+ * Writes `contents` and their {@link SUMS} into `folder`. With `force`, the folder doesn't have to be empty: files from
+ * an earlier run are replaced, and all others are kept. A file that the user has changed is kept, and its new version
+ * is written next to it. A file that `isGivenOnce` selects is kept even if it is unchanged here, as the user may have
+ * edited it in a clone.
+ *
  * @returns the changed files, and one SHA-256 hash for all of `contents`
  */
 export function updateFolder(
@@ -142,7 +149,9 @@ export function updateFolder(
 }
 
 /**
- * Like `updateFolder`, but writes all files or none. Use it for files that belong together, such as programs and answers.
+ * Like `updateFolder`, but writes all files or none. Use it for files that belong together, such as programs and
+ * answers.
+ *
  * @throws UsageError if the user has changed one of them
  */
 export function writeFolder(folder: string, contents: FolderContents, options: { force?: boolean }): void {

@@ -1,4 +1,7 @@
-/** The build script: `ts-node --transpile-only tester/build/build.ts WHAT...`. WHAT is a distribution or one output file. */
+/**
+ * The build script: `ts-node --transpile-only tester/build/build.ts WHAT...`. WHAT is a distribution or one output
+ * file.
+ */
 import { join } from "node:path";
 import { buildOutputs } from "./bundling";
 import { notesOnLabs } from "./course/lab-files";

@@ -45,6 +45,7 @@ function replace({ path, contents }: OutputFile): void {
 
 /**
  * Builds these outputs in memory, without writing them. esbuild prints any errors in the sources.
+ *
  * @param more extra esbuild options; any plugins in it run before the plugin that finds the labs
  * @param parts the lab parts to include
  * @throws Error if an output can't be built
@@ -67,7 +68,8 @@ export async function bundled(
     return (await build({ ...options, write: false })).outputFiles;
   });
   const hashes = names.includes("hashes.json") ? hashKit(kit, parts) : undefined;
-  // A broken source file makes both hashing and bundling fail. Throw the bundler's error, which has already been printed.
+  // A broken source file makes both hashing and bundling fail. Throw the bundler's error, which has already been
+  // printed.
   hashes?.catch(() => undefined);
   const files = (await Promise.all(built)).flat();
   if (hashes !== undefined) files.push(dataFile(kit, "hashes.json", jsonFile(await hashes)));
@@ -78,7 +80,9 @@ function dataFile(kit: string, name: OutputName, text: string): OutputFile {
   return { path: join(kit, builtPath(name)), contents: Buffer.from(text), text, hash: "" };
 }
 
-/** Returns a built file's path in a package or a bundle. The licenses go in the top folder, where users look for them. */
+/**
+ * Returns a built file's path in a package or a bundle. The licenses go in the top folder, where users look for them.
+ */
 export function shippedPath(name: string): string {
   return name === LICENSES ? name : `${BUILT}/${name}`;
 }

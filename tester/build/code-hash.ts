@@ -42,6 +42,7 @@ export class CodeHasher {
 
   /**
    * Hashes `roots` and all their direct and indirect imports. A package is represented by its version.
+   *
    * @param counts whether to include an imported file; the imports of an excluded file aren't followed
    */
   async hash(roots: readonly string[], counts: (file: string) => boolean): Promise<{ code: string; hints: string[] }> {

@@ -1,6 +1,7 @@
 /**
- * The one check for a stale build, which make, npm's scripts and `npx raftlab` share. `node fresh.cjs OUTPUT...` builds a checkout
- * if a source has changed, and the named outputs in any case. It is plain JavaScript, because it runs before the build.
+ * The one check for a stale build, which make, npm's scripts and `npx raftlab` share. `node fresh.cjs OUTPUT...` builds
+ * a checkout if a source has changed, and the named outputs in any case. It is plain JavaScript, because it runs before
+ * the build.
  */
 const { createHash } = require("node:crypto");
 const { existsSync, readdirSync, readFileSync, statSync, writeFileSync } = require("node:fs");
@@ -57,7 +58,9 @@ function isStale(kit) {
   return !existsSync(join(kit, STAMP)) || readFileSync(join(kit, STAMP), "utf8") !== sourceState(kit);
 }
 
-/** Runs Node in the kit's folder, and returns whether it succeeded. Standard output belongs to the command that follows. */
+/**
+ * Runs Node in the kit's folder, and returns whether it succeeded. Standard output belongs to the command that follows.
+ */
 function succeeds(...args) {
   const { spawnSync } = require("node:child_process");
   return spawnSync(process.execPath, args, { cwd: KIT, stdio: ["ignore", 2, 2] }).status === 0;
@@ -68,13 +71,17 @@ function hasPackages() {
   return require.resolve.paths("ts-node").some((folder) => existsSync(join(folder, "ts-node")));
 }
 
-/** Returns the step of install.cjs that a checkout needs. The first one replaces node_modules, so it is only for a new clone. */
+/**
+ * Returns the step of install.cjs that a checkout needs. The first one replaces node_modules, so it is only for a new
+ * clone.
+ */
 function installStep(kit) {
   return existsSync(join(kit, "node_modules")) ? "rest" : "first";
 }
 
 /**
  * Brings the build up to date. In a new clone, it first installs the packages that the labs need.
+ *
  * @param {string[]} more outputs to build in any case
  * @returns {boolean} false if that failed, in which case the reason has been printed
  */

@@ -1,6 +1,6 @@
 /**
- * Renders the students' pages as HTML. They keep their paths (`labs/2a/README.md` becomes `labs/2a/README.html`), so their
- * relative links and images still work.
+ * Renders the students' pages as HTML. They keep their paths (`labs/2a/README.md` becomes `labs/2a/README.html`), so
+ * their relative links and images still work.
  */
 import { join, posix } from "node:path";
 import hljs from "highlight.js/lib/common";
@@ -14,7 +14,8 @@ import { writeWholeFile } from "../base/whole-file";
 const SEARCH_DATA = "handbook-search.js";
 
 const markdown = new MarkdownIt({
-  // Enable HTML to keep the pages' HTML comments invisible. They include directions for the test that runs a page's commands.
+  // Enable HTML to keep the pages' HTML comments invisible. They include directions for the test that runs a page's
+  // commands.
   html: true,
   highlight: (code, language) =>
     hljs.getLanguage(language) === undefined ? "" : hljs.highlight(code, { language }).value,
@@ -32,6 +33,7 @@ export interface HandbookPage {
 
 /**
  * Renders the Markdown pages among these files. Lab pages come first.
+ *
  * @param readings all documentation files for students, keyed by path
  */
 export function handbookPages(readings: FolderContents): HandbookPage[] {

@@ -1,7 +1,7 @@
 /**
- * Installs a checkout's packages in two steps. `node install.cjs first` installs those that the labs and the demo need, and
- * `rest` installs all that are missing. This file is plain JavaScript because it runs before any package is installed. Every version and
- * checksum comes from package-lock.json.
+ * Installs a checkout's packages in two steps. `node install.cjs first` installs those that the labs and the demo need,
+ * and `rest` installs all that are missing. This file is plain JavaScript because it runs before any package is
+ * installed. Every version and checksum comes from package-lock.json.
  */
 const { spawnSync } = require("node:child_process");
 const { copyFileSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } = require("node:fs");
@@ -13,13 +13,16 @@ const KIT = join(__dirname, "..", "..");
 /** Marks an installation that has only had the first step. The Makefile checks for it too. */
 const FIRST_MARK = join(KIT, "node_modules", ".raftlab-first");
 
-/** Dependencies that the labs and the demo don't load. Optional and development packages are deferred too, except for TOOLS. */
+/**
+ * Dependencies that the labs and the demo don't load. Optional and development packages are deferred too, except for
+ * TOOLS.
+ */
 const LATER = /^(@types\/.*|node-xlsx)$/;
 const TOOLS = ["jest", "ts-jest", "ts-node", "@types/jest"];
 
 /**
- * Dependencies of jest and ts-jest that plain tests never load, about a third of all packages: Babel, the coverage tools, ts-jest's
- * configuration generator, and the schemas of jest's configuration.
+ * Dependencies of jest and ts-jest that plain tests never load, about a third of all packages: Babel, the coverage
+ * tools, ts-jest's configuration generator, and the schemas of jest's configuration.
  */
 const LEFT_OUT =
   /^(@babel\/(core|generator|types|plugin-.*)|babel-.*|istanbul-.*|v8-to-istanbul|handlebars|@sinclair\/typebox)$/;

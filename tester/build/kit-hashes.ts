@@ -53,7 +53,10 @@ const JUDGES = [
   "tester/kit.ts",
 ];
 
-/** The entry points of the code that writes a grading's messages and timelines. Handouts have no grader, so they lack some. */
+/**
+ * The entry points of the code that writes a grading's messages and timelines. Handouts have no grader, so they lack
+ * some.
+ */
 const EXPLAINERS = [
   "tester/grade/execute/failure.ts",
   "tester/grade/pages/timelines.ts",
@@ -90,7 +93,10 @@ class KitHasher {
     this.hasher = new CodeHasher(new Map(Object.entries(aliases).map(([name, path]) => [name, join(kit, path)])));
   }
 
-  /** Hashes the code that determines a verdict, the declarations for the type check, and the kit's non-TypeScript sources. */
+  /**
+   * Hashes the code that determines a verdict, the declarations for the type check, and the kit's non-TypeScript
+   * sources.
+   */
   async engine(): Promise<string> {
     const roots = JUDGES.map((path) => join(this.kit, path));
     const code = await this.hash(roots, isJudging);
@@ -117,7 +123,9 @@ class KitHasher {
     return this.hash(roots, () => false);
   }
 
-  /** Hashes the code that explains failures. Call it last, because it includes the hints from the engine and the labs. */
+  /**
+   * Hashes the code that explains failures. Call it last, because it includes the hints from the engine and the labs.
+   */
   async explanations(): Promise<string | undefined> {
     const roots = EXPLAINERS.map((path) => join(this.kit, path));
     if (!roots.every((file) => existsSync(file))) return undefined;
@@ -134,7 +142,10 @@ class KitHasher {
   }
 }
 
-/** Lists the seed counts of the public tests. The hidden tests' counts needn't be hashed, since a grading's plan records them. */
+/**
+ * Lists the seed counts of the public tests. The hidden tests' counts needn't be hashed, since a grading's plan records
+ * them.
+ */
 function seedsOf(kit: string, parts: readonly LabFiles[], tests: VerdictSettings["tests"] = {}): string[] {
   const hidden = findLabs(kit).flatMap(({ lab, hidden }) => hidden.map((name) => `${lab}/${name}`));
   const counts = Object.entries(tests).map(([test, set]) => [test, [set?.quick, set?.grade].join()] as const);

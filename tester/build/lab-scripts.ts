@@ -16,12 +16,18 @@ export function labParts(root: string): string[] {
   return findLabs(root).map(({ lab }) => lab);
 }
 
-/** Returns these parts plus the labs that they belong to: `2` for `2a`, and `vr` for `vr-1`. The Makefile uses the same rule. */
+/**
+ * Returns these parts plus the labs that they belong to: `2` for `2a`, and `vr` for `vr-1`. The Makefile uses the same
+ * rule.
+ */
 function withWholeLabs(parts: readonly string[]): string[] {
   return [...new Set([...parts, ...parts.map((part) => part.replace(/(\d)[a-z]$|-\d$/, "$1"))])].sort();
 }
 
-/** Returns the scripts that test these lab parts and the student's own tests. `raftlab` is the command that starts the tester. */
+/**
+ * Returns the scripts that test these lab parts and the student's own tests. `raftlab` is the command that starts the
+ * tester.
+ */
 export function labScripts(parts: readonly string[], raftlab: string): NpmScripts {
   const tests = [...withWholeLabs(parts), "mine"].map((name) => [
     `test-${name}`,

@@ -49,13 +49,19 @@ export class Licenses {
 
   constructor(private readonly kit: string) {}
 
-  /** Records the package that contains this file. Ignores the kit's own files, even if the kit is installed in a node_modules. */
+  /**
+   * Records the package that contains this file. Ignores the kit's own files, even if the kit is installed in a
+   * node_modules.
+   */
   add(file: string): void {
     const [, folder] = /^(.*[\\/]node_modules[\\/](?:@[^\\/]+[\\/])?[^\\/]+)[\\/]/.exec(file) ?? [];
     if (folder !== undefined && !resolve(this.kit).startsWith(folder)) this.folders.add(folder);
   }
 
-  /** Returns the license file's text. `earlier` is the license text of previously built files, whose sections are merged in. */
+  /**
+   * Returns the license file's text. `earlier` is the license text of previously built files, whose sections are merged
+   * in.
+   */
   text(earlier = HEAD): string {
     const own = [...this.folders].map((folder) => this.sectionOf(folder));
     return HEAD + [...new Set([...earlier.split(SECTION).slice(1), ...own])].sort().join("");
@@ -69,7 +75,10 @@ export class Licenses {
     return licenseSection(`${manifest.name} ${manifest.version}`, texts.join("\n\n") || this.declared(manifest));
   }
 
-  /** Returns the license text for a package without a license file. For MIT, it copies the terms from the kit's own license. */
+  /**
+   * Returns the license text for a package without a license file. For MIT, it copies the terms from the kit's own
+   * license.
+   */
   private declared({ license = "none", author }: LicensedPackage): string {
     const name = typeof author === "object" ? author.name : author;
     const facts = `The package has no license file. It declares this license: ${license}.${name ? ` Its author is ${name}.` : ""}`;

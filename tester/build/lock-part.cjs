@@ -1,4 +1,7 @@
-/** Reduces a lock file to some of its packages. It is plain JavaScript, because install.cjs runs before any installation. */
+/**
+ * Reduces a lock file to some of its packages. It is plain JavaScript, because install.cjs runs before any
+ * installation.
+ */
 
 function only(record, isKept) {
   return record && Object.fromEntries(Object.entries(record).filter(([name]) => isKept(name)));
@@ -12,7 +15,10 @@ function pathOf(name, from, packages) {
   return pathOf(name, from.slice(0, Math.max(0, from.lastIndexOf("/node_modules/"))), packages);
 }
 
-/** Returns a lock entry without the omitted dependencies, and without its `dev` flags, since it is now needed at run time. */
+/**
+ * Returns a lock entry without the omitted dependencies, and without its `dev` flags, since it is now needed at run
+ * time.
+ */
 function without(leftOut, { dev: _, devOptional: __, ...entry }) {
   for (const field of ["dependencies", "peerDependencies"])
     if (field in entry) entry[field] = only(entry[field], (name) => !leftOut.test(name));

@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 /**
- * The launcher behind make, npm's scripts and `npx raftlab`. In a checkout, it first brings the build up to date. Then it starts
- * the built command, with the code that V8 compiled last time.
+ * The launcher behind make, npm's scripts and `npx raftlab`. In a checkout, it first brings the build up to date. Then
+ * it starts the built command, with the code that V8 compiled last time.
  */
 const { existsSync } = require("node:fs");
 const { join } = require("node:path");

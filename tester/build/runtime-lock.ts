@@ -1,4 +1,7 @@
-/** Reads the kit's package.json and lock file, and derives smaller ones for a grader or tester that needs only some packages. */
+/**
+ * Reads the kit's package.json and lock file, and derives smaller ones for a grader or tester that needs only some
+ * packages.
+ */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { jsonFile } from "../base/text/json";
@@ -51,7 +54,10 @@ export function versionsOf(names: readonly string[], { packages }: LockFile): Pa
   return Object.fromEntries(names.map((name) => [name, versionOf(name)]));
 }
 
-/** Returns a manifest with these packages, and the matching part of the lock. @throws Error if the lock lacks one of them */
+/**
+ * Returns a manifest with these packages, and the matching part of the lock. @throws Error if the lock lacks one of
+ * them
+ */
 export function runtimeManifests(version: string, packages: readonly string[], lock: LockFile): RuntimeManifests {
   const dependencies = versionsOf(packages, lock);
   const manifest = { name: "raftlab", version, private: true, dependencies } as const;

@@ -1,6 +1,6 @@
 /**
- * Builds the site's assets that are the same for every course. The package ships them prebuilt, so a course doesn't install the
- * editor, the Markdown renderer or a second esbuild. A checkout rebuilds them when their sources change.
+ * Builds the site's assets that are the same for every course. The package ships them prebuilt, so a course doesn't
+ * install the editor, the Markdown renderer or a second esbuild. A checkout rebuilds them when their sources change.
  */
 import { existsSync, readFileSync, renameSync, rmSync } from "node:fs";
 import { basename, join, relative } from "node:path";
@@ -43,7 +43,10 @@ export function packedFile(name: string, contents: string | Uint8Array): [name: 
   return [`${name}.packed`, gzipSync(contents)];
 }
 
-/** Rejects imports of course-specific files. Otherwise every course would get the labs and settings of the packed checkout. */
+/**
+ * Rejects imports of course-specific files. Otherwise every course would get the labs and settings of the packed
+ * checkout.
+ */
 function withoutCourse(kit: string): Plugin {
   return {
     name: "without-course",
@@ -101,7 +104,10 @@ async function buildUnlessFresh(kit: string, esbuildWasm: string | undefined): P
   renameSync(draft, folder);
 }
 
-/** Returns the site's assets for the kit in this folder. @throws UsageError if they are missing or stale and can't be built */
+/**
+ * Returns the site's assets for the kit in this folder. @throws UsageError if they are missing or stale and can't be
+ * built
+ */
 export async function siteParts(kit: string): Promise<SiteParts> {
   const folder = join(kit, SITE_PARTS);
   // Only a checkout has a lock file. An installed package is never rebuilt, since its sources don't change.

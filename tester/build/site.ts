@@ -1,4 +1,6 @@
-/** `make site` builds the playground and the handbook as a static folder that any web server can serve, under any path. */
+/**
+ * `make site` builds the playground and the handbook as a static folder that any web server can serve, under any path.
+ */
 import "../load-course";
 import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, posix } from "node:path";
@@ -26,7 +28,10 @@ import { packedFile, siteParts } from "./site-parts";
 import { withoutNode } from "./without-node";
 import { serviceFiles, services } from "../course/roles";
 
-/** A site with examples gets a separate folder. Students must not get the examples: a Raft with one bug is nearly a solution. */
+/**
+ * A site with examples gets a separate folder. Students must not get the examples: a Raft with one bug is nearly a
+ * solution.
+ */
 const LECTURE_SITE = `${BUILT}/lecture-site`;
 
 export function siteFolder(examples: string | undefined): string {
@@ -45,7 +50,10 @@ const READ = [
 
 const WORKER = "playground-worker.js";
 
-/** Returns a lab part's subfolder of `starter/`, or "" for Raft. Each other protocol has a subfolder, submitted separately. */
+/**
+ * Returns a lab part's subfolder of `starter/`, or "" for Raft. Each other protocol has a subfolder, submitted
+ * separately.
+ */
 function starterFolderOf(root: string, lab: string): string {
   return existsSync(join(root, "starter", protocolOfLab(lab))) ? protocolOfLab(lab) : "";
 }
@@ -142,6 +150,7 @@ function declarationsOf(root: string): Declarations {
 
 /**
  * Rebuilds the site, including the examples in `examplesFolder` if it is given.
+ *
  * @param labs the lab parts as the user typed them; all lab parts by default
  * @returns the site's folder
  */

@@ -40,6 +40,7 @@ function importsIn(root: string, file: string, texts?: SourceTexts): string[] {
 
 /**
  * Returns `files`, and all files of the kit that they import directly or indirectly.
+ *
  * @param texts replacement contents, keyed by path
  * @param within a path prefix; files without it are neither returned nor read
  * @throws UsageError if a file outside `hidden/` imports from there, even if it imports only a type

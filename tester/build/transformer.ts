@@ -1,6 +1,6 @@
 /**
- * The jest transformer for all code outside starter/. It only strips types, and is ten times faster than ts-jest. It doesn't hoist
- * `jest.mock` above the imports, so put that call in a module that is imported first.
+ * The jest transformer for all code outside starter/. It only strips types, and is ten times faster than ts-jest. It
+ * doesn't hoist `jest.mock` above the imports, so put that call in a module that is imported first.
  */
 import { dirname, join } from "node:path";
 import type { SyncTransformer, TransformedSource, TransformOptions as JestOptions } from "@jest/transform";

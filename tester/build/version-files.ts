@@ -10,6 +10,7 @@ type TextFile = [path: string, text: string];
 
 /**
  * Returns each language's version file, from the first of these folders that has one.
+ *
  * @throws UsageError if a file is invalid
  */
 export function versionFiles(...roots: string[]): TextFile[] {

@@ -1,4 +1,6 @@
-/** Chooses a command's scope (which tests count) based on its submission, and finds the extra tests outside that scope. */
+/**
+ * Chooses a command's scope (which tests count) based on its submission, and finds the extra tests outside that scope.
+ */
 import { UsageError } from "../base/usage-error";
 import type { ListedScenario } from "../course/choose-tests";
 import { currentCourse } from "../course/course";
@@ -8,14 +10,20 @@ import { languageOfFiles } from "../submission/languages";
 import { filesAt } from "./course-numbers";
 import type { SubmissionAsked } from "./submission";
 
-/** Sets the scope. Call it before choosing tests. A submission from `--grades` keeps the scope that it was graded with. */
+/**
+ * Sets the scope. Call it before choosing tests. A submission from `--grades` keeps the scope that it was graded with.
+ */
 export function chooseScope({ impl, grades }: SubmissionAsked): void {
   const { scope = "auto" } = currentCourse();
   const isByLanguage = scope === "auto" && (grades === undefined || hasDefault("same-tests"));
   useScope(isByLanguage ? languageOfFiles(filesAt(impl))?.course.scope : undefined);
 }
 
-/** Returns the tests that go beyond the course, in the same lab parts as `tests`. @throws UsageError if there are none */
+/**
+ * Returns the tests that go beyond the course, in the same lab parts as `tests`.
+ *
+ * @throws UsageError if there are none
+ */
 export function beyondIn(tests: readonly ListedScenario[]): ListedScenario[] {
   const beyond = [...new Set(tests.map(({ lab }) => lab))].flatMap(testsBeyond);
   if (beyond.length === 0) throw new UsageError("These lab parts have no tests that go beyond your course.");

@@ -56,12 +56,17 @@ function checkTypedEdits(edits: string): void {
   }
 }
 
-/** Returns the protocol that a submission must implement: `asked` if given, or else the protocol of the scenarios' lab parts. */
+/**
+ * Returns the protocol that a submission must implement: `asked` if given, or else the protocol of the scenarios' lab
+ * parts.
+ */
 export function protocolFor(scenarios: readonly ListedScenario[], asked?: string): string {
   return chooseProtocol(asked) ?? protocolOfParts(scenarios.map(({ lab }) => lab));
 }
 
-/** Returns the lab parts for a submission of this protocol. A protocol without its own lab parts gets the default ones. */
+/**
+ * Returns the lab parts for a submission of this protocol. A protocol without its own lab parts gets the default ones.
+ */
 export function labsFor(protocol: string | undefined): readonly string[] {
   const own = protocol === undefined ? [] : labsAbout(protocol);
   return own.some((lab) => labPart(lab).role === "raft") ? own : defaultLabs();

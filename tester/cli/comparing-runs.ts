@@ -1,4 +1,7 @@
-/** Compares a suite's first failure with other runs while showing a status line. Saves the token of any smaller failing run. */
+/**
+ * Compares a suite's first failure with other runs while showing a status line. Saves the token of any smaller failing
+ * run.
+ */
 import { line, type Shown } from "../base/text/shown";
 import { SHRINK_WITHIN_S } from "../run/limits";
 import type { ScenarioResult } from "../run/result";

@@ -1,4 +1,7 @@
-/** Handles submissions in another language, written for a course that numbers its labs differently and lacks some of ours. */
+/**
+ * Handles submissions in another language, written for a course that numbers its labs differently and lacks some of
+ * ours.
+ */
 import { existsSync, realpathSync } from "node:fs";
 import { KitGap } from "../base/fault";
 import { UsageError } from "../base/usage-error";
@@ -9,7 +12,10 @@ import { quoted } from "../report/run-commands";
 import type { CourseEdition } from "../submission/language";
 import { languageOfFiles, LANGUAGES } from "../submission/languages";
 
-/** Returns the files of the submission at `impl`. If the path names one package of a submission, the whole submission is used. */
+/**
+ * Returns the files of the submission at `impl`. If the path names one package of a submission, the whole submission is
+ * used.
+ */
 export function filesAt(impl: string | undefined): SubmittedFile[] {
   if (impl === undefined || !existsSync(impl)) return [];
   const real = realpathSync(impl);
@@ -29,6 +35,7 @@ function partsCalled(word: string, nameOf: (lab: string) => string | undefined):
 
 /**
  * Throws if the command names a lab that the course edition doesn't support.
+ *
  * @throws UsageError suggesting the right command, if the student's course uses that number for a different lab
  * @throws KitGap otherwise
  */

@@ -24,7 +24,10 @@ export function explain(error: unknown): number {
   return EXIT.testerError;
 }
 
-/** Returns the stack, or only the message for a KitFault. Compares names because each bundle has its own copy of that class. */
+/**
+ * Returns the stack, or only the message for a KitFault. Compares names because each bundle has its own copy of that
+ * class.
+ */
 function textOf(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
   return error.name === "KitFault" ? error.message : (error.stack ?? error.message);
@@ -33,13 +36,17 @@ function textOf(error: unknown): string {
 /** Error codes for writing to a pipe or terminal that has no reader left. */
 const CLOSED_OUTPUT: ReadonlySet<string> = new Set(["EPIPE", "EIO", "ECONNRESET"]);
 
-/** Whether the command only prints information and has no verdict. Such a command exits silently when piped to `head`. */
+/**
+ * Whether the command only prints information and has no verdict. Such a command exits silently when piped to `head`.
+ */
 function onlyLists([command = "help", ...rest]: readonly string[]): boolean {
   const isAboutItself = [command, ...rest].some((word) => /^(-[hV]|--help|--version)$/.test(word));
   return isAboutItself || ["help", "list", "progress"].includes(command);
 }
 
-/** Handles a closed standard output (`| head`). The command exits, unless `continues` says that it has files to write. */
+/**
+ * Handles a closed standard output (`| head`). The command exits, unless `continues` says that it has files to write.
+ */
 export function watchOutput(continues: () => boolean): void {
   // If standard error is closed, there is nowhere to report that.
   process.stderr.on("error", () => undefined);
@@ -65,8 +72,8 @@ function warnOnce(sentence: Shown): void {
 const IN_PROCESS = /^--(in-process|break)(=|$)/;
 
 /**
- * Exits once all output is flushed, even if handles are still open. Under a debugger the process is left to exit naturally,
- * because `process.exit` would wait for the debugger to disconnect.
+ * Exits once all output is flushed, even if handles are still open. Under a debugger the process is left to exit
+ * naturally, because `process.exit` would wait for the debugger to disconnect.
  */
 export function end(): void {
   if (process.argv.some((argument) => IN_PROCESS.test(argument))) return;

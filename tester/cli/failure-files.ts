@@ -13,7 +13,9 @@ import type { ExplainedResult } from "../explain/explain";
 import type { RunReport } from "../explain/run-report";
 import { pageOfRun } from "../report/timeline/run-page";
 
-/** The maximum length of a file name. Tokens with many edits are long, and file systems don't allow much longer names. */
+/**
+ * The maximum length of a file name. Tokens with many edits are long, and file systems don't allow much longer names.
+ */
 const NAME_MAX = 120;
 
 /** If a trace has more characters than this, its log is written only on request. Logs that long would fill the disk. */
@@ -32,7 +34,10 @@ export function fileNameOf(token: string): string {
 /** Generic folder names that appear in every copy of a handout, so they don't identify a submission. */
 const COMMON_FOLDER = /^(src|starter|raft1?|vr|px)$/;
 
-/** Returns the prefix of a submission's failure files: the folder's name (`ada-`), plus the parent's if generic (`ada-src-`). */
+/**
+ * Returns the prefix of a submission's failure files: the folder's name (`ada-`), plus the parent's if generic
+ * (`ada-src-`).
+ */
 export function filePrefixOf(impl: string): string {
   const [name, parent] = [basename(resolve(impl)), resolve(impl, "..")];
   const needsParent = COMMON_FOLDER.test(name) && ![projectRoot(), kitRoot()].includes(parent);
@@ -53,7 +58,9 @@ function stemOf({ run }: RunReport, impl: string): string {
   return `${filePrefixOf(impl)}${fileNameOf(run.token)}`;
 }
 
-/** Returns the page's path with slashes, relative to the user's working directory, or undefined if there is no trace. */
+/**
+ * Returns the page's path with slashes, relative to the user's working directory, or undefined if there is no trace.
+ */
 export function timelinePath({ runReport, trace }: ExplainedResult, impl: string, folder: string): string | undefined {
   if (runReport === undefined || trace === undefined) return undefined;
   return relative(process.cwd(), join(folder, `${stemOf(runReport, impl)}.html`)).replaceAll("\\", "/");

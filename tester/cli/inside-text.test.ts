@@ -1,6 +1,6 @@
 /**
- * Feeds hostile text from a submission into every output. No control sequence may take effect, no character may be invisible, and
- * no line from the submission may look like the kit's own output.
+ * Feeds hostile text from a submission into every output. No control sequence may take effect, no character may be
+ * invisible, and no line from the submission may look like the kit's own output.
  */
 import { runEvent } from "../engine/trace/run-event.fixture";
 import fc from "fast-check";

@@ -1,13 +1,16 @@
 import { EXIT } from "../run/outcome";
 
-/** The time limit for a graceful shutdown. It can be short: children are killed at once, and only the results need printing. */
+/**
+ * The time limit for a graceful shutdown. It can be short: children are killed at once, and only the results need
+ * printing.
+ */
 const SHUTDOWN_MS = 5_000;
 /** The exit code that shells use for Ctrl-C. */
 export const INTERRUPTED = 130;
 
 /**
- * Returns a signal that aborts on the first SIGINT or SIGTERM, so that the command can report partial results. The process exits
- * a few seconds later in any case, or immediately on a second signal.
+ * Returns a signal that aborts on the first SIGINT or SIGTERM, so that the command can report partial results. The
+ * process exits a few seconds later in any case, or immediately on a second signal.
  */
 export function interruptSignal(): AbortSignal {
   const controller = new AbortController();

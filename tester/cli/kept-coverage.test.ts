@@ -30,7 +30,9 @@ interface CoverageStep {
   isPart?: true;
 }
 
-/** Accumulates the coverage of several commands on one source text. Returns the last command's note and the lcov file. */
+/**
+ * Accumulates the coverage of several commands on one source text. Returns the last command's note and the lcov file.
+ */
 async function afterText(
   text: string,
   ...steps: CoverageStep[]

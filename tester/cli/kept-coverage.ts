@@ -27,6 +27,7 @@ export function lcovText(impl: string, programs: readonly Coverage[]): string {
 
 /**
  * Adds a suite's coverage to the saved coverage, and writes the lcov file. Write errors are ignored.
+ *
  * @returns a note for the student, if at least one whole lab part ran and all tests passed
  */
 export function keepCoverage(suite: SuiteResult, width: number, project = projectRoot()): Shown | undefined {

@@ -28,7 +28,10 @@ function fileOf(token: string): string {
 
 const packedPrograms = new WeakMap<Program, Buffer>();
 
-/** Gzips a failure. The program is large, so it is gzipped separately and cached. Concatenated gzip streams are valid gzip. */
+/**
+ * Gzips a failure. The program is large, so it is gzipped separately and cached. Concatenated gzip streams are valid
+ * gzip.
+ */
 function packed({ program, ...rest }: KeptFailure): Buffer {
   const tail = packedPrograms.get(program) ?? gzipSync(`${JSON.stringify(program)}}`, { level: 1 });
   packedPrograms.set(program, tail);
@@ -49,7 +52,9 @@ export function keepFailure(
   });
 }
 
-/** The maximum number of files to keep. It applies separately to programs (for `raftlab fixed`) and to pages plus logs. */
+/**
+ * The maximum number of files to keep. It applies separately to programs (for `raftlab fixed`) and to pages plus logs.
+ */
 const KEPT_MAX = 100;
 const PAGE = /\.(html|log)$/;
 
@@ -65,8 +70,8 @@ function oldest(folder: string, names: readonly string[]): string[] {
 }
 
 /**
- * Deletes the pages and logs of seeds that now pass, including their edited runs. The files of other failures stay, even if they
- * weren't rerun, except for the oldest ones beyond `KEPT_MAX`. Disk errors are ignored.
+ * Deletes the pages and logs of seeds that now pass, including their edited runs. The files of other failures stay,
+ * even if they weren't rerun, except for the oldest ones beyond `KEPT_MAX`. Disk errors are ignored.
  */
 export function forgetFixed({ impl, scenarios }: SuiteResult, folder: string): void {
   const passed = scenarios

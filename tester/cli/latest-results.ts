@@ -28,7 +28,10 @@ export interface LatestResult {
   /** The run of this test that caused the lab part's points to be capped or scaled, if any. */
   cappedBy?: CappingRun | undefined;
   failedFamilies?: Family[] | undefined;
-  /** The share of its points that the test earned, from 0 to 1. Files written by older versions lack this field and the next. */
+  /**
+   * The share of its points that the test earned, from 0 to 1. Files written by older versions lack this field and the
+   * next.
+   */
   share?: number;
   lacks?: TestScore["lacks"];
   /** The seed that failed, if any. */
@@ -64,7 +67,10 @@ export function latestResults(impl: string, project = projectRoot()): Readonly<R
   return read(join(project, LATEST_FILE))[resolve(impl)] ?? {};
 }
 
-/** The scale's spare seeds depend on all tests of a lab part, so a suite with only some of them can't settle a test's share. */
+/**
+ * The scale's spare seeds depend on all tests of a lab part, so a suite with only some of them can't settle a test's
+ * share.
+ */
 function lacksOf({ lab, lacks, verdict }: ScenarioResult, suite: readonly ScenarioResult[]): TestScore["lacks"] {
   const hasRun = (name: string): boolean => suite.some((each) => each.lab === lab && each.scenario === name);
   const isSettled = verdict === "not-started" || scenariosOf(lab).every(({ name }) => hasRun(name));
@@ -85,7 +91,10 @@ function latestOf(
   return { verdict, code, compiled, failedSeed, ...(keepsPoints && { keepsPoints }), ...score };
 }
 
-/** Whether a stored failure still stands: the program is the same, and a better result only left out the seed that failed. */
+/**
+ * Whether a stored failure still stands: the program is the same, and a better result only left out the seed that
+ * failed.
+ */
 function stillFails(before: LatestResult | undefined, now: LatestResult, { runs }: ScenarioResult): boolean {
   if (before?.failedSeed === undefined || runs.some(({ seed }) => seed === before.failedSeed)) return false;
   const isSameProgram = before.code === now.code || (now.compiled !== undefined && before.compiled === now.compiled);
@@ -101,7 +110,10 @@ export function storedScore(latest: LatestResult, points: number): TestScore {
   return { points, earned: verdict === "pass" || keepsPoints ? points : 0, cappedBy, lacks };
 }
 
-/** Saves a suite's results, except for passes with fewer seeds than usual, which aren't conclusive. Write errors are ignored. */
+/**
+ * Saves a suite's results, except for passes with fewer seeds than usual, which aren't conclusive. Write errors are
+ * ignored.
+ */
 export function keepLatest({ impl, scenarios, compiled }: StudentResult, project = projectRoot()): void {
   const language = languageIn(impl);
   const conclusive = scenarios.filter(({ lab, scenario, verdict, runs }) => {

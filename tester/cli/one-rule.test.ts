@@ -28,8 +28,8 @@ function importing(path: string): string {
 const WHOLE = `${BEAT}${STARTER}`;
 
 /**
- * Submits these files to the tests (`tested`), the grader (`candidate`) and the playground (`opened`), and returns each result.
- * `impl` is the folder that the tests use.
+ * Submits these files to the tests (`tested`), the grader (`candidate`) and the playground (`opened`), and returns each
+ * result. `impl` is the folder that the tests use.
  */
 async function outcomesOf(files: SubmissionFiles) {
   const folder = mkdtempSync(join(scratch, "ada-"));

@@ -1,6 +1,6 @@
 /**
- * All output of the commands goes through this module. Text must be {@link Shown} (escaped), so that a submission, a file or an
- * argument can't send control sequences to a terminal or a CI server.
+ * All output of the commands goes through this module. Text must be {@link Shown} (escaped), so that a submission, a
+ * file or an argument can't send control sequences to a terminal or a CI server.
  */
 import { isColoured, paintFor, type Paint } from "../report/terminal/paint";
 import { SCREEN_ROWS } from "../report/terminal/rows";

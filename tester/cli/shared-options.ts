@@ -18,7 +18,9 @@ export function collect(value: string, before: string[] = []): string[] {
   return [...before, value];
 }
 
-/** Returns an action that loads a command's function, passes it the arguments and options, and exits with its result. */
+/**
+ * Returns an action that loads a command's function, passes it the arguments and options, and exits with its result.
+ */
 export function exitsWith(
   load: () => (...args: never[]) => number | Promise<number>,
   optionsOf = (command: Command): object => command.optsWithGlobals(),

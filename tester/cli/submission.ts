@@ -42,7 +42,10 @@ function defaultStarter(): string {
   return relative(process.cwd(), found).replaceAll("\\", "/") || ".";
 }
 
-/** Returns `impl` if the user chose a folder. Otherwise returns the protocol's starter, which may be a subfolder of starter/. */
+/**
+ * Returns `impl` if the user chose a folder. Otherwise returns the protocol's starter, which may be a subfolder of
+ * starter/.
+ */
 export function starterFor(impl: string, protocol: string): string {
   if (impl !== DEFAULT_IMPL) return impl;
   const starter = defaultStarter();
@@ -50,8 +53,9 @@ export function starterFor(impl: string, protocol: string): string {
 }
 
 /**
- * Returns a runnable folder for `impl`, which may be a folder, a copy of the handout, a zip, or a folder that holds only a zip. A
- * zip is unpacked into the kit's build folder under its hash, so that printed commands can refer to it.
+ * Returns a runnable folder for `impl`, which may be a folder, a copy of the handout, a zip, or a folder that holds
+ * only a zip. A zip is unpacked into the kit's build folder under its hash, so that printed commands can refer to it.
+ *
  * @throws UsageError
  */
 export function checkImpl(impl: string, protocol = defaultProtocol()): string {
@@ -91,7 +95,9 @@ function unpacked(files: ReturnType<typeof collectSubmission>["files"]): string 
   return relative(process.cwd(), folder);
 }
 
-/** Sets `submissionHash` to the hash of all files that the grader accepts, so that it matches grades and `submit-check`. */
+/**
+ * Sets `submissionHash` to the hash of all files that the grader accepts, so that it matches grades and `submit-check`.
+ */
 export function withSubmissionHash<T extends SuiteResult>(suite: T): T {
   if (suite.submissionHash === undefined) return suite;
   return { ...suite, submissionHash: hashOf(new Sources(suite.impl, undefined, serviceFiles()).files) };

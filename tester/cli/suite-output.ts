@@ -1,4 +1,7 @@
-/** Handles a suite's results for a command: explains each result, writes the files for each failure, and prints the report. */
+/**
+ * Handles a suite's results for a command: explains each result, writes the files for each failure, and prints the
+ * report.
+ */
 import { withRunReport } from "../explain/explain";
 import { TerminalReport, type TerminalOptions } from "../report/terminal/terminal";
 import { WIDTH } from "../report/terminal/width";

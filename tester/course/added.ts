@@ -1,4 +1,7 @@
-/** Adds the tests and laws that the build found in a lab part's folders, and divides the part's points among all its tests. */
+/**
+ * Adds the tests and laws that the build found in a lab part's folders, and divides the part's points among all its
+ * tests.
+ */
 import { UsageError } from "../base/usage-error";
 import { keyValueLaw } from "../laws/key-value-law";
 import type { Law } from "../laws/law";
@@ -32,6 +35,7 @@ function checkTest(part: LabPart, file: string, name: string, test: unknown): vo
 
 /**
  * Returns the lab part with the found tests appended, hidden tests last.
+ *
  * @throws UsageError if a file's export doesn't match its folder, or if `walks` names a test that is hidden or missing
  */
 export function withAdded(part: LabPart, found: AddedExports): LabPart {
@@ -49,7 +53,8 @@ export function withAdded(part: LabPart, found: AddedExports): LabPart {
   });
   // `walks` may name only public tests, because students can read lab.ts.
   const openNames = [...listedNames(part), ...open.map(([name]) => name)];
-  // Check the deprecated `searched` first. Its entries are copied into `walks`, so an error would otherwise name the wrong field.
+  // Check the deprecated `searched` first. Its entries are copied into `walks`, so an error would otherwise name the
+  // wrong field.
   for (const field of ["searched", "walks"] as const)
     checkNames(
       `the field ${field} of labs/${found.lab}/lab.ts`,
@@ -69,8 +74,9 @@ export function withAdded(part: LabPart, found: AddedExports): LabPart {
 }
 
 /**
- * Divides `total` into whole numbers in proportion to `weights` (Adams's method). Each point goes to the weight with the smallest
- * relative share so far, and the earlier one wins a tie. So every test gets one point before any gets two.
+ * Divides `total` into whole numbers in proportion to `weights` (Adams's method). Each point goes to the weight with
+ * the smallest relative share so far, and the earlier one wins a tie. So every test gets one point before any gets
+ * two.
  */
 function apportioned(weights: readonly number[], total: number): number[] {
   const points = weights.map(() => 0);
@@ -81,9 +87,10 @@ function apportioned(weights: readonly number[], total: number): number[] {
 }
 
 /**
- * Returns a lab part's tests with their final points. Added tests keep their points, and so do tests whose points are in the
- * settings. The other tests share the remainder of the 100 points proportionally. Exception: if the settings give points but
- * drop no test, and neither an added test nor a scope changes the list, nothing is rescaled.
+ * Returns a lab part's tests with their final points. Added tests keep their points, and so do tests whose points are
+ * in the settings. The other tests share the remainder of the 100 points proportionally. Exception: if the settings
+ * give points but drop no test, and neither an added test nor a scope changes the list, nothing is rescaled.
+ *
  * @param isScoped whether a scope has changed the list of tests
  * @param elsewhere the points of the hidden tests, if a handout leaves some out
  */

@@ -1,4 +1,7 @@
-/** The scenario that a user drives by hand in the playground: `2c/by-hand-5/7+u…`. It makes no demands, so only laws check it. */
+/**
+ * The scenario that a user drives by hand in the playground: `2c/by-hand-5/7+u…`. It makes no demands, so only laws
+ * check it.
+ */
 import type { Clerk } from "../engine/cluster/clerk";
 import { engineOf, type ClusterSetting } from "../engine/cluster/cluster";
 import { layoutOf } from "../engine/cluster/layout";
@@ -32,7 +35,8 @@ export function handRulesOf(part: LabPart): HandRules {
     ([name, { operations }]) => [name, operations] as const,
   );
   return {
-    // Without groups, any size is allowed. With groups, the size must match a test, whose layout of groups is then used.
+    // Without groups, any size is allowed. With groups, the size must match a test, whose layout of groups is then
+    // used.
     sizes: layouts.length === 0 ? SIZES : [...new Set(layouts.map(([size]) => size))].sort((a, b) => a - b),
     plain: Object.fromEntries(layouts.reverse()),
     mayStart: service === undefined && (search?.mayStart ?? true),
@@ -43,8 +47,8 @@ export function handRulesOf(part: LabPart): HandRules {
 }
 
 /**
- * Returns the cluster's settings. All servers boot at once, and messages are slow enough to click on. The other settings come
- * from the lab part's tests.
+ * Returns the cluster's settings. All servers boot at once, and messages are slow enough to click on. The other
+ * settings come from the lab part's tests.
  */
 export function handSettingOf(part: LabPart, servers: number): ClusterSetting {
   const first = (field: "snapshotEvery" | "maxRaftState"): number | undefined =>
@@ -54,7 +58,10 @@ export function handSettingOf(part: LabPart, servers: number): ClusterSetting {
   return { servers, groups, network: slow, bootWithinMs: 0, snapshotEvery, maxRaftState };
 }
 
-/** Returns the by-hand scenario with this name, if any. It plays the moves in the run's edits, or `given` if there are none. */
+/**
+ * Returns the by-hand scenario with this name, if any. It plays the moves in the run's edits, or `given` if there are
+ * none.
+ */
 export function byHandIn(part: LabPart, name: string, given: readonly Move[] = []): ScenarioDefinition | undefined {
   const servers = serversByHand(name);
   if (servers === undefined) return undefined;
@@ -67,7 +74,10 @@ export function byHandIn(part: LabPart, name: string, given: readonly Move[] = [
   });
 }
 
-/** Executes moves. playground/hand/test-file.ts generates the same calls as source code, and a test checks that the two agree. */
+/**
+ * Executes moves. playground/hand/test-file.ts generates the same calls as source code, and a test checks that the two
+ * agree.
+ */
 class Hand {
   private readonly clerks: Clerk[] = [];
   private readonly holds: Hold[] = [];

@@ -54,8 +54,8 @@ function scenariosNamed(what: string): readonly ListedScenario[] {
 }
 
 /**
- * Returns the named scenarios in the registry's order, without duplicates. One string may hold several names, such as `"2a, 2B"`.
- * With no names, it returns the scenarios of the default lab parts.
+ * Returns the named scenarios in the registry's order, without duplicates. One string may hold several names, such as
+ * `"2a, 2B"`. With no names, it returns the scenarios of the default lab parts.
  */
 export function chooseScenarios(names: readonly string[]): ListedScenario[] {
   const asked = names.flatMap((text) => text.toLowerCase().split(",")).map((name) => name.trim());
@@ -66,7 +66,10 @@ export function chooseScenarios(names: readonly string[]): ListedScenario[] {
     .filter((scenario) => chosen.has(scenario));
 }
 
-/** Returns the scenarios whose name or title contains `part`, ignoring case. If none do, it tries the tests outside the scope. */
+/**
+ * Returns the scenarios whose name or title contains `part`, ignoring case. If none do, it tries the tests outside the
+ * scope.
+ */
 export function filterScenarios(scenarios: readonly ListedScenario[], part: string): ListedScenario[] {
   const wanted = part.toLowerCase();
   const fits = ({ name, title }: ListedScenario): boolean =>

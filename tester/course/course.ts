@@ -1,4 +1,6 @@
-/** A course's lab parts and settings. The entry point passes them in, so the kit itself refers to no particular course. */
+/**
+ * A course's lab parts and settings. The entry point passes them in, so the kit itself refers to no particular course.
+ */
 import type { DefaultsRelease, RaftRules, Scope, TestSettings } from "../settings";
 import type { LabPart } from "./lab-part";
 import type { ChosenRules } from "../score/rules";

@@ -1,6 +1,7 @@
 /**
- * The defaults that each release changed. A course names a release in its setting `defaults`, and doesn't get the changes of
- * later ones. A new demand or a new way to score needs a row here. The correction of a false verdict doesn't.
+ * The defaults that each release changed. A course names a release in its setting `defaults`, and doesn't get the
+ * changes of later ones. A new demand or a new way to score needs a row here. The correction of a false verdict
+ * doesn't.
  */
 import type { DefaultsRelease, Scope } from "../settings";
 import { currentCourse } from "./course";
@@ -8,7 +9,9 @@ import { currentCourse } from "./course";
 /** The releases that a course can name, oldest first. Course folders exist since 0.3. */
 export const RELEASES = ["0.3", "0.4", "0.5", "0.6"] as const satisfies readonly DefaultsRelease[];
 
-/** The last release without the setting `defaults`. Settings that name no release keep the meaning that they had in it. */
+/**
+ * The last release without the setting `defaults`. Settings that name no release keep the meaning that they had in it.
+ */
 export const LAST_UNRECORDED: DefaultsRelease = "0.4";
 
 /** The release that introduced each default. docs/instructors/settings.md describes every row. */
@@ -45,7 +48,10 @@ export function gradedScope(scope: Scope = "auto", release?: DefaultsRelease): S
   return scope === "auto" && !hasDefault("same-tests", release) ? "all" : scope;
 }
 
-/** Returns what a broken safety law costs under a release's defaults. Without `release`, it answers for the current course. */
+/**
+ * Returns what a broken safety law costs under a release's defaults. Without `release`, it answers for the current
+ * course.
+ */
 export function defaultSafetyCap(release?: DefaultsRelease): number | "scale" | "none" {
   if (hasDefault("scale", release)) return "scale";
   return hasDefault("safety-cap", release) ? 80 : "none";

@@ -1,4 +1,7 @@
-/** Validates the arguments of `scenario`, `law`, `lab` and `service`, because a course's files may run without a type check. */
+/**
+ * Validates the arguments of `scenario`, `law`, `lab` and `service`, because a course's files may run without a type
+ * check.
+ */
 import { UsageError } from "../base/usage-error";
 import { didYouMean } from "../engine/realm/near-name";
 
@@ -49,7 +52,9 @@ function show(value: unknown): string {
   return typeof value === "string" ? JSON.stringify(value) : String(value);
 }
 
-/** Throws a UsageError if the value breaks the rule. `owner` names the definition in the message: `the lab "leases"`. */
+/**
+ * Throws a UsageError if the value breaks the rule. `owner` names the definition in the message: `the lab "leases"`.
+ */
 export function checkValue(owner: string, name: string, value: unknown, { wanted, fits }: FieldRule): void {
   if (!fits(value)) throw new UsageError(`In ${owner}, ${name} must be ${wanted}, but is ${show(value)}.`);
 }

@@ -6,7 +6,9 @@ import { scenario, type ScenarioDefinition } from "./scenario";
 /** The scenario's name in a token, with its number of servers: `explored-3`. */
 const NAME = /^explored-([1-7])$/;
 
-/** The time before the scenario requires progress. It is long enough for elections, and for the search to disturb them. */
+/**
+ * The time before the scenario requires progress. It is long enough for elections, and for the search to disturb them.
+ */
 const ACTIVE_MS = 800;
 
 /** The time between two commands. It is shorter than a heartbeat interval, so that a command is always in flight. */
@@ -19,9 +21,10 @@ const CALM_MS = 300;
 const BOOT_WITHIN_MS = 0;
 
 /**
- * Returns the scenario whose schedules `raftlab explore` enumerates. Servers boot on a reliable network, and the leader gets a
- * command at regular intervals. The scenario has no faults of its own: the search adds them as edits. At the end, a healthy
- * majority must agree and hold no more elections. No lab lists this scenario, so it is found only by name.
+ * Returns the scenario whose schedules `raftlab explore` enumerates. Servers boot on a reliable network, and the leader
+ * gets a command at regular intervals. The scenario has no faults of its own: the search adds them as edits. At the
+ * end, a healthy majority must agree and hold no more elections. No lab lists this scenario, so it is found only by
+ * name.
  */
 export function explored(name: string, { mayStart }: SearchAbilities): ScenarioDefinition | undefined {
   const size = NAME.exec(name)?.[1];

@@ -1,4 +1,7 @@
-/** The name and the allowed moves of the by-hand scenario. The playground's page imports this file without the simulator. */
+/**
+ * The name and the allowed moves of the by-hand scenario. The playground's page imports this file without the
+ * simulator.
+ */
 import type { OperationSignature } from "../engine/realm/entries";
 import type { Move } from "../engine/trace/moves";
 
@@ -13,7 +16,10 @@ export function serversByHand(name: string): number | undefined {
   return NAME.test(name) ? Number(NAME.exec(name)![1]) : undefined;
 }
 
-/** The moves that a lab part allows. Only actions that its tests take are allowed, so no move needs code from a later part. */
+/**
+ * The moves that a lab part allows. Only actions that its tests take are allowed, so no move needs code from a later
+ * part.
+ */
 export interface HandRules {
   /** The allowed cluster sizes, in ascending order. */
   sizes: readonly number[];

@@ -24,15 +24,18 @@ import type { EventOf, TraceEvent } from "./public-events";
 /** The settings of a law, in addition to its title. */
 export interface LawData {
   /**
-   * The law's name in JSON reports and stored grades. By default it is derived from the title, so set it before you change the
-   * title. It doesn't apply to a law in `laws/`, which is always named after its file.
+   * The law's name in JSON reports and stored grades. By default it is derived from the title, so set it before you
+   * change the title. It doesn't apply to a law in `laws/`, which is always named after its file.
    */
   id?: string;
   /** The law's source, such as `Raft §5.2`. */
   source?: string;
   /** One likely cause, which a failure shows after "Often:". */
   often?: string;
-  /** Set this to false for a law about progress or efficiency. Violating any other law costs the lab part more than the test's points. */
+  /**
+   * Set this to false for a law about progress or efficiency. Violating any other law costs the lab part more than the
+   * test's points.
+   */
   isSafety?: boolean;
 }
 
@@ -45,8 +48,8 @@ export interface LawContext {
   /** The run's groups of servers. It is empty if all servers form one cluster. */
   groups: readonly Group[];
   /**
-   * Set if the submission's language lets students design the service's messages. A law that reads messages must then ignore
-   * those that it can't parse.
+   * Set if the submission's language lets students design the service's messages. A law that reads messages must then
+   * ignore those that it can't parse.
    */
   hasOwnMessages?: true | undefined;
 }
@@ -69,7 +72,10 @@ export interface LawFinding {
   often?: string;
 }
 
-/** A handler for each kind of event that the law checks. A handler returns a finding or a sentence if the law is violated. */
+/**
+ * A handler for each kind of event that the law checks. A handler returns a finding or a sentence if the law is
+ * violated.
+ */
 export type LawHandlers<Event = TraceEvent> = {
   [Kind in Exclude<TraceEvent["kind"], "run">]?: (
     event: Extract<Event, { kind: Kind }>,
@@ -94,8 +100,9 @@ const FINDING = {
 };
 
 /**
- * Defines a law: a property that holds at every event of every run of a correct program. A run fails at the first event that
- * violates it.
+ * Defines a law: a property that holds at every event of every run of a correct program. A run fails at the first event
+ * that violates it.
+ *
  * @param title a short statement of the law: `Nobody leads term 0`
  * @param watch is called once for each run, so keep the law's state in its local variables
  */
@@ -134,8 +141,9 @@ function checkEarly(owner: string, watch: (run: LawContext) => RunHandlers): voi
 }
 
 /**
- * Returns the law with its errors caught. An error ends the run without a verdict. If it escaped, it could reach the scenario
- * that caused the event, and be mistaken for an error of that scenario, of the submission or of the kit.
+ * Returns the law with its errors caught. An error ends the run without a verdict. If it escaped, it could reach the
+ * scenario that caused the event, and be mistaken for an error of that scenario, of the submission or of the kit.
+ *
  * @param file the course's file that defines or lists the law
  */
 export function guarded(law: Law, file: string): Law {
@@ -164,7 +172,10 @@ export function guarded(law: Law, file: string): Law {
 
 const ERROR_CHARS_MAX = 500;
 
-/** Rejects the result of an async function. Its exception would otherwise end the process, as if the submission had crashed. */
+/**
+ * Rejects the result of an async function. Its exception would otherwise end the process, as if the submission had
+ * crashed.
+ */
 function checkNotAsync(owner: string, which: string, result: unknown): void {
   if (!(result instanceof Promise)) return;
   result.catch(() => undefined);
@@ -194,7 +205,10 @@ function checked(owner: string, handlers: RunHandlers): RunHandlers {
   return handlers;
 }
 
-/** Calls the handler for an event. An exception is a bug in the course, not in the student's code, so the run gets no verdict. */
+/**
+ * Calls the handler for an event. An exception is a bug in the course, not in the student's code, so the run gets no
+ * verdict.
+ */
 function callHandler(owner: string, handlers: RunHandlers, event: TraceEvent): ViolationDetails | undefined {
   const handler = (handlers as Record<string, ((event: TraceEvent) => unknown) | undefined>)[event.kind];
   if (handler === undefined) return undefined;

@@ -52,13 +52,13 @@ export interface LabDefinition {
   /** Allows `raftlab explore` and `raftlab search` in a lab part without a service. */
   search?: SearchAbilities;
   /**
-   * Whether tests audit their passing runs. An audit continues a run from a chosen point with the worst faults that the handout
-   * allows, and the laws check that run too. Requires `search`, or a service with a `walk` or with groups.
+   * Whether tests audit their passing runs. An audit continues a run from a chosen point with the worst faults that the
+   * handout allows, and the laws check that run too. Requires `search`, or a service with a `walk` or with groups.
    */
   isAudited?: boolean;
   /**
-   * The tests whose passing runs are followed by short runs with random faults, and each test's budget in events. Requires
-   * `search`, or a service with a `walk`.
+   * The tests whose passing runs are followed by short runs with random faults, and each test's budget in events.
+   * Requires `search`, or a service with a `walk`.
    */
   walks?: Readonly<Record<string, number>>;
   /** @deprecated The old name of `walks`. */
@@ -73,7 +73,10 @@ export interface LabDefinition {
   gaps?: readonly string[];
   /** The benchmark's CPU time target for the median run of a classic test. */
   targetCpuMs?: number;
-  /** Where the handout teaches each rule of the diagnosis: `"build"` for the section "What to build", or a hint's number. */
+  /**
+   * Where the handout teaches each rule of the diagnosis: `"build"` for the section "What to build", or a hint's
+   * number.
+   */
   teaches?: Readonly<Record<string, "build" | number>>;
   /** @internal The tests whose lone server gets an audit with stalls, each with the operations for that. */
   races?: Readonly<Record<string, Race>>;
@@ -81,7 +84,9 @@ export interface LabDefinition {
   additions?: readonly Addition[];
 }
 
-/** @internal A service that replaces a lab part's own, and tests that are added to it or replace those of the same name. */
+/**
+ * @internal A service that replaces a lab part's own, and tests that are added to it or replace those of the same name.
+ */
 export interface Addition extends Pick<LabDefinition, "service" | "scenarios"> {
   /** The row's name. */
   since: string;
@@ -165,12 +170,17 @@ export function lab(definition: LabDefinition): LabPart {
   return withBothNames(withBothNames({ ...part, dependsOn, standsOn: dependsOn }, "dependsOn"), "continuationRounds");
 }
 
-/** Returns the lab parts that a part depends on. Unlike its field `dependsOn`, this also respects the field's old name. */
+/**
+ * Returns the lab parts that a part depends on. Unlike its field `dependsOn`, this also respects the field's old name.
+ */
 export function dependenciesOf(part: LabDefinition): readonly string[] {
   return renamedField(part, "dependsOn") ?? [];
 }
 
-/** Checks that a part with audits or walks says which operations they may issue. Audits of groups only read, so are exempt. */
+/**
+ * Checks that a part with audits or walks says which operations they may issue. Audits of groups only read, so are
+ * exempt.
+ */
 function checkFollowUps(owner: string, { service, search, isAudited, searched, walks }: LabDefinition): void {
   if ((service === undefined ? search : service.walk) !== undefined) return;
   const field = isAudited && !service?.interface.hasGroups ? "isAudited" : walks ? "walks" : searched && "searched";

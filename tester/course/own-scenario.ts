@@ -52,7 +52,9 @@ const SETTINGS: readonly (keyof MySettings)[] = [
 ];
 
 /**
- * Defines your own scenario, as the default export of a file such as `my-tests/2b/leader-away.ts`. The folder names its lab part.
+ * Defines your own scenario, as the default export of a file such as `my-tests/2b/leader-away.ts`. The folder names its
+ * lab part.
+ *
  * @param body the test's steps. It starts when all servers have booted, and the run ends when it returns.
  */
 export function myScenario(title: string, settings: MySettings, body: ScenarioDefinition["body"]): ScenarioDefinition {
@@ -62,7 +64,10 @@ export function myScenario(title: string, settings: MySettings, body: ScenarioDe
   return scenario(title, { network: reliable, shows: [], ...settings, points: 0 }, body);
 }
 
-/** The student's tests that this process has loaded, keyed by `lab/name`. A test is loaded only when a command asks for it. */
+/**
+ * The student's tests that this process has loaded, keyed by `lab/name`. A test is loaded only when a command asks for
+ * it.
+ */
 const loaded = new Map<string, Scenario>();
 
 /** Replaces any earlier version of the test. */

@@ -31,7 +31,9 @@ export function isLab(name: string): boolean {
   return Object.hasOwn(currentCourse().parts, name);
 }
 
-/** Applies an addition if the course has its default. The course's own tests stay last, and win if a name is the same. */
+/**
+ * Applies an addition if the course has its default. The course's own tests stay last, and win if a name is the same.
+ */
 function withAddition(part: LabPart, { since, service = part.service, scenarios }: Addition): LabPart {
   if (!hasDefault(since as NewDefault)) return part;
   const own = Object.fromEntries(Object.entries(part.scenarios).filter(([, { isAdded }]) => isAdded));
@@ -79,7 +81,9 @@ export function electiveLabs(): readonly Lab[] {
   return labNames().filter((lab) => labPart(lab).isElective);
 }
 
-/** Returns the lab parts that a command runs by default. Falls back to another protocol's parts, and then to electives. */
+/**
+ * Returns the lab parts that a command runs by default. Falls back to another protocol's parts, and then to electives.
+ */
 export function defaultLabs(): readonly Lab[] {
   const own = labsAbout(defaultProtocol());
   const [first = labNames()[0]] = labNames().filter((lab) => labPart(lab).isElective === undefined);
@@ -121,7 +125,9 @@ export function allowsServers(lab: string, servers: number): boolean {
   return scopeIn(lab).servers?.includes(servers) ?? true;
 }
 
-/** Returns everything that a scenario inherits from its lab part, the scope and the course. A run needs nothing else. */
+/**
+ * Returns everything that a scenario inherits from its lab part, the scope and the course. A run needs nothing else.
+ */
 export function inheritedFields(lab: string, name: string, part = labPart(lab)) {
   const { continuations = hasDefault("continuations"), scope } = currentCourse();
   // This uses the setting, not the active scope: with "auto", stalls count.
@@ -143,7 +149,10 @@ interface Tests {
 /** A handout's settings list the hidden tests of a lab part under this name, with only the sum of their points. */
 export const ELSEWHERE = "(elsewhere)";
 
-/** Applies the settings and a scope to a lab part's tests. A test given points in the settings counts even outside the scope. */
+/**
+ * Applies the settings and a scope to a lab part's tests. A test given points in the settings counts even outside the
+ * scope.
+ */
 function testsOf(lab: string, part: LabPart, scopeName: string): Tests {
   const { tests } = currentCourse();
   const set = (name: string): TestSettings => tests[`${lab}/${name}`] ?? {};
@@ -175,7 +184,10 @@ function testsOf(lab: string, part: LabPart, scopeName: string): Tests {
   };
 }
 
-/** Returns the tests that count by a lab part's definition. With defaults before 0.6, those that the course drops are left out. */
+/**
+ * Returns the tests that count by a lab part's definition. With defaults before 0.6, those that the course drops are
+ * left out.
+ */
 function definedTestsOf(lab: string): Scenario[] {
   if (!isLab(lab)) return [];
   const { scenarios, beyond = {} } = scopeIn(lab);
@@ -197,7 +209,10 @@ function testsIn(lab: string): Tests {
   return lists.get(key) ?? lists.set(key, testsOf(lab, labPart(lab), scope)).get(key)!;
 }
 
-/** Returns a lab part's tests within the scope, in order. Each call returns the same objects. An unknown part has no tests. */
+/**
+ * Returns a lab part's tests within the scope, in order. Each call returns the same objects. An unknown part has no
+ * tests.
+ */
 export function scenariosOf(lab: string): readonly Scenario[] {
   return testsIn(lab).counted;
 }

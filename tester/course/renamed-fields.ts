@@ -1,6 +1,7 @@
 /**
- * Keeps the old names of a definition's fields working. A definition has the value under both names, and a course may spread it
- * and override either one. So it also records the original value, which shows whether the old name was overridden.
+ * Keeps the old names of a definition's fields working. A definition has the value under both names, and a course may
+ * spread it and override either one. So it also records the original value, which shows whether the old name was
+ * overridden.
  */
 const OLD_NAMES = { faults: "promises", dependsOn: "standsOn", continuationRounds: "sequels" } as const;
 

@@ -29,18 +29,20 @@ export interface ScenarioData extends ClusterSetting {
   /** The points that the test is worth. The tests of a built-in lab part add up to 100. */
   points: number;
   /**
-   * One sentence that says what the test does: `The test set out to cut off the leader and bring it back.` A failure report starts
-   * with it, so it should be true even if the run ends early. Without it, the report shows only the title and the file.
+   * One sentence that says what the test does: `The test set out to cut off the leader and bring it back.` A failure
+   * report starts with it, so it should be true even if the run ends early. Without it, the report shows only the title
+   * and the file.
    */
   summary?: string;
   /**
-   * The behaviors that a run must show in order to pass, so that a program that does nothing fails. It is empty for a scenario
-   * that isn't a test, such as a benchmark.
+   * The behaviors that a run must show in order to pass, so that a program that does nothing fails. It is empty for a
+   * scenario that isn't a test, such as a benchmark.
    */
   shows: readonly Behavior[];
   /**
-   * What a run must reach to have tested anything. A name such as `"election"` is required, as in `shows`. A `goal()` may be
-   * missed. A test with goals ends as soon as its runs have reached them, unless `quick` or `grade` sets a number of seeds.
+   * What a run must reach to have tested anything. A name such as `"election"` is required, as in `shows`. A `goal()`
+   * may be missed. A test with goals ends as soon as its runs have reached them, unless `quick` or `grade` sets a
+   * number of seeds.
    */
   goals?: readonly (Behavior | Goal)[];
   /** Marks the counterpart of a test in the classic Go labs. */
@@ -49,7 +51,10 @@ export interface ScenarioData extends ClusterSetting {
   quick?: number;
   /** The number of seeds in the grade tier. For a test without goals, the default is 20. */
   grade?: number;
-  /** The kinds of faults that occur in at least some of the scenario's runs. Some kinds rule out running on real processes. */
+  /**
+   * The kinds of faults that occur in at least some of the scenario's runs. Some kinds rule out running on real
+   * processes.
+   */
   faults?: readonly FaultKind[];
   /** @deprecated The old name of `faults`. */
   promises?: readonly FaultKind[];
@@ -141,9 +146,14 @@ export interface Scenario extends ScenarioDefinition {
   beyond?: string;
   /** @internal Inherited from its lab part. */
   abilities?: Abilities | undefined;
-  /** @internal Returns the tests with which it shares the continuations: those of its lab part, and of the parts below. */
+  /**
+   * @internal Returns the tests with which it shares the continuations: those of its lab part, and of the parts below.
+   */
   relatives?: () => Readonly<Record<"own" | "earlier", readonly Scenario[]>>;
-  /** @internal Needed to replay a token that includes a walk. Unlike `abilities`, it is also set for a student's own test. */
+  /**
+   * @internal Needed to replay a token that includes a walk. Unlike `abilities`, it is also set for a student's own
+   *   test.
+   */
   walkable?: Walkable;
   /** @internal Set only for a student's own test. */
   script?: OwnScript;
@@ -158,7 +168,10 @@ export function tokenIn(
   return `${prefix}${lab}/${name}/${seed}${edits === "" ? "" : `+${edits}`}`;
 }
 
-/** Returns the kinds of faults that a scenario declares. Unlike its field `faults`, this also respects the field's old name. */
+/**
+ * Returns the kinds of faults that a scenario declares. Unlike its field `faults`, this also respects the field's old
+ * name.
+ */
 export function faultsOf(test: ScenarioData): readonly FaultKind[] {
   return renamedField(test, "faults") ?? [];
 }
@@ -205,6 +218,7 @@ const FIELDS: Readonly<Partial<Record<keyof ScenarioData, FieldRule>>> = {
 
 /**
  * Defines a scenario. Its name is the name of its file, or the name under which a lab part lists it.
+ *
  * @param title the title that students see: `initial election`
  * @param body the test's steps. It starts when all servers have booted, and the run ends when it returns.
  */

@@ -5,16 +5,21 @@ import { isScenario, type ScenarioDefinition } from "./scenario";
 
 export const SCOPES = ["auto", "all", "go-labs"] as const satisfies Scope[];
 
-/** A lab part's overrides for one scope. A scope decides which runs take place, but never changes what happens in a run. */
+/**
+ * A lab part's overrides for one scope. A scope decides which runs take place, but never changes what happens in a run.
+ */
 export interface LabScope {
   /** The cluster sizes that random walks and shrunk runs may use. By default any size is allowed. */
   servers?: readonly number[];
   /**
-   * Whether the walks of `raftlab search` require more than the course does, and so are skipped. The walks that follow a test use
-   * that test's settings, and still count toward its result.
+   * Whether the walks of `raftlab search` require more than the course does, and so are skipped. The walks that follow
+   * a test use that test's settings, and still count toward its result.
    */
   walksGoBeyond?: boolean;
-  /** The tests that require more than the course does, each with the reason. They have no points, and run only on request. */
+  /**
+   * The tests that require more than the course does, each with the reason. They have no points, and run only on
+   * request.
+   */
   beyond?: Readonly<Record<string, string>>;
   /** The course's own number for this lab part, if it differs, keyed by the year in which that numbering started. */
   numbers?: Readonly<Record<number, string>>;

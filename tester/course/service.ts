@@ -35,8 +35,8 @@ export interface ServiceDefinition<State> {
   /** The service's name in traces, such as `kv`. Each service in a course needs a distinct name. */
   name: string;
   /**
-   * The server's class. It is constructed with `(servers, me, persister, maxRaftState)`, and holds its replica unless `isPlain`
-   * is set.
+   * The server's class. It is constructed with `(servers, me, persister, maxRaftState)`, and holds its replica unless
+   * `isPlain` is set.
    */
   server: ServerClass;
   /** The clerk's class. It is constructed with `(servers)` and has an async method for each operation. */
@@ -44,9 +44,9 @@ export interface ServiceDefinition<State> {
   /** The clerk's operations, keyed by method name. */
   operations: Signatures;
   /**
-   * Allows the service's scenarios to have `groups`. A server's constructor then gets only its own group as `servers`, and two
-   * more arguments: the group's name, and `connect`, which looks up any server by a name such as `S4`. A client's constructor
-   * gets the first group as `servers`, and `connect`.
+   * Allows the service's scenarios to have `groups`. A server's constructor then gets only its own group as `servers`,
+   * and two more arguments: the group's name, and `connect`, which looks up any server by a name such as `S4`. A
+   * client's constructor gets the first group as `servers`, and `connect`.
    */
   hasGroups?: true;
   /** Additional server classes. A group selects one by name with `runs`. */
@@ -58,8 +58,9 @@ export interface ServiceDefinition<State> {
   /** Makes each failure report say which layer is at fault: the replica, or the service above it. */
   tellsLayers?: true;
   /**
-   * Allows audits to redeliver old client requests, and to require answers once all faults end: to reads, to the operations of
-   * `otherClients`, and to the writes of the service's `walk`. The default is true if the service has a `walk`.
+   * Allows audits to redeliver old client requests, and to require answers once all faults end: to reads, to the
+   * operations of `otherClients`, and to the writes of the service's `walk`. The default is true if the service has a
+   * `walk`.
    */
   outlastsFaults?: boolean;
   /** The model against which the clerks' history must be linearizable, or a law that checks the results itself. */

@@ -15,7 +15,10 @@ export const ATTEMPTS = 4;
 /** The number of seeds that a test runs under the scale if they disagree (run/order/spare-seeds.ts). */
 export const SEEDS_MAX = 24;
 
-/** The largest seed. Hidden seeds come from the whole range, so nobody can find one by brute force, during a run or afterward. */
+/**
+ * The largest seed. Hidden seeds come from the whole range, so nobody can find one by brute force, during a run or
+ * afterward.
+ */
 export const MAX_SEED = Number.MAX_SAFE_INTEGER;
 
 /** The maximum number of seeds for one scenario in one command. */
@@ -41,7 +44,9 @@ export interface SeedSchedule {
   seeds: readonly number[];
   /** These run one at a time, until they and the last of `seeds` have reached the test's goals. */
   retries?: readonly number[] | undefined;
-  /** A public seed that runs only after a hidden one has failed, in the hope of a failure that the student can replay. */
+  /**
+   * A public seed that runs only after a hidden one has failed, in the hope of a failure that the student can replay.
+   */
   afterFailure?: number | undefined;
   /** Under the scale, the test takes further seeds from this list, in order. It skips those that have run. */
   spares?: readonly number[] | undefined;

@@ -7,8 +7,8 @@ import { parseSeed } from "./tiers";
 export const TOKEN_FORM = "<lab>/<scenario>/<seed>, as in 2a/initial-election/7";
 
 /**
- * Returns a run's token, such as `2a/initial-election/7`. An edited schedule adds `+<edits>`, and a protocol other than the lab
- * part's adds the prefix `<protocol>:`.
+ * Returns a run's token, such as `2a/initial-election/7`. An edited schedule adds `+<edits>`, and a protocol other than
+ * the lab part's adds the prefix `<protocol>:`.
  */
 export function tokenOf(run: RunName): string {
   return tokenIn({ lab: run.lab, name: run.scenario, labProtocol: protocolOfLab(run.lab) }, run);

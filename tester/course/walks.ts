@@ -1,4 +1,7 @@
-/** Turns a random walk into a scenario. A walk isn't a listed test, and may inject any fault that the lab part's tests may. */
+/**
+ * Turns a random walk into a scenario. A walk isn't a listed test, and may inject any fault that the lab part's tests
+ * may.
+ */
 import { engineOf, type ClusterSetting } from "../engine/cluster/cluster";
 import { reliable } from "../engine/net/profile";
 import { walk, type Route } from "../stories/walk";
@@ -7,7 +10,10 @@ import { scenario, type ScenarioDefinition, type Walkable } from "./scenario";
 import { settingOf } from "./setting";
 import { counted } from "../base/text/counted";
 
-/** The walks' names, which end in the number of servers. `walk-3` finds the most bugs per run, so it is listed most often. */
+/**
+ * The walks' names, which end in the number of servers. `walk-3` finds the most bugs per run, so it is listed most
+ * often.
+ */
 export const WALKS: readonly string[] = ["walk-3", "walk-3", "walk-3", "walk-3", "walk-4", "walk-5"];
 
 /** The number of stories in a walk from `WALKS`. A walk with clerks has half as many. */

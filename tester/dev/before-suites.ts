@@ -1,4 +1,7 @@
-/** Jest's global setup. Creates the folder in which the suites share compile and type-check results (see shared-gate.cjs). */
+/**
+ * Jest's global setup. Creates the folder in which the suites share compile and type-check results (see
+ * shared-gate.cjs).
+ */
 import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

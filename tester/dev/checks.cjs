@@ -1,6 +1,6 @@
 /**
- * Runs the kit's own checks, for make and npm alike: `node checks.cjs TASK [JEST_ARGUMENT...]`. A suite's kind is the end of its
- * file's name, and nothing else decides which task runs it.
+ * Runs the kit's own checks, for make and npm alike: `node checks.cjs TASK [JEST_ARGUMENT...]`. A suite's kind is the
+ * end of its file's name, and nothing else decides which task runs it.
  */
 const { spawn, spawnSync } = require("node:child_process");
 const { once } = require("node:events");
@@ -18,7 +18,8 @@ const KINDS = {
 
 /**
  * Each task's kinds of suites, and whether it also checks types, lint and format.
- * @type {Record<string, { kinds: string[], checksSources?: true }>}
+ *
+ * @type {Record<string, { kinds: string[]; checksSources?: true }>}
  */
 const TASKS = {
   check: { kinds: ["fast"], checksSources: true },
@@ -32,11 +33,11 @@ const TASKS = {
 /** Returns the options that make V8 faster for suites. */
 function engineOptions() {
   return [
-    // Delays the optimizing compiler, which is mostly wasted on test files and costs a fifth of the CPU time. Only Node 20 has
-    // this option.
+    // Delays the optimizing compiler, which is mostly wasted on test files and costs a fifth of the CPU time. Only Node
+    // 20 has this option.
     ...(process.versions.node.startsWith("20.") ? ["--interrupt-budget=700000"] : []),
-    // By default V8 collects garbage often and on several threads, and drops bytecode that the next suite needs again. The
-    // young generation needs both options, because V8 lowers its minimum size to the maximum.
+    // By default V8 collects garbage often and on several threads, and drops bytecode that the next suite needs again.
+    // The young generation needs both options, because V8 lowers its minimum size to the maximum.
     "--min-semi-space-size=64",
     "--max-semi-space-size=64",
     "--initial-old-space-size=1024",
@@ -66,8 +67,8 @@ function jestOptions(task) {
 
 /** @returns {NodeJS.ProcessEnv} */
 function environment() {
-  // The tests only use loopback, and loading extra certificates would add 150 ms to every process that they start. Some tests
-  // run make, which must not act as a sub-make of the one that started this.
+  // The tests only use loopback, and loading extra certificates would add 150 ms to every process that they start. Some
+  // tests run make, which must not act as a sub-make of the one that started this.
   const { NODE_EXTRA_CA_CERTS: _, MAKEFLAGS: __, MAKELEVEL: ___, ...kept } = process.env;
   // esbuild and the type checker are Go programs, which by default collect garbage too often.
   return { GOGC: "400", ...kept };

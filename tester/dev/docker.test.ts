@@ -1,6 +1,6 @@
 /**
- * Tests which files reach the Docker images. Docker doesn't run here, so the test applies the documented .dockerignore rules
- * itself.
+ * Tests which files reach the Docker images. Docker doesn't run here, so the test applies the documented .dockerignore
+ * rules itself.
  */
 import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";

@@ -1,4 +1,6 @@
-/** Checks the docs against the kit: the make targets they mention, the dependencies, the design pages and the version. */
+/**
+ * Checks the docs against the kit: the make targets they mention, the dependencies, the design pages and the version.
+ */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { pagesOf } from "../build/doc-page";

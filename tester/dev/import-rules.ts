@@ -1,4 +1,7 @@
-/** The rules for which file may import which. A test enforces them, and docs/internals/architecture.md lists the modules. */
+/**
+ * The rules for which file may import which. A test enforces them, and docs/internals/architecture.md lists the
+ * modules.
+ */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { isBuiltin } from "node:module";
 import { join, posix, sep } from "node:path";
@@ -56,7 +59,10 @@ const IN_BROWSER =
 /** Matches the optional modules. The kit builds and grades without them. */
 const LEAF = /^tester\/(history|live|playground)\//;
 
-/** Files that load one of the kit's built files by path. The rules treat that as an import of the built file's entry point. */
+/**
+ * Files that load one of the kit's built files by path. The rules treat that as an import of the built file's entry
+ * point.
+ */
 const LOADS_BUILT: Readonly<Record<string, OutputName>> = {
   "tester/cli.ts": "instructors.js",
   "tester/cli/instructor/site.ts": "site.js",
@@ -64,7 +70,10 @@ const LOADS_BUILT: Readonly<Record<string, OutputName>> = {
   "tester/build/installed/delegate.ts": "course-kit.js",
 };
 
-/** Files that load code from outside the kit, or load the whole kit from outside. No other file may use a computed import. */
+/**
+ * Files that load code from outside the kit, or load the whole kit from outside. No other file may use a computed
+ * import.
+ */
 const LOADS_FOREIGN: Readonly<Record<string, string>> = {
   "tester/base/platform/code-cache.ts": "the dependencies of a cached module",
   "tester/base/platform/stack-writer.ts": "a built-in Node module",
@@ -93,7 +102,9 @@ function isTest(file: string): boolean {
   return /\.(test|fixture)\.ts$/.test(file);
 }
 
-/** Returns the position of a file's module in MODULES: -1 if it isn't listed, and undefined for a file outside tester/. */
+/**
+ * Returns the position of a file's module in MODULES: -1 if it isn't listed, and undefined for a file outside tester/.
+ */
 function rankOf(file: string): number | undefined {
   const room = /^tester\/([^/]+\/?)/.exec(file)?.[1];
   return room === undefined ? undefined : ORDER.indexOf(room);
@@ -184,7 +195,9 @@ function cycles(imports: ImportGraph): string[] {
   return found;
 }
 
-/** Reports any chain of imports from a run's code to the current course. A run must get all its data from its scenario. */
+/**
+ * Reports any chain of imports from a run's code to the current course. A run must get all its data from its scenario.
+ */
 function waysToTheCourse(imports: ImportGraph): string[] {
   const ways = new Map(RUNS.map((file) => [file, [file]]));
   for (const [file, way] of ways)

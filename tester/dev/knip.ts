@@ -25,6 +25,7 @@ export default {
   include: ["files", "dependencies", "exports", "types"],
   // cli.ts loads each command lazily with `require`, so their exports look unused.
   ignoreIssues: { "tester/cli/**/*.ts": ["exports"] },
-  // knip can't see these uses: scripts name the first two, site-parts.ts bundles the third, and `loadEsm` loads the rest.
+  // knip can't see these uses: scripts name the first two, site-parts.ts bundles the third, and `loadEsm` loads the
+  // rest.
   ignoreDependencies: ["typescript-native", "jest-junit", "esbuild-wasm", "@actions/workflow-parser", "syllable"],
 };

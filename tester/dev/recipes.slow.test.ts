@@ -1,4 +1,7 @@
-/** Validates the recipes in docs/instructors/recipes against the syntax of their formats, and runs them on a class of two. */
+/**
+ * Validates the recipes in docs/instructors/recipes against the syntax of their formats, and runs them on a class of
+ * two.
+ */
 import { execFile, execFileSync } from "node:child_process";
 import {
   existsSync,
@@ -110,8 +113,8 @@ describe("github-matrix.yml", () => {
 });
 
 /**
- * The fields of a Kubernetes Job that the recipe uses (batch/v1 Job, core/v1 PodSpec). The schema is strict, to catch misspelled
- * fields.
+ * The fields of a Kubernetes Job that the recipe uses (batch/v1 Job, core/v1 PodSpec). The schema is strict, to catch
+ * misspelled fields.
  */
 const name = z.string().regex(/^[a-z0-9]([-a-z0-9]*[a-z0-9])?$/);
 const quantity = z.string().regex(/^\d+(\.\d+)?(m|[kMGT]i?)?$/);

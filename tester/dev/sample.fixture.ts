@@ -1,6 +1,6 @@
 /**
- * Lets a suite have a short form and a whole form. The short form runs a fixed sample of similar cases. The whole form is
- * NAME.whole.long.test.ts, which only imports the suite.
+ * Lets a suite have a short form and a whole form. The short form runs a fixed sample of similar cases. The whole form
+ * is NAME.whole.long.test.ts, which only imports the suite.
  */
 
 /** Whether the running file is a long suite. The runner of `make mutate-judge` sets no path. */
@@ -17,8 +17,8 @@ export function shareOf(all: number, oneIn: number): number {
 }
 
 /**
- * Declares a slow test that only the whole form runs. CI has other tests for the same command. The whole form then skips the
- * suite's other tests, because CI runs those.
+ * Declares a slow test that only the whole form runs. CI has other tests for the same command. The whole form then
+ * skips the suite's other tests, because CI runs those.
  */
 export const longTest = IS_LONG ? test.only : test.skip;
 

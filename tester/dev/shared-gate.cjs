@@ -1,8 +1,8 @@
 /**
- * Lets the kit's own suites share compile and type-check results. The suites grade the same few programs repeatedly, and every
- * grading starts with the same control program. The first command for a given set of files and sandbox actually runs, and later
- * identical commands get the cached output. Successful probes of the machine are shared in the same way.
- * suite-environment.ts loads this file into every process that a suite starts.
+ * Lets the kit's own suites share compile and type-check results. The suites grade the same few programs repeatedly,
+ * and every grading starts with the same control program. The first command for a given set of files and sandbox
+ * actually runs, and later identical commands get the cached output. Successful probes of the machine are shared in the
+ * same way. suite-environment.ts loads this file into every process that a suite starts.
  */
 const childProcess = require("node:child_process");
 const { createHash } = require("node:crypto");

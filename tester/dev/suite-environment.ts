@@ -1,7 +1,8 @@
 /**
- * The jest environment for the kit's own suites. Each suite gets fresh globals and modules, as in jest's default environment, but
- * at lower cost: a worker compiles each module once, the globals have no proxy, promises have no async hooks, and suites share
- * compile and type-check results. jest has no options for any of this, so this file patches Node's functions.
+ * The jest environment for the kit's own suites. Each suite gets fresh globals and modules, as in jest's default
+ * environment, but at lower cost: a worker compiles each module once, the globals have no proxy, promises have no async
+ * hooks, and suites share compile and type-check results. jest has no options for any of this, so this file patches
+ * Node's functions.
  */
 import { AsyncLocalStorage } from "node:async_hooks";
 import { join } from "node:path";
@@ -12,7 +13,9 @@ import "./shared-gate.cjs";
 
 const { compileFunction, createContext } = vm;
 
-/** The vm contexts of the suites. Only code compiled for these is cached, not code for a context that a test creates. */
+/**
+ * The vm contexts of the suites. Only code compiled for these is cached, not code for a context that a test creates.
+ */
 const suiteContexts = new WeakSet<vm.Context>();
 
 /** The latest script of each file. V8 shares a script's bytecode between all contexts that run it. */
@@ -35,8 +38,8 @@ vm.compileFunction = (code, parameters = [], options = {}) => {
 };
 
 /**
- * jest stores the running test in an AsyncLocalStorage, which makes Node call a hook for every promise of every simulated server.
- * Our tests run sequentially, so a plain variable is enough.
+ * jest stores the running test in an AsyncLocalStorage, which makes Node call a hook for every promise of every
+ * simulated server. Our tests run sequentially, so a plain variable is enough.
  */
 const { run, getStore } = AsyncLocalStorage.prototype;
 const runningTests = new WeakMap<object, unknown>();

@@ -11,7 +11,10 @@ const STATES: Partial<Record<TraceEvent["kind"], string>> = {
   kill: "killed",
 };
 
-/** Returns a sentence such as `S1 is cut off, and S2 is paused.`, or undefined if all servers are up and can reach `from`. */
+/**
+ * Returns a sentence such as `S1 is cut off, and S2 is paused.`, or undefined if all servers are up and can reach
+ * `from`.
+ */
 export function absentServers(events: readonly TraceEvent[], n: number, from: NodeId): string | undefined {
   const { servers } = events[0] as EventOf<"run">;
   const links = new Links();

@@ -62,7 +62,10 @@ export interface Fact {
   text: string;
   /** The nodes whose code a frame may show. The first is the one that acted. */
   nodes?: NodeId[] | undefined;
-  /** The events that it is about, most relevant first. If something has stopped, they are the end and the last time it happened. */
+  /**
+   * The events that it is about, most relevant first. If something has stopped, they are the end and the last time it
+   * happened.
+   */
   at?: number[] | undefined;
   /** The log index that it is about. */
   index?: number | undefined;
@@ -93,13 +96,19 @@ export interface Explanation {
   facts?: Fact[] | undefined;
   /** At most twelve events that led to the violation, in order. */
   story: StoryLine[];
-  /** Set if the story is complete even when short. Otherwise the report replaces a short story with the run's last events. */
+  /**
+   * Set if the story is complete even when short. Otherwise the report replaces a short story with the run's last
+   * events.
+   */
   isStoryWhole?: true | undefined;
   /** One item for each server if the run failed to make progress. Otherwise empty. */
   waiting: ServerWait[];
   /** A sentence for each part of the submission's messages or saved state that the tester can't read. */
   hidden: string[];
-  /** For a layered service: a sentence that says whether the replica or the service is at fault, or `""` if that is unknown. */
+  /**
+   * For a layered service: a sentence that says whether the replica or the service is at fault, or `""` if that is
+   * unknown.
+   */
   layer?: string | undefined;
 }
 

@@ -1,4 +1,7 @@
-/** The commands' only entry point to the diagnosis. They explain a result here, and then pass it to report/ for printing. */
+/**
+ * The commands' only entry point to the diagnosis. They explain a result here, and then pass it to report/ for
+ * printing.
+ */
 import { protocolIn } from "../protocols/protocols";
 import type { RunOutcome } from "../run/outcome";
 import type { ScenarioResult, SuiteResult } from "../run/result";

@@ -33,7 +33,8 @@ function inDialect(explainer: Explainer, { changed, without }: Dialect): Explain
   return {
     diagnose: (events, violation) => {
       const found = explainer.diagnose(events, violation);
-      // If the dialect's own rule was violated, the violation already names the cause. The paper's rules would only mislead.
+      // If the dialect's own rule was violated, the violation already names the cause. The paper's rules would only
+      // mislead.
       return { ...found, broken: violation.law === changed ? [] : found.broken.filter(isOwed) };
     },
     brokenRules: (events) => explainer.brokenRules(events).filter(isOwed),
@@ -41,9 +42,9 @@ function inDialect(explainer: Explainer, { changed, without }: Dialect): Explain
 }
 
 /**
- * The detectors assume that a turn's effects follow from its input, but a stalled thread acts on older input. So after the first
- * stall, this keeps only the rule that compares a reply with the disk. The facts about a stuck run still hold, because no
- * deadline runs during a stall.
+ * The detectors assume that a turn's effects follow from its input, but a stalled thread acts on older input. So after
+ * the first stall, this keeps only the rule that compares a reply with the disk. The facts about a stuck run still
+ * hold, because no deadline runs during a stall.
  */
 function despiteStalls(explainer: Explainer, beforeStall: readonly TraceEvent[]): Explainer {
   // The stall's own turn is unfinished, and a finding about an earlier turn may rest on later events.

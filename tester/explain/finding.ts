@@ -34,7 +34,9 @@ export function brokenFrom<Rule extends string>(
   };
 }
 
-/** A server may break a rule many times, often harmlessly, so we keep only its first and last findings for each rule. */
+/**
+ * A server may break a rule many times, often harmlessly, so we keep only its first and last findings for each rule.
+ */
 const FIRST_MAX = 25;
 const LAST_MAX = 25;
 

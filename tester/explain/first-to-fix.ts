@@ -1,4 +1,7 @@
-/** Chooses the failure that a student reads first. Tests are listed in the order in which students implement the features. */
+/**
+ * Chooses the failure that a student reads first. Tests are listed in the order in which students implement the
+ * features.
+ */
 import { isStuck } from "../run/order/early-stop";
 import type { Candidates } from "../run/order/first-failure";
 import { bySimplicity, isOwnError } from "../run/order/simplicity";
@@ -18,7 +21,9 @@ function byEaseOfFixing(a: ExplainedResult, b: ExplainedResult): number {
 }
 
 /**
- * Returns the easiest failure to fix, and the earliest among equals. A test that reaches a `todo` before any fails comes first.
+ * Returns the easiest failure to fix, and the earliest among equals. A test that reaches a `todo` before any fails
+ * comes first.
+ *
  * @param results the results of one lab part, in order
  * @param isAll whether all results are in. If not, returns undefined while later results are worth waiting for.
  */
@@ -30,7 +35,10 @@ export function firstToFix(results: readonly ExplainedResult[], isAll = true): E
   return isAll || isGoodEnough(best, results.slice(index + 1)) ? best : undefined;
 }
 
-/** An audit is shown only if no test fails by itself. A broken law waits briefly, because an error usually ends many tests. */
+/**
+ * An audit is shown only if no test fails by itself. A broken law waits briefly, because an error usually ends many
+ * tests.
+ */
 function isGoodEnough(best: ExplainedResult, later: readonly ExplainedResult[]): boolean {
   if (isFailedFollowUp(best.shown!)) return false;
   if (isOwnError(best.shown!) || isStuck(best)) return true;
@@ -61,7 +69,9 @@ function explainedIfBetter(result: ScenarioResult, best: ExplainedResult): Expla
   return mayBeBetter ? withRunReport(result) : { ...result, runReport: undefined };
 }
 
-/** Whether a failure's cause is unproven, but a later failure with the same suspected rule or safety law could prove it. */
+/**
+ * Whether a failure's cause is unproven, but a later failure with the same suspected rule or safety law could prove it.
+ */
 function isInDoubt({ runReport, shown }: ExplainedResult): boolean {
   if (runReport?.failure === undefined) return false;
   const { violation, origin, facts, storm } = runReport.failure;
@@ -70,8 +80,9 @@ function isInDoubt({ runReport, shown }: ExplainedResult): boolean {
 }
 
 /**
- * Whether the proven cause of the first argument also explains the second. The second failure must be suspected of breaking the
- * same rule, or must violate the same safety law. Liveness laws don't count, because a lack of progress has many causes.
+ * Whether the proven cause of the first argument also explains the second. The second failure must be suspected of
+ * breaking the same rule, or must violate the same safety law. Liveness laws don't count, because a lack of progress
+ * has many causes.
  */
 function explains({ runReport }: ExplainedResult, { runReport: doubtful, shown }: ExplainedResult): boolean {
   if (runReport?.failure?.origin?.isCertain !== true) return false;

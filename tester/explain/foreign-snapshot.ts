@@ -8,7 +8,10 @@ import type { TraceView } from "./run-view";
 /** A finding without its rule. The caller adds the rule, because each protocol has a different name for it. */
 type SentText = Omit<Finding, "rule">;
 
-/** Blames the sender if a server saves or delivers a snapshot that it received, and the sender's disk holds a different one. */
+/**
+ * Blames the sender if a server saves or delivers a snapshot that it received, and the sender's disk holds a different
+ * one.
+ */
 export function sentForeignSnapshot(run: TraceView, { law, n }: Violation): SentText | undefined {
   const last = run.events[n];
   const text = last?.kind === "save" || last?.kind === "applySnapshot" ? last.snapshot : undefined;

@@ -46,6 +46,7 @@ export function isSafetyLaw(name: string, said?: Partial<LawWords>): boolean {
 
 /**
  * Returns the kit's own text for a law or a scenario's demand. The result never contains text that came from a run.
+ *
  * @param said the text that the run reported, used only to choose among laws with the same name
  */
 export function wordsOfLaw(name: string, said?: LawWords): LawWords & { often: string } {

@@ -28,9 +28,9 @@ export function isAboutProgress(violation: Pick<Violation, "law"> & Partial<Pick
 }
 
 /**
- * Sorts findings with the most likely cause first. One mistake leads to others, so the earliest certain finding wins. Hints come
- * last, in their given order (strongest first). A finding that no chain of messages links to the violation is dropped, unless
- * progress stopped: a missing message may then be the link.
+ * Sorts findings with the most likely cause first. One mistake leads to others, so the earliest certain finding wins.
+ * Hints come last, in their given order (strongest first). A finding that no chain of messages links to the violation
+ * is dropped, unless progress stopped: a missing message may then be the link.
  */
 export function ranked<F extends Finding>(found: readonly F[], run: TraceView, violation: Violation): F[] {
   const past = causalPast(run, violation);
@@ -45,8 +45,8 @@ export function ranked<F extends Finding>(found: readonly F[], run: TraceView, v
 }
 
 /**
- * Returns each server's last event that can have caused a violation (Lamport's "happened before"). It follows messages backward
- * from the violation's servers. If the violation names no server, all earlier events count.
+ * Returns each server's last event that can have caused a violation (Lamport's "happened before"). It follows messages
+ * backward from the violation's servers. If the violation names no server, all earlier events count.
  */
 function causalPast({ events, calls }: TraceView, { servers, n }: Violation): ReadonlyMap<NodeId, number> {
   const end = Math.min(n, events.length - 1);

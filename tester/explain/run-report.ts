@@ -1,4 +1,6 @@
-/** Turns a run and its diagnosis into text. The terminal, the timeline page, report files and grades all show this text. */
+/**
+ * Turns a run and its diagnosis into text. The terminal, the timeline page, report files and grades all show this text.
+ */
 import { counted } from "../base/text/counted";
 import { joined, line, listed, shown, shownLine, type Shown } from "../base/text/shown";
 import type { Diagnosis, StoryLine } from "./diagnosis";
@@ -43,7 +45,10 @@ export interface Failure {
   before: readonly Shown[];
   /** A line for each server that was waiting for something at the end. Empty if the cause is certain. */
   waiting: readonly Shown[];
-  /** The parts of the submission's messages and saved state that the tester can't read. Empty if the cause is known anyway. */
+  /**
+   * The parts of the submission's messages and saved state that the tester can't read. Empty if the cause is known
+   * anyway.
+   */
   hidden: readonly Shown[];
   logs: readonly Shown[];
   /** The `Often: …` line, which lists common causes. Empty if an event of the run already points to a rule. */
@@ -60,7 +65,10 @@ export interface RunReport {
   failure?: Failure;
 }
 
-/** We don't guess a cause for these laws: the stack trace is more useful, and a dialect's law already names the broken rule. */
+/**
+ * We don't guess a cause for these laws: the stack trace is more useful, and a dialect's law already names the broken
+ * rule.
+ */
 const OWN_ERRORS: ReadonlySet<string> = new Set([
   "submission",
   "endless-event",
@@ -96,7 +104,10 @@ function failureOf(run: RunOutcome, found: Violation, diagnosis: Diagnosis | und
   };
 }
 
-/** Returns the first rule of the diagnosis. If the student's code raised an error, returns the rule only if it is certain. */
+/**
+ * Returns the first rule of the diagnosis. If the student's code raised an error, returns the rule only if it is
+ * certain.
+ */
 function originOf({ law, what }: Violation, diagnosis: Diagnosis | undefined): FirstBrokenRule | undefined {
   const first = diagnosis?.broken[0];
   if (first === undefined) return undefined;
@@ -179,7 +190,8 @@ export function withSource(words: Shown, source: Shown): Shown {
 function placeOf({ atUs, servers }: Violation, all: number): Shown {
   // A run that the watchdog killed reports zero servers. Its time is known only if the violation names a server.
   if (all === 0 && atUs === 0 && servers.length === 0) return line`at an unknown time`;
-  // Without a server count, we can't tell clerks from servers. A killed run names no clerks, so treat every ID as a server.
+  // Without a server count, we can't tell clerks from servers. A killed run names no clerks, so treat every ID as a
+  // server.
   const names = [...new Set(servers)].map((id) => nameOf(id, all === 0 ? id + 1 : all));
   return names.length === 0 ? line`at ${secondsOf(atUs)}` : line`at ${secondsOf(atUs)}, ${listed(names)}`;
 }

@@ -1,4 +1,7 @@
-/** Replays a run's events and tracks each server's state as the interface shows it. A protocol's subclass can track more. */
+/**
+ * Replays a run's events and tracks each server's state as the interface shows it. A protocol's subclass can track
+ * more.
+ */
 import type { Fault, NodeId, TraceEvent } from "../engine/trace/event";
 import type { Inspected } from "../engine/trace/inspected";
 import { fieldsOf } from "../engine/trace/json-text";
@@ -82,7 +85,10 @@ export class Servers<S extends ObservedState = ObservedState> {
     });
   }
 
-  /** Whether a server is cut off. In a partition, the smaller side counts as cut off, or both sides if they are equal in size. */
+  /**
+   * Whether a server is cut off. In a partition, the smaller side counts as cut off, or both sides if they are equal in
+   * size.
+   */
   private isCut(id: NodeId): boolean {
     if (this.disconnected.has(id) || [...this.cuts.values()].some((pair) => pair.includes(id))) return true;
     const own = this.groups.find((group) => group.includes(id));

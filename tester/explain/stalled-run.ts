@@ -10,8 +10,8 @@ const STALLS_MAX = 3;
 const REPEATING = ["refusals", "same-snapshot"];
 
 /**
- * Whether the facts explain more than the stalls. A stall can lead servers into an exchange, but can't keep them there. And if a
- * server is stuck only after many stalls, they have probably just shifted the schedule.
+ * Whether the facts explain more than the stalls. A stall can lead servers into an exchange, but can't keep them there.
+ * And if a server is stuck only after many stalls, they have probably just shifted the schedule.
  */
 export function outlastsStalls({ facts = [] }: Explanation, events: readonly TraceEvent[]): boolean {
   if (facts.some(({ kind }) => REPEATING.includes(kind))) return true;

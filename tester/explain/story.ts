@@ -11,9 +11,9 @@ const LINES_MAX = 12;
 const STEPS_MAX = 4;
 
 /**
- * Returns the few events that led to a violation. It follows messages backward from the violation and from the first broken rule,
- * and then adds the elections, the entry's history and the faults of the servers involved. The lines only describe what happened;
- * the finding explains what was wrong.
+ * Returns the few events that led to a violation. It follows messages backward from the violation and from the first
+ * broken rule, and then adds the elections, the entry's history and the faults of the servers involved. The lines only
+ * describe what happened; the finding explains what was wrong.
  */
 export function storyOf(
   run: TraceView,

@@ -1,4 +1,7 @@
-/** Builds the explainer for a protocol, such as VR or Paxos, that has one class to check all of its rules event by event. */
+/**
+ * Builds the explainer for a protocol, such as VR or Paxos, that has one class to check all of its rules event by
+ * event.
+ */
 import type { EventOf, NodeId, TraceEvent } from "../engine/trace/event";
 import type { MessageWords } from "../engine/trace/event-describer";
 import type { Violation } from "../laws/violation";

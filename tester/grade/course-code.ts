@@ -27,7 +27,9 @@ function placeIn(stack: string, code: string): { file: string; line: number } | 
 }
 
 /**
- * Runs a bundle as if it were in the build output folder of `root`, and returns its exports. Build it with {@link MAPPED}.
+ * Runs a bundle as if it were in the build output folder of `root`, and returns its exports. Build it with
+ * {@link MAPPED}.
+ *
  * @throws UsageError if the course's code throws
  */
 export function exportsOf(code: string, root: string): Record<string, unknown> {

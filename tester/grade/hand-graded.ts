@@ -1,4 +1,7 @@
-/** An adjusted total settles a submission that is open, or that the kit can't test, because the missing results no longer matter. */
+/**
+ * An adjusted total settles a submission that is open, or that the kit can't test, because the missing results no
+ * longer matter.
+ */
 import type { LedgerRow } from "./intake/ledger";
 import { whyOpen, type Grade, type GradesFile, type LabGrade } from "./result";
 

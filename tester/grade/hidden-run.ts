@@ -11,8 +11,8 @@ export const HIDDEN_TOKEN = "hidden";
 const WHY = "This run's seed is hidden, and so is everything that the program printed or threw.";
 
 /**
- * Returns whether a test failed on a hidden seed. Public seeds run from 1 to at most the number of planned seeds, so any larger
- * seed is hidden. A hidden seed that happens to be that small is harmless to show.
+ * Returns whether a test failed on a hidden seed. Public seeds run from 1 to at most the number of planned seeds, so
+ * any larger seed is hidden. A hidden seed that happens to be that small is harmless to show.
  */
 export function failedOnHiddenSeed({ failure, seedsPlanned }: Pick<TestGrade, "failure" | "seedsPlanned">): boolean {
   return failure !== undefined && isHiddenToken(failure.token, seedsPlanned);
@@ -31,8 +31,8 @@ function withPublicRemarks({ warnings = [], notExercised, ...test }: TestGrade):
 }
 
 /**
- * Returns the grade as the student may see it. A hidden run keeps only the kit's own text and times, because a program could leak
- * the seed through its output, its errors, its numbers, or the line where it throws.
+ * Returns the grade as the student may see it. A hidden run keeps only the kit's own text and times, because a program
+ * could leak the seed through its output, its errors, its numbers, or the line where it throws.
  */
 export function forStudents(grade: Grade): Grade {
   // Drop the coverage statistics too, because a program could leak the seed through them.
@@ -53,7 +53,10 @@ export function withholdRuns<T extends Pick<Grade, "labs">>(grade: T, isWithheld
   return { ...grade, labs };
 }
 
-/** The run that triggered the safety cap may have a hidden seed. Hides its token, unless it is the test's reported failure. */
+/**
+ * The run that triggered the safety cap may have a hidden seed. Hides its token, unless it is the test's reported
+ * failure.
+ */
 function withoutOtherToken(test: TestGrade): TestGrade {
   const { cappedBy, failure } = test;
   if (cappedBy === undefined || cappedBy.token === failure?.token) return test;

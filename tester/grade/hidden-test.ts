@@ -11,7 +11,10 @@ export function hiddenTitle({ tests }: LabGrade, test: TestGrade): string {
   return `hidden test ${tests.filter(({ hidden }) => hidden).indexOf(test) + 1}`;
 }
 
-/** Copies only the listed fields, so that a new field can't leak. The placeholder name contains `_`, unlike any real test's. */
+/**
+ * Copies only the listed fields, so that a new field can't leak. The placeholder name contains `_`, unlike any real
+ * test's.
+ */
 function masked(lab: LabGrade, test: TestGrade): TestGrade {
   const { points, earned, verdict } = test;
   const title = hiddenTitle(lab, test);

@@ -16,7 +16,10 @@ export interface Merged {
   provenance?: Provenance | undefined;
   absent: Student[] | undefined;
   ledger?: GradesFile["ledger"];
-  /** The submissions that no shard has graded. Empty without provenance data, which holds the only list of the whole class. */
+  /**
+   * The submissions that no shard has graded. Empty without provenance data, which holds the only list of the whole
+   * class.
+   */
   missing: string[];
 }
 
@@ -121,7 +124,10 @@ export function namesOf(missing: readonly string[]): string {
   return few(missing, MISSING_SHOWN).join(", ");
 }
 
-/** Splits `all` into shards, and returns the one with this `number`, counting from 1. Each submission is in exactly one shard. */
+/**
+ * Splits `all` into shards, and returns the one with this `number`, counting from 1. Each submission is in exactly one
+ * shard.
+ */
 export function shardOf<T>(all: readonly T[], { number, of }: { number: number; of: number }): T[] {
   return all.filter((_, i) => i % of === number - 1);
 }

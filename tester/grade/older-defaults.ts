@@ -1,4 +1,7 @@
-/** A course with defaults before 0.6 keeps its numbers, even where two routes differ. Each such place says so in one line. */
+/**
+ * A course with defaults before 0.6 keeps its numbers, even where two routes differ. Each such place says so in one
+ * line.
+ */
 import { line, shownLine } from "../base/text/shown";
 import type { Listener } from "./listener";
 

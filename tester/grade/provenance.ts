@@ -26,7 +26,9 @@ const labSchema = z.strictObject({
   hash: z.string(),
 });
 
-/** The compiler version of each language other than TypeScript. It is absent if no graded submission uses the language. */
+/**
+ * The compiler version of each language other than TypeScript. It is absent if no graded submission uses the language.
+ */
 const versionsShape = Object.fromEntries(LANGUAGES.map(({ id }) => [id, z.string().optional()])) as Record<
   (typeof LANGUAGES)[number]["id"],
   z.ZodOptional<z.ZodString>
@@ -112,7 +114,9 @@ function labOf(plan: LabPlan): Provenance["labs"][number] {
   };
 }
 
-/** Returns a phrase for the first difference between two gradings, or undefined if their options and submissions match. */
+/**
+ * Returns a phrase for the first difference between two gradings, or undefined if their options and submissions match.
+ */
 export function differenceBetween(one: Provenance, other: Provenance): string | undefined {
   return waysToDiffer(one, other).at(0) ?? differenceOfClass(one.submissions, other.submissions);
 }

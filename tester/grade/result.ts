@@ -1,6 +1,6 @@
 /**
- * The data model of a grade. The journal stores it, and every report and format is derived from it. All fields except `cost` and
- * `program` are the same on every machine.
+ * The data model of a grade. The journal stores it, and every report and format is derived from it. All fields except
+ * `cost` and `program` are the same on every machine.
  */
 import * as z from "zod";
 import { sumBy } from "../base/sum";
@@ -36,15 +36,25 @@ const plainTestSchema = z.strictObject({
   /** `not-run` means that a prerequisite lab part failed. */
   verdict: z.enum(["pass", "fail", "unknown", "not-started", "not-run"]),
   seedsPlanned: count,
-  /** Set if the test's goals and spare seeds decided `seedsPlanned`, which then depends on the program. It is the most that it could be. */
+  /**
+   * Set if the test's goals and spare seeds decided `seedsPlanned`, which then depends on the program. It is the most
+   * that it could be.
+   */
   seedsMax: count.optional(),
   /** The goals that no run of a passing test reached. They cost no points. */
   notExercised: z.array(z.string()).optional(),
-  /** May be less than `seedsPlanned`: without partial credit, a test stops at the first seed that costs it its points. */
+  /**
+   * May be less than `seedsPlanned`: without partial credit, a test stops at the first seed that costs it its points.
+   */
   seedsRun: count,
-  /** With a cap or the scale, this includes seeds whose run passed but whose audit or walk failed. The verdict is still `fail`. */
+  /**
+   * With a cap or the scale, this includes seeds whose run passed but whose audit or walk failed. The verdict is still
+   * `fail`.
+   */
   seedsPassed: count,
-  /** The number of public seeds, and how many of them passed with all their audits and walks. Absent in older grades. */
+  /**
+   * The number of public seeds, and how many of them passed with all their audits and walks. Absent in older grades.
+   */
   openSeeds: z.strictObject({ planned: count, passed: count }).optional(),
   /** The test's first run that caps or scales the lab part. */
   cappedBy: z.strictObject({ token: z.string(), because: z.enum(["safety", "follow-up"]) }).optional(),
@@ -55,13 +65,19 @@ const plainTestSchema = z.strictObject({
   failure: failureSchema.optional(),
   /** An additional remark in one sentence, such as that the result depends on the machine. */
   note: z.string().optional(),
-  /** Set if a run gave a different result when it was repeated. Read it with `dependsOnMachine`, because older grades lack it. */
+  /**
+   * Set if a run gave a different result when it was repeated. Read it with `dependsOnMachine`, because older grades
+   * lack it.
+   */
   isUnrepeatable: z.literal(true).optional(),
   /** Findings that cost no points. Students see only those from public seeds. */
   warnings: z
     .array(z.object({ file: z.string().optional(), line: z.number().optional(), text: z.string(), token: z.string() }))
     .optional(),
-  /** The SHA-256 of the runs' trace hashes, in hex. Two gradings have the same hash if and only if their runs were identical. */
+  /**
+   * The SHA-256 of the runs' trace hashes, in hex. Two gradings have the same hash if and only if their runs were
+   * identical.
+   */
   hash: z.string(),
 });
 
@@ -102,13 +118,22 @@ const plainLabSchema = z.strictObject({
   atLeast: z.number().nonnegative().optional(),
   /** Why the lab part isn't graded, as a sentence. */
   because: z.string().optional(),
-  /** Set on a fault if the lab part has hidden tests. The `because` text may then quote them, so students must not see it. */
+  /**
+   * Set on a fault if the lab part has hidden tests. The `because` text may then quote them, so students must not see
+   * it.
+   */
   hasHiddenTests: z.literal(true).optional(),
   /** Set on a fault if the kit can't test this lab part in this submission, so grading again won't help. */
   isUnsupported: z.literal(true).optional(),
-  /** Set with `isUnsupported` if the reason is a failed run that the kit may have caused. That run may have had a hidden seed. */
+  /**
+   * Set with `isUnsupported` if the reason is a failed run that the kit may have caused. That run may have had a hidden
+   * seed.
+   */
   isInDoubt: z.literal(true).optional(),
-  /** Set on a fault if the submission is open in the ledger. `because` is for the instructor, and may name other students. */
+  /**
+   * Set on a fault if the submission is open in the ledger. `because` is for the instructor, and may name other
+   * students.
+   */
   isOpen: z.literal(true).optional(),
   /** Set with `isOpen`. Absent in older grades. */
   openKind: openKindSchema.optional(),
@@ -150,8 +175,8 @@ export const doneSchema = z.strictObject({
   result: labSchema,
   cost: z.strictObject({ cpuMs: z.number().nonnegative(), wallMs: z.number().nonnegative(), attempts: count }),
   /**
-   * The hashes of the compiled program and of its sources, and whether a passing run printed a source location. Absent in journal
-   * lines from an older kit, and when the machine may have affected the result.
+   * The hashes of the compiled program and of its sources, and whether a passing run printed a source location. Absent
+   * in journal lines from an older kit, and when the machine may have affected the result.
    */
   program: z
     .strictObject({ compiled: z.string(), sources: z.string(), logsLines: z.literal(true).optional() })
@@ -184,7 +209,10 @@ const gradeSchema = z.strictObject({
   students: z.array(studentSchema).optional(),
   /** Absent if the submission was on time. */
   lateness: latenessSchema.optional(),
-  /** When a late submission was made and when it was due, after any extension. Both are in ISO 8601, in the class's zone. */
+  /**
+   * When a late submission was made and when it was due, after any extension. Both are in ISO 8601, in the class's
+   * zone.
+   */
   times: z.object({ submitted: z.string(), due: z.string() }).optional(),
   adjustments: z.array(adjustmentSchema).optional(),
   /** The weight of each lab part in the total, where it differs from 100. */
@@ -220,7 +248,9 @@ export function isGraded({ labs }: Pick<Grade, "labs">): boolean {
   return labs.every(({ status, tests }) => status !== "fault" && tests.every(isKnown));
 }
 
-/** Whether each of the submission's students also has another submission, so that it is still unclear which one counts. */
+/**
+ * Whether each of the submission's students also has another submission, so that it is still unclear which one counts.
+ */
 export function isUnsettled({ students }: Pick<Grade, "students">): boolean {
   return students?.every(({ submissions }) => submissions !== undefined) ?? false;
 }

@@ -1,7 +1,7 @@
 /**
- * The rules of a grading: the options that decide a grade. A graded folder remembers them, `--compare` and `merge` take them
- * over, and a bundle passes them to its grader. These routes copy the whole list. A new rule needs its entries here,
- * and the type checker then asks for its text form and its option.
+ * The rules of a grading: the options that decide a grade. A graded folder remembers them, `--compare` and `merge` take
+ * them over, and a bundle passes them to its grader. These routes copy the whole list. A new rule needs its entries
+ * here, and the type checker then asks for its text form and its option.
  */
 import { DateTime, type Zone } from "luxon";
 import type { ChosenRules } from "../score/rules";

@@ -26,7 +26,9 @@ export type Weakness = "guessable" | "mistyped";
 /** The minimum length of a random salt: 96 bits in hex. */
 const RANDOM_CHARS = 24;
 
-/** Returns whether a string looks like random hex or base64. Words and dates rarely switch between character classes. */
+/**
+ * Returns whether a string looks like random hex or base64. Words and dates rarely switch between character classes.
+ */
 function looksRandom(text: string): boolean {
   const runs = text.match(/\d+|[A-Z]?[a-z]+|[A-Z]+/g) ?? [];
   const isVaried = new Set(text).size >= 10 && runs.length >= text.length / 4;
@@ -44,7 +46,9 @@ export function weaknessOf(text: string): Weakness | undefined {
 /** The scrypt parameters: 128 MB and about a third of a second. */
 const COST = { N: 2 ** 17, r: 8, p: 1, maxmem: 256 * 1_048_576 };
 
-/** Derives the key for hidden seeds. It is slow on purpose, so that a student can't brute-force the salt from a token. */
+/**
+ * Derives the key for hidden seeds. It is slow on purpose, so that a student can't brute-force the salt from a token.
+ */
 export function keyOf(salt: string): Buffer {
   return scryptSync(salt, "raftlab hidden seeds", 32, COST);
 }

@@ -117,7 +117,10 @@ export function objectionToShape(settings: unknown): string | undefined {
   return read.success ? strangeTime(read.data) : objectionIn(read.error);
 }
 
-/** Whether the settings file differs from the built settings. Modification times are unreliable: npm, git and cp change them. */
+/**
+ * Whether the settings file differs from the built settings. Modification times are unreliable: npm, git and cp change
+ * them.
+ */
 function hasChanged(built: Readonly<Record<string, unknown>>): boolean {
   if (!existsSync(join(kitRoot(), SETTINGS_FILE))) return false;
   const source = exportsOfSource(kitRoot(), SETTINGS_FILE);
@@ -133,8 +136,8 @@ export function courseSettings(zone?: Zone): Settings {
   const settings = createRequire(built)(built) as Settings;
   if (hasChanged({ ...settings }))
     throw new UsageError(`${SETTINGS_FILE} has changed. Run make build to apply the change.`);
-  // A bundle's settings were validated when it was built. Validating again could fail, as the hidden tests' points may be
-  // missing.
+  // A bundle's settings were validated when it was built. Validating again could fail, as the hidden tests' points may
+  // be missing.
   const objection = existsSync(join(kitRoot(), SETTINGS_FILE)) ? objectionToSettings(settings, zone) : undefined;
   if (objection !== undefined)
     throw new UsageError(`${SETTINGS_FILE} is invalid: ${objection.replace(/[^?]$/, "$&.")}`);

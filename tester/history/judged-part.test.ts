@@ -2,7 +2,10 @@ import { readHistory } from "./read/history";
 import { BUDGET } from "../laws/linearizability/budget";
 import { judge } from "./judged-part";
 
-/** A history that is slow to check: concurrent appends to each key, and a get that sees all but one of them. No order fits. */
+/**
+ * A history that is slow to check: concurrent appends to each key, and a get that sees all but one of them. No order
+ * fits.
+ */
 function hard(keys: readonly string[]): string {
   return keys
     .flatMap((key, k) => {

@@ -22,7 +22,10 @@ export interface JudgedPart {
   anomaly?: string | undefined;
 }
 
-/** The total step budget for all keys, as a multiple of one key's budget. It bounds the time for a history with many keys. */
+/**
+ * The total step budget for all keys, as a multiple of one key's budget. It bounds the time for a history with many
+ * keys.
+ */
 const TOTAL_BUDGET_FACTOR = 10;
 
 function nameOf({ name }: ParsedHistory, part: string): string {
@@ -31,8 +34,8 @@ function nameOf({ name }: ParsedHistory, part: string): string {
 }
 
 /**
- * Checks each key or register separately, so that a violation on one key doesn't hide the valid order of another. The results are
- * sorted by name.
+ * Checks each key or register separately, so that a violation on one key doesn't hide the valid order of another. The
+ * results are sorted by name.
  */
 export function judge(history: ParsedHistory, budget: CheckBudget): JudgedPart[] {
   const parts = groupBy(history.operations, ({ input }) => history.model.partOf(input));

@@ -12,10 +12,10 @@ interface ApplyProgress {
 }
 
 /**
- * Checks that entries are applied in log order, with no gaps or repeats between two boots (Raft §5.3). A service starts from the
- * snapshot that it finds at boot. Any other delivered snapshot must be ahead of the applied entries (Raft §7). The tester knows a
- * snapshot's index only if it created the snapshot (Lab 2D). In Lab 3 the service creates it, so the law trusts the first index
- * applied after a boot from a snapshot.
+ * Checks that entries are applied in log order, with no gaps or repeats between two boots (Raft §5.3). A service starts
+ * from the snapshot that it finds at boot. Any other delivered snapshot must be ahead of the applied entries (Raft §7).
+ * The tester knows a snapshot's index only if it created the snapshot (Lab 2D). In Lab 3 the service creates it, so the
+ * law trusts the first index applied after a boot from a snapshot.
  */
 export const appliedInOrder: Law = {
   name: "applied-in-order",
@@ -50,8 +50,8 @@ export const appliedInOrder: Law = {
         case "applySnapshot": {
           const name = nameOf(event.server, servers);
           const found = onSnapshot(progress.get(event.server)!, event, name);
-          // In a Raft-only run, leave this check to `snapshotsCoverWhatWasApplied`, which knows each index and gives a better
-          // message.
+          // In a Raft-only run, leave this check to `snapshotsCoverWhatWasApplied`, which knows each index and gives a
+          // better message.
           return found ?? (role !== "raft" ? beyond(event, highest, name) : undefined);
         }
         default:

@@ -14,7 +14,10 @@ export interface BehaviorCheck {
   fold(majority: Majority): (event: TraceEvent) => boolean;
 }
 
-/** All behaviors by name. Each is detected from events that every correct program produces, regardless of its method names. */
+/**
+ * All behaviors by name. Each is detected from events that every correct program produces, regardless of its method
+ * names.
+ */
 export const BEHAVIORS = {
   election: {
     source: "Raft §5.2",
@@ -111,8 +114,8 @@ class Agreements {
   constructor(private readonly majority: Majority) {}
 
   /**
-   * If the event is an `apply`, and a majority has now applied that entry, returns the entry's term (or "of any term" if the term
-   * is unknown). Otherwise returns "no".
+   * If the event is an `apply`, and a majority has now applied that entry, returns the entry's term (or "of any term"
+   * if the term is unknown). Otherwise returns "no".
    */
   see(event: TraceEvent): number | "of any term" | "no" {
     if (event.kind === "start") this.commands.set(event.server, canonical(event.command));
@@ -140,8 +143,8 @@ class Writes {
 const DISTINCTIVE_LENGTH = 8;
 
 /**
- * Detects log compaction from a saved state that shrinks. A vote or a truncated log can shrink it too, so a save without a
- * snapshot doesn't count if it still contains the first command that the server applied.
+ * Detects log compaction from a saved state that shrinks. A vote or a truncated log can shrink it too, so a save
+ * without a snapshot doesn't count if it still contains the first command that the server applied.
  */
 function foldOfCompaction(): (event: TraceEvent) => boolean {
   const sizes = new Map<NodeId, number>();

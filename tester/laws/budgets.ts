@@ -1,7 +1,10 @@
 import { nameOf } from "../engine/trace/event";
 import type { Law } from "./law";
 
-/** Fails a server that exceeds a work limit. The limits are deterministic, so it fails at the same event on every machine. */
+/**
+ * Fails a server that exceeds a work limit. The limits are deterministic, so it fails at the same event on every
+ * machine.
+ */
 export const budgets: Law = {
   name: "budget",
   title: "A server stays within its budget",

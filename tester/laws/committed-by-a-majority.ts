@@ -11,9 +11,9 @@ interface Start {
 }
 
 /**
- * An entry may be applied only after a majority stores it (Raft §5.3). So a server that applies it must have learned, directly or
- * indirectly, that a majority has received the command. A key/value service submits commands inside the servers, where the tester
- * can't see them. In that case, `answeredByTheService` checks the replies to clerks instead.
+ * An entry may be applied only after a majority stores it (Raft §5.3). So a server that applies it must have learned,
+ * directly or indirectly, that a majority has received the command. A key/value service submits commands inside the
+ * servers, where the tester can't see them. In that case, `answeredByTheService` checks the replies to clerks instead.
  */
 export const committedByAMajority: Law = {
   name: "committed-by-a-majority",

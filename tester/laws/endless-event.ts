@@ -10,7 +10,10 @@ const ENDLESS =
   "the loop never changes its own condition. No reply or timer can arrive while it runs, " +
   "so a loop that waits needs `await sleep(…)`.";
 
-/** Fails code that never returns to the event loop. It counts steps, not time, so the result is the same on every machine. */
+/**
+ * Fails code that never returns to the event loop. It counts steps, not time, so the result is the same on every
+ * machine.
+ */
 export const endlessEvent: Law = {
   name: ENDLESS_EVENT,
   title: "Your code must not loop forever",

@@ -11,7 +11,10 @@ interface KnownClock {
   readonly applied: readonly number[] | undefined;
 }
 
-/** A node's knowledge when it sent a message. Stamps are immutable, so a node reuses its stamp until it learns something new. */
+/**
+ * A node's knowledge when it sent a message. Stamps are immutable, so a node reuses its stamp until it learns something
+ * new.
+ */
 interface Stamp {
   readonly clock: readonly number[];
   readonly rows: readonly (KnownClock | undefined)[];
@@ -19,7 +22,9 @@ interface Stamp {
 
 /** The knowledge of one server or clerk. It survives a crash in full, because the node could have saved any of it. */
 class NodeKnowledge {
-  /** The latest known epoch of each node. The array may be too short to include nodes that this node hasn't heard from. */
+  /**
+   * The latest known epoch of each node. The array may be too short to include nodes that this node hasn't heard from.
+   */
   readonly clock: number[];
   readonly rows: (KnownClock | undefined)[] = [];
   private applied: readonly number[] | undefined;
@@ -78,13 +83,13 @@ class NodeKnowledge {
 }
 
 /**
- * The happened-before relation of a run (Lamport 1978). Each message carries a vector clock (Fidge, Mattern 1988), and the last
- * known clock of every server. A message is assumed to carry everything that its sender knew, regardless of its contents, and a
- * crash erases no knowledge. This is an upper bound on what a node knows, so every correct program passes a law that requires
- * such knowledge.
+ * The happened-before relation of a run (Lamport 1978). Each message carries a vector clock (Fidge, Mattern 1988), and
+ * the last known clock of every server. A message is assumed to carry everything that its sender knew, regardless of
+ * its contents, and a crash erases no knowledge. This is an upper bound on what a node knows, so every correct program
+ * passes a law that requires such knowledge.
  *
- * A node's local time is measured in epochs. A new epoch starts whenever other nodes may need to learn something: a command is
- * submitted, a clerk invokes an operation, or a server enters a term.
+ * A node's local time is measured in epochs. A new epoch starts whenever other nodes may need to learn something: a
+ * command is submitted, a clerk invokes an operation, or a server enters a term.
  */
 export class HappenedBefore {
   private readonly knowers: NodeKnowledge[] = [];
@@ -132,7 +137,8 @@ export class HappenedBefore {
         this.terms[event.server] = event.term;
         return;
       case "crash":
-        // The crash cut the turn short. The server may have entered a new term without reporting it, so assume that it did.
+        // The crash cut the turn short. The server may have entered a new term without reporting it, so assume that it
+        // did.
         if (event.cut > 0) this.beginEpochWithTurn(event.server);
         return;
       default:
@@ -149,7 +155,10 @@ export class HappenedBefore {
     return (this.sent[node] ?? []).some((call) => call >= 0);
   }
 
-  /** Returns the servers that, as far as `observer` can know, have heard of `origin`'s epoch. `observer` may be one of them. */
+  /**
+   * Returns the servers that, as far as `observer` can know, have heard of `origin`'s epoch. `observer` may be one of
+   * them.
+   */
   reached(observer: NodeId, origin: NodeId, epoch: number): NodeId[] {
     const { clock, rows } = this.knower(observer);
     const reached: NodeId[] = [];
@@ -160,7 +169,9 @@ export class HappenedBefore {
     return reached;
   }
 
-  /** Whether `observer` can know that a server applied an entry after hearing of `origin`'s epoch. For services only. */
+  /**
+   * Whether `observer` can know that a server applied an entry after hearing of `origin`'s epoch. For services only.
+   */
   hasApplied(observer: NodeId, origin: NodeId, epoch: number): boolean {
     return this.knower(observer).rows.some((row) => (row?.applied?.[origin] ?? 0) >= epoch);
   }
@@ -175,7 +186,9 @@ export class HappenedBefore {
     if (stamp !== undefined) this.knower(node).learn(stamp);
   }
 
-  /** Starts a new epoch, and restamps the messages already sent in this turn. That is safe, since none has arrived yet. */
+  /**
+   * Starts a new epoch, and restamps the messages already sent in this turn. That is safe, since none has arrived yet.
+   */
   private beginEpochWithTurn(node: NodeId): void {
     const knower = this.knower(node);
     knower.beginEpoch();

@@ -5,8 +5,8 @@ import { type KeyValueInput } from "./linearizability/model-operations";
 import { linearizabilityLaw } from "./linearizable";
 
 /**
- * The linearizability law for a store of strings with `get(key)`, `put(key, value)` and `append(key, value)`. It is much faster
- * than a custom model, and it identifies lost writes, stale reads and duplicated writes.
+ * The linearizability law for a store of strings with `get(key)`, `put(key, value)` and `append(key, value)`. It is
+ * much faster than a custom model, and it identifies lost writes, stale reads and duplicated writes.
  */
 export const keyValueLaw: Law & { often: string } = linearizabilityLaw({
   model: keyValue,

@@ -16,15 +16,22 @@ export interface Law {
   source: string;
   /** A likely cause, shown after "Often:". Give one only if it is the cause in most cases. */
   often?: string | undefined;
-  /** False for a law about progress or efficiency. Any other law is a safety law, which costs more than its test's points. */
+  /**
+   * False for a law about progress or efficiency. Any other law is a safety law, which costs more than its test's
+   * points.
+   */
   isSafety?: boolean | undefined;
-  /** @internal True if the law applies only until the first stall, for example because it needs `getState` to be current. */
+  /**
+   * @internal True if the law applies only until the first stall, for example because it needs `getState` to be
+   *   current.
+   */
   endsAtStall?: boolean | undefined;
   /** @internal The kinds of events that `fold` receives. By default it receives all of them. */
   kinds?: readonly TraceEvent["kind"][] | undefined;
   /**
-   * Creates the checker for one run. The checker receives each event in order, and returns a violation if it finds one. `before`
-   * tracks what each node can know, and has already processed that event.
+   * Creates the checker for one run. The checker receives each event in order, and returns a violation if it finds one.
+   * `before` tracks what each node can know, and has already processed that event.
+   *
    * @internal
    */
   fold(
@@ -36,6 +43,7 @@ export interface Law {
 
 /**
  * Returns a function that checks each event of one run against all laws, and returns the first violation.
+ *
  * @param without the name of a law or demand to turn off
  * @param voting the protocol's definition of a majority
  */

@@ -38,9 +38,9 @@ export const laws: readonly Law[] = [
 export const LAWS_OF_ANY_CODE: readonly Law[] = [endlessEvent, submissionErrors, budgets, killedIsSilent, demands];
 
 /**
- * Combines the general laws with those of a protocol and a lab. The protocol's laws come after `oneLeaderATerm`. If one has the
- * name of a general law, it is a stricter version and replaces that law. The lab's laws come before the demands, because a
- * violated law is more informative than the unmet demand that it causes.
+ * Combines the general laws with those of a protocol and a lab. The protocol's laws come after `oneLeaderATerm`. If one
+ * has the name of a general law, it is a stricter version and replaces that law. The lab's laws come before the
+ * demands, because a violated law is more informative than the unmet demand that it causes.
  */
 export function lawsWith(own: readonly Law[], ofLab: readonly Law[] = []): readonly Law[] {
   const names = new Set(own.map(({ name }) => name));

@@ -28,7 +28,10 @@ interface Judging<Input> {
     operations: ClerkOperation<Input>[],
     instantOf: (event: number) => string,
   ): DescribedAnomaly<Input> | undefined;
-  /** Returns the operations to list in a failure, sorted by invocation. `earlier` labels those omitted for lack of space. */
+  /**
+   * Returns the operations to list in a failure, sorted by invocation. `earlier` labels those omitted for lack of
+   * space.
+   */
   evidenceOf(verdict: NotLinearizable<Input>): readonly ClerkOperation<Input>[];
   earlier: string;
   /** Describes a violation that isn't a known anomaly. */
@@ -40,8 +43,9 @@ const EVIDENCE_LINES = 12;
 const TEXT_MAX = 100;
 
 /**
- * Returns the law that requires the clerks' history to be linearizable: every operation takes effect once, at one instant between
- * its invocation and its return (Raft §8). The history is checked at the end of the run, or when a demand isn't met.
+ * Returns the law that requires the clerks' history to be linearizable: every operation takes effect once, at one
+ * instant between its invocation and its return (Raft §8). The history is checked at the end of the run, or when a
+ * demand isn't met.
  */
 export function linearizabilityLaw<Input>(judging: Judging<Input>): Law & { often: string } {
   return {

@@ -4,8 +4,9 @@ import { brief } from "../engine/trace/brief";
 import type { Law } from "./law";
 
 /**
- * Checks that every applied command was passed to `start`. Raft adds no entries of its own (docs/students/interface.md#applych).
- * The tester can't see the commands that a key/value service submits, so for a service it checks the clerks' history instead.
+ * Checks that every applied command was passed to `start`. Raft adds no entries of its own
+ * (docs/students/interface.md#applych). The tester can't see the commands that a key/value service submits, so for a
+ * service it checks the clerks' history instead.
  */
 export const onlyStartedCommands: Law = {
   name: "only-started-commands",

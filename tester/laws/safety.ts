@@ -5,6 +5,7 @@ import type { Violation } from "./violation";
 
 /**
  * Whether a violation shows a wrong result, rather than a program that is slow, wasteful or stuck.
+ *
  * @param laws all laws of the run. A violation whose name isn't among them is an unmet demand.
  */
 export function breaksSafety({ law: name }: Pick<Violation, "law">, laws: readonly Law[]): boolean {

@@ -1,4 +1,6 @@
-/** Searches until the laws' budgets run out. That takes about a second, so `make mutate-judge` leaves this suite out. */
+/**
+ * Searches until the laws' budgets run out. That takes about a second, so `make mutate-judge` leaves this suite out.
+ */
 import { keyValueLaw } from "./key-value-law";
 import { violationIn, END, invoke, ok, type TimedEventData } from "./made-trace.fixture";
 import { linearizableAs } from "./service-model";

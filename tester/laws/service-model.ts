@@ -11,14 +11,18 @@ import { linearizabilityLaw } from "./linearizable";
 export interface ServiceModel<State> {
   /** The state before the first operation. Every state must be JSON. */
   initial: State;
-  /** Returns the state after the operation, and the result that the clerk must return. It may modify `state` in place. */
+  /**
+   * Returns the state after the operation, and the result that the clerk must return. It may modify `state` in place.
+   */
   step(state: State, op: string, args: readonly Json[]): { state: State; result?: Json | undefined };
   /**
-   * Names the part of the service that an operation touches, such as its key. Each part has its own state and is checked
-   * separately, which is much faster.
+   * Names the part of the service that an operation touches, such as its key. Each part has its own state and is
+   * checked separately, which is much faster.
    */
   partOf?(op: string, args: readonly Json[]): string;
-  /** Whether this result means that the operation may or may not have taken effect. If so, it counts as still pending. */
+  /**
+   * Whether this result means that the operation may or may not have taken effect. If so, it counts as still pending.
+   */
   isUncertain?(result: Json, op: string): boolean;
 }
 
@@ -71,7 +75,8 @@ export function linearizableAs<State>(model: ServiceModel<State>): Law {
       const result = resultOf(ok);
       return model.isUncertain?.(result, op) ? undefined : canonical(JSON.stringify(result));
     },
-    // Without search hints, the checker can't shrink the history, so list the longest valid order and what couldn't follow it.
+    // Without search hints, the checker can't shrink the history, so list the longest valid order and what couldn't
+    // follow it.
     evidenceOf: ({ prefix, stuck }) => [...prefix, ...stuck].sort((a, b) => a.invokedAt - b.invokedAt),
     earlier: "earlier operations",
     wordsOf({ part, prefix, stuck }, tell) {

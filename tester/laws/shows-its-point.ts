@@ -7,9 +7,9 @@ export function showsBehaviors(behaviors: Readonly<Record<Behavior, BehaviorChec
 }
 
 /**
- * Checks that a run shows the behavior that its test exercises, as listed in the run's first event. Without this law, a program
- * that does nothing could pass, since it violates no safety law. A run with edits is exempt, because the edits may have removed
- * the behavior. If the scenario ended early, the verdict is unknown.
+ * Checks that a run shows the behavior that its test exercises, as listed in the run's first event. Without this law, a
+ * program that does nothing could pass, since it violates no safety law. A run with edits is exempt, because the edits
+ * may have removed the behavior. If the scenario ended early, the verdict is unknown.
  */
 export const showsItsPoint: Law = {
   name: "shows-its-point",

@@ -3,8 +3,8 @@ import { nameOf } from "../engine/trace/event";
 import type { Law } from "./law";
 
 /**
- * Checks that Raft saves and delivers only snapshots that the service made, each with its original index (Raft §7). This applies
- * only if the tester acts as the service, because then it knows every snapshot.
+ * Checks that Raft saves and delivers only snapshots that the service made, each with its original index (Raft §7).
+ * This applies only if the tester acts as the service, because then it knows every snapshot.
  */
 export const snapshotsCoverWhatWasApplied: Law = {
   name: "snapshots-cover-what-was-applied",

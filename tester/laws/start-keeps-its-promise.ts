@@ -26,9 +26,9 @@ interface ServerRecord {
 }
 
 /**
- * Checks the results of `start`. `start` may claim leadership only if `getState` agrees, and must return consecutive indices
- * within a term. If the server is still the leader when it applies an index, it must apply the command that it accepted for that
- * index (Leader Append-Only, Raft §5.3).
+ * Checks the results of `start`. `start` may claim leadership only if `getState` agrees, and must return consecutive
+ * indices within a term. If the server is still the leader when it applies an index, it must apply the command that it
+ * accepted for that index (Leader Append-Only, Raft §5.3).
  */
 export const startKeepsItsPromise: Law = {
   name: "start-keeps-its-promise",
@@ -39,8 +39,8 @@ export const startKeepsItsPromise: Law = {
     /** The servers whose latest input was a call to `start`. */
     const starting = new Set<NodeId>();
     const lastCommand = new Map<NodeId, string>();
-    // A turn's effects are recorded before its final state, and a leader may step down and then apply another leader's entry. So
-    // a violation counts only if the server is still the leader when its turn ends.
+    // A turn's effects are recorded before its final state, and a leader may step down and then apply another leader's
+    // entry. So a violation counts only if the server is still the leader when its turn ends.
     let pending: ViolationDetails | undefined;
     const checkStarted = (event: EventOf<"started">): ViolationDetails | undefined => {
       const record = known.get(event.server)!;

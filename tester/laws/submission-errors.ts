@@ -10,7 +10,10 @@ export function errorKey(what: string): string {
   return what.replace(REJECTED, THREW).replace(/\d+/g, "0");
 }
 
-/** Fails a run on any error in the submission: an exception, an unhandled rejection, a misuse of the interface, or a stub. */
+/**
+ * Fails a run on any error in the submission: an exception, an unhandled rejection, a misuse of the interface, or a
+ * stub.
+ */
 export const submissionErrors: Law = {
   name: "submission",
   title: "The submission's code must run without errors",

@@ -1,7 +1,9 @@
 import { nameOf, type EventOf, type NodeId } from "../engine/trace/event";
 import type { ViolationDetails, Law } from "./law";
 
-/** Checks that a running server's term never decreases. Whether the term must survive a crash depends on the protocol. */
+/**
+ * Checks that a running server's term never decreases. Whether the term must survive a crash depends on the protocol.
+ */
 export const termsNeverGoBack: Law = {
   name: "terms-never-go-back",
   title: "A server's term never goes back",

@@ -28,7 +28,9 @@ export const violationSchema = z.object({
   evidenceAt: list(count, LINES_MAX).optional(),
   /** For `shows-its-point`, the behavior that the run lacks, such as `election`. */
   point: text(NAME_MAX).optional(),
-  /** For `linearizable`, the number of the event that invoked the write that a get missed, or saw twice or too early. */
+  /**
+   * For `linearizable`, the number of the event that invoked the write that a get missed, or saw twice or too early.
+   */
   writeAt: count.optional(),
   /** One likely cause, without the prefix "Often:". It is empty if there is none. */
   often: text(),

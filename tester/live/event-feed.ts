@@ -1,11 +1,16 @@
-/** Collects a running cluster's activity as trace events, only for the live page to animate. The laws don't use these events. */
+/**
+ * Collects a running cluster's activity as trace events, only for the live page to animate. The laws don't use these
+ * events.
+ */
 import type { Effect, EventIn } from "../engine/realm/mailbox";
 import { brief } from "../engine/trace/brief";
 import type { EventData, NodeId, TraceEvent } from "../engine/trace/event";
 import { condensed } from "../report/cluster-view/condensed";
 import { opened, type FromNode } from "./frame";
 
-/** This many of the latest events are always kept. An older event is kept only if it still affects what the page shows. */
+/**
+ * This many of the latest events are always kept. An older event is kept only if it still affects what the page shows.
+ */
 const WHOLE = 2_000;
 /** A message longer than this is shown without its fields, and a longer value is truncated. */
 const MESSAGE_MAX = 20_000;
@@ -20,7 +25,10 @@ export class EventFeed {
 
   constructor(private readonly nowUs: () => number) {}
 
-  /** Returns the events from number `n` on. If some of those were dropped, it returns all stored events and sets `isAnew`. */
+  /**
+   * Returns the events from number `n` on. If some of those were dropped, it returns all stored events and sets
+   * `isAnew`.
+   */
   since(n: number): { events: TraceEvent[]; isAnew: boolean; next: number } {
     const isAnew = n < this.wholeFrom;
     const events = this.events.slice(isAnew ? 0 : this.events.length - (this.count - n));

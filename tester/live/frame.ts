@@ -8,7 +8,10 @@ export interface Hello {
   secret: string;
 }
 
-/** When a process kills itself: after its next reply, or after the next reply that it sends in an event that also saves state. */
+/**
+ * When a process kills itself: after its next reply, or after the next reply that it sends in an event that also saves
+ * state.
+ */
 export type KillTrap = "answer" | "answer and save";
 
 /** The environment variable that passes the secret to a process. */
@@ -18,7 +21,10 @@ export const SECRET = "RAFTLAB_SECRET";
 export type ToNode =
   /** Makes the process kill itself right after an RPC reply. A signal from outside can't be timed that precisely. */
   | { kind: "trap"; node: NodeId; trap: KillTrap }
-  /** Requests a progress marker: a message without effects, which the process sends after it has handled all earlier messages. */
+  /**
+   * Requests a progress marker: a message without effects, which the process sends after it has handled all earlier
+   * messages.
+   */
   | { kind: "mark" }
   /** Replaces SIGSTOP and SIGCONT on systems without them. Events queue up between `pause` and `resume`. */
   | { kind: "pause" }
@@ -27,7 +33,9 @@ export type ToNode =
   /** If a message caused the event, `sentAtUs` is its send time and `call` is its RPC's ID. */
   | { kind: "event"; node: NodeId; event: EventIn; sentAtUs?: number | undefined; call?: string | undefined };
 
-/** A message from a process: the effects that the switchboard must see. The node has finished all events before `atUs`. */
+/**
+ * A message from a process: the effects that the switchboard must see. The node has finished all events before `atUs`.
+ */
 export interface FromNode {
   node: NodeId;
   atUs: number;

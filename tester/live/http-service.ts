@@ -7,7 +7,9 @@ import { listen } from "./sockets";
 const BODY_MAX = 1_048_576;
 /** The timeout for a request. An operation that times out may still take effect later. */
 const TIMEOUT_MS = 10_000;
-/** The allowed values of the Host header. Checking it keeps other websites from reaching the service (DNS rebinding). */
+/**
+ * The allowed values of the Host header. Checking it keeps other websites from reaching the service (DNS rebinding).
+ */
 const HERE = /^(localhost|127\.0\.0\.1|\[::1\])(:\d+)?$/;
 
 export interface HttpAnswer {

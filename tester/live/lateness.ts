@@ -1,4 +1,7 @@
-/** Measures how much a busy machine delayed a real run, so that the program isn't blamed for the resulting late heartbeats. */
+/**
+ * Measures how much a busy machine delayed a real run, so that the program isn't blamed for the resulting late
+ * heartbeats.
+ */
 import type { NetworkProfile } from "../engine/net/profile";
 import type { EventData, NodeId } from "../engine/trace/event";
 

@@ -34,6 +34,7 @@ export class Launcher {
 
   /**
    * Starts a process for the folder `name`. Resolves when the process has connected or exited.
+   *
    * @param hasSpare whether to start a second process too, so that a restart after a kill is immediate
    */
   async start(name: string, hasSpare: boolean): Promise<LiveProcess> {

@@ -46,7 +46,10 @@ export interface LiveOptions {
   gone: (node: NodeId, how: string) => void;
 }
 
-/** The folders of the two records that belong to no server: one for the tester, and one for the process that runs all clerks. */
+/**
+ * The folders of the two records that belong to no server: one for the tester, and one for the process that runs all
+ * clerks.
+ */
 const TESTER = "tester";
 const CLERKS = "clerks";
 
@@ -122,10 +125,14 @@ export class LiveCluster {
     this.record.close();
   }
 
-  /** Updates an exited process's record to show which saves reached its disk. Returns the time of the record's last line. */
+  /**
+   * Updates an exited process's record to show which saves reached its disk. Returns the time of the record's last
+   * line.
+   */
   private completed(folder: string): number {
     const file = join(folder, "record.jsonl");
-    // For a remote server we have only a copy of the record. `raftlab live host` finalizes the original on that machine.
+    // For a remote server we have only a copy of the record. `raftlab live host` finalizes the original on that
+    // machine.
     if (this.remoteOf(basename(folder)) !== undefined) return existsSync(file) ? lastInstantOf(file) : 0;
     return completeRecord(file, new SavedFile(folder).number);
   }
@@ -139,8 +146,8 @@ export class LiveCluster {
   }
 
   /**
-   * Each process's record, and the time up to which it is complete. This also asks every process for a progress marker (a message
-   * without effects), so that this time advances for idle processes too.
+   * Each process's record, and the time up to which it is complete. This also asks every process for a progress marker
+   * (a message without effects), so that this time advances for idle processes too.
    */
   get records(): WatchedRecord[] {
     for (const process of this.processes.values()) process.write({ kind: "mark" });
@@ -170,7 +177,10 @@ export class LiveCluster {
     return leaders.sort((a, b) => b.term - a.term)[0];
   }
 
-  /** Starts a server's process with the state on its disk, and resolves when it has booted. Does nothing if the server is up. */
+  /**
+   * Starts a server's process with the state on its disk, and resolves when it has booted. Does nothing if the server
+   * is up.
+   */
   async restart(id: NodeId): Promise<void> {
     const server = this.servers[id] as ServerView;
     if (server.isUp || this.isOver) return;

@@ -39,7 +39,10 @@ export interface ServerProcess {
   resume(): void;
 }
 
-/** Returns the command for node/child.ts. The default memory limit is twice a server's, since the child may read a whole run. */
+/**
+ * Returns the command for node/child.ts. The default memory limit is twice a server's, since the child may read a whole
+ * run.
+ */
 export function childLaunch(args: string[], memoryMb = 2 * MEMORY_LIMIT_MB): ReturnType<typeof launchOf> {
   return launchOf(liveCommand(kitRoot(), args, limitsOf(memoryMb)), { kind: "none" });
 }

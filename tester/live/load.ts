@@ -52,7 +52,8 @@ export async function load({ port, clients, forMs, randomness, progress }: LoadO
         loaded.unanswered++;
         tell("info", value);
         if (status === 0) return; // The cluster has stopped.
-        // The operation may still take effect, so it stays open. As in Jepsen, the client continues under a new process ID.
+        // The operation may still take effect, so it stays open. As in Jepsen, the client continues under a new process
+        // ID.
         process += clients;
       }
       progress((performance.now() - beganAtMs) / forMs);

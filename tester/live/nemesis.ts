@@ -12,7 +12,9 @@ const TROUBLE_MS = 4_000;
 const CALM_MS = 1_500;
 /** How long a late restart is delayed. It gives the other servers time to elect a leader and commit an entry. */
 const LATE_MS = 2_000;
-/** How long followers get to catch up with the leader (QUIET_MS), and to read the leader's last messages (DRAINED_MS). */
+/**
+ * How long followers get to catch up with the leader (QUIET_MS), and to read the leader's last messages (DRAINED_MS).
+ */
 const QUIET_MS = 400;
 const DRAINED_MS = 50;
 /** A wait that is longer than any election timeout that the handouts recommend. */
@@ -115,9 +117,9 @@ export class Nemesis {
   }
 
   /**
-   * Lets the leader commit an entry with a bare majority, and kills that majority before its followers learn of the commit. Then
-   * either the leader or those followers restart first, and join the servers that lack the entry. The entry survives only if the
-   * restarted servers had saved it.
+   * Lets the leader commit an entry with a bare majority, and kills that majority before its followers learn of the
+   * commit. Then either the leader or those followers restart first, and join the servers that lack the entry. The
+   * entry survives only if the restarted servers had saved it.
    */
   private async killMajority(): Promise<void> {
     const { cluster, dice } = this;
@@ -134,7 +136,9 @@ export class Nemesis {
     await Promise.all(back);
   }
 
-  /** Delivers one batch of the leader's requests and drops all later ones, so the followers never learn of the commit. */
+  /**
+   * Delivers one batch of the leader's requests and drops all later ones, so the followers never learn of the commit.
+   */
   private async commitUnheard(leader: ServerView, witnesses: readonly NodeId[]): Promise<void> {
     const { clock, calls } = this.cluster;
     const theirs: Selector = { from: leader.id, to: witnesses, part: "request" };
@@ -152,9 +156,10 @@ export class Nemesis {
   }
 
   /**
-   * Makes two candidates compete for one vote. All servers are paused until their election timers are overdue, so the followers
-   * start elections in the same term. Their requests to the old leader (the voter) are held, and then delivered one at a time.
-   * The voter may be killed after its first vote, and must still remember that vote when the second request arrives.
+   * Makes two candidates compete for one vote. All servers are paused until their election timers are overdue, so the
+   * followers start elections in the same term. Their requests to the old leader (the voter) are held, and then
+   * delivered one at a time. The voter may be killed after its first vote, and must still remember that vote when the
+   * second request arrives.
    */
   private async duel(): Promise<void> {
     const { cluster, dice } = this;
@@ -193,7 +198,10 @@ export class Nemesis {
     this.wantsQuiet = false;
   }
 
-  /** Isolates a server so that it starts several elections, and then kills it. It must remember the term that it reached. */
+  /**
+   * Isolates a server so that it starts several elections, and then kills it. It must remember the term that it
+   * reached.
+   */
   private async isolateAndKill(): Promise<void> {
     const id = this.victim();
     this.cluster.disconnect(id);

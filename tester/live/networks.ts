@@ -32,7 +32,9 @@ const linkSchema = z.strictObject({
 });
 type LinkFacts = z.infer<typeof linkSchema>;
 
-/** The schema of a `--net` file. `links` overrides the settings for individual one-way links, with keys like `"S0 S1"`. */
+/**
+ * The schema of a `--net` file. `links` overrides the settings for individual one-way links, with keys like `"S0 S1"`.
+ */
 const networkSchema = linkSchema.extend({
   links: z
     .record(z.string(), linkSchema)
@@ -79,6 +81,7 @@ function networkIn(file: string): NetworkProfile {
 
 /**
  * Returns the profile with this name, or reads it from this file.
+ *
  * @throws UsageError if there is neither, or the file is invalid
  */
 export function networkNamed(name: string): NetworkProfile {

@@ -42,7 +42,10 @@ function lawsOf(looked: Guard["looked"]): ClusterStatus["laws"] {
   return { isBroken: breach.unknown === undefined, text: breachText(breach) };
 }
 
-/** Describes a violation: `At 1.204 s: S0 and S2 are both leaders of term 1. This breaks a law: At most one leader per term …` */
+/**
+ * Describes a violation: `At 1.204 s: S0 and S2 are both leaders of term 1. This breaks a law: At most one leader per
+ * term …`
+ */
 export function breachText({ atUs, what, title, source, unknown }: LawResult): string {
   if (unknown !== undefined) return `The laws can't be checked after ${secondsOf(atUs)}. ${unknown}`;
   const where = source === "" ? "" : ` (${source})`;

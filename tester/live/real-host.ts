@@ -57,7 +57,10 @@ export class RealHost implements Hosting {
     this.options.sim.stop();
   }
 
-  /** Never reports a message storm. Only the simulator detects storms, because message rates are measured in virtual time. */
+  /**
+   * Never reports a message storm. Only the simulator detects storms, because message rates are measured in virtual
+   * time.
+   */
   storm(): undefined {
     return undefined;
   }

@@ -24,7 +24,10 @@ export interface RealRun {
   signal: AbortSignal;
 }
 
-/** Runs the scenario. If it stops early because the cluster wasn't in the state that a step needed, returns the error message. */
+/**
+ * Runs the scenario. If it stops early because the cluster wasn't in the state that a step needed, returns the error
+ * message.
+ */
 export async function runReal({ program, scenario, seed, file, signal }: RealRun): Promise<string | undefined> {
   const data = `${file}.d`;
   rmSync(data, { recursive: true, force: true });

@@ -1,4 +1,7 @@
-/** Lets other commands find and control the cluster that is running in a data folder. Only one cluster can run in a folder. */
+/**
+ * Lets other commands find and control the cluster that is running in a data folder. Only one cluster can run in a
+ * folder.
+ */
 import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { request, type IncomingMessage, type RequestOptions } from "node:http";
 import { join } from "node:path";

@@ -39,7 +39,8 @@ export class Session {
   /** Starts the HTTP service and the servers, and returns the port. Port 0 picks a free one. */
   async start(port: number, handlers: readonly HttpHandler[] = []): Promise<number> {
     const { data } = this.options;
-    // Only a plain log and the key/value service have HTTP routes. Other services get operations only from `raftlab live test`.
+    // Only a plain log and the key/value service have HTTP routes. Other services get operations only from
+    // `raftlab live test`.
     const ofLog = this.options.program.role === "raft" ? [logHandler(this.log)] : [];
     const own = this.isKeyValue ? [keyValueHandler(this.clerks)] : ofLog;
     const served = await serveHttp(port, [...own, this.control, ...handlers]);

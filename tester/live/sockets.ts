@@ -17,7 +17,9 @@ export function sendJson(to: Writable, message: unknown): void {
   to.write(`${JSON.stringify(message)}\n`);
 }
 
-/** Calls `take` with each parsed line, or with undefined if it isn't JSON. It stops reading at a line that is too long. */
+/**
+ * Calls `take` with each parsed line, or with undefined if it isn't JSON. It stops reading at a line that is too long.
+ */
 export function onJson<Message>(
   from: Readable,
   take: (message: Message) => void,

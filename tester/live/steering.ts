@@ -1,4 +1,6 @@
-/** The commands that control a running cluster, from another terminal or from its page. Each is a verb with arguments. */
+/**
+ * The commands that control a running cluster, from another terminal or from its page. Each is a verb with arguments.
+ */
 import { UsageError } from "../base/usage-error";
 import type { NodeId } from "../engine/trace/event";
 import type { LiveCluster } from "./live-cluster";

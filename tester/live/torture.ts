@@ -5,7 +5,9 @@ import type { Guard } from "./record/guard";
 import { Nemesis, type ToleratedFaults } from "./nemesis";
 import type { Session } from "./session";
 
-/** How long to wait for the last operations after the faults stop. Operations that are still open count as unanswered. */
+/**
+ * How long to wait for the last operations after the faults stop. Operations that are still open count as unanswered.
+ */
 const LAST_ANSWERS_MS = 10_000;
 /** The clients switch to new keys this often, because a long history on one key is slow to check. */
 const KEYS_CHANGE_MS = 10_000;

@@ -16,7 +16,10 @@ interface Opened {
   notes: readonly string[];
 }
 
-/** The files that a submission must have: `main` is the replica's file, and `entries` are the files of the course's services. */
+/**
+ * The files that a submission must have: `main` is the replica's file, and `entries` are the files of the course's
+ * services.
+ */
 export interface Expected {
   protocol: string;
   main: string;

@@ -14,7 +14,9 @@ export interface ListedLab extends Expected {
   tests: readonly ListedTest[];
   /** The subfolder of `starter/` that holds the submission: `vr`, or "" for `starter/` itself. */
   starter: string;
-  /** The submission's files that this lab part needs. The editor opens the first one, which has the part's first `todo`. */
+  /**
+   * The submission's files that this lab part needs. The editor opens the first one, which has the part's first `todo`.
+   */
   files: readonly string[];
   hand: HandRules;
 }

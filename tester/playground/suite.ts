@@ -1,4 +1,7 @@
-/** The suite worker. It compiles the submission, distributes the runs to runner workers, and sends the results to the page. */
+/**
+ * The suite worker. It compiles the submission, distributes the runs to runner workers, and sends the results to the
+ * page.
+ */
 import { rmSync, writeFileSync } from "node:fs";
 import { initialize, transform } from "esbuild";
 import { shownLines } from "../base/text/shown";
@@ -63,7 +66,10 @@ function progressSender(): (done: number, total: number) => void {
   };
 }
 
-/** Sends each result to the page. Once it is clear which test the student should fix first, also sends that test's timeline. */
+/**
+ * Sends each result to the page. Once it is clear which test the student should fix first, also sends that test's
+ * timeline.
+ */
 class ResultSender {
   private readonly results: ExplainedResult[] = [];
   private first: ExplainedResult | undefined;

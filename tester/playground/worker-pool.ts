@@ -52,7 +52,9 @@ export class WorkerPool implements Runner {
     });
   }
 
-  /** Releases the workers. Runs in progress finish, but their results are discarded. Only the page can kill a worker. */
+  /**
+   * Releases the workers. Runs in progress finish, but their results are discarded. Only the page can kill a worker.
+   */
   close(): void {
     this.isClosed = true;
     spare.push(...this.idle.splice(0));

@@ -1,4 +1,7 @@
-/** Checks a run against all laws that apply to it. Each group of replicas is checked separately against the protocol's laws. */
+/**
+ * Checks a run against all laws that apply to it. Each group of replicas is checked separately against the protocol's
+ * laws.
+ */
 import type { EventOf, TraceEvent } from "../engine/trace/event";
 import { groupsIn, GroupView } from "../engine/trace/groups";
 import { answeredByTheService } from "../laws/answered-by-the-service";
@@ -35,14 +38,19 @@ export function judgeRun(protocol: Protocol, ofLab: readonly Law[], run: EventOf
   return (event) => whole(event) ?? last(event);
 }
 
-/** Routes each event to its server's group only, so that the cost of an event doesn't depend on the number of groups. */
+/**
+ * Routes each event to its server's group only, so that the cost of an event doesn't depend on the number of groups.
+ */
 function inGroups(views: readonly GroupView[], judgeOf: (view: GroupView) => Judge): Judge {
   const judges = views.map((view): Judge => {
     const own = judgeOf(view);
     return (event) => inWhole(own(view.local(event)), view);
   });
   const ofServer = new Map(views.flatMap(({ group }, i) => group.servers.map((id) => [id, judges[i]] as const)));
-  /** For each clerk, the groups that its current operation has called. Each of those groups gets credit for the operation. */
+  /**
+   * For each clerk, the groups that its current operation has called. Each of those groups gets credit for the
+   * operation.
+   */
   const called = new Map<number, Set<Judge>>();
   const invokes = new Map<number, TraceEvent>();
   return (event) => {
@@ -61,7 +69,10 @@ function inGroups(views: readonly GroupView[], judgeOf: (view: GroupView) => Jud
   };
 }
 
-/** Picks the violation to report. `showsItsPoint` counts only if every group violates it, and other laws if any group does. */
+/**
+ * Picks the violation to report. `showsItsPoint` counts only if every group violates it, and other laws if any group
+ * does.
+ */
 function atTheEnd(violations: readonly (LawResult | undefined)[]): LawResult | undefined {
   const other = violations.find((violation) => violation !== undefined && violation.law !== showsItsPoint.name);
   return other ?? (violations.includes(undefined) ? undefined : violations[0]);

@@ -21,7 +21,10 @@ export const dialects: readonly Dialect[] = [byThrees, ownTerms, noOps, renamed,
 
 export const protocols: readonly Protocol[] = [raft, vr, px, plain, ...dialects];
 
-/** Returns the protocol with this name. Returns `plain` for an unknown name, such as one in a trace from a later version. */
+/**
+ * Returns the protocol with this name. Returns `plain` for an unknown name, such as one in a trace from a later
+ * version.
+ */
 export function protocolOf(name: string): Protocol {
   return protocols.find((each) => each.name === name) ?? plain;
 }
@@ -41,7 +44,10 @@ export function lawsOf({ laws, lawWords, words }: Protocol, ofLab: readonly Law[
   return all.map((law) => worded(law, lawWords, words?.numbers ?? RAFT_NUMBERS));
 }
 
-/** Rewords a law for a protocol. The `demands` law reports each demand under its own name, so each is reworded separately. */
+/**
+ * Rewords a law for a protocol. The `demands` law reports each demand under its own name, so each is reworded
+ * separately.
+ */
 function worded(law: Law, words: WordsOfLaws, numbers: Numbers): Law {
   const own = law === demands ? undefined : words[law.name];
   // Don't touch a law that the protocol has no wording for, because its messages may quote the submission.

@@ -1,14 +1,19 @@
 /**
  * The complete list of globals that a submission has beyond those of the language (docs/students/interface.md#globals).
  *
- * These declarations are only for students' code. starter/tsconfig.json and the type check use them in place of the DOM's or
- * Node's. The top-level tsconfig.json excludes them from the kit's own code.
+ * These declarations are only for students' code. starter/tsconfig.json and the type check use them in place of the
+ * DOM's or Node's. The top-level tsconfig.json excludes them from the kit's own code.
  */
 /// <reference path="./node-modules.d.ts" />
 
-/** Calls `callback` once, after `delayMs` of virtual time. The delay is at least 1 ms, and the call may be up to 1 ms late. */
+/**
+ * Calls `callback` once, after `delayMs` of virtual time. The delay is at least 1 ms, and the call may be up to 1 ms
+ * late.
+ */
 declare function setTimeout<A extends unknown[]>(callback: (...args: A) => void, delayMs?: number, ...args: A): number;
-/** This overload lets `new Promise((resolve) => setTimeout(resolve, 5))` compile, although `resolve` gets no argument. */
+/**
+ * This overload lets `new Promise((resolve) => setTimeout(resolve, 5))` compile, although `resolve` gets no argument.
+ */
 declare function setTimeout(callback: (nothing: void) => void, delayMs?: number): number;
 declare function clearTimeout(timer: number | undefined): void;
 /** Calls `callback` repeatedly, every `delayMs` of virtual time. */

@@ -1,4 +1,6 @@
-/** The Node modules that a submission may import, with the members that it may use (docs/students/interface.md#imports). */
+/**
+ * The Node modules that a submission may import, with the members that it may use (docs/students/interface.md#imports).
+ */
 
 declare module "assert" {
   type Message = string | Error;

@@ -1,4 +1,7 @@
-/** Compiles the programs of each release against today's types: its labs, its starter, its solution and the files of its courses. */
+/**
+ * Compiles the programs of each release against today's types: its labs, its starter, its solution and the files of its
+ * courses.
+ */
 import { execFileSync, spawnSync } from "node:child_process";
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";

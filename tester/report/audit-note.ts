@@ -1,4 +1,7 @@
-/** Tells a student that a failed run was an audit (a passing run that the tester extended with faults), and lists the faults. */
+/**
+ * Tells a student that a failed run was an audit (a passing run that the tester extended with faults), and lists the
+ * faults.
+ */
 import { line, listed, shown, type Shown } from "../base/text/shown";
 import { findScenario } from "../course/registry";
 import type { Scenario } from "../course/scenario";
@@ -30,7 +33,10 @@ export function auditNote(outcome: RunOutcome): Shown | undefined {
   return line`${opening} ${actionOf(edited, who, test?.groups !== undefined)}.`;
 }
 
-/** Describes an audit's last two kinds of fault, to fit one sentence. A silence adds no fault, so it is mentioned only alone. */
+/**
+ * Describes an audit's last two kinds of fault, to fit one sentence. A silence adds no fault, so it is mentioned only
+ * alone.
+ */
 function lastActions({ names }: ContinuationAudit, test: Scenario | undefined, hasPowerCut: boolean): Shown {
   const faults = names.filter((name, i) => name !== "silence" && i === names.lastIndexOf(name));
   const actions = [

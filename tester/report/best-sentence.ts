@@ -1,16 +1,25 @@
-/** Chooses the sentences that explain a failure best. The terminal puts them above the code frame, and the page at its top. */
+/**
+ * Chooses the sentences that explain a failure best. The terminal puts them above the code frame, and the page at its
+ * top.
+ */
 import type { Shown } from "../base/text/shown";
 import type { RunReport } from "../explain/run-report";
 import type { CodeContext } from "./code-context";
 
 export interface BestSentences {
-  /** The part of the failure that they come from. `rule` is the first broken or suspected rule, and `law` is the violation. */
+  /**
+   * The part of the failure that they come from. `rule` is the first broken or suspected rule, and `law` is the
+   * violation.
+   */
   source: "law" | "rule" | "stalls" | "facts";
   /** The most important one comes first. */
   sentences: readonly Shown[];
 }
 
-/** Prefers an error of the student's code, which explains itself. Then come a proof, observations, a guess and the violation. */
+/**
+ * Prefers an error of the student's code, which explains itself. Then come a proof, observations, a guess and the
+ * violation.
+ */
 export function bestSentences(
   { run, failure }: Required<Pick<RunReport, "run" | "failure">>,
   { stuck, isLocked }: CodeContext = {},

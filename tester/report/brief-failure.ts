@@ -1,6 +1,6 @@
 /**
- * Fits a failure report into a given number of rows. A terminal scrolls, so the report ends with what matters most: the diagnosis
- * and the code. `replay` and the timeline show everything that is left out.
+ * Fits a failure report into a given number of rows. A terminal scrolls, so the report ends with what matters most: the
+ * diagnosis and the code. `replay` and the timeline show everything that is left out.
  */
 import { counted } from "../base/text/counted";
 import { joined, line, shownLine, type Shown } from "../base/text/shown";
@@ -21,7 +21,10 @@ function text(lines: readonly Shown[], width: number): ReportPart {
   return (rows) => (lines.length === 0 || rows < 2 ? [] : [EMPTY, ...clipped(lines, rows - 1, width)]);
 }
 
-/** Returns a section of the report that shows a blank line, and then all of `lines`. If they don't all fit, it is dropped. */
+/**
+ * Returns a section of the report that shows a blank line, and then all of `lines`. If they don't all fit, it is
+ * dropped.
+ */
 function whole(lines: readonly (Shown | undefined)[], width: number): ReportPart {
   const indented = lines.flatMap((each) => (each === undefined || each.length === 0 ? [] : [line`  ${each}`]));
   return () => text(indented, width)(Infinity);
@@ -33,7 +36,9 @@ function textWithEnding(lines: readonly Shown[], width: number): ReportPart {
   return (rows) => [...text(lines.slice(0, -1), width)(rows - ending.length), ...ending];
 }
 
-/** Returns a section that lists items under a heading. If they don't all fit, a count replaces the items in the middle. */
+/**
+ * Returns a section that lists items under a heading. If they don't all fit, a count replaces the items in the middle.
+ */
 function list(heading: Shown, items: readonly Shown[], options: FailureOptions): ReportPart {
   const { paint, width = WIDTH } = options;
   const lines = items.map((item) => paint.speaker(itemLine(item, width)));
@@ -125,6 +130,7 @@ export function briefEnding({ run, failure }: RunReport, options: FailureOptions
 
 /**
  * Returns the rest of the report in at most `rows` rows. The sections that matter more are closer to its end.
+ *
  * @param commands the lines of {@link briefCommands}
  */
 export function briefBackground(
@@ -163,7 +169,9 @@ export function briefBackground(
   return shared(parts, claims, rows, width);
 }
 
-/** The maximum number of rows for a command or a path. We never insert line breaks into them, because users copy them. */
+/**
+ * The maximum number of rows for a command or a path. We never insert line breaks into them, because users copy them.
+ */
 const COPIED_ROWS = 4;
 
 /** Returns a blank line, the replay command and the timeline's path. Both show the full failure. */

@@ -1,4 +1,7 @@
-/** Fits the events that led to a failure, and the servers' output, into a number of rows. The events get their rows first. */
+/**
+ * Fits the events that led to a failure, and the servers' output, into a number of rows. The events get their rows
+ * first.
+ */
 import { line, shown, type Shown } from "../base/text/shown";
 import type { Failure } from "../explain/run-report";
 import { itemLine, logSection, storyOf, type FailureOptions } from "./failure";

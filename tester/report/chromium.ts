@@ -24,7 +24,9 @@ const CHROMIUM_ARGS = [
   "--disable-sync",
 ];
 
-/** Turns off V8's optimizer, for tests that open many short-lived pages. Optimizing would take a third of the CPU time. */
+/**
+ * Turns off V8's optimizer, for tests that open many short-lived pages. Optimizing would take a third of the CPU time.
+ */
 export const UNOPTIMIZED = "--js-flags=--no-turbofan --no-wasm-tier-up --no-wasm-dynamic-tiering";
 
 export async function launchChromium(...more: string[]): Promise<Browser> {

@@ -1,4 +1,6 @@
-/** Collects what an inspected run adds to a failure's report: the place in the code, and the output up to the mistake. */
+/**
+ * Collects what an inspected run adds to a failure's report: the place in the code, and the output up to the mistake.
+ */
 import { shownLine, type Shown } from "../base/text/shown";
 import { nameOf, secondsOf, type EventOf, type TraceEvent } from "../engine/trace/event";
 import type { ExplainedResult } from "../explain/explain";

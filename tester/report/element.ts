@@ -1,7 +1,9 @@
 /** Helpers that create and find DOM elements. */
 import { shownLines } from "../base/text/shown";
 
-/** Creates an element. Control characters in its text are made visible, so that a submission can't affect the display. */
+/**
+ * Creates an element. Control characters in its text are made visible, so that a submission can't affect the display.
+ */
 export function element<Name extends keyof HTMLElementTagNameMap>(
   name: Name,
   className = "",

@@ -151,8 +151,9 @@ export function comparedLines({ failure }: RunReport, options: FailureOptions): 
 }
 
 /**
- * Returns the full report of a failed run. The order is: law, time and servers, what happened, first broken rule, events that led
- * to it, server output, code, advice, replay command, timeline. The text starts with a blank line and has no trailing newline.
+ * Returns the full report of a failed run. The order is: law, time and servers, what happened, first broken rule,
+ * events that led to it, server output, code, advice, replay command, timeline. The text starts with a blank line and
+ * has no trailing newline.
  */
 export function failureText(runReport: RunReport, options: FailureOptions): Shown {
   const { run, failure } = runReport;

@@ -10,7 +10,9 @@ export interface LabScore extends PartScore {
   lab: string;
   /** The points of the tests that have a result. */
   pointsRun: number;
-  /** Set under the scale if runs are missing. Spare seeds can move `earned` either way, so `atLeast` is far below it. */
+  /**
+   * Set under the scale if runs are missing. Spare seeds can move `earned` either way, so `atLeast` is far below it.
+   */
   isEstimate?: true;
   /** Set if the estimate leaves out the audits, which might still find a broken safety law. */
   isBeforeAudits?: true;

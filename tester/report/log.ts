@@ -57,7 +57,10 @@ function columnOf(nodes: number, width: number | undefined): number | undefined 
   return column < COLUMN_MIN ? undefined : column;
 }
 
-/** Returns a function that gives each event's topic. Call it on the events in order: a reply has the topic of its request. */
+/**
+ * Returns a function that gives each event's topic. Call it on the events in order: a reply has the topic of its
+ * request.
+ */
 function topicsIn(events: readonly TraceEvent[], servers: number): (event: TraceEvent) => Topic | undefined {
   const { topics } = protocolIn(events);
   const ofCalls = new Map<number, Topic | undefined>();
@@ -69,8 +72,8 @@ function topicsIn(events: readonly TraceEvent[], servers: number): (event: Trace
 }
 
 /**
- * Formats a whole run as text, with a column for the virtual time and one for each server and clerk. Events that affect the whole
- * cluster appear between dashes. The `verdict` lines come first.
+ * Formats a whole run as text, with a column for the virtual time and one for each server and clerk. Events that affect
+ * the whole cluster appear between dashes. The `verdict` lines come first.
  */
 export function logText(events: readonly TraceEvent[], verdict: readonly string[], layout: LogLayout = {}): Shown {
   const servers = events[0]?.kind === "run" ? events[0].servers : 1;

@@ -34,6 +34,7 @@ export function isolated(text: string): string {
 
 /**
  * Returns a table. `head` and `rows` are HTML.
+ *
  * @param attributes the table's attributes, such as `class="lines"`
  */
 export function table(attributes: string, head: string, rows: readonly string[]): string {
@@ -60,7 +61,10 @@ function policy(script: string | undefined, isServed = false): string {
   return ["default-src 'none'", "style-src 'unsafe-inline'", ...runs, ...talks].join("; ");
 }
 
-/** Returns a self-contained HTML file. Its security policy allows only its own script, so injected text can't add another. */
+/**
+ * Returns a self-contained HTML file. Its security policy allows only its own script, so injected text can't add
+ * another.
+ */
 export function documentOf({ title, style, body, script, data, isServed }: Page): string {
   const code = script === undefined ? undefined : `\n${script}`;
   return `<!doctype html>

@@ -5,8 +5,8 @@ import { withSource, type RunReport } from "../explain/run-report";
 import { adviceSection } from "./failure";
 
 /**
- * Describes a failed run using nothing that the submission controls: only the law, the time, the servers and the first broken
- * rule. Otherwise, a submission could leak a hidden seed through terms, indices, commands or source locations.
+ * Describes a failed run using nothing that the submission controls: only the law, the time, the servers and the first
+ * broken rule. Otherwise, a submission could leak a hidden seed through terms, indices, commands or source locations.
  */
 export function outlineText({ failure, run }: RunReport): Shown {
   if (failure === undefined) return line``;

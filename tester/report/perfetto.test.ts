@@ -4,7 +4,10 @@ import { Trace } from "../engine/trace/trace";
 import { perfettoOf, type PerfettoFile, type TraceRecord } from "./perfetto";
 import { breachesOfFormat } from "./trace-event-format.fixture";
 
-/** A run with two servers and a clerk. It has a vote, a lost message, a pause, a crash, a waiting handler and operations. */
+/**
+ * A run with two servers and a clerk. It has a vote, a lost message, a pause, a crash, a waiting handler and
+ * operations.
+ */
 const STORY: [number, EventData][] = [
   [0, runEvent({ lab: "3a", seed: 7, servers: 2 })],
   [0, { kind: "boot", server: 0, incarnation: 1 }],

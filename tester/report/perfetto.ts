@@ -8,12 +8,14 @@ import { EventDescriber } from "../engine/trace/event-describer";
 import { partOf } from "../engine/trace/turns";
 
 /**
- * One record of the Trace Event Format, which Perfetto (ui.perfetto.dev) and chrome://tracing read. Times and durations are whole
- * microseconds of virtual time. trace-event-format.fixture.ts checks files against the format.
+ * One record of the Trace Event Format, which Perfetto (ui.perfetto.dev) and chrome://tracing read. Times and durations
+ * are whole microseconds of virtual time. trace-event-format.fixture.ts checks files against the format.
  */
 export interface TraceRecord {
   name: string;
-  /** The phase: M metadata, X slice, i instant, C counter, b and e start and end of an async slice, s and f of a flow. */
+  /**
+   * The phase: M metadata, X slice, i instant, C counter, b and e start and end of an async slice, s and f of a flow.
+   */
   ph: "M" | "X" | "i" | "C" | "b" | "e" | "s" | "f";
   pid: number;
   tid: number;
@@ -34,7 +36,9 @@ export interface PerfettoFile {
   traceEvents: TraceRecord[];
 }
 
-/** Events take no virtual time, so each is drawn with this duration, or until the node's next event if that is sooner. */
+/**
+ * Events take no virtual time, so each is drawn with this duration, or until the node's next event if that is sooner.
+ */
 const SLICE_US = 100;
 
 /** The tester's process ID. A node's ID is {@link FIRST_NODE} plus its number. Perfetto reserves ID 0. */
@@ -118,7 +122,9 @@ class TraceWriter {
     this.records.push({ name, ph: "X", cat, pid, tid: tidOf(pid, thread), ts: fromUs, dur: toUs - fromUs });
   }
 
-  /** Adds an async slice, which may overlap the node's other work. It shows a wait, such as an operation in progress. */
+  /**
+   * Adds an async slice, which may overlap the node's other work. It shows a wait, such as an operation in progress.
+   */
   private async(node: NodeId, cat: string, name: string, fromUs: number, toUs: number, args: object): void {
     const pid = pidOf(node);
     const common = { cat, name, pid, tid: tidOf(pid, "events"), id: ++this.lastId };
@@ -158,7 +164,10 @@ class TraceWriter {
     return slice;
   }
 
-  /** Adds an effect to the node's current slice. An effect at a later time was delayed by a pause, and gets its own slice. */
+  /**
+   * Adds an effect to the node's current slice. An effect at a later time was delayed by a pause, and gets its own
+   * slice.
+   */
   private effect(event: TraceEvent, node: NodeId, text: string): void {
     const before = this.slices.get(node);
     const slice = before?.ts === event.atUs ? before : this.slice(event, node, "after the pause");

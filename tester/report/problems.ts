@@ -7,7 +7,9 @@ import type { Paint } from "./terminal/paint";
 import { clipped, rowsOf } from "./terminal/rows";
 import { WIDTH } from "./terminal/width";
 
-/** Formats a problem as tsc does: `raft.ts(12,5): error TS2322: …`. A problem without a location is printed as it is. */
+/**
+ * Formats a problem as tsc does: `raft.ts(12,5): error TS2322: …`. A problem without a location is printed as it is.
+ */
 export function problemLine({ file, line, column, text }: Problem): Shown {
   if (file === undefined || line === undefined) return shown(text);
   return words`${shownLine(file)}(${line},${column ?? 1}): ${ranked(text)}`;
@@ -17,7 +19,9 @@ function ranked(text: string): Shown {
   return /^(error|warning)\b/.test(text) ? shown(text) : words`error: ${shown(text)}`;
 }
 
-/** Formats a problem as tsc does on a terminal: `starter/raft.ts:12:5 - error TS2322: …`. `impl` is the path's folder. */
+/**
+ * Formats a problem as tsc does on a terminal: `starter/raft.ts:12:5 - error TS2322: …`. `impl` is the path's folder.
+ */
 export function clickableLine({ file, line, column = 1, text }: Problem, impl?: string): Shown {
   if (file === undefined || line === undefined) return shown(text);
   const path = impl === undefined ? shownLine(file) : pathIn(impl, file);

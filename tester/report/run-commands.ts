@@ -20,7 +20,9 @@ export const FAILURES = `${BUILT}/failures`;
 const TOKEN_MAX = 120;
 export const TOKEN_FILE = ".token";
 
-/** Returns the path of the file that stores a long token, relative to the kit's folder, or undefined for a short token. */
+/**
+ * Returns the path of the file that stores a long token, relative to the kit's folder, or undefined for a short token.
+ */
 export function tokenFile(token: string): string | undefined {
   if (token.length <= TOKEN_MAX) return undefined;
   const run = token.split("+")[0].replace(/[^\w-]/g, "-");
@@ -46,7 +48,10 @@ export function exportCommand(token: string, impl: string): Shown {
   return line`${runCommand("export", token, impl)} --to log --out run.log`;
 }
 
-/** Returns the command that runs only this run's test: `npx raftlab test 2a/initial-election`. It adds any seed but the first. */
+/**
+ * Returns the command that runs only this run's test: `npx raftlab test 2a/initial-election`. It adds any seed but the
+ * first.
+ */
 export function testCommand(token: string, impl: string): Shown {
   const [, protocol, test, seed] = /^(?:([\w-]+):)?([\w-]+\/[\w-]+)\/(\d+)/.exec(token)!;
   const command = line`${runCommand("test", test, impl)}${seed === "1" ? "" : line` --seed ${shownLine(seed)}`}`;

@@ -18,7 +18,10 @@ function isOwn(impl: string, file: string): boolean {
   return !file.includes("/") || (!file.includes("..") && existsSync(join(impl, file)));
 }
 
-/** Returns a file's actual path in the submission. In the Go labs, a top-level file is reported as if it were in its package's folder. */
+/**
+ * Returns a file's actual path in the submission. In the Go labs, a top-level file is reported as if it were in its
+ * package's folder.
+ */
 function onDisk(impl: string, file: string): string {
   const isLoose =
     languageOfFile(file) !== undefined && !existsSync(join(impl, file)) && existsSync(join(impl, basename(file)));

@@ -27,7 +27,9 @@ export function pathInProject(file: string, project = projectRoot()): string {
   return [file, `node_modules/raftlab/${file}`].find((path) => existsSync(join(project, path))) ?? file;
 }
 
-/** The summary describes the whole script, so it is left out if a walk, an audit or a user's moves replaced some of it. */
+/**
+ * The summary describes the whole script, so it is left out if a walk, an audit or a user's moves replaced some of it.
+ */
 export function testNote({ lab, scenario, edits, auditedAtUs }: RunOutcome): Shown | undefined {
   const kinds = parseEdits(edits).map(({ kind }) => kind);
   if (kinds.includes("moves")) return undefined;

@@ -22,6 +22,7 @@ export const TOPIC_NAMES = Object.keys(TOPICS) as Topic[];
 
 /**
  * Returns an event's topic, or undefined for the first and last events of a run, which are always shown.
+ *
  * @param ofCall the topic of the RPC that the event belongs to, if it has a specific one
  */
 export function topicOf({ kind }: TraceEvent, ofCall: Topic = "rpc"): Topic | undefined {

@@ -3,13 +3,14 @@
  * The format: https://docs.google.com/document/d/1CvAClvFfyA5R-PhYUmn5OOQtYMH4h6I0nSsKchNAySU/preview
  * How Perfetto reads it: https://perfetto.dev/docs/getting-started/other-formats and https://perfetto.dev/docs/faq
  *
- * The format requires `ph`, `ts`, `pid` and `tid` (depending on the phase), `dur` for X, an id for async events and flows, and a
- * scope of g, p or t for an instant. Slices of a thread must nest, or Perfetto moves them to a separate track. The end of a flow
- * binds to the enclosing slice only with `bp: "e"`, and otherwise to the next slice.
+ * The format requires `ph`, `ts`, `pid` and `tid` (depending on the phase), `dur` for X, an id for async events and
+ * flows, and a scope of g, p or t for an instant. Slices of a thread must nest, or Perfetto moves them to a separate
+ * track. The end of a flow binds to the enclosing slice only with `bp: "e"`, and otherwise to the next slice.
  *
- * This check is stricter, so that no viewer has to guess. Metadata must come first, and the rest in time order (Perfetto sorts
- * stably, and an arrow binds to the slice that is open at that point). Times must be whole microseconds. No process may have ID 0
- * (Perfetto's idle task), no thread ID may appear in two processes, and every async slice and arrow must end.
+ * This check is stricter, so that no viewer has to guess. Metadata must come first, and the rest in time order
+ * (Perfetto sorts stably, and an arrow binds to the slice that is open at that point). Times must be whole
+ * microseconds. No process may have ID 0 (Perfetto's idle task), no thread ID may appear in two processes, and every
+ * async slice and arrow must end.
  */
 import * as z from "zod";
 

@@ -1,6 +1,6 @@
 /**
- * Each bad submission must produce exactly its transcript in bad-submissions/. After changing a message, run this suite with
- * `GOLDEN=write` and review the diff.
+ * Each bad submission must produce exactly its transcript in bad-submissions/. After changing a message, run this suite
+ * with `GOLDEN=write` and review the diff.
  */
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
@@ -53,7 +53,10 @@ const SAMPLE = sampleOf(SUBMISSIONS, 3);
 /** One per core on a small machine. */
 const AT_A_TIME = 2;
 
-/** Type-checks all submissions in this process, so the compiler loads only once. The commands then use the cached results. */
+/**
+ * Type-checks all submissions in this process, so the compiler loads only once. The commands then use the cached
+ * results.
+ */
 function checkAhead(): void {
   const folders = SAMPLE.map(([name]) => badSubmission(name));
   for (const folder of folders)

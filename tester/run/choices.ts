@@ -51,7 +51,10 @@ function isVisibleEffect(event: TraceEvent): event is TraceEvent & { server: Nod
   return ["send", "save", "answer", "apply", "applySnapshot"].includes(event.kind);
 }
 
-/** Hashes each server's inputs in order, ignoring times and global call numbers. The inputs determine what the server did. */
+/**
+ * Hashes each server's inputs in order, ignoring times and global call numbers. The inputs determine what the server
+ * did.
+ */
 function shapeOf(trace: Trace): string {
   const inputs = new Map<NodeId, string[]>();
   const asked = new Map<number, string>();

@@ -22,7 +22,10 @@ export function addRun({ counts, tests }: Coverage, test: string, times: BranchT
   for (const branch of counts.keys()) if ((times[branch] ?? NEVER) !== NEVER) counts[branch]++;
 }
 
-/** Merges new coverage into a list. Counts for the same program are added; an older program of the same role is replaced. */
+/**
+ * Merges new coverage into a list. Counts for the same program are added; an older program of the same role is
+ * replaced.
+ */
 export function withCoverage(older: readonly Coverage[], newer: Coverage): Coverage[] {
   const isSameRole = ({ role, protocol }: Coverage): boolean => role === newer.role && protocol === newer.protocol;
   const same = older.find((each) => isSameRole(each) && each.hash === newer.hash);

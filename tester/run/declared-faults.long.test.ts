@@ -1,6 +1,6 @@
 /**
- * Checks each scenario's declared faults against the reference. Every declared fault must occur, and every fault that occurs in
- * most runs must be declared. If solutions-private/ has been deleted, the suite says so and runs nothing.
+ * Checks each scenario's declared faults against the reference. Every declared fault must occur, and every fault that
+ * occurs in most runs must be declared. If solutions-private/ has been deleted, the suite says so and runs nothing.
  */
 import { existsSync } from "node:fs";
 import { join } from "node:path";

@@ -1,6 +1,6 @@
 /**
- * A run is a pure function of submission, scenario, seed and edits, so its trace must be identical in every environment. The last
- * test shows that this suite would detect nondeterminism.
+ * A run is a pure function of submission, scenario, seed and edits, so its trace must be identical in every
+ * environment. The last test shows that this suite would detect nondeterminism.
  */
 import { builtPath } from "../base/outputs";
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
@@ -30,8 +30,8 @@ const ELSEWHERE: RunEnvironment = {
 };
 
 /**
- * This program uses every possible source of nondeterminism, so it runs in all environments. It isn't Raft and fails every
- * scenario, but only its traces matter.
+ * This program uses every possible source of nondeterminism, so it runs in all environments. It isn't Raft and fails
+ * every scenario, but only its traces matter.
  */
 const GOSSIP: RunSet = {
   impl: "tester/run/determinism/gossip",
@@ -40,8 +40,8 @@ const GOSSIP: RunSet = {
 };
 
 /**
- * The reference solution covers elections, commits and recovery under other engines. every-scenario.slow.test.ts runs it in the
- * other environments.
+ * The reference solution covers elections, commits and recovery under other engines. every-scenario.slow.test.ts runs
+ * it in the other environments.
  */
 const REFERENCE: RunSet = {
   impl: "solutions-private/reference",

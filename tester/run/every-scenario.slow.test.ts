@@ -1,6 +1,6 @@
 /**
- * The reference solutions pass every scenario, including audits and walks. Each run is also identical in a second process that
- * has already executed other runs. CI repeats only a sample.
+ * The reference solutions pass every scenario, including audits and walks. Each run is also identical in a second
+ * process that has already executed other runs. CI repeats only a sample.
  */
 import { existsSync } from "node:fs";
 import { join } from "node:path";

@@ -16,7 +16,10 @@ import { runOnce, type Run } from "./run";
 import { searchByWalks, walkEventsOf } from "./search/walks";
 import { worstOf } from "./worst";
 
-/** If a replayed audit passes, it is retried from this many events, since a code change may have shifted the event numbers. */
+/**
+ * If a replayed audit passes, it is retried from this many events, since a code change may have shifted the event
+ * numbers.
+ */
 const AUDITED_AGAIN = 6;
 
 interface FollowUpOptions extends RunOptions {
@@ -136,7 +139,9 @@ function noting(passed: Run, { failed, unfinished }: FurtherRuns): Run {
   return unfinished === undefined ? passed : { ...passed, outcome: withUnfinishedAudit(passed.outcome, unfinished) };
 }
 
-/** Audits the run, after removing any audit from its edits. If that audit named continuations, the same ones are played. */
+/**
+ * Audits the run, after removing any audit from its edits. If that audit named continuations, the same ones are played.
+ */
 async function audit(
   loaded: Bootable,
   scenario: Scenario,

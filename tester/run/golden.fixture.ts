@@ -9,7 +9,9 @@ import { badSubmission } from "./bad-submissions.fixture";
 /** The folder with one transcript per bad submission, named `NAME.txt`. */
 export const TRANSCRIPTS = join(kitRoot(), "tester", "run", "bad-submissions");
 
-/** The start of a transcript's first line, as in `$ raftlab test 2a/initial-election --seed 1`. `--impl` is appended. */
+/**
+ * The start of a transcript's first line, as in `$ raftlab test 2a/initial-election --seed 1`. `--impl` is appended.
+ */
 const PROMPT = "$ raftlab ";
 /** Matches real time (`in 0.3 s`), which differs from run to run. Virtual time has three decimals. */
 const WALL_TIME = /\bin \d+\.\d s\b/g;

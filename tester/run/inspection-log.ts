@@ -1,7 +1,10 @@
 /** Collects the turns of an inspected run, and keeps the values that they read within a budget. */
 import type { Inspected } from "../engine/trace/inspected";
 
-/** The characters of values to keep from the start of a run, and from its end. A mistake usually shows in one of the two. */
+/**
+ * The characters of values to keep from the start of a run, and from its end. A mistake usually shows in one of the
+ * two.
+ */
 const FIRST_CHARS = 1_000_000;
 const LAST_CHARS = 3_000_000;
 
@@ -10,7 +13,10 @@ export class InspectionLog {
   private lastChars = 0;
   /** The oldest turn whose values may still be dropped. */
   private oldest = 0;
-  /** The probes that have begun a wait. The end of a wait looks like a negative number, so only its probe tells them apart. */
+  /**
+   * The probes that have begun a wait. The end of a wait looks like a negative number, so only its probe tells them
+   * apart.
+   */
   private readonly waits = new Set<string>();
 
   constructor(private readonly states: Inspected[]) {}

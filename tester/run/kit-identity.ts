@@ -9,11 +9,17 @@ import type { KitIdentity } from "./result";
 export interface KitHashes {
   /** Covers everything that affects a verdict in any lab part. */
   kit: string;
-  /** Two hashes per lab part. `open` has the same value in the students' handout, and `graded` also covers the hidden tests. */
+  /**
+   * Two hashes per lab part. `open` has the same value in the students' handout, and `graded` also covers the hidden
+   * tests.
+   */
   labs: Readonly<Record<string, { open: string; graded: string }>>;
   /** Covers the scenarios that no lab part lists, such as the one for `explore`. They don't affect grades. */
   ungraded: string;
-  /** Covers the code that describes and draws failures during grading. It affects no verdict. Absent if the kit can't grade. */
+  /**
+   * Covers the code that describes and draws failures during grading. It affects no verdict. Absent if the kit can't
+   * grade.
+   */
   explanations?: string | undefined;
 }
 

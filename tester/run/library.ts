@@ -10,7 +10,10 @@ import type { TraceEvent } from "../engine/trace/event";
 
 /** How one run ended. */
 export interface RunResult {
-  /** `not-started` means that the run reached a `todo`. `unknown` means that there is no verdict, and never counts as a pass. */
+  /**
+   * `not-started` means that the run reached a `todo`. `unknown` means that there is no verdict, and never counts as a
+   * pass.
+   */
   verdict: "pass" | "fail" | "unknown" | "not-started";
   /** The run's name. `raftlab replay` accepts it if the scenario belongs to the course. */
   token: string;
@@ -46,7 +49,10 @@ export interface HistoryResult {
   violation?: { part: string; smallest: readonly { client: string; text: string }[] } | undefined;
 }
 
-/** The options of `gradeClass`. Omitted options come from those saved in the output folder, or from the course's settings. */
+/**
+ * The options of `gradeClass`. Omitted options come from those saved in the output folder, or from the course's
+ * settings.
+ */
 export interface ClassOptions {
   /** The output folder. A later grading run resumes from it. */
   out: string;
@@ -58,15 +64,18 @@ export interface ClassOptions {
   salt?: string;
   /** With `fraction`, a test earns points in proportion to the seeds that pass. With the scale, it always does. */
   credit?: "all" | "fraction";
-  /** What a safety violation, or a failed audit or walk, costs: a percentage (`scale`), or all points above this maximum. */
+  /**
+   * What a safety violation, or a failed audit or walk, costs: a percentage (`scale`), or all points above this
+   * maximum.
+   */
   safetyCap?: number | "scale" | "none";
   /** The path of a roster. */
   roster?: string;
   /** The deadline. A string has the same format as `--due`. */
   due?: Date | string;
   /**
-   * The time zone for roster and `due` times that don't specify one, such as `"Europe/Berlin"`. Defaults to the machine's time
-   * zone.
+   * The time zone for roster and `due` times that don't specify one, such as `"Europe/Berlin"`. Defaults to the
+   * machine's time zone.
    */
   timeZone?: string;
   /** The percentage deducted per late day. */
@@ -93,7 +102,10 @@ export interface ClassOptions {
 export interface SubmissionGrade {
   /** The name of the submission's folder or zip. */
   submission: string;
-  /** The total points. Undefined if there is no grade: the machine failed, time ran out, or raftlab can't test a lab part. */
+  /**
+   * The total points. Undefined if there is no grade: the machine failed, time ran out, or raftlab can't test a lab
+   * part.
+   */
   earned: number | undefined;
   /** The highest possible total. */
   points: number;
@@ -108,12 +120,15 @@ export interface SubmissionGrade {
 }
 
 /**
- * Executes one run in this process. There is no sandbox, time limit or type check, so use it only for code that you trust.
- * Concurrent calls run one at a time. Rejects with a short message if the submission doesn't compile or the test is unknown.
+ * Executes one run in this process. There is no sandbox, time limit or type check, so use it only for code that you
+ * trust. Concurrent calls run one at a time. Rejects with a short message if the submission doesn't compile or the test
+ * is unknown.
+ *
  * @param submission the folder with the submission's files
  * @param test a replay token (`2a/re-election/7`), a test's name (`2a/re-election`), or a scenario
  * @param seed defaults to the token's seed, or 1
- * @param part the lab part that supplies a scenario's service and laws: the name of one in the course, or a result of `lab`
+ * @param part the lab part that supplies a scenario's service and laws: the name of one in the course, or a result of
+ *   `lab`
  */
 export async function run(
   submission: string,
@@ -126,6 +141,7 @@ export async function run(
 
 /**
  * Checks whether a history of client operations is linearizable, as `raftlab check-history` does.
+ *
  * @param history the path of a file, or its contents as bytes
  */
 export function checkHistory(history: string | Uint8Array, options: HistoryOptions = {}): HistoryResult {
@@ -133,8 +149,9 @@ export function checkHistory(history: string | Uint8Array, options: HistoryOptio
 }
 
 /**
- * Grades a class as `raftlab grade` does, writes the folder `options.out`, and returns the grades. For bad input, it rejects with
- * a short message before grading anything.
+ * Grades a class as `raftlab grade` does, writes the folder `options.out`, and returns the grades. For bad input, it
+ * rejects with a short message before grading anything.
+ *
  * @param submissions a folder with one subfolder or zip per submission
  */
 export async function gradeClass(submissions: string, options: ClassOptions): Promise<SubmissionGrade[]> {
@@ -154,7 +171,10 @@ export function useLibrary(loader: () => Library): void {
   load = loader;
 }
 
-/** The fallback for tsx, which resolves tsconfig.json's `paths` to this source and skips the entry point. Loads the built kit. */
+/**
+ * The fallback for tsx, which resolves tsconfig.json's `paths` to this source and skips the entry point. Loads the
+ * built kit.
+ */
 function builtKit(): Library {
   const manifest = "raftlab/package.json";
   let built: string;

@@ -1,5 +1,6 @@
 /**
- * Limits that the parent process enforces, for problems that no deterministic budget can catch: endless loops and memory bombs.
+ * Limits that the parent process enforces, for problems that no deterministic budget can catch: endless loops and
+ * memory bombs.
  *
  * They are far above a run's needs (a few ms of CPU, about 100 MB), so that a slow machine doesn't change a verdict.
  */
@@ -7,12 +8,15 @@
 /** The CPU limit per run. Each audit and each walk counts as a separate run. */
 export const RUN_CPU_LIMIT_MS = 5_000;
 /**
- * A run gets that limit again for each so many events, a few times over. So a run that keeps doing work ends at a budget or a
- * deadline, at the same event on every machine. A save or a request counts as one more event for each `BYTES_AN_EVENT`.
+ * A run gets that limit again for each so many events, a few times over. So a run that keeps doing work ends at a
+ * budget or a deadline, at the same event on every machine. A save or a request counts as one more event for each
+ * `BYTES_AN_EVENT`.
  */
 export const [EXTENSION_EVENTS, EXTENSIONS_MAX, BYTES_AN_EVENT] = [25_000, 5, 2_000];
 export const MEMORY_LIMIT_MB = 1_024;
-/** The time limit for comparing the first failure with other runs and shrinking it. `raftlab shrink` has its own budget. */
+/**
+ * The time limit for comparing the first failure with other runs and shrinking it. `raftlab shrink` has its own budget.
+ */
 export const SHRINK_WITHIN_S = 5;
 /** The fraction of that time limit that may be spent on finding a similar run that passes. */
 export const CONTRAST_SHARE = 0.25;
@@ -28,7 +32,9 @@ export interface Limits {
   memoryMb: number;
   /** V8's heap (`--max-old-space-size`). */
   heapMb: number;
-  /** A child that still uses more than this after a run is replaced, so that leftovers don't count against the next run. */
+  /**
+   * A child that still uses more than this after a run is replaced, so that leftovers don't count against the next run.
+   */
   retireMb: number;
 }
 

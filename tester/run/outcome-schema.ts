@@ -56,7 +56,10 @@ export const outcomeSchema = z.object({
   auditGoals: goalsSchema,
   /** How often the scenario reached or missed each step on the way to its goals. Older files lack this field. */
   marks: list(z.object({ name: text(MARK_CHARS_MAX), reached: count, missed: count }), MARKS_MAX).optional(),
-  /** For a failed run: a server that set many timers or sent many RPCs while it had no commands, and the code responsible. */
+  /**
+   * For a failed run: a server that set many timers or sent many RPCs while it had no commands, and the code
+   * responsible.
+   */
   storm: z.object({ server: count, second: count, timers: count, calls: count, frames: texts }).optional(),
   /** The virtual time at which an audit took over from the scenario. */
   auditedAtUs: count.optional(),
@@ -64,13 +67,19 @@ export const outcomeSchema = z.object({
   stalls: texts.optional(),
   /** The places before a lock that the seed's audits with stalls reached: those with a stall, and those without. */
   locks: z.object({ tried: list(text(500), LOCKS_MAX), untried: list(text(500), LOCKS_MAX) }).optional(),
-  /** The number of follow-up runs after this seed passed. If one of them didn't pass, this outcome describes that follow-up. */
+  /**
+   * The number of follow-up runs after this seed passed. If one of them didn't pass, this outcome describes that
+   * follow-up.
+   */
   followUps: count.optional(),
   /** The families of the follow-up runs that failed. Older files lack this field. */
   failedFamilies: list(z.enum(FAMILIES), FAMILIES.length).optional(),
   /** Set if a server printed a source position, as in a stack trace. The trace then changes when that line moves. */
   logsLines: z.literal(true).optional(),
-  /** Likely mistakes that a passing run showed, such as leaked threads. They cost no points. `token` names an audit that showed it. */
+  /**
+   * Likely mistakes that a passing run showed, such as leaked threads. They cost no points. `token` names an audit that
+   * showed it.
+   */
   warnings: list(
     z.object({ file: text(500).optional(), line: count.optional(), text: text(500), token: text().optional() }),
     20,

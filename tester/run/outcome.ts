@@ -10,7 +10,9 @@ export type RunStats = z.infer<typeof statsSchema>;
 /** A pure function of the submission, scenario, seed and edits, except for `cpuMs`. */
 export type RunOutcome = z.infer<typeof outcomeSchema>;
 
-/** The exit codes (docs/internals/determinism.md#verdicts). With several outcomes, the worst wins: 3, then 1, 2 and 0. */
+/**
+ * The exit codes (docs/internals/determinism.md#verdicts). With several outcomes, the worst wins: 3, then 1, 2 and 0.
+ */
 export const EXIT = { pass: 0, fail: 1, "not-started": 1, unknown: 2, testerError: 3 } as const;
 
 /** A warning with the run that shows it. */

@@ -17,6 +17,7 @@ type RunMonitor = RunOptions["watch"] & { begin(): void };
 
 /**
  * Executes a requested run, and returns all the requested data.
+ *
  * @param notify tells the watchdog of progress, and of each audit and walk that follows the run
  */
 export async function perform(

@@ -41,7 +41,8 @@ export async function play(
   story.then(end, (error: unknown) => {
     // If edits have removed parts of the scenario, the remaining steps may throw. The run simply ends there.
     if (cluster.edits.changesScenario) return end();
-    // After an unmet demand, the scenario may throw because something, such as a leader, is missing. That isn't an error.
+    // After an unmet demand, the scenario may throw because something, such as a leader, is missing. That isn't an
+    // error.
     if (isBroken()) cluster.stop();
     else onScenarioError(error);
   });

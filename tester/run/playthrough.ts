@@ -36,7 +36,9 @@ export function unreachableMaxMs(role: Role): number {
 /** Under a heavy load, a correct program applies an entry at least this often. */
 const PROGRESS_WITHIN_US = 2_000_000;
 
-/** The server that is handling an event, and the virtual time. The watchdog reports these if the event never finishes. */
+/**
+ * The server that is handling an event, and the virtual time. The watchdog reports these if the event never finishes.
+ */
 interface HandledEvent {
   server: number;
   atUs: number;
@@ -145,7 +147,10 @@ export class Playthrough {
     this.judged = judgeRun(protocolOf(loaded.program.protocol), scenario.laws ?? [], run, options.without);
   }
 
-  /** Plays the scenario. If the edits include a power cut, stops once the server running at that point finishes its event. */
+  /**
+   * Plays the scenario. If the edits include a power cut, stops once the server running at that point finishes its
+   * event.
+   */
   async fromTheStart(): Promise<void> {
     const { scenario, edited } = this;
     const powerCut = edited.last("powerCut");
@@ -159,6 +164,7 @@ export class Playthrough {
 
   /**
    * Plays the edits' power cut with new servers, which boot from the saves recorded in a trace.
+   *
    * @param events the events of the same run without the power cut
    */
   async afterPowerCut(events: readonly TraceEvent[]): Promise<void> {
@@ -168,8 +174,8 @@ export class Playthrough {
       trace.events.push(events[n]);
       this.judged(events[n]);
     }
-    // Edits that refer to faults, commands or messages by number apply only to the scenario, so keep only those that select
-    // nodes.
+    // Edits that refer to faults, commands or messages by number apply only to the scenario, so keep only those that
+    // select nodes.
     const ofNodes = new Edits(ofKind(this.edited.all, "size", "node"));
     this.cluster = this.newCluster(ofNodes, durableStateOf(trace.events, servers));
     this.auditedAtUs = this.cluster.nowUs;
@@ -235,11 +241,13 @@ export class Playthrough {
 
   private isExcused(runaway: EventData): boolean {
     const { stalls, nowUs } = this.cluster;
-    // A program may wait busily for a stalled thread, and one that polls may run out of events in a long audit with stalls.
+    // A program may wait busily for a stalled thread, and one that polls may run out of events in a long audit with
+    // stalls.
     if (stalls!.servers.length > 0) return true;
     if (runaway.kind !== "overrun") return false;
     if (stalls!.isOn && runaway.budget === "events") return true;
-    // Under a heavy load, a wasteful program may exceed any budget. One that has stopped applying entries is stuck instead.
+    // Under a heavy load, a wasteful program may exceed any budget. One that has stopped applying entries is stuck
+    // instead.
     const isProgress = ({ kind, atUs }: TraceEvent): boolean =>
       (kind === "apply" || kind === "step") && atUs > nowUs - PROGRESS_WITHIN_US;
     return this.isHeavy && this.trace.events.some(isProgress);

@@ -62,9 +62,9 @@ export interface Compared {
 }
 
 /**
- * A test's verdict and its runs, sorted by seed. A pass has at least one run. The verdict is the worst of the runs' verdicts, in
- * this order: fail, not-started, unknown, pass. Without --keep-going, the list ends at the first run that costs the test its
- * points.
+ * A test's verdict and its runs, sorted by seed. A pass has at least one run. The verdict is the worst of the runs'
+ * verdicts, in this order: fail, not-started, unknown, pass. Without --keep-going, the list ends at the first run that
+ * costs the test its points.
  */
 export type Judged =
   | { verdict: "pass"; runs: [RunOutcome, ...RunOutcome[]] }
@@ -76,8 +76,8 @@ export type ScenarioResult = ScenarioFacts & Judged;
 interface ScenarioFacts extends ScenarioCard, TestScore, Compared {
   seedsPlanned: number;
   /**
-   * The run to show: the lowest seed with the worst verdict, preferring the test's own runs over audits and walks. Absent if no
-   * run finished.
+   * The run to show: the lowest seed with the worst verdict, preferring the test's own runs over audits and walks.
+   * Absent if no run finished.
    */
   shown?: RunOutcome | undefined;
   /** The trace of `shown` as JSONL. Usually absent if it passed. */

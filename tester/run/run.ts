@@ -31,6 +31,7 @@ export interface Run {
 
 /**
  * Executes one run. Except for its CPU time, the result is a pure function of submission, scenario, seed and edits.
+ *
  * @throws Error if the kit or the scenario is at fault, but never because of the submission
  */
 export async function runOnce(
@@ -122,14 +123,18 @@ function reworded(violation: LawResult | undefined, { events }: Trace, language?
   return violation && language ? language.reword(violation, events) : violation;
 }
 
-/** Returns the run's storm (a flood of timers or RPCs), if any. In a language where polling is normal, only RPCs count. */
+/**
+ * Returns the run's storm (a flood of timers or RPCs), if any. In a language where polling is normal, only RPCs count.
+ */
 function stormOf({ storm }: ClusterEngine, language?: Language): RunOutcome["storm"] {
   return language?.polls && (storm?.calls ?? 0) < STORM_PER_SECOND ? undefined : storm;
 }
 
 const NOT_REPEATED = "An audit or a run with random faults didn't pass at first, but passed when it was replayed.";
 
-/** Reruns a failed audit or walk from its token, and returns the rerun. If the rerun passes, the verdict is `unknown`. */
+/**
+ * Reruns a failed audit or walk from its token, and returns the rerun. If the rerun passes, the verdict is `unknown`.
+ */
 export async function confirmFailure(...named: Parameters<typeof runOnce>): Promise<Run> {
   const run = await runOnce(...named);
   if (run.outcome.verdict !== "pass") return run;

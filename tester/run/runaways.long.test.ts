@@ -1,4 +1,6 @@
-/** Each runaway must produce a message that names the server, the line and the time (see bad-submissions.e2e.test.ts). */
+/**
+ * Each runaway must produce a message that names the server, the line and the time (see bad-submissions.e2e.test.ts).
+ */
 import { transcriptOf } from "./golden.fixture";
 import { RUNAWAYS } from "./runaways.fixture";
 

@@ -1,6 +1,6 @@
 /**
- * An endless loop and a memory bomb must each name the server, the line and the time. runaways.long.test.ts checks the full
- * output.
+ * An endless loop and a memory bomb must each name the server, the line and the time. runaways.long.test.ts checks the
+ * full output.
  */
 import { compile } from "./gate/compile";
 import { transcriptOf } from "./golden.fixture";

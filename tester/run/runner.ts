@@ -1,9 +1,13 @@
 import type { RunReply, RunRequest } from "./child/child-messages";
 
-/** Executes the runs of one program, with limited concurrency: in child processes (child/pool.ts) or in a browser's workers. */
+/**
+ * Executes the runs of one program, with limited concurrency: in child processes (child/pool.ts) or in a browser's
+ * workers.
+ */
 export interface Runner {
   /**
    * Queues a run, and calls `begins` when it starts.
+   *
    * @throws GivenUp if the runner is closed before the run finishes
    * @throws KitFault if no verdict is possible
    */

@@ -9,8 +9,9 @@ export const COMES_TO_ITS_END = "the test runs to completion";
 const MESSAGE_CHARS_MAX = 200;
 
 /**
- * Blames a scenario's exception on the program, if the program behaved in a way that the scenario didn't expect. The run
- * then ends early, which this function records in the trace and the marks.
+ * Blames a scenario's exception on the program, if the program behaved in a way that the scenario didn't expect. The
+ * run then ends early, which this function records in the trace and the marks.
+ *
  * @returns false if there is no sign that the program caused the error, in which case the scenario has a bug
  */
 export function blameProgram(cluster: ClusterEngine, error: unknown): boolean {

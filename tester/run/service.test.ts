@@ -1,4 +1,6 @@
-/** Tests the interface of clerks, key/value servers and snapshots (docs/students/interface.md) with real submissions. */
+/**
+ * Tests the interface of clerks, key/value servers and snapshots (docs/students/interface.md) with real submissions.
+ */
 import { reliable } from "../engine/net/profile";
 import { programOf, raftWith } from "../engine/realm/lone-server.fixture";
 import type { Role } from "../submission/compiler/compile";

@@ -1,7 +1,7 @@
 /**
- * Summarizes a cluster's states during a run as situations: which servers are up or leading, how their terms and applied entries
- * compare, and which kinds of messages are late. A search continues from rare situations. This module knows nothing about the
- * program.
+ * Summarizes a cluster's states during a run as situations: which servers are up or leading, how their terms and
+ * applied entries compare, and which kinds of messages are late. A search continues from rare situations. This module
+ * knows nothing about the program.
  */
 import type { NodeId, TraceEvent } from "../engine/trace/event";
 import type { Trace } from "../engine/trace/trace";
@@ -23,7 +23,10 @@ interface ServerSituation {
 
 class Situations {
   private readonly servers: ServerSituation[];
-  /** The messages in flight, oldest first. The key is the call number for a request, and its bitwise complement for a reply. */
+  /**
+   * The messages in flight, oldest first. The key is the call number for a request, and its bitwise complement for a
+   * reply.
+   */
   private readonly sent = new Map<number, { name: string; atUs: number }>();
 
   constructor(servers: number) {

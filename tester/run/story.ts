@@ -8,7 +8,10 @@ import type { Trace } from "../engine/trace/trace";
 const STORY_LINES = 12;
 const LOG_LINES = 40;
 
-/** Describes the last relevant events before a violation: changes of role and term, faults, new commands and applied entries. */
+/**
+ * Describes the last relevant events before a violation: changes of role and term, faults, new commands and applied
+ * entries.
+ */
 export function storyOf(trace: Trace, violation: Violation, servers: number): string[] {
   const describer = new EventDescriber([], servers, protocolIn(trace.events).words);
   /** The latest event comes first. */
@@ -56,7 +59,10 @@ function burstWords(first: TraceEvent, last: TraceEvent, servers: number): strin
   return `${nameOf(last.server, servers)} accepts commands at indices ${first.index} to ${last.index} in term ${last.term}`;
 }
 
-/** Drops the kit's own warnings from the run of a program that isn't in TypeScript. Such a program never logs at that level. */
+/**
+ * Drops the kit's own warnings from the run of a program that isn't in TypeScript. Such a program never logs at that
+ * level.
+ */
 export function withoutKitWarnings(events: readonly TraceEvent[]): TraceEvent[] {
   return events.filter((event) => event.kind !== "log" || event.level !== "warn");
 }

@@ -5,8 +5,9 @@ export interface Thoroughness {
   /** The number of situations that only one run reached. */
   once: number;
   /**
-   * The Good-Turing estimate (Good 1953) of the fraction of situations that would be new in one more run, from 0 to 1. It is
-   * `once` divided by the total number of occurrences, and ignores situations that runs of this kind can't reach.
+   * The Good-Turing estimate (Good 1953) of the fraction of situations that would be new in one more run, from 0 to 1.
+   * It is `once` divided by the total number of occurrences, and ignores situations that runs of this kind can't
+   * reach.
    */
   unseen: number;
 }

@@ -30,8 +30,8 @@ export interface Circumstances {
 }
 
 /**
- * Applies the late penalty, and then the adjustments. The total may exceed the maximum, but is never negative. Only the running
- * totals are rounded, so the corrections add up to the change exactly.
+ * Applies the late penalty, and then the adjustments. The total may exceed the maximum, but is never negative. Only the
+ * running totals are rounded, so the corrections add up to the change exactly.
  */
 export function corrected(
   subtotal: number,

@@ -1,4 +1,7 @@
-/** The families of audits and walks. Under the scale, each family that fails costs the same share of a lab part's points. */
+/**
+ * The families of audits and walks. Under the scale, each family that fails costs the same share of a lab part's
+ * points.
+ */
 
 /** Each name completes "an extra run with". Grades store these names. */
 export const FAMILIES = [

@@ -24,6 +24,7 @@ type Charged = Pick<PartScore, "deductions" | "cap" | "atLeast">;
 
 /**
  * Scores a lab part. A cap is a percentage of all its points, so a part of which only some tests count has a lower one.
+ *
  * @param pointsElsewhere the points of hidden tests that only the grader has
  */
 export function scorePart(tests: readonly NamedTestScore[], { safetyCap }: PartRules, pointsElsewhere = 0): PartScore {
@@ -83,7 +84,10 @@ function withoutAudits(test: NamedTestScore): NamedTestScore {
   return { ...test, cappedBy: losesPoints(test) ? test.cappedBy : undefined, failedFamilies: undefined };
 }
 
-/** Whether a quick command can skip a lab part's other audits, because none of them could change the number that it prints. */
+/**
+ * Whether a quick command can skip a lab part's other audits, because none of them could change the number that it
+ * prints.
+ */
 export function areAuditsMoot(tests: readonly TestScore[], rules: PartRules, pointsElsewhere = 0): boolean {
   if (rules.safetyCap === "scale") return failsPlainly(tests);
   const atBest = tests.map(({ points, earned, cappedBy, lacks }): TestScore => ({
@@ -105,7 +109,10 @@ export function whyCapped({ because }: Pick<CappingRun, "because">): string {
   return CAPPED_BECAUSE[because];
 }
 
-/** Returns the deduction for a lab part that the cap has lowered to `earned`. It is none if the tests earn no more than that. */
+/**
+ * Returns the deduction for a lab part that the cap has lowered to `earned`. It is none if the tests earn no more than
+ * that.
+ */
 export function capDeductions(tests: readonly NamedTestScore[], earned: number): Deduction[] {
   const tested = earnedBy(tests);
   if (tested <= earned) return [];

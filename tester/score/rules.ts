@@ -9,9 +9,9 @@ export type Credit = "all" | "fraction";
 export interface PartRules {
   credit: Credit;
   /**
-   * What a safety violation or a failed follow-up run (an audit or a walk) costs. A number is the maximum score, in percent.
-   * `scale` deducts percentages (scale.ts), and gives each test the share of its seeds that pass, whatever `credit` says.
-   * Without a value, a failed follow-up run costs the test's points.
+   * What a safety violation or a failed follow-up run (an audit or a walk) costs. A number is the maximum score, in
+   * percent. `scale` deducts percentages (scale.ts), and gives each test the share of its seeds that pass, whatever
+   * `credit` says. Without a value, a failed follow-up run costs the test's points.
    */
   safetyCap?: number | "scale" | undefined;
 }

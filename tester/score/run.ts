@@ -23,7 +23,10 @@ export function isFailedFollowUp(run: ScoredRun): boolean {
   return isFailure(run) && run.followUps !== undefined;
 }
 
-/** Whether the run counts as a failed seed of its test. With a cap or the scale, a failed audit or walk costs the lab part instead. */
+/**
+ * Whether the run counts as a failed seed of its test. With a cap or the scale, a failed audit or walk costs the lab
+ * part instead.
+ */
 export function costsTest(run: ScoredRun, { safetyCap }: PartRules): boolean {
   return isFailure(run) && (safetyCap === undefined || !isFailedFollowUp(run));
 }

@@ -1,4 +1,7 @@
-/** The deductions of `safetyCap: "scale"`. Each is a percentage of what the tests earned, so differences between programs survive it. */
+/**
+ * The deductions of `safetyCap: "scale"`. Each is a percentage of what the tests earned, so differences between
+ * programs survive it.
+ */
 import { sumBy } from "../base/sum";
 import type { Deduction, NamedTestScore } from "./deduction";
 import { FAMILIES } from "./families";
@@ -7,7 +10,10 @@ import type { TestScore } from "./test-score";
 
 const SAFETY_PERCENT = 10;
 
-/** A family may fail under one salt and pass under another. Two such families together still move fewer than five points. */
+/**
+ * A family may fail under one salt and pass under another. Two such families together still move fewer than five
+ * points.
+ */
 const FAMILY_PERCENT = 2;
 
 export const SAFETY = "safety";
@@ -65,7 +71,9 @@ export function scaleDeductions(tests: readonly NamedTestScore[]): Deduction[] {
   return [...deductions, roundingDown(left)].filter(({ points }) => points > 0);
 }
 
-/** Decimals would claim more precision than the seeds give. Rounding down keeps 100 for programs that pass everything. */
+/**
+ * Decimals would claim more precision than the seeds give. Rounding down keeps 100 for programs that pass everything.
+ */
 function roundingDown(score: number): Deduction {
   const reason = `The score of ${score} is rounded down to whole points.`;
   return { name: ROUNDING, points: rounded(score - Math.floor(score)), reason, tests: [] };

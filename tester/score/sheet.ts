@@ -1,11 +1,16 @@
-/** The last step of a score sheet: from the scores of the lab parts to the total. Every output reads its numbers from here. */
+/**
+ * The last step of a score sheet: from the scores of the lab parts to the total. Every output reads its numbers from
+ * here.
+ */
 import { sumBy } from "../base/sum";
 import { corrected, type Circumstances, type Correction } from "./corrections";
 import type { Deduction, NamedTestScore, PartScore } from "./part-score";
 import { rounded, roundedTogether } from "./rounded";
 import { LAB_POINTS } from "./rules";
 
-/** `bound`: runs are missing, and the number can only go up. `missing`: there is no grade, and the number means nothing. */
+/**
+ * `bound`: runs are missing, and the number can only go up. `missing`: there is no grade, and the number means nothing.
+ */
 export type Certainty = "final" | "bound" | "missing";
 
 export interface PartResult<Test> extends PartScore {

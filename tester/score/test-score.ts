@@ -13,13 +13,16 @@ export interface CappingRun {
 export interface TestScore {
   points: number;
   earned: number;
-  /** The test's first run that caps or scales the lab part. The scale prefers an unsafe run. A test worth no points has none. */
+  /**
+   * The test's first run that caps or scales the lab part. The scale prefers an unsafe run. A test worth no points has
+   * none.
+   */
   cappedBy?: CappingRun | undefined;
   /** Under the scale, the families of its audits and walks that failed. */
   failedFamilies?: Family[] | undefined;
   /**
-   * What is still missing: runs that decide the test's own points, only its audits and walks, or only the spare seeds that the
-   * scale asks for if the lab part fails anywhere.
+   * What is still missing: runs that decide the test's own points, only its audits and walks, or only the spare seeds
+   * that the scale asks for if the lab part fails anywhere.
    */
   lacks?: "runs" | "audits" | "spare seeds" | undefined;
 }

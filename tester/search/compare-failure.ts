@@ -1,4 +1,6 @@
-/** Explains a failure with two other runs: the most similar one that passes, and a smaller one that fails the same way. */
+/**
+ * Explains a failure with two other runs: the most similar one that passes, and a smaller one that fails the same way.
+ */
 import { contrastTo } from "./contrast/nearest-pass";
 import { shrinkRun } from "./shrink/shrinker";
 import { describeRunSize } from "./shrink/describe-run";
@@ -20,8 +22,9 @@ interface CompareListener {
 }
 
 /**
- * Returns a comparer that handles only one failure: the one that `choose` picks in the first failing lab part. The comparison
- * takes at most {@link SHRINK_WITHIN_S}.
+ * Returns a comparer that handles only one failure: the one that `choose` picks in the first failing lab part. The
+ * comparison takes at most {@link SHRINK_WITHIN_S}.
+ *
  * @param shrinks false if nobody would see the smaller run
  */
 export function firstFailureComparer(

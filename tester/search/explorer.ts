@@ -24,7 +24,9 @@ export interface SearchSpace {
   deviations: number;
   /** Deviations occur only within this many events from the start. */
   within: number;
-  /** The number of random priority schedules (engine/net/priorities.ts) to run afterward. `depth` is their bug depth. */
+  /**
+   * The number of random priority schedules (engine/net/priorities.ts) to run afterward. `depth` is their bug depth.
+   */
   random: number;
   depth: number;
 }
@@ -78,8 +80,9 @@ interface ExploredSchedule {
 }
 
 /**
- * Runs the fault-free schedule, then all schedules with one deviation, then all with two, and so on. A new deviation always comes
- * after the existing ones, so no set of deviations runs twice. A schedule in which the servers see nothing new isn't extended.
+ * Runs the fault-free schedule, then all schedules with one deviation, then all with two, and so on. A new deviation
+ * always comes after the existing ones, so no set of deviations runs twice. A schedule in which the servers see nothing
+ * new isn't extended.
  */
 export class Explorer {
   readonly coverage: ExploredRuns = { runs: 0, alike: 0, found: [], unknown: 0 };

@@ -1,4 +1,7 @@
-/** Tests the search in a toy model with a single path to the failure, on which each random fault must draw the right number. */
+/**
+ * Tests the search in a toy model with a single path to the failure, on which each random fault must draw the right
+ * number.
+ */
 import type { Situation } from "../run/situations";
 import type { RunName } from "../course/run-name";
 import { Randomness } from "../engine/sim/random";
@@ -9,7 +12,9 @@ const SCENARIOS = [{ lab: "2c", scenario: "maze" }];
 const search = (draw: number, known?: ConstructorParameters<typeof Guide>[2]): Guide =>
   new Guide([SCENARIOS], new Randomness(draw).stream("search"), known);
 
-/** Returns a number from 0 to 3 for each fault, derived from the seed or from the latest `redraw` edit up to that fault. */
+/**
+ * Returns a number from 0 to 3 for each fault, derived from the seed or from the latest `redraw` edit up to that fault.
+ */
 function drawsOf({ seed, edits }: RunName): number[] {
   const branches = new Map(
     [...edits.matchAll(/r(\d+)\.(\d+)/g)].map(([, fault, draw]) => [Number(fault), Number(draw)]),

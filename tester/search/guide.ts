@@ -1,7 +1,7 @@
 /**
- * Steers a search toward rarely seen behavior. A run with random faults reaches cluster situations, executes branches of the
- * submission, and may break a diagnosis rule. The search replays a run up to a rare situation, branch or broken rule, and then
- * continues with new faults.
+ * Steers a search toward rarely seen behavior. A run with random faults reaches cluster situations, executes branches
+ * of the submission, and may break a diagnosis rule. The search replays a run up to a rare situation, branch or broken
+ * rule, and then continues with new faults.
  */
 import { allowsServers, findScenario, scopeIn } from "../course/registry";
 import type { Situation } from "../run/situations";
@@ -13,7 +13,10 @@ import { parseEdits, printEdits } from "../engine/trace/edit";
 
 /** One out of every `FRESH_RUN_EVERY` runs starts from scratch, with a new seed. */
 const FRESH_RUN_EVERY = 2;
-/** The search samples this many discoveries and continues from the rarest. Most branches are common, so their sample is large. */
+/**
+ * The search samples this many discoveries and continues from the rarest. Most branches are common, so their sample is
+ * large.
+ */
 const CANDIDATES = { met: 4, branches: 40, rules: 2 };
 type CandidateKind = keyof typeof CANDIDATES;
 const KINDS = Object.keys(CANDIDATES) as CandidateKind[];
@@ -90,8 +93,8 @@ export class Guide {
   private meet(kind: CandidateKind, { id, fault }: Reached, run: RunName): void {
     const known = this.byName.get(`${kind} ${id}`);
     if (known === undefined) return this.add(kind, { id, runs: 1, chosen: 0, run, fault });
-    // A run can be forked only at a random fault, so prefer a run that had one. For a branch or a rule, also prefer the run that
-    // gets there sooner, because it is cheaper to replay.
+    // A run can be forked only at a random fault, so prefer a run that had one. For a branch or a rule, also prefer the
+    // run that gets there sooner, because it is cheaper to replay.
     const isBetter = known.fault === 0 || (kind !== "met" && fault > 0 && fault < known.fault);
     Object.assign(known, { runs: known.runs + 1 }, isBetter && { run, fault });
   }

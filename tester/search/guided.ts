@@ -1,4 +1,7 @@
-/** The strategy of `raftlab search`. It follows a guide for a given time, and saves what it has learned for the next search. */
+/**
+ * The strategy of `raftlab search`. It follows a guide for a given time, and saves what it has learned for the next
+ * search.
+ */
 import { join } from "node:path";
 import { BUILT } from "../base/outputs";
 import { Guide, walksOf, type Knowledge, type Reached, type GuidedStory } from "./guide";
@@ -19,10 +22,15 @@ import { traceOf } from "../explain/parsed-trace";
 import { auditAt, brokenRulesIn, type Suspicion } from "./suspicions";
 import { withPool, type PoolOptions } from "../run/child/with-pool";
 
-/** The number of runs in a batch. The search learns only between batches, so its result doesn't depend on the number of jobs. */
+/**
+ * The number of runs in a batch. The search learns only between batches, so its result doesn't depend on the number of
+ * jobs.
+ */
 const BATCH = 16;
 
-/** In every group of this many runs, one is audited and one is diagnosed. Each costs as much as one or two extra runs. */
+/**
+ * In every group of this many runs, one is audited and one is diagnosed. Each costs as much as one or two extra runs.
+ */
 const INSPECT_EVERY = 4;
 
 export interface GuidedResult extends Thoroughness {

@@ -17,7 +17,10 @@ export function brokenRulesIn(events: readonly TraceEvent[]): Broken[] {
   return certain.filter(({ rule }, i) => certain.findIndex((other) => other.rule === rule) === i);
 }
 
-/** Returns the edits for an audit that starts where a rule was broken. Its majority is drawn from the servers involved first. */
+/**
+ * Returns the edits for an audit that starts where a rule was broken. Its majority is drawn from the servers involved
+ * first.
+ */
 export function auditAt({ n, servers: suspects }: Broken, events: readonly TraceEvent[], dice: Stream): string {
   const { servers, edits } = events[0] as EventOf<"run">;
   const all = dice.shuffle(Array.from({ length: servers }, (_, id) => id));

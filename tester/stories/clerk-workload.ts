@@ -1,4 +1,7 @@
-/** The workload of a service. If the service has no `walk`, we know of no write that is always valid, so clerks only read. */
+/**
+ * The workload of a service. If the service has no `walk`, we know of no write that is always valid, so clerks only
+ * read.
+ */
 import { BACKUP_PER_ENTRY_MS, UNAPPLIED_MAX } from "../engine/cluster/bounds";
 import type { Clerk } from "../engine/cluster/clerk";
 import { operationWithinMs } from "../engine/cluster/clients";
@@ -102,7 +105,8 @@ export class ClerkWorkload implements Workload {
     const lastStep = this.operations.steps() + STEPS_MAX;
     const steps = (): number => Math.min(this.operations.steps(), lastStep);
     await this.demandEnd(() => this.others().filter(({ server }) => cluster.isUp(server)), limitMs, steps);
-    // Don't demand answers while a controller's operation is pending. If it crashed partway through a move, clerks can't finish.
+    // Don't demand answers while a controller's operation is pending. If it crashed partway through a move, clerks
+    // can't finish.
     if (this.others().length === 0) await this.demandEnd(waiting, this.owedWithinMs() ?? limitMs);
   }
 
@@ -127,13 +131,17 @@ export class ClerkWorkload implements Workload {
     }
   }
 
-  /** Returns a reply's deadline, or undefined if none is required. An operation may need any group, so all must be healthy. */
+  /**
+   * Returns a reply's deadline, or undefined if none is required. An operation may need any group, so all must be
+   * healthy.
+   */
   private owedWithinMs(): number | undefined {
     const { cluster } = this;
     const groups = cluster.groups?.map(({ servers }) => servers) ?? [cluster.servers];
     if (groups.some((servers) => !mustProgress(cluster, servers))) return undefined;
     const eachMs = groups.map((servers) => operationWithinMs(cluster, servers, mustProgress(cluster, servers)!));
-    // A leader may also have to back up over entries that restarted servers haven't reapplied, and over uncommitted ones.
+    // A leader may also have to back up over entries that restarted servers haven't reapplied, and over uncommitted
+    // ones.
     const highest = (field: "applied" | "appliedBefore" | "uncommitted"): number =>
       Math.max(...cluster.servers.map((id) => cluster.server(id)[field]));
     const before = highest("appliedBefore");
@@ -156,7 +164,10 @@ export class ClerkWorkload implements Workload {
     return [this.read, walk?.read[0], walk?.write("")[0]].includes(op);
   }
 
-  /** Returns the clerks' pending plain reads and writes. Other operations, such as taking a lock, may block legitimately. */
+  /**
+   * Returns the clerks' pending plain reads and writes. Other operations, such as taking a lock, may block
+   * legitimately.
+   */
   private waiting(): EventOf<"invoke">[] {
     return this.operations.open("clerks").filter(({ op, server }) => this.isPlain(op) && this.cluster.isUp(server));
   }

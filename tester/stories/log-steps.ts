@@ -10,8 +10,9 @@ export const LONG = 40;
 const COMPACTED = [6, 6, 12];
 
 /**
- * Commits a series of entries. If the service takes snapshots, continues until the leader has taken two new snapshots, since the
- * first may cover too few entries.
+ * Commits a series of entries. If the service takes snapshots, continues until the leader has taken two new snapshots,
+ * since the first may cover too few entries.
+ *
  * @param counts the numbers of entries to choose from otherwise
  */
 export async function stretch(

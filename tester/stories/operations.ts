@@ -1,4 +1,7 @@
-/** Tracks client operations by reading the trace, because the scenario's clerk objects stop working once an audit takes over. */
+/**
+ * Tracks client operations by reading the trace, because the scenario's clerk objects stop working once an audit takes
+ * over.
+ */
 import type { ServiceInterface } from "../engine/realm/entries";
 import type { EventOf, NodeId, TraceEvent } from "../engine/trace/event";
 
@@ -10,7 +13,10 @@ export class Operations {
 
   constructor(private readonly events: readonly TraceEvent[]) {}
 
-  /** Returns the pending operations of the clerks or of the other clients. An operation stays pending if its client crashes. */
+  /**
+   * Returns the pending operations of the clerks or of the other clients. An operation stays pending if its client
+   * crashes.
+   */
   open(of: "clerks" | "other clients"): EventOf<"invoke">[] {
     this.readOn();
     return [...this.byClient.values()].filter(({ server }) => this.otherClients.has(server) === (of !== "clerks"));

@@ -16,7 +16,10 @@ export interface Walk {
 /** @internal Returns a read and a write of a new key. Two clerks issue that write at once. */
 export type Race = (key: string) => Record<"read" | "write", OperationCall>;
 
-/** What a lab part is about: elections alone, a log of commands, a service on that log, or a service with several groups. */
+/**
+ * What a lab part is about: elections alone, a log of commands, a service on that log, or a service with several
+ * groups.
+ */
 export type Subject = "elections" | "log" | "service" | "groups";
 
 interface Features {
@@ -34,7 +37,10 @@ interface Features {
   outlastsFaults: boolean;
   /** Whether a story can make up commands or writes. Otherwise, its clerks only read. */
   writes: boolean;
-  /** Whether the course tests the ends of the handout's ranges, and whether its scope includes the heavy loads among them. */
+  /**
+   * Whether the course tests the ends of the handout's ranges, and whether its scope includes the heavy loads among
+   * them.
+   */
   hasRanges: boolean;
   hasLoads: boolean;
 }

@@ -53,7 +53,9 @@ export class Stage {
     return this.servers.filter((id) => !servers.includes(id));
   }
 
-  /** Returns a bare majority that starts with the `wanted` servers in order, and includes `unwanted` only if necessary. */
+  /**
+   * Returns a bare majority that starts with the `wanted` servers in order, and includes `unwanted` only if necessary.
+   */
   majorityWith(wanted: readonly NodeId[], unwanted?: NodeId): NodeId[] {
     const all = new Set([...wanted, ...this.dice.shuffle(this.servers)]);
     return [...all].sort((a, b) => Number(a === unwanted) - Number(b === unwanted)).slice(0, this.majority);
@@ -89,7 +91,10 @@ export class Stage {
     this.holds.clear();
   }
 
-  /** Restores all links, and resumes or restarts all servers. An unreplicated server stays down, since it has saved nothing. */
+  /**
+   * Restores all links, and resumes or restarts all servers. An unreplicated server stays down, since it has saved
+   * nothing.
+   */
   async endFaults(): Promise<void> {
     const { cluster } = this;
     cluster.heal();
@@ -105,7 +110,9 @@ export class Stage {
     if (down.length > 0) await cluster.restart(...down);
   }
 
-  /** Waits until one of the members is leader and none has a higher term. Returns that leader, or any member on timeout. */
+  /**
+   * Waits until one of the members is leader and none has a higher term. Returns that leader, or any member on timeout.
+   */
   async leaderOf(members: readonly NodeId[] = this.servers): Promise<NodeId> {
     const { cluster } = this;
     const isCurrent = (id: NodeId | undefined): boolean =>
@@ -134,7 +141,10 @@ export class Stage {
     return this.elect(members);
   }
 
-  /** Like {@link elect}, but retries until the first server wins. It can lose if its log is behind or if leadership rotates. */
+  /**
+   * Like {@link elect}, but retries until the first server wins. It can lose if its log is behind or if leadership
+   * rotates.
+   */
   async electFirst(members: readonly NodeId[]): Promise<NodeId> {
     const [wanted] = members;
     let leader = await this.elect(members);
@@ -145,14 +155,19 @@ export class Stage {
     return leader;
   }
 
-  /** Pauses the other servers until the first one requests votes. If it is an old leader, it gets time to step down first. */
+  /**
+   * Pauses the other servers until the first one requests votes. If it is an old leader, it gets time to step down
+   * first.
+   */
   async triggerElection([candidate, ...voters]: readonly NodeId[]): Promise<void> {
     const server = this.cluster.server(candidate);
     if (server.isLeader) await this.cluster.untilOver(() => !server.isLeader, HEARTBEAT_MS);
     await giveHeadStart(this.cluster, candidate, voters);
   }
 
-  /** Resumes a paused server once the leader has sent it a message, so that the message arrives before its timers fire. */
+  /**
+   * Resumes a paused server once the leader has sent it a message, so that the message arrives before its timers fire.
+   */
   async wakeBy(id: NodeId, leader: NodeId): Promise<void> {
     const { cluster } = this;
     const sent = cluster.capture({ from: leader, to: id });

@@ -1,4 +1,7 @@
-/** Defines a story: a sequence of faults that checks one property, using none of the program's fields (docs/internals/audits.md). */
+/**
+ * Defines a story: a sequence of faults that checks one property, using none of the program's fields
+ * (docs/internals/audits.md).
+ */
 import type { NodeId } from "../engine/trace/event";
 import type { Goal } from "../laws/goals/goal";
 import type { Family } from "../score/families";
@@ -8,7 +11,10 @@ import type { Stage } from "./stage";
 export interface Story {
   /** Its name in tokens. */
   name: string;
-  /** What the tester does, completing a sentence that starts with "The tester". The trace records it, so it must be unique. */
+  /**
+   * What the tester does, completing a sentence that starts with "The tester". The trace records it, so it must be
+   * unique.
+   */
   summary: string;
   /** The family that a failed audit counts against. A story that only exposes the damage of earlier ones has none. */
   family?: Family;
@@ -18,9 +24,14 @@ export interface Story {
   serversMin?: number;
   /** An audit is repeated until it reaches these. Only what happens while the story plays counts. */
   goals?: readonly Goal[];
-  /** The audits that start with this story. Each lists the stories that follow it, of which the last demands progress. */
+  /**
+   * The audits that start with this story. Each lists the stories that follow it, of which the last demands progress.
+   */
   audits?: Partial<Record<Subject, readonly (readonly string[])[]>>;
-  /** The cluster size that each audit prefers. The default is 3, which is cheapest, and in which one server can do the most harm. */
+  /**
+   * The cluster size that each audit prefers. The default is 3, which is cheapest, and in which one server can do the
+   * most harm.
+   */
   sizes?: readonly number[];
   /** Its audits prefer tests with this feature. */
   prefers?: Feature;
@@ -28,9 +39,14 @@ export interface Story {
   isBasic?: true;
   /** How often a walk draws it. Such a story must demand nothing, because a walk may have a lossy network. */
   walks?: Partial<Record<Subject, number>>;
-  /** How many rounds it gets in an audit with random stalls. A sweep plays it for as many rounds as the program needs. */
+  /**
+   * How many rounds it gets in an audit with random stalls. A sweep plays it for as many rounds as the program needs.
+   */
   stalls?: Partial<Record<Subject | `${Subject} with snapshots`, number>>;
-  /** Whether it starts amid the faults of the story before it. By default, those end, and the servers elect a leader first. */
+  /**
+   * Whether it starts amid the faults of the story before it. By default, those end, and the servers elect a leader
+   * first.
+   */
   keepsFaults?: true;
   /** Plays the story. Faults may remain in place at the end. */
   play: (stage: Stage, leader: NodeId) => Promise<unknown>;

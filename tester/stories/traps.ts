@@ -1,11 +1,17 @@
-/** Counts the rounds of a story with stalls, and sets their traps. These prefer the windows that no earlier round has stalled. */
+/**
+ * Counts the rounds of a story with stalls, and sets their traps. These prefer the windows that no earlier round has
+ * stalled.
+ */
 import type { ClusterEngine } from "../engine/cluster/cluster";
 import type { Trap, Until } from "../engine/cluster/stalls";
 import type { Window } from "../engine/realm/mailbox";
 import type { Stream } from "../engine/sim/random";
 import type { NodeId } from "../engine/trace/event";
 
-/** The chance of a stall in an untried window. None is certain, because a stall hides its thread's later windows for a round. */
+/**
+ * The chance of a stall in an untried window. None is certain, because a stall hides its thread's later windows for a
+ * round.
+ */
 const UNTRIED_PPM: Record<Window["kind"], number> = { gap: 900_000, step: 550_000, wait: 100_000 };
 
 /** The chance for a window that has been tried, or that earlier lab parts cover. Some bugs need a second stall. */
@@ -14,13 +20,18 @@ const TRIED_PPM = 50_000;
 /** The chance that a window's next thread is stalled too, such as the one for another peer. */
 const FOLLOWS_PPM = 800_000;
 
-/** A stall hides its thread's later windows, so a sweep needs a round for each one on the longest path through a server. */
+/**
+ * A stall hides its thread's later windows, so a sweep needs a round for each one on the longest path through a server.
+ */
 const ROUNDS_MAX = 24;
 
 const DRAW_MAX = 1_000_000_000;
 
 export class Traps {
-  /** The windows that this story has stalled, each with its release conditions or its server's role, and those that it spares. */
+  /**
+   * The windows that this story has stalled, each with its release conditions or its server's role, and those that it
+   * spares.
+   */
   private readonly tried = new Set<string>();
   private hasTriedMore = false;
   private stories = 0;
@@ -76,7 +87,10 @@ export class Traps {
     });
   }
 
-  /** Stalls nothing. Later traps spare the windows that this server passes until then, so that it gets far enough to reach others. */
+  /**
+   * Stalls nothing. Later traps spare the windows that this server passes until then, so that it gets far enough to
+   * reach others.
+   */
   spareUsual(server: NodeId): void {
     this.replace([server], ["end"], ({ key }) => {
       this.tried.add(`${key} usual`);

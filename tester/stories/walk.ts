@@ -1,6 +1,6 @@
 /**
- * A walk draws stories from the boot, and requires progress after each. A long series of faults would hide a stuck server,
- * because the next election or crash would free it.
+ * A walk draws stories from the boot, and requires progress after each. A long series of faults would hide a stuck
+ * server, because the next election or crash would free it.
  */
 import type { ClusterEngine } from "../engine/cluster/cluster";
 import { Demands } from "../engine/cluster/demands";
@@ -67,7 +67,8 @@ async function settle(stage: Stage): Promise<void> {
 }
 
 async function demandProgress({ cluster, dice, setting, workload }: Stage): Promise<void> {
-  // Check the leader's last command first. A new command would commit it too, and hide that the leader made no progress on it.
+  // Check the leader's last command first. A new command would commit it too, and hide that the leader made no progress
+  // on it.
   if (setting.subject === "log" && dice.chance(EVENLY)) {
     const demands = new Demands(cluster);
     const leader = await demands.leader();
@@ -79,8 +80,8 @@ async function demandProgress({ cluster, dice, setting, workload }: Stage): Prom
 }
 
 /**
- * Returns a network in which each link has its own fixed delay, so the same link wins every race unless a hold delays it
- * (Burckhardt et al., A Randomized Scheduler with Probabilistic Guarantees of Finding Bugs, ASPLOS 2010).
+ * Returns a network in which each link has its own fixed delay, so the same link wins every race unless a hold delays
+ * it (Burckhardt et al., A Randomized Scheduler with Probabilistic Guarantees of Finding Bugs, ASPLOS 2010).
  */
 function drawPriorities({ dice, servers }: ClusterEngine): NetworkProfile {
   const links = servers.flatMap((from) => servers.map((to) => `${from}>${to}`));

@@ -1,4 +1,6 @@
-/** Gives the servers work during a story. This file has the commands, and clerk-workload.ts the operations of a service. */
+/**
+ * Gives the servers work during a story. This file has the commands, and clerk-workload.ts the operations of a service.
+ */
 import type { ClusterEngine } from "../engine/cluster/cluster";
 import { Demands } from "../engine/cluster/demands";
 import { Groups, type GroupDemands } from "../engine/cluster/groups";
@@ -14,11 +16,16 @@ export interface Workload {
   work(): Promise<void>;
   /** Lets this leader commit up to `count` commands, stopping early if `isEnough` returns true. */
   fill(leader: NodeId, count: number, isEnough?: () => boolean): Promise<void>;
-  /** Requires a new command or operation to succeed. By default, a clerk is owed a reply only under `outlastsFaults`. */
+  /**
+   * Requires a new command or operation to succeed. By default, a clerk is owed a reply only under `outlastsFaults`.
+   */
   demandProgress(isOwed?: true): Promise<void>;
   /** Requires a reply to every pending operation. */
   demandAnswers?(): Promise<void>;
-  /** Lets a clerk read the most recently written keys. Unless `amidOthers`, the other clients' messages are held meanwhile. */
+  /**
+   * Lets a clerk read the most recently written keys. Unless `amidOthers`, the other clients' messages are held
+   * meanwhile.
+   */
   readRecentKeys?(how?: "amidOthers"): Promise<void>;
   /** Sends a clerk's read to this server. */
   readAt?(server: NodeId): Promise<void>;

@@ -3,6 +3,7 @@ import type { Language } from "./language";
 
 /**
  * Returns a message if the versions differ. A course that records no version accepts any.
+ *
  * @param actual the compiler's own name for its version
  * @param holder the subject of the message
  * @param advice what to do, if not to install the course's version

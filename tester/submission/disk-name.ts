@@ -1,4 +1,7 @@
-/** Handles file names that aren't UTF-8, which `unzip` creates from a zip made on Windows. They are read as Windows-1252. */
+/**
+ * Handles file names that aren't UTF-8, which `unzip` creates from a zip made on Windows. They are read as
+ * Windows-1252.
+ */
 import { isUtf8 } from "node:buffer";
 import { existsSync } from "node:fs";
 import { sep } from "node:path";
@@ -23,7 +26,10 @@ function byteOf(letter: string): number {
   return letter < "\x80" ? letter.charCodeAt(0) : 128 + upperHalf().indexOf(letter);
 }
 
-/** Reverses {@link nameFromDisk} for each name in a path. Returns the path itself if it needs no change, or doesn't exist. */
+/**
+ * Reverses {@link nameFromDisk} for each name in a path. Returns the path itself if it needs no change, or doesn't
+ * exist.
+ */
 export function pathOnDisk(path: string): string | Buffer {
   if (/^[ -~]*$/.test(path) || existsSync(path)) return path;
   const found = path.split(sep).reduce((above: Buffer, name, i) => {

@@ -15,7 +15,10 @@ export function isPortable(path: string): boolean {
   return path.length <= NAME_CHARS_MAX && path.split("/").every((name) => !REFUSED.test(name) && !DEVICE.test(name));
 }
 
-/** Whether a name has only ASCII letters, digits, `_`, `-` and dots. This excludes automatic copies such as `raft (1).ts`. */
+/**
+ * Whether a name has only ASCII letters, digits, `_`, `-` and dots. This excludes automatic copies such as `raft
+ * (1).ts`.
+ */
 export function isSimple(name: string): boolean {
   return SIMPLE.test(name);
 }
@@ -62,7 +65,9 @@ export function isReadableArchive(name: string): boolean {
 const DOCUMENT =
   /\.(pdf|docx?|od[tsp]|rtf|pages|pptx?|xlsx?|[ct]sv|md|tex|bib|sh|py|ipynb|toml|lock|txt|log|out|html?|jsonl?|ya?ml|xml|png|jpe?g|gif|svg|heic|webp|mp4|mov)$|^(readme|license|makefile)(-\d)?$/i;
 
-/** Whether a file is plainly not a lab's code, such as a report or a script. `raft.txt` and `lab.zip.txt` may be code. */
+/**
+ * Whether a file is plainly not a lab's code, such as a report or a script. `raft.txt` and `lab.zip.txt` may be code.
+ */
 export function isDocument(name: string): boolean {
   const plain = name.replace(/\.gz$/, "");
   return DOCUMENT.test(plain) && !/(^raft|^replica|[._](ts|go|zip|gz))[-\d ()]*\.(txt|rtf)$/i.test(plain);

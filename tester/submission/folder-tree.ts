@@ -10,8 +10,8 @@ import { Refusal, tooLarge, tooMany, Unreadable, type Bytes, type TreeItem, type
 const PLAIN = constants.O_RDONLY | (constants.O_NOFOLLOW ?? 0) | (constants.O_NONBLOCK ?? 0);
 
 /**
- * Error codes that the submission itself can cause, through its permissions, links, names or file types. All other errors, such
- * as disk failures or exhausted resources, are the machine's fault.
+ * Error codes that the submission itself can cause, through its permissions, links, names or file types. All other
+ * errors, such as disk failures or exhausted resources, are the machine's fault.
  */
 const SUBMISSION_ERRORS: ReadonlySet<string> = new Set([
   "EACCES",

@@ -1,4 +1,7 @@
-/** Recognizes the starter's own code by its text. Students edit the starter in place, so there is no original to compare with. */
+/**
+ * Recognizes the starter's own code by its text. Students edit the starter in place, so there is no original to compare
+ * with.
+ */
 
 /** Matches the first comment of a starter file that students don't need to edit. */
 const MARK = /^\s*\/\*(?:(?!\*\/)[^])*?\bThis file is given\./;

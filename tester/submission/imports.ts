@@ -1,10 +1,16 @@
-/** Resolves imports to files. The compiler, the type check and the selection of a submission's files all use these rules. */
+/**
+ * Resolves imports to files. The compiler, the type check and the selection of a submission's files all use these
+ * rules.
+ */
 import { folded } from "./file-name";
 
 /** Returns the files whose paths match this one, ignoring case. Paths are relative to the submission. */
 export type Lookup = (path: string) => readonly string[];
 
-/** The purpose of a lookup. The compiler needs code, while the type check prefers a `.d.ts` file to the JavaScript next to it. */
+/**
+ * The purpose of a lookup. The compiler needs code, while the type check prefers a `.d.ts` file to the JavaScript next
+ * to it.
+ */
 export type LookupPurpose = "code" | "types";
 
 export const IMPORTABLE = /\.(m?[jt]s|json)$/i;
@@ -16,10 +22,12 @@ const ENDINGS: Readonly<Record<LookupPurpose, readonly string[]>> = {
 };
 
 /**
- * Resolves a relative import within a submission: `"../entry.ts"` in `log/a.ts` gives `entry.ts`. A folder's path ends in a
- * slash, and the top folder is `""`. Returns undefined for a path that leaves the submission at any point, even if it comes back,
- * because the folder's name and its siblings differ between machines.
- * @param importer the importing file, relative to the submission, with forward slashes; `""` for the kit's own entry point
+ * Resolves a relative import within a submission: `"../entry.ts"` in `log/a.ts` gives `entry.ts`. A folder's path ends
+ * in a slash, and the top folder is `""`. Returns undefined for a path that leaves the submission at any point, even if
+ * it comes back, because the folder's name and its siblings differ between machines.
+ *
+ * @param importer the importing file, relative to the submission, with forward slashes; `""` for the kit's own entry
+ *   point
  */
 export function ownPath(importer: string, specifier: string): string | undefined {
   const steps = specifier.split(/[/\\]/);
@@ -36,7 +44,9 @@ function isNameless(step: string): boolean {
   return step === "" || step === "." || step === "..";
 }
 
-/** Returns the files that a path may refer to, most likely first. As in TypeScript, `x.js` means `x.ts` if both exist. */
+/**
+ * Returns the files that a path may refer to, most likely first. As in TypeScript, `x.js` means `x.ts` if both exist.
+ */
 function candidatesFor(path: string, wanted: LookupPurpose): string[] {
   const withEndings = (stem: string): string[] => ENDINGS[wanted].map((ending) => stem + ending);
   if (path === "" || path.endsWith("/")) return withEndings(`${path}index`);
@@ -73,8 +83,8 @@ const RELATIVE = /(["'`])(\.\.?(?:[/\\](?:(?!\1).){0,200})?)\1/g;
 const REFERENCE = /^[ \t\ufeff]*\/\/\/\s*<reference\s+path\s*=\s*(["'])(.{1,200}?)\1/gm;
 
 /**
- * Returns every string in a source that may be a relative import. It doesn't parse the source, because TypeScript parsers are
- * slow to load. So it also matches paths in comments, which at worst includes an extra file.
+ * Returns every string in a source that may be a relative import. It doesn't parse the source, because TypeScript
+ * parsers are slow to load. So it also matches paths in comments, which at worst includes an extra file.
  */
 export function specifiersIn(text: string): string[] {
   const quoted = [...text.matchAll(RELATIVE)].map(([, , path]) => path);

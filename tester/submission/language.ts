@@ -44,7 +44,10 @@ export interface TestNeeds {
   faults?: readonly string[] | undefined;
 }
 
-/** A compiler or linker command. It may write only to `scratch`, and read only `scratch`, `reads` and the system's programs. */
+/**
+ * A compiler or linker command. It may write only to `scratch`, and read only `scratch`, `reads` and the system's
+ * programs.
+ */
 export interface Tool {
   line: readonly string[];
   env: Readonly<Record<string, string>>;
@@ -54,7 +57,10 @@ export interface Tool {
 
 export type ToolEnd = { kind: "done" } | { kind: "refused"; printed: string } | { kind: "excess"; problem: Problem };
 
-/** Runs the tools of one build. Every program that reads a submission runs through it, sandboxed and with resource limits. */
+/**
+ * Runs the tools of one build. Every program that reads a submission runs through it, sandboxed and with resource
+ * limits.
+ */
 export interface ToolRunner {
   /** Whether the code is the user's own, in which case a cached build may be reused. */
   isOwn: boolean;
@@ -79,7 +85,10 @@ interface Building {
   identityOf(program: Program): unknown;
   /** The files of the language's control program, which checks that a machine can grade. Keyed by name. */
   control: Readonly<Record<string, string>>;
-  /** Reads the files that a bundle needs from an unpacked compiler for Linux. Names are relative to `root`. @throws UsageError */
+  /**
+   * Reads the files that a bundle needs from an unpacked compiler for Linux. Names are relative to `root`. @throws
+   * UsageError
+   */
   release(root: string): { files: [name: string, content: Buffer][]; license: string; version: string };
   /** The files of a release that must be executable. */
   releasePrograms: readonly string[];
@@ -94,13 +103,21 @@ interface LanguageRunning {
   eventWeight: number;
   /** The number of seeds in the quick tier, for a test whose goals don't decide that. */
   quickSeeds: number;
-  /** The time limit for comparing a failure with other runs, as a fraction of the CPU time that the lab part's own runs took. */
+  /**
+   * The time limit for comparing a failure with other runs, as a fraction of the CPU time that the lab part's own runs
+   * took.
+   */
   comparingShare: number;
-  /** The maximum length, in characters, of the trace that a failed run returns in a suite. A replay always returns its trace. */
+  /**
+   * The maximum length, in characters, of the trace that a failed run returns in a suite. A replay always returns its
+   * trace.
+   */
   traceMax: number;
   /** Whether programs usually poll. If so, only RPCs are counted when detecting a flood of events. */
   polls: boolean;
-  /** Whether a replica blocks until its service receives an entry. If so, a slow service matters even without snapshots. */
+  /**
+   * Whether a replica blocks until its service receives an entry. If so, a slow service matters even without snapshots.
+   */
   waitsForService: boolean;
   /** Whether its realms can stall a thread (`Mailbox.chooseStall`). */
   hasThreads?: boolean;
@@ -108,7 +125,10 @@ interface LanguageRunning {
 
 /** What the search for a failure's line needs to know about a language's source text. */
 export interface Syntax {
-  /** Respells a line as in TypeScript, so that one pattern finds an action in both. A line of TypeScript keeps its meaning. */
+  /**
+   * Respells a line as in TypeScript, so that one pattern finds an action in both. A line of TypeScript keeps its
+   * meaning.
+   */
   respelled(line: string): string;
   /** Returns where the condition starts and ends in the first line of a branch or a loop. */
   conditionIn(line: string): [start: number, end: number] | undefined;
@@ -139,19 +159,29 @@ interface Inspecting {
 export interface CourseEdition {
   /** The course and its years, such as `MIT 6.824 of 2020`. */
   title: string;
-  /** The first year in which the course numbered its labs as this edition does. A lab part's scope lists the numbers. */
+  /**
+   * The first year in which the course numbered its labs as this edition does. A lab part's scope lists the numbers.
+   */
   numbering: number | undefined;
   /** A message that lists the course's unsupported labs. */
   untaken: string;
-  /** Returns why a lab part with this role and these tests can't be graded in this edition, if it can't. It needs no build. */
+  /**
+   * Returns why a lab part with this role and these tests can't be graded in this edition, if it can't. It needs no
+   * build.
+   */
   gapIn(role: RoleInterface, tests: readonly TestNeeds[]): string | undefined;
 }
 
 export interface Language<Id extends string = string> extends LanguageFinding, Building, LanguageRunning, Inspecting {
-  /** The language's key in programs and grades, and the name of its command-line option and of its folder in a bundle. */
+  /**
+   * The language's key in programs and grades, and the name of its command-line option and of its folder in a bundle.
+   */
   id: Id;
   name: string;
-  /** The course that students of this language usually take. Its `scope` is their default, unless the settings give another. */
+  /**
+   * The course that students of this language usually take. Its `scope` is their default, unless the settings give
+   * another.
+   */
   course: { scope: Scope; title: string };
   editionOf(files: readonly SubmittedFile[]): CourseEdition;
 }

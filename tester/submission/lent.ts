@@ -1,6 +1,6 @@
 /**
- * A lent file is one that the grader puts into a submission in place of the student's own. Its source must never be shown. It
- * starts with a marker, so that every process and machine that receives the files can recognize it.
+ * A lent file is one that the grader puts into a submission in place of the student's own. Its source must never be
+ * shown. It starts with a marker, so that every process and machine that receives the files can recognize it.
  */
 import { folded } from "./file-name";
 import type { SubmittedFile } from "./taken";
@@ -11,7 +11,10 @@ const MARK = "/* raftlab: lent by the course */ ";
 /** Matches the list of public members after the marker. Copies from older gradings have no list. */
 const MEMBERS = /^\/\* public: ([\w$(), ]*) \*\//;
 
-/** The course's file, and its class's public members: `start()` is a method, `me` a field, and `static X` a static field. */
+/**
+ * The course's file, and its class's public members: `start()` is a method, `me` a field, and `static X` a static
+ * field.
+ */
 export interface LentFile extends SubmittedFile {
   members: readonly string[];
 }
@@ -22,7 +25,10 @@ export interface LentReplica {
   title: string;
   /** The replica's path in a bundle, and its files there. */
   bundled: { path: string; files: SubmittedFile[] };
-  /** Returns a submission's files with this replica in place of its own, or undefined if its language or edition differs. */
+  /**
+   * Returns a submission's files with this replica in place of its own, or undefined if its language or edition
+   * differs.
+   */
   into(files: readonly SubmittedFile[]): SubmittedFile[] | undefined;
 }
 
@@ -34,7 +40,10 @@ export function isLent(text: string): boolean {
   return text.startsWith(MARK);
 }
 
-/** Blanks out a marker that a student has pasted, which would exempt the file from stalls. Lines and columns stay the same. */
+/**
+ * Blanks out a marker that a student has pasted, which would exempt the file from stalls. Lines and columns stay the
+ * same.
+ */
 export function asOwn(file: SubmittedFile): SubmittedFile {
   const text = file.text.replace(/^\ufeff+/, "");
   return isLent(text) ? { ...file, text: text.slice(MARK.length).padStart(text.length) } : file;
@@ -60,8 +69,8 @@ function forwarded(member: string): string {
 }
 
 /**
- * Returns the module that the student's files import in place of a lent file, or undefined for any other file. Its class exposes
- * only the public members, because TypeScript's `private` isn't enforced at run time.
+ * Returns the module that the student's files import in place of a lent file, or undefined for any other file. Its
+ * class exposes only the public members, because TypeScript's `private` isn't enforced at run time.
  */
 export function facadeOf({ name, text }: SubmittedFile, className: string): string | undefined {
   const members = isLent(text) ? MEMBERS.exec(text.slice(MARK.length))?.[1] : undefined;

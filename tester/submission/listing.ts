@@ -36,7 +36,10 @@ export class Listing {
     return [...this.known.values()].flat().filter((item) => !this.opened.has(item));
   }
 
-  /** Returns the items with this name, ignoring case. It skips node_modules, since packages aren't the student's own files. */
+  /**
+   * Returns the items with this name, ignoring case. It skips node_modules, since packages aren't the student's own
+   * files.
+   */
   named(name: string): readonly ListedItem[] {
     const steps = folded(name).split("/");
     for (let depth = 1; depth < steps.length; depth++) {

@@ -5,6 +5,7 @@ import { languageOf } from "./languages";
 
 /**
  * Loads a program with the engine for its language. An empty script, which only checks the machine, has no language.
+ *
  * @throws Error if the engine rejects the program
  */
 export function loadProgram(program: Program): Bootable {

@@ -1,4 +1,7 @@
-/** Finds the folder with the source files in a submission. Students often zip their whole repository, or a parent folder. */
+/**
+ * Finds the folder with the source files in a submission. Students often zip their whole repository, or a parent
+ * folder.
+ */
 import { few } from "../base/text/few";
 import { archiveEnding, folded, isSystemFile, OWN_FOLDER, showName } from "./file-name";
 import { languageOfFile, LANGUAGES } from "./languages";
@@ -21,7 +24,9 @@ function folderNamed(items: readonly TreeItem[], wanted: string): string | undef
   return (found.find(({ name }) => name === wanted) ?? found.at(0))?.name;
 }
 
-/** Finds the starter folder in a copy of the handout. If starter/ has a subfolder named after the protocol, uses that. */
+/**
+ * Finds the starter folder in a copy of the handout. If starter/ has a subfolder named after the protocol, uses that.
+ */
 function starterOf(
   tree: Tree,
   { folder, notes }: SourceLocation,
@@ -46,7 +51,10 @@ function starterOf(
   return { folder: starter, notes: [...notes, note, ...warnings] };
 }
 
-/** Returns the item that may contain code, if there is exactly one. Reports, READMEs and the student's tests don't count. */
+/**
+ * Returns the item that may contain code, if there is exactly one. Reports, READMEs and the student's tests don't
+ * count.
+ */
 function onlyCodeIn(items: readonly TreeItem[]): TreeItem | undefined {
   const isHidden = (name: string): boolean =>
     name.startsWith(".") || ["node_modules", OWN_FOLDER].includes(name) || isSystemFile(name);
@@ -60,8 +68,10 @@ function onlyCodeIn(items: readonly TreeItem[]): TreeItem | undefined {
 }
 
 /**
- * Returns the folder with the source files: the top folder, or starter/ in a copy of the handout, either of which may be nested
- * in an archive's wrapper folders. Other languages have their own rules. Failing those, it searches for an entry file.
+ * Returns the folder with the source files: the top folder, or starter/ in a copy of the handout, either of which may
+ * be nested in an archive's wrapper folders. Other languages have their own rules. Failing those, it searches for an
+ * entry file.
+ *
  * @param entries the files that the course's services load. A folder that contains one is part of the submission.
  * @throws Refusal if a folder on the way has too many entries, or if several folders may be meant
  */
@@ -83,7 +93,9 @@ function preferring<T>(items: readonly T[], isBetter: (item: T) => boolean): rea
   return items.some(isBetter) ? items.filter(isBetter) : items;
 }
 
-/** Returns the outermost folders with an entry file. A main file beats a service's file, and any folder beats a backup. */
+/**
+ * Returns the outermost folders with an entry file. A main file beats a service's file, and any folder beats a backup.
+ */
 function foldersWithCode(tree: Tree, entries: readonly string[]): readonly Path[] {
   const found = surveyOf(tree).files.flatMap((file) => {
     const depth = entries.includes(folded(file.slice(-2).join("/"))) ? 2 : Number(isEntryFile(file.at(-1)!));
@@ -95,7 +107,10 @@ function foldersWithCode(tree: Tree, entries: readonly string[]): readonly Path[
   return preferring(outermost, (folder) => !folder.some((name) => BACKUP.test(name)));
 }
 
-/** Returns the one folder with code, or `usual` if that has a service or there is no code. Identical folders count as one. */
+/**
+ * Returns the one folder with code, or `usual` if that has a service or there is no code. Identical folders count as
+ * one.
+ */
 function searched(tree: Tree, usual: SourceLocation, protocol: string, entries: readonly string[]): SourceLocation {
   const filesIn = (folder: Path): unknown[] => takeFiles(tree, folder, undefined, entries).files;
   const found = filesIn(usual.folder).length > 0 ? [] : foldersWithCode(tree, entries);

@@ -1,4 +1,7 @@
-/** Gives source files back the names that a browser, an editor or a platform changed, as in `raft (1).ts` or `raft.ts.txt`. */
+/**
+ * Gives source files back the names that a browser, an editor or a platform changed, as in `raft (1).ts` or
+ * `raft.ts.txt`.
+ */
 import { groupBy } from "../base/group-by";
 import { folded, showName } from "./file-name";
 import { specifiersIn } from "./imports";

@@ -8,8 +8,9 @@ export const FILE_BYTES_MAX = 262_144;
 const BYTE_ORDER_MARK = "\ufeff";
 
 /**
- * Returns a file's text. A UTF-8 file is preserved exactly, including its byte order mark and line endings, because its hash
- * depends on them.
+ * Returns a file's text. A UTF-8 file is preserved exactly, including its byte order mark and line endings, because its
+ * hash depends on them.
+ *
  * @throws Unreadable if the file is too large, or isn't text
  */
 export function sourceText(bytes: Uint8Array): string {

@@ -38,7 +38,9 @@ export class Sources {
   }
 }
 
-/** Returns the files of the submission in a folder, or none if it can't be read. The compiler reports the reason later. */
+/**
+ * Returns the files of the submission in a folder, or none if it can't be read. The compiler reports the reason later.
+ */
 export function filesIn(folder: string): readonly SubmittedFile[] {
   try {
     return new Sources(folder).files;

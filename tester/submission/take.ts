@@ -1,7 +1,7 @@
 /**
- * Decides which files of a folder make up a submission: its `.ts` files except tests, plus anything that the entry files import
- * from subfolders. The tests, `submit-check`, the playground and the grader all see exactly these files. A folder without an
- * entry file may hold a submission in another language, which has its own rules.
+ * Decides which files of a folder make up a submission: its `.ts` files except tests, plus anything that the entry
+ * files import from subfolders. The tests, `submit-check`, the playground and the grader all see exactly these files. A
+ * folder without an entry file may hold a submission in another language, which has its own rules.
  */
 import { archiveEnding, folded, isPortable, isSimple, isTestFile, showName } from "./file-name";
 import { IMPORTABLE, meantBy, ownPath, specifiersIn } from "./imports";
@@ -183,7 +183,9 @@ class FileSelector {
     return `There is no ${language.entryFile} in the submission. Give that name to the main file of your Raft.`;
   }
 
-  /** Returns the result for a folder without an entry file. The message lists the files that the student may have meant. */
+  /**
+   * Returns the result for a folder without an entry file. The message lists the files that the student may have meant.
+   */
   private nothing(): Taken {
     const ignored = this.ignored();
     const other = this.main === "raft.ts" ? this.missingInOtherLanguage() : undefined;
@@ -200,7 +202,10 @@ class FileSelector {
   }
 }
 
-/** Rejects two names that Windows and macOS treat as the same, because which file counts would then depend on the machine. */
+/**
+ * Rejects two names that Windows and macOS treat as the same, because which file counts would then depend on the
+ * machine.
+ */
 function checkCollisions(files: readonly SubmittedFile[]): void {
   const folders = files.flatMap(({ name }) => [...name.matchAll(/\//g)].map(({ index }) => name.slice(0, index)));
   const seen = new Map<string, string>();
@@ -214,6 +219,7 @@ function checkCollisions(files: readonly SubmittedFile[]): void {
 
 /**
  * Selects the submission's files from a folder of a tree. Never follows a link, runs code or writes a file.
+ *
  * @param main the file with the class that the protocol requires
  * @param entries other files that the labs load, for the course's own services
  * @throws Error only if the operating system fails to read

@@ -154,8 +154,8 @@ function* namedRecordsOf(tar: Buffer): Generator<TarRecord> {
 }
 
 /**
- * Returns the files and folders as tar would unpack them. A later entry replaces an earlier one with the same path, and a hard
- * link has the contents of the earlier file that it names. A hard link to anything else stays a link.
+ * Returns the files and folders as tar would unpack them. A later entry replaces an earlier one with the same path, and
+ * a hard link has the contents of the earlier file that it names. A hard link to anything else stays a link.
  */
 function entriesOf(tar: Buffer): Iterable<TarEntry> {
   const entries = new Map<string, TarEntry>();

@@ -16,6 +16,7 @@ export interface Tree {
   list(folder: Path, max: number): TreeItem[];
   /**
    * Reads a file. Reads only a regular file, even if the entry has changed since it was listed.
+   *
    * @throws Unreadable if the file can't be read, or is larger than `maxBytes`
    */
   read(file: Path, maxBytes: number): Uint8Array;

@@ -1,6 +1,6 @@
 /**
- * Parses a zip's central directory (PKWARE's APPNOTE, 4.3.12 to 4.3.16, and 4.5.3) without unpacking anything. Only this
- * directory determines the zip's contents, so two readers can't see different files in the same zip.
+ * Parses a zip's central directory (PKWARE's APPNOTE, 4.3.12 to 4.3.16, and 4.5.3) without unpacking anything. Only
+ * this directory determines the zip's contents, so two readers can't see different files in the same zip.
  */
 import { UTF8 } from "../base/platform/utf8";
 import { Refusal, type Bytes } from "./tree";
@@ -153,7 +153,9 @@ function wideNumbersIn(extra: DataView): number[] {
   return [];
 }
 
-/** Decodes a name as UTF-8, which many tools write without flagging it, or else as the common letters of code page 437. */
+/**
+ * Decodes a name as UTF-8, which many tools write without flagging it, or else as the common letters of code page 437.
+ */
 function nameOf(bytes: Uint8Array): string {
   try {
     return UTF8.decode(bytes);

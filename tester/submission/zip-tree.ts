@@ -24,8 +24,8 @@ const KINDS: Readonly<Record<number, TreeItem["kind"]>> = {
 };
 
 /**
- * A tree backed by a zip. Unpacks only the requested files, in memory, and never beyond the requested size. Nothing is written to
- * disk, so an entry's name is never used as a path on this machine.
+ * A tree backed by a zip. Unpacks only the requested files, in memory, and never beyond the requested size. Nothing is
+ * written to disk, so an entry's name is never used as a path on this machine.
  */
 export class ZipTree implements Tree {
   readonly strays: readonly string[];

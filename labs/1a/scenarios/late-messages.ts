@@ -3,7 +3,10 @@ import { putIsLate } from "../../shared/goals/versioned-puts";
 import { holdReply, holdRequest } from "../../shared/versioned/held-put";
 import { beginPut, read, readBack, withTraffic } from "../../shared/versioned/traffic";
 
-/** Delays a put, and then a reply, for so long that the clerk may retry. Then the network reorders and duplicates messages. */
+/**
+ * Delays a put, and then a reply, for so long that the clerk may retry. Then the network reorders and duplicates
+ * messages.
+ */
 export default scenario(
   "late and repeated messages",
   {

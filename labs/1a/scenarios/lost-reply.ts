@@ -4,8 +4,9 @@ import { holdReply, untilIdle } from "../../shared/versioned/held-put";
 import { beginPut, read, readBack } from "../../shared/versioned/traffic";
 
 /**
- * A put succeeds, but its reply is lost, so the server rejects the retry. In the second round, another clerk writes before the
- * retry. The first round's uncertain outcome must not affect the result of the clerk's put in the second round.
+ * A put succeeds, but its reply is lost, so the server rejects the retry. In the second round, another clerk writes
+ * before the retry. The first round's uncertain outcome must not affect the result of the clerk's put in the second
+ * round.
  */
 export default scenario(
   "the reply to a put is lost",

@@ -3,7 +3,9 @@ import { rivalWritesFirst } from "../../shared/goals/versioned-puts";
 import { holdRequest, untilIdle } from "../../shared/versioned/held-put";
 import { beginPut, read, readBack } from "../../shared/versioned/traffic";
 
-/** The first attempt at a put is lost. The retry succeeds, finds no such key, or finds that another clerk wrote first. */
+/**
+ * The first attempt at a put is lost. The retry succeeds, finds no such key, or finds that another clerk wrote first.
+ */
 export default scenario(
   "a put request is lost",
   {

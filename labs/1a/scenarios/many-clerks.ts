@@ -4,8 +4,8 @@ import { holdReply } from "../../shared/versioned/held-put";
 import { beginPut, readBack } from "../../shared/versioned/traffic";
 
 /**
- * Clerks run one after another, and each loses the reply to its put. A server that kept state per clerk would give itself away by
- * accepting the retry. This test replaces MIT's TestMemPutManyClientsReliable, which measures the heap.
+ * Clerks run one after another, and each loses the reply to its put. A server that kept state per clerk would give
+ * itself away by accepting the retry. This test replaces MIT's TestMemPutManyClientsReliable, which measures the heap.
  */
 export default scenario(
   "the server keeps no state per clerk",

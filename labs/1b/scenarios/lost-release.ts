@@ -4,8 +4,8 @@ import { Contest, LOCK, lockUsers, POLLED_WITHIN_MS } from "../../shared/lock/st
 import { holdReply, holdRequest, untilIdle } from "../../shared/versioned/held-put";
 
 /**
- * A release succeeds, but its reply is lost. The retry arrives while a second client holds the lock and a third one waits. Then
- * the second client's release request is lost.
+ * A release succeeds, but its reply is lost. The retry arrives while a second client holds the lock and a third one
+ * waits. Then the second client's release request is lost.
  */
 export default scenario(
   "a release is retried after another client has the lock",

@@ -4,8 +4,8 @@ import { Contest, keepsOthersOut, lockUsers, POLLED_WITHIN_MS } from "../../shar
 import { holdReply } from "../../shared/versioned/held-put";
 
 /**
- * The first put of an acquire succeeds, but its reply is lost. The client gets ErrMaybe, and must find out that it holds the
- * lock.
+ * The first put of an acquire succeeds, but its reply is lost. The client gets ErrMaybe, and must find out that it
+ * holds the lock.
  */
 export default scenario(
   "a client has the lock and doesn't know it",

@@ -4,8 +4,8 @@ import { Contest, LOCK, lockUsers, POLLED_WITHIN_MS } from "../../shared/lock/st
 import { holdRequest, untilIdle } from "../../shared/versioned/held-put";
 
 /**
- * Two clients start to acquire the lock at the same time. One client's first put is lost, and the other gets the lock before the
- * retry.
+ * Two clients start to acquire the lock at the same time. One client's first put is lost, and the other gets the lock
+ * before the retry.
  */
 export default scenario(
   "a client gets ErrMaybe and doesn't have the lock",

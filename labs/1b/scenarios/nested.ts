@@ -3,8 +3,8 @@ import { keepsOthersOut, lockUsers } from "../../shared/lock/stories";
 import { ODD_TEXTS } from "../../shared/versioned/traffic";
 
 /**
- * Two clients hold many locks with unusual names at once, and release them in random order. Then each acquires the locks that the
- * other held. Corresponds to MIT's TestReliableNested.
+ * Two clients hold many locks with unusual names at once, and release them in random order. Then each acquires the
+ * locks that the other held. Corresponds to MIT's TestReliableNested.
  */
 export default scenario(
   "locks with different names",

@@ -4,9 +4,9 @@ import { ELECTION_GRACE_MS, reliable, scenario } from "raftlab/kit";
 const AWAY_MS = 7_500;
 
 /**
- * One follower is paused, and then another is disconnected. The leader still reaches a majority, so it must stay leader (Raft
- * §5.2). So must a leader that is elected while servers are away. A server that returns may start an election, so none returns
- * while the test watches.
+ * One follower is paused, and then another is disconnected. The leader still reaches a majority, so it must stay leader
+ * (Raft §5.2). So must a leader that is elected while servers are away. A server that returns may start an election, so
+ * none returns while the test watches.
  */
 export default scenario(
   "a healthy majority keeps its leader",

@@ -15,8 +15,8 @@ const SETUP = {
 } as const;
 
 /**
- * Holds vote requests until several candidates are running in the same term, and then delivers them all at once, in random order.
- * No server may vote twice (Raft §5.2).
+ * Holds vote requests until several candidates are running in the same term, and then delivers them all at once, in
+ * random order. No server may vote twice (Raft §5.2).
  */
 export default scenario(TITLE, SETUP, async (stage) => {
   await askInRandomOrder(stage.cluster);

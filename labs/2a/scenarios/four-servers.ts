@@ -1,7 +1,10 @@
 import { ELECTION_GRACE_MS, reliable, scenario } from "raftlab/kit";
 import { anotherLeads } from "../../shared/change-of-leader";
 
-/** Splits four servers into two pairs. Half of a cluster isn't a majority, so neither pair may elect a new leader (Raft §5.2). */
+/**
+ * Splits four servers into two pairs. Half of a cluster isn't a majority, so neither pair may elect a new leader (Raft
+ * §5.2).
+ */
 export default scenario(
   "an even-sized cluster split in half",
   {

@@ -3,7 +3,8 @@ import { anotherLeads } from "../../shared/change-of-leader";
 import { quietSeconds } from "../../shared/message-rates";
 
 /**
- * An idle leader sends heartbeats to every follower, but not too often. When they stop, another server takes over (Raft §5.2).
+ * An idle leader sends heartbeats to every follower, but not too often. When they stop, another server takes over (Raft
+ * §5.2).
  */
 export default scenario(
   "heartbeats at a reasonable rate",

@@ -8,8 +8,8 @@ import { nextCandidate } from "../../shared/held-vote";
 const AWAY = { terms: 12, ms: 7_000 };
 
 /**
- * A server is disconnected for a long time, and returns with a much higher term. The others must adopt that term and elect a
- * leader again (Raft §5.1).
+ * A server is disconnected for a long time, and returns with a much higher term. The others must adopt that term and
+ * elect a leader again (Raft §5.1).
  */
 export default scenario(
   "a server rejoins with a huge term",
@@ -37,7 +37,10 @@ export default scenario(
   },
 );
 
-/** A candidate's requests are lost, and the others stay with their leader. This puts even a server with PreVote a term ahead. */
+/**
+ * A candidate's requests are lost, and the others stay with their leader. This puts even a server with PreVote a term
+ * ahead.
+ */
 async function oneTermAhead(stage: ScenarioContext): Promise<void> {
   const { cluster, demands } = stage;
   const leader = await demands.leader();

@@ -17,9 +17,9 @@ import { nextCandidate } from "../../shared/held-vote";
 const COUNTED_MS = 5;
 
 /**
- * One candidate's vote requests arrive after its term already has a leader. A second candidate's requests arrive after its term
- * has ended. No server, not even the leader, may grant the vote (Raft §5.2). Each candidate is paused while its requests are
- * delayed, so it gets all the replies at once.
+ * One candidate's vote requests arrive after its term already has a leader. A second candidate's requests arrive after
+ * its term has ended. No server, not even the leader, may grant the vote (Raft §5.2). Each candidate is paused while
+ * its requests are delayed, so it gets all the replies at once.
  */
 export default scenario(
   "late vote requests",
@@ -39,7 +39,10 @@ export default scenario(
   },
 );
 
-/** Delays a candidate's requests until the others have elected a leader in its term or, with `isTermOver`, in a later one. */
+/**
+ * Delays a candidate's requests until the others have elected a leader in its term or, with `isTermOver`, in a later
+ * one.
+ */
 async function askLate({ cluster, demands }: ScenarioContext, { isTermOver }: { isTermOver: boolean }): Promise<void> {
   const first = await demands.leader();
   await isFollowed(cluster, first);

@@ -4,8 +4,8 @@ import { anotherLeads } from "../../shared/change-of-leader";
 import { loserHearsWinner } from "../../shared/goals/elections";
 
 /**
- * Two candidates ask for votes in the same term, and one wins. The loser must follow the winner, and not start another election
- * (Raft §5.2). The test controls message delivery to set this up, and skips the check if the setup fails.
+ * Two candidates ask for votes in the same term, and one wins. The loser must follow the winner, and not start another
+ * election (Raft §5.2). The test controls message delivery to set this up, and skips the check if the setup fails.
  */
 export default scenario(
   "the loser of an election follows the winner",

@@ -19,8 +19,8 @@ import { nextCandidate } from "../../shared/held-vote";
 const SLOW_VOTE_MS = 200;
 
 /**
- * Holds the votes for a candidate until it is isolated and has moved to a later term. The old votes must not elect it in that
- * term (Raft §5.2).
+ * Holds the votes for a candidate until it is isolated and has moved to a later term. The old votes must not elect it
+ * in that term (Raft §5.2).
  */
 export default scenario(
   "old votes reach an isolated candidate",
@@ -68,7 +68,10 @@ async function campaignAlone({ cluster, demands }: ScenarioContext, answers: Hol
   if (isLater) await demands.noLeader([candidate], 100);
 }
 
-/** A candidate can reach only one voter. The replies are slow, so it may ask repeatedly, but must count that vote only once. */
+/**
+ * A candidate can reach only one voter. The replies are slow, so it may ask repeatedly, but must count that vote only
+ * once.
+ */
 async function oneSlowVoter(stage: ScenarioContext): Promise<void> {
   const { cluster } = stage;
   const leader = await knownLeader(stage);
@@ -92,8 +95,8 @@ async function oneSlowVoter(stage: ScenarioContext): Promise<void> {
 }
 
 /**
- * Like `campaignAlone`, but for programs that use pre-votes. Pre-votes get replies here, so the candidate does reach a later
- * term.
+ * Like `campaignAlone`, but for programs that use pre-votes. Pre-votes get replies here, so the candidate does reach a
+ * later term.
  */
 async function onlyVotesAreLate(stage: ScenarioContext): Promise<void> {
   const { cluster } = stage;

@@ -2,8 +2,9 @@ import { ELECTION_GRACE_MS, reliable, scenario, SETTLE_MS } from "raftlab/kit";
 import { anotherLeads } from "../../shared/change-of-leader";
 
 /**
- * Some links work in only one direction. First the leader receives nothing, and then random links fail. No leader is required
- * during these faults, but no term may have two leaders. After the network heals, there must be a leader (Raft §5.2).
+ * Some links work in only one direction. First the leader receives nothing, and then random links fail. No leader is
+ * required during these faults, but no term may have two leaders. After the network heals, there must be a leader (Raft
+ * §5.2).
  */
 export default scenario(
   "one-way link failures",

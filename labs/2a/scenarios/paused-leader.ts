@@ -15,8 +15,9 @@ import { oldRequestOfNewLeader, resumesReplaced } from "../../shared/goals/forme
 import { ANNOUNCED_WITHIN_MS } from "../../shared/messages";
 
 /**
- * A leader is paused for longer than an election takes. When it resumes, it finds a newer term (Raft §5.1). Its last heartbeats
- * are delayed until the others are electing a successor, and are delivered again once the old leader is re-elected.
+ * A leader is paused for longer than an election takes. When it resumes, it finds a newer term (Raft §5.1). Its last
+ * heartbeats are delayed until the others are electing a successor, and are delivered again once the old leader is
+ * re-elected.
  */
 export default scenario(
   "a paused leader comes back",
@@ -53,7 +54,10 @@ export default scenario(
   },
 );
 
-/** The first candidate is paused while the others vote for it. It gets their votes together with the news of a later term. */
+/**
+ * The first candidate is paused while the others vote for it. It gets their votes together with the news of a later
+ * term.
+ */
 async function pausedCandidate({ cluster, demands }: ScenarioContext): Promise<void> {
   const requests = holdCandidates(cluster, cluster.servers);
   await cluster.reach("the candidate's requests are held", () => askersIn(requests).length > 0, LEADER_WITHIN_MS);
@@ -65,7 +69,10 @@ async function pausedCandidate({ cluster, demands }: ScenarioContext): Promise<v
   cluster.resume(candidate);
 }
 
-/** Two leaders learn of a later term from the third server's replies. Then it leaves, and one of them must start an election. */
+/**
+ * Two leaders learn of a later term from the third server's replies. Then it leaves, and one of them must start an
+ * election.
+ */
 async function onlyFormerLeaders({ cluster, demands }: ScenarioContext): Promise<void> {
   const first = await demands.leader();
   cluster.partition([first], cluster.except(first));

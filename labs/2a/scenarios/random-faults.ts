@@ -1,7 +1,10 @@
 import { reliable, scenario, SETTLE_MS, swarm, SWARM_FAULTS } from "raftlab/kit";
 import { anotherLeads } from "../../shared/change-of-leader";
 
-/** Injects random faults. Each run picks the fault types and their rates. Then a majority is healed, and must elect a leader. */
+/**
+ * Injects random faults. Each run picks the fault types and their rates. Then a majority is healed, and must elect a
+ * leader.
+ */
 export default scenario(
   "random faults, then a leader",
   {

@@ -1,8 +1,8 @@
 import { ELECTION_GRACE_MS, reliable, scenario } from "raftlab/kit";
 
 /**
- * The cluster elects a new leader when the old one is disconnected. The old leader steps down when it returns. Without a
- * majority, no new leader is elected (Raft §5.2).
+ * The cluster elects a new leader when the old one is disconnected. The old leader steps down when it returns. Without
+ * a majority, no new leader is elected (Raft §5.2).
  */
 export default scenario(
   "election after network failure",

@@ -1,15 +1,15 @@
 import { even, scenario, SETTLE_MS } from "raftlab/kit";
 
 /**
- * The time limit for an election. A program may check its clock only every 100 ms, which leaves it only a few distinct timeouts.
- * Two such servers then time out together in about one round out of three, but almost never 30 times in a row. The limit is
- * longer than usual because this test looks for elections that never end, not for slow ones.
+ * The time limit for an election. A program may check its clock only every 100 ms, which leaves it only a few distinct
+ * timeouts. Two such servers then time out together in about one round out of three, but almost never 30 times in a
+ * row. The limit is longer than usual because this test looks for elections that never end, not for slow ones.
  */
 const PATIENCE_MS = 30_000;
 
 /**
- * All servers boot at the same instant, every timer fires exactly on time, and all messages have the same latency. Only a random
- * election timeout keeps the votes from being split forever (Raft §5.2).
+ * All servers boot at the same instant, every timer fires exactly on time, and all messages have the same latency. Only
+ * a random election timeout keeps the votes from being split forever (Raft §5.2).
  */
 export default scenario(
   "servers with identical timing",

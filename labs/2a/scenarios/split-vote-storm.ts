@@ -7,8 +7,8 @@ import { askedByTwo, termsApart } from "../../shared/goals/elections";
 const APART_MS = [700, 1_500] as const;
 
 /**
- * Isolates every server until all are candidates with similar terms, and then reconnects them at once. Votes are split, but the
- * cluster must still elect a leader, and at most one per term (Raft §5.2).
+ * Isolates every server until all are candidates with similar terms, and then reconnects them at once. Votes are split,
+ * but the cluster must still elect a leader, and at most one per term (Raft §5.2).
  */
 export default scenario(
   "split votes",

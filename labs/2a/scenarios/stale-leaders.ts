@@ -9,8 +9,9 @@ const AGAIN_EVERY_MS = 50;
 const APART_MS = 5;
 
 /**
- * Keeps redelivering the messages of two former leaders while the cluster has no leader. Messages from an older term must not
- * delay an election (Raft §5.2). The test needs two former leaders, because a server never receives its own messages.
+ * Keeps redelivering the messages of two former leaders while the cluster has no leader. Messages from an older term
+ * must not delay an election (Raft §5.2). The test needs two former leaders, because a server never receives its own
+ * messages.
  */
 export default scenario(
   "messages from former leaders",
@@ -36,14 +37,14 @@ export default scenario(
 
     cluster.disconnect(second);
     const last = await demands.leader();
-    // If the run was shrunk by removing faults, the second leader may still be leader. Then its messages aren't stale, and there
-    // is nothing to test.
+    // If the run was shrunk by removing faults, the second leader may still be leader. Then its messages aren't stale,
+    // and there is nothing to test.
     if (last === second) return;
     cluster.reconnect(second);
     await isHeard(cluster, last);
 
-    // Pause the last leader instead of disconnecting it. It may be the same server as `first`, whose old messages can be
-    // redelivered only while it is connected.
+    // Pause the last leader instead of disconnecting it. It may be the same server as `first`, whose old messages can
+    // be redelivered only while it is connected.
     cluster.pause(last);
     const present = cluster.except(last);
     const stale = cluster.server(last).term;
@@ -51,7 +52,8 @@ export default scenario(
       const leader = cluster.claimant(present);
       return leader !== undefined && cluster.server(leader).term > stale;
     };
-    // The last leader may have taken over so early that its messages were captured too. They aren't old, so leave them out.
+    // The last leader may have taken over so early that its messages were captured too. They aren't old, so leave them
+    // out.
     const old = capture.seen.filter(({ from, sentAtUs }) => from !== last || sentAtUs < secondSinceUs);
     const echoes = oneForEach(latestOfEachLink(old)).map(async (group, i) => {
       await cluster.sleep(i * APART_MS);

@@ -6,8 +6,8 @@ import { answerOutlivesTerm } from "../../shared/goals/elections";
 const EXCHANGE_MS = 8;
 
 /**
- * Holds replies to vote requests until the candidates are in later terms, and then delivers them all at once. An old reply must
- * not count in a new election (Raft §5.2).
+ * Holds replies to vote requests until the candidates are in later terms, and then delivers them all at once. An old
+ * reply must not count in a new election (Raft §5.2).
  */
 export default scenario(
   "votes from an older term",
@@ -34,8 +34,8 @@ export default scenario(
 );
 
 /**
- * Delays the replies to the first candidate, which meanwhile votes for a rival. The other servers are split into two halves, so
- * that one half never hears of the rival and would still vote for the first candidate.
+ * Delays the replies to the first candidate, which meanwhile votes for a rival. The other servers are split into two
+ * halves, so that one half never hears of the rival and would still vote for the first candidate.
  */
 async function votesMeanwhile({ cluster }: ScenarioContext): Promise<void> {
   const { servers } = cluster;

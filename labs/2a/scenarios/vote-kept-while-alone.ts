@@ -21,9 +21,10 @@ const FOLLOWING_MS = { short: 5, long: 300 };
 const EXCHANGE_MS = 6;
 
 /**
- * Holds the first candidate's requests while another candidate wins the same term with the third server's vote. Then isolates the
- * voter and the winner, so they may time out or step down. When the held requests arrive, both must remember that they have voted
- * in that term (Raft §5.2). This matters for programs that use pre-votes, which stay in their term while they get no replies.
+ * Holds the first candidate's requests while another candidate wins the same term with the third server's vote. Then
+ * isolates the voter and the winner, so they may time out or step down. When the held requests arrive, both must
+ * remember that they have voted in that term (Raft §5.2). This matters for programs that use pre-votes, which stay in
+ * their term while they get no replies.
  */
 export default scenario(
   "an isolated server remembers its vote",

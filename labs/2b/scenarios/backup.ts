@@ -1,8 +1,8 @@
 import { reliable, scenario } from "raftlab/kit";
 
 /**
- * A leader must repair followers that hold 50 conflicting entries from another term. This happens twice (Raft §5.3, last
- * paragraphs).
+ * A leader must repair followers that hold 50 conflicting entries from another term. This happens twice (Raft §5.3,
+ * last paragraphs).
  */
 export default scenario(
   "leader backs up over incorrect follower logs",

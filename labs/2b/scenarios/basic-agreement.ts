@@ -2,7 +2,8 @@ import { reliable, scenario } from "raftlab/kit";
 import { anotherLeaderCommits } from "../../shared/change-of-leader";
 
 /**
- * Every server applies the commands in the order of submission, at indices 1, 2 and 3. The next leader has them too (Raft §5.3).
+ * Every server applies the commands in the order of submission, at indices 1, 2 and 3. The next leader has them too
+ * (Raft §5.3).
  */
 export default scenario(
   "basic agreement",

@@ -2,13 +2,17 @@ import { elect, reliable, scenario, type ScenarioContext } from "raftlab/kit";
 import { outdatedReturns } from "../../shared/goals/replication";
 import { nextCandidate } from "../../shared/held-vote";
 
-/** Time for a leader to step down, in programs that do so when replies stop: two slow election timeouts, with some slack. */
+/**
+ * Time for a leader to step down, in programs that do so when replies stop: two slow election timeouts, with some
+ * slack.
+ */
 const ALONE_MS = 2_200;
 
 /**
- * A server raises its term to ask for votes, and is disconnected at that instant. The others stay in their term and commit more
- * entries. Then the server returns, and in some rounds the leader is disconnected. Now one server has the higher term and another
- * has the longer log. All servers must still get the entries, from this leader or the next (Raft §5.1, §5.4.1).
+ * A server raises its term to ask for votes, and is disconnected at that instant. The others stay in their term and
+ * commit more entries. Then the server returns, and in some rounds the leader is disconnected. Now one server has the
+ * higher term and another has the longer log. All servers must still get the entries, from this leader or the next
+ * (Raft §5.1, §5.4.1).
  */
 export default scenario(
   "a new candidate is disconnected immediately",
@@ -42,7 +46,9 @@ export default scenario(
   },
 );
 
-/** The reverse case: the server that was disconnected has the longer log, and the one that stayed has the higher term. */
+/**
+ * The reverse case: the server that was disconnected has the longer log, and the one that stayed has the higher term.
+ */
 async function longerLogInAnOlderTerm({ cluster, demands }: ScenarioContext): Promise<void> {
   const old = await demands.leader();
   cluster.disconnect(old);
@@ -53,7 +59,10 @@ async function longerLogInAnOlderTerm({ cluster, demands }: ScenarioContext): Pr
   await demands.agree("set f");
 }
 
-/** A server misses several terms, and then its vote is needed. It must learn the current term from another server (Raft §5.1). */
+/**
+ * A server misses several terms, and then its vote is needed. It must learn the current term from another server (Raft
+ * §5.1).
+ */
 async function severalTermsBehind({ cluster, demands }: ScenarioContext): Promise<void> {
   cluster.heal();
   await demands.agree("set d");

@@ -2,9 +2,9 @@ import { elect, reliable, scenario } from "raftlab/kit";
 import { formerLeaderAsks } from "../../shared/goals/replication";
 
 /**
- * A leader appends entries that no other server has. A new leader replaces them with fewer entries, and then commits more while
- * the old leader is disconnected. When the old leader asks for votes, it must describe its current log, not the longer one that
- * it once had (Raft §5.3, §5.4.1).
+ * A leader appends entries that no other server has. A new leader replaces them with fewer entries, and then commits
+ * more while the old leader is disconnected. When the old leader asks for votes, it must describe its current log, not
+ * the longer one that it once had (Raft §5.3, §5.4.1).
  */
 export default scenario(
   "a server with a truncated log asks for votes",

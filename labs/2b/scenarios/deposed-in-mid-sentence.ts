@@ -21,9 +21,9 @@ const CORRECTED_MS = 20;
 const COMMIT_WITHIN_MS = 2_000;
 
 /**
- * A deposed leader accepts a command at the instant it is reconnected, and learns of the new term right afterward. Work that it
- * scheduled in its old term must not happen in the new one (Raft §5.1, §5.3). The new leader must stay leader unless it sees a
- * higher term.
+ * A deposed leader accepts a command at the instant it is reconnected, and learns of the new term right afterward. Work
+ * that it scheduled in its old term must not happen in the new one (Raft §5.1, §5.3). The new leader must stay leader
+ * unless it sees a higher term.
  */
 export default scenario(
   "a leader steps down while it accepts commands",
@@ -57,7 +57,10 @@ export default scenario(
   },
 );
 
-/** Pauses a leader, and holds its followers' last replies. If it gets them when it resumes, it believes that it has a quorum. */
+/**
+ * Pauses a leader, and holds its followers' last replies. If it gets them when it resumes, it believes that it has a
+ * quorum.
+ */
 async function pauseBeforeReplies(cluster: Cluster, leader: NodeId): Promise<Hold> {
   const replies = cluster.hold({ to: leader });
   await cluster.reach("a reply to the leader is held", () => replies.caught.length > 0, SETTLE_MS);
@@ -85,8 +88,8 @@ async function takenAsItIsRefused({ cluster, demands }: ScenarioContext, old: No
 }
 
 /**
- * A new leader has a committed entry, but doesn't know yet that it is committed. Its messages are lost, so a server that lacks
- * the entry starts a new term and deposes it. The entry must survive this.
+ * A new leader has a committed entry, but doesn't know yet that it is committed. Its messages are lost, so a server
+ * that lacks the entry starts a new term and deposes it. The entry must survive this.
  */
 async function deposedAtOnce({ cluster, demands }: ScenarioContext): Promise<void> {
   const old = await demands.leader();
@@ -114,7 +117,10 @@ async function deposedAtOnce({ cluster, demands }: ScenarioContext): Promise<voi
   await demands.agree("set i");
 }
 
-/** A follower gets an entry, and then a vote request twice. It moves to a new term while it may still be saving the entry. */
+/**
+ * A follower gets an entry, and then a vote request twice. It moves to a new term while it may still be saving the
+ * entry.
+ */
 async function askedWhileStoring({ cluster, demands }: ScenarioContext): Promise<void> {
   const leader = await demands.leader();
   const { voter, requests, release } = await holdVote(cluster, leader);
@@ -131,8 +137,8 @@ async function askedWhileStoring({ cluster, demands }: ScenarioContext): Promise
 }
 
 /**
- * Checks that a healthy leader doesn't step down within its own term. It may step down for a higher term, because the old leader
- * may have started an election.
+ * Checks that a healthy leader doesn't step down within its own term. It may step down for a higher term, because the
+ * old leader may have started an election.
  */
 async function leadsOn({ cluster, demands }: ScenarioContext, leader: NodeId): Promise<void> {
   const { isLeader, term } = cluster.server(leader);

@@ -2,8 +2,8 @@ import { reliable, scenario, SETTLE_MS } from "raftlab/kit";
 import { anotherLeaderCommits } from "../../shared/change-of-leader";
 
 /**
- * A majority keeps committing while a follower is disconnected, and the follower catches up when it returns (Raft §5.3). No
- * server crashes and the network is otherwise reliable, so a failure here points to replication or catch-up.
+ * A majority keeps committing while a follower is disconnected, and the follower catches up when it returns (Raft
+ * §5.3). No server crashes and the network is otherwise reliable, so a failure here points to replication or catch-up.
  */
 export default scenario(
   "agreement despite a disconnected follower",

@@ -1,7 +1,8 @@
 import { ELECTION_GRACE_MS, reliable, scenario } from "raftlab/kit";
 
 /**
- * Two of four servers aren't a majority. Neither half may commit, and no committed entry is lost when they rejoin (Raft §5.3).
+ * Two of four servers aren't a majority. Neither half may commit, and no committed entry is lost when they rejoin (Raft
+ * §5.3).
  */
 export default scenario(
   "an even-sized cluster split in half",

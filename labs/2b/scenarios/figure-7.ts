@@ -2,8 +2,8 @@ import { reliable, scenario } from "raftlab/kit";
 import { entryReplaced } from "../../shared/goals/replication";
 
 /**
- * Followers have missing entries, extra entries, or both, as in Figure 7. The leader must make their logs match its own (Raft
- * §5.3).
+ * Followers have missing entries, extra entries, or both, as in Figure 7. The leader must make their logs match its own
+ * (Raft §5.3).
  */
 export default scenario(
   "the logs of Figure 7",

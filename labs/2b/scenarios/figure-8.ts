@@ -2,8 +2,8 @@ import { LEADER_WITHIN_MS, reliable, scenario, type NodeId } from "raftlab/kit";
 import { figure8 } from "../../shared/goals/replication";
 
 /**
- * An entry from an older term can be replaced even when a majority stores it, so a leader must not commit it by counting replicas
- * (Raft §5.4.2, Figure 8). The test controls the partitions, so every run reaches this situation.
+ * An entry from an older term can be replaced even when a majority stores it, so a leader must not commit it by
+ * counting replicas (Raft §5.4.2, Figure 8). The test controls the partitions, so every run reaches this situation.
  */
 export default scenario(
   "figure 8: an older term's entry",

@@ -2,7 +2,8 @@ import { ELECTION_GRACE_MS, reliable, scenario, SETTLE_MS } from "raftlab/kit";
 import { anotherLeaderCommits } from "../../shared/change-of-leader";
 
 /**
- * With one follower disconnected, the majority keeps committing. With both disconnected, nothing may be committed (Raft §5.3).
+ * With one follower disconnected, the majority keeps committing. With both disconnected, nothing may be committed (Raft
+ * §5.3).
  */
 export default scenario(
   "progressive failure of followers",

@@ -21,7 +21,9 @@ const MANY = 20;
 /** Every seventh command is large, so a program that limits its message size has to split the batch. */
 const LARGE = { every: 7, bytes: 5_000 };
 
-/** How long one follower's replies are dropped. A retry delay that grows without limit would be very long by the end. */
+/**
+ * How long one follower's replies are dropped. A retry delay that grows without limit would be very long by the end.
+ */
 const LONG_SILENCE_MS = 45_000;
 
 /** The gap between two commands, so that no two share a message. */
@@ -43,9 +45,9 @@ const ROUNDS: readonly Round[] = [
 ];
 
 /**
- * Either the followers' replies or the commands themselves are lost. Then the network recovers, but no further command is
- * submitted. The leader's later messages must still bring the followers up to date, however long the outage lasted (Raft §5.3,
- * §5.5).
+ * Either the followers' replies or the commands themselves are lost. Then the network recovers, but no further command
+ * is submitted. The leader's later messages must still bring the followers up to date, however long the outage lasted
+ * (Raft §5.3, §5.5).
  */
 export default scenario(
   "the last replies are lost",
@@ -71,7 +73,8 @@ async function loseTheLast(stage: ScenarioContext, { loses, commands, isNewLeade
   await demands.agree("set a");
   const leader = isNewLeader ? await newLeader(stage) : await demands.leader();
   const followers = cluster.except(leader);
-  // Either drop all replies, so that nothing is committed, or drop the commands to one follower, so that it has to catch up.
+  // Either drop all replies, so that nothing is committed, or drop the commands to one follower, so that it has to
+  // catch up.
   const links =
     loses === "answers"
       ? followers.map((id) => [id, leader] as const)
@@ -106,7 +109,10 @@ async function loseTheCommit({ cluster, demands }: ScenarioContext): Promise<voi
   await demands.appliedWhileLeading(leader, taken);
 }
 
-/** Drops one follower's replies for a long time. The follower still gets heartbeats, so no election resets the leader's state. */
+/**
+ * Drops one follower's replies for a long time. The follower still gets heartbeats, so no election resets the leader's
+ * state.
+ */
 async function loseForLong({ cluster, demands }: ScenarioContext): Promise<void> {
   await demands.agree("set a");
   const leader = await demands.leader();

@@ -11,8 +11,8 @@ const QUIET_MS = 250;
 const ARRIVAL_MS = 5;
 
 /**
- * An AppendEntries request arrives long after later ones. Entries that don't conflict with it must stay in the log (Raft §5.3;
- * Figure 2 deletes only conflicting entries).
+ * An AppendEntries request arrives long after later ones. Entries that don't conflict with it must stay in the log
+ * (Raft §5.3; Figure 2 deletes only conflicting entries).
  */
 export default scenario(
   "a late AppendEntries",
@@ -59,8 +59,8 @@ export default scenario(
 );
 
 /**
- * A server with an empty log rejects two requests from a new leader. Both rejections report the same mismatch, and arrive
- * together.
+ * A server with an empty log rejects two requests from a new leader. Both rejections report the same mismatch, and
+ * arrive together.
  */
 async function toAnEmptyLog({ cluster, demands }: ScenarioContext): Promise<void> {
   const old = await demands.leader();
@@ -123,8 +123,8 @@ async function ofTheTermBefore({ cluster, demands }: ScenarioContext): Promise<v
 }
 
 /**
- * Commits more entries, which the followers store without learning that they are committed. The leader sends them all before any
- * is acknowledged, so none of its messages can announce a commit.
+ * Commits more entries, which the followers store without learning that they are committed. The leader sends them all
+ * before any is acknowledged, so none of its messages can announce a commit.
  */
 async function commitUnheard(
   { cluster, demands }: ScenarioContext,
@@ -143,8 +143,9 @@ async function commitUnheard(
 }
 
 /**
- * A follower has just helped to commit an entry. It misses the leader's next message, and so rejects the one after that. The
- * leader's retry is delayed until the other two servers have elected a new leader and committed another entry.
+ * A follower has just helped to commit an entry. It misses the leader's next message, and so rejects the one after
+ * that. The leader's retry is delayed until the other two servers have elected a new leader and committed another
+ * entry.
  */
 async function afterAGap({ cluster, demands }: ScenarioContext): Promise<void> {
   const leader = await demands.leader();

@@ -1,8 +1,8 @@
 import { ELECTION_GRACE_MS, reliable, scenario, SETTLE_MS } from "raftlab/kit";
 
 /**
- * With the leader disconnected, the others keep committing. With the next leader disconnected too, nothing may be committed (Raft
- * §5.3).
+ * With the leader disconnected, the others keep committing. With the next leader disconnected too, nothing may be
+ * committed (Raft §5.3).
  */
 export default scenario(
   "failure of leaders",

@@ -6,8 +6,8 @@ import { heartbeatsIn } from "../../shared/message-rates";
 const ABSENCE_MS = 60_000;
 
 /**
- * A follower is disconnected for a minute. The leader keeps retrying at about its heartbeat rate, and must not speed up over time
- * (Raft §5.3 says to retry indefinitely, not at an unlimited rate).
+ * A follower is disconnected for a minute. The leader keeps retrying at about its heartbeat rate, and must not speed up
+ * over time (Raft §5.3 says to retry indefinitely, not at an unlimited rate).
  */
 export default scenario(
   "a follower is disconnected for a minute",

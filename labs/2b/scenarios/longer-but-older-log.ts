@@ -2,12 +2,14 @@ import { reliable, scenario, untilNotDeposed } from "raftlab/kit";
 import { askFirst } from "../../shared/candidates";
 import { formerLeaderAsks } from "../../shared/goals/replication";
 
-/** The number of entries that are committed first, in the old term. It is more than some programs send in one message. */
+/**
+ * The number of entries that are committed first, in the old term. It is more than some programs send in one message.
+ */
 const MANY = 20;
 
 /**
- * A server returns with many entries from an old term. Voters must compare logs by their last term first, and by length only if
- * the terms are equal (Raft §5.4.1).
+ * A server returns with many entries from an old term. Voters must compare logs by their last term first, and by length
+ * only if the terms are equal (Raft §5.4.1).
  */
 export default scenario(
   "a longer but older log",

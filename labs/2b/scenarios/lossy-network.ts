@@ -1,7 +1,10 @@
 import { reliable, scenario, unreliable } from "raftlab/kit";
 import { anotherLeaderCommits } from "../../shared/change-of-leader";
 
-/** The network loses 10% of all messages and delays the rest, and leaders change. The cluster must still reach agreement. */
+/**
+ * The network loses 10% of all messages and delays the rest, and leaders change. The cluster must still reach
+ * agreement.
+ */
 export default scenario(
   "agreement with lost messages",
   {

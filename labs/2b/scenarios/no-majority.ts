@@ -2,8 +2,8 @@ import { ELECTION_GRACE_MS, reliable, scenario } from "raftlab/kit";
 import { anotherLeaderCommits } from "../../shared/change-of-leader";
 
 /**
- * Nothing is committed without a majority. After the network heals, the cluster commits either the pending entry or another one
- * in its place (Raft §5.3).
+ * Nothing is committed without a majority. After the network heals, the cluster commits either the pending entry or
+ * another one in its place (Raft §5.3).
  */
 export default scenario(
   "no agreement without a majority",

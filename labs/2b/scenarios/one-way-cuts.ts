@@ -2,8 +2,8 @@ import { reliable, scenario } from "raftlab/kit";
 import { anotherLeaderCommits } from "../../shared/change-of-leader";
 
 /**
- * Some links work in only one direction while commands are in flight. No committed entry may be duplicated or lost. After the
- * network heals, all servers must agree.
+ * Some links work in only one direction while commands are in flight. No committed entry may be duplicated or lost.
+ * After the network heals, all servers must agree.
  */
 export default scenario(
   "one-way link failures",

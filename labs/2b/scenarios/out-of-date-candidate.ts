@@ -26,8 +26,8 @@ import { outdatedAsks } from "../../shared/goals/replication";
 import { ANNOUNCED_WITHIN_MS } from "../../shared/messages";
 
 /**
- * A server with an outdated log keeps asking for votes. It must not get any, and must not keep the others from electing a leader
- * (Raft §5.4.1).
+ * A server with an outdated log keeps asking for votes. It must not get any, and must not keep the others from electing
+ * a leader (Raft §5.4.1).
  */
 export default scenario(
   "a candidate with an older log",
@@ -49,8 +49,8 @@ export default scenario(
 );
 
 /**
- * The outdated server's requests keep arriving, from the instant at which the leader leaves. With `isVoterPaused`, the voter
- * gets them only after any lease has ended.
+ * The outdated server's requests keep arriving, from the instant at which the leader leaves. With `isVoterPaused`, the
+ * voter gets them only after any lease has ended.
  */
 async function askAgainAndAgain(
   { cluster, demands }: ScenarioContext,
@@ -79,8 +79,8 @@ async function askAgainAndAgain(
 }
 
 /**
- * A disconnected leader accepts an entry, and is then reconnected to one follower. If they hold an election, only the former
- * leader can win it, because its log is longer.
+ * A disconnected leader accepts an entry, and is then reconnected to one follower. If they hold an election, only the
+ * former leader can win it, because its log is longer.
  */
 async function onlyTheFormerLeader({ cluster, demands }: ScenarioContext): Promise<void> {
   const leader = await demands.leader();
@@ -118,7 +118,10 @@ async function outdatedVoter({ cluster, demands }: ScenarioContext): Promise<voi
   await demands.agree("set h");
 }
 
-/** Pauses the outdated server, unless it has to answer pre-votes. In that case, its log keeps it from becoming a candidate. */
+/**
+ * Pauses the outdated server, unless it has to answer pre-votes. In that case, its log keeps it from becoming a
+ * candidate.
+ */
 async function keepFromStanding(cluster: Cluster, voter: NodeId): Promise<void> {
   const term = highestTerm(cluster);
   const asked = cluster.capture({ to: voter, where: isUnsolicited });
@@ -128,7 +131,10 @@ async function keepFromStanding(cluster: Cluster, voter: NodeId): Promise<void> 
   if (highestTerm(cluster) === term) cluster.resume(voter);
 }
 
-/** The winner is elected, and repairs the voter's log. The loser's request arrives when any lease of the winner has run out. */
+/**
+ * The winner is elected, and repairs the voter's log. The loser's request arrives when any lease of the winner has run
+ * out.
+ */
 async function askInTurn(cluster: Cluster, requests: Hold, voter: NodeId, [loser, winner]: NodeId[]): Promise<void> {
   const late = cluster.hold({ from: loser });
   cluster.cut(winner, loser);

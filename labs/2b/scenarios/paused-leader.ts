@@ -35,8 +35,9 @@ export default scenario(
 );
 
 /**
- * A paused follower resumes, and gets messages from two leaders at once. The second leader's entry reaches only two of five
- * servers. The follower holds an entry from the first leader, and must not be counted as a third replica (Raft §5.3).
+ * A paused follower resumes, and gets messages from two leaders at once. The second leader's entry reaches only two of
+ * five servers. The follower holds an entry from the first leader, and must not be counted as a third replica (Raft
+ * §5.3).
  */
 async function twoLeadersAtOnce({ cluster, demands }: ScenarioContext): Promise<void> {
   const old = await demands.leader();

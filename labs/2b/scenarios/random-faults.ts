@@ -2,8 +2,8 @@ import { reliable, scenario, SWARM_FAULTS } from "raftlab/kit";
 import { swarmThenAgreement } from "../../shared/swarm-then-agreement";
 
 /**
- * Injects random faults while commands are submitted. Each run picks the fault types and their rates. Then a majority is healed
- * and must reach agreement. Finally, the whole cluster must agree.
+ * Injects random faults while commands are submitted. Each run picks the fault types and their rates. Then a majority
+ * is healed and must reach agreement. Finally, the whole cluster must agree.
  */
 export default scenario(
   "random faults, then agreement",

@@ -1,8 +1,8 @@
 import { reliable, scenario } from "raftlab/kit";
 
 /**
- * A leader accepts commands while it is disconnected. When it returns, it must replace them with the majority's entries (Raft
- * §5.3).
+ * A leader accepts commands while it is disconnected. When it returns, it must replace them with the majority's entries
+ * (Raft §5.3).
  */
 export default scenario(
   "a partitioned leader rejoins",

@@ -6,8 +6,8 @@ const COMMANDS = 10;
 const COMMAND_BYTES = 5_000;
 
 /**
- * How many times a command may be sent to each peer. In Figure 2, `nextIndex` advances only when the reply arrives, so a message
- * that is sent before then, for example to announce the commit, carries the command again.
+ * How many times a command may be sent to each peer. In Figure 2, `nextIndex` advances only when the reply arrives, so
+ * a message that is sent before then, for example to announce the commit, carries the command again.
  */
 const COPIES = 2;
 

@@ -6,13 +6,16 @@ import { atMostOnEachLink, countLinks, heartbeatsIn, quietSeconds } from "../../
 const COMMANDS = 12;
 
 /**
- * The messages allowed per command on each link. A correct Raft may send each command in its own message, and resend a message
- * that arrives out of order and is rejected. It may also send pending commands after each reply, and announce each commit
- * immediately.
+ * The messages allowed per command on each link. A correct Raft may send each command in its own message, and resend a
+ * message that arrives out of order and is rejected. It may also send pending commands after each reply, and announce
+ * each commit immediately.
  */
 const MESSAGES_A_COMMAND = 4;
 
-/** An election, twelve concurrent commands and an idle second should each need only a few dozen messages (Raft §5.2, §5.3). */
+/**
+ * An election, twelve concurrent commands and an idle second should each need only a few dozen messages (Raft §5.2,
+ * §5.3).
+ */
 export default scenario(
   "RPC counts aren't too high",
   {

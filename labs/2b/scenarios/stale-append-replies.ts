@@ -11,9 +11,9 @@ const APART_MS = 10;
 const COUNTED_MS = 60;
 
 /**
- * A leader is deposed and re-elected, and then gets a reply to a request from its first term. It must ignore that reply, and must
- * also forget what it knew about its followers' logs in that term (Raft §5.3). The test controls message delivery, so every run
- * checks both.
+ * A leader is deposed and re-elected, and then gets a reply to a request from its first term. It must ignore that
+ * reply, and must also forget what it knew about its followers' logs in that term (Raft §5.3). The test controls
+ * message delivery, so every run checks both.
  */
 export default scenario(
   "replies from a leader's earlier term",
@@ -46,16 +46,18 @@ export default scenario(
     hold.close();
     requests.close();
 
-    // The other servers commit different entries at those indices, and all servers adopt their log. That log ends two entries
-    // before the index that the held reply acknowledges.
+    // The other servers commit different entries at those indices, and all servers adopt their log. That log ends two
+    // entries before the index that the held reply acknowledges.
     cluster.disconnect(leader, mate);
     let index = await demands.agree("set c");
     cluster.heal();
     while (last !== undefined && index < last.index - 2) index = await demands.agree("set d");
 
-    // The old leader is re-elected, and adds two entries that reach only two of five servers. Then the held reply arrives.
+    // The old leader is re-elected, and adds two entries that reach only two of five servers. Then the held reply
+    // arrives.
     const leadsAgain = await elect(cluster, leader);
-    // Deliver the requests from the leader's first term. They are rejected, and the leader must ignore those rejections too.
+    // Deliver the requests from the leader's first term. They are rejected, and the leader must ignore those rejections
+    // too.
     cluster.release(requests);
     if (!leadsAgain) return;
     await cluster.sleep(APART_MS);
@@ -77,8 +79,8 @@ export default scenario(
 );
 
 /**
- * A leader inherits one uncommitted entry and adds two of its own. Another leader replaces all three. When the earlier leader is
- * re-elected, it must send a lagging server its current log, not the replaced entries.
+ * A leader inherits one uncommitted entry and adds two of its own. Another leader replaces all three. When the earlier
+ * leader is re-elected, it must send a lagging server its current log, not the replaced entries.
  */
 async function cutBeforeItsOwnEntries({ cluster, demands }: ScenarioContext): Promise<void> {
   const old = await demands.leader();

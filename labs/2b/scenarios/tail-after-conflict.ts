@@ -6,8 +6,9 @@ import { ANNOUNCED_WITHIN_MS, carriesOneOf } from "../../shared/messages";
 const MANY = 70;
 
 /**
- * A follower has three entries from an old term where the leader has one. It must delete the conflicting entry and all that
- * follow (Raft §5.3). To expose any leftovers, it is then grouped with the old leader, which created them, and a third server.
+ * A follower has three entries from an old term where the leader has one. It must delete the conflicting entry and all
+ * that follow (Raft §5.3). To expose any leftovers, it is then grouped with the old leader, which created them, and a
+ * third server.
  */
 export default scenario(
   "entries after a conflicting entry are removed too",
@@ -54,8 +55,8 @@ export default scenario(
 );
 
 /**
- * A former leader returns with many entries that were committed without its knowledge, followed by one that was replaced. The
- * repair may take several messages, and only the last one reaches the conflict.
+ * A former leader returns with many entries that were committed without its knowledge, followed by one that was
+ * replaced. The repair may take several messages, and only the last one reaches the conflict.
  */
 async function conflictFarAhead(stage: ScenarioContext): Promise<void> {
   const { cluster, demands } = stage;

@@ -33,7 +33,9 @@ interface Round extends Entries {
   replaces?: true;
   /** Set if the follower is still saving its last old entry when that entry is replaced. */
   isAtWork?: true;
-  /** If set, the entry is delayed until the leader sends the kind of message named here, and the two arrive together. */
+  /**
+   * If set, the entry is delayed until the leader sends the kind of message named here, and the two arrive together.
+   */
   arrivesWith?: "the entry again" | "the next message";
 }
 
@@ -48,10 +50,11 @@ const ROUNDS: readonly Round[] = [
 ];
 
 /**
- * As soon as two of three servers commit an entry, one of the two crashes and the other is disconnected. The server that restarts
- * must have the entry on disk. A server must save an entry before any of its messages acknowledges it, and before it counts
- * itself as a replica (Raft §5.3, Figure 2). The rounds target programs that save in the background: a heartbeat follows the
- * entry immediately, several entries arrive together, or saved entries are replaced.
+ * As soon as two of three servers commit an entry, one of the two crashes and the other is disconnected. The server
+ * that restarts must have the entry on disk. A server must save an entry before any of its messages acknowledges it,
+ * and before it counts itself as a replica (Raft §5.3, Figure 2). The rounds target programs that save in the
+ * background: a heartbeat follows the entry immediately, several entries arrive together, or saved entries are
+ * replaced.
  */
 export default scenario(
   "a heartbeat reply acknowledges an entry",
@@ -81,7 +84,10 @@ export default scenario(
   },
 );
 
-/** Delivers the entry and a second message together. Then pauses `holder` after it replies, so no background save finishes. */
+/**
+ * Delivers the entry and a second message together. Then pauses `holder` after it replies, so no background save
+ * finishes.
+ */
 async function arriveTogether(
   cluster: Cluster,
   { leader, holder }: Roles,
@@ -121,8 +127,8 @@ async function beforeAHeartbeat({ cluster, demands }: ScenarioContext): Promise<
 }
 
 /**
- * Makes `holder`, a disconnected former leader, accept another command just before the current leader's heartbeat. The new entry
- * is then replaced while it is still being saved.
+ * Makes `holder`, a disconnected former leader, accept another command just before the current leader's heartbeat. The
+ * new entry is then replaced while it is still being saved.
  */
 async function growOldTail({ cluster, demands }: ScenarioContext, { leader, holder }: Roles): Promise<void> {
   await untilNextHeartbeat(cluster, leader, holder);

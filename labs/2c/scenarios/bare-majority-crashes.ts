@@ -10,8 +10,8 @@ const COMMIT_WITHIN_MS = 2_000;
 const ATTEMPTS = 10;
 
 /**
- * Two of three servers commit an entry, and then one of them crashes. That server restarts and can reach only the
- * third server, so the entry survives only if it was saved (Raft §5.4.3; Figure 2 requires saving before replying). The test
+ * Two of three servers commit an entry, and then one of them crashes. That server restarts and can reach only the third
+ * server, so the entry survives only if it was saved (Raft §5.4.3; Figure 2 requires saving before replying). The test
  * controls message delivery, so every run reaches this situation.
  */
 export default scenario(
@@ -57,7 +57,10 @@ async function followerCrashes({ cluster, demands }: ScenarioContext, { leader, 
   cluster.disconnect(leader);
 }
 
-/** The leader crashes right after it applies the entry. It is paused until the reply is there, so no background save finishes. */
+/**
+ * The leader crashes right after it applies the entry. It is paused until the reply is there, so no background save
+ * finishes.
+ */
 async function leaderCrashes(stage: ScenarioContext, roles: Roles): Promise<void> {
   const { cluster } = stage;
   const { leader, holder } = roles;
@@ -71,7 +74,9 @@ async function leaderCrashes(stage: ScenarioContext, roles: Roles): Promise<void
   cluster.disconnect(holder);
 }
 
-/** Returns when the leader has sent a new entry. If a background save finishes first, tries again with another entry. */
+/**
+ * Returns when the leader has sent a new entry. If a background save finishes first, tries again with another entry.
+ */
 async function sendAheadOfSave({ cluster, demands }: ScenarioContext, { leader, holder }: Roles): Promise<void> {
   for (let attempt = 1; ; attempt++) {
     const command = cluster.command("set b");

@@ -2,8 +2,8 @@ import { drawCrash, everyoneRestarts, reliable, scenario } from "raftlab/kit";
 import { crashesWithinAnEvent } from "../../shared/goals/crashes";
 
 /**
- * With commands in flight, servers crash in the middle of handling an event: before a save, between a save and a message, or
- * between two messages. No committed entry may be lost (Raft §5.4.3).
+ * With commands in flight, servers crash in the middle of handling an event: before a save, between a save and a
+ * message, or between two messages. No committed entry may be lost (Raft §5.4.3).
  */
 export default scenario(
   "crashes around each save",

@@ -2,8 +2,8 @@ import { drawCrash, ELECTION_GRACE_MS, everyoneRestarts, isUnsolicited, reliable
 import { crashesWithinAnEvent } from "../../shared/goals/crashes";
 
 /**
- * The leader crashes. During the election that follows, voters and candidates crash in the middle of handling an event (Raft
- * §5.2).
+ * The leader crashes. During the election that follows, voters and candidates crash in the middle of handling an event
+ * (Raft §5.2).
  */
 export default scenario(
   "crashes in the middle of elections",

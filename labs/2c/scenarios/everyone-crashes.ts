@@ -1,6 +1,8 @@
 import { reliable, scenario } from "raftlab/kit";
 
-/** All servers repeatedly crash at once, with commands in flight. Committed entries must stay committed (Raft §5.4.3). */
+/**
+ * All servers repeatedly crash at once, with commands in flight. Committed entries must stay committed (Raft §5.4.3).
+ */
 export default scenario(
   "all servers crash at once, repeatedly",
   {

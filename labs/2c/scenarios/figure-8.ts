@@ -4,8 +4,9 @@ import { everyoneRestarts, reliable, scenario } from "raftlab/kit";
 const ROUNDS = 120;
 
 /**
- * Leaders crash right after they accept a command, usually before it is widely replicated. Entries from older terms remain on
- * some servers, and later leaders replicate them. Replication alone must not commit them (Raft §5.4.2, Figure 8).
+ * Leaders crash right after they accept a command, usually before it is widely replicated. Entries from older terms
+ * remain on some servers, and later leaders replicate them. Replication alone must not commit them (Raft §5.4.2, Figure
+ * 8).
  */
 export default scenario(
   "figure 8, with crashes",

@@ -26,8 +26,9 @@ const CAMPAIGN_WITHIN_MS = 2_000;
 const HEARTBEAT_WITHIN_MS = 1_200;
 
 /**
- * A server votes, moves to the next term, and crashes when it has saved only part of its new state. After it restarts, another
- * candidate from the earlier term asks for its vote (Raft §5.2). Then a follower crashes in the middle of an AppendEntries.
+ * A server votes, moves to the next term, and crashes when it has saved only part of its new state. After it restarts,
+ * another candidate from the earlier term asks for its vote (Raft §5.2). Then a follower crashes in the middle of an
+ * AppendEntries.
  */
 export default scenario(
   "a crash between two saves",
@@ -85,7 +86,10 @@ async function whenAsked(cluster: Cluster, { first, second, voter }: Duel): Prom
   unheard.drop();
 }
 
-/** A follower gets a message that repeats a committed entry and adds a new one. Every save must include the committed entry. */
+/**
+ * A follower gets a message that repeats a committed entry and adds a new one. Every save must include the committed
+ * entry.
+ */
 async function whileAppending({ cluster, demands }: ScenarioContext): Promise<void> {
   const leader = await demands.leader();
   const [holder, absent] = cluster.dice.shuffle(cluster.except(leader));

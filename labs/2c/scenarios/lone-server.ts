@@ -1,6 +1,9 @@
 import { reliable, scenario } from "raftlab/kit";
 
-/** A single server can't recover its log from a peer, so it must have saved everything that it committed (Raft §5, Figure 2). */
+/**
+ * A single server can't recover its log from a peer, so it must have saved everything that it committed (Raft §5,
+ * Figure 2).
+ */
 export default scenario(
   "a cluster of one restarts",
   {

@@ -1,8 +1,8 @@
 import { reliable, scenario } from "raftlab/kit";
 
 /**
- * A different majority runs in each round. Two servers crash, then the other three, and then the first two restart along with one
- * of the three. Every majority includes a server that has all committed entries (Raft §5.4).
+ * A different majority runs in each round. Two servers crash, then the other three, and then the first two restart
+ * along with one of the three. Every majority includes a server that has all committed entries (Raft §5.4).
  */
 export default scenario(
   "the majority keeps changing",

@@ -6,8 +6,8 @@ import { USUAL_HEARTBEAT_MS } from "../../shared/messages";
 const SENT_MS = 260;
 
 /**
- * A leader crashes with requests and replies in flight. Its requests arrive long after the others have moved on. Replies to
- * requests from before the crash must not affect the restarted server (Raft §5.3,
+ * A leader crashes with requests and replies in flight. Its requests arrive long after the others have moved on.
+ * Replies to requests from before the crash must not affect the restarted server (Raft §5.3,
  * docs/students/interface.md#crash-restart-pause-kill).
  */
 export default scenario(

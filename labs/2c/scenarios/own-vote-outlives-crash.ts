@@ -2,12 +2,15 @@ import { reliable, scenario } from "raftlab/kit";
 import { Duel } from "../../shared/duel";
 import { winnerIsAsked } from "../../shared/goals/second-vote";
 
-/** Time for the crashed leader's last messages to be dropped. If they arrived, the other candidate would follow that leader. */
+/**
+ * Time for the crashed leader's last messages to be dropped. If they arrived, the other candidate would follow that
+ * leader.
+ */
 const LOST_MS = 3;
 
 /**
- * A candidate wins with its own vote and one other, and crashes immediately. After it restarts, the other candidate of that term
- * asks for its vote. It must remember that it voted for itself (Raft §5.2).
+ * A candidate wins with its own vote and one other, and crashes immediately. After it restarts, the other candidate of
+ * that term asks for its vote. It must remember that it voted for itself (Raft §5.2).
  */
 export default scenario(
   "a candidate's own vote survives its crash",

@@ -2,8 +2,8 @@ import { ARRIVAL_MS, reliable, scenario } from "raftlab/kit";
 import { followerIsSoleHolder, leaderIsSoleHolder } from "../../shared/goals/crashes";
 
 /**
- * The leader and one follower commit without the third server, and then both crash. One of them restarts, and can reach only the
- * third server, which is behind (Raft §5.3). That is first the follower, and then the leader.
+ * The leader and one follower commit without the third server, and then both crash. One of them restarts, and can reach
+ * only the third server, which is behind (Raft §5.3). That is first the follower, and then the leader.
  */
 export default scenario(
   "a partitioned pair crashes",

@@ -2,8 +2,8 @@ import { everyoneRestarts, reliable, scenario, SWARM_CRASHES, SWARM_FAULTS } fro
 import { swarmThenAgreement } from "../../shared/swarm-then-agreement";
 
 /**
- * Injects random faults and crashes while commands are submitted. Each run picks the fault types. Then a majority is healed and
- * must reach agreement. Finally, the whole cluster must agree.
+ * Injects random faults and crashes while commands are submitted. Each run picks the fault types. Then a majority is
+ * healed and must reach agreement. Finally, the whole cluster must agree.
  */
 export default scenario(
   "random faults and crashes, then agreement",

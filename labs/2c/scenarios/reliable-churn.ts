@@ -2,8 +2,8 @@ import { reliable, scenario } from "raftlab/kit";
 import { churn } from "../../shared/churn";
 
 /**
- * Clients submit commands while servers crash, restart, disconnect and reconnect. Every command that a client saw committed must
- * still be there at the end.
+ * Clients submit commands while servers crash, restart, disconnect and reconnect. Every command that a client saw
+ * committed must still be there at the end.
  */
 export default scenario(
   "churn",

@@ -1,8 +1,9 @@
 import { reliable, scenario } from "raftlab/kit";
 
 /**
- * Servers crash and restart from their saved state (Raft §5, Figure 2): first all servers, then the leader, then the leader while
- * the others continue, and then a follower while the others continue. A failure here points to how state is saved or restored.
+ * Servers crash and restart from their saved state (Raft §5, Figure 2): first all servers, then the leader, then the
+ * leader while the others continue, and then a follower while the others continue. A failure here points to how state
+ * is saved or restored.
  */
 export default scenario(
   "servers restart with their log",

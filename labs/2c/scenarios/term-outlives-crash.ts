@@ -9,9 +9,9 @@ const ASKED_WITHIN_MS = 2_000;
 const ANSWERED_MS = 4;
 
 /**
- * Two servers learn of a new term from its leader, without voting or getting an entry in that term, and then crash. After they
- * restart, they must remember the term (Raft §5.1; Figure 2 requires saving currentTerm before replying). The same goes for a
- * server that learns of a term from a candidate that it rejects.
+ * Two servers learn of a new term from its leader, without voting or getting an entry in that term, and then crash.
+ * After they restart, they must remember the term (Raft §5.1; Figure 2 requires saving currentTerm before replying).
+ * The same goes for a server that learns of a term from a candidate that it rejects.
  */
 export default scenario(
   "a term survives a crash",

@@ -12,8 +12,9 @@ const TAIL = 3;
 const MANY = 140;
 
 /**
- * A follower replaces its old tail (uncommitted entries) with new entries, helps to commit them, and crashes. The old tail must
- * not reappear (Raft §5.3 deletes a conflicting entry and all that follow; Figure 2 makes the log persistent).
+ * A follower replaces its old tail (uncommitted entries) with new entries, helps to commit them, and crashes. The old
+ * tail must not reappear (Raft §5.3 deletes a conflicting entry and all that follow; Figure 2 makes the log
+ * persistent).
  */
 export default scenario(
   "a replaced log tail stays replaced",
@@ -27,14 +28,17 @@ export default scenario(
   },
   async (stage) => {
     await stage.demands.agree("set a");
-    // The log gets shorter, and the follower crashes at once. Then it keeps its length, and the follower learns of the commit.
+    // The log gets shorter, and the follower crashes at once. Then it keeps its length, and the follower learns of the
+    // commit.
     await replaceTail(stage, 1, 0);
     await replaceTail(stage, TAIL, ANNOUNCED_WITHIN_MS);
     await afterALongTerm(stage);
   },
 );
 
-/** Replaces a former leader's tail with `count` entries. That server crashes `crashAfterMs` after they are committed. */
+/**
+ * Replaces a former leader's tail with `count` entries. That server crashes `crashAfterMs` after they are committed.
+ */
 async function replaceTail({ cluster, demands }: ScenarioContext, count: number, crashAfterMs: number): Promise<void> {
   const former = await demands.leader();
   const [one, other] = cluster.except(former);
@@ -67,9 +71,9 @@ async function replaceTail({ cluster, demands }: ScenarioContext, count: number,
 }
 
 /**
- * A former leader has an old tail after many committed entries from the same term. It restarts, and so forgets what is committed.
- * A new leader may resend all those entries in several messages. Each message confirms only the entries that it carries (Raft
- * Figure 2, AppendEntries step 5).
+ * A former leader has an old tail after many committed entries from the same term. It restarts, and so forgets what is
+ * committed. A new leader may resend all those entries in several messages. Each message confirms only the entries that
+ * it carries (Raft Figure 2, AppendEntries step 5).
  */
 async function afterALongTerm({ cluster, demands }: ScenarioContext): Promise<void> {
   const former = await demands.leader();
@@ -78,8 +82,8 @@ async function afterALongTerm({ cluster, demands }: ScenarioContext): Promise<vo
   cluster.disconnect(former);
   await demands.tryAt(former, cluster.command("set b"));
   await demands.agree("set c");
-  // Force a new election. The next leader starts probing at the end of its log, where the former leader has an entry from another
-  // term.
+  // Force a new election. The next leader starts probing at the end of its log, where the former leader has an entry
+  // from another term.
   const leader = await demands.leader();
   for (const id of [former, leader]) cluster.crash(id);
   await cluster.restart(former, leader);

@@ -1,7 +1,8 @@
 import { ELECTION_GRACE_MS, reliable, scenario, SETTLE_MS, type ScenarioContext } from "raftlab/kit";
 
 /**
- * A cluster of two needs both servers. Nothing is committed while one is down, and both keep all committed entries (Raft §5.3).
+ * A cluster of two needs both servers. Nothing is committed while one is down, and both keep all committed entries
+ * (Raft §5.3).
  */
 export default scenario(
   "two servers crash in turn",
@@ -37,8 +38,8 @@ export default scenario(
 );
 
 /**
- * A follower restarts, and no new command is submitted. It must learn what is committed from heartbeats alone (Figure 2:
- * leaderCommit).
+ * A follower restarts, and no new command is submitted. It must learn what is committed from heartbeats alone (Figure
+ * 2: leaderCommit).
  */
 async function restartWhileIdle({ cluster, demands }: ScenarioContext): Promise<void> {
   const leader = await demands.leader();

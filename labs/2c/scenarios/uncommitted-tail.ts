@@ -15,8 +15,8 @@ import { restartsWithOldTail, followerCrashesWhileSaving } from "../../shared/go
 const SAVED_WITHIN_MS = 700;
 
 /**
- * A leader restarts with entries that no other server has. They are in its log, but they aren't committed (Raft §5.3). The other
- * servers commit different entries at those indices.
+ * A leader restarts with entries that no other server has. They are in its log, but they aren't committed (Raft §5.3).
+ * The other servers commit different entries at those indices.
  */
 export default scenario(
   "a leader restarts with an uncommitted tail",
@@ -49,8 +49,8 @@ export default scenario(
 );
 
 /**
- * Two servers share an uncommitted tail. One of them crashes while it replaces the tail with a new entry, which reaches no other
- * server. Then the old tail is committed after all, and must be the same on both servers.
+ * Two servers share an uncommitted tail. One of them crashes while it replaces the tail with a new entry, which reaches
+ * no other server. Then the old tail is committed after all, and must be the same on both servers.
  */
 async function halfReplaced(stage: ScenarioContext): Promise<void> {
   const { cluster, demands } = stage;

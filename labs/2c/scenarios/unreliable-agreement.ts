@@ -1,7 +1,10 @@
 import { reliable, scenario, unreliable } from "raftlab/kit";
 import { anotherLeaderCommits } from "../../shared/change-of-leader";
 
-/** The network loses 10% of all messages and delays the rest. The cluster must still agree on concurrent commands (Raft §5.3). */
+/**
+ * The network loses 10% of all messages and delays the rest. The cluster must still agree on concurrent commands (Raft
+ * §5.3).
+ */
 export default scenario(
   "agreement on an unreliable network",
   {

@@ -5,13 +5,16 @@ import { voteAfterEntries } from "../../shared/goals/second-vote";
 /** Time from `start` until two servers commit: a slow heartbeat, with some slack. */
 const COMMIT_WITHIN_MS = 1_000;
 
-/** The maximum random gap between the entries and the vote request, and between the vote and the crash: one write to a slow disk. */
+/**
+ * The maximum random gap between the entries and the vote request, and between the vote and the crash: one write to a
+ * slow disk.
+ */
 const APART_MS = 8;
 
 /**
- * Delayed entries reach a server just before a vote request. The server votes and crashes. Its last save must hold its latest
- * state, so after the restart it must not vote for another candidate in that term (Raft §5.2, Figure 2). This matters for
- * programs that save entries in the background, or separately from the vote.
+ * Delayed entries reach a server just before a vote request. The server votes and crashes. Its last save must hold its
+ * latest state, so after the restart it must not vote for another candidate in that term (Raft §5.2, Figure 2). This
+ * matters for programs that save entries in the background, or separately from the vote.
  */
 export default scenario(
   "a vote right after entries",

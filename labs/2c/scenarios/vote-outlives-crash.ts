@@ -4,9 +4,9 @@ import { voteInNewTerm, voteInKnownTerm } from "../../shared/goals/second-vote";
 import { afterItsReply } from "../../shared/saved-by-two";
 
 /**
- * A server votes, its candidate wins, and the server crashes. After it restarts, another candidate from the same term asks for
- * its vote, and must not get it (Raft §5.2; Figure 2 requires saving votedFor before replying). The test controls message
- * delivery, so every run reaches this situation.
+ * A server votes, its candidate wins, and the server crashes. After it restarts, another candidate from the same term
+ * asks for its vote, and must not get it (Raft §5.2; Figure 2 requires saving votedFor before replying). The test
+ * controls message delivery, so every run reaches this situation.
  */
 export default scenario(
   "one vote per term, even after a crash",

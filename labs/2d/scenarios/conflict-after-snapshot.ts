@@ -3,9 +3,9 @@ import { SNAPSHOT_EVERY, twoSnapshots, upToASnapshot } from "../../shared/compac
 import { conflictFollowsSnapshot } from "../../shared/goals/compacted-logs";
 
 /**
- * A former leader has its own snapshot, followed directly by entries that no other server has. The others have committed
- * different entries at those indices. The committed entries must replace the former leader's, just as they would without a
- * snapshot (Raft §5.3, §7).
+ * A former leader has its own snapshot, followed directly by entries that no other server has. The others have
+ * committed different entries at those indices. The committed entries must replace the former leader's, just as they
+ * would without a snapshot (Raft §5.3, §7).
  */
 export default scenario(
   "conflicting entries right after a snapshot",
@@ -25,7 +25,8 @@ export default scenario(
       await upToASnapshot(stage);
       const former = await demands.leader();
       cluster.disconnect(former);
-      // These entries are too few to trigger a snapshot, so the former leader will be sent entries rather than a snapshot.
+      // These entries are too few to trigger a snapshot, so the former leader will be sent entries rather than a
+      // snapshot.
       const count = cluster.dice.int(1, 3);
       const own = count + cluster.dice.int(0, 2);
       for (let i = 0; i < own; i++) await demands.tryAt(former, cluster.command("set a"));

@@ -4,8 +4,9 @@ import { shareTail } from "../../shared/shared-tail";
 import { snapshotIsPassedOn, snapshotEndsInOldTail } from "../../shared/goals/compacted-logs";
 
 /**
- * A former leader has uncommitted entries at indices that the others have committed and compacted. When it installs their
- * snapshot, it must discard its own entries, including those after the snapshot (Raft §7: "discard the entire log").
+ * A former leader has uncommitted entries at indices that the others have committed and compacted. When it installs
+ * their snapshot, it must discard its own entries, including those after the snapshot (Raft §7: "discard the entire
+ * log").
  */
 export default scenario(
   "a snapshot replaces conflicting entries",
@@ -47,7 +48,8 @@ async function overOldTail(stage: ScenarioContext, { beyond, more, restarts }: R
   const former = await demands.leader();
   const laggard = cluster.dice.pick(cluster.except(former));
   cluster.disconnect(former);
-  // Crash the lagging server instead of disconnecting it, so that it returns in its old term and won't depose the leader.
+  // Crash the lagging server instead of disconnecting it, so that it returns in its old term and won't depose the
+  // leader.
   cluster.crash(laggard);
   for (let i = 0; i < SNAPSHOT_EVERY + beyond; i++) await demands.tryAt(former, cluster.command("set b"));
   await burst(stage, SNAPSHOT_EVERY - 1 + more);
@@ -86,9 +88,9 @@ async function passedOn(stage: ScenarioContext): Promise<void> {
 }
 
 /**
- * Two servers share entries that no other server has. On `companion`, a new leader overwrites the first few. That server then
- * takes a snapshot and restarts. The rest of its old entries must be gone too, or they could help `former`, which still has them
- * all, win an election.
+ * Two servers share entries that no other server has. On `companion`, a new leader overwrites the first few. That
+ * server then takes a snapshot and restarts. The rest of its old entries must be gone too, or they could help `former`,
+ * which still has them all, win an election.
  */
 async function replacedUpToSnapshot(stage: ScenarioContext): Promise<void> {
   const { cluster, demands } = stage;

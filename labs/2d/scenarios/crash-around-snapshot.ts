@@ -13,8 +13,8 @@ import { smallAtRest, SNAPSHOT_EVERY, twoSnapshots, upToASnapshot } from "../../
 import { crashesWhileInstalling, crashesWhileTaking } from "../../shared/goals/compacted-logs";
 
 /**
- * Servers crash while they take or install a snapshot. After a restart, a server's saved state must match its saved snapshot
- * (Raft §7; docs/students/interface.md#persister).
+ * Servers crash while they take or install a snapshot. After a restart, a server's saved state must match its saved
+ * snapshot (Raft §7; docs/students/interface.md#persister).
  */
 export default scenario(
   "crashes around snapshots",

@@ -4,8 +4,9 @@ import { lateSnapshot, snapshotBehindEntries } from "../../shared/late-snapshot"
 import { snapshotOfStoredEntries } from "../../shared/goals/snapshots-in-flight";
 
 /**
- * A snapshot arrives after its receiver has acknowledged the entries that follow it. The receiver must keep those entries,
- * because they may have been committed by a bare majority that includes it (Raft §7: "retain log entries following it").
+ * A snapshot arrives after its receiver has acknowledged the entries that follow it. The receiver must keep those
+ * entries, because they may have been committed by a bare majority that includes it (Raft §7: "retain log entries
+ * following it").
  */
 export default scenario(
   "entries after a late snapshot are kept",

@@ -26,9 +26,9 @@ import { leaderIsSoleHolder } from "../../shared/goals/crashes";
 const HEARTBEATS_MS = 1_000;
 
 /**
- * A server crashes while it installs a snapshot, or right after it replies. After the restart, it must have everything that it
- * acknowledged (Raft §7; Figure 2 requires saving before replying). Its state must also be consistent with the log of the third
- * server, which crashed before it took a snapshot.
+ * A server crashes while it installs a snapshot, or right after it replies. After the restart, it must have everything
+ * that it acknowledged (Raft §7; Figure 2 requires saving before replying). Its state must also be consistent with the
+ * log of the third server, which crashed before it took a snapshot.
  */
 export default scenario(
   "an installed snapshot survives a crash",
@@ -73,13 +73,15 @@ export default scenario(
     );
     cluster.callOffCrashes();
     await cluster.sleep(dice.int(2, 100));
-    // If the server saved the snapshot, it must manage without the leader. Otherwise the leader stays, and must resend it.
+    // If the server saved the snapshot, it must manage without the leader. Otherwise the leader stays, and must resend
+    // it.
     if (cluster.server(absent).disk.snapshot !== undefined) cluster.disconnect(leader);
     await cluster.restart(absent, keeper);
     await demands.agree("set b");
     cluster.heal();
     await demands.agree("set c");
-    // The follower's next entry has the same index as an old entry that it once saved. It must save the new entry anyway.
+    // The follower's next entry has the same index as an old entry that it once saved. It must save the new entry
+    // anyway.
     await savedByTwo(stage, await overALongerLog(stage), { commands: 1, comesBack: "holder" });
     // Keep the regular snapshots out of the next step.
     await upToASnapshot(stage);
@@ -91,7 +93,10 @@ export default scenario(
   },
 );
 
-/** A server whose log has shrunk is elected. Its first entry as leader has the same index as an old entry that it once saved. */
+/**
+ * A server whose log has shrunk is elected. Its first entry as leader has the same index as an old entry that it once
+ * saved.
+ */
 async function shortenedLogLeads(stage: ScenarioContext): Promise<void> {
   const { leader, holder, absent } = await overALongerLog(stage);
   const roles = { leader: holder, holder: leader, absent };
@@ -111,7 +116,10 @@ async function snapshotWhileSaving({ cluster, demands }: ScenarioContext): Promi
   await demands.agree("set c");
 }
 
-/** Gives one follower (`holder`) a log that is longer than the leader's, and then has it install a snapshot over that log. */
+/**
+ * Gives one follower (`holder`) a log that is longer than the leader's, and then has it install a snapshot over that
+ * log.
+ */
 async function overALongerLog(stage: ScenarioContext, missed = 1): Promise<Roles> {
   const { cluster } = stage;
   const roles = await withAnOldTail(stage, missed + 4, missed);

@@ -6,8 +6,8 @@ import { coveredEntryArrivesAgain } from "../../shared/goals/compacted-logs";
 const APPLIED_WITHIN_MS = 1_500;
 
 /**
- * AppendEntries requests arrive late and twice, after a snapshot covers some or all of their entries. The receiver must keep both
- * the snapshot and the entries that follow it (Raft §5.3, §7).
+ * AppendEntries requests arrive late and twice, after a snapshot covers some or all of their entries. The receiver must
+ * keep both the snapshot and the entries that follow it (Raft §5.3, §7).
  */
 export default scenario(
   "late AppendEntries around a snapshot",
@@ -52,8 +52,8 @@ export default scenario(
 );
 
 /**
- * A follower's replies are lost while it takes a snapshot. So the next request starts inside that snapshot, and ends with a new
- * entry. The leader commits that entry with this follower alone, and leaves.
+ * A follower's replies are lost while it takes a snapshot. So the next request starts inside that snapshot, and ends
+ * with a new entry. The leader commits that entry with this follower alone, and leaves.
  */
 async function newEntryBehindCoveredOnes(stage: ScenarioContext): Promise<void> {
   const { cluster, demands } = stage;

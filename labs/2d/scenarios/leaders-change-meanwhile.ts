@@ -10,8 +10,8 @@ const ROUNDS = [
 ] as const;
 
 /**
- * While a snapshot is in flight, the leader changes and the receiver may restart. Then the snapshot arrives, along with the one
- * from the new leader (Raft §5.1, §7).
+ * While a snapshot is in flight, the leader changes and the receiver may restart. Then the snapshot arrives, along with
+ * the one from the new leader (Raft §5.1, §7).
  */
 export default scenario(
   "the leader changes while a snapshot is in flight",

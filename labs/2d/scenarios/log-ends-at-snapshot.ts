@@ -9,8 +9,8 @@ const CAMPAIGNS_MS = 1_500;
 const RETRY_MS = 500;
 
 /**
- * A snapshot covers the whole log. Even with no entries left, a server must know the index and term of its last entry. It needs
- * them for elections and for replication, even after a restart (Raft §5.4.1, §7).
+ * A snapshot covers the whole log. Even with no entries left, a server must know the index and term of its last entry.
+ * It needs them for elections and for replication, even after a restart (Raft §5.4.1, §7).
  */
 export default scenario(
   "a log that ends with its snapshot",
@@ -26,8 +26,8 @@ export default scenario(
   async (stage) => {
     const { cluster, demands } = stage;
 
-    // One server lacks the last entry that the snapshot covers. The others have the snapshot and an empty log, and must not elect
-    // that server.
+    // One server lacks the last entry that the snapshot covers. The others have the snapshot and an empty log, and must
+    // not elect that server.
     await burst(stage, SNAPSHOT_EVERY - 2 - (await demands.agree("set a")));
     const first = await demands.leader();
     const lacking = cluster.dice.pick(cluster.except(first));
@@ -40,8 +40,8 @@ export default scenario(
     await demands.agree("set b");
     cluster.heal();
 
-    // Fill the logs exactly up to the next snapshot, which is from a later term. All servers then restart with only that
-    // snapshot.
+    // Fill the logs exactly up to the next snapshot, which is from a later term. All servers then restart with only
+    // that snapshot.
     await upToASnapshot(stage);
     await cluster.sleep(SAVED_MS);
     for (const id of cluster.servers) cluster.crash(id);
@@ -68,9 +68,9 @@ export default scenario(
 );
 
 /**
- * A new leader gets no replies from a lagging server, so it keeps resending the same entries. Meanwhile it takes a snapshot after
- * each command, so the start of its log advances one entry at a time. At some point the log starts exactly at the entries being
- * resent, even in a program that retains up to one snapshot interval of old entries.
+ * A new leader gets no replies from a lagging server, so it keeps resending the same entries. Meanwhile it takes a
+ * snapshot after each command, so the start of its log advances one entry at a time. At some point the log starts
+ * exactly at the entries being resent, even in a program that retains up to one snapshot interval of old entries.
  */
 async function snapshotsPassALaggard({ cluster, demands }: ScenarioContext): Promise<void> {
   await demands.agree("set e");

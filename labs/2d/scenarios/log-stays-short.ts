@@ -5,8 +5,8 @@ import { burst, smallAtRest, SNAPSHOT_EVERY } from "../../shared/compaction";
 const COMMAND_BYTES = 400;
 
 /**
- * Submits many large commands, in bursts that are longer than the snapshot interval. Whenever the cluster is idle, the saved log
- * must be short on the leader, on the followers and on servers that fell behind (Raft §7).
+ * Submits many large commands, in bursts that are longer than the snapshot interval. Whenever the cluster is idle, the
+ * saved log must be short on the leader, on the followers and on servers that fell behind (Raft §7).
  */
 export default scenario(
   "the log stays short in the long run",

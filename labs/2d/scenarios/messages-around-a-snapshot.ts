@@ -41,9 +41,9 @@ const SILENT_MS = [120, 400] as const;
 type Trouble = (stage: ScenarioContext, leader: NodeId, receiver: NodeId) => Promise<void>;
 
 /**
- * While a server catches up from a snapshot, its messages are duplicated and reordered, or the server is disconnected or crashes.
- * A program may split a snapshot into several messages. Each piece must then be used once, at the right offset, and only with
- * pieces of the same snapshot (Raft §7, Figure 13).
+ * While a server catches up from a snapshot, its messages are duplicated and reordered, or the server is disconnected
+ * or crashes. A program may split a snapshot into several messages. Each piece must then be used once, at the right
+ * offset, and only with pieces of the same snapshot (Raft §7, Figure 13).
  */
 export default scenario(
   "old messages arrive along with a snapshot",
@@ -144,8 +144,8 @@ const anotherSnapshot: Trouble = async (stage, leader, absent) => {
 };
 
 /**
- * Like `anotherSnapshot`, but a new leader sends the newer snapshot, because in some programs the same leader would finish
- * sending the older one first.
+ * Like `anotherSnapshot`, but a new leader sends the newer snapshot, because in some programs the same leader would
+ * finish sending the older one first.
  */
 const ofAnotherLeader: Trouble = async (stage, leader, absent) => {
   await anotherSnapshot(stage, leader, absent);
@@ -177,7 +177,9 @@ const beginningOfAnOlder: Trouble = async (stage, leader, absent) => {
   await cluster.deliverAgain(older, { thenWaitMs: EVERY_MS });
 };
 
-/** The receiver restarts and loses the pieces that it had. No new command is submitted, so there is no newer snapshot. */
+/**
+ * The receiver restarts and loses the pieces that it had. No new command is submitted, so there is no newer snapshot.
+ */
 const restart: Trouble = async (stage, leader, absent) => {
   const { cluster, demands } = stage;
   await secondPiece(stage, leader, absent);
@@ -186,7 +188,10 @@ const restart: Trouble = async (stage, leader, absent) => {
   await demands.applied(cluster.server(leader).applied);
 };
 
-/** The sender is disconnected during the transfer. The next election needs the receiver, which has only some of the pieces. */
+/**
+ * The sender is disconnected during the transfer. The next election needs the receiver, which has only some of the
+ * pieces.
+ */
 const withoutSender: Trouble = async (stage, leader, absent) => {
   const { cluster, demands } = stage;
   await secondPiece(stage, leader, absent);
@@ -196,8 +201,9 @@ const withoutSender: Trouble = async (stage, leader, absent) => {
 };
 
 /**
- * The receiver's replies are lost, first during the transfer and later while it takes its own snapshot. The leader then resends
- * data that the receiver already has. Replication must still make progress, because the leader needs the receiver for a majority.
+ * The receiver's replies are lost, first during the transfer and later while it takes its own snapshot. The leader then
+ * resends data that the receiver already has. Replication must still make progress, because the leader needs the
+ * receiver for a majority.
  */
 const lostAnswers: Trouble = async ({ cluster, demands }, leader, absent) => {
   const third = cluster.except(leader, absent);
@@ -236,7 +242,10 @@ const restartAfter: Trouble = async ({ cluster }, _, absent) => {
   await cluster.restart(absent);
 };
 
-/** Only the leader has taken the snapshot, and it is disconnected during the transfer. The next leader sends entries instead. */
+/**
+ * Only the leader has taken the snapshot, and it is disconnected during the transfer. The next leader sends entries
+ * instead.
+ */
 async function entriesInstead(stage: ScenarioContext): Promise<void> {
   const { leader, absent } = await afterASnapshot(stage);
   await misses(stage, absent, SNAPSHOT_EVERY - 3);
@@ -244,13 +253,19 @@ async function entriesInstead(stage: ScenarioContext): Promise<void> {
   await withoutSender(stage, leader, absent);
 }
 
-/** Delayed entries arrive between two pieces. The receiver applies more than the snapshot covers, and no longer needs it. */
+/**
+ * Delayed entries arrive between two pieces. The receiver applies more than the snapshot covers, and no longer needs
+ * it.
+ */
 async function entriesBetweenPieces(stage: ScenarioContext): Promise<void> {
   const { missed } = await snapshotAheadOfEntries(stage);
   await stage.cluster.deliverAgain(missed, { thenWaitMs: EVERY_MS });
 }
 
-/** The entry after the snapshot is delayed. It arrives right after the last piece, while the receiver may still be saving. */
+/**
+ * The entry after the snapshot is delayed. It arrives right after the last piece, while the receiver may still be
+ * saving.
+ */
 async function entryAfterTheLastPiece(stage: ScenarioContext): Promise<void> {
   const { cluster } = stage;
   const { absent, missed, covered } = await snapshotAheadOfEntries(stage);
@@ -263,7 +278,8 @@ async function entryAfterTheLastPiece(stage: ScenarioContext): Promise<void> {
 }
 
 /**
- * A server misses a few entries, and a snapshot covers all but the last. Returns when the snapshot's second piece is in flight.
+ * A server misses a few entries, and a snapshot covers all but the last. Returns when the snapshot's second piece is in
+ * flight.
  */
 async function snapshotAheadOfEntries(
   stage: ScenarioContext,
@@ -278,7 +294,10 @@ async function snapshotAheadOfEntries(
   return { absent, missed: entries.seen, covered };
 }
 
-/** Waits until all servers have just taken a snapshot, so that the next one is as far off as possible. Then picks a follower. */
+/**
+ * Waits until all servers have just taken a snapshot, so that the next one is as far off as possible. Then picks a
+ * follower.
+ */
 async function afterASnapshot(stage: ScenarioContext): Promise<{ leader: NodeId; absent: NodeId }> {
   const { cluster, demands } = stage;
   await upToASnapshot(stage);
@@ -286,7 +305,9 @@ async function afterASnapshot(stage: ScenarioContext): Promise<{ leader: NodeId;
   return { leader, absent: cluster.dice.pick(cluster.except(leader)) };
 }
 
-/** Reconnects a server, and waits until it is sent a second piece. Returns that piece, or `undefined` if none is sent. */
+/**
+ * Reconnects a server, and waits until it is sent a second piece. Returns that piece, or `undefined` if none is sent.
+ */
 async function secondPiece(stage: ScenarioContext, leader: NodeId, absent: NodeId): Promise<Message | undefined> {
   const { cluster } = stage;
   const sent = cluster.capture(pieces(stage, leader, absent));

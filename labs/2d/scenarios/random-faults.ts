@@ -3,8 +3,8 @@ import { SNAPSHOT_EVERY, twoSnapshots } from "../../shared/compaction";
 import { swarmThenAgreement } from "../../shared/swarm-then-agreement";
 
 /**
- * Injects random faults and crashes while commands are submitted, with a snapshot every ten entries. Then a majority is healed
- * and must reach agreement. Finally, the whole cluster must agree.
+ * Injects random faults and crashes while commands are submitted, with a snapshot every ten entries. Then a majority is
+ * healed and must reach agreement. Finally, the whole cluster must agree.
  */
 export default scenario(
   "random faults, crashes and snapshots",

@@ -2,8 +2,8 @@ import { reliable, scenario } from "raftlab/kit";
 import { burst, smallAtRest, SNAPSHOT_EVERY, twoSnapshots } from "../../shared/compaction";
 
 /**
- * Each server takes a snapshot every ten entries, and its log stays short (Raft §7). No server falls behind, so no snapshot has
- * to be sent.
+ * Each server takes a snapshot every ten entries, and its log stays short (Raft §7). No server falls behind, so no
+ * snapshot has to be sent.
  */
 export default scenario(
   "snapshots keep the log short",

@@ -6,8 +6,9 @@ import { snapshotEndsInOlderTerm } from "../../shared/goals/compacted-logs";
 const COMMIT_WITHIN_MS = 1_500;
 
 /**
- * A snapshot's last entry is from an older term than the entries that follow it in the log. The snapshot must record that older
- * term (Raft §7, lastIncludedTerm). A server whose log ends with that entry must be able to continue from it.
+ * A snapshot's last entry is from an older term than the entries that follow it in the log. The snapshot must record
+ * that older term (Raft §7, lastIncludedTerm). A server whose log ends with that entry must be able to continue from
+ * it.
  */
 export default scenario(
   "a snapshot that ends in an older term",
@@ -45,8 +46,8 @@ export default scenario(
     );
     await cluster.sleep(SNAPSHOT_TAKEN_MS);
 
-    // `next` is elected, and commits the entry together with one from its own term. The server `ending` is disconnected, so its
-    // log ends with the older entry.
+    // `next` is elected, and commits the entry together with one from its own term. The server `ending` is
+    // disconnected, so its log ends with the older entry.
     cluster.disconnect(ending);
     cluster.reconnect(next);
     await elect(cluster, next);

@@ -4,8 +4,9 @@ import { lateSnapshot, overtakenSnapshot } from "../../shared/late-snapshot";
 import { snapshotOfAppliedEntries } from "../../shared/goals/snapshots-in-flight";
 
 /**
- * A snapshot arrives when its receiver has just applied everything that it covers, and has acknowledged later entries. The
- * receiver needs nothing from the snapshot, and must not drop any entries (Raft §7: "retain log entries following it").
+ * A snapshot arrives when its receiver has just applied everything that it covers, and has acknowledged later entries.
+ * The receiver needs nothing from the snapshot, and must not drop any entries (Raft §7: "retain log entries following
+ * it").
  */
 export default scenario(
   "a snapshot of entries that are already applied",

@@ -13,8 +13,8 @@ const EVERY_MS = 30;
 const FOR_MS = 1_500;
 
 /**
- * A snapshot is redelivered many times: immediately, after newer snapshots exist, and after its sender has been deposed. The
- * service must not roll back, and servers must ignore a leader from an older term (Raft §5.1, §7).
+ * A snapshot is redelivered many times: immediately, after newer snapshots exist, and after its sender has been
+ * deposed. The service must not roll back, and servers must ignore a leader from an older term (Raft §5.1, §7).
  */
 export default scenario(
   "a stale snapshot arrives late, several times",

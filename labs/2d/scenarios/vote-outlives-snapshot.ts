@@ -7,8 +7,9 @@ import { voteBeforeOwnSnapshot, voteBeforeInstalledSnapshot } from "../../shared
 const ANNOUNCED_WITHIN_MS = 1_000;
 
 /**
- * A server votes, and then either takes a snapshot and crashes, or installs its leader's snapshot. Then another candidate from
- * the same term asks for its vote. The state that is saved with a snapshot must include the vote (Raft §5.2, §7).
+ * A server votes, and then either takes a snapshot and crashes, or installs its leader's snapshot. Then another
+ * candidate from the same term asks for its vote. The state that is saved with a snapshot must include the vote (Raft
+ * §5.2, §7).
  */
 export default scenario(
   "one vote per term, with a snapshot in between",

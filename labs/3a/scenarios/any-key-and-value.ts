@@ -2,7 +2,9 @@ import { reliable, scenario } from "raftlab/kit";
 import { readAnyText, writeAnyText } from "../../shared/any-text";
 import { anotherServes } from "../../shared/change-of-leader";
 
-/** Any string works as a key or a value. A missing key reads as the empty string, and appending to it acts like a put. */
+/**
+ * Any string works as a key or a value. A missing key reads as the empty string, and appending to it acts like a put.
+ */
 export default scenario(
   "any string works as a key or a value",
   {

@@ -2,8 +2,8 @@ import { reliable, scenario } from "raftlab/kit";
 import { workload } from "../../shared/workload";
 
 /**
- * Five clients run concurrently, on separate or shared keys. Their operations are adjacent in the log, and each reply must go to
- * the right client.
+ * Five clients run concurrently, on separate or shared keys. Their operations are adjacent in the log, and each reply
+ * must go to the right client.
  */
 export default scenario(
   "many clients",

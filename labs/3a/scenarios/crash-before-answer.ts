@@ -30,8 +30,8 @@ const leadsAfterRestart = goal("a leader restarts, and leads again", (run) =>
 );
 
 /**
- * The leader crashes after an append is committed, but before it replies. When the client retries, the next leader must know that
- * the append is done, even if the next leader is the crashed server after its restart.
+ * The leader crashes after an append is committed, but before it replies. When the client retries, the next leader must
+ * know that the append is done, even if the next leader is the crashed server after its restart.
  */
 export default scenario(
   "a crash between commit and reply",
@@ -67,8 +67,8 @@ export default scenario(
 );
 
 /**
- * A leader restarts and is re-elected, twice. It replays its old entries while a new request is waiting. The entries must have
- * the same effect as the first time, and none of them may be mistaken for the new request.
+ * A leader restarts and is re-elected, twice. It replays its old entries while a new request is waiting. The entries
+ * must have the same effect as the first time, and none of them may be mistaken for the new request.
  */
 async function leadsAgain({ cluster, demands, clients }: ScenarioContext, clerk: Clerk): Promise<void> {
   await skipTime(cluster, AGE_MS);

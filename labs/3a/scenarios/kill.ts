@@ -9,8 +9,8 @@ const killedWhileWaiting = requestGoal(
 );
 
 /**
- * `kill()` stops a key/value server and its Raft, even if requests are waiting. One second later, it must no longer send
- * requests, save or apply (docs/students/interface.md#crash-restart-pause-kill).
+ * `kill()` stops a key/value server and its Raft, even if requests are waiting. One second later, it must no longer
+ * send requests, save or apply (docs/students/interface.md#crash-restart-pause-kill).
  */
 export default scenario(
   "killed servers are silent",

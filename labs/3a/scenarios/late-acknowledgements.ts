@@ -72,10 +72,10 @@ const readAtLaggard: Goal = {
 };
 
 /**
- * While a client reads, a follower's replies to the leader are held. The leader is partitioned, and a new leader accepts a write.
- * Then the old leader gets a new read, a duplicate of the earlier one, and the held replies. Those replies were sent before the
- * write, so they don't prove that it is still leader (Raft §8). This matters for services that serve reads without a log entry.
- * Finally, clients read from a follower that is missing a write.
+ * While a client reads, a follower's replies to the leader are held. The leader is partitioned, and a new leader
+ * accepts a write. Then the old leader gets a new read, a duplicate of the earlier one, and the held replies. Those
+ * replies were sent before the write, so they don't prove that it is still leader (Raft §8). This matters for services
+ * that serve reads without a log entry. Finally, clients read from a follower that is missing a write.
  */
 export default scenario(
   "late acknowledgments during a read",
@@ -100,7 +100,9 @@ export default scenario(
 );
 
 interface Round {
-  /** How many followers have their replies held. If both do, the first read is still pending when the second arrives. */
+  /**
+   * How many followers have their replies held. If both do, the first read is still pending when the second arrives.
+   */
   followers: number;
   /** Whether the old leader is paused until the read and the replies arrive, so that it can't step down on its own. */
   isPaused: boolean;
@@ -126,7 +128,8 @@ async function atAnOldLeader(
   await demands.leader();
   await clients.put(writer, "x", cluster.command("b"));
 
-  // The old leader gets the held replies, but no news of the new term. One read arrives before those replies, and one after.
+  // The old leader gets the held replies, but no news of the new term. One read arrives before those replies, and one
+  // after.
   cluster.heal();
   for (const other of others) for (const id of [old, ...readers.map(({ id }) => id)]) cluster.cut(id, other);
   const news = cluster.hold({ from: others, to: old, where: ({ sentAtUs }) => sentAtUs > cutAtUs });
@@ -152,8 +155,9 @@ async function atAnOldLeader(
 }
 
 /**
- * Each client reads from the leader. Then the first one reads again, while the replies of the `late` followers are held. If the
- * read completes although all replies are held, the leader has a lease, and the client keeps reading until the lease expires.
+ * Each client reads from the leader. Then the first one reads again, while the replies of the `late` followers are
+ * held. If the read completes although all replies are held, the leader has a lease, and the client keeps reading until
+ * the lease expires.
  */
 async function duringARead(
   { cluster }: ScenarioContext,
@@ -182,8 +186,9 @@ async function duringARead(
 }
 
 /**
- * A follower gets no entries, but can still send requests to its leader. One client reads from it before a write is acknowledged,
- * and another after. A follower may serve reads, but the second read must see that write (Ongaro's thesis §6.4).
+ * A follower gets no entries, but can still send requests to its leader. One client reads from it before a write is
+ * acknowledged, and another after. A follower may serve reads, but the second read must see that write (Ongaro's thesis
+ * §6.4).
  */
 async function atALaggard({ cluster, demands, clients }: ScenarioContext, clerks: Clerks, lag: Lag): Promise<void> {
   const { writer, early, late } = clerks;
@@ -201,7 +206,10 @@ async function atALaggard({ cluster, demands, clients }: ScenarioContext, clerks
   await clients.answered();
 }
 
-/** The follower has asked the leader about the first read. The leader can't reply until a majority confirms its leadership. */
+/**
+ * The follower has asked the leader about the first read. The leader can't reply until a majority confirms its
+ * leadership.
+ */
 const slowToConfirm: Lag = async (cluster, leader, laggard, { writer, early, late }) => {
   const other = cluster.except(leader, laggard);
   const ofTheWrite = cluster.hold({ from: other, to: leader });
@@ -222,7 +230,10 @@ const slowToConfirm: Lag = async (cluster, leader, laggard, { writer, early, lat
   cluster.release(ofTheReads);
 };
 
-/** The follower has asked the leader about the first read. The reply is slow, and the reply about the second read overtakes it. */
+/**
+ * The follower has asked the leader about the first read. The reply is slow, and the reply about the second read
+ * overtakes it.
+ */
 const slowToAnswer: Lag = async (cluster, leader, laggard, { writer, early, late }) => {
   const answers = cluster.hold({ from: leader, to: laggard, part: "reply" });
   await readAt(cluster, laggard, early, 2 * ASKING_MS);

@@ -17,8 +17,8 @@ const oldWriteAgain = goal("a leader gets a copy of a write after the client's n
 });
 
 /**
- * The network duplicates and reorders client requests. Later, one server becomes leader and gets a copy of every request that was
- * ever sent to it. None of them may be executed again.
+ * The network duplicates and reorders client requests. Later, one server becomes leader and gets a copy of every
+ * request that was ever sent to it. None of them may be executed again.
  */
 export default scenario(
   "requests that arrive twice or late",

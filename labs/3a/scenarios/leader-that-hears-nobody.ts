@@ -16,8 +16,9 @@ function askedWhileCut(lost: Direction): Goal {
 }
 
 /**
- * A leader's links to its peers work in only one direction. It gets no acknowledgments from a majority, so it must not answer
- * reads or writes, whether or not the others elect a new leader. After the network heals, all operations must complete.
+ * A leader's links to its peers work in only one direction. It gets no acknowledgments from a majority, so it must not
+ * answer reads or writes, whether or not the others elect a new leader. After the network heals, all operations must
+ * complete.
  */
 export default scenario(
   "a leader that can only send, or only receive",

@@ -8,8 +8,8 @@ const AWAY_MS = 1_500;
 const LIMIT_MS = AWAY_MS + LEADER_WITHIN_MS + AGREE_WITHIN_MS;
 
 /**
- * Partitions two minorities in turn. The first includes the leader. After each round, the network stays healed until all
- * waiting clients have been served. No client may wait longer than one round takes.
+ * Partitions two minorities in turn. The first includes the leader. After each round, the network stays healed until
+ * all waiting clients have been served. No client may wait longer than one round takes.
  */
 export default scenario(
   "no client waits too long",
@@ -34,7 +34,8 @@ export default scenario(
         cluster.heal();
         await clients.answered(...clerks.filter(({ open }) => open !== undefined));
       }
-      // Check now, because the workload ends by disconnecting a leader, and this test's limit doesn't apply to that step.
+      // Check now, because the workload ends by disconnecting a leader, and this test's limit doesn't apply to that
+      // step.
       clients.neverWaitedLongerThan(
         LIMIT_MS,
         `a minority was partitioned for ${AWAY_MS} ms, and then the network healed`,

@@ -32,8 +32,8 @@ const RETRIES = [
 ];
 
 /**
- * All replies to two clients are lost for a while, so they don't learn that their operations succeeded. They retry, possibly at a
- * new leader, while a third client keeps working. Each append must happen exactly once.
+ * All replies to two clients are lost for a while, so they don't learn that their operations succeeded. They retry,
+ * possibly at a new leader, while a third client keeps working. Each append must happen exactly once.
  */
 export default scenario(
   "lost replies",

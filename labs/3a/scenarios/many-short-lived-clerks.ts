@@ -11,9 +11,9 @@ const lateRetry = requestGoal(
 );
 
 /**
- * Many clients each append once or twice to the same key, and are never heard from again. The servers must tell them apart, and
- * must not lose any of their appends. Servers may remember every client forever, because they never learn that one has left. One
- * client misses its reply, and retries after all the others.
+ * Many clients each append once or twice to the same key, and are never heard from again. The servers must tell them
+ * apart, and must not lose any of their appends. Servers may remember every client forever, because they never learn
+ * that one has left. One client misses its reply, and retries after all the others.
  */
 export default scenario(
   "many short-lived clients",

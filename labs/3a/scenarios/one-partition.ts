@@ -6,8 +6,8 @@ import { atDeposedLeader, requestGoal } from "../../shared/goals/requests";
 const askedInMinority = requestGoal("a client reaches the old leader in the minority", atDeposedLeader);
 
 /**
- * The majority makes progress although the old leader is in the minority. The minority must not answer a write or a read. Both
- * operations must complete after the partition heals.
+ * The majority makes progress although the old leader is in the minority. The minority must not answer a write or a
+ * read. Both operations must complete after the partition heals.
  */
 export default scenario(
   "progress in the majority, none in the minority",

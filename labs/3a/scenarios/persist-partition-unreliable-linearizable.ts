@@ -2,8 +2,8 @@ import { scenario, unreliable } from "raftlab/kit";
 import { splitWorkloadUnderFaults } from "../../shared/partitions-and-blackouts";
 
 /**
- * Fifteen clients use random keys on seven servers. Partitions also separate the clients, all servers crash at once, and messages
- * are lost. The operations must be linearizable.
+ * Fifteen clients use random keys on seven servers. Partitions also separate the clients, all servers crash at once,
+ * and messages are lost. The operations must be linearizable.
  */
 export default scenario(
   "unreliable net, restarts, partitions, random keys, many clients",

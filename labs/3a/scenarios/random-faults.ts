@@ -2,8 +2,8 @@ import { reliable, scenario, swarm } from "raftlab/kit";
 import { workload } from "../../shared/workload";
 
 /**
- * Injects random faults while clients read and write one key. Each run picks the fault types and their rates. The operations must
- * be linearizable, no matter which server answered or whether it used its log (Raft §8).
+ * Injects random faults while clients read and write one key. Each run picks the fault types and their rates. The
+ * operations must be linearizable, no matter which server answered or whether it used its log (Raft §8).
  */
 export default scenario(
   "random faults while clients work",

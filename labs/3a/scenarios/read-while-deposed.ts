@@ -25,8 +25,8 @@ const READING_MS = 300;
 const ENTRY_CHARS = 15;
 
 /**
- * The number of reads at the first leader. The next leader gets fewer, so its read counter stays lower. This catches programs
- * that number their reads, and let a higher number from an earlier term confirm a new read.
+ * The number of reads at the first leader. The next leader gets fewer, so its read counter stays lower. This catches
+ * programs that number their reads, and let a higher number from an earlier term confirm a new read.
  */
 const MANY_READS = 40;
 
@@ -65,9 +65,10 @@ const readAfterVoterRestart: Goal = {
 };
 
 /**
- * A leader is partitioned along with two clients, which read as soon as a new leader has accepted a write. A leader may serve
- * reads locally only while no other server can be leader, so the old one must have stopped by then (Raft §8). The new leader's
- * vote request arrives just after the voter has heard from the old leader, or just after the voter has restarted.
+ * A leader is partitioned along with two clients, which read as soon as a new leader has accepted a write. A leader may
+ * serve reads locally only while no other server can be leader, so the old one must have stopped by then (Raft §8). The
+ * new leader's vote request arrives just after the voter has heard from the old leader, or just after the voter has
+ * restarted.
  */
 export default scenario(
   "a read right after a new leader is elected",
@@ -121,8 +122,9 @@ async function readAtOldLeader(
 }
 
 /**
- * A write has been acknowledged, but the new leader doesn't know yet that it is committed. That leader's heartbeats get through,
- * but its entries don't. Clients then read from it (Raft §8: it must first commit an entry from its own term).
+ * A write has been acknowledged, but the new leader doesn't know yet that it is committed. That leader's heartbeats get
+ * through, but its entries don't. Clients then read from it (Raft §8: it must first commit an entry from its own
+ * term).
  */
 async function beforeItsFirstCommit(
   { cluster, demands, clients }: ScenarioContext,
@@ -161,7 +163,10 @@ async function afterHearing(cluster: Cluster, old: NodeId): Promise<Release> {
   return release;
 }
 
-/** The candidate is cut off from the leader, but the voter isn't. The voter restarts while the candidate's request is held. */
+/**
+ * The candidate is cut off from the leader, but the voter isn't. The voter restarts while the candidate's request is
+ * held.
+ */
 async function afterRestart(cluster: Cluster, old: NodeId): Promise<Release> {
   const [candidate, voter] = cluster.dice.shuffle(cluster.except(old));
   const requests = cluster.hold({ from: candidate, to: voter });

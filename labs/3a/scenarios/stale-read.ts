@@ -34,9 +34,9 @@ const DATA = {
 } as const;
 
 /**
- * A leader is deposed without knowing it. In one round it is partitioned, and in the other it is also paused. A client on its
- * side of the partition reads, and must not get the old value (Raft §8). A client that can reach all servers must find the new
- * leader.
+ * A leader is deposed without knowing it. In one round it is partitioned, and in the other it is also paused. A client
+ * on its side of the partition reads, and must not get the old value (Raft §8). A client that can reach all servers
+ * must find the new leader.
  */
 export default scenario("a read from a leader that was deposed", DATA, (stage) =>
   readAtTheDeposed(stage, pastTheMinority),
@@ -83,8 +83,8 @@ async function readAtTheDeposed(stage: ScenarioContext, then?: typeof pastTheMin
 }
 
 /**
- * The deposed leader is partitioned together with one follower, which still considers it the leader. Clients that can reach all
- * servers must not get stuck on these two.
+ * The deposed leader is partitioned together with one follower, which still considers it the leader. Clients that can
+ * reach all servers must not get stuck on these two.
  */
 async function pastTheMinority(
   { cluster, demands, clients }: ScenarioContext,
@@ -100,7 +100,8 @@ async function pastTheMinority(
   await demands.leader();
   await clients.put(await clients.clerk(), "y", "v3");
   await clients.answered(reader, writer);
-  // The two servers in the minority have entries that must never be applied. The first operation after they rejoin is a read.
+  // The two servers in the minority have entries that must never be applied. The first operation after they rejoin is a
+  // read.
   cluster.heal();
   await clients.get(writer, "x");
   await clients.put(writer, "x", "v4");

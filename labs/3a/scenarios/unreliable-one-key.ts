@@ -1,7 +1,9 @@
 import { scenario, unreliable } from "raftlab/kit";
 import { workload } from "../../shared/workload";
 
-/** Five clients append to one key while messages are lost. Each value must appear exactly once, in its client's order. */
+/**
+ * Five clients append to one key while messages are lost. Each value must appear exactly once, in its client's order.
+ */
 export default scenario(
   "unreliable net, concurrent appends to the same key",
   {

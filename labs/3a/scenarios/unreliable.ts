@@ -1,7 +1,9 @@
 import { scenario, unreliable } from "raftlab/kit";
 import { workload } from "../../shared/workload";
 
-/** The network loses 10% of all requests and replies. Clients retry, and each operation must take effect exactly once. */
+/**
+ * The network loses 10% of all requests and replies. Clients retry, and each operation must take effect exactly once.
+ */
 export default scenario(
   "unreliable net, many clients",
   {

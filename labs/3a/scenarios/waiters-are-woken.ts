@@ -16,9 +16,9 @@ import { elections } from "../../shared/goals/history";
 import { atDeposedLeader, atLeader, isWrite, lacksAWrite, requestGoal } from "../../shared/goals/requests";
 
 /**
- * The time limit, counted from when a deposed leader is reachable again. It allows one second for each of four steps: the leader
- * learns of the new term, it rejects its waiting clients, they retry elsewhere, and they are served. If a handler is never woken,
- * its client waits until the request times out after 7 s.
+ * The time limit, counted from when a deposed leader is reachable again. It allows one second for each of four steps:
+ * the leader learns of the new term, it rejects its waiting clients, they retry elsewhere, and they are served. If a
+ * handler is never woken, its client waits until the request times out after 7 s.
  */
 const WITHIN_MS = 4_000;
 
@@ -60,14 +60,18 @@ const DATA = {
 } as const;
 
 /**
- * A leader is deposed with pending operations that can no longer be committed. Other entries may be committed at their indices.
- * As soon as the leader learns of the new term, it must reject those operations, so that the clients can retry elsewhere.
+ * A leader is deposed with pending operations that can no longer be committed. Other entries may be committed at their
+ * indices. As soon as the leader learns of the new term, it must reject those operations, so that the clients can retry
+ * elsewhere.
  */
 export default scenario("a deposed leader rejects its waiting clients", DATA, (stage) =>
   depose(stage, { isTimed: true }),
 );
 
-/** The variant for courses that let a handler keep waiting until its log entry is replaced. Only the usual time limits apply. */
+/**
+ * The variant for courses that let a handler keep waiting until its log entry is replaced. Only the usual time limits
+ * apply.
+ */
 export const deposedWithWaiters = scenario("a leader is deposed while clients wait", { ...DATA }, (stage) =>
   depose(stage, { isTimed: false }),
 );
@@ -127,7 +131,10 @@ function demandRejection({ clients }: ScenarioContext, unawareMs: number): void 
   clients.neverWaitedLongerThan(unawareMs + WITHIN_MS, why);
 }
 
-/** All servers are isolated while a request is pending. The leader is then re-elected, and gets the retry in a later term. */
+/**
+ * All servers are isolated while a request is pending. The leader is then re-elected, and gets the retry in a later
+ * term.
+ */
 async function leadsAgain({ cluster, demands, clients }: ScenarioContext, writer: Clerk): Promise<void> {
   await clients.append(writer, "x", "(v3)");
   const leader = await demands.leader();
@@ -140,7 +147,9 @@ async function leadsAgain({ cluster, demands, clients }: ScenarioContext, writer
   await clients.answered(writer);
 }
 
-/** Like `leadsAgain`, but another leader has replaced the request's entry, so only the client's retry can restore it. */
+/**
+ * Like `leadsAgain`, but another leader has replaced the request's entry, so only the client's retry can restore it.
+ */
 async function replacedAndLeadsAgain(
   { cluster, demands, clients }: ScenarioContext,
   writer: Clerk,
@@ -161,8 +170,9 @@ async function replacedAndLeadsAgain(
 }
 
 /**
- * An old leader accepts a write. Right afterward, it learns both of the new term and of the entries that replaced the write.
- * If it is paused until then, it can't step down on its own first. Returns whether it was still leader for the write.
+ * An old leader accepts a write. Right afterward, it learns both of the new term and of the entries that replaced the
+ * write. If it is paused until then, it can't step down on its own first. Returns whether it was still leader for the
+ * write.
  */
 async function replacedAtOnce(
   stage: ScenarioContext,
@@ -189,7 +199,10 @@ async function replacedAtOnce(
   return isLeader;
 }
 
-/** An old leader accepts a write, and gets the entry that replaces it. It leads again before it knows that entry is committed. */
+/**
+ * An old leader accepts a write, and gets the entry that replaces it. It leads again before it knows that entry is
+ * committed.
+ */
 async function replacedAndElectedAtOnce(stage: ScenarioContext, writer: Clerk, other: Clerk): Promise<void> {
   const { cluster, clients } = stage;
   const old = await leaderKnownTo(stage, writer);
@@ -214,7 +227,10 @@ async function replacedAndElectedAtOnce(stage: ScenarioContext, writer: Clerk, o
   await clients.answered(writer);
 }
 
-/** Returns the leader, after a client has written through it. A client usually returns to the server that answered it last. */
+/**
+ * Returns the leader, after a client has written through it. A client usually returns to the server that answered it
+ * last.
+ */
 async function leaderKnownTo({ cluster, demands, clients }: ScenarioContext, clerk: Clerk): Promise<NodeId> {
   for (const id of cluster.except(await demands.leader())) cluster.cut(clerk.id, id);
   void clerk.append("x", `(${cluster.command("v")})`);

@@ -3,8 +3,9 @@ import { MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
 import { workload } from "../../shared/workload";
 
 /**
- * Servers crash right before a save, right after it, or during the work that follows. For example, a snapshot is on disk but the
- * log isn't truncated, an entry is stored but not acknowledged, or an entry is committed but the client has no reply.
+ * Servers crash right before a save, right after it, or during the work that follows. For example, a snapshot is on
+ * disk but the log isn't truncated, an entry is stored but not acknowledged, or an entry is committed but the client
+ * has no reply.
  */
 export default scenario(
   "crashes around every save",

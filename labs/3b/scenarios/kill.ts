@@ -1,7 +1,9 @@
 import { ELECTION_GRACE_MS, KILL_GRACE_MS, reliable, scenario } from "raftlab/kit";
 import { MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
 
-/** `kill()` stops a key/value server, including its snapshot work (docs/students/interface.md#crash-restart-pause-kill). */
+/**
+ * `kill()` stops a key/value server, including its snapshot work (docs/students/interface.md#crash-restart-pause-kill).
+ */
 export default scenario(
   "killed servers are silent, with snapshots",
   {

@@ -7,7 +7,10 @@ import { afterInstall, atLeader, isRead, readAfterRestart, requestGoal } from ".
 /** Time for a client to try each of five servers. */
 const ASKED_WITHIN_MS = 600;
 
-/** The gap between two writes. It gives a leader that waits for replies enough time to resend each entry before compacting it. */
+/**
+ * The gap between two writes. It gives a leader that waits for replies enough time to resend each entry before
+ * compacting it.
+ */
 const APART_MS = 40;
 
 const readAfterInstall = requestGoal(
@@ -18,8 +21,8 @@ const readAfterInstall = requestGoal(
 );
 
 /**
- * A server is disconnected while the others handle puts and appends and take snapshots. It installs a snapshot in place of its
- * old state, and then becomes leader. Its state must match the others'.
+ * A server is disconnected while the others handle puts and appends and take snapshots. It installs a snapshot in place
+ * of its old state, and then becomes leader. Its state must match the others'.
  */
 export default scenario(
   "a server that got a snapshot becomes leader",
@@ -57,7 +60,10 @@ export default scenario(
   },
 );
 
-/** If followers serve reads, sends a read to a follower just as it installs a snapshot that covers all committed entries. */
+/**
+ * If followers serve reads, sends a read to a follower just as it installs a snapshot that covers all committed
+ * entries.
+ */
 async function readAtOnce(stage: ScenarioContext, reader: Clerk, writer: Clerk): Promise<void> {
   const { cluster, demands, clients } = stage;
   const leader = await demands.leader();
@@ -76,8 +82,8 @@ async function readAtOnce(stage: ScenarioContext, reader: Clerk, writer: Clerk):
 }
 
 /**
- * A paused server resumes, and gets two things at once: enough entries to take a snapshot itself, and a newer snapshot from its
- * leader. It restarts from the newer snapshot, and becomes leader.
+ * A paused server resumes, and gets two things at once: enough entries to take a snapshot itself, and a newer snapshot
+ * from its leader. It restarts from the newer snapshot, and becomes leader.
  */
 async function twoSnapshotsAtOnce(stage: ScenarioContext, clerk: Clerk): Promise<void> {
   const { cluster, demands } = stage;

@@ -21,8 +21,8 @@ const readAfterCrashInSave = requestGoal(
 );
 
 /**
- * Each server in turn restarts from its snapshot, becomes leader, and serves reads. The results must include all earlier writes,
- * both in the snapshot and after it.
+ * Each server in turn restarts from its snapshot, becomes leader, and serves reads. The results must include all
+ * earlier writes, both in the snapshot and after it.
  */
 export default scenario(
   "a server that restarted from a snapshot becomes leader",
@@ -77,8 +77,8 @@ async function crashWhileSaving({ cluster, demands, clients }: ScenarioContext, 
 }
 
 /**
- * The leader saves new snapshots while it is sending an older one to a lagging server. Keys that are written during that time
- * must survive.
+ * The leader saves new snapshots while it is sending an older one to a lagging server. Keys that are written during
+ * that time must survive.
  */
 async function saveWhileSending(stage: ScenarioContext, clerk: Clerk): Promise<void> {
   const { cluster, demands, clients } = stage;

@@ -27,9 +27,9 @@ const retryAfterRestart = requestGoal(
 );
 
 /**
- * Two appends and a read succeed, their replies are lost, and then a snapshot covers them. The clients retry at a leader that got
- * that snapshot from another server, and later at the same leader after it has restarted from disk. The leader must still know
- * that the appends are done, and must answer the read.
+ * Two appends and a read succeed, their replies are lost, and then a snapshot covers them. The clients retry at a
+ * leader that got that snapshot from another server, and later at the same leader after it has restarted from disk. The
+ * leader must still know that the appends are done, and must answer the read.
  */
 export default scenario(
   "a retry after a snapshot",
@@ -77,8 +77,8 @@ export default scenario(
     await getAt(stage, laggard, second, ["x", "y"]);
 
     async function answeredNow(clerk: Clerk): Promise<void> {
-      // Any server may answer a retry from its saved results. Only the lagging server's results are being tested, so at first
-      // only its replies reach the client.
+      // Any server may answer a retry from its saved results. Only the lagging server's results are being tested, so at
+      // first only its replies reach the client.
       cluster.mend(laggard, clerk.id);
       cluster.reconnect(clerk.id);
       await cluster.reach("the lagging server answers the retry", () => clerk.open === undefined, SETTLE_MS);

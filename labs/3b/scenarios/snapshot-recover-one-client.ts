@@ -2,7 +2,10 @@ import { blackouts, reliable, scenario } from "raftlab/kit";
 import { MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
 import { workload } from "../../shared/workload";
 
-/** All servers crash at once, twice. Every acknowledged write must be recovered from a snapshot and the log that follows it. */
+/**
+ * All servers crash at once, twice. Every acknowledged write must be recovered from a snapshot and the log that follows
+ * it.
+ */
 export default scenario(
   "restarts, snapshots, one client",
   {

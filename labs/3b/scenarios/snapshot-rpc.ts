@@ -5,8 +5,8 @@ import { MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
 const installed = goal("the lagging server installs a snapshot", (run) => run.all("applySnapshot").length > 0);
 
 /**
- * A server falls so far behind that the others have discarded the entries that it needs. It gets a snapshot, and is then needed
- * for a majority (Raft §7).
+ * A server falls so far behind that the others have discarded the entries that it needs. It gets a snapshot, and is
+ * then needed for a majority (Raft §7).
  */
 export default scenario(
   "a snapshot for a server that fell far behind",

@@ -6,8 +6,8 @@ import { MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
 const SNAPSHOT_MAX_BYTES = 1_000;
 
 /**
- * Runs two hundred operations on one small value. Every server must keep compacting its log, and the snapshot must hold the
- * value, not its history.
+ * Runs two hundred operations on one small value. Every server must keep compacting its log, and the snapshot must hold
+ * the value, not its history.
  */
 export default scenario(
   "the log stays short",

@@ -3,8 +3,8 @@ import { splitWorkloadUnderFaults } from "../../shared/partitions-and-blackouts"
 import { MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
 
 /**
- * Fifteen clients use random keys on seven servers that take snapshots. Partitions also separate the clients, all servers crash
- * at once, and messages are lost. The operations must be linearizable.
+ * Fifteen clients use random keys on seven servers that take snapshots. Partitions also separate the clients, all
+ * servers crash at once, and messages are lost. The operations must be linearizable.
  */
 export default scenario(
   "unreliable net, restarts, partitions, snapshots, random keys, many clients",

@@ -2,7 +2,9 @@ import { reliable, scenario } from "raftlab/kit";
 import { allGetResults } from "../../shared/counter/laws";
 import { allServersCount, increment, submitAt } from "../../shared/counter/stories";
 
-/** The leader gets fifty concurrent submits, and each must return its own result. Corresponds to MIT's TestConcurrent4A. */
+/**
+ * The leader gets fifty concurrent submits, and each must return its own result. Corresponds to MIT's TestConcurrent4A.
+ */
 export default scenario(
   "fifty submits at once",
   {

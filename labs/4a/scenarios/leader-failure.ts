@@ -2,7 +2,8 @@ import { reliable, scenario } from "raftlab/kit";
 import { allServersCount, increment } from "../../shared/counter/stories";
 
 /**
- * The leader is disconnected, the others continue, and the old leader later catches up. Corresponds to MIT's TestLeaderFailure4A.
+ * The leader is disconnected, the others continue, and the old leader later catches up. Corresponds to MIT's
+ * TestLeaderFailure4A.
  */
 export default scenario(
   "the leader is cut off",

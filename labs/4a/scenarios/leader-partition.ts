@@ -7,14 +7,14 @@ import { leaderIsDeposed } from "../../shared/goals/service-leaders";
 const SUBMITS = 20;
 
 /**
- * The time limit for the waiting submits in a program with its own message formats, where no law can check waiting times. MIT's
- * course allows 1 s here, and a program's own timeout may add to that.
+ * The time limit for the waiting submits in a program with its own message formats, where no law can check waiting
+ * times. MIT's course allows 1 s here, and a program's own timeout may add to that.
  */
 const RETURN_MS = 5_000;
 
 /**
- * A partitioned leader accepts twenty submits. The new leader commits an entry at only one of their indices, but all twenty
- * submits must return. Corresponds to MIT's TestLeaderPartition4A.
+ * A partitioned leader accepts twenty submits. The new leader commits an entry at only one of their indices, but all
+ * twenty submits must return. Corresponds to MIT's TestLeaderPartition4A.
  */
 export default scenario(
   "submits wait at a deposed leader",

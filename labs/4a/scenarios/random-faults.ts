@@ -1,7 +1,9 @@
 import { reliable, scenario, swarm } from "raftlab/kit";
 import { allServersCount, submitAt } from "../../shared/counter/stories";
 
-/** Injects random faults while clients increment the counter and send submits to any server that claims to be leader. */
+/**
+ * Injects random faults while clients increment the counter and send submits to any server that claims to be leader.
+ */
 export default scenario(
   "random faults while clients increment",
   {

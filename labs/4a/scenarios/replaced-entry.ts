@@ -2,10 +2,15 @@ import { ARRIVAL_MS, reliable, scenario, SETTLE_MS, type Clerk, type ScenarioCon
 import { allServersCount, increment, strand, submitAt } from "../../shared/counter/stories";
 import { leaderIsReelected, oldLeaderIsAsked } from "../../shared/goals/service-leaders";
 
-/** The tester can't see when a layer checks its leadership, so it takes several elections until one falls between two checks. */
+/**
+ * The tester can't see when a layer checks its leadership, so it takes several elections until one falls between two
+ * checks.
+ */
 const REELECTIONS = 10;
 
-/** The successor commits nothing and is partitioned away, so only the old leader's longer log can win the next election. */
+/**
+ * The successor commits nothing and is partitioned away, so only the old leader's longer log can win the next election.
+ */
 async function reelect(stage: ScenarioContext, stranded: Clerk, free: Clerk): Promise<void> {
   const { cluster, demands, clients } = stage;
   await increment(stage, free);
@@ -21,8 +26,8 @@ async function reelect(stage: ScenarioContext, stranded: Clerk, free: Clerk): Pr
 }
 
 /**
- * A deposed leader learns, at the same instant, of the new term and of the entries that replaced its own. Then leaders with
- * waiting submits are deposed and elected again.
+ * A deposed leader learns, at the same instant, of the new term and of the entries that replaced its own. Then leaders
+ * with waiting submits are deposed and elected again.
  */
 export default scenario(
   "another entry is committed at a submit's index",

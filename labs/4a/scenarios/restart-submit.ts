@@ -4,8 +4,8 @@ import { leaderCrashes } from "../../shared/goals/service-leaders";
 import { restartAll } from "../../shared/versioned/restart";
 
 /**
- * All servers crash with submits in flight. New submits wait while the old entries are replayed, and must not return the old
- * entries' results. Corresponds to MIT's TestRestartSubmit4A.
+ * All servers crash with submits in flight. New submits wait while the old entries are replayed, and must not return
+ * the old entries' results. Corresponds to MIT's TestRestartSubmit4A.
  */
 export default scenario(
   "new submits wait while old entries are replayed",

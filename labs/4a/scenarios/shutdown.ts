@@ -3,8 +3,8 @@ import { allServersCount, strand, submitAt } from "../../shared/counter/stories"
 import { leaderIsKilled } from "../../shared/goals/service-leaders";
 
 /**
- * Submits wait at a leader that can't commit them, and all servers are killed. The submits must return, and the servers must
- * stop. Corresponds to MIT's TestShutdown4A.
+ * Submits wait at a leader that can't commit them, and all servers are killed. The submits must return, and the servers
+ * must stop. Corresponds to MIT's TestShutdown4A.
  */
 export default scenario(
   "waiting submits return after kill",

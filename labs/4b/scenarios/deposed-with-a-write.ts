@@ -5,8 +5,8 @@ import { STEER_MS } from "../../shared/versioned/held-put";
 import { beginPut, put } from "../../shared/versioned/traffic";
 
 /**
- * The followers store a put, but the leader's term ends before it finds out. It may therefore return ErrWrongLeader for a write
- * that still takes effect.
+ * The followers store a put, but the leader's term ends before it finds out. It may therefore return ErrWrongLeader for
+ * a write that still takes effect.
  */
 export default scenario(
   "a leader is deposed with a write in its log",

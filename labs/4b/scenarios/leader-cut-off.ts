@@ -4,8 +4,8 @@ import { anotherServes } from "../../shared/replicated/stories";
 import { put, read } from "../../shared/versioned/traffic";
 
 /**
- * The leader is partitioned from the other servers, but not from the clerks. The clerks must move on to another server, and the
- * old leader must not return a stale version.
+ * The leader is partitioned from the other servers, but not from the clerks. The clerks must move on to another server,
+ * and the old leader must not return a stale version.
  */
 export default scenario(
   "the clerks still reach a deposed leader",

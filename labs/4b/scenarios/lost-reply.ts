@@ -3,7 +3,9 @@ import { retryMeetsNewLeader } from "../../shared/goals/versioned-puts";
 import { holdReply } from "../../shared/versioned/held-put";
 import { beginPut, read, readBack } from "../../shared/versioned/traffic";
 
-/** A put succeeds, but its reply is lost, so the retry is rejected. In the second round, a new leader gets the retry. */
+/**
+ * A put succeeds, but its reply is lost, so the retry is rejected. In the second round, a new leader gets the retry.
+ */
 export default scenario(
   "the reply to a put is lost",
   {

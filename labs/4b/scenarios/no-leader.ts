@@ -6,8 +6,8 @@ import { restartAll } from "../../shared/versioned/restart";
 import { beginPut, put } from "../../shared/versioned/traffic";
 
 /**
- * The maximum request rate. A clerk that sleeps 10 ms after trying all three servers stays below it. One that never sleeps sends
- * about twice as many requests.
+ * The maximum request rate. A clerk that sleeps 10 ms after trying all three servers stays below it. One that never
+ * sleeps sends about twice as many requests.
  */
 const REQUESTS_A_SECOND = 200;
 
@@ -15,8 +15,8 @@ const REQUESTS_A_SECOND = 200;
 const DOWN_MS = 30_000;
 
 /**
- * No leader can be elected, and every server rejects requests immediately. The clerk must neither give up nor flood them. Then
- * all servers are down for a long time, and the first one stays down.
+ * No leader can be elected, and every server rejects requests immediately. The clerk must neither give up nor flood
+ * them. Then all servers are down for a long time, and the first one stays down.
  */
 export default scenario(
   "a clerk waits for an election",

@@ -4,8 +4,8 @@ import { anotherServes } from "../../shared/replicated/stories";
 import { beginPut, put, read, write } from "../../shared/versioned/traffic";
 
 /**
- * The leader is partitioned into the minority, and the majority continues. The minority must not answer a put or a get. Both must
- * complete after the partition heals. Corresponds to MIT's TestOnePartition4B.
+ * The leader is partitioned into the minority, and the majority continues. The minority must not answer a put or a get.
+ * Both must complete after the partition heals. Corresponds to MIT's TestOnePartition4B.
  */
 export default scenario(
   "progress in the majority, none in the minority",

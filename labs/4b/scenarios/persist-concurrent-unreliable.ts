@@ -4,8 +4,8 @@ import { anotherServes, restarts } from "../../shared/replicated/stories";
 import { withTraffic } from "../../shared/versioned/traffic";
 
 /**
- * Clerks race for the same versions while messages are lost and all servers crash in the middle of operations. Corresponds
- * to MIT's TestPersistConcurrentUnreliable4B.
+ * Clerks race for the same versions while messages are lost and all servers crash in the middle of operations.
+ * Corresponds to MIT's TestPersistConcurrentUnreliable4B.
  */
 export default scenario(
   "restarts on an unreliable network",

@@ -4,8 +4,9 @@ import { anotherServes, partitionsAndRestarts } from "../../shared/replicated/st
 import { withTraffic } from "../../shared/versioned/traffic";
 
 /**
- * Clerks race for the same versions while messages are lost, partitions come and go, and all servers crash in the middle of
- * operations. The partitions also separate the clerks. Corresponds to MIT's TestPersistPartitionUnreliableLinearizable4B.
+ * Clerks race for the same versions while messages are lost, partitions come and go, and all servers crash in the
+ * middle of operations. The partitions also separate the clerks. Corresponds to MIT's
+ * TestPersistPartitionUnreliableLinearizable4B.
  */
 export default scenario(
   "seven servers, fifteen clerks and all faults",

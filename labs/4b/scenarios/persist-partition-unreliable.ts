@@ -4,8 +4,8 @@ import { anotherServes, partitionsAndRestarts } from "../../shared/replicated/st
 import { withTraffic } from "../../shared/versioned/traffic";
 
 /**
- * Clerks race for the same versions while messages are lost, partitions come and go, and all servers crash in the middle of
- * operations. Corresponds to MIT's TestPersistPartitionUnreliable4B.
+ * Clerks race for the same versions while messages are lost, partitions come and go, and all servers crash in the
+ * middle of operations. Corresponds to MIT's TestPersistPartitionUnreliable4B.
  */
 export default scenario(
   "restarts and partitions on an unreliable network",

@@ -4,8 +4,8 @@ import { anotherServes, partitionsAndRestarts } from "../../shared/replicated/st
 import { withTraffic } from "../../shared/versioned/traffic";
 
 /**
- * Clerks race for the same versions during intermittent partitions, while all servers crash in the middle of operations.
- * Corresponds to MIT's TestPersistPartition4B.
+ * Clerks race for the same versions during intermittent partitions, while all servers crash in the middle of
+ * operations. Corresponds to MIT's TestPersistPartition4B.
  */
 export default scenario(
   "restarts and partitions",

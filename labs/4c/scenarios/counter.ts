@@ -9,8 +9,8 @@ import { restartAll } from "../../shared/versioned/restart";
 const [INCREMENTS, SLACK] = [100, 2];
 
 /**
- * The counter of Lab 4A replaces the store. It never touches the persister, so the state machine layer alone must take and
- * restore the snapshots. Corresponds to MIT's TestSnapshot4C.
+ * The counter of Lab 4A replaces the store. It never touches the persister, so the state machine layer alone must take
+ * and restore the snapshots. Corresponds to MIT's TestSnapshot4C.
  */
 export default scenario(
   "the counter restarts from a snapshot",

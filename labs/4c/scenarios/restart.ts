@@ -6,8 +6,8 @@ import { restartAll } from "../../shared/versioned/restart";
 import { readBack, write } from "../../shared/versioned/traffic";
 
 /**
- * All servers restart from a snapshot and the entries after it, twice. Corresponds to MIT's TestSnapshot4C, but uses the store
- * instead of the counter.
+ * All servers restart from a snapshot and the entries after it, twice. Corresponds to MIT's TestSnapshot4C, but uses
+ * the store instead of the counter.
  */
 export default scenario(
   "a restart from a snapshot",

@@ -40,8 +40,8 @@ async function entryFollowsSnapshot(stage: ScenarioContext, clerk: Clerk): Promi
 }
 
 /**
- * A put waits at a deposed leader. That server installs a snapshot instead of applying the entry at the put's index. Then a
- * follower gets a snapshot and the next entry in quick succession, and becomes leader.
+ * A put waits at a deposed leader. That server installs a snapshot instead of applying the entry at the put's index.
+ * Then a follower gets a snapshot and the next entry in quick succession, and becomes leader.
  */
 export default scenario(
   "a snapshot covers a waiting submit",

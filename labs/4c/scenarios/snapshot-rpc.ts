@@ -5,8 +5,8 @@ import { MAX_RAFT_STATE } from "../../shared/small-state";
 import { put, readBack, write } from "../../shared/versioned/traffic";
 
 /**
- * A server falls so far behind that the others have discarded the entries that it needs. It is then needed for a majority, and
- * becomes leader. Corresponds to MIT's TestSnapshotRPC4C.
+ * A server falls so far behind that the others have discarded the entries that it needs. It is then needed for a
+ * majority, and becomes leader. Corresponds to MIT's TestSnapshotRPC4C.
  */
 export default scenario(
   "a server catches up from a snapshot and becomes leader",

@@ -5,8 +5,8 @@ import { MAX_RAFT_STATE } from "../../shared/small-state";
 import { withTraffic } from "../../shared/versioned/traffic";
 
 /**
- * Clerks race for the same versions while messages are lost, partitions come and go, and all servers crash in the middle of
- * operations. The partitions also separate the clerks. Corresponds to MIT's
+ * Clerks race for the same versions while messages are lost, partitions come and go, and all servers crash in the
+ * middle of operations. The partitions also separate the clerks. Corresponds to MIT's
  * TestSnapshotUnreliableRecoverConcurrentPartitionLinearizable4C.
  */
 export default scenario(

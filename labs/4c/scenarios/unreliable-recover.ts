@@ -5,8 +5,8 @@ import { MAX_RAFT_STATE } from "../../shared/small-state";
 import { withTraffic } from "../../shared/versioned/traffic";
 
 /**
- * Clerks race for the same versions while messages are lost and all servers crash in the middle of operations. Corresponds
- * to MIT's TestSnapshotUnreliableRecover4C.
+ * Clerks race for the same versions while messages are lost and all servers crash in the middle of operations.
+ * Corresponds to MIT's TestSnapshotUnreliableRecover4C.
  */
 export default scenario(
   "snapshots and restarts on an unreliable network",

@@ -1,5 +1,6 @@
 /**
- * Tests that unusual keys and values survive a shard move and a snapshot. One shard holds several keys with different versions.
+ * Tests that unusual keys and values survive a shard move and a snapshot. One shard holds several keys with different
+ * versions.
  */
 import { reliable, scenario } from "raftlab/kit";
 import { restoredServerServes } from "../../shared/goals/service-leaders";

@@ -13,7 +13,8 @@ const SETTINGS = { points: 4, ...withGroups(2), network: reliable };
 const GOALS = ["service", shardComesBack] as const;
 
 /**
- * G1 rejects a clerk's request. Before the clerk reads the new configuration, the shard is back at G1 with a newer value.
+ * G1 rejects a clerk's request. Before the clerk reads the new configuration, the shard is back at G1 with a newer
+ * value.
  */
 export default scenario(
   TITLE,
@@ -29,7 +30,10 @@ export default scenario(
   },
 );
 
-/** Afterward, the store is unreachable for a long time: for a change, for a query, and for clerks that have missed the change. */
+/**
+ * Afterward, the store is unreachable for a long time: for a change, for a query, and for clerks that have missed the
+ * change.
+ */
 export const withAbsentStore = scenario(
   TITLE,
   {

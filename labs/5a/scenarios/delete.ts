@@ -27,8 +27,8 @@ export default scenario(
     await store.change(store.moving(Object.fromEntries(moved.map((shard) => [shard, "G2"]))));
     await untilSnapshots(store, keyIn(0));
     await cluster.sleep(SETTLE_MS);
-    // The laws can't recognize deletes in a program with its own message formats, so the failure message can't claim there were
-    // any.
+    // The laws can't recognize deletes in a program with its own message formats, so the failure message can't claim
+    // there were any.
     const why = cluster.hasOwnMessages
       ? "G1 has one small key left, because configuration 2 gives shards 1 to 6 to G2"
       : "G1 has one small key left, and it has deleted shards 1 to 6 for configuration 2";

@@ -8,8 +8,8 @@ import { VERBS } from "../../shared/sharded/moves";
 import { IN_FLIGHT_MS, STEER_MS } from "../../shared/sharded/stories";
 
 /**
- * The followers store a write, but the leader's term ends before it finds out. It may therefore return ErrWrongLeader for a
- * write that still takes effect. Then a leader is deposed with each step of a move in its log.
+ * The followers store a write, but the leader's term ends before it finds out. It may therefore return ErrWrongLeader
+ * for a write that still takes effect. Then a leader is deposed with each step of a move in its log.
  */
 export default scenario(
   "a leader is deposed with a write in its log",

@@ -2,8 +2,8 @@ import { reliable, scenario } from "raftlab/kit";
 import { Deployment, withGroups } from "../../shared/sharded/deployment";
 
 /**
- * One controller publishes the first configuration while no group is running, and another controller reads it. Corresponds to
- * MIT's TestInitQuery5A.
+ * One controller publishes the first configuration while no group is running, and another controller reads it.
+ * Corresponds to MIT's TestInitQuery5A.
  */
 export default scenario(
   "the first configuration",
@@ -23,7 +23,8 @@ export default scenario(
     await store.switchOn("G1");
     await store.write("k");
     await store.readAll();
-    // A get needs no log entry, so the followers may not learn of the put's commit until the next heartbeat. Wait for it.
+    // A get needs no log entry, so the followers may not learn of the put's commit until the next heartbeat. Wait for
+    // it.
     await stage.cluster.sleep(1_000);
   },
 );

@@ -8,8 +8,8 @@ import { laggardMissesChange } from "../../shared/sharded/snapshots";
 import { STEER_MS, toAllServers, untilSnapshots } from "../../shared/sharded/stories";
 
 /**
- * While a shard's install request is held, both its old and its new owner must reject gets and puts. The old owner must keep
- * doing so after it restarts from a snapshot. Then a server learns of the next change only from a snapshot.
+ * While a shard's install request is held, both its old and its new owner must reject gets and puts. The old owner must
+ * keep doing so after it restarts from a snapshot. Then a server learns of the next change only from a snapshot.
  */
 export default scenario(
   "a shard in transit between two groups",

@@ -4,8 +4,8 @@ import { Deployment, withGroups } from "../../shared/sharded/deployment";
 import { outage, SOME_SHARDS } from "../../shared/sharded/stories";
 
 /**
- * G1 leaves and is shut down while a clerk still believes that G1 owns a shard. G1 then restarts from its old disk and joins
- * again. Corresponds to MIT's TestJoinLeaveBasic5A.
+ * G1 leaves and is shut down while a clerk still believes that G1 owns a shard. G1 then restarts from its old disk and
+ * joins again. Corresponds to MIT's TestJoinLeaveBasic5A.
  */
 export default scenario(
   "a group leaves and comes back",

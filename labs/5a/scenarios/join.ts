@@ -3,8 +3,8 @@ import { Deployment, withGroups } from "../../shared/sharded/deployment";
 import { outage } from "../../shared/sharded/stories";
 
 /**
- * A second group takes over half of the shards. Each group must then serve its half while the other is down. Corresponds to MIT's
- * TestJoinBasic5A.
+ * A second group takes over half of the shards. Each group must then serve its half while the other is down.
+ * Corresponds to MIT's TestJoinBasic5A.
  */
 export default scenario(
   "a group joins",

@@ -5,8 +5,8 @@ import { retriesAfterSnapshots } from "../../shared/sharded/snapshots";
 import { lateSteps, restartFromSnapshots } from "../../shared/sharded/stories";
 
 /**
- * Old move requests reach groups that have restarted from a snapshot, so the snapshot must hold the configuration numbers. Then
- * the retry of each step reaches such a group.
+ * Old move requests reach groups that have restarted from a snapshot, so the snapshot must hold the configuration
+ * numbers. Then the retry of each step reaches such a group.
  */
 export default scenario(
   "late move requests after a restart from snapshots",

@@ -7,9 +7,9 @@ import { Deployment, withGroups } from "../../shared/sharded/deployment";
 import { VERBS } from "../../shared/sharded/moves";
 
 /**
- * A leader is partitioned from its group, but not from the clients. A shard moves from that group to another, where it gets a
- * write. Then clerks that still use the old leader read and write. Later moves lose a leader at each step, and then do
- * without each server in turn.
+ * A leader is partitioned from its group, but not from the clients. A shard moves from that group to another, where it
+ * gets a write. Then clerks that still use the old leader read and write. Later moves lose a leader at each step, and
+ * then do without each server in turn.
  */
 export default scenario(
   "a leader that only the clerks can reach",

@@ -33,8 +33,8 @@ async function ownerLeaves(store: Deployment, key: string, writer: Clerk): Promi
 }
 
 /**
- * A write succeeds, its reply is lost, and its shard moves before the clerk's retry gets through. In the last round, the old
- * owner leaves for good. The controller's first writes lose their replies too.
+ * A write succeeds, its reply is lost, and its shard moves before the clerk's retry gets through. In the last round,
+ * the old owner leaves for good. The controller's first writes lose their replies too.
  */
 export default scenario(
   "a reply is lost, and then the shard moves",
@@ -55,8 +55,8 @@ export default scenario(
     await losingWrites(store, [store.controller]);
     const clerk = await stage.clients.clerk();
     for (const hearsWrongGroup of [true, true, false]) {
-      // Let the clerk find both leaders first. Otherwise a follower's rejection, rather than the lost reply, could cause
-      // ErrMaybe.
+      // Let the clerk find both leaders first. Otherwise a follower's rejection, rather than the lost reply, could
+      // cause ErrMaybe.
       for (const each of [atFirst, atSecond]) await store.read(keyIn(each), clerk);
       const version = versionIn(await store.read(key, clerk));
       const isDone = (reply: Message): boolean => bodyOf(reply).status === "OK";

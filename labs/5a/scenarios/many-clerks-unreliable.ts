@@ -3,7 +3,9 @@ import { clerkMeetsMove } from "../../shared/goals/shard-moves";
 import { withGroups } from "../../shared/sharded/deployment";
 import { clerksDuringMoves } from "../../shared/sharded/stories";
 
-/** Five clerks race on three keys whose shards keep moving. Corresponds to MIT's TestManyConcurrentClerkUnreliable5A. */
+/**
+ * Five clerks race on three keys whose shards keep moving. Corresponds to MIT's TestManyConcurrentClerkUnreliable5A.
+ */
 export default scenario(
   "many clerks during moves, unreliable",
   {

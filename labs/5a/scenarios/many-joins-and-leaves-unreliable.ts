@@ -4,7 +4,8 @@ import { withGroups } from "../../shared/sharded/deployment";
 import { joinsAndLeaves, SOME_SHARDS } from "../../shared/sharded/stories";
 
 /**
- * Groups join and leave while the network loses requests and replies. Corresponds to MIT's TestManyJoinLeaveUnreliable5A.
+ * Groups join and leave while the network loses requests and replies. Corresponds to MIT's
+ * TestManyJoinLeaveUnreliable5A.
  */
 export default scenario(
   "joins and leaves, unreliable",

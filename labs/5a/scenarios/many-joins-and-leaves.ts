@@ -2,7 +2,10 @@ import { reliable, scenario } from "raftlab/kit";
 import { withGroups } from "../../shared/sharded/deployment";
 import { joinsAndLeaves } from "../../shared/sharded/stories";
 
-/** Eight groups join one by one, one has an outage, and then they all leave. Corresponds to MIT's TestManyJoinLeaveReliable5A. */
+/**
+ * Eight groups join one by one, one has an outage, and then they all leave. Corresponds to MIT's
+ * TestManyJoinLeaveReliable5A.
+ */
 export default scenario(
   "eight groups join and leave",
   {

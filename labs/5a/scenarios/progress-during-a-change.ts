@@ -4,8 +4,8 @@ import { Deployment, withGroups } from "../../shared/sharded/deployment";
 import { hangingChange } from "../../shared/sharded/stories";
 
 /**
- * A configuration change is stuck halfway, because one of the new owners is down. The other groups in the change must keep
- * serving the shards that don't move, even to a new clerk. Corresponds to MIT's TestProgressJoin5A.
+ * A configuration change is stuck halfway, because one of the new owners is down. The other groups in the change must
+ * keep serving the shards that don't move, even to a new clerk. Corresponds to MIT's TestProgressJoin5A.
  */
 export default scenario(
   "shards that don't move are served during a change",

@@ -3,8 +3,8 @@ import { ALL_SHARDS, keyIn, shardsOf } from "../../shared/sharded/config";
 import { Deployment, withGroups } from "../../shared/sharded/deployment";
 
 /**
- * Two of four groups are down. Clerks must still be able to read and write the keys of the other two. Corresponds to MIT's
- * TestProgressShutdown5A.
+ * Two of four groups are down. Clerks must still be able to read and write the keys of the other two. Corresponds to
+ * MIT's TestProgressShutdown5A.
  */
 export default scenario(
   "groups that are down don't block the others",

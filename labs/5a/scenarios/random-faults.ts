@@ -5,7 +5,8 @@ import { Deployment, withGroups } from "../../shared/sharded/deployment";
 import { withTraffic } from "../../shared/sharded/traffic";
 
 /**
- * Clerks read and write, and shards move, while groups are partitioned and servers crash mid-event and restart from snapshots.
+ * Clerks read and write, and shards move, while groups are partitioned and servers crash mid-event and restart from
+ * snapshots.
  */
 export default scenario(
   "random faults",

@@ -6,8 +6,9 @@ import { Deployment, withGroups } from "../../shared/sharded/deployment";
 import { METHODS, VERBS } from "../../shared/sharded/moves";
 
 /**
- * A whole group crashes right after a majority has saved a freeze, an install or a delete. The move must finish even though no
- * clerk sends a request. Then a group is down for a long time at each step. A get and a put wait out the first absence.
+ * A whole group crashes right after a majority has saved a freeze, an install or a delete. The move must finish even
+ * though no clerk sends a request. Then a group is down for a long time at each step. A get and a put wait out the
+ * first absence.
  */
 export default scenario(
   "a group restarts during a move",

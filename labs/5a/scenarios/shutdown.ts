@@ -4,8 +4,8 @@ import { Deployment, withGroups } from "../../shared/sharded/deployment";
 import { outage } from "../../shared/sharded/stories";
 
 /**
- * All servers restart, and must use their logs to recover which shards they own. A clerk that has only the first configuration
- * must still find every key. Corresponds to MIT's TestShutdown5A.
+ * All servers restart, and must use their logs to recover which shards they own. A clerk that has only the first
+ * configuration must still find every key. Corresponds to MIT's TestShutdown5A.
  */
 export default scenario(
   "all groups restart",
@@ -27,8 +27,8 @@ export default scenario(
     await outage(store, "G3");
     await store.restart(...store.names);
     await store.readAll(unaware);
-    // This kit's handout forbids snapshots when the state size is unlimited. Programs with their own message formats come from
-    // other courses, which have no such rule.
+    // This kit's handout forbids snapshots when the state size is unlimited. Programs with their own message formats
+    // come from other courses, which have no such rule.
     if (!stage.cluster.hasOwnMessages) stage.demands.noSnapshot();
   },
 );

@@ -1,6 +1,6 @@
 /**
- * A freeze and a put reach the leader before either is committed, first in one order and then in the other. The write must either
- * move with the shard or be rejected.
+ * A freeze and a put reach the leader before either is committed, first in one order and then in the other. The write
+ * must either move with the shard or be rejected.
  */
 import { reliable, scenario } from "raftlab/kit";
 import { freezeFollowsPut, putFollowsFreeze } from "../../shared/goals/shard-moves";

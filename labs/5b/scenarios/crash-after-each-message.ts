@@ -5,8 +5,8 @@ import { Deployment, withGroups } from "../../shared/sharded/deployment";
 import { crashAfterMessage, MESSAGES_MAX } from "../../shared/sharded/stories";
 
 /**
- * The first controller crashes after its first message, the next one after its second message, and so on through a whole change.
- * In each change, one group joins and another leaves.
+ * The first controller crashes after its first message, the next one after its second message, and so on through a
+ * whole change. In each change, one group joins and another leaves.
  */
 export default scenario(
   "the controller crashes after each message",

@@ -7,8 +7,8 @@ import { Deployment, withGroups } from "../../shared/sharded/deployment";
 import { crashAfterMessage, MESSAGES_MAX } from "../../shared/sharded/stories";
 
 /**
- * Each controller that tries to finish the change crashes a little later than the previous one. Then the groups restart from
- * snapshots. Finally, a new controller has to wait a long time for a group at each step.
+ * Each controller that tries to finish the change crashes a little later than the previous one. Then the groups restart
+ * from snapshots. Finally, a new controller has to wait a long time for a group at each step.
  */
 export default scenario(
   "the new controller crashes, too",

@@ -9,9 +9,9 @@ import { hangingChange, SOME_SHARDS } from "../../shared/sharded/stories";
 const DOWN_MS = 8_000;
 
 /**
- * A join needs the shards' old owner, and a leave needs their new owner. Each time, that group is down. The controller must keep
- * retrying, and return only when the change is done. Then a group goes down at each step of a move. Corresponds to MIT's
- * TestJoinLeave5B.
+ * A join needs the shards' old owner, and a leave needs their new owner. Each time, that group is down. The controller
+ * must keep retrying, and return only when the change is done. Then a group goes down at each step of a move.
+ * Corresponds to MIT's TestJoinLeave5B.
  */
 export default scenario(
   "a change waits for a group that is down",

@@ -12,8 +12,8 @@ const SETTINGS = { points: 16, ...withGroups(2), network: reliable };
 const GOALS = ["service", replyIsLost("changeConfigTo"), replyIsLost("initController")] as const;
 
 /**
- * Each of the controller's writes to the store succeeds, but its reply is lost, so every put returns ErrMaybe. The same happens
- * to a controller that recovers a change.
+ * Each of the controller's writes to the store succeeds, but its reply is lost, so every put returns ErrMaybe. The same
+ * happens to a controller that recovers a change.
  */
 export default scenario(
   TITLE,

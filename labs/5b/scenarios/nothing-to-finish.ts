@@ -3,8 +3,8 @@ import { ALL_SHARDS, keyIn } from "../../shared/sharded/config";
 import { Deployment, withGroups } from "../../shared/sharded/deployment";
 
 /**
- * New controllers start when no change is in progress. They must leave everything as it is, and then make their own changes. The
- * last one starts right after a group has left and been shut down.
+ * New controllers start when no change is in progress. They must leave everything as it is, and then make their own
+ * changes. The last one starts right after a group has left and been shut down.
  */
 export default scenario(
   "a new controller with nothing to finish",

@@ -4,8 +4,8 @@ import { withGroups } from "../../shared/sharded/deployment";
 import { interruptedChanges } from "../../shared/sharded/stories";
 
 /**
- * A change gets stuck, and its controller is disconnected permanently. A new controller must finish it. Corresponds to MIT's
- * TestRecoverCtrler5B.
+ * A change gets stuck, and its controller is disconnected permanently. A new controller must finish it. Corresponds to
+ * MIT's TestRecoverCtrler5B.
  */
 export default scenario(
   "a new controller finishes a change",

@@ -4,8 +4,8 @@ import { withGroups } from "../../shared/sharded/deployment";
 import { interruptedChanges } from "../../shared/sharded/stories";
 
 /**
- * A controller is disconnected during a change, and returns after its successor has finished that change and made another.
- * Corresponds to MIT's TestPartitionRecoveryUnreliableClerks5C.
+ * A controller is disconnected during a change, and returns after its successor has finished that change and made
+ * another. Corresponds to MIT's TestPartitionRecoveryUnreliableClerks5C.
  */
 export default scenario(
   "controllers come back while clerks work, unreliable",

@@ -4,7 +4,10 @@ import { ALL_SHARDS } from "../../shared/sharded/config";
 import { Deployment, withGroups } from "../../shared/sharded/deployment";
 import { pausedAtEachMessage } from "../../shared/sharded/stories";
 
-/** Holds a controller's messages until a rival has finished the same change and moved the shard once more, and then twice more. */
+/**
+ * Holds a controller's messages until a rival has finished the same change and moved the shard once more, and then
+ * twice more.
+ */
 export default scenario(
   "a controller stalls at each message while more changes happen",
   {

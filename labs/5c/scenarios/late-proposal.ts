@@ -3,8 +3,8 @@ import { ALL_SHARDS, keyIn } from "../../shared/sharded/config";
 import { Deployment, withGroups } from "../../shared/sharded/deployment";
 
 /**
- * A controller proposes a configuration whose number a rival has already published. In the first round, the rival's configuration
- * is still the current one. In the second round, a newer one has replaced it.
+ * A controller proposes a configuration whose number a rival has already published. In the first round, the rival's
+ * configuration is still the current one. In the second round, a newer one has replaced it.
  */
 export default scenario(
   "a proposal that comes too late",

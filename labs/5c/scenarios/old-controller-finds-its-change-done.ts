@@ -3,7 +3,10 @@ import { controllerComesBack } from "../../shared/goals/controllers";
 import { Deployment, withGroups } from "../../shared/sharded/deployment";
 import { overtakenJoin, SOME_SHARDS } from "../../shared/sharded/stories";
 
-/** A new controller finishes a join, and a clerk writes. Then the old controller is reconnected, and its call must return. */
+/**
+ * A new controller finishes a join, and a clerk writes. Then the old controller is reconnected, and its call must
+ * return.
+ */
 export default scenario(
   "the old controller finds its change already done",
   {

@@ -6,9 +6,9 @@ import { METHODS } from "../../shared/sharded/moves";
 import { overtakenJoin, SOME_SHARDS, untilArrived } from "../../shared/sharded/stories";
 
 /**
- * A new controller finishes a join, and then removes the new group, which is shut down. Then the old controller is reconnected,
- * and its call must return. The same happens to controllers that are about to freeze and to delete a shard of a group that
- * leaves. Corresponds to MIT's TestPartitionControllerJoin5C.
+ * A new controller finishes a join, and then removes the new group, which is shut down. Then the old controller is
+ * reconnected, and its call must return. The same happens to controllers that are about to freeze and to delete a shard
+ * of a group that leaves. Corresponds to MIT's TestPartitionControllerJoin5C.
  */
 export default scenario(
   "the old controller comes back",

@@ -6,8 +6,8 @@ import { Deployment, withGroups } from "../../shared/sharded/deployment";
 import { pausedAtEachMessage } from "../../shared/sharded/stories";
 
 /**
- * Holds a controller's messages until a rival has finished the same change and a clerk has written. Then it delays controllers
- * that recover a change, while the rival also makes the next one.
+ * Holds a controller's messages until a rival has finished the same change and a clerk has written. Then it delays
+ * controllers that recover a change, while the rival also makes the next one.
  */
 export default scenario(
   "a controller stalls at each message while a rival finishes its change",

@@ -4,7 +4,8 @@ import { withGroups } from "../../shared/sharded/deployment";
 import { rivals } from "../../shared/sharded/stories";
 
 /**
- * Four controllers propose different changes at once, while clerks write. Corresponds to MIT's TestConcurrentReliable5C.
+ * Four controllers propose different changes at once, while clerks write. Corresponds to MIT's
+ * TestConcurrentReliable5C.
  */
 export default scenario(
   "rival controllers",

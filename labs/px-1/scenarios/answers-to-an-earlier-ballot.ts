@@ -23,10 +23,10 @@ const oldReply = goal("a leader gets a reply from its earlier ballot, about a sl
 );
 
 /**
- * A leader and one acceptor, out of five servers, accept a command. The acceptor's reply is still in flight when the leader is
- * replaced. That leader wins again with a higher ballot, and proposes the command to one other server. Then the old reply
- * arrives. It counts only for the old ballot, because a command from an intervening ballot may still win the slot (Paxos Made
- * Simple §2.2).
+ * A leader and one acceptor, out of five servers, accept a command. The acceptor's reply is still in flight when the
+ * leader is replaced. That leader wins again with a higher ballot, and proposes the command to one other server. Then
+ * the old reply arrives. It counts only for the old ballot, because a command from an intervening ballot may still win
+ * the slot (Paxos Made Simple §2.2).
  */
 export default scenario(
   "replies to proposals from an earlier ballot",
@@ -49,7 +49,8 @@ export default scenario(
     await propose(stage, leader, [mate]);
     answers.close();
 
-    // A second leader is elected and disconnected. It gets a different command for the same slot, which no other server sees.
+    // A second leader is elected and disconnected. It gets a different command for the same slot, which no other server
+    // sees.
     cluster.disconnect(leader, mate);
     const rival = await demands.leader();
     cluster.disconnect(rival);

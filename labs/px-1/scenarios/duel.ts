@@ -14,8 +14,8 @@ const rivals = goal("two candidates' requests cross", (run) => {
 });
 
 /**
- * Several servers run for leader at once, and their requests are interleaved so that they preempt each other. Once the network is
- * stable, one of them must win and stay leader (Paxos Made Simple §2.4).
+ * Several servers run for leader at once, and their requests are interleaved so that they preempt each other. Once the
+ * network is stable, one of them must win and stay leader (Paxos Made Simple §2.4).
  */
 export default scenario(
   "dueling proposers",

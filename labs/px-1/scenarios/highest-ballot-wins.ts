@@ -17,7 +17,10 @@ const DECIDED_WITHIN_MS = 2_000;
 /** A link that is slow enough to make its promise the last to arrive. */
 const SLOW = { ...reliable, minUs: 6_000, maxUs: 7_000 };
 
-/** How the next leader learns of the newer command: it has accepted it itself, or the first or the last promise reports it. */
+/**
+ * How the next leader learns of the newer command: it has accepted it itself, or the first or the last promise reports
+ * it.
+ */
 const SOURCES = ["its own state", "the first promise", "the last promise"] as const;
 type Source = (typeof SOURCES)[number];
 
@@ -36,9 +39,9 @@ const GOALS = SOURCES.map((source) =>
 );
 
 /**
- * For the same slot, two servers have a command from an old leader, and one has a decided command from a later leader. The next
- * leader learns of both, and must choose the command with the highest ballot. It must not prefer the command that it accepted
- * itself, the more frequent one, or the last to arrive (Paxos Made Simple §2.2, P2c).
+ * For the same slot, two servers have a command from an old leader, and one has a decided command from a later leader.
+ * The next leader learns of both, and must choose the command with the highest ballot. It must not prefer the command
+ * that it accepted itself, the more frequent one, or the last to arrive (Paxos Made Simple §2.2, P2c).
  */
 export default scenario(
   "the command with the highest ballot wins",
@@ -72,8 +75,8 @@ async function chooseBetweenCommands(stage: ScenarioContext, source: Source): Pr
   await demands.tryAt(leader, cluster.command("set c"));
   await committed(cluster, leader, await demands.tryAt(leader, cluster.command("set c")), DECIDED_WITHIN_MS);
 
-  // Cut off the leader that knows the decision, and one of its two acceptors. The other acceptor then forms a majority with the
-  // two servers that have the old command.
+  // Cut off the leader that knows the decision, and one of its two acceptors. The other acceptor then forms a majority
+  // with the two servers that have the old command.
   const [witness, gone] = cluster.dice.shuffle(others.filter((id) => id !== leader));
   const next = source === "its own state" ? witness : mate;
   const last = source === "the last promise" ? witness : old;

@@ -34,9 +34,9 @@ const hole = goal(
 );
 
 /**
- * Other servers accept a leader's later command, but none accepts its earlier one. Then the leader is disconnected. The next
- * leader finds an empty slot below a used one, and must fill it, or nothing more can be applied (Paxos Made Simple §3). A program
- * that sends all pending commands together has no such hole.
+ * Other servers accept a leader's later command, but none accepts its earlier one. Then the leader is disconnected. The
+ * next leader finds an empty slot below a used one, and must fill it, or nothing more can be applied (Paxos Made Simple
+ * §3). A program that sends all pending commands together has no such hole.
  */
 export default scenario(
   "a hole in the log after a leader change",

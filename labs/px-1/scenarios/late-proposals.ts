@@ -16,8 +16,8 @@ function lateProposal({ isKnown }: { isKnown: boolean }): Goal {
 }
 
 /**
- * A leader's proposals are in flight when another leader takes over and decides the same slots. When they arrive, every acceptor
- * has promised a higher ballot, and must reject them (Paxos Made Simple §2.2, P1a).
+ * A leader's proposals are in flight when another leader takes over and decides the same slots. When they arrive, every
+ * acceptor has promised a higher ballot, and must reject them (Paxos Made Simple §2.2, P1a).
  */
 export default scenario(
   "late proposals from a former leader",

@@ -19,9 +19,9 @@ const overtaken = goal(
 );
 
 /**
- * An acceptor gets a new leader's proposal before it has seen that ballot's prepare request. Accepting a proposal implies a
- * promise. So when the former leader's proposal for the same slot finally arrives, it must not replace the accepted one (Paxos
- * Made Simple §2.2, P1a).
+ * An acceptor gets a new leader's proposal before it has seen that ballot's prepare request. Accepting a proposal
+ * implies a promise. So when the former leader's proposal for the same slot finally arrives, it must not replace the
+ * accepted one (Paxos Made Simple §2.2, P1a).
  */
 export default scenario(
   "a proposal overtakes its prepare request",
@@ -45,7 +45,8 @@ async function overtake(stage: ScenarioContext): Promise<void> {
   const { cluster, demands } = stage;
   const former = await demands.leader();
   const [acceptor, ...others] = cluster.dice.shuffle(cluster.except(former));
-  // The acceptor is paused while the others elect a leader. Otherwise it would time out, and promise a ballot of its own.
+  // The acceptor is paused while the others elect a leader. Otherwise it would time out, and promise a ballot of its
+  // own.
   cluster.pause(acceptor);
   cluster.partition([former], [acceptor], others);
   const late = cluster.hold({ from: former, to: acceptor, part: "request" });

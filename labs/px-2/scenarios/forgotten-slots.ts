@@ -17,9 +17,9 @@ function asksForForgotten(role: "leader" | "follower"): Goal {
 }
 
 /**
- * A server is disconnected while the others decide many slots and compact them. When it returns, it runs for leader before it has
- * caught up. It must catch up first, and must not propose anything for slots that are already decided (Paxos Made Moderately
- * Complex §4.2).
+ * A server is disconnected while the others decide many slots and compact them. When it returns, it runs for leader
+ * before it has caught up. It must catch up first, and must not propose anything for slots that are already decided
+ * (Paxos Made Moderately Complex §4.2).
  */
 export default scenario(
   "a candidate lacks slots that others have discarded",

@@ -30,9 +30,9 @@ const leadsAfterCrash = goal("a leader crashes while it proposes a command, and 
 );
 
 /**
- * An acceptor promises a new leader's ballot, crashes, and restarts. Then it gets a delayed proposal from the former leader. It
- * must keep its promise, because the new leader is about to decide the same slot (Paxos Made Simple §2.5). Then a leader
- * crashes while it proposes a command, and leads again.
+ * An acceptor promises a new leader's ballot, crashes, and restarts. Then it gets a delayed proposal from the former
+ * leader. It must keep its promise, because the new leader is about to decide the same slot (Paxos Made Simple §2.5).
+ * Then a leader crashes while it proposes a command, and leads again.
  */
 export default scenario(
   "a promise survives a crash",
@@ -54,7 +54,8 @@ export default scenario(
     late.close();
     cluster.disconnect(former);
 
-    // At the instant the new leader is elected, its acceptor has promised that ballot but hasn't accepted any proposal with it.
+    // At the instant the new leader is elected, its acceptor has promised that ballot but hasn't accepted any proposal
+    // with it.
     const leader = await demands.leader();
     const [acceptor] = cluster.except(former, leader);
     cluster.disconnect(leader);
@@ -75,8 +76,8 @@ export default scenario(
 );
 
 /**
- * A leader crashes just before it saves a command. Anything that it has sent by then reaches one acceptor, the witness. The
- * leader restarts, and decides another command with the third server. The witness learns of that decision last.
+ * A leader crashes just before it saves a command. Anything that it has sent by then reaches one acceptor, the witness.
+ * The leader restarts, and decides another command with the third server. The witness learns of that decision last.
  */
 async function leaderRestarts({ cluster, demands }: ScenarioContext): Promise<void> {
   const leader = await demands.leader();

@@ -1,4 +1,6 @@
-/** The laws of the state machine layer. They read only the provided counter's replies, never the layer's log entries. */
+/**
+ * The laws of the state machine layer. They read only the provided counter's replies, never the layer's log entries.
+ */
 import type { LawFinding } from "raftlab/kit";
 import { fieldsOf, lawOnHistory, show, type Answer, type Call, type History, type Line } from "../versioned/history";
 import { isCount } from "../versioned/laws";

@@ -1,7 +1,9 @@
 /** Steps for the tests of the state machine layer. */
 import { reliable, SETTLE_MS, type Clerk, type NodeId, type ScenarioContext } from "raftlab/kit";
 
-/** How many increments `allServersCount` tries, since a new leader applies old entries only after committing a new one. */
+/**
+ * How many increments `allServersCount` tries, since a new leader applies old entries only after committing a new one.
+ */
 const ATTEMPTS = 3;
 
 /** Runs `times` increments in a row. Returns the last count, or 0 if shrinking removed that increment from the run. */
@@ -17,7 +19,9 @@ export function submitAt({ cluster }: ScenarioContext, clerk: Clerk, server: Nod
   void clerk.ask("submitAt", server, ids);
 }
 
-/** The final step of a test: every server whose Raft has delivered the last increment must have executed all requests. */
+/**
+ * The final step of a test: every server whose Raft has delivered the last increment must have executed all requests.
+ */
 export async function allServersCount(stage: ScenarioContext, clerk: Clerk): Promise<void> {
   const { cluster, demands, clients } = stage;
   if (cluster.isLossy) cluster.become(reliable);
@@ -35,8 +39,8 @@ export async function allServersCount(stage: ScenarioContext, clerk: Clerk): Pro
 }
 
 /**
- * Partitions the network: the leader and the clerk `stranded` on one side, the other servers and `free` on the other. Returns the
- * leader.
+ * Partitions the network: the leader and the clerk `stranded` on one side, the other servers and `free` on the other.
+ * Returns the leader.
  */
 export async function strand({ cluster, demands }: ScenarioContext, stranded: Clerk, free: Clerk): Promise<NodeId> {
   const leader = await demands.leader();

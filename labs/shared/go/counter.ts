@@ -1,4 +1,7 @@
-/** The Go version of the counter in starter/versioned/counter.ts. It builds on the rsm package of MIT's 2025 and 2026 labs. */
+/**
+ * The Go version of the counter in starter/versioned/counter.ts. It builds on the rsm package of MIT's 2025 and 2026
+ * labs.
+ */
 import type { GoTable } from "./store";
 
 const SERVER = `

@@ -1,7 +1,12 @@
-/** The sharded store's identifiers in MIT's 2025 and 2026 Go labs, and the client that drives a student's controller. */
+/**
+ * The sharded store's identifiers in MIT's 2025 and 2026 Go labs, and the client that drives a student's controller.
+ */
 import { clerkClass, STORE_CLASS, STORE_MESSAGES, type GoTable } from "./store";
 
-/** The Go client that drives a controller. It numbers the groups in order (the store is 0, G1 is 1), as MIT's course does. */
+/**
+ * The Go client that drives a controller. It numbers the groups in order (the store is 0, G1 is 1), as MIT's course
+ * does.
+ */
 const CONTROLLER = `
 import (
 	"fmt"

@@ -1,4 +1,7 @@
-/** The versioned stores' identifiers in MIT's 2025 and 2026 Go labs, and the clients that drive a student's clerk and lock. */
+/**
+ * The versioned stores' identifiers in MIT's 2025 and 2026 Go labs, and the clients that drive a student's clerk and
+ * lock.
+ */
 import type { ServiceTables } from "raftlab/kit";
 
 export type GoTable = NonNullable<ServiceTables["go"]>;
@@ -15,6 +18,7 @@ const RESULTS = ["OK", "ErrNoKey", "ErrVersion", "ErrMaybe"];
 
 /**
  * Returns the Go source of a clerk class.
+ *
  * @param imports the packages that `made` uses, apart from `service` and `tester`
  * @param made an expression that creates the student's clerk on the client `clnt`
  */

@@ -20,7 +20,9 @@ export function replacedIn(run: RunView): Accepted[] {
   return acceptedIn(run).filter(({ index, command }) => (applied.get(index) ?? command) !== command);
 }
 
-/** Returns the number of the first event in which a server applies an index, as an entry or in a snapshot, or Infinity. */
+/**
+ * Returns the number of the first event in which a server applies an index, as an entry or in a snapshot, or Infinity.
+ */
 export function whenApplied(run: RunView, server: NodeId, index: number): number {
   const first = (kind: "apply" | "applySnapshot"): number =>
     run.between(kind, server, 0).find((event) => event.index >= index)?.n ?? Infinity;

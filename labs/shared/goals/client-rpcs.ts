@@ -2,7 +2,9 @@
 import type { NodeId, RunView } from "raftlab/kit";
 import { fieldsOf } from "../versioned/history";
 
-/** A client's operation. `began` and `ended` are event numbers. An event that never happened has the number Infinity. */
+/**
+ * A client's operation. `began` and `ended` are event numbers. An event that never happened has the number Infinity.
+ */
 export interface ClientOperation {
   client: NodeId;
   op: string;

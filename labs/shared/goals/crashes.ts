@@ -14,7 +14,10 @@ export function isWhileSaving(run: RunView, { server, n, atUs, kept }: Crash): b
   return kept > 0 && run.between("save", server, 0, n).at(-1)?.atUs === atUs;
 }
 
-/** Whether the entry was committed, and the third server then got it from the crashed server, having heard from no other. */
+/**
+ * Whether the entry was committed, and the third server then got it from the crashed server, having heard from no
+ * other.
+ */
 function restsOn(run: RunView, crash: Crash, { server: leader, index, n }: Accepted): boolean {
   const [boot] = run.between("boot", crash.server, crash.n);
   if (boot === undefined || whenApplied(run, leader, index) > boot.n) return false;

@@ -53,7 +53,10 @@ function comeFrom(count: number, deliveries: readonly Delivery[]): boolean {
   });
 }
 
-/** Returns the vote requests that arrive after another server has won their term, while their sender is still in that term. */
+/**
+ * Returns the vote requests that arrive after another server has won their term, while their sender is still in that
+ * term.
+ */
 function lateVoteRequests(run: RunView): Delivery[] {
   const wins = new Map(run.all("state").flatMap((state) => (state.isLeader ? [[state.term, state] as const] : [])));
   return voteRequestsIn(run).filter(({ from, n, sender: { term } }) => {
@@ -62,7 +65,10 @@ function lateVoteRequests(run: RunView): Delivery[] {
   });
 }
 
-/** Whether two candidates can have the same term. If each server owns its terms, as in Paxos, candidates take uneven steps. */
+/**
+ * Whether two candidates can have the same term. If each server owns its terms, as in Paxos, candidates take uneven
+ * steps.
+ */
 function sharesTerms(run: RunView): boolean {
   const stoodAtUs = candidaciesIn(run);
   const steps = run

@@ -26,7 +26,10 @@ export function lateProposals(run: RunView): (Delivery & { index: number })[] {
   );
 }
 
-/** Two leaders proposed commands for one index. The newer one is committed, but only its leader knows that at `election`. */
+/**
+ * Two leaders proposed commands for one index. The newer one is committed, but only its leader knows that at
+ * `election`.
+ */
 export interface Conflict {
   older: Accepted;
   newer: Accepted;

@@ -9,7 +9,9 @@ function appliedInTerm(run: RunView, server: NodeId, { n, index, term }: Accepte
   return apply && run.stateAt(server, apply.n).term === term ? apply : undefined;
 }
 
-/** Returns the messages whose sender lacks an entry that the receiver has applied: no leader has reached it since then. */
+/**
+ * Returns the messages whose sender lacks an entry that the receiver has applied: no leader has reached it since then.
+ */
 function fromOutdatedServers(run: RunView): Delivery[] {
   const acceptedAt = new Map(acceptedIn(run).map((each) => [each.index, each]));
   const heardUpTo: number[] = [];
@@ -22,7 +24,10 @@ function fromOutdatedServers(run: RunView): Delivery[] {
   });
 }
 
-/** Returns the requests for votes or pre-votes from outdated servers. A request right after the receiver's own is an answer. */
+/**
+ * Returns the requests for votes or pre-votes from outdated servers. A request right after the receiver's own is an
+ * answer.
+ */
 function outdatedCandidates(run: RunView): Delivery[] {
   return fromOutdatedServers(run).filter(({ from, to, sent, before }) => {
     if (sent.kind !== "send" || before.isLeader) return false;
@@ -51,7 +56,10 @@ function overtakenIn(run: RunView): Delivery[] {
   });
 }
 
-/** Returns the messages that were lost before a server applied an entry in its own term, with no later command to prompt it. */
+/**
+ * Returns the messages that were lost before a server applied an entry in its own term, with no later command to prompt
+ * it.
+ */
 function lostBeforeApply(run: RunView, server: NodeId, entry: Accepted): EventOf<"lose">[] {
   const apply = appliedInTerm(run, server, entry);
   if (apply === undefined || run.between("started", entry.server, entry.n, apply.n).length > 0) return [];

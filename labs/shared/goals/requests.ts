@@ -22,7 +22,10 @@ export function clientRequests(run: RunView): ClientRequest[] {
     });
 }
 
-/** The goal that one request meets all conditions, while its client is still waiting. List the cheapest conditions first. */
+/**
+ * The goal that one request meets all conditions, while its client is still waiting. List the cheapest conditions
+ * first.
+ */
 export function requestGoal(name: string, ...conditions: readonly Condition[]): Goal {
   return goal(name, (run) =>
     clientRequests(run).some((request) => request.n < request.done && conditions.every((holds) => holds(request, run))),

@@ -1,4 +1,6 @@
-/** Goals in which a second candidate asks a server that has already helped another one win the term. For three servers. */
+/**
+ * Goals in which a second candidate asks a server that has already helped another one win the term. For three servers.
+ */
 import { goal, SAVED_MS, type Delivery, type Goal, type RunView } from "raftlab/kit";
 import { isWhileSaving } from "./crashes";
 import { elections } from "./history";
@@ -30,7 +32,9 @@ function rivalriesIn(run: RunView): Rivalry[] {
   });
 }
 
-/** Whether the server that the rival asks is still in that term, and had an event of this kind between the two requests. */
+/**
+ * Whether the server that the rival asks is still in that term, and had an event of this kind between the two requests.
+ */
 function follows(run: RunView, { won, rival }: Rivalry, kind: "boot" | "snapshot" | "applySnapshot"): boolean {
   return rival.before.term <= rival.sender.term && run.between(kind, rival.to, won.n, rival.n).length > 0;
 }
@@ -66,7 +70,9 @@ function followsALeader(run: RunView, request: Delivery): boolean {
   return justBefore(run, request).some(({ sender, after }) => sender.isLeader && sender.term === after.term);
 }
 
-/** Whether a server ignored a candidate's later term because it had just heard from a leader (Ongaro's thesis §4.2.3). */
+/**
+ * Whether a server ignored a candidate's later term because it had just heard from a leader (Ongaro's thesis §4.2.3).
+ */
 function hasLoyalVoters(run: RunView): boolean {
   return run.deliveries.some(
     (each) => !each.sender.isLeader && each.sender.term > each.after.term && followsALeader(run, each),

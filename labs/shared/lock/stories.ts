@@ -61,7 +61,10 @@ export async function keepsOthersOut(stage: ScenarioContext, [holder, ...others]
   await contest.finish();
 }
 
-/** Lets `count` clients take turns with the lock while `meanwhile` injects faults. `meanwhile` must leave all servers healthy. */
+/**
+ * Lets `count` clients take turns with the lock while `meanwhile` injects faults. `meanwhile` must leave all servers
+ * healthy.
+ */
 export async function takeTurns(
   stage: ScenarioContext,
   count: number,

@@ -39,7 +39,9 @@ const STORE = {
   languages: { go: REPLICATED_STORE_IN_GO },
 } satisfies Parameters<typeof service>[0];
 
-/** The store, with the counter of Lab 4A as a second service on the same state machine layer. Only one test needs it. */
+/**
+ * The store, with the counter of Lab 4A as a second service on the same state machine layer. Only one test needs it.
+ */
 export const WITH_COUNTER = {
   since: "rsm-snapshots",
   service: service({

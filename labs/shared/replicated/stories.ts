@@ -15,7 +15,8 @@ const FILLER = { key: "filler", puts: 24, sizeBytes: 100 };
 /** The final step of a test without snapshots: the leader is disconnected, and the next one must have all keys. */
 export async function anotherServes(stage: ScenarioContext, clerk: Clerk, keys: readonly string[]): Promise<void> {
   const { cluster, demands } = stage;
-  // Stop losing messages, or a new leader that backs up over a long log one entry at a time would be deposed before it finished.
+  // Stop losing messages, or a new leader that backs up over a long log one entry at a time would be deposed before it
+  // finished.
   if (cluster.isLossy) cluster.become(reliable);
   await write(stage, clerk, keys[0]);
   const leader = await demands.leader();
@@ -59,7 +60,10 @@ export async function putsInARow(stage: ScenarioContext, clerk: Clerk, key: stri
 
 const PARTITIONS = { rounds: 3, lastMs: [400, 1_000] } as const;
 
-/** Partitions come and go. The first one deposes the leader between a put and its retry. The clerks can reach both sides. */
+/**
+ * Partitions come and go. The first one deposes the leader between a put and its retry. The clerks can reach both
+ * sides.
+ */
 export async function partitions(cluster: Cluster, clerks: readonly Clerk[]): Promise<void> {
   await beforeRetry(cluster, clerks, (leader) => {
     const others = cluster.except(leader);

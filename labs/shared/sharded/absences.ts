@@ -6,15 +6,17 @@ import { METHODS, VERBS, type Verb } from "./moves";
 import { STEER_MS, untilArrived } from "./stories";
 import type { Deployment } from "./deployment";
 
-/** A change needs about four distinct requests to the store. The limit is for a controller that numbers its requests. */
+/**
+ * A change needs about four distinct requests to the store. The limit is for a controller that numbers its requests.
+ */
 const STORE_REQUESTS_MAX = 6;
 
 /** The longest time for which MIT's tests keep a controller waiting for a group. */
 const SHORT_AWAY_MS = 2_000;
 
 /**
- * How long an absence lasts. It outlasts a hundred rounds of retries, or a deadline of 30 s. A program written for MIT's labs may
- * limit its retries, so it gets no more than that course's tests use.
+ * How long an absence lasts. It outlasts a hundred rounds of retries, or a deadline of 30 s. A program written for
+ * MIT's labs may limit its retries, so it gets no more than that course's tests use.
  */
 export function awayMs({ hasOwnMessages }: Pick<Cluster, "hasOwnMessages">): number {
   return hasOwnMessages ? SHORT_AWAY_MS : 32_000;
@@ -36,7 +38,9 @@ async function nextMessage(
   return messages.seen.at(0);
 }
 
-/** Starts a change, and waits until a matching message is in flight. Returns false if the change has no such message. */
+/**
+ * Starts a change, and waits until a matching message is in flight. Returns false if the change has no such message.
+ */
 export async function changeUntil(store: Deployment, config: Config, selector: Selector): Promise<boolean> {
   void store.begin(store.controller, "changeConfigTo", config);
   const message = await nextMessage(store, selector);
@@ -51,7 +55,9 @@ export async function abandonChange(store: Deployment, config: Config, verb: Ver
   store.controller = await store.stage.clients.other("controller");
 }
 
-/** Moves a shard. The group that is about to get the request for a step is down for a long time, and `clerks` wait too. */
+/**
+ * Moves a shard. The group that is about to get the request for a step is down for a long time, and `clerks` wait too.
+ */
 export async function groupAwayAt(
   store: Deployment,
   verb: Verb,
@@ -70,7 +76,9 @@ export async function groupAwayAt(
   await store.answered(store.controller, ...(clerks ?? []));
 }
 
-/** A new controller recovers a move. At each step, the group that is about to get the request is down for a long time. */
+/**
+ * A new controller recovers a move. At each step, the group that is about to get the request is down for a long time.
+ */
 export async function recoveryWaitsAtEachStep(store: Deployment, shard: number): Promise<void> {
   const { cluster } = store.stage;
   const config = store.shuffling([shard]);
@@ -85,8 +93,8 @@ export async function recoveryWaitsAtEachStep(store: Deployment, shard: number):
 }
 
 /**
- * Shuts groups down for a long time. The others soon go down too. Otherwise their heartbeats, and the log entries of a client
- * that polls them, could exhaust a correct program's CPU time.
+ * Shuts groups down for a long time. The others soon go down too. Otherwise their heartbeats, and the log entries of a
+ * client that polls them, could exhaust a correct program's CPU time.
  */
 async function groupsAway(store: Deployment, ...groups: string[]): Promise<void> {
   const { cluster } = store.stage;
@@ -99,7 +107,10 @@ async function groupsAway(store: Deployment, ...groups: string[]): Promise<void>
   await store.switchOn(...store.names);
 }
 
-/** Makes the configuration store unreachable for a long time. The groups are down meanwhile, which keeps the trace short. */
+/**
+ * Makes the configuration store unreachable for a long time. The groups are down meanwhile, which keeps the trace
+ * short.
+ */
 export async function storeAway(store: Deployment): Promise<void> {
   const { cluster } = store.stage;
   cluster.disconnect(store.storeServer);
@@ -125,6 +136,7 @@ export async function storeAwayAtEachRequest(store: Deployment, op: string, ...a
 
 /**
  * Moves a shard. The leader that gets the request for a step is partitioned from its group.
+ *
  * @param until when the partition heals
  */
 export async function leaderAwayAt(
@@ -149,7 +161,10 @@ export async function leaderAwayAt(
   await store.write(keyIn(shard));
 }
 
-/** Moves a shard while each group's first server is down, then its second, and so on. Each time, a new clerk reads and writes. */
+/**
+ * Moves a shard while each group's first server is down, then its second, and so on. Each time, a new clerk reads and
+ * writes.
+ */
 export async function eachServerAway(store: Deployment, shard: number): Promise<void> {
   const { cluster, clients } = store.stage;
   for (const position of store.servers(store.names[0]).keys()) {

@@ -20,8 +20,8 @@ const STORE_GROUP = "store";
 const GROUP_SIZE = 3;
 
 /**
- * The maximum number of distinct requests that count as progress. Without a limit, a controller that puts a counter in its
- * retries would always seem to make progress.
+ * The maximum number of distinct requests that count as progress. Without a limit, a controller that puts a counter in
+ * its retries would always seem to make progress.
  */
 const OWN_STEPS_MAX = 500;
 
@@ -53,7 +53,10 @@ export class Deployment {
   /** The clients that have been asked to change the configuration. */
   private readonly changers = new Set<NodeId>();
   private operations = 0;
-  /** The client that queries the configuration when the program has its own message formats, which the tester can't parse. */
+  /**
+   * The client that queries the configuration when the program has its own message formats, which the tester can't
+   * parse.
+   */
   private observer: Clerk | undefined;
   /** Whether a controller's operation has finished since the observer's last query. */
   private isOutdated = false;
@@ -69,6 +72,7 @@ export class Deployment {
 
   /**
    * Publishes the first configuration, and writes one key to each of `shards`.
+   *
    * @param meanwhile injects faults into `initConfig`, which hasn't sent anything yet
    */
   static async start(
@@ -141,7 +145,8 @@ export class Deployment {
   }
 
   /**
-   * Checks that the clients' operations complete in time. Each step of a move and each completed operation resets the time limit.
+   * Checks that the clients' operations complete in time. Each step of a move and each completed operation resets the
+   * time limit.
    */
   answered(...clients: Clerk[]): Promise<void> {
     const answered = this.demandAnswers(clients);
@@ -187,7 +192,9 @@ export class Deployment {
     await this.ask(this.controller, "changeConfigTo", config);
   }
 
-  /** Starts a new controller, and lets it finish any incomplete change. All later changes go through this controller. */
+  /**
+   * Starts a new controller, and lets it finish any incomplete change. All later changes go through this controller.
+   */
   async newController(): Promise<Clerk> {
     this.controller = await this.stage.clients.other("controller");
     await this.ask(this.controller, "initController");
@@ -280,14 +287,17 @@ export class Deployment {
   }
 
   /**
-   * Counts each distinct request from a controller to a group as progress, for programs whose messages the tester can't parse.
+   * Counts each distinct request from a controller to a group as progress, for programs whose messages the tester can't
+   * parse.
    */
   private noteOwn({ from, to, method, text }: Message): void {
     if (!this.changers.has(from) || to === this.storeServer || this.steps.size >= OWN_STEPS_MAX) return;
     this.steps.add(`${method} ${text}`);
   }
 
-  /** Records a request and its reply. Their fields can be trusted, because the laws have already checked both messages. */
+  /**
+   * Records a request and its reply. Their fields can be trusted, because the laws have already checked both messages.
+   */
   private note(request: Message, reply: Message): void {
     if (this.stage.cluster.hasOwnMessages) return this.noteOwn(request);
     if (bodyOf(reply).status !== "OK") return;

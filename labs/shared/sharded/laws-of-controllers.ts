@@ -217,15 +217,18 @@ class Returns {
     return { what, ...evidence };
   }
 
-  /** Returns the highest configuration number in any freeze, install or delete that was sent before the operation started. */
+  /**
+   * Returns the highest configuration number in any freeze, install or delete that was sent before the operation
+   * started.
+   */
   private begunBefore({ began }: Operation): number {
     const steps = ALL_SHARDS.flatMap((shard) => this.moves.stepsOf(shard));
     return steps.reduce((highest, { num, call }) => (call.sent.n < began.n ? Math.max(highest, num) : highest), 0);
   }
 
   /**
-   * Whether a rival proposal may have claimed the same configuration number. That is possible if the rival's controller is still
-   * running, or has crashed and hasn't been replaced.
+   * Whether a rival proposal may have claimed the same configuration number. That is possible if the rival's controller
+   * is still running, or has crashed and hasn't been replaced.
    */
   private hasRival(operation: Operation): boolean {
     if (operation.op !== "changeConfigTo") return false;
@@ -248,8 +251,8 @@ class Returns {
   }
 
   /**
-   * Whether the old owner has deleted the shard. ErrStale counts too, because it can mean that an earlier delete took effect even
-   * though its reply was ErrWrongLeader.
+   * Whether the old owner has deleted the shard. ErrStale counts too, because it can mean that an earlier delete took
+   * effect even though its reply was ErrWrongLeader.
    */
   private isDeleted(shard: number, num: number): boolean {
     return this.moves

@@ -12,7 +12,10 @@ function isOnKey({ method }: Call): boolean {
   return method === "ShardServer.get" || method === "ShardServer.put";
 }
 
-/** Returns the first freeze of a shard that the group accepted after the shard's latest install there, along with the reply. */
+/**
+ * Returns the first freeze of a shard that the group accepted after the shard's latest install there, along with the
+ * reply.
+ */
 function frozenBy(moves: Moves, shard: number, group: string): { step: Step; answer: Answer } | undefined {
   const installed = moves.highest(shard, { verb: "install", group });
   const step = moves
@@ -40,7 +43,9 @@ export const onlyOwnersAnswer = lawOnMessages("A group answers only for the shar
   },
 }));
 
-/** Describes how `data` fails to reflect a successful put. Returns undefined if it contains that write or a later one. */
+/**
+ * Describes how `data` fails to reflect a successful put. Returns undefined if it contains that write or a later one.
+ */
 function lacks(data: readonly Row[], put: Call): Pick<LawFinding, "expected" | "got"> | undefined {
   const { key, value, version } = put.args as Row;
   const row = data.find((each) => each.key === key);
@@ -159,7 +164,8 @@ export const changesGoThroughTheLog = lawOnMessages(
         const moves = movesIn(history);
         const step = moves.stepOf(call);
         if (answer.reply.status !== "OK" || (step === undefined && call.method !== "ShardServer.put")) return undefined;
-        // A server may answer a repeated step from a saved result, so look for an entry applied since the first copy was sent.
+        // A server may answer a repeated step from a saved result, so look for an entry applied since the first copy
+        // was sent.
         const first = step === undefined ? call : moves.stepsOf(step.shard, step)[0].call;
         if (appliedAt.get(answer.server)! > first.sent.n) return undefined;
         const shard = step?.shard ?? shardOf(call.args.key as string);

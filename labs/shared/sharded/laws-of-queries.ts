@@ -1,6 +1,6 @@
 /**
- * The laws of controllers that have their own message formats. The tester can't see how they store a configuration, so these laws
- * rely on the results of queries. Each one is the counterpart of a law in laws-of-controllers.ts.
+ * The laws of controllers that have their own message formats. The tester can't see how they store a configuration, so
+ * these laws rely on the results of queries. Each one is the counterpart of a law in laws-of-controllers.ts.
  */
 import type { LawFinding, NodeId } from "raftlab/kit";
 import { fieldsOf, show, type History, type Line, type Operation, type Watcher } from "../versioned/history";
@@ -25,8 +25,8 @@ function lineOf({ run }: History, operation: Operation): Line {
 }
 
 /**
- * Returns evidence with the `kept` operations and the controllers' latest activity, including recent writes by operations that
- * started long ago.
+ * Returns evidence with the `kept` operations and the controllers' latest activity, including recent writes by
+ * operations that started long ago.
  */
 function evidenceOf(history: History, ...kept: Operation[]): Pick<LawFinding, "evidence" | "evidenceAt"> {
   const changes = history.operations.filter(isChange);
@@ -38,7 +38,10 @@ function evidenceOf(history: History, ...kept: Operation[]): Pick<LawFinding, "e
   );
 }
 
-/** Checks that queries return only proposed configurations, never go backward, and agree on the configuration for each number. */
+/**
+ * Checks that queries return only proposed configurations, never go backward, and agree on the configuration for each
+ * number.
+ */
 export function queriesCountUp(history: History): Watcher {
   const earlier: Operation[] = [];
   return {
@@ -80,7 +83,10 @@ class Duties {
     return this.isSuperseded(operation, others) ? 0 : numberOf(operation);
   }
 
-  /** Whether `other` may still be running, or may have left an unfinished change that no later `initController` has picked up. */
+  /**
+   * Whether `other` may still be running, or may have left an unfinished change that no later `initController` has
+   * picked up.
+   */
   private mayInterfere(other: Operation, operation: Operation, all: readonly Operation[]): boolean {
     if ((other.ended?.n ?? Infinity) < operation.began.n) return false;
     const arrivals = other.calls.flatMap(({ answers, delivered }) => [...answers, ...delivered]);
@@ -107,7 +113,9 @@ class Duties {
   }
 }
 
-/** Checks that queries reflect a change once its controller has returned, unless a rival controller may have interfered. */
+/**
+ * Checks that queries reflect a change once its controller has returned, unless a rival controller may have interfered.
+ */
 export function queriesShowChanges(history: History): Watcher {
   const duties = new Duties(history);
   const owed: { operation: Operation; num: number }[] = [];

@@ -88,7 +88,10 @@ export class Moves {
     return accepted.sort((a, b) => a.call.answers[0].n - b.call.answers[0].n);
   }
 
-  /** Returns the published configuration with number `num`, or the latest one. The cast is safe, because a law has checked it. */
+  /**
+   * Returns the published configuration with number `num`, or the latest one. The cast is safe, because a law has
+   * checked it.
+   */
   published(num?: number): Config | undefined {
     const all = this.publications.map(({ config }) => config as Config | undefined);
     return num === undefined ? all.at(-1) : all.find((config) => config?.num === num);
@@ -105,7 +108,10 @@ export class Moves {
     return this.proposals(config?.num).some(({ args }) => textOf(args[0]) === textOf(config));
   }
 
-  /** Returns evidence lines for a shard's moves: each step that got a reply, and each publication that changed its owner. */
+  /**
+   * Returns evidence lines for a shard's moves: each step that got a reply, and each publication that changed its
+   * owner.
+   */
   story(shard: number): Line[] {
     const lines = this.stepsOf(shard).flatMap((step) =>
       step.call.answers
@@ -140,7 +146,8 @@ export class Moves {
   }
 
   /**
-   * Indexes any new requests. If the program has its own message formats, only steps that have the handout's fields are indexed.
+   * Indexes any new requests. If the program has its own message formats, only steps that have the handout's fields are
+   * indexed.
    */
   private current(): this {
     for (; this.read < this.history.sent.length; this.read++) {

@@ -70,7 +70,9 @@ const FORMS: Record<string, Form> = {
   [METHODS.delete]: { args: MOVE, replies: { OK: {}, ...REFUSALS } },
 };
 
-/** The settings that Labs 5A to 5C share. The order of the laws matters, because each relies on the checks before it. */
+/**
+ * The settings that Labs 5A to 5C share. The order of the laws matters, because each relies on the checks before it.
+ */
 export const SHARDED = {
   service: sharded,
   isElective: true,

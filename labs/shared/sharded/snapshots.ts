@@ -14,13 +14,19 @@ async function recordGet(store: Deployment, key: string): Promise<Message[]> {
   return gets.seen.slice(0, 1);
 }
 
-/** Delivers requests again, once their group has a leader. A clerk that caches nothing never asks an old owner by itself. */
+/**
+ * Delivers requests again, once their group has a leader. A clerk that caches nothing never asks an old owner by
+ * itself.
+ */
 async function askAgain(store: Deployment, group: string, requests: readonly Message[]): Promise<void> {
   await store.leader(group);
   await store.stage.cluster.deliverAgain(toAllServers(store, requests), { thenWaitMs: 100 });
 }
 
-/** At each step of a move, the reply is lost, and the group restarts from snapshots before the retry. Each group needs a shard. */
+/**
+ * At each step of a move, the reply is lost, and the group restarts from snapshots before the retry. Each group needs a
+ * shard.
+ */
 export async function retriesAfterSnapshots(store: Deployment): Promise<void> {
   const { cluster } = store.stage;
   const shard = store.config.shards.indexOf("G1");
@@ -49,8 +55,8 @@ export async function retriesAfterSnapshots(store: Deployment): Promise<void> {
 }
 
 /**
- * A follower of G1 misses a change in which G1 gains one shard and loses another. It catches up from a snapshot, becomes leader,
- * and is asked for both shards.
+ * A follower of G1 misses a change in which G1 gains one shard and loses another. It catches up from a snapshot,
+ * becomes leader, and is asked for both shards.
  */
 export async function laggardMissesChange(store: Deployment, gained: number, lost: number): Promise<void> {
   const { cluster } = store.stage;

@@ -1,4 +1,7 @@
-/** Shared steps for the tests of the sharded store, which run them on different networks and with different numbers of clerks. */
+/**
+ * Shared steps for the tests of the sharded store, which run them on different networks and with different numbers of
+ * clerks.
+ */
 import type { Clerk, Message, ScenarioContext } from "raftlab/kit";
 import { ALL_SHARDS, FIRST_GROUP, keyIn, type Config } from "./config";
 import { bodyOf, Deployment } from "./deployment";
@@ -15,14 +18,17 @@ export const STEER_MS = 10_000;
 export const SOME_SHARDS: readonly number[] = [2, 5, 7, 11];
 
 /**
- * Waits for an old controller's last message to arrive, since a new controller can't know about a message in flight. It doesn't
- * use `sleep`, because shrinking may shorten a sleep.
+ * Waits for an old controller's last message to arrive, since a new controller can't know about a message in flight. It
+ * doesn't use `sleep`, because shrinking may shorten a sleep.
  */
 export function untilArrived({ stage }: Deployment): Promise<void> {
   return stage.cluster.waitUpTo(IN_FLIGHT_MS, () => false);
 }
 
-/** Shuts a group down. The other groups' keys must stay readable, and a read of this group's key must wait until it restarts. */
+/**
+ * Shuts a group down. The other groups' keys must stay readable, and a read of this group's key must wait until it
+ * restarts.
+ */
 export async function outage(store: Deployment, group: string): Promise<void> {
   const { cluster, clients } = store.stage;
   cluster.step(`${group} is shut down`);
@@ -80,8 +86,9 @@ export async function untilSnapshots(
 }
 
 /**
- * Moves a shard to G2, back to G1 and to G2 again, with a write after each move. After each move, all earlier requests of the
- * kinds in `verbs` are redelivered to every server of their group.
+ * Moves a shard to G2, back to G1 and to G2 again, with a write after each move. After each move, all earlier requests
+ * of the kinds in `verbs` are redelivered to every server of their group.
+ *
  * @param before called with one key of each group before the old requests arrive
  * @param isOnlyOlder whether to leave out the requests of the latest move
  */
@@ -117,7 +124,10 @@ export async function lateSteps(
   await store.readAll();
 }
 
-/** Restarts the group that owns `key` from fresh snapshots, so that it can't recover its configuration numbers from its log. */
+/**
+ * Restarts the group that owns `key` from fresh snapshots, so that it can't recover its configuration numbers from its
+ * log.
+ */
 export async function restartFromSnapshots(store: Deployment, key: string): Promise<void> {
   await untilSnapshots(store, key);
   await store.restart(store.ownerOf(key));
@@ -145,8 +155,8 @@ export async function hangingChange(store: Deployment, config: Config, down: str
 }
 
 /**
- * G2's join gets stuck, and its controller is disconnected. A new controller finishes the join, and a clerk writes. Returns the
- * old controller.
+ * G2's join gets stuck, and its controller is disconnected. A new controller finishes the join, and a clerk writes.
+ * Returns the old controller.
  */
 export async function overtakenJoin(store: Deployment): Promise<Clerk> {
   const old = store.controller;
@@ -167,7 +177,8 @@ interface Interruptions {
 }
 
 /**
- * In each round, a change gets stuck and its controller is disconnected. A new controller finishes the change and makes another.
+ * In each round, a change gets stuck and its controller is disconnected. A new controller finishes the change and makes
+ * another.
  */
 export async function interruptedChanges(
   stage: ScenarioContext,
@@ -194,7 +205,10 @@ export async function interruptedChanges(
   });
 }
 
-/** Starts an operation, and crashes its client right after it has sent `count` messages. Returns whether the client crashed. */
+/**
+ * Starts an operation, and crashes its client right after it has sent `count` messages. Returns whether the client
+ * crashed.
+ */
 export async function crashAfterMessage(
   store: Deployment,
   client: Clerk,
@@ -214,12 +228,15 @@ export async function crashAfterMessage(
   return !cluster.isUp(client.id);
 }
 
-/** Some tests inject a fault at each message of a change, up to this many messages. Moving two shards takes about 16. */
+/**
+ * Some tests inject a fault at each message of a change, up to this many messages. Moving two shards takes about 16.
+ */
 export const MESSAGES_MAX = 40;
 
 /**
- * Delays a controller at each of its messages in turn, by holding that message and all later ones. A new controller finishes the
- * change and moves the shard `moves` more times, a clerk writes, and then the held messages arrive.
+ * Delays a controller at each of its messages in turn, by holding that message and all later ones. A new controller
+ * finishes the change and moves the shard `moves` more times, a clerk writes, and then the held messages arrive.
+ *
  * @param abandon leaves a change unfinished. If it is given, the delayed controller is one that recovers that change.
  */
 export async function pausedAtEachMessage(
@@ -276,15 +293,17 @@ export async function rivals(stage: ScenarioContext, count: number, rounds: numb
 }
 
 /**
- * Checks that a change still works after rivals have competed. If the program has its own message formats, only the newest
- * controller has to succeed.
+ * Checks that a change still works after rivals have competed. If the program has its own message formats, only the
+ * newest controller has to succeed.
  */
 export async function changeOnceMore(store: Deployment, shards: readonly number[]): Promise<void> {
   if (store.stage.cluster.hasOwnMessages) await store.newController();
   await store.change(store.shuffling(shards));
 }
 
-/** A program written for MIT's labs may limit its retries, so the test drops at most this many of its replies in a row. */
+/**
+ * A program written for MIT's labs may limit its retries, so the test drops at most this many of its replies in a row.
+ */
 const LOST_IN_A_ROW = 3;
 
 /** Checks that the controllers return, even though the replies to their successful writes to the store are lost. */

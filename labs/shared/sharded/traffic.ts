@@ -12,11 +12,14 @@ export interface Traffic {
   thinkMs: number;
 }
 
-/** The maximum number of rounds per clerk. Without a limit, a slow program would run longer and so get more operations. */
+/**
+ * The maximum number of rounds per clerk. Without a limit, a slow program would run longer and so get more operations.
+ */
 const ROUNDS_MAX = 40;
 
 /**
- * Runs `story` while each clerk reads keys, and usually writes them with the version that it read. Then reads every key again.
+ * Runs `story` while each clerk reads keys, and usually writes them with the version that it read. Then reads every key
+ * again.
  */
 export async function withTraffic(store: Deployment, traffic: Traffic, story: () => Promise<void>): Promise<void> {
   const { clients, cluster } = store.stage;

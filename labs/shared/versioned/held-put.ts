@@ -5,8 +5,8 @@ import type { Clerk, Cluster, Hold, Message } from "raftlab/kit";
 export const STEER_MS = 5_000;
 
 /**
- * Whether a message belongs to a put. If the program has its own message formats, any method counts unless it is named like a
- * read.
+ * Whether a message belongs to a put. If the program has its own message formats, any method counts unless it is named
+ * like a read.
  */
 export function isPut(
   { hasOwnMessages }: Pick<Cluster, "hasOwnMessages">,

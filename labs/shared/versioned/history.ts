@@ -1,4 +1,6 @@
-/** The history of a run: the clients' operations, and the requests that they sent. All laws of a run share one history. */
+/**
+ * The history of a run: the clients' operations, and the requests that they sent. All laws of a run share one history.
+ */
 import { argumentsOf, law, resultOf } from "raftlab/kit";
 import type { EventOf, Json, LawContext, LawData, LawFinding, LawHandlers, NodeId, TraceEvent } from "raftlab/kit";
 
@@ -66,7 +68,10 @@ export function fieldsOf(value: unknown): Fields {
   return typeof value === "object" && value !== null ? (value as Fields) : {};
 }
 
-/** Returns a value as JSON, shortened to `max` characters. It cuts from the middle, because IDs often differ only at one end. */
+/**
+ * Returns a value as JSON, shortened to `max` characters. It cuts from the middle, because IDs often differ only at one
+ * end.
+ */
 export function show(value: unknown, max = TEXT_MAX): string {
   // A string that contains JSON is easier to read without its escapes.
   const text = typeof value === "string" && /^\{"[ -~]*\}$/.test(value) ? value : (JSON.stringify(value) ?? "nothing");
@@ -163,13 +168,17 @@ export class History {
     });
   }
 
-  /** Returns a finding's evidence: all of `kept`, and as many of the latest other lines as fit. Identical lines are merged. */
+  /**
+   * Returns a finding's evidence: all of `kept`, and as many of the latest other lines as fit. Identical lines are
+   * merged.
+   */
   evidence(lines: readonly Line[], kept: readonly Line[] = []): Pick<LawFinding, "evidence" | "evidenceAt"> {
     const inOrder = (some: readonly Line[]): Line[] =>
       [...new Map(some.map((line) => [line.n, line])).values()].sort((a, b) => a.n - b.n);
     const sure = inOrder(kept).slice(-LINES_MAX);
     const others = inOrder(lines.filter(({ n }) => !sure.some((each) => each.n === n)));
-    // Don't merge identical lines from before and after a kept line, because they mean different things on either side of it.
+    // Don't merge identical lines from before and after a kept line, because they mean different things on either side
+    // of it.
     const groups = grouped(others, ({ n, text }) => `${sure.findIndex((each) => each.n > n)} ${text}`);
     const folded = groups.map((same) => repeated(same.at(-1)!, same.length));
     const shown = inOrder([...sure, ...folded.slice(Math.max(0, folded.length + sure.length - LINES_MAX))]);
@@ -177,8 +186,8 @@ export class History {
     return { evidence, evidenceAt: shown.map(({ n }) => n) };
   }
 
-  // Several laws call the methods below with the same event. Each method records an event only once, and returns the operation
-  // or request that the event belongs to.
+  // Several laws call the methods below with the same event. Each method records an event only once, and returns the
+  // operation or request that the event belongs to.
 
   invoke(event: EventOf<"invoke">): Operation {
     const { n, atUs, server: client, operation: number, op } = event;
@@ -227,8 +236,8 @@ export class History {
   answer({ n, atUs, server, call: number, reply }: EventOf<"answer">): Call | undefined {
     const call = this.calls.get(number);
     if (call === undefined || call.answers.at(-1)?.n === n) return call;
-    // A reply may answer any of the copies. So assume the earliest delivery, and keep it in the list until all copies have a
-    // reply.
+    // A reply may answer any of the copies. So assume the earliest delivery, and keep it in the list until all copies
+    // have a reply.
     const isToCopy = call.delivered.every(({ isCopy }) => isCopy);
     call.answers.push({ n, atUs, server, reply: fieldsOf(JSON.parse(reply)), delivered: call.delivered[0], isToCopy });
     call.delivered.pop();
@@ -249,7 +258,8 @@ export class History {
 const histories = new WeakMap<LawContext, History>();
 
 /**
- * Defines a law that relies on the handout's message formats. A program with its own formats is checked by `otherwise`, if given.
+ * Defines a law that relies on the handout's message formats. A program with its own formats is checked by `otherwise`,
+ * if given.
  */
 export function lawOnMessages(
   title: string,

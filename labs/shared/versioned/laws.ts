@@ -5,7 +5,10 @@ import type { Call, Fields, History, Line, Operation } from "./history";
 import { Register, type Contradiction } from "./register";
 import { Restores } from "./restores";
 
-/** Describes which group holds a key: a sentence for the failure report, and evidence lines that show how the key got there. */
+/**
+ * Describes which group holds a key: a sentence for the failure report, and evidence lines that show how the key got
+ * there.
+ */
 export type KeyLocator = (history: History, key: string) => { sentence: string; lines: readonly Line[] };
 
 const NOWHERE: KeyLocator = () => ({ sentence: "", lines: [] });
@@ -22,6 +25,7 @@ export const isCount = (value: unknown): boolean => Number.isSafeInteger(value) 
 
 /**
  * Returns the message formats of a server's get and put.
+ *
  * @param refusals any additional statuses, such as `ErrWrongLeader`
  */
 export function formsOf(server: string, ...refusals: string[]): Record<string, Form> {
@@ -78,11 +82,14 @@ function isWellFormed({ op, result }: Operation): boolean {
   return op === "put" || status === "ErrNoKey" || (status === "OK" && isCount(version));
 }
 
-/** Checks linearizability with versions. ErrVersion and ErrNoKey guarantee that a put had no effect; ErrMaybe doesn't. */
+/**
+ * Checks linearizability with versions. ErrVersion and ErrNoKey guarantee that a put had no effect; ErrMaybe doesn't.
+ */
 export function versionsAreLinearizable(locateKey = NOWHERE): ReturnType<typeof lawOnHistory> {
   return lawOnHistory("Each key has one history of versions", (history) => {
     const registers = new Map<unknown, Register>();
-    // Keys to skip, because another kind of operation, such as an acquire, may write them with puts that this law doesn't see.
+    // Keys to skip, because another kind of operation, such as an acquire, may write them with puts that this law
+    // doesn't see.
     const foreign = new Set<unknown>();
     const restores = new Restores(history.run);
     return {
@@ -124,8 +131,8 @@ function restoreBehind(
 }
 
 /**
- * Returns evidence lines for an operation's attempts, keeping only those that got OK or the same status as the last one. Adds a
- * line for the operation's result if that differs from the last reply.
+ * Returns evidence lines for an operation's attempts, keeping only those that got OK or the same status as the last
+ * one. Adds a line for the operation's result if that differs from the last reply.
  */
 function linesOf(operation: Operation, history: History): Line[] {
   const attempts = attemptsOf(operation);
@@ -145,8 +152,8 @@ function attemptsOf({ op, args: [key], calls }: Operation, server?: string): Cal
 }
 
 /**
- * Checks that a clerk returns what a server replied. It may return ErrMaybe only when justified, and must never report failure
- * for a write that took effect.
+ * Checks that a clerk returns what a server replied. It may return ErrMaybe only when justified, and must never report
+ * failure for a write that took effect.
  */
 export function clerksReportTheReply(server: string, locateKey = NOWHERE): ReturnType<typeof lawOnHistory> {
   return lawOnHistory(
@@ -199,8 +206,9 @@ const RESULTS: Readonly<Record<string, readonly unknown[]>> = {
 };
 
 /**
- * Checks a clerk that has its own message formats. Such a clerk may rewrite values, and may send requests that no law can parse.
- * So only two things are rejected: an invalid result, and ErrMaybe for a put whose only attempt was clearly refused.
+ * Checks a clerk that has its own message formats. Such a clerk may rewrite values, and may send requests that no law
+ * can parse. So only two things are rejected: an invalid result, and ErrMaybe for a put whose only attempt was clearly
+ * refused.
  */
 function contradictionToOwnReport(operation: Operation, attempts: readonly Call[]): LawFinding | undefined {
   const { op, result, calls } = operation;

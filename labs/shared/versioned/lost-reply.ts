@@ -12,7 +12,9 @@ function captureWrites(cluster: Cluster, clerks: readonly Clerk[]): Capture {
   });
 }
 
-/** Disconnects the next clerk whose put succeeds, before it gets the reply. `meanwhile` gets the server that replied. */
+/**
+ * Disconnects the next clerk whose put succeeds, before it gets the reply. `meanwhile` gets the server that replied.
+ */
 export async function beforeRetry(
   cluster: Cluster,
   clerks: readonly Clerk[],

@@ -1,14 +1,14 @@
 /**
- * The law that forbids a duplicate table, in which a server remembers its clerks' requests. The tester can't see a server's
- * memory, but it can see the effect of such a table.
+ * The law that forbids a duplicate table, in which a server remembers its clerks' requests. The tester can't see a
+ * server's memory, but it can see the effect of such a table.
  */
 import { lawOnHistory, show, type Line } from "./history";
 import { STORE } from "./store";
 
 /**
- * Checks that a server never replies OK to a repeated put, which would mean that it deduplicated the put or applied it twice.
- * Programs with their own message formats come from courses that may allow duplicate tables in the replicated and sharded stores,
- * so for them this law checks only the single-server store.
+ * Checks that a server never replies OK to a repeated put, which would mean that it deduplicated the put or applied it
+ * twice. Programs with their own message formats come from courses that may allow duplicate tables in the replicated
+ * and sharded stores, so for them this law checks only the single-server store.
  */
 export function oneOkPerVersion(server: string): ReturnType<typeof lawOnHistory> {
   return lawOnHistory("A version is accepted only once", (history) => {

@@ -16,7 +16,10 @@ export const OPERATIONS = {
   },
 };
 
-/** Returns the version from a get's result. That is 0 if the key is missing, or if shrinking removed the get from the run. */
+/**
+ * Returns the version from a get's result. That is 0 if the key is missing, or if shrinking removed the get from the
+ * run.
+ */
 export function versionIn(result: GetResult | null): number {
   return result?.status === "OK" ? result.version : 0;
 }

@@ -1,4 +1,6 @@
-/** Laws about waiting: why an operation timed out, and how long a handler may wait on a server that isn't the leader. */
+/**
+ * Laws about waiting: why an operation timed out, and how long a handler may wait on a server that isn't the leader.
+ */
 import { law, SETTLE_MS, type EventOf, type LawFinding, type NodeId } from "raftlab/kit";
 import { lawOnHistory, show, type Answer, type History, type Line, type Operation } from "./history";
 
@@ -10,7 +12,10 @@ export function stuckLines(history: History, operation: Operation): Line[] {
   return [history.lineOf(operation), ...history.linesOfCalls(operation.calls).slice(-LAST_CALLS)];
 }
 
-/** Finds the put that wrote the value an operation last read. Returns evidence lines for it and for its client's later puts. */
+/**
+ * Finds the put that wrote the value an operation last read. Returns evidence lines for it and for its client's later
+ * puts.
+ */
 function putsBehind(history: History, { calls }: Operation): Line[] {
   const read = calls.filter(({ method, answers }) => method.endsWith(".get") && answers.length > 0).at(-1);
   const version = read?.answers[0].reply.version;
@@ -50,7 +55,10 @@ export const operationsEnd = lawOnHistory(
   { id: "every-operation-ends-in-time", isSafety: false },
 );
 
-/** Returns a law that gives a failed check its own title and message. The test passes the law to `demands.that` or `atMost`. */
+/**
+ * Returns a law that gives a failed check its own title and message. The test passes the law to `demands.that` or
+ * `atMost`.
+ */
 export function lawForFailedCheck({
   id,
   title,
@@ -67,7 +75,9 @@ const RETURN_US = (SETTLE_MS + 100) * 1_000;
 /** A request that a server has received but not replied to. */
 interface Pending {
   request: EventOf<"send">;
-  /** Set once the server can no longer expect to execute the request: the reason, and the time at which that happened. */
+  /**
+   * Set once the server can no longer expect to execute the request: the reason, and the time at which that happened.
+   */
   hopeless?: { why: string; sinceUs: number };
 }
 
@@ -96,8 +106,8 @@ class Handlers {
 }
 
 /**
- * Checks that the handlers of `methods` return promptly if their server isn't the leader, is deposed, or is killed. Only this
- * kit's handouts set that limit, so programs with their own message formats are exempt.
+ * Checks that the handlers of `methods` return promptly if their server isn't the leader, is deposed, or is killed.
+ * Only this kit's handouts set that limit, so programs with their own message formats are exempt.
  */
 export function nonLeadersReplyPromptly(...methods: string[]): ReturnType<typeof law> {
   return law(

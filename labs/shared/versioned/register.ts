@@ -1,7 +1,8 @@
 /**
- * Checks the operations on one key as they return. Versions order the writes, so checking linearizability needs no search. The
- * check never rejects a linearizable history. It rejects every other history, provided that each put has a unique value, and that
- * each put's version argument is either one that a clerk has seen or one that the key never reaches.
+ * Checks the operations on one key as they return. Versions order the writes, so checking linearizability needs no
+ * search. The check never rejects a linearizable history. It rejects every other history, provided that each put has a
+ * unique value, and that each put's version argument is either one that a clerk has seen or one that the key never
+ * reaches.
  */
 import { fieldsOf, show, showResult, type Operation } from "./history";
 
@@ -106,7 +107,8 @@ export class Register {
     if (put.result === "ErrNoKey" && floor > 0) return this.behind(put, returned);
     if (put.result === "ErrNoKey" && version === 0)
       return { what: `${returned}, but a put with version 0 creates the key.`, expected: "OK", witnesses: [] };
-    // ErrVersion proves that the key exists. If the key had reached `version` before the put started, it must now be past it.
+    // ErrVersion proves that the key exists. If the key had reached `version` before the put started, it must now be
+    // past it.
     const reached = put.result === "ErrNoKey" ? 0 : version <= floor ? version + 1 : 1;
     const needed = version < this.proofs.length ? version + 1 : reached;
     if (this.canReach(needed)) return void this.prove(reached, put);
@@ -126,7 +128,10 @@ export class Register {
     return { what, expected, witnesses: [this.proofs[floor - 1], ...writes.slice(-2)], isLost: true };
   }
 
-  /** Whether `version` could have been created by a put that wasn't rejected and that started before the version was proven. */
+  /**
+   * Whether `version` could have been created by a put that wasn't rejected and that started before the version was
+   * proven.
+   */
   private canReach(version: number): boolean {
     return version === 0 || this.putsAt(version - 1).some((put) => !isRefused(put) && this.floors.get(put)! < version);
   }

@@ -1,13 +1,16 @@
 /**
- * Tracks when each server last restored its state from a snapshot. If a write is missing afterward, the snapshot probably lost
- * it.
+ * Tracks when each server last restored its state from a snapshot. If a write is missing afterward, the snapshot
+ * probably lost it.
  */
 import type { LawContext, NodeId } from "raftlab/kit";
 import type { Line, Watcher } from "./history";
 
 const SHOWN_MAX = 40;
 
-/** Matches the type description at the start of a Go snapshot. It has the same key as the data that follows, and isn't shown. */
+/**
+ * Matches the type description at the start of a Go snapshot. It has the same key as the data that follows, and isn't
+ * shown.
+ */
 const TYPE_BEFORE_DATA = /^\{("[^"]*":)"(?:[^"\\]|\\.)*",(?=\1)/;
 
 export class Restores {

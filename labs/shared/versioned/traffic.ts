@@ -27,8 +27,8 @@ export async function write(stage: ScenarioContext, clerk: Clerk, key: string): 
 }
 
 /**
- * Reads each key. Then tries two puts on the first key, one with an outdated version and one with a version that the key never
- * reaches.
+ * Reads each key. Then tries two puts on the first key, one with an outdated version and one with a version that the
+ * key never reaches.
  */
 export async function readBack(stage: ScenarioContext, clerk: Clerk, keys: readonly string[]): Promise<void> {
   for (const key of keys.slice(1)) await read(stage, clerk, key);
@@ -51,7 +51,10 @@ export async function writeOddTexts(stage: ScenarioContext, clerk: Clerk): Promi
 /** A workload. It has a fixed number of rounds, so that a run's cost is predictable. */
 export interface Traffic {
   clerks: number;
-  /** The number of rounds per clerk. In each, the clerk reads a key, and usually writes it with the version that it read. */
+  /**
+   * The number of rounds per clerk. In each, the clerk reads a key, and usually writes it with the version that it
+   * read.
+   */
   rounds: number;
   /** The number of keys that the clerks share. */
   keys: number;
@@ -60,8 +63,8 @@ export interface Traffic {
 }
 
 /**
- * Runs a workload while `meanwhile` injects faults. `meanwhile` must leave all servers healthy, because all remaining operations
- * must then complete. Returns a clerk and the keys, for the test's final step.
+ * Runs a workload while `meanwhile` injects faults. `meanwhile` must leave all servers healthy, because all remaining
+ * operations must then complete. Returns a clerk and the keys, for the test's final step.
  */
 export async function withTraffic(
   stage: ScenarioContext,

@@ -17,9 +17,9 @@ const laggardLeads = goal("a replica that has missed a committed operation becom
 );
 
 /**
- * The replica that is next in line is disconnected while the others commit, and then becomes primary. It must adopt the best log
- * that it receives rather than keep its own (VR §4.2 step 3). Then the previous primary returns with extra operations that no
- * other replica has, so the longest log isn't the best one.
+ * The replica that is next in line is disconnected while the others commit, and then becomes primary. It must adopt the
+ * best log that it receives rather than keep its own (VR §4.2 step 3). Then the previous primary returns with extra
+ * operations that no other replica has, so the longest log isn't the best one.
  */
 export default scenario(
   "a lagging replica becomes primary",

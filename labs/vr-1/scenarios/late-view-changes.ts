@@ -21,8 +21,9 @@ const repeatedStart = goal("a view's first message reaches a backup again, after
 );
 
 /**
- * Holds the view change messages of two backups, while the cluster continues in the old view and in later ones. Then delivers
- * them all, including one with an outdated log. They must not count toward a current view change (VR §4.2, §8.1).
+ * Holds the view change messages of two backups, while the cluster continues in the old view and in later ones. Then
+ * delivers them all, including one with an outdated log. They must not count toward a current view change (VR §4.2,
+ * §8.1).
  */
 export default scenario(
   "messages from an old view change",
@@ -61,7 +62,9 @@ export default scenario(
   },
 );
 
-/** The messages of a view change arrive again, when only the new primary knows that its first operation is committed. */
+/**
+ * The messages of a view change arrive again, when only the new primary knows that its first operation is committed.
+ */
 async function repeatViewChange({ cluster, demands }: ScenarioContext): Promise<void> {
   const former = await demands.leader();
   cluster.disconnect(former);

@@ -10,7 +10,10 @@ import {
 } from "raftlab/kit";
 import { conflictsIn } from "../../shared/goals/proposals";
 
-/** The number of operations that only the old primary gets. It is enough to make that log longer than the logs of later views. */
+/**
+ * The number of operations that only the old primary gets. It is enough to make that log longer than the logs of later
+ * views.
+ */
 const NEVER_COMMITTED = 6;
 
 /** Time for a primary to commit an operation, even if it sends operations only with its heartbeats. */
@@ -29,9 +32,10 @@ const secondAttempt = goal("a longer but older log goes through a view change th
 );
 
 /**
- * A replica returns with many operations from an old view, and joins a replica that has a shorter log from a later view (VR §4.2
- * step 3). The last operation in the shorter log is committed, but neither replica knows that, so it survives only if the right
- * log is chosen. Each of the two replicas is the next primary once. In a third round, their first view change fails.
+ * A replica returns with many operations from an old view, and joins a replica that has a shorter log from a later view
+ * (VR §4.2 step 3). The last operation in the shorter log is committed, but neither replica knows that, so it survives
+ * only if the right log is chosen. Each of the two replicas is the next primary once. In a third round, their first
+ * view change fails.
  */
 export default scenario(
   "a longer but older log",

@@ -8,8 +8,8 @@ const skipsTwo = goal("the replicas skip two views in a row", (run) =>
 );
 
 /**
- * The primary of view v is replica v mod n (VR §4). This test disconnects the primary together with the next one or two in line.
- * The others must skip them with successive view changes.
+ * The primary of view v is replica v mod n (VR §4). This test disconnects the primary together with the next one or two
+ * in line. The others must skip them with successive view changes.
  */
 export default scenario(
   "the next primaries are down, too",

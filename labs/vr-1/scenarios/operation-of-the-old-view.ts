@@ -29,8 +29,8 @@ const lostOperation = goal("the messages with a new operation are lost", (run) =
 });
 
 /**
- * The primary's operations reach the backups during a view change (VR §8.1). A backup that has sent its log for the new view must
- * not acknowledge them, or the old primary would consider them committed.
+ * The primary's operations reach the backups during a view change (VR §8.1). A backup that has sent its log for the new
+ * view must not acknowledge them, or the old primary would consider them committed.
  */
 export default scenario(
   "an operation arrives in the middle of a view change",
@@ -79,7 +79,10 @@ async function releaseAsViewStarts(cluster: Cluster, backups: readonly NodeId[],
   cluster.release(news);
 }
 
-/** An operation's message is lost, and nothing else is submitted. The primary must resend the operation, unless its view ends. */
+/**
+ * An operation's message is lost, and nothing else is submitted. The primary must resend the operation, unless its view
+ * ends.
+ */
 async function operationIsLost({ cluster, demands }: ScenarioContext): Promise<void> {
   const primary = await demands.leader();
   const lost = cluster.hold({ from: primary, part: "request" });

@@ -6,14 +6,14 @@ const OPERATION_BYTES = 1_000;
 const BURSTS = 8;
 
 /**
- * The most operations that a recovery may transfer. A primary may keep two checkpoint intervals of operations for lagging
- * replicas, and may send them in several kinds of reply.
+ * The most operations that a recovery may transfer. A primary may keep two checkpoint intervals of operations for
+ * lagging replicas, and may send them in several kinds of reply.
  */
 const OPERATIONS_SENT_MAX = 4 * 2 * SNAPSHOT_EVERY;
 
 /**
- * A replica restarts without its log, long after the first checkpoints (VR §5.1). It must recover from a checkpoint, either its
- * own or the primary's, and the operations after it. It must not be sent every operation since the start.
+ * A replica restarts without its log, long after the first checkpoints (VR §5.1). It must recover from a checkpoint,
+ * either its own or the primary's, and the operations after it. It must not be sent every operation since the start.
  */
 export default scenario(
   "a checkpoint is sent instead of the log",

@@ -32,10 +32,10 @@ const noStateTransfer = goal(
 );
 
 /**
- * Tests a flaw in the paper (VR §5.2; found by Vanlightly's TLA+ specification). An operation is committed on three of five
- * replicas, and only the primary knows that. One of the three misses the next view change, learns of the new view, and requests a
- * state transfer that never arrives. Then it forms a view with the two replicas that never had the operation. If it has truncated
- * its log in the meantime, the operation is lost. A correct program keeps the log.
+ * Tests a flaw in the paper (VR §5.2; found by Vanlightly's TLA+ specification). An operation is committed on three of
+ * five replicas, and only the primary knows that. One of the three misses the next view change, learns of the new view,
+ * and requests a state transfer that never arrives. Then it forms a view with the two replicas that never had the
+ * operation. If it has truncated its log in the meantime, the operation is lost. A correct program keeps the log.
  */
 export default scenario(
   "a replica keeps its log until the new one arrives",
@@ -58,7 +58,8 @@ export default scenario(
     const command = cluster.command("set b");
     const agreed = await committed(cluster, first, await demands.tryAt(first, command), COMMIT_WITHIN_MS);
 
-    // `late` is paused during the view change. The two replicas without the operation don't learn that the view has started.
+    // `late` is paused during the view change. The two replicas without the operation don't learn that the view has
+    // started.
     cluster.pause(late);
     cluster.partition([next, ...without], [first], [late]);
     const claimant = (): NodeId | undefined => cluster.claimant([next, ...without]);
@@ -81,7 +82,10 @@ export default scenario(
   },
 );
 
-/** Resumes the paused replica, and gives it messages from the new primary. It prefers messages that don't contain `command`. */
+/**
+ * Resumes the paused replica, and gives it messages from the new primary. It prefers messages that don't contain
+ * `command`.
+ */
 async function hearsOfTheView(cluster: Cluster, primary: NodeId, late: NodeId, command: string): Promise<void> {
   const sent = cluster.hold({ from: primary, to: late, part: "request" });
   const isWithout = ({ text }: { text: string }): boolean => !text.includes(command);

@@ -11,9 +11,9 @@ const PATIENCE_MS = 5_000;
 const MOMENT_MS = 6;
 
 /**
- * Any two of three replicas are a majority, so each majority overlaps with the previous one. The connected pair changes at
- * random, often during a view change. A replica that has started a view change may crash while its messages are in flight. No
- * committed operation may be lost (VR §8).
+ * Any two of three replicas are a majority, so each majority overlaps with the previous one. The connected pair changes
+ * at random, often during a view change. A replica that has started a view change may crash while its messages are in
+ * flight. No committed operation may be lost (VR §8).
  */
 export default scenario(
   "the majority keeps changing at random",
@@ -69,7 +69,8 @@ async function oneMissesACommand(stage: ScenarioContext): Promise<void> {
 }
 
 /**
- * A backup stops hearing from the primary, starts a view change, and crashes. Its messages reach the third replica late or never.
+ * A backup stops hearing from the primary, starts a view change, and crashes. Its messages reach the third replica late
+ * or never.
  */
 async function oneAsksAndCrashes({ cluster }: ScenarioContext, late: Hold[]): Promise<void> {
   const primary = cluster.claimant();

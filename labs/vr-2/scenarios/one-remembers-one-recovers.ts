@@ -22,10 +22,10 @@ function asksOutdated(view: "an earlier" | "a later"): Goal {
 }
 
 /**
- * Two of three replicas have an operation, and one of them crashes. It restarts without its log, and can reach only the third
- * replica, which never had the operation (VR §4.3). Those two form a majority, but must not make progress, because a recovering
- * replica can't take part. In one round, the restarted replica also briefly reaches the primary, while the third replica is in a
- * view change.
+ * Two of three replicas have an operation, and one of them crashes. It restarts without its log, and can reach only the
+ * third replica, which never had the operation (VR §4.3). Those two form a majority, but must not make progress,
+ * because a recovering replica can't take part. In one round, the restarted replica also briefly reaches the primary,
+ * while the third replica is in a view change.
  */
 export default scenario(
   "a majority lacks a committed operation",
@@ -42,8 +42,8 @@ export default scenario(
     for (const hearsBoth of cluster.dice.shuffle([true, false])) {
       await demands.agree("set a");
       const before = await demands.leader();
-      // Disconnect one replica: either the primary, which never learns that it was replaced, or the next primary in line, which
-      // starts a view change.
+      // Disconnect one replica: either the primary, which never learns that it was replaced, or the next primary in
+      // line, which starts a view change.
       const absent = hearsBoth ? (before + 1) % cluster.size : before;
       cluster.disconnect(absent);
       const command = cluster.command("set b");

@@ -2,7 +2,10 @@ import { goal, reliable, scenario } from "raftlab/kit";
 import { anotherLeaderCommits } from "../../shared/change-of-leader";
 import { nextElection } from "../../shared/goals/history";
 
-/** The longest delay between the crash and the restart. The primary is disconnected at most a quarter of this time later. */
+/**
+ * The longest delay between the crash and the restart. The primary is disconnected at most a quarter of this time
+ * later.
+ */
 const WITHIN_MS = 20;
 
 const changeDuringRecovery = goal("a new view starts before a restarted replica has recovered", (run) =>
@@ -13,8 +16,8 @@ const changeDuringRecovery = goal("a new view starts before a restarted replica 
 );
 
 /**
- * A replica recovers during a view change, with operations in flight. It must use the reply from the primary of the latest view
- * (VR §4.3 step 3). Operations that were committed before or after the crash must all survive.
+ * A replica recovers during a view change, with operations in flight. It must use the reply from the primary of the
+ * latest view (VR §4.3 step 3). Operations that were committed before or after the crash must all survive.
  */
 export default scenario(
   "a view change during a recovery",

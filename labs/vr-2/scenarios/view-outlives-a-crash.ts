@@ -16,10 +16,10 @@ const fromFormerLife = goal("a backup's view change message arrives after the ba
 );
 
 /**
- * Tests a flaw in the paper (VR §4.3; Michael et al., DISC 2017). Both backups start a view change, one after the other, and
- * crash. A backup that forgets the view change continues in the old view, and helps the old primary to commit a command. Then its
- * message from before the crash arrives, and its outdated log counts toward the new view. In a correct program, the new view has
- * that command.
+ * Tests a flaw in the paper (VR §4.3; Michael et al., DISC 2017). Both backups start a view change, one after the
+ * other, and crash. A backup that forgets the view change continues in the old view, and helps the old primary to
+ * commit a command. Then its message from before the crash arrives, and its outdated log counts toward the new view. In
+ * a correct program, the new view has that command.
  */
 export default scenario(
   "a crash after starting a view change",
@@ -65,8 +65,8 @@ export default scenario(
 );
 
 /**
- * Waits for a server to send a request, and then crashes it. Its requests are dropped or held, according to each recipient's
- * `fate`. Returns the hold.
+ * Waits for a server to send a request, and then crashes it. Its requests are dropped or held, according to each
+ * recipient's `fate`. Returns the hold.
  */
 async function askAndCrash(
   cluster: Cluster,

@@ -105,8 +105,9 @@ export const answering: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is down, and S0 leads. S1 is briefly cut off and starts an election. When it returns, its heartbeat reply has a higher
-  // term, so S0 steps down. S0 then answers nothing until its last call to S2 times out, up to 7 s later, and there is no leader.
+  // S2 is down, and S0 leads. S1 is briefly cut off and starts an election. When it returns, its heartbeat reply has a
+  // higher term, so S0 steps down. S0 then answers nothing until its last call to S2 times out, up to 7 s later, and
+  // there is no leader.
   {
     name: "deposed-leader-waits-for-its-calls",
     lab: "2a",
@@ -148,8 +149,8 @@ export const answering: readonly Mutant[] = [
       },
     ],
   },
-  // S0 accepts a write, is deposed, and rejects the write. It becomes leader again before the clerk finds another leader. Every
-  // retry gets the same rejection.
+  // S0 accepts a write, is deposed, and rejects the write. It becomes leader again before the clerk finds another
+  // leader. Every retry gets the same rejection.
   {
     name: "refusal-is-remembered",
     lab: "3a",
@@ -188,9 +189,9 @@ export const answering: readonly Mutant[] = [
       },
     ],
   },
-  // S0 leads, and its first request opens a session. All servers restart, and S0 leads again. Now its first request is a get,
-  // which causes the old entries to be applied. The entry that opened the session has the same ticket, so it answers the get,
-  // without a value.
+  // S0 leads, and its first request opens a session. All servers restart, and S0 leads again. Now its first request is
+  // a get, which causes the old entries to be applied. The entry that opened the session has the same ticket, so it
+  // answers the get, without a value.
   {
     name: "tickets-begin-anew",
     lab: "3a",
@@ -217,8 +218,8 @@ export const answering: readonly Mutant[] = [
       },
     ],
   },
-  // S0 answers a client's fifth request and crashes before it announces the commit. S1 becomes leader with only the fourth
-  // applied. It sets the sixth request aside, and never replies to any retry.
+  // S0 answers a client's fifth request and crashes before it announces the commit. S1 becomes leader with only the
+  // fourth applied. It sets the sixth request aside, and never replies to any retry.
   {
     name: "request-put-aside-for-ever",
     lab: "3a",
@@ -246,8 +247,8 @@ export const answering: readonly Mutant[] = [
       },
     ],
   },
-  // S0 starts a write and steps down, and the entry isn't committed. S0 leads again before the clerk reaches another leader, and
-  // rejects every retry.
+  // S0 starts a write and steps down, and the entry isn't committed. S0 leads again before the clerk reaches another
+  // leader, and rejects every retry.
   {
     name: "write-under-way-since-an-earlier-term",
     lab: "3a",
@@ -277,8 +278,8 @@ export const answering: readonly Mutant[] = [
       },
     ],
   },
-  // S0 leads. S1 and S2 each ask it for a read index, and both calls are lost. S0 is cut off permanently. S1 and S2 elect a
-  // leader and commit writes, but neither answers a get again.
+  // S0 leads. S1 and S2 each ask it for a read index, and both calls are lost. S0 is cut off permanently. S1 and S2
+  // elect a leader and commit writes, but neither answers a get again.
   {
     name: "lost-read-index-blocks-the-queue",
     lab: "3a",
@@ -313,9 +314,9 @@ export const answering: readonly Mutant[] = [
       },
     ],
   },
-  // S0 is cut off and accepts a put as entry 2. S1 is elected after 320 ms and commits another clerk's write as entry 2. S0
-  // reconnects after 450 ms, before it has given up on the put. It applies S1's entry and confirms the put, which no get will
-  // see.
+  // S0 is cut off and accepts a put as entry 2. S1 is elected after 320 ms and commits another clerk's write as
+  // entry 2. S0 reconnects after 450 ms, before it has given up on the put. It applies S1's entry and confirms the put,
+  // which no get will see.
   {
     name: "pending-write-answered-by-position",
     lab: "3a",
@@ -333,9 +334,9 @@ export const answering: readonly Mutant[] = [
       },
     ],
   },
-  // S0 and C0 are cut off together, and S0 accepts C0's put. S1 leads, and replaces that entry with another clerk's. S0 rejoins
-  // and leads again before C0 reaches another leader. At each retry, S0 finds the put still pending, so it never proposes it
-  // again.
+  // S0 and C0 are cut off together, and S0 accepts C0's put. S1 leads, and replaces that entry with another clerk's. S0
+  // rejoins and leads again before C0 reaches another leader. At each retry, S0 finds the put still pending, so it
+  // never proposes it again.
   {
     name: "retry-joins-a-proposal-that-is-gone",
     lab: "3a",
@@ -360,8 +361,8 @@ export const answering: readonly Mutant[] = [
       },
     ],
   },
-  // S0 accepts a write while S1 and S2 are unreachable, steps down, and tells the clerk to retry. S1 comes back and reelects S0.
-  // Every retry gets the old failure, nothing commits the old entry, and the clerk waits forever.
+  // S0 accepts a write while S1 and S2 are unreachable, steps down, and tells the clerk to retry. S1 comes back and
+  // reelects S0. Every retry gets the old failure, nothing commits the old entry, and the clerk waits forever.
   {
     name: "failed-attempt-answers-every-retry",
     lab: "3a",
@@ -372,8 +373,8 @@ export const answering: readonly Mutant[] = [
     folder: "variants/actor",
     changes: [{ file: "server.ts", find: `this.underWay.delete(id);`, replace: `if (ok) this.underWay.delete(id);` }],
   },
-  // S0 is cut off from S1 and S2, accepts a put, and times out waiting for the commit. The clerk finds no other leader yet and
-  // retries at S0, which reports success. The next leader overwrites the entry, and the put is lost.
+  // S0 is cut off from S1 and S2, accepts a put, and times out waiting for the commit. The clerk finds no other leader
+  // yet and retries at S0, which reports success. The next leader overwrites the entry, and the put is lost.
   {
     name: "retry-of-a-pending-write-succeeds",
     lab: "3a",
@@ -410,8 +411,9 @@ export const answering: readonly Mutant[] = [
       },
     ],
   },
-  // S0 is cut off and accepts C0's append, while S1 is elected and commits another entry at that index. S0 reconnects within a
-  // second of the append, and applies the other entry. It tells C0 that the append succeeded, but the append is lost.
+  // S0 is cut off and accepts C0's append, while S1 is elected and commits another entry at that index. S0 reconnects
+  // within a second of the append, and applies the other entry. It tells C0 that the append succeeded, but the append
+  // is lost.
   {
     name: "write-succeeds-once-its-index-is-passed",
     lab: "3a",
@@ -428,8 +430,8 @@ export const answering: readonly Mutant[] = [
       },
     ],
   },
-  // S1 forwards two gets for different keys to S0: first C0's, then C1's. The first is delayed or lost, so the reply to the
-  // second comes back first. C0 receives the value of C1's key.
+  // S1 forwards two gets for different keys to S0: first C0's, then C1's. The first is delayed or lost, so the reply to
+  // the second comes back first. C0 receives the value of C1's key.
   {
     name: "forwarded-replies-matched-by-order",
     lab: "3a",
@@ -455,9 +457,9 @@ export const answering: readonly Mutant[] = [
       },
     ],
   },
-  // S0 is cut off and still accepts a write, while S1 leads a new term and commits its no-op at that index. S0 returns within a
-  // second, and applies the no-op before its leadership check notices the new term. It confirms the write, which is never
-  // executed.
+  // S0 is cut off and still accepts a write, while S1 leads a new term and commits its no-op at that index. S0 returns
+  // within a second, and applies the no-op before its leadership check notices the new term. It confirms the write,
+  // which is never executed.
   {
     name: "roles-pending-write-answered-by-position",
     lab: "3a",
@@ -474,8 +476,8 @@ export const answering: readonly Mutant[] = [
       },
     ],
   },
-  // S0 starts a write while it is cut off, and the next leader, S1, replaces the entry with its no-op. S0 leads again before the
-  // clerk has reached S1. It rejects every retry, so the write never completes.
+  // S0 starts a write while it is cut off, and the next leader, S1, replaces the entry with its no-op. S0 leads again
+  // before the clerk has reached S1. It rejects every retry, so the write never completes.
   {
     name: "roles-write-under-way-since-an-earlier-term",
     lab: "3a",

@@ -159,8 +159,8 @@ export const applying: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is down. S0 sends x to S1, which stores it and crashes. S0 abandons x. S1 and S2 restart, and S0 still leads. It starts y
-  // at the index of x. S1 mistakes its x for that entry, and applies x.
+  // S2 is down. S0 sends x to S1, which stores it and crashes. S0 abandons x. S1 and S2 restart, and S0 still leads. It
+  // starts y at the index of x. S1 mistakes its x for that entry, and applies x.
   {
     name: "given-up-entry-makes-room-for-another",
     lab: "2b",
@@ -236,8 +236,8 @@ const PAGE_ENTRIES = 64;`,
       },
     ],
   },
-  // S0 is cut off and accepts entries 2 to 6. S1 leads and replaces them with one entry. S0 is elected again. Its next start
-  // returns index 7, and the command is applied at index 3.
+  // S0 is cut off and accepts entries 2 to 6. S1 leads and replaces them with one entry. S0 is elected again. Its next
+  // start returns index 7, and the command is applied at index 3.
   {
     name: "index-counter-survives-the-cut",
     lab: "2b",
@@ -268,7 +268,8 @@ const PAGE_ENTRIES = 64;`,
       },
     ],
   },
-  // The AppendEntries for entries 9 and 10 to S2 are lost, and the one for entry 11 is delayed. S0 sends its snapshot at index
+  // The AppendEntries for entries 9 and 10 to S2 are lost, and the one for entry 11 is delayed. S0 sends its snapshot
+  // at index
   // 10. The delayed message arrives within 3 ms of the last chunk. S2 applies entry 11 right after entry 8.
   {
     name: "entries-in-the-same-ready-hide-the-snapshot",
@@ -285,8 +286,8 @@ const PAGE_ENTRIES = 64;`,
       },
     ],
   },
-  // S0 leads, is cut off and accepts three commands, which S1 later replaces with one. S0 now believes that its log is three
-  // entries longer than it is. When S0 leads again, start promises an index that the command doesn't get.
+  // S0 leads, is cut off and accepts three commands, which S1 later replaces with one. S0 now believes that its log is
+  // three entries longer than it is. When S0 leads again, start promises an index that the command doesn't get.
   {
     name: "cached-last-index-outlives-the-cut",
     lab: "2b",

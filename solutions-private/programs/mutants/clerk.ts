@@ -62,8 +62,8 @@ export const clerk: readonly Mutant[] = [
       },
     ],
   },
-  // Five servers. The leader S0 and S1 are cut off from the others, but the clerk can reach all. S0 steps down, the clerk tries
-  // S1, and S1 redirects it to S0, forever.
+  // Five servers. The leader S0 and S1 are cut off from the others, but the clerk can reach all. S0 steps down, the
+  // clerk tries S1, and S1 redirects it to S0, forever.
   {
     name: "clerk-follows-hints-in-a-circle",
     lab: "3a",
@@ -119,8 +119,8 @@ export const clerk: readonly Mutant[] = [
       },
     ],
   },
-  // S0 accepts a put while it is cut off, and steps down. S1 leads for a while and replaces the entry, but the clerk can't reach
-  // S1. Then S0 is elected again, and answers every retry with the cached failure.
+  // S0 accepts a put while it is cut off, and steps down. S1 leads for a while and replaces the entry, but the clerk
+  // can't reach S1. Then S0 is elected again, and answers every retry with the cached failure.
   {
     name: "retry-cache-remembers-failures",
     lab: "3a",

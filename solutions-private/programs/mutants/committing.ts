@@ -238,8 +238,8 @@ export const committing: readonly Mutant[] = [
       },
     ],
   },
-  // S0 crashes with several entries that only it knows to be committed. S1 becomes leader, and S2 confirms them all in one reply.
-  // Neither they nor any later entries are ever committed.
+  // S0 crashes with several entries that only it knows to be committed. S1 becomes leader, and S2 confirms them all in
+  // one reply. Neither they nor any later entries are ever committed.
   {
     name: "answer-counts-for-the-last-entry-only",
     lab: "2b",
@@ -273,8 +273,8 @@ export const committing: readonly Mutant[] = [
       },
     ],
   },
-  // Five servers. S0 sends an entry only to S1 and crashes. S1 is elected, applies the entry, and is cut off. S2 leads, and
-  // commits another entry at that index.
+  // Five servers. S0 sends an entry only to S1 and crashes. S1 is elected, applies the entry, and is cut off. S2 leads,
+  // and commits another entry at that index.
   {
     name: "new-leader-takes-its-log-for-committed",
     lab: "2b",
@@ -290,8 +290,8 @@ export const committing: readonly Mutant[] = [
       },
     ],
   },
-  // S0 has a write at index 5 that no other server has, and is cut off. S1 leads and commits another write at index 5. S0
-  // returns. S1's leadership check for a read reaches it before the entries do, so S0 executes its own write.
+  // S0 has a write at index 5 that no other server has, and is cut off. S1 leads and commits another write at index 5.
+  // S0 returns. S1's leadership check for a read reaches it before the entries do, so S0 executes its own write.
   {
     name: "confirmation-commits-an-unchecked-log",
     lab: "3a",
@@ -325,8 +325,8 @@ export const committing: readonly Mutant[] = [
       },
     ],
   },
-  // Five servers. The leader S0 can reach only S1. S1 stores the new entry, restarts, and confirms it again, so S0 counts three
-  // copies and commits. Both crash, and the others continue without the entry.
+  // Five servers. The leader S0 can reach only S1. S1 stores the new entry, restarts, and confirms it again, so S0
+  // counts three copies and commits. Both crash, and the others continue without the entry.
   {
     name: "restarted-server-counts-as-another",
     lab: "2c",
@@ -361,8 +361,8 @@ export const committing: readonly Mutant[] = [
       },
     ],
   },
-  // S0 commits an entry with S1 and crashes before it announces the commit. S1 becomes leader without knowing that the entry is
-  // committed. All entries of its own term come after that one, so they are never counted.
+  // S0 commits an entry with S1 and crashes before it announces the commit. S1 becomes leader without knowing that the
+  // entry is committed. All entries of its own term come after that one, so they are never counted.
   {
     name: "older-entry-stops-the-count",
     lab: "2b",
@@ -387,8 +387,8 @@ export const committing: readonly Mutant[] = [
       },
     ],
   },
-  // S2 comes back, and receives committed entries together with their commit index, before it has saved them. No further command
-  // is started, and S2 never applies them.
+  // S2 comes back, and receives committed entries together with their commit index, before it has saved them. No
+  // further command is started, and S2 never applies them.
   {
     name: "commit-heard-before-the-save-is-dropped",
     lab: "2b",
@@ -412,8 +412,8 @@ export const committing: readonly Mutant[] = [
       },
     ],
   },
-  // All servers have applied the log. S2 restarts, and heartbeats without a commit index keep it from starting an election. No
-  // further command is started, and S2 never applies anything.
+  // All servers have applied the log. S2 restarts, and heartbeats without a commit index keep it from starting an
+  // election. No further command is started, and S2 never applies anything.
   {
     name: "restarted-follower-counts-as-informed",
     lab: "2c",
@@ -446,8 +446,8 @@ export const committing: readonly Mutant[] = [
       },
     ],
   },
-  // S2 stores the last entry, and the message that announces its commit is lost. No further command is started, and S2 never
-  // applies the entry.
+  // S2 stores the last entry, and the message that announces its commit is lost. No further command is started, and S2
+  // never applies the entry.
   {
     name: "commit-index-is-sent-once",
     lab: "2b",
@@ -480,8 +480,8 @@ export const committing: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is down. S0 accepts 20 entries at once, and sends S1 two messages. The second comes while the first is being saved.
-  // Nothing more is started, and the last four entries are never committed.
+  // S2 is down. S0 accepts 20 entries at once, and sends S1 two messages. The second comes while the first is being
+  // saved. Nothing more is started, and the last four entries are never committed.
   {
     name: "last-batch-of-a-catch-up-unsaved",
     lab: "2b",
@@ -497,8 +497,8 @@ export const committing: readonly Mutant[] = [
       },
     ],
   },
-  // S0 is cut off with its own entry 1. S1 commits another entry 1 in term 2. S0 comes back, gets a heartbeat first, and applies
-  // its own.
+  // S0 is cut off with its own entry 1. S1 commits another entry 1 in term 2. S0 comes back, gets a heartbeat first,
+  // and applies its own.
   {
     name: "bare-heartbeat-commits-an-unmatched-tail",
     lab: "2b",
@@ -539,8 +539,8 @@ export const committing: readonly Mutant[] = [
       },
     ],
   },
-  // At index 1, only S0 has x from term 1, and only S2 has y from term 2. S0 wins term 3, copies x to S1, applies it, and is cut
-  // off before S1 learns of the commit. S2 wins term 4 with S1's vote, and commits y.
+  // At index 1, only S0 has x from term 1, and only S2 has y from term 2. S0 wins term 3, copies x to S1, applies it,
+  // and is cut off before S1 learns of the commit. S2 wins term 4 with S1's vote, and commits y.
   {
     name: "replicators-commit-inherited-entries",
     lab: "2b",
@@ -556,8 +556,8 @@ export const committing: readonly Mutant[] = [
       },
     ],
   },
-  // The leader S0 is cut off and accepts x at index 1. S1 commits y at index 1. S0 returns, receives a heartbeat before any
-  // entries, and applies x.
+  // The leader S0 is cut off and accepts x at index 1. S1 commits y at index 1. S0 returns, receives a heartbeat before
+  // any entries, and applies x.
   {
     name: "ping-commits-an-unchecked-tail",
     lab: "2b",
@@ -577,8 +577,8 @@ export const committing: readonly Mutant[] = [
       },
     ],
   },
-  // S0 accepts x in term 1 and S2 accepts y in term 2, at the same index, and neither entry is replicated. S0 leads term 3,
-  // copies x to S1, applies it and is cut off. S1 elects S2, whose last term is higher, and y replaces x.
+  // S0 accepts x in term 1 and S2 accepts y in term 2, at the same index, and neither entry is replicated. S0 leads
+  // term 3, copies x to S1, applies it and is cut off. S1 elects S2, whose last term is higher, and y replaces x.
   {
     name: "inherited-entries-committed-by-count",
     lab: "2b",
@@ -591,8 +591,9 @@ export const committing: readonly Mutant[] = [
       { find: `if (this.log.termAt(index) === this.term) this.commitTo(index);`, replace: `this.commitTo(index);` },
     ],
   },
-  // S0 replicates 40 entries to S1 but gets no reply, and accepts a 41st that it can't replicate. S1 is elected and commits
-  // another 41st with S2. When S0 returns, the first batch holds only entries 1 to 32, but S0 applies its own 41st.
+  // S0 replicates 40 entries to S1 but gets no reply, and accepts a 41st that it can't replicate. S1 is elected and
+  // commits another 41st with S2. When S0 returns, the first batch holds only entries 1 to 32, but S0 applies its own
+  // 41st.
   {
     name: "commits-past-the-checked-batch",
     lab: "2b",
@@ -608,8 +609,8 @@ export const committing: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is unreachable, and S1 flushes and acknowledges an entry before the leader S0 has flushed it. S0 applies it and crashes
-  // before its own flush. S0 and S2 then commit something else at that index.
+  // S2 is unreachable, and S1 flushes and acknowledges an entry before the leader S0 has flushed it. S0 applies it and
+  // crashes before its own flush. S0 and S2 then commit something else at that index.
   {
     name: "leader-counts-its-memory-as-a-copy",
     lab: "2c",
@@ -620,8 +621,8 @@ export const committing: readonly Mutant[] = [
     folder: "variants/flusher",
     changes: [{ find: `this.quorumValue(this.durableIndex,`, replace: `this.quorumValue(this.lastIndex(),` }],
   },
-  // S0 accepts a command at index 2 while it is cut off, and S1 and S2 commit another one there. When S0 returns, the leader's
-  // empty probe matches at index 1 and carries commit index 2. S0 applies its own stale command.
+  // S0 accepts a command at index 2 while it is cut off, and S1 and S2 commit another one there. When S0 returns, the
+  // leader's empty probe matches at index 1 and carries commit index 2. S0 applies its own stale command.
   {
     name: "probe-commits-the-stale-tail",
     lab: "2b",
@@ -634,8 +635,8 @@ export const committing: readonly Mutant[] = [
       { find: `Math.min(args.leaderCommit, matched)`, replace: `Math.min(args.leaderCommit, this.log.lastIndex)` },
     ],
   },
-  // The leader S0 accepts a command while its disk is busy, and S1 saves and confirms it first. S0 applies it and crashes before
-  // its own save. S1 is cut off, and the restarted S0 and S2 commit another command at that index.
+  // The leader S0 accepts a command while its disk is busy, and S1 saves and confirms it first. S0 applies it and
+  // crashes before its own save. S1 is cut off, and the restarted S0 and S2 commit another command at that index.
   {
     name: "leader-counts-its-queued-write",
     lab: "2c",
@@ -646,8 +647,8 @@ export const committing: readonly Mutant[] = [
     folder: "variants/actor",
     changes: [{ find: `this.agreed(this.storedIndex,`, replace: `this.agreed(this.log.lastIndex,` }],
   },
-  // S0 accepts an entry in term 1 and S2 accepts another in term 2, and neither is replicated. S0 leads term 3, copies its entry
-  // to S1, applies it and is cut off. S1 elects S2, which overwrites the entry.
+  // S0 accepts an entry in term 1 and S2 accepts another in term 2, and neither is replicated. S0 leads term 3, copies
+  // its entry to S1, applies it and is cut off. S1 elects S2, which overwrites the entry.
   {
     name: "acks-commit-entries-of-any-term",
     lab: "2b",
@@ -663,8 +664,8 @@ export const committing: readonly Mutant[] = [
       },
     ],
   },
-  // S1 saves and acknowledges an entry before S0's slower disk writer has run, and S0 applies it. S0 crashes before its save, and
-  // S1 is cut off. S0 and S2 commit another command at that index.
+  // S1 saves and acknowledges an entry before S0's slower disk writer has run, and S0 applies it. S0 crashes before its
+  // save, and S1 is cut off. S0 and S2 commit another command at that index.
   {
     name: "own-copy-tallied-ahead-of-the-writer",
     lab: "2c",
@@ -680,9 +681,9 @@ export const committing: readonly Mutant[] = [
       },
     ],
   },
-  // In term 1, S0 replicates forty entries to all servers without learning that they are committed, and accepts a few more. A
-  // later leader replaces those few, and backs up to the start of term 1 for S0. The first batch matches and carries a high
-  // commit index, so S0 applies its stale tail.
+  // In term 1, S0 replicates forty entries to all servers without learning that they are committed, and accepts a few
+  // more. A later leader replaces those few, and backs up to the start of term 1 for S0. The first batch matches and
+  // carries a high commit index, so S0 applies its stale tail.
   {
     name: "commit-runs-past-the-batch",
     lab: "2b",
@@ -698,8 +699,8 @@ export const committing: readonly Mutant[] = [
       },
     ],
   },
-  // S0 accepts a command at index 2 while it is cut off, and S1 commits another one there. S0 comes back and gets a heartbeat
-  // before its log is repaired. It applies its own command.
+  // S0 accepts a command at index 2 while it is cut off, and S1 commits another one there. S0 comes back and gets a
+  // heartbeat before its log is repaired. It applies its own command.
   {
     name: "bare-beat-commits-unchecked-entries",
     lab: "2b",

@@ -1,7 +1,10 @@
 /** Mutants that miscount positions in a log that starts with a snapshot. */
 import type { Change, Mutant } from "../change";
 
-/** A correct follower needn't compare the term of its snapshot's last entry. A wrong term then shows only in an election. */
+/**
+ * A correct follower needn't compare the term of its snapshot's last entry. A wrong term then shows only in an
+ * election.
+ */
 const TRUSTS_ITS_SNAPSHOT: Change = {
   find: `if (index < this.lastIncludedIndex) return true;`,
   replace: `if (index <= this.lastIncludedIndex) return true;`,
@@ -264,8 +267,8 @@ export const compactedLogs: readonly Mutant[] = [
       },
     ],
   },
-  // S1 commits entry 11 and takes a snapshot there. Its replies to S0 are lost, so S0 keeps resending 11. S1 rejects it, and S0
-  // treats the rejections as stale. S2 crashes, and nothing more is committed.
+  // S1 commits entry 11 and takes a snapshot there. Its replies to S0 are lost, so S0 keeps resending 11. S1 rejects
+  // it, and S0 treats the rejections as stale. S2 crashes, and nothing more is committed.
   {
     name: "refuses-what-its-snapshot-covers",
     lab: "2d",
@@ -282,8 +285,8 @@ export const compactedLogs: readonly Mutant[] = [
       },
     ],
   },
-  // S1 installs S0's snapshot, and S0 crashes. S1 becomes leader. S2 also needs the snapshot, and receives it with an older term.
-  // S2 rejects all entries after it, and nothing is committed.
+  // S1 installs S0's snapshot, and S0 crashes. S1 becomes leader. S2 also needs the snapshot, and receives it with an
+  // older term. S2 rejects all entries after it, and nothing is committed.
   {
     name: "snapshot-passed-on-with-an-older-term",
     lab: "2d",
@@ -325,8 +328,9 @@ export const compactedLogs: readonly Mutant[] = [
       },
     ],
   },
-  // S0 and S1 have a snapshot of entries 1 to 10, all from term 1. S1 leads term 2, and starts entry 11. S0 crashes, and S2
-  // returns with an empty log. It receives the snapshot with term 2, and rejects entry 11 forever, so nothing more is committed.
+  // S0 and S1 have a snapshot of entries 1 to 10, all from term 1. S1 leads term 2, and starts entry 11. S0 crashes,
+  // and S2 returns with an empty log. It receives the snapshot with term 2, and rejects entry 11 forever, so nothing
+  // more is committed.
   {
     name: "snapshot-sent-with-the-term-of-the-next-entry",
     lab: "2d",
@@ -342,8 +346,8 @@ export const compactedLogs: readonly Mutant[] = [
       },
     ],
   },
-  // S0 takes a snapshot at 10, is cut off, and accepts entry 11. The next leader sends another entry 11. S0 finds no entry 10,
-  // and throws.
+  // S0 takes a snapshot at 10, is cut off, and accepts entry 11. The next leader sends another entry 11. S0 finds no
+  // entry 10, and throws.
   {
     name: "cut-back-to-the-snapshot-finds-no-entry",
     lab: "2d",
@@ -361,8 +365,8 @@ export const compactedLogs: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is down. S1 installs the snapshot at 20 and stores entry 21, but that reply is lost. S0 sends entry 21 repeatedly, and S1
-  // rejects it each time. Nothing is committed.
+  // S2 is down. S1 installs the snapshot at 20 and stores entry 21, but that reply is lost. S0 sends entry 21
+  // repeatedly, and S1 rejects it each time. Nothing is committed.
   {
     name: "snapshot-end-known-only-while-log-is-empty",
     lab: "2d",
@@ -379,8 +383,8 @@ export const compactedLogs: readonly Mutant[] = [
       },
     ],
   },
-  // A copy of the batch with entry 1 is delayed until, in the same term, S1's log ends with a snapshot at index 10. S1 stores
-  // that command at index 11, skips the real entry 11 because the terms match, and applies the wrong command.
+  // A copy of the batch with entry 1 is delayed until, in the same term, S1's log ends with a snapshot at index 10. S1
+  // stores that command at index 11, skips the real entry 11 because the terms match, and applies the wrong command.
   {
     name: "first-batch-lands-behind-the-snapshot",
     lab: "2d",

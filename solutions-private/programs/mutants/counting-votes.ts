@@ -160,8 +160,8 @@ export const countingVotes: readonly Mutant[] = [
       { find: `reply.voteGranted) count();`, replace: `reply.voteGranted) count(peer);` },
     ],
   },
-  // S0 crashes. S1 and S2 hold pre-votes at the same time, both become candidates, and they reject each other. Each remembers the
-  // other's rejection, so neither wins a pre-vote again.
+  // S0 crashes. S1 and S2 hold pre-votes at the same time, both become candidates, and they reject each other. Each
+  // remembers the other's rejection, so neither wins a pre-vote again.
   {
     name: "first-answer-counts-for-ever",
     lab: "2a",
@@ -197,8 +197,8 @@ export const countingVotes: readonly Mutant[] = [
       },
     ],
   },
-  // S0 is elected in term 3. Before it starts to lead, it grants S2's vote request for term 4. S2 leads term 4, and then S0
-  // starts to lead, also in term 4.
+  // S0 is elected in term 3. Before it starts to lead, it grants S2's vote request for term 4. S2 leads term 4, and
+  // then S0 starts to lead, also in term 4.
   {
     name: "elected-leader-begins-later",
     lab: "2a",
@@ -220,8 +220,8 @@ export const countingVotes: readonly Mutant[] = [
       },
     ],
   },
-  // S0 and S1 get S2's pre-vote and are candidates in term 1. S1's pre-vote for S0 is delayed. S2 elects S1. The pre-vote reaches
-  // S0 before S1's first append does: two leaders of term 1.
+  // S0 and S1 get S2's pre-vote and are candidates in term 1. S1's pre-vote for S0 is delayed. S2 elects S1. The
+  // pre-vote reaches S0 before S1's first append does: two leaders of term 1.
   {
     name: "late-pre-vote-tallied-in-the-election",
     lab: "2a",
@@ -241,8 +241,8 @@ export const countingVotes: readonly Mutant[] = [
       },
     ],
   },
-  // Five servers. S0 and S2 are candidates in term 1. S1's vote for S0 takes 100 ms, so S0 retries, gets it twice, and leads. S3
-  // and S4 elect S2.
+  // Five servers. S0 and S2 are candidates in term 1. S1's vote for S0 takes 100 ms, so S0 retries, gets it twice, and
+  // leads. S3 and S4 elect S2.
   {
     name: "voter-asked-again-counts-again",
     lab: "2a",
@@ -268,8 +268,8 @@ export const countingVotes: readonly Mutant[] = [
       },
     ],
   },
-  // S0 and S1 request pre-votes at the same time, and all are granted. Each server starts term 1 on its first grant, and counts
-  // the second grant as the winning vote.
+  // S0 and S1 request pre-votes at the same time, and all are granted. Each server starts term 1 on its first grant,
+  // and counts the second grant as the winning vote.
   {
     name: "pre-vote-lands-in-the-real-tally",
     lab: "2a",
@@ -295,8 +295,8 @@ export const countingVotes: readonly Mutant[] = [
       },
     ],
   },
-  // S0 and S2 start pre-votes for term 1 at the same time, and everybody grants them. Each becomes a candidate with the first
-  // result, and mistakes the second for a vote. Both lead term 1.
+  // S0 and S2 start pre-votes for term 1 at the same time, and everybody grants them. Each becomes a candidate with the
+  // first result, and mistakes the second for a vote. Both lead term 1.
   {
     name: "result-of-a-pre-vote-elects",
     lab: "2a",
@@ -314,8 +314,8 @@ export const countingVotes: readonly Mutant[] = [
       },
     ],
   },
-  // S0 and S2 both win their pre-votes through S1, and are candidates in term 1. S1 votes for S2, which leads. S2's earlier grant
-  // of S0's pre-vote arrives late, and S0 counts it and leads term 1 too.
+  // S0 and S2 both win their pre-votes through S1, and are candidates in term 1. S1 votes for S2, which leads. S2's
+  // earlier grant of S0's pre-vote arrives late, and S0 counts it and leads term 1 too.
   {
     name: "late-pre-vote-fills-the-ballot",
     lab: "2a",
@@ -331,8 +331,8 @@ export const countingVotes: readonly Mutant[] = [
       },
     ],
   },
-  // Five servers. S0 and S2 are candidates in term 1, and S2 wins with S3 and S4. S1's reply to S0 is slow, so S0 retries. Both
-  // grants arrive, and S0 leads term 1 too.
+  // Five servers. S0 and S2 are candidates in term 1, and S2 wins with S3 and S4. S1's reply to S0 is slow, so S0
+  // retries. Both grants arrive, and S0 leads term 1 too.
   {
     name: "roles-voter-asked-again-counts-again",
     lab: "2a",

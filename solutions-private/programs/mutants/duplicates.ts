@@ -204,8 +204,8 @@ export const duplicates: readonly Mutant[] = [
       { file: "server.ts", find: `    if (number <= known.number)`, replace: `    if (number === known.number)` },
     ],
   },
-  // An append is committed, and its reply is lost. The clerk reaches no leader for five seconds. It opens another session, and
-  // the append is executed again.
+  // An append is committed, and its reply is lost. The clerk reaches no leader for five seconds. It opens another
+  // session, and the append is executed again.
   {
     name: "clerk-leaves-its-session-in-an-outage",
     lab: "3a",
@@ -238,8 +238,8 @@ const SESSION_MS = 5_000;`,
       },
     ],
   },
-  // An append is committed, and its reply is lost. Sixteen other clerks write before the retry arrives, so the append is executed
-  // again.
+  // An append is committed, and its reply is lost. Sixteen other clerks write before the retry arrives, so the append
+  // is executed again.
   {
     name: "full-table-drops-a-waiting-clerk",
     lab: "3a",
@@ -264,8 +264,8 @@ const MOST_CLERKS = 16;`,
       },
     ],
   },
-  // S0 commits an append, and is cut off from everyone before its reply arrives. The clerk opens a session at the new leader S1
-  // and repeats the append in it. The value is appended twice.
+  // S0 commits an append, and is cut off from everyone before its reply arrives. The clerk opens a session at the new
+  // leader S1 and repeats the append in it. The value is appended twice.
   {
     name: "a-session-for-each-server",
     lab: "3a",
@@ -305,8 +305,8 @@ const MOST_CLERKS = 16;`,
       },
     ],
   },
-  // C0's append is applied, but C0 is cut off before the reply arrives. After six seconds it is back and retries. The value is
-  // appended twice.
+  // C0's append is applied, but C0 is cut off before the reply arrives. After six seconds it is back and retries. The
+  // value is appended twice.
   {
     name: "retry-cache-expires-before-the-retry",
     lab: "3a",
@@ -336,8 +336,8 @@ const MOST_CLERKS = 16;`,
       },
     ],
   },
-  // S0 replicates C0's append, gets no acknowledgment, and rejects C0's request after 600 ms. S1 becomes leader with that entry,
-  // accepts the append under its new number, and applies both.
+  // S0 replicates C0's append, gets no acknowledgment, and rejects C0's request after 600 ms. S1 becomes leader with
+  // that entry, accepts the append under its new number, and applies both.
   {
     name: "refusal-taken-for-proof-of-no-effect",
     lab: "3a",
@@ -355,7 +355,8 @@ const MOST_CLERKS = 16;`,
       },
     ],
   },
-  // S0 commits an append, its reply is lost, and it is cut off. S1 wins and accepts the retry. Both entries are executed.
+  // S0 commits an append, its reply is lost, and it is cut off. S1 wins and accepts the retry. Both entries are
+  // executed.
   {
     name: "retry-cache-stays-with-the-proposer",
     lab: "3a",
@@ -415,8 +416,8 @@ const MOST_CLERKS = 16;`,
       },
     ],
   },
-  // S0 commits an append, and is disconnected before its reply reaches the clerk. The clerk retries at the new leader S1, which
-  // has executed the append but has no record of it. The value is appended twice.
+  // S0 commits an append, and is disconnected before its reply reaches the clerk. The clerk retries at the new leader
+  // S1, which has executed the append but has no record of it. The value is appended twice.
   {
     name: "only-the-asked-server-remembers",
     lab: "3a",
@@ -433,8 +434,8 @@ const MOST_CLERKS = 16;`,
       },
     ],
   },
-  // S0 commits an append, S1 and S2 apply it as followers, and the reply to the clerk is lost. S0 is disconnected, and the clerk
-  // asks the new leader S1. It has no record of the append, and executes it again.
+  // S0 commits an append, S1 and S2 apply it as followers, and the reply to the clerk is lost. S0 is disconnected, and
+  // the clerk asks the new leader S1. It has no record of the append, and executes it again.
   {
     name: "request-ids-cached-by-the-leader-alone",
     lab: "3a",
@@ -451,8 +452,8 @@ const MOST_CLERKS = 16;`,
       },
     ],
   },
-  // S0 commits an append, all three servers apply it, and the reply is lost. S0 is disconnected, and the clerk asks the new
-  // leader S1. S1 appends the value a second time.
+  // S0 commits an append, all three servers apply it, and the reply is lost. S0 is disconnected, and the clerk asks the
+  // new leader S1. S1 appends the value a second time.
   {
     name: "retry-cache-lives-on-the-leader",
     lab: "3a",
@@ -469,8 +470,8 @@ const MOST_CLERKS = 16;`,
       },
     ],
   },
-  // S0 commits an append with S1 and S2, and the reply is lost. The clerk is cut off for more than a minute. When it retries, no
-  // server remembers it, and the value is appended twice.
+  // S0 commits an append with S1 and S2, and the reply is lost. The clerk is cut off for more than a minute. When it
+  // retries, no server remembers it, and the value is appended twice.
   {
     name: "cached-answer-expires-before-the-retry",
     lab: "3a",
@@ -508,8 +509,8 @@ const CACHE_EXPIRY_MS = 60_000;
       },
     ],
   },
-  // S0 replicates an append to S1, loses leadership before the commit, and rejects the clerk's request. S1 is elected and commits
-  // the entry. The clerk retries at S1 with a new number, and the value is appended twice.
+  // S0 replicates an append to S1, loses leadership before the commit, and rejects the clerk's request. S1 is elected
+  // and commits the entry. The clerk retries at S1 with a new number, and the value is appended twice.
   {
     name: "sent-away-so-numbered-anew",
     lab: "3a",
@@ -526,8 +527,8 @@ const CACHE_EXPIRY_MS = 60_000;
       },
     ],
   },
-  // S0 copies an append to S1, is cut off from both followers before they reply, and reports a failure to the clerk. S1 is
-  // elected with the entry in its log. The clerk retries at S1 under a new number, and the value is appended twice.
+  // S0 copies an append to S1, is cut off from both followers before they reply, and reports a failure to the clerk. S1
+  // is elected with the entry in its log. The clerk retries at S1 under a new number, and the value is appended twice.
   {
     name: "refusal-taken-for-not-executed",
     lab: "3a",
@@ -563,8 +564,8 @@ const CACHE_EXPIRY_MS = 60_000;
       },
     ],
   },
-  // S0 commits an append, the reply is lost, and the clerk is cut off for more than a minute. S0, S1 and S2 forget it. The clerk
-  // comes back and retries, and the value is appended twice.
+  // S0 commits an append, the reply is lost, and the clerk is cut off for more than a minute. S0, S1 and S2 forget it.
+  // The clerk comes back and retries, and the value is appended twice.
   {
     name: "retry-cache-expires-before-the-clerk",
     lab: "3a",

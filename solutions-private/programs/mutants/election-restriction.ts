@@ -99,8 +99,8 @@ export const electionRestriction: readonly Mutant[] = [
       },
     ],
   },
-  // S0 commits an entry with S1 while S2 is unreachable, and crashes. S2 starts an election. Its request reaches S1 twice, and S1
-  // rejects the first copy but grants the second. S2 leads without the entry.
+  // S0 commits an entry with S1 while S2 is unreachable, and crashes. S2 starts an election. Its request reaches S1
+  // twice, and S1 rejects the first copy but grants the second. S2 leads without the entry.
   {
     name: "who-asks-first-is-noted-as-the-vote",
     lab: "2b",
@@ -127,8 +127,8 @@ export const electionRestriction: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is cut off with 3 entries. S0 and S1 commit up to 10, and S1 takes a snapshot at 10. S0 is disconnected, S2 comes back and
-  // asks first. S1 elects it, and S2 leads without the committed entries 4 to 10.
+  // S2 is cut off with 3 entries. S0 and S1 commit up to 10, and S1 takes a snapshot at 10. S0 is disconnected, S2
+  // comes back and asks first. S1 elects it, and S2 leads without the committed entries 4 to 10.
   {
     name: "voter-with-compacted-log-has-term-zero",
     lab: "2d",
@@ -162,7 +162,8 @@ export const electionRestriction: readonly Mutant[] = [
       },
     ],
   },
-  // All three servers take a snapshot at their last entry. The leader is cut off. The other two reject each other forever.
+  // All three servers take a snapshot at their last entry. The leader is cut off. The other two reject each other
+  // forever.
   {
     name: "emptied-log-canvasses-with-term-zero",
     lab: "2d",
@@ -179,8 +180,8 @@ export const electionRestriction: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is cut off with 3 entries. S1's log ends with a snapshot at index 10. S0 is cut off, and S2 returns and times out first.
-  // S1 elects S2, which assigns index 4 to a new command.
+  // S2 is cut off with 3 entries. S1's log ends with a snapshot at index 10. S0 is cut off, and S2 returns and times
+  // out first. S1 elects S2, which assigns index 4 to a new command.
   {
     name: "voter-with-a-bare-snapshot-compares-zero",
     lab: "2d",
@@ -244,8 +245,8 @@ export const electionRestriction: readonly Mutant[] = [
       { find: `const ownTerm = this.log.lastTerm;`, replace: `const ownTerm = this.log.entries.at(-1)?.term ?? 0;` },
     ],
   },
-  // S0 and S1 commit ten entries, of which S2 has only three, and S1 takes a snapshot of all ten. S0 is disconnected. S1 votes
-  // for S2, which puts a new command at index 4.
+  // S0 and S1 commit ten entries, of which S2 has only three, and S1 takes a snapshot of all ten. S0 is disconnected.
+  // S1 votes for S2, which puts a new command at index 4.
   {
     name: "empty-log-store-votes-for-anyone",
     lab: "2d",
@@ -264,8 +265,8 @@ export const electionRestriction: readonly Mutant[] = [
       },
     ],
   },
-  // S2 wins S1's pre-vote, and just then S0 reaches S1 again and commits an entry with it. S2's request is delivered twice to S1,
-  // which rejects the first and grants the second. S2 leads without the committed entry.
+  // S2 wins S1's pre-vote, and just then S0 reaches S1 again and commits an entry with it. S2's request is delivered
+  // twice to S1, which rejects the first and grants the second. S2 leads without the committed entry.
   {
     name: "ids-who-asks-first-is-noted-as-the-vote",
     lab: "2b",

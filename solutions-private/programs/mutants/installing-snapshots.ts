@@ -221,9 +221,9 @@ export const installingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S0 leads, is cut off, and starts twenty entries that no follower receives. S1 leads, and its snapshot covers ten other
-  // entries. S2 crashes, and S0 returns. S0 ignores the snapshot but acknowledges it, and then rejects every later entry. Nothing
-  // is committed.
+  // S0 leads, is cut off, and starts twenty entries that no follower receives. S1 leads, and its snapshot covers ten
+  // other entries. S2 crashes, and S0 returns. S0 ignores the snapshot but acknowledges it, and then rejects every
+  // later entry. Nothing is committed.
   {
     name: "snapshot-ignored-by-a-longer-log",
     lab: "2d",
@@ -239,7 +239,8 @@ export const installingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S2 gets the first of two chunks, and restarts before the second arrives. It installs the second chunk as the whole snapshot.
+  // S2 gets the first of two chunks, and restarts before the second arrives. It installs the second chunk as the whole
+  // snapshot.
   {
     name: "snapshot-begins-with-any-piece",
     lab: "2d",
@@ -272,8 +273,8 @@ export const installingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S2 gets one of two chunks, and is cut off. Later it gets a whole snapshot in a new term, and installs it with the old chunk
-  // in front.
+  // S2 gets one of two chunks, and is cut off. Later it gets a whole snapshot in a new term, and installs it with the
+  // old chunk in front.
   {
     name: "new-transfer-writes-after-the-leftover",
     lab: "2d",
@@ -300,8 +301,10 @@ export const installingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // A delayed message lets S1 apply entry 10, and S1 starts to write a snapshot. Within 10 ms, it installs S0's snapshot at index
-  // 30. Then it saves its own snapshot at 10, with a log that starts after 30. It restarts, and applies entry 31 right after
+  // A delayed message lets S1 apply entry 10, and S1 starts to write a snapshot. Within 10 ms, it installs S0's
+  // snapshot at index
+  // 30. Then it saves its own snapshot at 10, with a log that starts after 30. It restarts, and applies entry 31 right
+  //     after
   // entry 10.
   {
     name: "own-snapshot-lands-after-the-installed-one",
@@ -354,8 +357,8 @@ export const installingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S2 has two chunks of S0's snapshot at 10, and is cut off. Later S1 leads, and sends its snapshot at 20, which starts
-  // differently. S2 asks for the rest only, and delivers a mix of the two.
+  // S2 has two chunks of S0's snapshot at 10, and is cut off. Later S1 leads, and sends its snapshot at 20, which
+  // starts differently. S2 asks for the rest only, and delivers a mix of the two.
   {
     name: "transfer-resumes-on-another-snapshot",
     lab: "2d",
@@ -375,8 +378,8 @@ export const installingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S0 is cut off, and accepts 15 commands. S1 commits 12 others, and takes a snapshot at 10. S0 comes back, rejects every chunk,
-  // and never catches up.
+  // S0 is cut off, and accepts 15 commands. S1 commits 12 others, and takes a snapshot at 10. S0 comes back, rejects
+  // every chunk, and never catches up.
   {
     name: "long-stale-log-turns-chunks-away",
     lab: "2d",
@@ -393,8 +396,8 @@ export const installingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S0 is cut off as leader and accepts 30 commands. S1 commits 12 others and cuts its log at 10. S0 returns, accepts no chunk,
-  // and never catches up.
+  // S0 is cut off as leader and accepts 30 commands. S1 commits 12 others and cuts its log at 10. S0 returns, accepts
+  // no chunk, and never catches up.
   {
     name: "long-log-takes-no-pieces",
     lab: "2d",
@@ -410,8 +413,8 @@ export const installingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S0 has 30 uncommitted entries of term 1, and installs a snapshot at 10 of term 2. It still finds term 1 at 10, and rejects
-  // entries 11 and 12 repeatedly.
+  // S0 has 30 uncommitted entries of term 1, and installs a snapshot at 10 of term 2. It still finds term 1 at 10, and
+  // rejects entries 11 and 12 repeatedly.
   {
     name: "stale-entry-shadows-the-snapshot",
     lab: "2d",
@@ -427,8 +430,8 @@ export const installingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // The reply to the first of four chunks is lost. S2 appends the retry too, and S0 continues with the third. S2 installs a
-  // snapshot with the first chunk in place of the second.
+  // The reply to the first of four chunks is lost. S2 appends the retry too, and S0 continues with the third. S2
+  // installs a snapshot with the first chunk in place of the second.
   {
     name: "pieces-are-glued-in-order-of-arrival",
     lab: "2d",
@@ -445,8 +448,8 @@ export const installingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S2 has two chunks of the snapshot at index 10 when S0 is cut off. S1 is elected and sends its snapshot at index 20. S2
-  // replies with its current offset, receives the rest, and installs a mix of both snapshots.
+  // S2 has two chunks of the snapshot at index 10 when S0 is cut off. S1 is elected and sends its snapshot at index 20.
+  // S2 replies with its current offset, receives the rest, and installs a mix of both snapshots.
   {
     name: "new-transfer-continues-the-old-buffer",
     lab: "2d",
@@ -462,9 +465,9 @@ export const installingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S0's message with the entries up to 12 is delayed on its way to S2, so S2 rejects the next heartbeat. S0 commits up to 10
-  // with S1, and sends S2 a snapshot at 10. The entries arrive first, so S0 commits 11 and 12 with only S2. Then the snapshot
-  // erases them from S2. S0 is disconnected, and S1 and S2 commit other commands at 11 and 12.
+  // S0's message with the entries up to 12 is delayed on its way to S2, so S2 rejects the next heartbeat. S0 commits up
+  // to 10 with S1, and sends S2 a snapshot at 10. The entries arrive first, so S0 commits 11 and 12 with only S2. Then
+  // the snapshot erases them from S2. S0 is disconnected, and S1 and S2 commit other commands at 11 and 12.
   {
     name: "last-chunk-wipes-confirmed-entries",
     lab: "2d",
@@ -483,9 +486,9 @@ export const installingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S0 accepts many commands while it is cut off, and S1 and S2 commit others and take a snapshot that ends inside that tail. S0
-  // installs it, but keeps the term of its own entry at that index. It rejects the entries that follow, and stays behind until
-  // the leader takes a new snapshot.
+  // S0 accepts many commands while it is cut off, and S1 and S2 commit others and take a snapshot that ends inside that
+  // tail. S0 installs it, but keeps the term of its own entry at that index. It rejects the entries that follow, and
+  // stays behind until the leader takes a new snapshot.
   {
     name: "conflicting-entry-outlives-install",
     lab: "2d",
@@ -501,9 +504,9 @@ export const installingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // The entries up to 25 are delayed on their way to S1, so the leader S0 sends its snapshot at 20, which is delayed even longer.
-  // S1 acknowledges 25, and S0 commits it without S2. Then S1 installs the snapshot and drops 21 to 25. S0 is disconnected, and
-  // S1 and S2 commit other commands at those indices.
+  // The entries up to 25 are delayed on their way to S1, so the leader S0 sends its snapshot at 20, which is delayed
+  // even longer. S1 acknowledges 25, and S0 commits it without S2. Then S1 installs the snapshot and drops 21 to 25. S0
+  // is disconnected, and S1 and S2 commit other commands at those indices.
   {
     name: "install-cuts-the-matching-tail",
     lab: "2d",
@@ -520,9 +523,9 @@ export const installingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // A batch with entries 1 to 15 is delayed on its way to S1. S0 has committed ten of them with S2, and sends S1 a snapshot of
-  // those. The batch arrives first, and S0 commits 15 on S1's acknowledgment. Then the snapshot erases 11 to 15 from S1. S0 is
-  // disconnected, and S1 and S2 commit other commands at those indices.
+  // A batch with entries 1 to 15 is delayed on its way to S1. S0 has committed ten of them with S2, and sends S1 a
+  // snapshot of those. The batch arrives first, and S0 commits 15 on S1's acknowledgment. Then the snapshot erases 11
+  // to 15 from S1. S0 is disconnected, and S1 and S2 commit other commands at those indices.
   {
     name: "install-resets-the-whole-log",
     lab: "2d",
@@ -541,8 +544,10 @@ export const installingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S0 leads, is cut off and accepts commands up to index 15, while S1 and S2 commit others up to index 12 and take a snapshot at
-  // 10. S0 comes back and installs the snapshot, but keeps its own term for index 10. It rejects every AppendEntries after it,
+  // S0 leads, is cut off and accepts commands up to index 15, while S1 and S2 commit others up to index 12 and take a
+  // snapshot at
+  // 10. S0 comes back and installs the snapshot, but keeps its own term for index 10. It rejects every AppendEntries
+  //     after it,
   // and never applies 11 and 12.
   {
     name: "conflicting-entry-survives-under-the-snapshot",
@@ -569,8 +574,8 @@ export const installingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S2 installs a snapshot from S0, and the reply to the last chunk is lost. S0 sends the snapshot repeatedly, and S2 never
-  // confirms it. S2 gets no more entries.
+  // S2 installs a snapshot from S0, and the reply to the last chunk is lost. S0 sends the snapshot repeatedly, and S2
+  // never confirms it. S2 gets no more entries.
   {
     name: "covered-snapshot-never-confirmed",
     lab: "2d",
@@ -586,8 +591,8 @@ export const installingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S0 accepts many commands while it is cut off. S1 commits others, and takes a snapshot that ends inside S0's stale tail. S0
-  // installs it, but rejects every later AppendEntries. With S2 unreachable, nothing more is committed.
+  // S0 accepts many commands while it is cut off. S1 commits others, and takes a snapshot that ends inside S0's stale
+  // tail. S0 installs it, but rejects every later AppendEntries. With S2 unreachable, nothing more is committed.
   {
     name: "snapshot-edge-keeps-the-stale-term",
     lab: "2d",
@@ -606,8 +611,8 @@ export const installingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S2 confirms two chunks of a snapshot from S0, crashes and restarts. The last chunk arrives. S2 delivers it as the whole
-  // snapshot.
+  // S2 confirms two chunks of a snapshot from S0, crashes and restarts. The last chunk arrives. S2 delivers it as the
+  // whole snapshot.
   {
     name: "pieces-accepted-across-a-gap",
     lab: "2d",
@@ -620,9 +625,9 @@ export const installingSnapshots: readonly Mutant[] = [
     folder: "variants/signals",
     changes: [{ find: `piece.offset !== incoming.data.length`, replace: `piece.offset < incoming.data.length` }],
   },
-  // S0's batch up to index 12 is delayed on its way to S1, and after a rejected heartbeat S0 sends its new snapshot up to 10. The
-  // batch arrives first, and S0 commits 12 on S1's acknowledgment. The snapshot then removes 11 and 12 from S1, and S1 and S2
-  // elect a leader without them.
+  // S0's batch up to index 12 is delayed on its way to S1, and after a rejected heartbeat S0 sends its new snapshot up
+  // to 10. The batch arrives first, and S0 commits 12 on S1's acknowledgment. The snapshot then removes 11 and 12 from
+  // S1, and S1 and S2 elect a leader without them.
   {
     name: "actor-snapshot-empties-the-log",
     lab: "2d",
@@ -638,8 +643,10 @@ export const installingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // A batch up to index 12 is delayed on its way to S1. S0 has committed 10 with S2, so it backs up and sends S1 its snapshot at
-  // 10. The batch arrives first, and S0 commits 12. Then the snapshot empties S1's log. With S0 cut off, S1 and S2 elect a leader
+  // A batch up to index 12 is delayed on its way to S1. S0 has committed 10 with S2, so it backs up and sends S1 its
+  // snapshot at
+  // 10. The batch arrives first, and S0 commits 12. Then the snapshot empties S1's log. With S0 cut off, S1 and S2
+  //     elect a leader
   // without 11 and 12.
   {
     name: "roles-snapshot-empties-the-log",
@@ -656,8 +663,8 @@ export const installingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S1 receives an entry, and its service takes a snapshot before the save finishes. The save stores the old log with the new
-  // snapshot. S1 restarts, and applies entries that the snapshot covers.
+  // S1 receives an entry, and its service takes a snapshot before the save finishes. The save stores the old log with
+  // the new snapshot. S1 restarts, and applies entries that the snapshot covers.
   {
     name: "flusher-old-save-overwrites-a-snapshot",
     lab: "2d",
@@ -677,8 +684,9 @@ export const installingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S0's batch up to entry 12 for S2 is delayed, and S0 starts to send its snapshot up to 10. The batch arrives, S2 acknowledges
-  // 12, and then the delayed last chunk removes 11 and 12. S0 counts copies that are gone, and never sends them again.
+  // S0's batch up to entry 12 for S2 is delayed, and S0 starts to send its snapshot up to 10. The batch arrives, S2
+  // acknowledges 12, and then the delayed last chunk removes 11 and 12. S0 counts copies that are gone, and never sends
+  // them again.
   {
     name: "flusher-snapshot-empties-the-log",
     lab: "2d",

@@ -152,8 +152,8 @@ export const matchIndex: readonly Mutant[] = [
       },
     ],
   },
-  // S2 returns and gets the first chunks of S0's snapshot. S0 crashes, and S1 becomes leader. S2 acknowledges all entries without
-  // storing them. S1 commits them and crashes. S0 returns and continues with S2, without those entries.
+  // S2 returns and gets the first chunks of S0's snapshot. S0 crashes, and S1 becomes leader. S2 acknowledges all
+  // entries without storing them. S1 commits them and crashes. S0 returns and continues with S2, without those entries.
   {
     name: "half-a-snapshot-confirms-entries",
     lab: "2d",
@@ -174,8 +174,9 @@ export const matchIndex: readonly Mutant[] = [
       },
     ],
   },
-  // Five servers. S0 replicates entries 2 to 5 only to S1. S2 leads and replaces them everywhere with one entry. S0 leads again,
-  // and replicates a new entry 3 only to S2. It also counts S1, and applies the entry. S1, S3 and S4 commit another entry 3.
+  // Five servers. S0 replicates entries 2 to 5 only to S1. S2 leads and replaces them everywhere with one entry. S0
+  // leads again, and replicates a new entry 3 only to S2. It also counts S1, and applies the entry. S1, S3 and S4
+  // commit another entry 3.
   {
     name: "match-of-the-earlier-reign-counts",
     lab: "2b",
@@ -192,8 +193,9 @@ export const matchIndex: readonly Mutant[] = [
       },
     ],
   },
-  // Five servers. S3 and S4 elect S2 in term 2. S1 starts to save S0's entry 2, hears from S2 within 6 ms, and acknowledges entry
-  // 2 to S2. S2 replicates its own entry 2 only to S3, and applies it. S0, S1 and S4 commit the other one.
+  // Five servers. S3 and S4 elect S2 in term 2. S1 starts to save S0's entry 2, hears from S2 within 6 ms, and
+  // acknowledges entry 2 to S2. S2 replicates its own entry 2 only to S3, and applies it. S0, S1 and S4 commit the
+  // other one.
   {
     name: "old-save-acknowledged-to-the-new-leader",
     lab: "2b",
@@ -224,8 +226,8 @@ export const matchIndex: readonly Mutant[] = [
       },
     ],
   },
-  // S0 sends S1 its snapshot at 20, and the last chunk is lost. S2 is disconnected. S1 keeps rejecting entry 21, but S0 never
-  // backs up below 20. Nothing is committed.
+  // S0 sends S1 its snapshot at 20, and the last chunk is lost. S2 is disconnected. S1 keeps rejecting entry 21, but S0
+  // never backs up below 20. Nothing is committed.
   {
     name: "sent-last-piece-counts-as-installed",
     lab: "2d",
@@ -242,8 +244,8 @@ export const matchIndex: readonly Mutant[] = [
       },
     ],
   },
-  // Five servers. S0 sends entries 1 to 3 to only S1. S2 leads term 2, and commits another entry 1 on all but S1. S0 leads term
-  // 3, and S1 comes back. A heartbeat tells it to commit entry 1, and it applies the old one.
+  // Five servers. S0 sends entries 1 to 3 to only S1. S2 leads term 2, and commits another entry 1 on all but S1. S0
+  // leads term 3, and S1 comes back. A heartbeat tells it to commit entry 1, and it applies the old one.
   {
     name: "progress-outlives-the-cut-of-the-own-log",
     lab: "2b",
@@ -265,9 +267,9 @@ export const matchIndex: readonly Mutant[] = [
       },
     ],
   },
-  // S2 installs the leader S0's snapshot at 20, and its reply is delayed. Meanwhile, S0 sends a snapshot at 30, which is lost,
-  // and it counts the late reply for that one. It then ignores S2's rejections at 30, and S2 stays behind until S0 takes a new
-  // snapshot.
+  // S2 installs the leader S0's snapshot at 20, and its reply is delayed. Meanwhile, S0 sends a snapshot at 30, which
+  // is lost, and it counts the late reply for that one. It then ignores S2's rejections at 30, and S2 stays behind
+  // until S0 takes a new snapshot.
   {
     name: "old-install-credited-to-new-transfer",
     lab: "2d",
@@ -283,8 +285,8 @@ export const matchIndex: readonly Mutant[] = [
       },
     ],
   },
-  // S0 sends entries 1 and 2 in two batches, and only the first reaches S1. Its acknowledgment makes S0 apply both. S0 is cut
-  // off, and S1 and S2 commit another entry 2.
+  // S0 sends entries 1 and 2 in two batches, and only the first reaches S1. Its acknowledgment makes S0 apply both. S0
+  // is cut off, and S1 and S2 commit another entry 2.
   {
     name: "ack-confirms-the-whole-pipeline",
     lab: "2b",
@@ -297,8 +299,9 @@ export const matchIndex: readonly Mutant[] = [
       { find: `this.acknowledge(prevLogIndex + entries.length)`, replace: `this.acknowledge(this.nextIndex - 1)` },
     ],
   },
-  // Five servers. The leader S0 replicates entries 2 to 5 only to S1, and the next leader truncates both logs. S0 leads again,
-  // and sends a new entry 3 only to S2. It also counts S1 and commits, and the other three servers replace the entry.
+  // Five servers. The leader S0 replicates entries 2 to 5 only to S1, and the next leader truncates both logs. S0 leads
+  // again, and sends a new entry 3 only to S2. It also counts S1 and commits, and the other three servers replace the
+  // entry.
   {
     name: "second-reign-inherits-match-index",
     lab: "2b",
@@ -316,8 +319,8 @@ export const matchIndex: readonly Mutant[] = [
       },
     ],
   },
-  // The last chunk of S0's snapshot for S1 is lost, and S2 is disconnected. S0 believes that S1 has the snapshot, and treats its
-  // rejections there as stale. Nothing is committed, so no newer snapshot ever repairs S1.
+  // The last chunk of S0's snapshot for S1 is lost, and S2 is disconnected. S0 believes that S1 has the snapshot, and
+  // treats its rejections there as stale. Nothing is committed, so no newer snapshot ever repairs S1.
   {
     name: "transfer-over-means-installed",
     lab: "2d",
@@ -351,8 +354,9 @@ export const matchIndex: readonly Mutant[] = [
       },
     ],
   },
-  // S1 has an entry 2 of an old term, and the new leader S0 has other entries 2 and 3. S1 rejects them because its log is too
-  // short, and S0 records that they match up to 2. It treats all further rejections there as stale, and S1 never catches up.
+  // S1 has an entry 2 of an old term, and the new leader S0 has other entries 2 and 3. S1 rejects them because its log
+  // is too short, and S0 records that they match up to 2. It treats all further rejections there as stale, and S1 never
+  // catches up.
   {
     name: "refusal-hint-kept-as-match-index",
     lab: "2b",
@@ -368,9 +372,9 @@ export const matchIndex: readonly Mutant[] = [
       },
     ],
   },
-  // Five servers. S0 leads and copies indices 2 to 6 to only S1, and then S2 leads and cuts both logs back to index 2. S0 is
-  // elected again and still counts S1 as matching up to 6. It commits index 3 when only S3 has it too, and S1, S2 and S4 later
-  // commit another command there.
+  // Five servers. S0 leads and copies indices 2 to 6 to only S1, and then S2 leads and cuts both logs back to index 2.
+  // S0 is elected again and still counts S1 as matching up to 6. It commits index 3 when only S3 has it too, and S1, S2
+  // and S4 later commit another command there.
   {
     name: "progress-matches-from-the-last-reign",
     lab: "2b",
@@ -392,8 +396,9 @@ export const matchIndex: readonly Mutant[] = [
       },
     ],
   },
-  // S0 leads, is cut off and accepts entries 2 to 4. S1 is elected and sends an empty probe after index 1, and S0 replies that it
-  // matches up to 4. S1 then commits its own entry 2, which no other server has, and S0 and S2 can commit another command there.
+  // S0 leads, is cut off and accepts entries 2 to 4. S1 is elected and sends an empty probe after index 1, and S0
+  // replies that it matches up to 4. S1 then commits its own entry 2, which no other server has, and S0 and S2 can
+  // commit another command there.
   {
     name: "result-confirms-the-whole-own-log",
     lab: "2b",
@@ -404,8 +409,8 @@ export const matchIndex: readonly Mutant[] = [
     folder: "variants/message-ids",
     changes: [{ find: `{ success: true, lastIndex });`, replace: `{ success: true, lastIndex: this.lastIndex });` }],
   },
-  // S0 comes back with an uncommitted entry 2, and the new leader S1 has committed up to 5. S0's rejection reports the end of its
-  // log, so S1 believes that entry 2 matches. The next heartbeat makes S0 apply its own entry 2.
+  // S0 comes back with an uncommitted entry 2, and the new leader S1 has committed up to 5. S0's rejection reports the
+  // end of its log, so S1 believes that entry 2 matches. The next heartbeat makes S0 apply its own entry 2.
   {
     name: "refusal-hint-doubles-as-match",
     lab: "2b",

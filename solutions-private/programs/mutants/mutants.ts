@@ -1,6 +1,6 @@
 /**
- * Every buggy Raft, grouped by the rule that it breaks. A comment above a mutant describes a schedule that exposes its bug.
- * Unless it says otherwise, the schedule has three servers: S0, S1 and S2.
+ * Every buggy Raft, grouped by the rule that it breaks. A comment above a mutant describes a schedule that exposes its
+ * bug. Unless it says otherwise, the schedule has three servers: S0, S1 and S2.
  */
 import type { Mutant } from "../change";
 import { frozen } from "../frozen/reference-bugs";

@@ -307,9 +307,9 @@ export const reading: readonly Mutant[] = [
       { file: "client.ts", find: `"KVServer.read", { key }`, replace: `"KVServer.read", { key, name }` },
     ],
   },
-  // A read waits until S0 has confirmed its leadership. Meanwhile a write is committed and answered. A second read starts at S2
-  // before the first is done, and gets the first read's index. S0's last messages to S2 are delayed, so S2 answers without the
-  // write.
+  // A read waits until S0 has confirmed its leadership. Meanwhile a write is committed and answered. A second read
+  // starts at S2 before the first is done, and gets the first read's index. S0's last messages to S2 are delayed, so S2
+  // answers without the write.
   {
     name: "reads-share-the-index-of-the-first",
     lab: "3a",
@@ -407,8 +407,8 @@ const LOAD_MS = 20;`,
       },
     ],
   },
-  // S0 commits a put, confirms it, and is cut off before it sends the commit index. S1 is elected with the entry, but doesn't
-  // apply it. S2 answers its heartbeat, and S1 answers a get with the old value.
+  // S0 commits a put, confirms it, and is cut off before it sends the commit index. S1 is elected with the entry, but
+  // doesn't apply it. S2 answers its heartbeat, and S1 answers a get with the old value.
   {
     name: "heartbeat-round-is-enough-for-a-get",
     lab: "3a",
@@ -450,8 +450,8 @@ const LOAD_MS = 20;`,
       },
     ],
   },
-  // S0 answers a put, and is cut off before the others learn that it is committed. S1 is elected, confirms its leadership for a
-  // get, and returns the old value.
+  // S0 answers a put, and is cut off before the others learn that it is committed. S1 is elected, confirms its
+  // leadership for a get, and returns the old value.
   {
     name: "read-index-from-an-inherited-commit",
     lab: "3a",
@@ -485,8 +485,8 @@ const LOAD_MS = 20;`,
       },
     ],
   },
-  // S1's reply to a heartbeat is delayed for 900 ms, and all other messages between S0 and its peers are lost. S2 is elected, and
-  // answers a put. A get reaches S0, followed by the old reply, and S0 returns the old value.
+  // S1's reply to a heartbeat is delayed for 900 ms, and all other messages between S0 and its peers are lost. S2 is
+  // elected, and answers a put. A get reaches S0, followed by the old reply, and S0 returns the old value.
   {
     name: "old-heartbeat-reply-releases-newer-reads",
     lab: "3a",
@@ -526,8 +526,8 @@ const LOAD_MS = 20;`,
       },
     ],
   },
-  // From time 0, S0's calls are lost, and an earlier reply from S1 is delayed until 700 ms. S1 is elected at 750 ms and answers a
-  // put. At 900 ms, S0 reads the old value.
+  // From time 0, S0's calls are lost, and an earlier reply from S1 is delayed until 700 ms. S1 is elected at 750 ms and
+  // answers a put. At 900 ms, S0 reads the old value.
   {
     name: "last-contact-is-stamped-on-arrival",
     lab: "3a",
@@ -569,9 +569,9 @@ const LOAD_MS = 20;`,
       },
     ],
   },
-  // From time 0, replies to S0 are delayed. At 550 ms, a get starts a leadership check, and S1 replies. All later calls between
-  // S0 and the other servers are lost. S1 is elected at 1,200 ms and answers a put. Another get joins the check at 1,300 ms, the
-  // reply arrives, and S0 reads the old value.
+  // From time 0, replies to S0 are delayed. At 550 ms, a get starts a leadership check, and S1 replies. All later calls
+  // between S0 and the other servers are lost. S1 is elected at 1,200 ms and answers a put. Another get joins the check
+  // at 1,300 ms, the reply arrives, and S0 reads the old value.
   {
     name: "read-rides-on-an-earlier-verification",
     lab: "3a",
@@ -597,8 +597,8 @@ const LOAD_MS = 20;`,
       },
     ],
   },
-  // S1's reply to one of S0's heartbeats is delayed, while S1 and S2 elect a new leader and commit a put. A get reaches S0, which
-  // doesn't know of the election. The old reply arrives and confirms the read, and S0 returns the old value.
+  // S1's reply to one of S0's heartbeats is delayed, while S1 and S2 elect a new leader and commit a put. A get reaches
+  // S0, which doesn't know of the election. The old reply arrives and confirms the read, and S0 returns the old value.
   {
     name: "old-answer-confirms-the-newest-round",
     lab: "3a",
@@ -616,8 +616,8 @@ const LOAD_MS = 20;`,
       { find: `follower.round = Math.max(follower.round, round);`, replace: `follower.round = this.round;` },
     ],
   },
-  // S2 can't hear the leader S0 and keeps asking for votes. S1 renews S0's lease, restarts, and elects S2 while S0 is cut off. S2
-  // commits a put, and S0 answers a later get with the old value under its lease.
+  // S2 can't hear the leader S0 and keeps asking for votes. S1 renews S0's lease, restarts, and elects S2 while S0 is
+  // cut off. S2 commits a put, and S0 answers a later get with the old value under its lease.
   {
     name: "restart-breaks-the-lease-promise",
     lab: "3a",
@@ -635,8 +635,8 @@ const LOAD_MS = 20;`,
       },
     ],
   },
-  // S1's reply to a heartbeat takes 800 ms, and S0 is otherwise cut off. After a second, S1 and S2 elect a leader and commit a
-  // put. S0 still has a lease, and answers a get with the old value.
+  // S1's reply to a heartbeat takes 800 ms, and S0 is otherwise cut off. After a second, S1 and S2 elect a leader and
+  // commit a put. S0 still has a lease, and answers a get with the old value.
   {
     name: "lease-runs-from-the-reply",
     lab: "3a",
@@ -654,8 +654,8 @@ const LOAD_MS = 20;`,
       { find: `this.confirmedAt = Math.max(this.confirmedAt, sentAt);`, replace: `this.confirmedAt = Date.now();` },
     ],
   },
-  // S1's reply to a heartbeat is delayed, and S0 is cut off. S1 and S2 elect a leader and answer a put, and within that second a
-  // get reaches S0. The old reply arrives and confirms the read, which returns the old value.
+  // S1's reply to a heartbeat is delayed, and S0 is cut off. S1 and S2 elect a leader and answer a put, and within that
+  // second a get reaches S0. The old reply arrives and confirms the read, which returns the old value.
   {
     name: "old-answer-joins-the-new-read-round",
     lab: "3a",
@@ -669,8 +669,8 @@ const LOAD_MS = 20;`,
       { find: `Math.max(progress.confirmedRound, round)`, replace: `this.readRound` },
     ],
   },
-  // S1's reply to a heartbeat is delayed, and S0 is cut off. S1 and S2 elect a leader and answer a put, and then the old reply
-  // reaches S0 and renews its lease. S0 answers a get with the old value.
+  // S1's reply to a heartbeat is delayed, and S0 is cut off. S1 and S2 elect a leader and answer a put, and then the
+  // old reply reaches S0 and renews its lease. S0 answers a get with the old value.
   {
     name: "lease-rides-on-check-quorum-activity",
     lab: "3a",
@@ -681,9 +681,9 @@ const LOAD_MS = 20;`,
     folder: "variants/flusher",
     changes: [{ find: `(p) => p.confirmedAt)`, replace: `(p) => p.heardAt)` }],
   },
-  // S0 leads for a while, and then S1 is elected. S1's message IDs are far lower than the ones in S2's replies. S1 commits an
-  // entry and is cut off with a clerk, and S0 and S2 commit a put. Until its quorum check fails, S1 treats every read as
-  // confirmed and returns the old value.
+  // S0 leads for a while, and then S1 is elected. S1's message IDs are far lower than the ones in S2's replies. S1
+  // commits an entry and is cut off with a clerk, and S0 and S2 commit a put. Until its quorum check fails, S1 treats
+  // every read as confirmed and returns the old value.
   {
     name: "highest-message-id-outlives-its-term",
     lab: "3a",
@@ -706,8 +706,8 @@ const LOAD_MS = 20;`,
       },
     ],
   },
-  // S0 commits and answers a put, and disconnects before S1 and S2 hear that it is committed. S1 is elected, and a get arrives.
-  // S2 confirms the round of that read before S1's no-op is committed, and S1 answers with the old value.
+  // S0 commits and answers a put, and disconnects before S1 and S2 hear that it is committed. S1 is elected, and a get
+  // arrives. S2 confirms the round of that read before S1's no-op is committed, and S1 answers with the old value.
   {
     name: "read-index-from-an-unopened-term",
     lab: "3a",
@@ -725,8 +725,8 @@ const LOAD_MS = 20;`,
       },
     ],
   },
-  // S0 answers a put and disconnects before S1 learns that it is committed. S1 is elected, and its first heartbeat gives it a
-  // lease. A get that comes before its no-op is committed sees the old value.
+  // S0 answers a put and disconnects before S1 learns that it is committed. S1 is elected, and its first heartbeat
+  // gives it a lease. A get that comes before its no-op is committed sees the old value.
   {
     name: "lease-path-skips-the-own-term-check",
     lab: "3a",
@@ -750,8 +750,8 @@ const LOAD_MS = 20;`,
       },
     ],
   },
-  // S1 asks the leader S0 for a read index, and the reply is slow. S0 commits a put with S2 and answers it. A get that reaches S1
-  // after that shares the slow reply, and sees the old value.
+  // S1 asks the leader S0 for a read index, and the reply is slow. S0 commits a put with S2 and answers it. A get that
+  // reaches S1 after that shares the slow reply, and sees the old value.
   {
     name: "read-joins-an-earlier-read-index",
     lab: "3a",
@@ -827,8 +827,8 @@ const LOAD_MS = 20;`,
       },
     ],
   },
-  // S0 commits a put, answers it, and disconnects before the others learn that it is committed. S1 is elected, and a majority
-  // confirms it for a get. It answers with the value from before the put.
+  // S0 commits a put, answers it, and disconnects before the others learn that it is committed. S1 is elected, and a
+  // majority confirms it for a get. It answers with the value from before the put.
   {
     name: "read-index-before-the-first-commit",
     lab: "3a",
@@ -847,8 +847,9 @@ const LOAD_MS = 20;`,
       },
     ],
   },
-  // S0 confirms C0's get, and is cut off while S1 and S2 commit a put. C1's get then waits at S0. Before S0 steps down, a retry
-  // or a late copy of C0's get arrives. Its old ID is already confirmed, so S0 also answers C1, with the old value.
+  // S0 confirms C0's get, and is cut off while S1 and S2 commit a put. C1's get then waits at S0. Before S0 steps down,
+  // a retry or a late copy of C0's get arrives. Its old ID is already confirmed, so S0 also answers C1, with the old
+  // value.
   {
     name: "retried-read-releases-the-queue",
     lab: "3a",
@@ -884,8 +885,8 @@ const LOAD_MS = 20;`,
       { file: "server.ts", find: `this.raft.readIndex()`, replace: `this.raft.readIndex(session + "/" + serial)` },
     ],
   },
-  // The link between the leader S0 and S2 is cut. S2 wins with S1, whose last reply still backs S0's lease, and commits a put.
-  // S0, now cut off from both, answers a get with the old value.
+  // The link between the leader S0 and S2 is cut. S2 wins with S1, whose last reply still backs S0's lease, and commits
+  // a put. S0, now cut off from both, answers a get with the old value.
   {
     name: "lease-without-loyal-voters",
     lab: "3a",
@@ -925,8 +926,8 @@ const LOAD_MS = 20;`,
       },
     ],
   },
-  // A reply from S1 to the leader S0 is delayed for a second or two, while S1 and S2 elect a leader and commit a put. A get
-  // reaches S0, which has no lease and waits for a round. The old reply arrives, and S0 returns the old value.
+  // A reply from S1 to the leader S0 is delayed for a second or two, while S1 and S2 elect a leader and commit a put. A
+  // get reaches S0, which has no lease and waits for a round. The old reply arrives, and S0 returns the old value.
   {
     name: "old-beat-answer-confirms-newest-round",
     lab: "3a",
@@ -937,8 +938,8 @@ const LOAD_MS = 20;`,
     folder: "variants/signals",
     changes: [{ find: `link.round = Math.max(link.round, round);`, replace: `link.round = this.round;` }],
   },
-  // A reply from S1 to the leader S0 is delayed for a second or two, while S1 and S2 elect a leader and commit a put. The reply
-  // arrives and gives S0 a fresh lease. S0 answers a get with the old value.
+  // A reply from S1 to the leader S0 is delayed for a second or two, while S1 and S2 elect a leader and commit a put.
+  // The reply arrives and gives S0 a fresh lease. S0 answers a get with the old value.
   {
     name: "lease-runs-from-the-answer",
     lab: "3a",
@@ -980,8 +981,8 @@ const LOAD_MS = 20;`,
       { find: `if (this.hasLease()) return`, replace: `if (this.isLeased) return` },
     ],
   },
-  // S1 asks the leader S0 for a read index, and the reply is slow. S0 completes a write with S2, and then a second read reaches
-  // S1. It gets the old index, and S1, which doesn't have the write yet, answers with the old value.
+  // S1 asks the leader S0 for a read index, and the reply is slow. S0 completes a write with S2, and then a second read
+  // reaches S1. It gets the old index, and S1, which doesn't have the write yet, answers with the old value.
   {
     name: "roles-reads-share-the-index-of-the-first",
     lab: "3a",

@@ -94,8 +94,8 @@ export const restarting: readonly Mutant[] = [
       },
     ],
   },
-  // S0 and S2 are candidates in term 5. S1 votes for S0 and restarts, which puts it back in term 4. S2's request arrives late,
-  // and S1 votes for S2 as well. Both become leaders.
+  // S0 and S2 are candidates in term 5. S1 votes for S0 and restarts, which puts it back in term 4. S2's request
+  // arrives late, and S1 votes for S2 as well. Both become leaders.
   {
     name: "term-of-the-last-entry-after-a-restart",
     lab: "2c",
@@ -116,8 +116,8 @@ export const restarting: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is unreachable. S0 commits an entry with S1. S1 restarts before it learns of the commit, and drops the entry. S0 crashes,
-  // and S1 and S2 continue without the entry.
+  // S2 is unreachable. S0 commits an entry with S1. S1 restarts before it learns of the commit, and drops the entry. S0
+  // crashes, and S1 and S2 continue without the entry.
   {
     name: "cut-to-the-commit-index-at-a-restart",
     lab: "2c",
@@ -144,9 +144,9 @@ export const restarting: readonly Mutant[] = [
       },
     ],
   },
-  // Five servers. S0 and S2 have entries 3 to 5 from term 1. S1 leads term 2, and commits another entry 3 with S2 and S3. S2
-  // takes a snapshot at 3 and restarts, and entries 4 and 5 reappear. S1 and S3 crash. S2 and S4 vote for S0, which lacks the
-  // committed entry 3.
+  // Five servers. S0 and S2 have entries 3 to 5 from term 1. S1 leads term 2, and commits another entry 3 with S2 and
+  // S3. S2 takes a snapshot at 3 and restarts, and entries 4 and 5 reappear. S1 and S3 crash. S2 and S4 vote for S0,
+  // which lacks the committed entry 3.
   {
     name: "replaced-entries-come-back-after-a-restart",
     lab: "2d",
@@ -205,8 +205,8 @@ export const restarting: readonly Mutant[] = [
       },
     ],
   },
-  // S0 leads, and ten entries are committed. S1 restarts twice, and now has each entry twice. S0 starts an eleventh entry in the
-  // same term. S1 believes that it already has it, and applies the first command again.
+  // S0 leads, and ten entries are committed. S1 restarts twice, and now has each entry twice. S0 starts an eleventh
+  // entry in the same term. S1 believes that it already has it, and applies the first command again.
   {
     name: "recovered-entries-are-added-again",
     lab: "2c",
@@ -239,8 +239,8 @@ export const restarting: readonly Mutant[] = [
       },
     ],
   },
-  // S0 leads, is cut off, and starts three entries. S1 becomes leader and commits one. S0 returns, stores it, and restarts
-  // immediately. It finds its old second and third entries after the new first one, and fails to start.
+  // S0 leads, is cut off, and starts three entries. S1 becomes leader and commits one. S0 returns, stores it, and
+  // restarts immediately. It finds its old second and third entries after the new first one, and fails to start.
   {
     name: "replaced-entries-removed-from-the-disk-later",
     lab: "2c",
@@ -315,8 +315,9 @@ export const restarting: readonly Mutant[] = [
       },
     ],
   },
-  // S2 votes for S0 in term 1, and S0 crashes. S2 starts an election in term 2, saves that term with its vote for S0, and wins
-  // with S1's vote. S2 crashes, and both restart. S0 starts an election in term 2, gets S2's vote, and also leads term 2.
+  // S2 votes for S0 in term 1, and S0 crashes. S2 starts an election in term 2, saves that term with its vote for S0,
+  // and wins with S1's vote. S2 crashes, and both restart. S0 starts an election in term 2, gets S2's vote, and also
+  // leads term 2.
   {
     name: "new-term-saved-with-the-old-vote",
     lab: "2c",
@@ -362,8 +363,8 @@ export const restarting: readonly Mutant[] = [
       },
     ],
   },
-  // S2 installs a snapshot that covers the whole log, and restarts before the next entry. It rejects all entries after the
-  // snapshot, but replies that it already has the snapshot.
+  // S2 installs a snapshot that covers the whole log, and restarts before the next entry. It rejects all entries after
+  // the snapshot, but replies that it already has the snapshot.
   {
     name: "empty-log-restarts-at-index-zero",
     lab: "2d",
@@ -418,8 +419,8 @@ export const restarting: readonly Mutant[] = [
       },
     ],
   },
-  // S0 comes back with its own entry 1, and gets S1's entry 1 with commit index 1. It crashes between the two saves, restarts,
-  // and applies its own entry at the next heartbeat.
+  // S0 comes back with its own entry 1, and gets S1's entry 1 with commit index 1. It crashes between the two saves,
+  // restarts, and applies its own entry at the next heartbeat.
   {
     name: "hard-state-lands-before-its-entries",
     lab: "2c",
@@ -477,8 +478,9 @@ export const restarting: readonly Mutant[] = [
       },
     ],
   },
-  // Five servers. S0 and S1 hold indices 2 to 5 of term 1, and S2 commits an index 2 of term 2 with S0 and S3. S0 restarts, and
-  // its log ends with index 5 of term 1 again. S1 wins with the votes of S0 and S4, and replaces the committed entry.
+  // Five servers. S0 and S1 hold indices 2 to 5 of term 1, and S2 commits an index 2 of term 2 with S0 and S3. S0
+  // restarts, and its log ends with index 5 of term 1 again. S1 wins with the votes of S0 and S4, and replaces the
+  // committed entry.
   {
     name: "cut-entries-return-after-a-restart",
     lab: "2c",
@@ -525,9 +527,9 @@ export const restarting: readonly Mutant[] = [
       },
     ],
   },
-  // S0 wins term 1 with S2's vote while its rival S1 is paused, then restarts and campaigns in term 2. S2 hears of term 2, and
-  // crashes between its two saves. It restarts in term 1 without a vote and grants S1's delayed request, so S1 also leads term 1
-  // when it resumes.
+  // S0 wins term 1 with S2's vote while its rival S1 is paused, then restarts and campaigns in term 2. S2 hears of term
+  // 2, and crashes between its two saves. It restarts in term 1 without a vote and grants S1's delayed request, so S1
+  // also leads term 1 when it resumes.
   {
     name: "actor-term-and-vote-saved-apart",
     lab: "2c",
@@ -547,8 +549,8 @@ export const restarting: readonly Mutant[] = [
       },
     ],
   },
-  // S0 and S1 are candidates in the same term, and S2 votes for S0. S2 saves a snapshot, crashes and restarts. It grants S1's
-  // delayed request, and both lead.
+  // S0 and S1 are candidates in the same term, and S2 votes for S0. S2 saves a snapshot, crashes and restarts. It
+  // grants S1's delayed request, and both lead.
   {
     name: "actor-vote-not-saved-with-a-snapshot",
     lab: "2d",
@@ -566,9 +568,9 @@ export const restarting: readonly Mutant[] = [
       },
     ],
   },
-  // S0 wins term 1 with S1, restarts and campaigns in term 2, while S2 campaigns late in term 1 after a slow pre-vote. S1 crashes
-  // between the two saves for term 2, and restarts in term 1 without a vote. A second later it votes for S2, the second leader of
-  // term 1.
+  // S0 wins term 1 with S1, restarts and campaigns in term 2, while S2 campaigns late in term 1 after a slow pre-vote.
+  // S1 crashes between the two saves for term 2, and restarts in term 1 without a vote. A second later it votes for S2,
+  // the second leader of term 1.
   {
     name: "roles-term-and-vote-saved-apart",
     lab: "2c",

@@ -411,7 +411,8 @@ const unsaved: readonly Mutant[] = [
     report: "rabbitmq/ra#516, etcd-io/etcd#1690",
     folder: "variants/background-saves",
     changes: [
-      // A new term doesn't cancel a save in progress. That is safe as long as the save counts only for the entries that it wrote.
+      // A new term doesn't cancel a save in progress. That is safe as long as the save counts only for the entries that
+      // it wrote.
       {
         find: `    this.saveNow();\n    if (wasLeader)`,
         replace: `    this.persister.save(this.state);\n    if (wasLeader)`,
@@ -427,8 +428,8 @@ const unsaved: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is unreachable. S1's reply for entry 1 is late, so S0 sends entries 1 and 2. S1 acknowledges entry 2 without saving it,
-  // and restarts. S0 crashes, and S1 and S2 continue without the committed entry 2.
+  // S2 is unreachable. S1's reply for entry 1 is late, so S0 sends entries 1 and 2. S1 acknowledges entry 2 without
+  // saving it, and restarts. S0 crashes, and S1 and S2 continue without the committed entry 2.
   {
     name: "partly-known-message-not-saved",
     lab: "2c",
@@ -444,8 +445,8 @@ const unsaved: readonly Mutant[] = [
       },
     ],
   },
-  // S2 leads and learns of a new term from S1's reply. S0 and S1 are candidates in that term. S2 votes for S0 and restarts. S1's
-  // request arrives late, and S2 votes for S1 as well. Both become leaders.
+  // S2 leads and learns of a new term from S1's reply. S0 and S1 are candidates in that term. S2 votes for S0 and
+  // restarts. S1's request arrives late, and S2 votes for S1 as well. Both become leaders.
   {
     name: "vote-alone-isnt-saved",
     lab: "2c",
@@ -456,8 +457,8 @@ const unsaved: readonly Mutant[] = [
     folder: "variants/outbox",
     changes: [{ find: `votedFor === before.votedFor && `, replace: `` }],
   },
-  // S0 asks S1 for its vote, and retries after 5 ms. The second grant is sent before the vote is saved, and S0 becomes leader. S1
-  // crashes, restarts, and votes for S2 in the same term, so S2 becomes leader too.
+  // S0 asks S1 for its vote, and retries after 5 ms. The second grant is sent before the vote is saved, and S0 becomes
+  // leader. S1 crashes, restarts, and votes for S2 in the same term, so S2 becomes leader too.
   {
     name: "repeated-request-answered-before-the-save",
     lab: "2c",
@@ -488,8 +489,9 @@ const unsaved: readonly Mutant[] = [
       },
     ],
   },
-  // S0 is cut off and saves entries up to 30. It comes back and gets S1's snapshot at 10. S2 is cut off. S0 acknowledges entry 11
-  // at once and crashes before the save ends. S1 applies it and disconnects. S0 and S2 commit another entry 11.
+  // S0 is cut off and saves entries up to 30. It comes back and gets S1's snapshot at 10. S2 is cut off. S0
+  // acknowledges entry 11 at once and crashes before the save ends. S1 applies it and disconnects. S0 and S2 commit
+  // another entry 11.
   {
     name: "saved-mark-survives-the-snapshot",
     lab: "2d",
@@ -507,7 +509,8 @@ const unsaved: readonly Mutant[] = [
       this.saveNow(image);
       this.durable = Math.max(this.durable, durable);`,
       },
-      // Correct by itself: only a conflict lowers the durable index. Without this change, the next entry would hide the bug.
+      // Correct by itself: only a conflict lowers the durable index. Without this change, the next entry would hide the
+      // bug.
       {
         find: `      this.entries.length = index - 1 - this.base;`,
         replace: `      const conflicts = index <= this.last;
@@ -519,8 +522,8 @@ const unsaved: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is cut off. S1 acknowledges entry 2, and S0 applies it. S1 crashes before the next heartbeat, and S0 is disconnected. S1
-  // restarts without the entry, and commits another entry 2 with S2.
+  // S2 is cut off. S1 acknowledges entry 2, and S0 applies it. S1 crashes before the next heartbeat, and S0 is
+  // disconnected. S1 restarts without the entry, and commits another entry 2 with S2.
   {
     name: "follower-flushes-on-commit",
     lab: "2c",
@@ -547,8 +550,8 @@ const unsaved: readonly Mutant[] = [
       },
     ],
   },
-  // Only S0 has saved entry 1 of term 1. S1 replaces it in term 2; S0 acknowledges that, and never writes it. S0 restarts, is
-  // told to commit entry 1, and applies the old one.
+  // Only S0 has saved entry 1 of term 1. S1 replaces it in term 2; S0 acknowledges that, and never writes it. S0
+  // restarts, is told to commit entry 1, and applies the old one.
   {
     name: "stable-mark-stays-above-a-cut",
     lab: "2c",
@@ -565,8 +568,9 @@ const unsaved: readonly Mutant[] = [
       },
     ],
   },
-  // S0 comes back with an entry of its own, and takes a snapshot. During that 3 ms write, it receives S1's entry for the same
-  // index. The new entry counts as stable, but the disk keeps the old one. S0 restarts, and applies the old entry.
+  // S0 comes back with an entry of its own, and takes a snapshot. During that 3 ms write, it receives S1's entry for
+  // the same index. The new entry counts as stable, but the disk keeps the old one. S0 restarts, and applies the old
+  // entry.
   {
     name: "finished-write-vouches-for-its-replacement",
     lab: "2d",
@@ -604,8 +608,8 @@ const unsaved: readonly Mutant[] = [
       },
     ],
   },
-  // S0 is cut off, and saves exactly one entry of its own. S1 commits another entry at that index in term 2. S0 restarts, and
-  // applies its old entry.
+  // S0 is cut off, and saves exactly one entry of its own. S1 commits another entry at that index in term 2. S0
+  // restarts, and applies its old entry.
   {
     name: "disk-cannot-cut-just-its-last-entry",
     lab: "2c",
@@ -623,9 +627,9 @@ const unsaved: readonly Mutant[] = [
       },
     ],
   },
-  // S0 has saved entries 1 to 3 from term 1. S1 leads term 2, with S2 now cut off, and replaces them with y at index 1. S0
-  // acknowledges y without saving it, and S1 applies y. S0 restarts with its old entries, is elected with S2's vote, and commits
-  // them.
+  // S0 has saved entries 1 to 3 from term 1. S1 leads term 2, with S2 now cut off, and replaces them with y at index 1.
+  // S0 acknowledges y without saving it, and S1 applies y. S0 restarts with its old entries, is elected with S2's vote,
+  // and commits them.
   {
     name: "flushed-mark-stays-above-the-cut",
     lab: "2c",
@@ -687,8 +691,8 @@ const unsaved: readonly Mutant[] = [
       },
     ],
   },
-  // S0 and S2 are candidates in term 1. S1 votes for S0 and crashes before its disk has saved the vote. It restarts and grants
-  // S2's slow request, and both lead term 1.
+  // S0 and S2 are candidates in term 1. S1 votes for S0 and crashes before its disk has saved the vote. It restarts and
+  // grants S2's slow request, and both lead term 1.
   {
     name: "vote-reply-overtakes-the-disk",
     lab: "2c",
@@ -705,8 +709,8 @@ const unsaved: readonly Mutant[] = [
     ],
   },
   // S1 receives an entry from the leader S0, and then a heartbeat or a duplicate while it is still saving the entry. It
-  // acknowledges the second message immediately and crashes, and S0 applies the entry. S0 is disconnected, and S1 and S2 commit
-  // another command at that index.
+  // acknowledges the second message immediately and crashes, and S0 applies the entry. S0 is disconnected, and S1 and
+  // S2 commit another command at that index.
   {
     name: "nothing-to-write-so-no-wait",
     lab: "2c",
@@ -727,8 +731,8 @@ const unsaved: readonly Mutant[] = [
       },
     ],
   },
-  // S0 accepts a command, S1 acknowledges it, and S0 applies it. S0 crashes before its next tick and comes back without the
-  // entry. While S1 is unreachable, S0 and S2 commit another command at that index.
+  // S0 accepts a command, S1 acknowledges it, and S0 applies it. S0 crashes before its next tick and comes back without
+  // the entry. While S1 is unreachable, S0 and S2 commit another command at that index.
   {
     name: "leader-counts-its-unflushed-copy",
     lab: "2c",
@@ -763,8 +767,9 @@ const unsaved: readonly Mutant[] = [
       },
     ],
   },
-  // S0 has saved entries 2 to 5, which no other server has. The new leader S1 replaces them with its own entry 2. S0 acknowledges
-  // that entry without saving it, and S1 commits it. S0 restarts with its old tail and elects S2, which lacks the entry.
+  // S0 has saved entries 2 to 5, which no other server has. The new leader S1 replaces them with its own entry 2. S0
+  // acknowledges that entry without saving it, and S1 commits it. S0 restarts with its old tail and elects S2, which
+  // lacks the entry.
   {
     name: "durable-mark-outlives-the-cut",
     lab: "2c",
@@ -776,7 +781,8 @@ const unsaved: readonly Mutant[] = [
     changes: [{ find: `    this.durableIndex = Math.min(this.durableIndex, index - 1);\n`, replace: `` }],
   },
   // S0 is cut off as leader and saves entries up to 40, and later a snapshot at 20 from S1 replaces its whole log. It
-  // acknowledges entry 21 without a save, and S1 commits it while S2 is unreachable. S0 restarts and elects S2, which lacks it.
+  // acknowledges entry 21 without a save, and S1 commits it while S2 is unreachable. S0 restarts and elects S2, which
+  // lacks it.
   {
     name: "durable-mark-outlives-an-installed-snapshot",
     lab: "2d",
@@ -792,8 +798,8 @@ const unsaved: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is unreachable, and S0's request with an entry reaches S1 twice, or just before a heartbeat. S1 answers the second at
-  // once, S0 commits, and S1 crashes before its flush. S1 and S2 then commit something else at that index.
+  // S2 is unreachable, and S0's request with an entry reaches S1 twice, or just before a heartbeat. S1 answers the
+  // second at once, S0 commits, and S1 crashes before its flush. S1 and S2 then commit something else at that index.
   {
     name: "nothing-new-so-no-wait-for-the-disk",
     lab: "2c",
@@ -811,8 +817,8 @@ const unsaved: readonly Mutant[] = [
       { find: `if (this.durableIndex < lastNew) await`, replace: `if (hasNews && this.durableIndex < lastNew) await` },
     ],
   },
-  // S0 and S2 both become candidates in term 1, and S0 wins with S1's vote. S0 crashes before it accepts a command, and restarts
-  // in term 0. S2's request reaches it, and S2 becomes a second leader of term 1.
+  // S0 and S2 both become candidates in term 1, and S0 wins with S1's vote. S0 crashes before it accepts a command, and
+  // restarts in term 0. S2's request reaches it, and S2 becomes a second leader of term 1.
   {
     name: "real-campaign-is-not-saved",
     lab: "2c",
@@ -832,8 +838,9 @@ const unsaved: readonly Mutant[] = [
       },
     ],
   },
-  // S0 has a saved stale tail, and the leader S1 replaces it with entries that S2 lacks. S0 treats those indices as saved,
-  // confirms at once and crashes, and S1 applies them. S1 is disconnected, and S0 and S2 commit other commands there.
+  // S0 has a saved stale tail, and the leader S1 replaces it with entries that S2 lacks. S0 treats those indices as
+  // saved, confirms at once and crashes, and S1 applies them. S1 is disconnected, and S0 and S2 commit other commands
+  // there.
   {
     name: "stored-mark-outlives-truncation",
     lab: "2c",
@@ -852,8 +859,8 @@ const unsaved: readonly Mutant[] = [
       },
     ],
   },
-  // S0 is elected in term 1 by S1, and crashes before it accepts a command. It comes back in term 0 without a vote. S2, which has
-  // heard nothing, is elected in term 1 by S0.
+  // S0 is elected in term 1 by S1, and crashes before it accepts a command. It comes back in term 0 without a vote. S2,
+  // which has heard nothing, is elected in term 1 by S0.
   {
     name: "candidacy-stays-in-memory",
     lab: "2c",
@@ -872,8 +879,9 @@ const unsaved: readonly Mutant[] = [
       },
     ],
   },
-  // S0 has saved uncommitted entries 2 to 4, and a heartbeat has told it S1's term. It replaces entry 2 and acknowledges without
-  // a save, so S1 commits. S0 crashes, comes back with its old log, and elects a leader with S2 that lacks the entry.
+  // S0 has saved uncommitted entries 2 to 4, and a heartbeat has told it S1's term. It replaces entry 2 and
+  // acknowledges without a save, so S1 commits. S0 crashes, comes back with its old log, and elects a leader with S2
+  // that lacks the entry.
   {
     name: "disk-mark-stays-above-the-cut",
     lab: "2c",
@@ -890,8 +898,8 @@ const unsaved: readonly Mutant[] = [
       },
     ],
   },
-  // A delayed request from S0 and its retry reach S1 within a few milliseconds. S1 acknowledges the second immediately and
-  // crashes before its save, while S0 commits. S1 and S2 then commit another command at that index.
+  // A delayed request from S0 and its retry reach S1 within a few milliseconds. S1 acknowledges the second immediately
+  // and crashes before its save, while S0 commits. S1 and S2 then commit another command at that index.
   {
     name: "repeat-overtakes-the-pending-write",
     lab: "2c",
@@ -914,8 +922,9 @@ const unsaved: readonly Mutant[] = [
       },
     ],
   },
-  // S1 receives an entry from S0 and, during the save, a heartbeat whose prevLogIndex is that entry. S1 acknowledges the
-  // heartbeat and crashes, and S0 commits. S1 restarts without the entry, and S1 and S2 elect a leader that lacks it.
+  // S1 receives an entry from S0 and, during the save, a heartbeat whose prevLogIndex is that entry. S1 acknowledges
+  // the heartbeat and crashes, and S0 commits. S1 restarts without the entry, and S1 and S2 elect a leader that lacks
+  // it.
   {
     name: "actor-heartbeat-acknowledges-unsaved-entries",
     lab: "2c",

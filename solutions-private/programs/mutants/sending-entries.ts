@@ -205,7 +205,8 @@ export const sendingEntries: readonly Mutant[] = [
     folder: "variants/sessions-and-pieces",
     changes: [{ find: `Math.min(previous, reply.lastIndex + 1)`, replace: `reply.lastIndex + 1` }],
   },
-  // S1 and S2 are unreachable while S0 starts an entry. They return, but neither gets the entry, so nothing more is committed.
+  // S1 and S2 are unreachable while S0 starts an entry. They return, but neither gets the entry, so nothing more is
+  // committed.
   {
     name: "only-committed-entries-are-sent-again",
     lab: "2b",
@@ -233,7 +234,8 @@ export const sendingEntries: readonly Mutant[] = [
       },
     ],
   },
-  // S0 starts eight entries at once, in two messages. The second message reaches S1 first, so entries 5 to 8 are stored at 1 to
+  // S0 starts eight entries at once, in two messages. The second message reaches S1 first, so entries 5 to 8 are stored
+  // at 1 to
   // 4. The first message's entries have the same terms and count as duplicates. S1 applies the wrong commands.
   {
     name: "all-messages-after-the-same-entry",
@@ -263,8 +265,8 @@ export const sendingEntries: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is paused for 24 s, and comes back in the same term. Then S1 is cut off. Heartbeats keep S2 from campaigning, but it gets
-  // no entries for 18 s, and nothing is committed.
+  // S2 is paused for 24 s, and comes back in the same term. Then S1 is cut off. Heartbeats keep S2 from campaigning,
+  // but it gets no entries for 18 s, and nothing is committed.
   {
     name: "silent-follower-waits-up-to-a-minute",
     lab: "2b",
@@ -289,8 +291,8 @@ export const sendingEntries: readonly Mutant[] = [
       },
     ],
   },
-  // S2 misses three commands: a small one, one of 5,000 characters, and another small one. It receives the first and the third in
-  // one message, and applies the third at the index of the second.
+  // S2 misses three commands: a small one, one of 5,000 characters, and another small one. It receives the first and
+  // the third in one message, and applies the third at the index of the second.
   {
     name: "entry-that-doesnt-fit-is-passed-over",
     lab: "2b",
@@ -317,8 +319,8 @@ const CHARS_A_MESSAGE = 2048;`,
       },
     ],
   },
-  // S2 has an empty log, and is slow. A new leader with one entry sends it two AppendEntries, and both rejections arrive before
-  // any success. The leader looks up entry -1, and throws.
+  // S2 has an empty log, and is slow. A new leader with one entry sends it two AppendEntries, and both rejections
+  // arrive before any success. The leader looks up entry -1, and throws.
   {
     name: "two-refusals-step-before-the-log",
     lab: "2b",
@@ -342,8 +344,8 @@ const CHARS_A_MESSAGE = 2048;`,
       },
     ],
   },
-  // Five servers. S0 replicates entries 2 to 6 only to S1. Another leader truncates S0's log to two entries. S0 is elected again,
-  // looks up entry 6 for S1, and throws.
+  // Five servers. S0 replicates entries 2 to 6 only to S1. Another leader truncates S0's log to two entries. S0 is
+  // elected again, looks up entry 6 for S1, and throws.
   {
     name: "next-index-outlives-a-cut-log",
     lab: "2b",
@@ -359,8 +361,8 @@ const CHARS_A_MESSAGE = 2048;`,
       },
     ],
   },
-  // S2 receives one of two chunks from S0, which crashes. S1 is elected, and has no snapshot that S2 needs. S2 rejects S1's
-  // entries forever, and nothing is committed.
+  // S2 receives one of two chunks from S0, which crashes. S1 is elected, and has no snapshot that S2 needs. S2 rejects
+  // S1's entries forever, and nothing is committed.
   {
     name: "abandoned-transfer-shuts-out-entries",
     lab: "2d",
@@ -377,8 +379,8 @@ const CHARS_A_MESSAGE = 2048;`,
       },
     ],
   },
-  // S0 is cut off with 15 entries of its own, and the others commit 15 different ones. A new leader needs S0 for its majority. It
-  // waits 10 ms before its first step back through the log, then 20 ms, and soon 10 s per step.
+  // S0 is cut off with 15 entries of its own, and the others commit 15 different ones. A new leader needs S0 for its
+  // majority. It waits 10 ms before its first step back through the log, then 20 ms, and soon 10 s per step.
   {
     name: "each-step-back-waits-longer",
     lab: "2b",
@@ -406,8 +408,8 @@ const CHARS_A_MESSAGE = 2048;`,
       },
     ],
   },
-  // S2 misses a command of 5,000 characters and one more. When it is back it gets only empty messages. S1 is cut off, and nothing
-  // is committed anymore.
+  // S2 misses a command of 5,000 characters and one more. When it is back it gets only empty messages. S1 is cut off,
+  // and nothing is committed anymore.
   {
     name: "large-entry-fits-no-batch",
     lab: "2b",
@@ -435,8 +437,8 @@ const BATCH_CHARS = 4096;`,
       },
     ],
   },
-  // S2 is down. S0 streams three messages to S1, and the first is lost. S1 rejects the second while the third is in flight. From
-  // then on S1 gets only heartbeats: it doesn't campaign, and nothing is committed.
+  // S2 is down. S0 streams three messages to S1, and the first is lost. S1 rejects the second while the third is in
+  // flight. From then on S1 gets only heartbeats: it doesn't campaign, and nothing is committed.
   {
     name: "refusal-jams-a-busy-pipeline",
     lab: "2b",
@@ -467,9 +469,9 @@ const BATCH_CHARS = 4096;`,
       },
     ],
   },
-  // Five servers. S1 replicates entry a at index 1 only to S0. S0 wins term 2, is cut off immediately, and caches entry b at
-  // index 2 while trying to send it. S2 wins term 3, and replaces S0's log with entry c at index 1. S0 wins term 4 and accepts
-  // entry d at index 2, but sends b. S0 applies d, and the others apply b.
+  // Five servers. S1 replicates entry a at index 1 only to S0. S0 wins term 2, is cut off immediately, and caches entry
+  // b at index 2 while trying to send it. S2 wins term 3, and replaces S0's log with entry c at index 1. S0 wins term 4
+  // and accepts entry d at index 2, but sends b. S0 applies d, and the others apply b.
   {
     name: "send-cache-outlives-a-deeper-cut",
     lab: "2b",
@@ -501,8 +503,8 @@ const BATCH_CHARS = 4096;`,
       },
     ],
   },
-  // S2 is cut off while the leader S0 sends it a whole window of batches, and S0 continues with S1. When S2 is back, S0 still
-  // waits for the lost replies and sends it nothing. S2's pre-votes are rejected, so it never catches up.
+  // S2 is cut off while the leader S0 sends it a whole window of batches, and S0 continues with S1. When S2 is back, S0
+  // still waits for the lost replies and sends it nothing. S2's pre-votes are rejected, so it never catches up.
   {
     name: "full-window-never-probed",
     lab: "2b",
@@ -522,8 +524,8 @@ const BATCH_CHARS = 4096;`,
       },
     ],
   },
-  // A batch from S0 to S1 is lost. S1 rejects the next heartbeat and S0 steps back, but the lost batch still fills the window. S1
-  // gets no more entries while S0 leads.
+  // A batch from S0 to S1 is lost. S1 rejects the next heartbeat and S0 steps back, but the lost batch still fills the
+  // window. S1 gets no more entries while S0 leads.
   {
     name: "lost-batch-keeps-its-window-slot",
     lab: "2b",
@@ -545,8 +547,8 @@ const BATCH_CHARS = 4096;`,
       },
     ],
   },
-  // S1 is cut off while S0 and S2 agree on eight commands, one after another. S1 comes back and gets heartbeats, but never
-  // entries, for as long as S0 leads. If S2 becomes unreachable now, nothing is committed anymore.
+  // S1 is cut off while S0 and S2 agree on eight commands, one after another. S1 comes back and gets heartbeats, but
+  // never entries, for as long as S0 leads. If S2 becomes unreachable now, nothing is committed anymore.
   {
     name: "lost-batches-use-up-the-window",
     lab: "2b",
@@ -569,8 +571,8 @@ const BATCH_CHARS = 4096;`,
       },
     ],
   },
-  // S0 sends an entry to S1 and S2, and both acknowledgments are lost. No further command comes. The heartbeats continue, but the
-  // entry is never committed.
+  // S0 sends an entry to S1 and S2, and both acknowledgments are lost. No further command comes. The heartbeats
+  // continue, but the entry is never committed.
   {
     name: "heartbeat-answers-restart-nothing",
     lab: "2b",
@@ -587,8 +589,9 @@ const BATCH_CHARS = 4096;`,
       },
     ],
   },
-  // S0 accepts a command at index 2 but can't commit it, and S1 replaces it with a committed one while S2 is unreachable. S0
-  // leads again and brings S2 up to date. It sends the old entry 2 from its cache, so S2 either applies that or gets stuck.
+  // S0 accepts a command at index 2 but can't commit it, and S1 replaces it with a committed one while S2 is
+  // unreachable. S0 leads again and brings S2 up to date. It sends the old entry 2 from its cache, so S2 either applies
+  // that or gets stuck.
   {
     name: "send-cache-outlives-the-cut",
     lab: "2b",

@@ -158,8 +158,8 @@ export const sendingSnapshots: readonly Mutant[] = [
     folder: "variants/sessions-and-pieces",
     changes: [{ find: `    if (offset !== incoming.text.length)`, replace: `    if (offset > incoming.text.length)` }],
   },
-  // S2 is unreachable while S0 and S1 take snapshots in term 1. S1 leads term 2. S2 returns and rejects the snapshot as if it
-  // came from an old leader. S0 crashes, and S1 and S2 commit nothing.
+  // S2 is unreachable while S0 and S1 take snapshots in term 1. S1 leads term 2. S2 returns and rejects the snapshot as
+  // if it came from an old leader. S0 crashes, and S1 and S2 commit nothing.
   {
     name: "snapshot-sent-in-the-term-of-its-last-entry",
     lab: "2d",
@@ -175,8 +175,8 @@ export const sendingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S2 returns and needs a snapshot of several chunks. One reply is lost, so S0 starts over, and S2 rejects the first chunk
-  // forever. S1 crashes, and S0 and S2 commit nothing.
+  // S2 returns and needs a snapshot of several chunks. One reply is lost, so S0 starts over, and S2 rejects the first
+  // chunk forever. S1 crashes, and S0 and S2 commit nothing.
   {
     name: "refused-piece-keeps-what-is-there",
     lab: "2d",
@@ -198,8 +198,8 @@ export const sendingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S1 returns, gets S0's snapshot, and then the entries after it. S2 has been unreachable the whole time. S0 crashes, and S2
-  // returns. S1 leads, and sends S2 the snapshot repeatedly, but never the entry after it.
+  // S1 returns, gets S0's snapshot, and then the entries after it. S2 has been unreachable the whole time. S0 crashes,
+  // and S2 returns. S1 leads, and sends S2 the snapshot repeatedly, but never the entry after it.
   {
     name: "first-entry-after-an-installed-snapshot-never-sent",
     lab: "2d",
@@ -216,8 +216,8 @@ export const sendingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is unreachable from the beginning. S0 covers entries 1 to 10 with a snapshot, and commits entry 11. S2 returns, gets entry
-  // 11 as its first one, and applies it as such.
+  // S2 is unreachable from the beginning. S0 covers entries 1 to 10 with a snapshot, and commits entry 11. S2 returns,
+  // gets entry 11 as its first one, and applies it as such.
   {
     name: "no-snapshot-for-an-empty-log",
     lab: "2d",
@@ -242,8 +242,8 @@ export const sendingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S0 sends S2 its snapshot at 10, and takes one at 20 before the reply arrives. After the reply, S0 tries to stream from entry
-  // 11, which it has discarded, and throws.
+  // S0 sends S2 its snapshot at 10, and takes one at 20 before the reply arrives. After the reply, S0 tries to stream
+  // from entry 11, which it has discarded, and throws.
   {
     name: "stream-runs-into-the-snapshot",
     lab: "2d",
@@ -256,8 +256,8 @@ export const sendingSnapshots: readonly Mutant[] = [
       { find: `if (to.next <= this.base) return`, replace: `if (to.isProbing && to.next <= this.base) return` },
     ],
   },
-  // S2 comes back and rejects entries. The snapshot for it is lost. S1 is cut off. Heartbeats keep S2 from campaigning, it never
-  // gets the snapshot, and nothing is committed.
+  // S2 comes back and rejects entries. The snapshot for it is lost. S1 is cut off. Heartbeats keep S2 from campaigning,
+  // it never gets the snapshot, and nothing is committed.
   {
     name: "lost-snapshot-is-awaited-for-ever",
     lab: "2d",
@@ -287,8 +287,9 @@ export const sendingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is down. S1 saves the first of two chunks of S0's snapshot, and restarts. It acknowledges the first chunk but still
-  // expects offset 0, so when the second arrives, it asks S0 to start over. This repeats, and nothing is committed.
+  // S2 is down. S1 saves the first of two chunks of S0's snapshot, and restarts. It acknowledges the first chunk but
+  // still expects offset 0, so when the second arrives, it asks S0 to start over. This repeats, and nothing is
+  // committed.
   {
     name: "pieces-kept-over-a-restart-block-the-rest",
     lab: "2d",
@@ -320,8 +321,8 @@ export const sendingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is down. S1 installs S0's snapshot, and the reply to the last chunk is lost. S0 starts over, S1 rejects the first chunk,
-  // and so on. S1 gets no entries, and nothing is committed.
+  // S2 is down. S1 installs S0's snapshot, and the reply to the last chunk is lost. S0 starts over, S1 rejects the
+  // first chunk, and so on. S1 gets no entries, and nothing is committed.
   {
     name: "needless-snapshot-offered-for-ever",
     lab: "2d",
@@ -344,8 +345,8 @@ export const sendingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S2 needs a snapshot, and crashes while a chunk is in flight. After the restart it gets heartbeats and nothing else, as long
-  // as S0 leads.
+  // S2 needs a snapshot, and crashes while a chunk is in flight. After the restart it gets heartbeats and nothing else,
+  // as long as S0 leads.
   {
     name: "failed-transfer-is-never-reported",
     lab: "2d",
@@ -377,8 +378,8 @@ export const sendingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S2 has one chunk from S0 when S0 is cut off. S1 leads, and sends its own snapshot. S2 rejects the first chunk forever, and
-  // nothing is committed.
+  // S2 has one chunk from S0 when S0 is cut off. S1 leads, and sends its own snapshot. S2 rejects the first chunk
+  // forever, and nothing is committed.
   {
     name: "abandoned-transfer-blocks-the-next",
     lab: "2d",
@@ -445,8 +446,8 @@ export const sendingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // The leader S0 sends S2 a snapshot of several chunks, and the first one arrives twice, or again after a lost reply. S2 adds
-  // both copies, and in the end delivers a snapshot that no service ever created.
+  // The leader S0 sends S2 a snapshot of several chunks, and the first one arrives twice, or again after a lost reply.
+  // S2 adds both copies, and in the end delivers a snapshot that no service ever created.
   {
     name: "repeated-chunk-added-again",
     lab: "2d",
@@ -459,8 +460,8 @@ export const sendingSnapshots: readonly Mutant[] = [
       { find: `args.offset === this.incoming.data.length`, replace: `args.offset <= this.incoming.data.length` },
     ],
   },
-  // S0 sends S1 a snapshot of several chunks, and S1 restarts after the first. S0 repeats the second chunk forever, and S1
-  // rejects it forever. S1 never catches up while S0 leads.
+  // S0 sends S1 a snapshot of several chunks, and S1 restarts after the first. S0 repeats the second chunk forever, and
+  // S1 rejects it forever. S1 never catches up while S0 leads.
   {
     name: "chunk-sender-never-starts-over",
     lab: "2d",
@@ -471,8 +472,8 @@ export const sendingSnapshots: readonly Mutant[] = [
     folder: "variants/role-objects",
     changes: [{ find: `reply.received === offset) return;`, replace: `reply.received <= offset) return;` }],
   },
-  // S1 restarts in the middle of a snapshot transfer from S0, and loses the chunks that it had. It starts a new snapshot with the
-  // next chunk that comes. At the last chunk it delivers a snapshot that lacks its beginning.
+  // S1 restarts in the middle of a snapshot transfer from S0, and loses the chunks that it had. It starts a new
+  // snapshot with the next chunk that comes. At the last chunk it delivers a snapshot that lacks its beginning.
   {
     name: "last-chunk-completes-a-snapshot-with-holes",
     lab: "2d",
@@ -485,8 +486,8 @@ export const sendingSnapshots: readonly Mutant[] = [
       { find: `args.offset !== this.incoming.data.length`, replace: `args.offset < this.incoming.data.length` },
     ],
   },
-  // S0 sends S2 a snapshot of several chunks, and S2 crashes after it has confirmed the first. After its restart S2 asks for
-  // offset 0, but S0 sends the second chunk repeatedly. S2 never catches up while S0 leads.
+  // S0 sends S2 a snapshot of several chunks, and S2 crashes after it has confirmed the first. After its restart S2
+  // asks for offset 0, but S0 sends the second chunk repeatedly. S2 never catches up while S0 leads.
   {
     name: "chunk-offset-never-rewinds",
     lab: "2d",
@@ -497,8 +498,8 @@ export const sendingSnapshots: readonly Mutant[] = [
     folder: "variants/message-ids",
     changes: [{ find: `result.received === transfer.offset`, replace: `result.received <= transfer.offset` }],
   },
-  // S1 restarts after it has taken the first chunk of a snapshot from S0. It asks for offset 0, but S0 sends the second chunk
-  // repeatedly. S1 never catches up while S0 leads, and without S2 nothing is committed.
+  // S1 restarts after it has taken the first chunk of a snapshot from S0. It asks for offset 0, but S0 sends the second
+  // chunk repeatedly. S1 never catches up while S0 leads, and without S2 nothing is committed.
   {
     name: "transfer-offset-never-rewinds",
     lab: "2d",
@@ -511,8 +512,8 @@ export const sendingSnapshots: readonly Mutant[] = [
       { find: `else if (args.offset === transfer.offset)`, replace: `else if (reply.nextOffset > transfer.offset)` },
     ],
   },
-  // S2 needs a snapshot from S0, and crashes or is cut off while a chunk is in flight. S2 comes back, but S0 waits forever for a
-  // reply, and keeps its quorum through S1. S2's pre-votes are rejected, so it never catches up.
+  // S2 needs a snapshot from S0, and crashes or is cut off while a chunk is in flight. S2 comes back, but S0 waits
+  // forever for a reply, and keeps its quorum through S1. S2's pre-votes are rejected, so it never catches up.
   {
     name: "snapshot-state-has-no-timeout",
     lab: "2d",
@@ -528,8 +529,8 @@ export const sendingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S2 confirms the first chunk of a snapshot from S0, crashes and restarts. S0 sends the second chunk forever, and S2 rejects
-  // it. S2 does not catch up while S0 leads.
+  // S2 confirms the first chunk of a snapshot from S0, crashes and restarts. S0 sends the second chunk forever, and S2
+  // rejects it. S2 does not catch up while S0 leads.
   {
     name: "transfer-offset-never-goes-back",
     lab: "2d",
@@ -545,8 +546,9 @@ export const sendingSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // The first chunk of S0's snapshot is delayed, and S0 starts over with a newer snapshot. S2 receives the new first chunk, then
-  // the old one, and then the new second chunk. It installs the start of the old snapshot joined to the rest of the new one.
+  // The first chunk of S0's snapshot is delayed, and S0 starts over with a newer snapshot. S2 receives the new first
+  // chunk, then the old one, and then the new second chunk. It installs the start of the old snapshot joined to the
+  // rest of the new one.
   {
     name: "actor-only-the-first-piece-is-known-by-name",
     lab: "2d",

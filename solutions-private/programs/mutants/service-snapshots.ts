@@ -217,8 +217,8 @@ export const serviceSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // A server takes a snapshot while several clerks append. After a restart, it reexecutes the appends that arrived during those 2
-  // ms, so their values appear twice.
+  // A server takes a snapshot while several clerks append. After a restart, it reexecutes the appends that arrived
+  // during those 2 ms, so their values appear twice.
   {
     name: "snapshot-of-two-moments",
     lab: "3b",
@@ -271,8 +271,8 @@ export const serviceSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is unreachable while a key is written, and gets the leader's snapshot when it returns. It leads, and a get of that key has
-  // the old value.
+  // S2 is unreachable while a key is written, and gets the leader's snapshot when it returns. It leads, and a get of
+  // that key has the old value.
   {
     name: "reads-miss-the-leaders-snapshot",
     lab: "3b",
@@ -336,8 +336,8 @@ export const serviceSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S2 knows a session, and is cut off. An append in that session is committed, and the reply is lost. S2 receives a snapshot
-  // that includes the append, and also executes the retry. Later S2 leads, and a get shows the value twice.
+  // S2 knows a session, and is cut off. An append in that session is committed, and the reply is lost. S2 receives a
+  // snapshot that includes the append, and also executes the retry. Later S2 leads, and a get shows the value twice.
   {
     name: "known-session-outranks-the-snapshots",
     lab: "3b",
@@ -378,8 +378,8 @@ export const serviceSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S0's Raft is in the middle of a transfer to S2, so it declines a snapshot that includes a change to x. The next snapshot has
-  // the old x. S0 restarts, leads, and answers a get with the old value.
+  // S0's Raft is in the middle of a transfer to S2, so it declines a snapshot that includes a change to x. The next
+  // snapshot has the old x. S0 restarts, leads, and answers a get with the old value.
   {
     name: "changes-of-a-declined-snapshot-are-forgotten",
     lab: "3b",
@@ -428,8 +428,8 @@ export const serviceSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S0 commits an append, and its reply is lost. S1 gets that append as part of a snapshot, or restarts from one, and becomes
-  // leader. The clerk retries, and S1 appends the value a second time.
+  // S0 commits an append, and its reply is lost. S1 gets that append as part of a snapshot, or restarts from one, and
+  // becomes leader. The clerk retries, and S1 appends the value a second time.
   {
     name: "sessions-go-with-the-dropped-log",
     lab: "3b",
@@ -440,8 +440,8 @@ export const serviceSnapshots: readonly Mutant[] = [
     folder: "variants/actor",
     changes: [{ file: "server.ts", find: `sessions: [...this.sessions] }`, replace: `sessions: [] }` }],
   },
-  // S0 sends S1 a snapshot of several chunks. The reply to the first is lost, so S0 sends it again, and S1 stores it twice. S1
-  // delivers a snapshot that no service ever created.
+  // S0 sends S1 a snapshot of several chunks. The reply to the first is lost, so S0 sends it again, and S1 stores it
+  // twice. S1 delivers a snapshot that no service ever created.
   {
     name: "chunks-are-joined-as-they-come",
     lab: "2d",
@@ -458,8 +458,9 @@ export const serviceSnapshots: readonly Mutant[] = [
       },
     ],
   },
-  // S0 sends S2 a snapshot of three chunks, and the result for the first is lost, so S0 sends it again. S2 appends it a second
-  // time and reports 2,000 characters, and S0 continues with the third. S2 delivers a snapshot that no service made.
+  // S0 sends S2 a snapshot of three chunks, and the result for the first is lost, so S0 sends it again. S2 appends it a
+  // second time and reports 2,000 characters, and S0 continues with the third. S2 delivers a snapshot that no service
+  // made.
   {
     name: "repeated-chunk-is-appended-again",
     lab: "2d",
@@ -472,8 +473,8 @@ export const serviceSnapshots: readonly Mutant[] = [
       { find: `chunk.offset !== this.incoming.data.length`, replace: `chunk.offset > this.incoming.data.length` },
     ],
   },
-  // S2 applies a clerk's first write and is cut off. S0 and S1 execute the second write, an append, but its reply is lost. S2
-  // receives the append in a snapshot, and keeps the old session. S2 then leads, and executes the retry too.
+  // S2 applies a clerk's first write and is cut off. S0 and S1 execute the second write, an append, but its reply is
+  // lost. S2 receives the append in a snapshot, and keeps the old session. S2 then leads, and executes the retry too.
   {
     name: "roles-known-session-outranks-the-snapshots",
     lab: "3b",

@@ -91,8 +91,8 @@ export const stateMachine: readonly Mutant[] = [
       },
     ],
   },
-  // All servers restart, and no new clerk arrives. The leader has applied nothing, so it rejects every request, and therefore
-  // never commits or applies anything.
+  // All servers restart, and no new clerk arrives. The leader has applied nothing, so it rejects every request, and
+  // therefore never commits or applies anything.
   {
     name: "session-not-yet-applied-is-unknown",
     lab: "3a",
@@ -110,8 +110,8 @@ export const stateMachine: readonly Mutant[] = [
       },
     ],
   },
-  // A put is answered. More than ten seconds later, all servers restart and skip the put when they replay the log. A get misses
-  // it.
+  // A put is answered. More than ten seconds later, all servers restart and skip the put when they replay the log. A
+  // get misses it.
   {
     name: "replay-leaves-out-expired-requests",
     lab: "3a",
@@ -147,8 +147,8 @@ const SESSION_MS = 10_000;`,
       },
     ],
   },
-  // Two clerks read at the follower S1, which asks S0 for two read indices. The second reply overtakes the first. S1 removes both
-  // reads from its queue, and throws.
+  // Two clerks read at the follower S1, which asks S0 for two read indices. The second reply overtakes the first. S1
+  // removes both reads from its queue, and throws.
   {
     name: "read-answer-releases-the-reads-before",
     lab: "3a",
@@ -186,8 +186,8 @@ const SESSION_MS = 10_000;`,
       },
     ],
   },
-  // S1 starts to save an entry from S0. 2 ms later S2, which was cut off and lacks the entry, asks for votes in a higher term.
-  // When the save ends S1 calls server -1, and throws.
+  // S1 starts to save an entry from S0. 2 ms later S2, which was cut off and lacks the entry, asks for votes in a
+  // higher term. When the save ends S1 calls server -1, and throws.
   {
     name: "save-ends-with-no-leader-to-tell",
     lab: "2b",

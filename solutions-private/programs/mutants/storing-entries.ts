@@ -220,8 +220,8 @@ export const storingEntries: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is unreachable. S0 commits entry 5 with S1. The message with 7 overtakes the one with 6: S1 rejects it, and drops entry 5.
-  // S0 crashes, and S1 and S2 continue without 5.
+  // S2 is unreachable. S0 commits entry 5 with S1. The message with 7 overtakes the one with 6: S1 rejects it, and
+  // drops entry 5. S0 crashes, and S1 and S2 continue without 5.
   {
     name: "refusal-cuts-back-to-the-commit-index",
     lab: "2b",
@@ -239,8 +239,8 @@ export const storingEntries: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is unreachable. S0 commits an entry with S1 and crashes. S2 returns and votes for S1, but hears nothing more and starts an
-  // election. S1 steps down, drops the entry, and votes for S2.
+  // S2 is unreachable. S0 commits an entry with S1 and crashes. S2 returns and votes for S1, but hears nothing more and
+  // starts an election. S1 steps down, drops the entry, and votes for S2.
   {
     name: "deposed-leader-drops-its-last-entries",
     lab: "2b",
@@ -257,8 +257,9 @@ export const storingEntries: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is unreachable. S0 leads a new term and sends S1 entries 4 and 5 of the term before, and then 4 to 6. The messages arrive
-  // in the other order: S1 has acknowledged 6, and removes it. S0 crashes, and S1 and S2 continue without 6.
+  // S2 is unreachable. S0 leads a new term and sends S1 entries 4 and 5 of the term before, and then 4 to 6. The
+  // messages arrive in the other order: S1 has acknowledged 6, and removes it. S0 crashes, and S1 and S2 continue
+  // without 6.
   {
     name: "own-entries-compared-with-the-leaders-term",
     lab: "2b",
@@ -279,8 +280,8 @@ export const storingEntries: readonly Mutant[] = [
       { find: `this.termAt(index) === entry.term) return;`, replace: `this.termAt(index) === term) return;` },
     ],
   },
-  // S0's first entry reaches no follower. S1 leads and commits another one at index 1. S0 returns, stores S1's entry after its
-  // own, and applies its own.
+  // S0's first entry reaches no follower. S1 leads and commits another one at index 1. S0 returns, stores S1's entry
+  // after its own, and applies its own.
   {
     name: "log-cant-be-cut-at-its-beginning",
     lab: "2b",
@@ -300,8 +301,8 @@ export const storingEntries: readonly Mutant[] = [
       },
     ],
   },
-  // Five servers. Only S1 has S0's entries x3 and x4. S2 becomes leader and sends it y3. S1 crashes after the first save, which
-  // leaves x4 at index 3. S2 crashes, and S0 leads again. The terms match, so S1 applies x4 at index 3.
+  // Five servers. Only S1 has S0's entries x3 and x4. S2 becomes leader and sends it y3. S1 crashes after the first
+  // save, which leaves x4 at index 3. S2 crashes, and S0 leads again. The terms match, so S1 applies x4 at index 3.
   {
     name: "conflicts-removed-one-by-one",
     lab: "2c",
@@ -320,8 +321,8 @@ export const storingEntries: readonly Mutant[] = [
       },
     ],
   },
-  // S0 sends a write to both followers and crashes before it commits. S1 becomes leader, and the clerk retries there. S2 rejects
-  // the second entry until the first is committed, but the first can only commit with the second.
+  // S0 sends a write to both followers and crashes before it commits. S1 becomes leader, and the clerk retries there.
+  // S2 rejects the second entry until the first is committed, but the first can only commit with the second.
   {
     name: "follower-refuses-a-repeated-request",
     lab: "3a",
@@ -351,7 +352,8 @@ export const storingEntries: readonly Mutant[] = [
       },
     ],
   },
-  // S0 commits x with S1 and crashes before it announces the commit. S1 becomes leader, removes x, and commits y in its place.
+  // S0 commits x with S1 and crashes before it announces the commit. S1 becomes leader, removes x, and commits y in its
+  // place.
   {
     name: "new-leader-drops-what-may-be-committed",
     lab: "2b",
@@ -377,8 +379,9 @@ export const storingEntries: readonly Mutant[] = [
       },
     ],
   },
-  // S0 leads, is cut off, and starts x. S1 leads, and commits y at the same index. S0 returns and receives a heartbeat whose
-  // prevLogIndex is that index, so it gives x the term of y. When y arrives, it counts as a duplicate. S0 applies x.
+  // S0 leads, is cut off, and starts x. S1 leads, and commits y at the same index. S0 returns and receives a heartbeat
+  // whose prevLogIndex is that index, so it gives x the term of y. When y arrives, it counts as a duplicate. S0 applies
+  // x.
   {
     name: "last-entry-takes-the-term-of-the-leaders",
     lab: "2b",
@@ -398,8 +401,9 @@ export const storingEntries: readonly Mutant[] = [
       },
     ],
   },
-  // S0 starts entries 1 and 2 one after the other. S1 gets both with the second message, and confirms them: 2 is committed. Then
-  // the first message arrives, and removes 2. S0 crashes before S2 has received anything, and S1 and S2 continue without entry 2.
+  // S0 starts entries 1 and 2 one after the other. S1 gets both with the second message, and confirms them: 2 is
+  // committed. Then the first message arrives, and removes 2. S0 crashes before S2 has received anything, and S1 and S2
+  // continue without entry 2.
   {
     name: "first-entries-are-always-replaced",
     lab: "2b",
@@ -416,8 +420,8 @@ export const storingEntries: readonly Mutant[] = [
       },
     ],
   },
-  // S1 stores entry 1, and S0 commits it with only S1. S1 gets 1 and 2 in a message that was sent again, and crashes between the
-  // saves. S1 and S2 elect a leader without entry 1.
+  // S1 stores entry 1, and S0 commits it with only S1. S1 gets 1 and 2 in a message that was sent again, and crashes
+  // between the saves. S1 and S2 elect a leader without entry 1.
   {
     name: "known-entries-leave-the-disk-for-a-moment",
     lab: "2c",
@@ -456,8 +460,8 @@ export const storingEntries: readonly Mutant[] = [
       },
     ],
   },
-  // Five servers. Only S0 and S1 have entries 1 to 3 of term 1. S2 commits another entry 1 in term 2 with S3 and S0, whose log
-  // still ends in term 1. S0 and S4 elect S1, which commits entry 4 and applies the old entry 1.
+  // Five servers. Only S0 and S1 have entries 1 to 3 of term 1. S2 commits another entry 1 in term 2 with S3 and S0,
+  // whose log still ends in term 1. S0 and S4 elect S1, which commits entry 4 and applies the old entry 1.
   {
     name: "short-batch-overwrites-without-cutting",
     lab: "2b",
@@ -492,8 +496,8 @@ export const storingEntries: readonly Mutant[] = [
       },
     ],
   },
-  // S1 has a snapshot of ten entries, and S0 has committed 11 and 12 with only S1. An old AppendEntries that starts at index 5
-  // reaches S1, which deletes both. S0 is disconnected, and S1 and S2 commit other commands there.
+  // S1 has a snapshot of ten entries, and S0 has committed 11 and 12 with only S1. An old AppendEntries that starts at
+  // index 5 reaches S1, which deletes both. S0 is disconnected, and S1 and S2 commit other commands there.
   {
     name: "append-below-the-snapshot-is-a-conflict",
     lab: "2d",
@@ -515,8 +519,8 @@ export const storingEntries: readonly Mutant[] = [
       },
     ],
   },
-  // Five servers. Only S0 and S2 have entries 2 to 4 of term 1, and S1 commits its own entry 2 of term 2 on S0 and S3. S0's log
-  // still ends in term 1, so S0 and S4 elect S2. It replaces the committed entry.
+  // Five servers. Only S0 and S2 have entries 2 to 4 of term 1, and S1 commits its own entry 2 of term 2 on S0 and S3.
+  // S0's log still ends in term 1, so S0 and S4 elect S2. It replaces the committed entry.
   {
     name: "rolled-back-tail-stays-in-the-log",
     lab: "2b",
@@ -530,8 +534,8 @@ export const storingEntries: readonly Mutant[] = [
       { find: `this.log.push(entry);`, replace: `this.log[index - this.snapshotIndex] = entry;` },
     ],
   },
-  // S2 is cut off, and S1 confirms index 2, so S0 commits it. Before S1 hears of that, an old heartbeat with the previous index 1
-  // reaches it, and it drops index 2. S0 is disconnected, and S1 and S2 commit another command there.
+  // S2 is cut off, and S1 confirms index 2, so S0 commits it. Before S1 hears of that, an old heartbeat with the
+  // previous index 1 reaches it, and it drops index 2. S0 is disconnected, and S1 and S2 commit another command there.
   {
     name: "rolls-back-before-comparing-entries",
     lab: "2b",
@@ -548,8 +552,8 @@ export const storingEntries: readonly Mutant[] = [
       },
     ],
   },
-  // Five servers. S0 and S1 hold uncommitted entries 2 to 4 of term 1. S2 leads term 2 and commits a new entry 2 on S1 and S3,
-  // but S1's log still ends in term 1. S0 wins with S1 and S4, and entry 2 is lost.
+  // Five servers. S0 and S1 hold uncommitted entries 2 to 4 of term 1. S2 leads term 2 and commits a new entry 2 on S1
+  // and S3, but S1's log still ends in term 1. S0 wins with S1 and S4, and entry 2 is lost.
   {
     name: "overwrite-leaves-rolled-back-tail",
     lab: "2b",
@@ -567,8 +571,8 @@ export const storingEntries: readonly Mutant[] = [
       },
     ],
   },
-  // S0 accepts a command at index 1 while it is cut off, and S1 commits another one there. S0 comes back, puts the new entry at
-  // index 2 and acknowledges. It applies its own old command at index 1.
+  // S0 accepts a command at index 1 while it is cut off, and S1 commits another one there. S0 comes back, puts the new
+  // entry at index 2 and acknowledges. It applies its own old command at index 1.
   {
     name: "replacement-lands-one-index-late",
     lab: "2b",

@@ -295,8 +295,8 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is unreachable while S1 becomes leader of a new term. S1 crashes, and S2 returns. Its vote for S0 has an older term and
-  // doesn't count, and it never learns the new term.
+  // S2 is unreachable while S1 becomes leader of a new term. S1 crashes, and S2 returns. Its vote for S0 has an older
+  // term and doesn't count, and it never learns the new term.
   {
     name: "pre-votes-within-one-term",
     lab: "2a",
@@ -312,8 +312,8 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // S0 leads. No message arrives anywhere for 0.7 s, so S0 steps down. Its heartbeats then keep the others from starting
-  // elections, and they reject it when it starts one.
+  // S0 leads. No message arrives anywhere for 0.7 s, so S0 steps down. Its heartbeats then keep the others from
+  // starting elections, and they reject it when it starts one.
   {
     name: "lonely-leader-goes-on-beating",
     lab: "2a",
@@ -348,8 +348,8 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // S0 and S1 are candidates in term 2. S2 lacks the entries in a snapshot from term 1. It votes for S1, gets the snapshot, and
-  // falls back to term 1. S0's request arrives late, and S2 votes for S0 as well. Both become leaders.
+  // S0 and S1 are candidates in term 2. S2 lacks the entries in a snapshot from term 1. It votes for S1, gets the
+  // snapshot, and falls back to term 1. S0's request arrives late, and S2 votes for S0 as well. Both become leaders.
   {
     name: "snapshot-takes-the-term-back",
     lab: "2d",
@@ -364,8 +364,8 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is cut off from S0 and lacks entry 5. S1 has missed it too, and asks S0 for it. Meanwhile S2 starts an election, and S1
-  // votes for it. S1 accepts and confirms S0's late reply, and S0 commits 5. S2 leads without it.
+  // S2 is cut off from S0 and lacks entry 5. S1 has missed it too, and asks S0 for it. Meanwhile S2 starts an election,
+  // and S1 votes for it. S1 accepts and confirms S0's late reply, and S0 commits 5. S2 leads without it.
   {
     name: "asked-for-entries-taken-in-a-later-term",
     lab: "2b",
@@ -397,8 +397,8 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // S0 and S2 are candidates in the same term, and S1 votes for S0. S2 rejects everything from S0, and S0 and S1 reject its
-  // pre-votes. S1 crashes. Although S0 leads and S2 is up, nothing is committed.
+  // S0 and S2 are candidates in the same term, and S1 votes for S0. S2 rejects everything from S0, and S0 and S1 reject
+  // its pre-votes. S1 crashes. Although S0 leads and S2 is up, nothing is committed.
   {
     name: "heeds-only-whom-it-voted-for",
     lab: "2b",
@@ -423,8 +423,9 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // Five servers. S0 leads term 2, and only S1 has its entry y. S3 leads term 3, writes x in its place, and commits it with S1
-  // and S2. S1 restarts in an older term, and accepts y from S0 once more. S0 is elected by S1 and S4: x is lost.
+  // Five servers. S0 leads term 2, and only S1 has its entry y. S3 leads term 3, writes x in its place, and commits it
+  // with S1 and S2. S1 restarts in an older term, and accepts y from S0 once more. S0 is elected by S1 and S4: x is
+  // lost.
   {
     name: "removed-entries-take-the-saved-term-back",
     lab: "2c",
@@ -451,8 +452,8 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // S0 leads term 1, and nothing is started. S2 is cut off, and campaigns repeatedly. When it is back, S0's next heartbeat takes
-  // it from term 4 to term 1. It may vote in terms 2 to 4 once more.
+  // S0 leads term 1, and nothing is started. S2 is cut off, and campaigns repeatedly. When it is back, S0's next
+  // heartbeat takes it from term 4 to term 1. It may vote in terms 2 to 4 once more.
   {
     name: "candidate-goes-back-to-an-older-leader",
     lab: "2a",
@@ -474,9 +475,9 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // S0 leads term 1, is cut off, starts x, and crashes. S1 leads term 2 with S2's vote. S1 crashes, and S0 restarts. S0 requests
-  // votes for term 2, which S2 is already in. S2 requests votes for term 3, and S0 denies its vote because of x, and stays in
-  // term 1.
+  // S0 leads term 1, is cut off, starts x, and crashes. S1 leads term 2 with S2's vote. S1 crashes, and S0 restarts. S0
+  // requests votes for term 2, which S2 is already in. S2 requests votes for term 3, and S0 denies its vote because of
+  // x, and stays in term 1.
   {
     name: "term-raised-only-when-elected",
     lab: "2b",
@@ -515,8 +516,8 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // A heartbeat that S0 sent in term 1 is delayed until S0 leads term 3. S1 rejects it in term 3, without a log position. S0
-  // looks up entry NaN, and throws.
+  // A heartbeat that S0 sent in term 1 is delayed until S0 leads term 3. S1 rejects it in term 3, without a log
+  // position. S0 looks up entry NaN, and throws.
   {
     name: "refusal-for-the-term-has-no-position",
     lab: "2a",
@@ -535,8 +536,9 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // S0 leads term 1, is cut off, accepts a command, and steps down because it has no quorum. S2 elects S1 in term 2; no command
-  // follows. S1 is cut off, and S0 comes back. S2 rejects S0 because of its term, and S0 rejects S2 because of its log, forever.
+  // S0 leads term 1, is cut off, accepts a command, and steps down because it has no quorum. S2 elects S1 in term 2; no
+  // command follows. S1 is cut off, and S0 comes back. S2 rejects S0 because of its term, and S0 rejects S2 because of
+  // its log, forever.
   {
     name: "pre-candidate-learns-no-term-from-refusals",
     lab: "2b",
@@ -570,8 +572,8 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // S0 leads term 1, is cut off, accepts x, and steps down. S2 wins term 2 with S1, and is cut off as S0 returns. S0 rejects S1
-  // because of its log, and S1 rejects S0 because of its term, forever.
+  // S0 leads term 1, is cut off, accepts x, and steps down. S2 wins term 2 with S1, and is cut off as S0 returns. S0
+  // rejects S1 because of its log, and S1 rejects S0 because of its term, forever.
   {
     name: "refused-pre-vote-tells-no-term",
     lab: "2b",
@@ -587,8 +589,8 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // S1's vote for S0 in term 1 is delayed, and S2's is lost. S0 and S2 both pass a pre-vote and are candidates in term 2. S1
-  // elects S2. The old vote arrives and elects S0.
+  // S1's vote for S0 in term 1 is delayed, and S2's is lost. S0 and S2 both pass a pre-vote and are candidates in
+  // term 2. S1 elects S2. The old vote arrives and elects S0.
   {
     name: "old-vote-lands-in-the-new-tally",
     lab: "2a",
@@ -614,8 +616,9 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // S0 leads term 1, accepts a command while it is cut off, and steps down. S2 elects S1 for term 2, and then S1 is disconnected
-  // and S0 comes back. S2 rejects S0's pre-votes because of their term, and S0 rejects S2's because of their log, forever.
+  // S0 leads term 1, accepts a command while it is cut off, and steps down. S2 elects S1 for term 2, and then S1 is
+  // disconnected and S0 comes back. S2 rejects S0's pre-votes because of their term, and S0 rejects S2's because of
+  // their log, forever.
   {
     name: "pre-vote-refusal-teaches-no-term",
     lab: "2b",
@@ -633,8 +636,8 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // S0 is cut off with an extra entry of term 1 and resigns, while S1 elects S2 in term 2. S2 is disconnected and S0 comes back.
-  // S1 rejects S0 because of its term, S0 rejects S1 because of its log, and this repeats forever.
+  // S0 is cut off with an extra entry of term 1 and resigns, while S1 elects S2 in term 2. S2 is disconnected and S0
+  // comes back. S1 rejects S0 because of its term, S0 rejects S1 because of its log, and this repeats forever.
   {
     name: "pre-candidate-stays-in-its-old-term",
     lab: "2b",
@@ -647,8 +650,9 @@ export const terms: readonly Mutant[] = [
       { find: `if (node.adopt(reply.term)) return;`, replace: `if (!preVote && node.adopt(reply.term)) return;` },
     ],
   },
-  // S0 is cut off in term 1 with one more entry and steps down, while S1 and S2 go to term 2. Then S2 is disconnected and S0
-  // comes back. S1 rejects S0 because of its term, S0 rejects S1 because of its log, and there is never a leader.
+  // S0 is cut off in term 1 with one more entry and steps down, while S1 and S2 go to term 2. Then S2 is disconnected
+  // and S0 comes back. S1 rejects S0 because of its term, S0 rejects S1 because of its log, and there is never a
+  // leader.
   {
     name: "straw-poll-answers-leave-the-term-behind",
     lab: "2b",
@@ -664,8 +668,9 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // For more than a second the replies to the leader S0 are lost, but its heartbeats arrive, so it gives up and campaigns again.
-  // The network heals. Its heartbeats make S1 and S2 reject every pre-vote, and there is never a leader again.
+  // For more than a second the replies to the leader S0 are lost, but its heartbeats arrive, so it gives up and
+  // campaigns again. The network heals. Its heartbeats make S1 and S2 reject every pre-vote, and there is never a
+  // leader again.
   {
     name: "resigned-leader-keeps-its-heartbeat",
     lab: "2a",
@@ -688,9 +693,9 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // S0 leads term 1, is cut off and accepts a command, while S1 is elected in term 2 and accepts none. S2 is disconnected, and
-  // both leaders step down before S0 and S1 are connected again. S1 rejects S0 because of its term and S0 rejects S1 because of
-  // its log, forever.
+  // S0 leads term 1, is cut off and accepts a command, while S1 is elected in term 2 and accepts none. S2 is
+  // disconnected, and both leaders step down before S0 and S1 are connected again. S1 rejects S0 because of its term
+  // and S0 rejects S1 because of its log, forever.
   {
     name: "term-in-a-pre-vote-result-is-skipped",
     lab: "2b",
@@ -708,8 +713,8 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // The leader S0 is silent for a moment, and S2 wins a pre-vote and enters term 2, but its requests for votes are lost. S0
-  // continues in term 1 with S1, and both reject S2's pre-votes. S2 rejects all appends and stays behind.
+  // The leader S0 is silent for a moment, and S2 wins a pre-vote and enters term 2, but its requests for votes are
+  // lost. S0 continues in term 1 with S1, and both reject S2's pre-votes. S2 rejects all appends and stays behind.
   {
     name: "leader-overlooks-term-of-refusals",
     lab: "2b",
@@ -726,8 +731,8 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // S0 wins its pre-vote through S1, while S2's grant is delayed and S0's real requests are lost. S2 is then elected in the same
-  // term by S1. The old grant from S2 arrives, and S0 leads that term too.
+  // S0 wins its pre-vote through S1, while S2's grant is delayed and S0's real requests are lost. S2 is then elected in
+  // the same term by S1. The old grant from S2 arrives, and S0 leads that term too.
   {
     name: "late-pre-vote-elects",
     lab: "2a",
@@ -743,9 +748,9 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // S0 leads term 1 with an entry that S1 hasn't acknowledged, and a heartbeat to S1 is delayed until S0 leads term 3. S1 rejects
-  // the heartbeat because of its term, so the reply has no conflict index. S0 uses the missing index anyway, and throws when it
-  // sends the next request.
+  // S0 leads term 1 with an entry that S1 hasn't acknowledged, and a heartbeat to S1 is delayed until S0 leads term 3.
+  // S1 rejects the heartbeat because of its term, so the reply has no conflict index. S0 uses the missing index anyway,
+  // and throws when it sends the next request.
   {
     name: "refusal-for-an-old-term-taken-as-mismatch",
     lab: "2b",
@@ -761,9 +766,9 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // S0 leads term 1, and while its heartbeats are lost, S2 wins a pre-vote with S1 and enters term 2, but its requests for votes
-  // are lost. The network heals, and S0 continues with S1. S2 ignores S0 and its pre-votes are rejected, so it never joins the
-  // leader's term or applies another entry.
+  // S0 leads term 1, and while its heartbeats are lost, S2 wins a pre-vote with S1 and enters term 2, but its requests
+  // for votes are lost. The network heals, and S0 continues with S1. S2 ignores S0 and its pre-votes are rejected, so
+  // it never joins the leader's term or applies another entry.
   {
     name: "older-leader-gets-no-result",
     lab: "2a",
@@ -780,8 +785,8 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // S0 has the longest log and is a follower in term 2, S1 has a shorter log and has reached term 3, and S2 is down. S1 rejects
-  // S0 because of its term, and S0 rejects S1 because of its log. No term ever changes, and there is no leader.
+  // S0 has the longest log and is a follower in term 2, S1 has a shorter log and has reached term 3, and S2 is down. S1
+  // rejects S0 because of its term, and S0 rejects S1 because of its log. No term ever changes, and there is no leader.
   {
     name: "two-camps-refuse-each-others-canvass",
     lab: "2b",
@@ -799,8 +804,8 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // S1 wins a pre-vote and enters term 2, but its requests for votes are lost, and S2 hears from the leader S0 again. S1 rejects
-  // every heartbeat, and its pre-votes are rejected. S0 stays in term 1, and S1 never follows a leader.
+  // S1 wins a pre-vote and enters term 2, but its requests for votes are lost, and S2 hears from the leader S0 again.
+  // S1 rejects every heartbeat, and its pre-votes are rejected. S0 stays in term 1, and S1 never follows a leader.
   {
     name: "beat-refusal-dropped-with-its-term",
     lab: "2a",
@@ -816,8 +821,8 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // S1 votes for S0 in term 1, and the reply is slow. S0 and S2 are both candidates in term 2, and S2 wins with S1's vote. The
-  // old reply arrives, and S0 leads term 2 as well.
+  // S1 votes for S0 in term 1, and the reply is slow. S0 and S2 are both candidates in term 2, and S2 wins with S1's
+  // vote. The old reply arrives, and S0 leads term 2 as well.
   {
     name: "roles-votes-of-the-election-before",
     lab: "2a",
@@ -836,8 +841,8 @@ export const terms: readonly Mutant[] = [
       },
     ],
   },
-  // S0 still leads term 1 while S1 has committed index 2 in term 2 with S2. S0 accepts a command for index 2 and learns of term 2
-  // from a reply in the next millisecond. Its batch goes out in term 2, and S2 replaces the committed entry.
+  // S0 still leads term 1 while S1 has committed index 2 in term 2 with S2. S0 accepts a command for index 2 and learns
+  // of term 2 from a reply in the next millisecond. Its batch goes out in term 2, and S2 replaces the committed entry.
   {
     name: "roles-deposed-leader-sends-its-last-batch",
     lab: "2b",

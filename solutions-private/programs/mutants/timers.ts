@@ -177,8 +177,8 @@ export const timers: readonly Mutant[] = [
       },
     ],
   },
-  // Three servers are partitioned for ten seconds. After the network heals, no server starts an election for several more
-  // seconds.
+  // Three servers are partitioned for ten seconds. After the network heals, no server starts an election for several
+  // more seconds.
   {
     name: "waits-twice-as-long-after-each-defeat",
     lab: "2a",
@@ -201,7 +201,8 @@ export const timers: readonly Mutant[] = [
       },
     ],
   },
-  // Three servers are partitioned for two seconds, and each starts one election. After the network heals, none starts another.
+  // Three servers are partitioned for two seconds, and each starts one election. After the network heals, none starts
+  // another.
   {
     name: "voted-already-so-never-stands",
     lab: "2a",
@@ -223,8 +224,8 @@ export const timers: readonly Mutant[] = [
       },
     ],
   },
-  // S1 is unreachable while S0 commits an entry with S2. S0 crashes, and S1 returns: S2 rejects it because of its older log, and
-  // never campaigns.
+  // S1 is unreachable while S0 commits an entry with S2. S0 crashes, and S1 returns: S2 rejects it because of its older
+  // log, and never campaigns.
   {
     name: "witness-never-stands",
     lab: "2b",
@@ -241,8 +242,8 @@ export const timers: readonly Mutant[] = [
       },
     ],
   },
-  // S0 leads and commits an entry. S0 and S1 crash, and only S1 restarts. It tells S2 that S0 is alive, and never starts an
-  // election.
+  // S0 leads and commits an entry. S0 and S1 crash, and only S1 restarts. It tells S2 that S0 is alive, and never
+  // starts an election.
   {
     name: "restarted-server-trusts-its-old-leader",
     lab: "2c",
@@ -336,8 +337,8 @@ export const timers: readonly Mutant[] = [
       },
     ],
   },
-  // The leader S1 crashes. S2 has the shortest timeout and starts an election. S0 hasn't timed out yet, so it rejects S2 and
-  // resets its timer. S2 times out again before S0 does, and so on.
+  // The leader S1 crashes. S2 has the shortest timeout and starts an election. S0 hasn't timed out yet, so it rejects
+  // S2 and resets its timer. S2 times out again before S0 does, and so on.
   {
     name: "low-priority-candidate-stops-the-others",
     lab: "2a",
@@ -407,8 +408,8 @@ export const timers: readonly Mutant[] = [
       },
     ],
   },
-  // The leader S0 is down, and S1 and S2 can't reach each other for two seconds. Each campaigns twice. Their link heals, and
-  // neither has a timer.
+  // The leader S0 is down, and S1 and S2 can't reach each other for two seconds. Each campaigns twice. Their link
+  // heals, and neither has a timer.
   {
     name: "second-candidacy-sets-no-timer",
     lab: "2a",
@@ -431,8 +432,8 @@ export const timers: readonly Mutant[] = [
       },
     ],
   },
-  // All three servers are cut off from each other for a second, and each loses an election. The network heals, but no server
-  // tries again.
+  // All three servers are cut off from each other for a second, and each loses an election. The network heals, but no
+  // server tries again.
   {
     name: "unanswered-ballot-leaves-the-peer-busy",
     lab: "2a",
@@ -475,8 +476,8 @@ export const timers: readonly Mutant[] = [
       },
     ],
   },
-  // S0 leads. S1 is cut off for a second, asks for pre-votes, comes back and follows S0. Then S2 does the same. S0 is cut off
-  // permanently: neither S1 nor S2 campaigns.
+  // S0 leads. S1 is cut off for a second, asks for pre-votes, comes back and follows S0. Then S2 does the same. S0 is
+  // cut off permanently: neither S1 nor S2 campaigns.
   {
     name: "pre-vote-state-outlives-the-pre-vote",
     lab: "2a",
@@ -504,8 +505,8 @@ export const timers: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is cut off while S0 accepts eight commands. It comes back and replies to heartbeats, but never receives another entry.
-  // When S1 is cut off, S0 remains the leader but commits nothing.
+  // S2 is cut off while S0 accepts eight commands. It comes back and replies to heartbeats, but never receives another
+  // entry. When S1 is cut off, S0 remains the leader but commits nothing.
   {
     name: "lost-appends-fill-the-window-for-good",
     lab: "2b",
@@ -522,8 +523,8 @@ export const timers: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is cut off as a follower in term 1. S0 and S1 move on to term 2. Their leader S0 is cut off, and S2 comes back. S1
-  // discards S2's grants, and S2 discards S1's rejections, so no leader is elected.
+  // S2 is cut off as a follower in term 1. S0 and S1 move on to term 2. Their leader S0 is cut off, and S2 comes back.
+  // S1 discards S2's grants, and S2 discards S1's rejections, so no leader is elected.
   {
     name: "pre-votes-across-terms-are-dropped",
     lab: "2a",
@@ -540,8 +541,8 @@ export const timers: readonly Mutant[] = [
       },
     ],
   },
-  // In one term, eight pipelined batches for each follower are lost. The network heals, a probe succeeds, and the replicators go
-  // back to full windows. Heartbeats keep S0 the leader, and no further command commits.
+  // In one term, eight pipelined batches for each follower are lost. The network heals, a probe succeeds, and the
+  // replicators go back to full windows. Heartbeats keep S0 the leader, and no further command commits.
   {
     name: "failed-calls-clog-the-pipeline",
     lab: "2b",
@@ -557,7 +558,8 @@ export const timers: readonly Mutant[] = [
       },
     ],
   },
-  // Both followers store x, and both replies are lost. No command follows. Heartbeats continue, and x is never committed.
+  // Both followers store x, and both replies are lost. No command follows. Heartbeats continue, and x is never
+  // committed.
   {
     name: "pipeline-never-asks-for-a-missing-ack",
     lab: "2b",
@@ -578,8 +580,8 @@ export const timers: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is cut off in term 1, while S0 and S1 hold elections up to term 3. Then S1 is disconnected and S2 comes back. S0 ignores
-  // both S2's pre-vote requests and its grants. S2 never learns the term, so no leader is elected.
+  // S2 is cut off in term 1, while S0 and S1 hold elections up to term 3. Then S1 is disconnected and S2 comes back. S0
+  // ignores both S2's pre-vote requests and its grants. S2 never learns the term, so no leader is elected.
   {
     name: "pre-vote-traffic-of-old-terms-dropped",
     lab: "2a",
@@ -600,8 +602,8 @@ export const timers: readonly Mutant[] = [
       },
     ],
   },
-  // S0 commits an entry with only S1, and disconnects. S2 times out first and keeps asking S1, which rejects it because of its
-  // log. S1's timer never expires, so no leader is elected.
+  // S0 commits an entry with only S1, and disconnects. S2 times out first and keeps asking S1, which rejects it because
+  // of its log. S1's timer never expires, so no leader is elected.
   {
     name: "refused-candidate-holds-off-the-voter",
     lab: "2b",
@@ -619,8 +621,9 @@ export const timers: readonly Mutant[] = [
       },
     ],
   },
-  // Five servers. Only S0, S1 and S2 are connected, and only S0 has the latest entry. S1 and S2 can't win, but each of their
-  // pre-votes resets S0's timer. There is no leader as long as one of them times out first, which can go on for more than 5 s.
+  // Five servers. Only S0, S1 and S2 are connected, and only S0 has the latest entry. S1 and S2 can't win, but each of
+  // their pre-votes resets S0's timer. There is no leader as long as one of them times out first, which can go on for
+  // more than 5 s.
   {
     name: "any-ballot-restarts-the-tick-count",
     lab: "2b",
@@ -637,8 +640,8 @@ export const timers: readonly Mutant[] = [
       },
     ],
   },
-  // The leader S0 accepts a command while it is cut off, and S1 reaches term 2. S2 is disconnected, S0 comes back and learns the
-  // term from a reply. S1 cannot win with its shorter log, and S0 never campaigns.
+  // The leader S0 accepts a command while it is cut off, and S1 reaches term 2. S2 is disconnected, S0 comes back and
+  // learns the term from a reply. S1 cannot win with its shorter log, and S0 never campaigns.
   {
     name: "deposed-by-a-reply-gets-no-timer",
     lab: "2b",
@@ -655,8 +658,9 @@ export const timers: readonly Mutant[] = [
       },
     ],
   },
-  // Four of seven servers are up, and only S0 has the newest entry. Whenever S1, S2 or S3 times out first, S0 rejects it and
-  // resets its own timer. In about one run in twenty, this happens ten times in a row, and five seconds pass without a leader.
+  // Four of seven servers are up, and only S0 has the newest entry. Whenever S1, S2 or S3 times out first, S0 rejects
+  // it and resets its own timer. In about one run in twenty, this happens ten times in a row, and five seconds pass
+  // without a leader.
   {
     name: "refused-canvasser-resets-the-timer",
     lab: "2b",

@@ -202,9 +202,9 @@ export const voting: readonly Mutant[] = [
     folder: "variants/lease-reads",
     changes: [{ find: `    this.votedFor = this.me;`, replace: `    this.votedFor = undefined;` }],
   },
-  // S1 and S2 hold pre-votes at the same time, and S0 grants both. S1 becomes a candidate, and S2 votes for it. Then S0's
-  // pre-vote reaches S2, which becomes a candidate in the same term. S0 hears from S2 first and votes for it. Both become
-  // leaders.
+  // S1 and S2 hold pre-votes at the same time, and S0 grants both. S1 becomes a candidate, and S2 votes for it. Then
+  // S0's pre-vote reaches S2, which becomes a candidate in the same term. S0 hears from S2 first and votes for it. Both
+  // become leaders.
   {
     name: "stands-in-the-term-it-asked-for",
     lab: "2a",
@@ -226,8 +226,8 @@ export const voting: readonly Mutant[] = [
       { find: `    this.currentTerm++;`, replace: `    this.currentTerm = term;` },
     ],
   },
-  // S2 wins its pre-vote but is cut off before it is elected, and keeps starting elections. S0 and S1 commit entries. S0 crashes,
-  // and S2 returns. S1 rejects S2 because of its log, and S1's own pre-votes are never granted.
+  // S2 wins its pre-vote but is cut off before it is elected, and keeps starting elections. S0 and S1 commit entries.
+  // S0 crashes, and S2 returns. S1 rejects S2 because of its log, and S1's own pre-votes are never granted.
   {
     name: "candidate-refuses-pre-votes",
     lab: "2b",
@@ -301,8 +301,8 @@ export const voting: readonly Mutant[] = [
       },
     ],
   },
-  // S0 leads, is cut off, accepts an entry and steps down, while S2 is down. S0 and S1 meet again: S0 rejects S1 because of its
-  // log, and S1 rejects S0 forever.
+  // S0 leads, is cut off, accepts an entry and steps down, while S2 is down. S0 and S1 meet again: S0 rejects S1
+  // because of its log, and S1 rejects S0 forever.
   {
     name: "former-leader-gets-no-pre-vote",
     lab: "2b",
@@ -329,8 +329,8 @@ export const voting: readonly Mutant[] = [
       },
     ],
   },
-  // S0 and S1 are candidates in term 1. S2 elects S0, which is then cut off before a heartbeat arrives. S2 starts a pre-vote
-  // after 320 ms. S1's request comes after 400 ms, while S1 still campaigns: S2 elects it in term 1, too.
+  // S0 and S1 are candidates in term 1. S2 elects S0, which is then cut off before a heartbeat arrives. S2 starts a
+  // pre-vote after 320 ms. S1's request comes after 400 ms, while S1 still campaigns: S2 elects it in term 1, too.
   {
     name: "poller-clears-its-vote",
     lab: "2a",
@@ -348,8 +348,8 @@ export const voting: readonly Mutant[] = [
       },
     ],
   },
-  // S0 and S1 are candidates in term 1, and S2 elects S0. S2 hears nothing for 400 ms, becomes a pre-candidate, and then gets a
-  // heartbeat. S1, cut off so far and with a timeout of 750 ms, reaches S2 and is elected in term 1, too.
+  // S0 and S1 are candidates in term 1, and S2 elects S0. S2 hears nothing for 400 ms, becomes a pre-candidate, and
+  // then gets a heartbeat. S1, cut off so far and with a timeout of 750 ms, reaches S2 and is elected in term 1, too.
   {
     name: "yielding-campaigner-frees-its-vote",
     lab: "2a",
@@ -365,8 +365,8 @@ export const voting: readonly Mutant[] = [
       },
     ],
   },
-  // S0 and S2 are candidates in term 1, and S0 wins with S1's vote. S2's request reaches S0 before S0's heartbeat reaches S2. S0
-  // thinks that its vote is free and grants it, so S2 becomes a second leader of term 1.
+  // S0 and S2 are candidates in term 1, and S0 wins with S1's vote. S2's request reaches S0 before S0's heartbeat
+  // reaches S2. S0 thinks that its vote is free and grants it, so S2 becomes a second leader of term 1.
   {
     name: "own-vote-counted-but-not-noted",
     lab: "2a",
@@ -377,8 +377,8 @@ export const voting: readonly Mutant[] = [
     folder: "variants/actor",
     changes: [{ find: `this.votedFor = this.me;`, replace: `this.votedFor = null;` }],
   },
-  // S0 and S2 are candidates in the same term. S1 votes for S0 and gets one heartbeat, and then S0 is cut off. A second later S2,
-  // which is still asking, gets S1's vote and leads the same term.
+  // S0 and S2 are candidates in the same term. S1 votes for S0 and gets one heartbeat, and then S0 is cut off. A second
+  // later S2, which is still asking, gets S1's vote and leads the same term.
   {
     name: "known-leader-clears-the-vote",
     lab: "2a",
@@ -397,8 +397,8 @@ export const voting: readonly Mutant[] = [
       },
     ],
   },
-  // S0 and S2 are candidates of term 1, and S1 elects S0 but hears no more from it. S1 times out and starts a pre-vote, and then
-  // S2's late request arrives. S1 votes again, and S2 is a second leader of term 1.
+  // S0 and S2 are candidates of term 1, and S1 elects S0 but hears no more from it. S1 times out and starts a pre-vote,
+  // and then S2's late request arrives. S1 votes again, and S2 is a second leader of term 1.
   {
     name: "pre-vote-wipes-the-own-vote",
     lab: "2a",
@@ -414,8 +414,8 @@ export const voting: readonly Mutant[] = [
       },
     ],
   },
-  // S0 and S2 are candidates in term 1, and the link between them is cut. S1 votes for S0 and gets its first heartbeat. Then S2's
-  // slow request arrives, S1 votes again, and S2 leads term 1 too.
+  // S0 and S2 are candidates in term 1, and the link between them is cut. S1 votes for S0 and gets its first heartbeat.
+  // Then S2's slow request arrives, S1 votes again, and S2 leads term 1 too.
   {
     name: "known-leader-wipes-the-vote",
     lab: "2a",
@@ -432,8 +432,8 @@ export const voting: readonly Mutant[] = [
       },
     ],
   },
-  // S0 and S2 are candidates in term 1, and S1 elects S0, which is then cut off. S1's timer expires before S2's, and it starts a
-  // pre-vote. S2's delayed request reaches it, and S2 becomes a second leader of term 1.
+  // S0 and S2 are candidates in term 1, and S1 elects S0, which is then cut off. S1's timer expires before S2's, and it
+  // starts a pre-vote. S2's delayed request reaches it, and S2 becomes a second leader of term 1.
   {
     name: "pre-candidate-clears-its-vote",
     lab: "2a",
@@ -450,8 +450,9 @@ export const voting: readonly Mutant[] = [
       },
     ],
   },
-  // S0 and S2 are candidates in term 1, S2 is paused with its requests delayed, and S1 elects S0. S1 is cut off, so S0 steps
-  // down, and then grants S2's request. S2 resumes, reads the vote before its timer fires, and is a second leader of term 1.
+  // S0 and S2 are candidates in term 1, S2 is paused with its requests delayed, and S1 elects S0. S1 is cut off, so S0
+  // steps down, and then grants S2's request. S2 resumes, reads the vote before its timer fires, and is a second leader
+  // of term 1.
   {
     name: "quorum-check-erases-the-own-vote",
     lab: "2a",
@@ -469,8 +470,8 @@ export const voting: readonly Mutant[] = [
       },
     ],
   },
-  // S0 and S2 are candidates in term 2, and S1 elects S0, which is then cut off. S1 times out and starts a pre-vote. S2's delayed
-  // request arrives, S1 grants it, and S2 leads term 2 too.
+  // S0 and S2 are candidates in term 2, and S1 elects S0, which is then cut off. S1 times out and starts a pre-vote.
+  // S2's delayed request arrives, S1 grants it, and S2 leads term 2 too.
   {
     name: "sounding-out-wipes-the-ballot",
     lab: "2a",
@@ -487,8 +488,8 @@ export const voting: readonly Mutant[] = [
       },
     ],
   },
-  // S0 and S2 are candidates in term 3. S1, whose log is short, elects S0 and rejects its first entries. S0 is cut off. S2's
-  // request arrives half a second late, S1 grants it, and S2 also leads term 3.
+  // S0 and S2 are candidates in term 3. S1, whose log is short, elects S0 and rejects its first entries. S0 is cut off.
+  // S2's request arrives half a second late, S1 grants it, and S2 also leads term 3.
   {
     name: "log-mismatch-wipes-the-ballot",
     lab: "2b",
@@ -505,8 +506,8 @@ export const voting: readonly Mutant[] = [
       },
     ],
   },
-  // S2 is cut off in term 1 while S0 and S1 continue to term 3. S2 comes back just as the leader S1 is disconnected. S0 drops
-  // both S2's requests and its grants. S2 never learns the term, so there is no leader.
+  // S2 is cut off in term 1 while S0 and S1 continue to term 3. S2 comes back just as the leader S1 is disconnected. S0
+  // drops both S2's requests and its grants. S2 never learns the term, so there is no leader.
   {
     name: "pre-vote-drops-all-from-older-terms",
     lab: "2a",
@@ -528,9 +529,9 @@ export const voting: readonly Mutant[] = [
       },
     ],
   },
-  // S0 and S1 are candidates in the same term, S0 wins with S2's vote, and S1 is paused while its request to S0 is delayed. S0 is
-  // cut off until it steps down, and then grants that request. S1 resumes, reads the grant before its timer fires, and is the
-  // term's second leader.
+  // S0 and S1 are candidates in the same term, S0 wins with S2's vote, and S1 is paused while its request to S0 is
+  // delayed. S0 is cut off until it steps down, and then grants that request. S1 resumes, reads the grant before its
+  // timer fires, and is the term's second leader.
   {
     name: "actor-lonely-leader-forgets-its-vote",
     lab: "2a",
@@ -548,8 +549,8 @@ export const voting: readonly Mutant[] = [
       },
     ],
   },
-  // S0 and S2 are candidates in the same term, and S0 wins with S1's vote. S2's request reaches S0 late and is granted, and the
-  // grant overtakes S0's heartbeats. Both lead the term.
+  // S0 and S2 are candidates in the same term, and S0 wins with S1's vote. S2's request reaches S0 late and is granted,
+  // and the grant overtakes S0's heartbeats. Both lead the term.
   {
     name: "ids-leader-grants-votes",
     lab: "2a",

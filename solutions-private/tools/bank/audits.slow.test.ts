@@ -1,4 +1,6 @@
-/** Tests audits with whole programs: an audit exposes a bug that a passing run missed, and replays like any other run. */
+/**
+ * Tests audits with whole programs: an audit exposes a bug that a passing run missed, and replays like any other run.
+ */
 import { findScenario, labPart } from "../../../tester/course/registry";
 import { LoadedProgram } from "../../../tester/engine/realm/realm";
 import type { TraceEvent } from "../../../tester/engine/trace/event";

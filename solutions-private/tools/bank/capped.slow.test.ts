@@ -1,4 +1,6 @@
-/** Tests the scores of whole programs: no audit or random walk is skipped, and a mistake costs what the rules specify. */
+/**
+ * Tests the scores of whole programs: no audit or random walk is skipped, and a mistake costs what the rules specify.
+ */
 import { findScenario } from "../../../tester/course/registry";
 import { Pool } from "../../../tester/run/child/pool";
 import { limitsOf } from "../../../tester/run/limits";

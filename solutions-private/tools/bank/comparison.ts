@@ -30,7 +30,9 @@ function fatesOf({ mutants, variants }: Pick<Matrix, "mutants" | "variants">): M
   return fates;
 }
 
-/** Counts the equal results and lists the changed ones. Results that appear in only one matrix are counted separately. */
+/**
+ * Counts the equal results and lists the changed ones. Results that appear in only one matrix are counted separately.
+ */
 export function comparisonText(before: Matrix, after: Matrix): string {
   const [was, is] = [fatesOf(before), fatesOf(after)];
   const common = [...is.keys()].filter((name) => was.has(name));

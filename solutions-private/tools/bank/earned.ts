@@ -8,7 +8,9 @@ import { sumBy } from "../../../tester/base/sum";
 /** The maximum number of undeserved points that a fake may earn, out of a lab part's 100. */
 export const BEYOND_MAX = 5;
 
-/** The settings for running a fake. Audits and walks are skipped, because failing them doesn't cost a test its points. */
+/**
+ * The settings for running a fake. Audits and walks are skipped, because failing them doesn't cost a test its points.
+ */
 export const FOR_POINTS = { until: "cell", ownRunsOnly: true } as const satisfies Partial<RunSettings>;
 
 /** A fake's score in one lab part. */
@@ -17,11 +19,16 @@ export interface Earned {
   points: number;
   /** The undeserved points. */
   beyond: number;
-  /** The tests that the fake passed on every seed, such as `2a/lone-server`. If a pass is deserved, `right` says why. */
+  /**
+   * The tests that the fake passed on every seed, such as `2a/lone-server`. If a pass is deserved, `right` says why.
+   */
   passed: { name: string; points: number; right?: string | undefined }[];
 }
 
-/** Returns a fake's score in each of its lab parts. A test counts if it passes on every seed. `make trust` also counts shares. */
+/**
+ * Returns a fake's score in each of its lab parts. A test counts if it passes on every seed. `make trust` also counts
+ * shares.
+ */
 export function earnedBy({ labs, right }: Fake, { cells }: Played): Earned[] {
   const cellOf = new Map(cells.map((cell) => [nameOfCell(cell), cell]));
   return labs.map((lab) => {

@@ -7,8 +7,8 @@ const KINDS = 7;
 const CLERKS = 5;
 
 /**
- * Generates random edits like those that shrinking makes: skipped faults, commands and waits, shorter waits, messages exempt from
- * faults, fewer servers, and nodes that never boot. Correct programs must pass with any of them.
+ * Generates random edits like those that shrinking makes: skipped faults, commands and waits, shorter waits, messages
+ * exempt from faults, fewer servers, and nodes that never boot. Correct programs must pass with any of them.
  */
 export function drawEdits(draw: number, servers: number): string {
   const dice = new Randomness(draw).stream("edits");

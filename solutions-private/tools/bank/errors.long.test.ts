@@ -8,7 +8,10 @@ import { WarmChild } from "./warm-child";
 const child = new WarmChild(frozenKit());
 afterAll(() => child.stop());
 
-/** Each program runs one in this many tests. Its neighbors in the list break the same rule, and cover the remaining tests. */
+/**
+ * Each program runs one in this many tests. Its neighbors in the list break the same rule, and cover the remaining
+ * tests.
+ */
 const ONE_IN = 20;
 
 describe.each(allProtocols)("%s", (protocol) => {

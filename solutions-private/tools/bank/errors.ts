@@ -1,6 +1,6 @@
 /**
- * Looks for internal errors of the kit by running each buggy program through all its tests, and diagnosing each failure. The
- * other tools stop at a program's first failure, so they miss errors in later tests.
+ * Looks for internal errors of the kit by running each buggy program through all its tests, and diagnosing each
+ * failure. The other tools stop at a program's first failure, so they miss errors in later tests.
  */
 import { labPart, labsAbout, scenariosOf } from "../../../tester/course/registry";
 import type { Scenario } from "../../../tester/course/scenario";

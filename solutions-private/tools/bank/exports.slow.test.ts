@@ -3,8 +3,8 @@ import { breachesOfFormat } from "../../../tester/report/trace-event-format.fixt
 import { sampleOf } from "../../../tester/dev/sample.fixture";
 
 /**
- * Runs from every lab, with elections, partitions, crashes, snapshots, pauses and clerks. CI uses half; `make test-long` uses
- * all.
+ * Runs from every lab, with elections, partitions, crashes, snapshots, pauses and clerks. CI uses half; `make
+ * test-long` uses all.
  */
 const TOKENS = [
   "2a/random-faults/1",

@@ -9,7 +9,9 @@ import { sha256 } from "../../../tester/base/platform/sha256";
 /** The folder for the journals and kit copies that are reused between commands. */
 export const MATRIX_FOLDER = join(kitRoot(), BUILT, "matrix");
 
-/** Copies the kit to a folder named by a hash of its files. The usual kit hash won't do, as it ignores failure messages. */
+/**
+ * Copies the kit to a folder named by a hash of its files. The usual kit hash won't do, as it ignores failure messages.
+ */
 export function frozenKit(): string {
   const folder = join(MATRIX_FOLDER, `kit-${sha256(RUN_FILES.map((file) => builtFile(file))).slice(0, 12)}`);
   if (existsSync(folder)) return folder;

@@ -1,4 +1,7 @@
-/** The child process that `raftlab mutants` starts (tester/cli/instructor/mutants.ts). It receives the options as a message. */
+/**
+ * The child process that `raftlab mutants` starts (tester/cli/instructor/mutants.ts). It receives the options as a
+ * message.
+ */
 import "../../../tester/load-course";
 import { statSync } from "node:fs";
 import { join } from "node:path";
@@ -91,7 +94,8 @@ function printMatrix(matrix: Matrix, options: MutantsOptions): number {
   if (options.json !== undefined) writeJson(options.json, matrix);
   if (options.html !== undefined) writeAsked(options.html, matrixPage(matrix, new Date().toISOString().slice(0, 10)));
   if (options.weights === undefined) return matrix.exitCode;
-  // With `--weights`, survivors don't fail the command: each mutant ran only in its own lab part, and a later part may catch it.
+  // With `--weights`, survivors don't fail the command: each mutant ran only in its own lab part, and a later part may
+  // catch it.
   weigh(matrix, options.weights);
   return matrix.totals.faults > 0 ? EXIT.testerError : EXIT.pass;
 }

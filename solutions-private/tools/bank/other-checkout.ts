@@ -1,4 +1,7 @@
-/** Runs the same programs and tests in another checkout. That checkout may be an older version, since only its CLI is used. */
+/**
+ * Runs the same programs and tests in another checkout. That checkout may be an older version, since only its CLI is
+ * used.
+ */
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
@@ -93,7 +96,9 @@ export class OtherCheckout {
     if (!existsSync(this.cli)) throw new UsageError(`${folder} has no built kit. Run "make build" there first.`);
   }
 
-  /** Limits a selection to what the other checkout also has: tests with the same name and programs with the same text. */
+  /**
+   * Limits a selection to what the other checkout also has: tests with the same name and programs with the same text.
+   */
   async share(selection: BankSelection): Promise<Shared> {
     const texts = await this.programs(selection.protocol);
     const isThere = (program: Changed): boolean =>

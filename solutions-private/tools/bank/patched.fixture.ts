@@ -16,8 +16,8 @@ import type { Mutant } from "../../programs/change";
 import { REFERENCE } from "../../programs/bank";
 
 /**
- * `right` is the reference. `partial` fixes only one server. `masking` changes only the timers, ideally so that the failed run
- * passes.
+ * `right` is the reference. `partial` fixes only one server. `masking` changes only the timers, ideally so that the
+ * failed run passes.
  */
 export const PATCHES = ["right", "partial", "masking"] as const;
 type Patch = (typeof PATCHES)[number];
@@ -53,8 +53,8 @@ const MORE_SCENARIOS = 8;
 const SEEDS = 6;
 
 /**
- * Returns a run that the program fails. It prefers a scenario that fails on only some seeds, because only such a failure can be
- * masked. Otherwise it uses the first scenario that fails.
+ * Returns a run that the program fails. It prefers a scenario that fails on only some seeds, because only such a
+ * failure can be masked. Otherwise it uses the first scenario that fails.
  */
 async function firstFailure(program: Program, lab: Mutant["lab"]): Promise<RunName | undefined> {
   const pool = new Pool(program, 2);
@@ -115,7 +115,10 @@ async function patched(mutant: Mutant, patch: Patch, run: RunName): Promise<Prog
   return masked(wrong, run);
 }
 
-/** Returns the program with the first timer setting that makes the failed run pass, or with the last setting if none does. */
+/**
+ * Returns the program with the first timer setting that makes the failed run pass, or with the last setting if none
+ * does.
+ */
 async function masked(wrong: string, run: RunName): Promise<Program> {
   let program!: Program;
   for (let more = 1; more <= TIMERS; more++) {

@@ -70,7 +70,9 @@ function isUntil(word: string): word is Until {
   return UNTIL.includes(word as Until);
 }
 
-/** Whether to use the elective labs' separate bank. `--elective` selects it, as does naming one of its labs or programs. */
+/**
+ * Whether to use the elective labs' separate bank. `--elective` selects it, as does naming one of its labs or programs.
+ */
 function asksForElectives(names: readonly string[], { elective, lab, scenario }: MutantsOptions): boolean {
   const labs = [
     lab?.toLowerCase(),

@@ -1,4 +1,6 @@
-/** Measurements that consist of several invocations of `raftlab mutants`. Each invocation resumes after an interrupt. */
+/**
+ * Measurements that consist of several invocations of `raftlab mutants`. Each invocation resumes after an interrupt.
+ */
 import { resolve } from "node:path";
 import { inTurn, raftlab } from "../commands";
 

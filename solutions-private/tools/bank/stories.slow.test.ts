@@ -1,4 +1,7 @@
-/** Tests the stories with whole programs: each exposes the mistake that it targets, and correct programs pass all of them. */
+/**
+ * Tests the stories with whole programs: each exposes the mistake that it targets, and correct programs pass all of
+ * them.
+ */
 import { currentCourse, useCourse } from "../../../tester/course/course";
 import { findScenario, labPart, scenariosOf } from "../../../tester/course/registry";
 import { parseToken } from "../../../tester/course/token";

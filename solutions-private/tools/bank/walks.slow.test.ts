@@ -1,4 +1,7 @@
-/** Tests the random walks of `raftlab search`: correct programs pass them, and they find some bugs sooner than swarm testing. */
+/**
+ * Tests the random walks of `raftlab search`: correct programs pass them, and they find some bugs sooner than swarm
+ * testing.
+ */
 import { Pool } from "../../../tester/run/child/pool";
 import { labPart, findScenario } from "../../../tester/course/registry";
 import { NEVER } from "../../../tester/run/branch-log";
@@ -33,7 +36,8 @@ test("a walk finds the bug of Figure 8", async () => {
 });
 
 /**
- * A server that replies "ok" no matter which command is applied at the request's index, as long as it is the leader at that time.
+ * A server that replies "ok" no matter which command is applied at the request's index, as long as it is the leader at
+ * that time.
  */
 const TRUSTS_ITS_LEAD: Changed = {
   name: "waiter-trusts-the-lead",

@@ -3,8 +3,8 @@ import type { RunRequest } from "../../../tester/run/child/child-messages";
 import { ChildRunner, type ChildEnding } from "../../../tester/run/child/child-runner";
 
 /**
- * A child process that executes runs one at a time, and is replaced if it dies. The bank's programs can share one, which saves
- * V8's warm-up for each program. Unlike a `Pool`, it never retries a run, so it hides no error.
+ * A child process that executes runs one at a time, and is replaced if it dies. The bank's programs can share one,
+ * which saves V8's warm-up for each program. Unlike a `Pool`, it never retries a run, so it hides no error.
  */
 export class WarmChild {
   private runner: ChildRunner | undefined;

@@ -53,7 +53,10 @@ function randomMoves(seed: number, servers: number): Move[] {
   return [clerk, clerk, { kind: "wait", us: 900_000 }, ...Array.from({ length: 150 }, () => dice.pick(draws)())];
 }
 
-/** Checks that a correct program passes these moves and that the saved test produces the same events. Returns the events. */
+/**
+ * Checks that a correct program passes these moves and that the saved test produces the same events. Returns the
+ * events.
+ */
 async function expectRepeated(
   program: LoadedProgram,
   lab: string,

@@ -1,4 +1,6 @@
-/** Builds a sample class to grade, with buggy, correct, cheating, resource-hogging, unfinished and empty submissions. */
+/**
+ * Builds a sample class to grade, with buggy, correct, cheating, resource-hogging, unfinished and empty submissions.
+ */
 import { cpSync, existsSync } from "node:fs";
 import { join } from "node:path";
 import { writeTexts } from "../../../tester/base/platform/files";
@@ -12,7 +14,10 @@ import { UsageError } from "../../../tester/base/usage-error";
 import { EXIT } from "../../../tester/run/outcome";
 import { say } from "../commands";
 
-/** The class is filled up to this size with a sample of the mutants, so that grading it doesn't get slower as the bank grows. */
+/**
+ * The class is filled up to this size with a sample of the mutants, so that grading it doesn't get slower as the bank
+ * grows.
+ */
 const CLASS_SIZE = 303;
 
 /** Writes the class, with one subfolder per submission, and returns the number of submissions. */

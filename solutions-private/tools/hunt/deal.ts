@@ -15,7 +15,9 @@ export function drawFor(key: Buffer, ...words: readonly string[]): Draw {
 }
 
 /**
- * Returns a bug for each student, chosen among the least used so far. Appending students doesn't change earlier assignments.
+ * Returns a bug for each student, chosen among the least used so far. Appending students doesn't change earlier
+ * assignments.
+ *
  * @param had returns the number of students who already have a given bug
  */
 export function dealt<B>(

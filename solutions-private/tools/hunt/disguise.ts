@@ -1,6 +1,6 @@
 /**
- * Disguises a bank program without changing its behavior. It removes the comments, which would give away the bug, and renames and
- * reorders the methods, so that two students can't find their bugs by diffing their programs.
+ * Disguises a bank program without changing its behavior. It removes the comments, which would give away the bug, and
+ * renames and reorders the methods, so that two students can't find their bugs by diffing their programs.
  */
 import * as estree from "prettier/plugins/estree";
 import * as typescript from "prettier/plugins/typescript";
@@ -10,7 +10,9 @@ import * as ts from "typescript";
 /** Returns a random integer from 0 to `below` - 1. */
 export type Draw = (below: number) => number;
 
-/** Each row is a private name from the reference and its synonyms. These names never appear in messages or saved state. */
+/**
+ * Each row is a private name from the reference and its synonyms. These names never appear in messages or saved state.
+ */
 const NAMES: readonly (readonly string[])[] = [
   ["advanceCommitIndex", "commitWhatIsStored", "moveCommitIndex"],
   ["apply", "applyCommitted", "handUp"],
@@ -69,7 +71,9 @@ function shuffled<T>(items: readonly T[], draw: Draw): T[] {
   return items.map(() => left.splice(draw(left.length), 1)[0]);
 }
 
-/** Removes the comments and reorders each class: fields first, then the constructor, then the methods in random order. */
+/**
+ * Removes the comments and reorders each class: fields first, then the constructor, then the methods in random order.
+ */
 function reordered(text: string, draw: Draw): string {
   const source = ts.createSourceFile("raft.ts", text, ts.ScriptTarget.ES2022, true);
   const printer = ts.createPrinter({ removeComments: true });

@@ -12,7 +12,10 @@ import { dealt } from "./deal";
 import { exerciseFor } from "./exercise";
 import type { Bug } from "./pool";
 
-/** Returns this hunt's existing exercises in the folder, by student. They are reused so that a kit upgrade can't change them. */
+/**
+ * Returns this hunt's existing exercises in the folder, by student. They are reused so that a kit upgrade can't change
+ * them.
+ */
 function handedOut(out: string, { lab, salt }: Pick<HuntKey, "lab" | "salt">): Map<string, Exercise> {
   const file = join(out, "key.json");
   const earlier = existsSync(file) ? huntKeyIn(file) : undefined;
@@ -22,6 +25,7 @@ function handedOut(out: string, { lab, salt }: Pick<HuntKey, "lab" | "salt">): M
 
 /**
  * Returns the hunt's answer key, or undefined after Ctrl-C.
+ *
  * @param findBugs is slow, so it is called only if a student needs a new exercise
  */
 export async function drawHunt(

@@ -28,7 +28,10 @@ const FIRST_SEED: Field = {
 /** The maximum number of a program's failing runs to inspect. */
 const RUNS_TRIED = 3;
 
-/** Laws whose violations make poor exercises: an exception reveals the buggy line, and an endless loop points to no Raft rule. */
+/**
+ * Laws whose violations make poor exercises: an exception reveals the buggy line, and an endless loop points to no Raft
+ * rule.
+ */
 const POOR_EXERCISES = ["submission", "budget", "endless-event", "runaway"];
 
 /** Laws that restate a rule, so that the failure message would give away the answer. */
@@ -53,8 +56,8 @@ interface Caught {
 }
 
 /**
- * Returns the middle half of the programs, ranked by how many tests catch them, so that all exercises are about equally hard.
- * With fewer than four programs, it returns them all.
+ * Returns the middle half of the programs, ranked by how many tests catch them, so that all exercises are about equally
+ * hard. With fewer than four programs, it returns them all.
  */
 export function middleHalf(caught: readonly Caught[]): readonly Caught[] {
   const sorted = [...caught].sort(
@@ -64,13 +67,17 @@ export function middleHalf(caught: readonly Caught[]): readonly Caught[] {
   return sorted.slice(quarter, sorted.length - quarter);
 }
 
-/** Returns the rules that Lab 2's handouts teach up to a given part. The answer to every exercise is one of these rules. */
+/**
+ * Returns the rules that Lab 2's handouts teach up to a given part. The answer to every exercise is one of these rules.
+ */
 export function rulesTaught(lab: string): ReadonlySet<string> {
   const known = labsAbout("raft").filter((each) => each <= lab);
   return new Set(known.flatMap((each) => Object.keys(labPart(each).teaches)));
 }
 
-/** Whether a mutant is based on the reference, changes only raft.ts, and has a bug that the tests are expected to catch. */
+/**
+ * Whether a mutant is based on the reference, changes only raft.ts, and has a bug that the tests are expected to catch.
+ */
 function isPlainMistake({ lab, changes, folder, indistinguishable }: Mutant): boolean {
   const isRaft = lab.startsWith("2") && changes.every(({ file = "raft.ts" }) => file === "raft.ts");
   return isRaft && folder === undefined && indistinguishable === undefined;

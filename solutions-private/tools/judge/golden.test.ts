@@ -1,6 +1,6 @@
 /**
- * Pins the traces of short runs of the reference solutions, so that no change to the simulated world goes unnoticed. If you meant
- * to change these runs, `make golden` rewrites golden.json. To pin another run, add its token there first.
+ * Pins the traces of short runs of the reference solutions, so that no change to the simulated world goes unnoticed. If
+ * you meant to change these runs, `make golden` rewrites golden.json. To pin another run, add its token there first.
  */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,4 +1,7 @@
-/** Registers the runner with Stryker, which creates it in a process whose working directory is the instrumented copy of the kit. */
+/**
+ * Registers the runner with Stryker, which creates it in a process whose working directory is the instrumented copy of
+ * the kit.
+ */
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, resolve } from "node:path";

@@ -36,7 +36,9 @@ function describe(file: string, source: string, { status, replacement, location:
   return `${file}:${start.line}  ${brief(original)}  →  ${brief(replacement)}${status === "NoCoverage" ? "  (never run)" : ""}`;
 }
 
-/** Counts as Stryker does: a timeout is a catch, and a mutant that stops the suites from loading doesn't count at all. */
+/**
+ * Counts as Stryker does: a timeout is a catch, and a mutant that stops the suites from loading doesn't count at all.
+ */
 export function scoreIn({ files }: Report): Score {
   const score: Score = { caught: 0, survivors: [] };
   for (const [file, { source, mutants }] of Object.entries(files)) {

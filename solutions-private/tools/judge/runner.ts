@@ -1,6 +1,6 @@
 /**
- * A test runner for Stryker. Stryker's own runners start a process or compile the suites again for each mutant that acts while
- * modules load, such as a changed constant. This one only calls the compiled bundle again.
+ * A test runner for Stryker. Stryker's own runners start a process or compile the suites again for each mutant that
+ * acts while modules load, such as a changed constant. This one only calls the compiled bundle again.
  */
 import type { Instruments } from "./instruments";
 import { failureOf, type Test } from "./tests";
@@ -58,7 +58,9 @@ export class Runner {
     }
   }
 
-  /** A failure counts only if the test passes without the mutant, because an earlier run may have changed shared state. */
+  /**
+   * A failure counts only if the test passes without the mutant, because an earlier run may have changed shared state.
+   */
   private async confirmedKiller(run: MutantRun): Promise<Test | undefined> {
     const loaded = (this.loaded ??= this.load());
     const reaching = (): Test[] => run.testFilter?.map((id) => loaded[Number(id)]) ?? this.load();
@@ -96,7 +98,9 @@ export class Runner {
     }
   }
 
-  /** Puts the mutated file's own suite first. Within each half, the tests that caught a mutant most recently come first. */
+  /**
+   * Puts the mutated file's own suite first. Within each half, the tests that caught a mutant most recently come first.
+   */
   private likeliestFirst(tests: readonly Test[], { activeMutant: { fileName } }: MutantRun): Test[] {
     const suite = fileName.replace(/\.ts$/, ".test.ts");
     const isOwn = ({ blocks }: Test): number => Number(suite.endsWith(blocks[0].title));

@@ -60,7 +60,10 @@ function isAllowed({ path, excerpt }: Leak): boolean {
 
 const searched = new Map<string, Leak[]>();
 
-/** Returns the leaks that aren't allowed. The handout and the playground share most files, so each is searched only once. */
+/**
+ * Returns the leaks that aren't allowed. The handout and the playground share most files, so each is searched only
+ * once.
+ */
 function leaksIn(files: readonly FileText[]): Leak[] {
   const found = files.flatMap((file) => {
     const key = `${file.path}\0${file.text}`;

@@ -27,7 +27,10 @@ export interface Leak {
   excerpt: string;
 }
 
-/** The number of identical consecutive tokens that counts as a leak. A limit of 20 would flag the interface's signatures. */
+/**
+ * The number of identical consecutive tokens that counts as a leak. A limit of 20 would flag the interface's
+ * signatures.
+ */
 const SAME_TOKENS = 24;
 /** Like `SAME_TOKENS`, but for a comparison that ignores names and strings. A limit of 28 would give false matches. */
 export const SAME_SHAPE = 30;
@@ -45,7 +48,10 @@ export interface Token {
   text: string;
 }
 
-/** Splits text into tokens. Template literals are scanned as code, because the scanner can't find their ends without a parser. */
+/**
+ * Splits text into tokens. Template literals are scanned as code, because the scanner can't find their ends without a
+ * parser.
+ */
 export function tokensOf(text: string): Token[] {
   const bare = text.replace(/`|\$\{/g, " ");
   const scanner = ts.createScanner(ts.ScriptTarget.Latest, true, ts.LanguageVariant.Standard, bare);
@@ -70,7 +76,9 @@ function readings(text: string): string[] {
   return [...new Set([text, unescaped, uncommented, ...decoded])];
 }
 
-/** Returns a fingerprint of a token sequence that survives renaming. Each name becomes the distance to its previous use. */
+/**
+ * Returns a fingerprint of a token sequence that survives renaming. Each name becomes the distance to its previous use.
+ */
 function shapeOf(tokens: readonly Token[], from: number): string {
   const seen = new Map<string, number>();
   let shape = "";

@@ -21,7 +21,10 @@ export function testsIn(parts: readonly Pick<Part, "runs">[]): Scenario[] {
   return names.length === 0 ? [] : chooseScenarios(names);
 }
 
-/** The number of passing runs of a correct program, and the rules that the detectors wrongly report as broken in those runs. */
+/**
+ * The number of passing runs of a correct program, and the rules that the detectors wrongly report as broken in those
+ * runs.
+ */
 export interface FalseFindings {
   runs: number;
   alarms: { name: string; token: string; rule: string; n: number; what: string }[];

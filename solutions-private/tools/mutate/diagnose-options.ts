@@ -1,4 +1,7 @@
-/** `raftlab mutants --diagnose` and `--diagnose-folder`: check the diagnosis on the bank's programs or a folder of programs. */
+/**
+ * `raftlab mutants --diagnose` and `--diagnose-folder`: check the diagnosis on the bank's programs or a folder of
+ * programs.
+ */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { shownLine } from "../../../tester/base/text/shown";
@@ -28,7 +31,9 @@ import { saidOf } from "./score";
 import { Subject } from "./subject";
 import { runsOf, withTrial } from "./trial";
 
-/** Default sample sizes: how many failing mutants to diagnose per program, and how many passing runs to check in total. */
+/**
+ * Default sample sizes: how many failing mutants to diagnose per program, and how many passing runs to check in total.
+ */
 const SAMPLE = 50;
 const LISTEN = 1_000;
 

@@ -1,4 +1,6 @@
-/** The two formats of `raftlab mutants --diagnose --json`. Scripts read them, so fields may be added but never removed. */
+/**
+ * The two formats of `raftlab mutants --diagnose --json`. Scripts read them, so fields may be added but never removed.
+ */
 import type { RunReport } from "../../../tester/explain/run-report";
 import type { ExplainedResult } from "../../../tester/explain/explain";
 import { showSeeds } from "../../../tester/course/tiers";
@@ -19,7 +21,10 @@ export interface Row {
   /** Absent if no run failed. */
   law?: string;
   token?: string;
-  /** The trace's length, and the failure message's word count, excluding the events it lists. Absent if there is no trace. */
+  /**
+   * The trace's length, and the failure message's word count, excluding the events it lists. Absent if there is no
+   * trace.
+   */
   events?: number;
   words?: number;
   /** The rules that the diagnosis named, in order. */
@@ -63,6 +68,7 @@ export function bankJson(rows: readonly Row[], silences: readonly FalseFindings[
 
 /**
  * Returns the format used with `--styles`. A cell's name is `mutant@style`.
+ *
  * @param silences the findings in passing runs, one entry per style
  */
 export function stylesJson(
@@ -80,7 +86,10 @@ export function stylesJson(
   };
 }
 
-/** Totals the results. A proven finding is right if it names any rule that the bug breaks. A hint must name the planted rule. */
+/**
+ * Totals the results. A proven finding is right if it names any rule that the bug breaks. A hint must name the planted
+ * rule.
+ */
 function sumsOf(cells: readonly Row[], { runs, alarms }: FalseFindings): object {
   const caught = cells.filter(({ law }) => law !== undefined);
   const hinted = caught.filter(({ isHint }) => isHint === true);

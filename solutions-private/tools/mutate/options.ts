@@ -1,4 +1,7 @@
-/** The options of `npm run tools -- mutate`. They have their own file so that `--help` doesn't load the TypeScript compiler. */
+/**
+ * The options of `npm run tools -- mutate`. They have their own file so that `--help` doesn't load the TypeScript
+ * compiler.
+ */
 import type { ListName } from "./report";
 
 export interface MutateOptions {

@@ -1,4 +1,7 @@
-/** Finds the runs of the correct program that reach a mutant's changed code. The mutant is certain to pass all other runs. */
+/**
+ * Finds the runs of the correct program that reach a mutant's changed code. The mutant is certain to pass all other
+ * runs.
+ */
 import { UsageError } from "../../../tester/base/usage-error";
 import { findScenario, labPart } from "../../../tester/course/registry";
 import type { Branch, Program } from "../../../tester/engine/realm/program";
@@ -41,7 +44,9 @@ export function reaches({ program, times }: Covered, { mutation: { file }, state
   );
 }
 
-/** Returns the test's points divided by the run's number of events. Tests that catch more bugs are worth more points. */
+/**
+ * Returns the test's points divided by the run's number of events. Tests that catch more bugs are worth more points.
+ */
 function worth({ run, cost }: Covered): number {
   return findScenario(run.lab, run.scenario)!.points / (cost + 1);
 }
@@ -52,8 +57,8 @@ export function likeliestFirst(covered: readonly Covered[]): RunRequest[] {
 }
 
 /**
- * Chooses the probes: the runs that decide whether a mutant survives. Each lab part contributes its first run, and then the runs
- * with the most points per event, up to `effort` percent of the part's total cost.
+ * Chooses the probes: the runs that decide whether a mutant survives. Each lab part contributes its first run, and then
+ * the runs with the most points per event, up to `effort` percent of the part's total cost.
  */
 export function probesOf(reaching: readonly Covered[], all: readonly Covered[], effort: number): RunRequest[] {
   const chosen = new Set<Covered>();

@@ -76,7 +76,9 @@ export async function saidOf(result: ExplainedResult, trial: Trial): Promise<Rep
 const NO_CODE = /^([\s()[\]{},;]|else)*(\/\/.*|\/?\*.*)?$/;
 
 /**
- * Whether the lines contain the mutation. A dropped statement can't be shown, so the nearest line of code on either side counts.
+ * Whether the lines contain the mutation. A dropped statement can't be shown, so the nearest line of code on either
+ * side counts.
+ *
  * @param text the mutated file
  */
 export function isShown({ file, line, lastLine, operator }: Mutation, text: string, lines: readonly Place[]): boolean {

@@ -16,7 +16,10 @@ import type { Subject } from "./subject";
 import { Trial } from "./trial";
 import { sha256 } from "../../../tester/base/platform/sha256";
 
-/** `capped`: the mutant passed every run that `effort` allowed, but some runs were skipped. `error`: the kit itself failed. */
+/**
+ * `capped`: the mutant passed every run that `effort` allowed, but some runs were skipped. `error`: the kit itself
+ * failed.
+ */
 export const FATES = ["failed", "survived", "capped", "unreached", "ill-typed", "error"] as const;
 
 /** The result of one mutant, as stored in the journal. */
@@ -81,7 +84,9 @@ export class Study {
     this.triedWith = hashOf([kitIdentity().hash, plan.runs, plan.effort]);
   }
 
-  /** Returns the entries up to failure number `plan.failing`. It drops later ones, which vary with the number of jobs. */
+  /**
+   * Returns the entries up to failure number `plan.failing`. It drops later ones, which vary with the number of jobs.
+   */
   entries(): Entry[] {
     const all = this.mutants.flatMap(({ mutation }) => this.journal.get(mutation.id) ?? []);
     const last = all.filter(({ fate }) => fate === "failed")[this.plan.failing - 1];

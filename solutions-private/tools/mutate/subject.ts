@@ -38,7 +38,10 @@ export class Subject {
     return this.programs.get(role)!;
   }
 
-  /** Returns the first error from the submission type check. It runs in this process, so the libraries are parsed only once. */
+  /**
+   * Returns the first error from the submission type check. It runs in this process, so the libraries are parsed only
+   * once.
+   */
   typeError(role: string): string | undefined {
     const { replica } = interfaceOf(this.protocol);
     const { diagnostics, contract } = findTypeErrors(this.sources(), roleInterface(role), replica, kitRoot());

@@ -12,7 +12,10 @@ import { Tally } from "../../../tester/run/order/tally";
 import { UNCONFINED } from "../../../tester/run/sandbox/sandbox";
 import type { Subject } from "./subject";
 
-/** The CPU time that later tests get to prove the first failure's cause. Only programs that flood the network use all of it. */
+/**
+ * The CPU time that later tests get to prove the first failure's cause. Only programs that flood the network use all of
+ * it.
+ */
 const LOOKAHEAD_MS = 3_000;
 
 export function runsOf(tests: readonly Scenario[], seeds: SeedChoice, base: number, followsUp: boolean): RunRequest[] {
@@ -87,6 +90,7 @@ export class Trial {
 
   /**
    * Runs the probes until one fails. Then runs that lab part's tests in order, until the kit picks a failure to report.
+   *
    * @param probes a subset of `runs`, in the same order
    */
   async firstFailure(runs: readonly RunRequest[], probes = runs): Promise<ExplainedResult | undefined> {

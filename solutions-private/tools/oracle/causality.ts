@@ -1,8 +1,9 @@
 /**
- * The happened-before relation of a run (Lamport 1978), implemented as simply as possible: a graph of steps that is searched
- * again for each query. It is independent of how tester/laws answers the same queries.
+ * The happened-before relation of a run (Lamport 1978), implemented as simply as possible: a graph of steps that is
+ * searched again for each query. It is independent of how tester/laws answers the same queries.
  *
- * A step is everything that a node does in response to one input. Its messages depend on everything that the step knows.
+ * A step is everything that a node does in response to one input. Its messages depend on everything that the step
+ * knows.
  */
 import type { NodeId, TraceEvent } from "../../../tester/engine/trace/event";
 import { CALLED_METHODS } from "../../../tester/engine/trace/method-calls";

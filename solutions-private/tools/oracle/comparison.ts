@@ -14,7 +14,8 @@ export const SPECIFIED_LAWS: ReadonlySet<string> = new Set(Object.values(PROPERT
 
 /** Whether a law requires more than the specification does at this event. */
 function isBeyond(law: string, event: TraceEvent, events: readonly TraceEvent[]): boolean {
-  // Unlike the specification, this law also checks at the end of a run that no server became leader merely by timing out.
+  // Unlike the specification, this law also checks at the end of a run that no server became leader merely by timing
+  // out.
   if (law === "elected-by-a-majority") return event.kind === "end";
   // The specification doesn't say which state may be lost in a crash.
   if (law !== "terms-never-go-back" || !("server" in event)) return false;

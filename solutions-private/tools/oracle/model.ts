@@ -1,6 +1,6 @@
 /**
- * Raft for three servers, as a state machine with four actions (Ongaro and Ousterhout 2014, §5.2 to §5.4). It generates schedules
- * and their expected results. An action is a complete exchange between two servers, which form a majority.
+ * Raft for three servers, as a state machine with four actions (Ongaro and Ousterhout 2014, §5.2 to §5.4). It generates
+ * schedules and their expected results. An action is a complete exchange between two servers, which form a majority.
  */
 export const SERVERS = [0, 1, 2] as const;
 
@@ -59,7 +59,10 @@ function after(before: State, { kind, by, peer }: Action): State {
   return state;
 }
 
-/** Returns a key that is equal for states that differ only by a permutation of servers or an order-preserving change of terms. */
+/**
+ * Returns a key that is equal for states that differ only by a permutation of servers or an order-preserving change of
+ * terms.
+ */
 function keyOf({ servers, committed }: State): string {
   const terms = [...new Set(servers.flatMap(({ term, log }) => [term, ...log]))].sort((a, b) => a - b);
   const ranked = servers.map(

@@ -1,6 +1,6 @@
 /**
- * A small executable specification of Raft's safety properties (Ongaro and Ousterhout 2014, Figure 3 and §5). It checks a whole
- * trace and shares no code with tester/laws. `npm run tools -- oracle` compares the two.
+ * A small executable specification of Raft's safety properties (Ongaro and Ousterhout 2014, Figure 3 and §5). It checks
+ * a whole trace and shares no code with tester/laws. `npm run tools -- oracle` compares the two.
  */
 import { isDeepStrictEqual } from "node:util";
 import type { EventOf, JsonText, NodeId, TraceEvent } from "../../../tester/engine/trace/event";
@@ -14,7 +14,10 @@ export const PROPERTIES = {
   "elected-by-many": ["elected-by-a-majority", "begins-as-follower"],
   /** All servers apply the same command at an index. */
   "state-machine-safety": ["same-command-same-index"],
-  /** A server applies entries in order from the first. A snapshot may only skip ahead, over already applied entries (§7). */
+  /**
+   * A server applies entries in order from the first. A snapshot may only skip ahead, over already applied entries
+   * (§7).
+   */
   "applied-one-by-one": ["applied-in-order", "snapshots-cover-what-was-applied"],
   /** A server applies an entry only if it could know that a majority had the entry. */
   "committed-by-many": ["committed-by-a-majority"],

@@ -1,6 +1,6 @@
 /**
- * Turns a model schedule into a scenario. Between actions, all servers are isolated and only leaders are up, so timers can't
- * cause anything that isn't in the schedule.
+ * Turns a model schedule into a scenario. Between actions, all servers are isolated and only leaders are up, so timers
+ * can't cause anything that isn't in the schedule.
  */
 import { LEADER_WITHIN_MS, SETTLE_MS } from "../../../tester/engine/cluster/bounds";
 import { engineOf, type ClusterEngine } from "../../../tester/engine/cluster/cluster";
@@ -11,10 +11,15 @@ import { SERVERS, type Action, type Schedule, type State } from "./model";
 /** Enough time for a few round trips, in ms. */
 const EXCHANGE_MS = 40;
 
-/** Two elections may be needed: in the first, the candidate learns the voter's term, and in the second, it uses a higher one. */
+/**
+ * Two elections may be needed: in the first, the candidate learns the voter's term, and in the second, it uses a higher
+ * one.
+ */
 const TRIES = 2;
 
-/** @param departs called if the cluster doesn't reach the model's state, as can happen to a correct Raft with pre-votes */
+/**
+ * @param departs called if the cluster doesn't reach the model's state, as can happen to a correct Raft with pre-votes
+ */
 export function staged(schedule: Schedule, departs: () => void): Scenario {
   const data = { points: 0, shows: [], servers: SERVERS.length, network: reliable };
   const story = scenario("a schedule of the model", data, async (stage) => {
@@ -38,7 +43,8 @@ async function act(cluster: ClusterEngine, { kind, by, peer }: Action): Promise<
   if (kind === "start") return void (await cluster.start(by, cluster.command("model")));
   if (kind === "crash") return cluster.crash(by);
   if (kind === "replicate") {
-    // Hold the peer's requests: they belong to another action. If the peer leads a later term, its reply still deposes `by`.
+    // Hold the peer's requests: they belong to another action. If the peer leads a later term, its reply still deposes
+    // `by`.
     const own = cluster.hold({ from: peer, part: "request", where: ({ isAnswer }) => !isAnswer });
     await meet(cluster, by, peer, SETTLE_MS);
     await cluster.sleep(EXCHANGE_MS);

@@ -1,4 +1,7 @@
-/** The animations in the texts of Labs 2A and 2B. The cluster view plays a run of the reference, and shows none of its code. */
+/**
+ * The animations in the texts of Labs 2A and 2B. The cluster view plays a run of the reference, and shows none of its
+ * code.
+ */
 import { findScenario } from "../../../tester/course/registry";
 import type { Scenario } from "../../../tester/course/scenario";
 import { LoadedProgram } from "../../../tester/engine/realm/realm";

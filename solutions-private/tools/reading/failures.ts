@@ -1,4 +1,7 @@
-/** The example failures in the students' guide. `npm run tools -- reading` generates that page's messages and pictures, but not its prose. */
+/**
+ * The example failures in the students' guide. `npm run tools -- reading` generates that page's messages and pictures,
+ * but not its prose.
+ */
 
 export const PAGE = "docs/students/reading-a-failure.md";
 

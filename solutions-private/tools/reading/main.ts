@@ -1,4 +1,7 @@
-/** `npm run tools -- reading`: regenerates the messages and pictures of docs/students/reading-a-failure.md, and the manual's animations. */
+/**
+ * `npm run tools -- reading`: regenerates the messages and pictures of docs/students/reading-a-failure.md, and the
+ * manual's animations.
+ */
 import { readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { Browser } from "playwright-core";

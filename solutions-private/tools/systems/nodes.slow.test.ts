@@ -1,4 +1,7 @@
-/** A small class gets the same grades in every Node version and sandbox, and with the code paths for other operating systems. */
+/**
+ * A small class gets the same grades in every Node version and sandbox, and with the code paths for other operating
+ * systems.
+ */
 import { execFile } from "node:child_process";
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -1,4 +1,6 @@
-/** Smoke tests of the main commands for students and instructors. Each step returns a summary, or throws if it fails. */
+/**
+ * Smoke tests of the main commands for students and instructors. Each step returns a summary, or throws if it fails.
+ */
 import assert from "node:assert/strict";
 import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

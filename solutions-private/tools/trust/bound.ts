@@ -15,7 +15,9 @@ function chanceOfAtMost(count: number, trials: number, rate: number): number {
   return sum;
 }
 
-/** Returns the one-sided 95 % Clopper-Pearson upper bound, from 0 to 1. It is exact, so it also holds for tiny samples. */
+/**
+ * Returns the one-sided 95 % Clopper-Pearson upper bound, from 0 to 1. It is exact, so it also holds for tiny samples.
+ */
 export function upperBound(count: number, trials: number): number {
   if (count >= trials) return 1;
   let [low, high] = [count / trials, 1];

@@ -61,7 +61,9 @@ export function sumOf(samples: readonly Findings[]): Evidence["findings"] {
 const pointsSchema = z.strictObject({
   kit: z.string(),
   day: z.string(),
-  /** The buggy programs that were graded with each salt, those whose score was steady, and the most that share a score. */
+  /**
+   * The buggy programs that were graded with each salt, those whose score was steady, and the most that share a score.
+   */
   programs: count,
   steady: count,
   tied: count,
@@ -80,7 +82,10 @@ const firstSightSchema = z.strictObject({
   sets: z.array(z.strictObject({ about: z.string(), bugs: count, caught: count })),
 });
 
-/** How the tests did on bugs that they had never seen. That can be measured only once, so no campaign regenerates this file. */
+/**
+ * How the tests did on bugs that they had never seen. That can be measured only once, so no campaign regenerates this
+ * file.
+ */
 export type FirstSight = z.infer<typeof firstSightSchema>;
 
 function read(file: string): unknown {

@@ -1,4 +1,6 @@
-/** Plans a campaign: one series of samples each for buggy programs, correct programs and fakes, and two for the points. */
+/**
+ * Plans a campaign: one series of samples each for buggy programs, correct programs and fakes, and two for the points.
+ */
 import { sumBy } from "../../../tester/base/sum";
 import { labPart, labsAbout } from "../../../tester/course/registry";
 import { tokenOf } from "../../../tester/course/token";
@@ -26,7 +28,9 @@ import type { Series } from "./schedule";
 /** The first seed. The tests were tuned on low seeds, so high ones better represent a class's hidden seeds. */
 const BASE = 2_290_001;
 
-/** The number of tests in one sample of a correct program. With fewer, starting processes would take most of the time. */
+/**
+ * The number of tests in one sample of a correct program. With fewer, starting processes would take most of the time.
+ */
 const TESTS_PER_SAMPLE = 40;
 
 const mutants = allProtocols.flatMap((protocol) => bankOf(protocol).mutants);
@@ -82,7 +86,9 @@ export async function sampleWrong(mutant: Mutant, { kit, signal }: CampaignConte
   return reply === undefined ? { missed } : { missed, disputed: askOracle(reply, text) };
 }
 
-/** Runs a correct program on a sample of tests with one seed. For Raft, the diagnosis and the oracle also check one run. */
+/**
+ * Runs a correct program on a sample of tests with one seed. For Raft, the diagnosis and the oracle also check one run.
+ */
 export async function sampleCorrect(
   variant: Variant,
   seed: number,
@@ -104,7 +110,10 @@ export async function sampleCorrect(
   return { falseAlarm, invented, disputed: askOracle(reply, text) };
 }
 
-/** Grades a fake. It can be lucky with some seeds, so each share of a test that it doesn't deserve counts, before any deduction. */
+/**
+ * Grades a fake. It can be lucky with some seeds, so each share of a test that it doesn't deserve counts, before any
+ * deduction.
+ */
 async function sampleFake(fake: Fake, context: CampaignContext): Promise<Findings | undefined> {
   let isOverpaid = false;
   for (const lab of fake.labs) {

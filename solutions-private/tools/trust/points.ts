@@ -1,4 +1,7 @@
-/** Measures whether points follow the program: how far salts move them, whether a fix raises them, and how many programs tie. */
+/**
+ * Measures whether points follow the program: how far salts move them, whether a fix raises them, and how many programs
+ * tie.
+ */
 import { createHash } from "node:crypto";
 import { groupBy } from "../../../tester/base/group-by";
 import { courseRules, labPart, scenariosOf } from "../../../tester/course/registry";

@@ -38,7 +38,9 @@ export interface SpendOptions {
   tell(series: Series, sample: Sample, spentMs: number): void;
 }
 
-/** Returns a series' samples up to the first missing one. Including later ones would favor programs that finish quickly. */
+/**
+ * Returns a series' samples up to the first missing one. Including later ones would favor programs that finish quickly.
+ */
 export function samplesOf({ name }: Series, ledger: Ledger): TimedSample[] {
   const samples: TimedSample[] = [];
   for (let next = ledger.get(`${name} 0`); next !== undefined; next = ledger.get(`${name} ${samples.length}`))
@@ -51,8 +53,8 @@ export function costOf(samples: readonly TimedSample[]): number {
 }
 
 /**
- * Takes samples until the budget is spent. A sample that has started is allowed to finish. Surviving mutants take the longest, so
- * a hard deadline would drop exactly the samples that matter most.
+ * Takes samples until the budget is spent. A sample that has started is allowed to finish. Surviving mutants take the
+ * longest, so a hard deadline would drop exactly the samples that matter most.
  */
 export async function spend(all: readonly Series[], ledger: Ledger, sitting: SpendOptions): Promise<void> {
   const { budgetMs, jobs, now, tell } = sitting;

@@ -37,7 +37,10 @@ export interface TrustOptions {
   fresh?: boolean;
 }
 
-/** Opens the journal of samples. Its header also hashes the diagnosis code and the bank, which the kit's hash doesn't cover. */
+/**
+ * Opens the journal of samples. Its header also hashes the diagnosis code and the bank, which the kit's hash doesn't
+ * cover.
+ */
 function openLedger(isFresh: boolean): Ledger {
   const sources = PROGRAMS.map((program) => JSON.stringify(sourcesOf(program)));
   const lines = {

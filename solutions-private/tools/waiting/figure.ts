@@ -27,7 +27,10 @@ export interface Figure {
   target: number;
   /** This kit's wall time in seconds, if `values` are CPU times. */
   wallS?: number;
-  /** A lower bound on the wall time, in seconds: the CPU time of this kit's runs, divided by the number of cores they can use. */
+  /**
+   * A lower bound on the wall time, in seconds: the CPU time of this kit's runs, divided by the number of cores they
+   * can use.
+   */
   floorS?: number;
   note?: string;
 }

@@ -35,7 +35,10 @@ async function graded(
   return { s, cpuS: command.cpuS(), out, points: grades.map((grade) => sheetOf(grade).earned).join(", ") };
 }
 
-/** Returns a lower bound on the wall time of all grading in the output folder: its CPU time divided by the number of cores. */
+/**
+ * Returns a lower bound on the wall time of all grading in the output folder: its CPU time divided by the number of
+ * cores.
+ */
 function floorIn(out: string): number {
   const cpuMs = new GradeJournal(join(out, "journal.jsonl")).all().reduce((sum, { cost }) => sum + cost.cpuMs, 0);
   return cpuMs / 1_000 / availableParallelism();

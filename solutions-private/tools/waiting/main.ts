@@ -34,7 +34,10 @@ export interface WaitingOptions extends Omit<Bench, "kits" | "scratch"> {
   old?: string;
 }
 
-/** Clones and builds the older commit. It installs all packages now, so that `raftlab grade` doesn't do so while it is timed. */
+/**
+ * Clones and builds the older commit. It installs all packages now, so that `raftlab grade` doesn't do so while it is
+ * timed.
+ */
 async function olderKit(scratch: string): Promise<string> {
   const kit = join(scratch, BEFORE);
   await finished(["git", "clone", "--quiet", "--no-checkout", kitRoot(), kit], scratch, /^$/);

@@ -8,7 +8,10 @@ import { builtPath } from "../../../tester/base/outputs";
 const NOT_INHERITED =
   /^(MAKE.*|MFLAGS|SEEDS?|TEST|BEYOND|IMPL|PROTOCOL|FIRST|ALL|SHRINK|VERBOSE|JOBS|BASE|RAFTLAB_SALT|npm_(?!config_).*)$/;
 
-/** Returns the whole machine's CPU time in seconds. Measuring only the command would miss the child processes that it kills. */
+/**
+ * Returns the whole machine's CPU time in seconds. Measuring only the command would miss the child processes that it
+ * kills.
+ */
 function busyS(): number {
   return cpus().reduce((sum, { times }) => sum + times.user + times.nice + times.sys, 0) / 1_000;
 }

@@ -1,6 +1,6 @@
 /**
- * Starts one of the kit's programs with the code that V8 compiled last time. The launcher requires this file first, and a child
- * gets it as an option: `node --require=cached-start.js PROGRAM`.
+ * Starts one of the kit's programs with the code that V8 compiled last time. The launcher requires this file first, and
+ * a child gets it as an option: `node --require=cached-start.js PROGRAM`.
  */
 import { basename, dirname, join } from "node:path";
 import { isMainThread } from "node:worker_threads";
@@ -11,7 +11,10 @@ import { CodeCache, requireThrough } from "./code-cache";
 const [, path = "", command = ""] = process.argv;
 const program = basename(path, ".js");
 
-/** Each command calls different functions, so it gets its own cache. So does each Node setup, or V8 would reject the code. */
+/**
+ * Each command calls different functions, so it gets its own cache. So does each Node setup, or V8 would reject the
+ * code.
+ */
 const use = /^(cli|raftlab(\.cjs)?)$/.test(program) && /^[a-z-]{1,20}$/.test(command) ? command : program;
 const engine = `${process.version}-${process.arch}-${process.execArgv.length}`;
 const cache = new CodeCache(join(projectRoot(), BUILT, "cache", `${use}-${engine}.code`));
@@ -21,8 +24,8 @@ const PACKAGES = /[\\/]node_modules[\\/](esbuild|typescript)[\\/]lib[\\/]/;
 
 const isChosen = (file: string): boolean => dirname(file) === __dirname || PACKAGES.test(file);
 
-// A worker process compiles all its functions up front, and saves the cache before it receives a submission. Other programs
-// compile lazily, so they save the cache at exit.
+// A worker process compiles all its functions up front, and saves the cache before it receives a submission. Other
+// programs compile lazily, so they save the cache at exit.
 if (/^(live-)?child$/.test(program)) requireThrough(cache, isChosen, () => cache.save());
 else if (isMainThread) {
   requireThrough(cache, isChosen);

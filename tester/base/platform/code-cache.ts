@@ -1,6 +1,7 @@
 /**
- * Caches V8's compiled code for a program's modules, so that the next start doesn't have to compile them. Node's built-in cache
- * requires version 22 or later, and is written at exit, which is too late for a process that runs a submission.
+ * Caches V8's compiled code for a program's modules, so that the next start doesn't have to compile them. Node's
+ * built-in cache requires version 22 or later, and is written at exit, which is too late for a process that runs a
+ * submission.
  */
 import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
@@ -9,7 +10,10 @@ import { dirname } from "node:path";
 import { deserialize, serialize } from "node:v8";
 import { Script } from "node:vm";
 
-/** The compiled code of one module. The digest detects a changed source, since V8 itself checks only the source's length. */
+/**
+ * The compiled code of one module. The digest detects a changed source, since V8 itself checks only the source's
+ * length.
+ */
 interface CachedModule {
   digest: string;
   code: Buffer;
@@ -17,12 +21,17 @@ interface CachedModule {
 
 const DIGEST_BYTES = 20;
 
-/** Detects corruption, not forgery. SHA-1 is enough, because anyone who can write the cache can also write the program. */
+/**
+ * Detects corruption, not forgery. SHA-1 is enough, because anyone who can write the cache can also write the program.
+ */
 function digestOf(data: string | Uint8Array): Buffer {
   return createHash("sha1").update(data).digest();
 }
 
-/** Reads the cache file. V8 doesn't detect corrupted code and would run it, so the file is used only if its digest matches. */
+/**
+ * Reads the cache file. V8 doesn't detect corrupted code and would run it, so the file is used only if its digest
+ * matches.
+ */
 function entriesIn(file: string): Map<string, CachedModule> {
   try {
     const bytes = readFileSync(file);
@@ -63,7 +72,10 @@ export class CodeCache {
     return script;
   }
 
-  /** Writes the cache if it has new entries. The write is atomic, since other processes may be reading. Failures are ignored. */
+  /**
+   * Writes the cache if it has new entries. The write is atomic, since other processes may be reading. Failures are
+   * ignored.
+   */
   save(): void {
     if (this.missed.size === 0 || !existsSync(dirname(dirname(this.file)))) return;
     for (const [name, { digest, script }] of this.missed)

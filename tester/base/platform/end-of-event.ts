@@ -1,9 +1,9 @@
 /**
  * Detects the end of an event: its microtasks have run, and its unhandled rejections are known.
  *
- * All realms share the process's microtask queue. Node drains it before the next `setImmediate` callback, and then emits
- * `unhandledRejection` for each rejected promise without a handler. Only one realm runs at a time, so a rejection belongs to the
- * realm that received the last event.
+ * All realms share the process's microtask queue. Node drains it before the next `setImmediate` callback, and then
+ * emits `unhandledRejection` for each rejected promise without a handler. Only one realm runs at a time, so a rejection
+ * belongs to the realm that received the last event.
  */
 
 /** The rejection handler of the realm that received the last event. */
@@ -12,7 +12,10 @@ type Owner = (reason: unknown) => void;
 let owner: Owner | undefined;
 let installed = false;
 
-/** Whether the kit, rather than a submission, created a promise. Returns false if a malicious prototype makes the check throw. */
+/**
+ * Whether the kit, rather than a submission, created a promise. Returns false if a malicious prototype makes the check
+ * throw.
+ */
 function isHosts(promise: unknown): boolean {
   try {
     return promise instanceof Promise;
@@ -37,8 +40,8 @@ export function own(newOwner: Owner): void {
 const schedule = setImmediate;
 
 /**
- * Node's undocumented function that runs microtasks, ticks and rejection handlers between two callbacks. Without it, each event
- * needs its own `setImmediate`, which gives the same result but costs more CPU time.
+ * Node's undocumented function that runs microtasks, ticks and rejection handlers between two callbacks. Without it,
+ * each event needs its own `setImmediate`, which gives the same result but costs more CPU time.
  */
 const drain = (process as { _tickCallback?: () => void })._tickCallback?.bind(process);
 
@@ -93,14 +96,18 @@ export function outsideMicrotasks(work: () => void | Promise<void>): Promise<voi
   });
 }
 
-/** Runs the current event's microtasks immediately. If it returns false, the caller must await {@link endOfEvent} instead. */
+/**
+ * Runs the current event's microtasks immediately. If it returns false, the caller must await {@link endOfEvent}
+ * instead.
+ */
 export function endEventNow(): boolean {
   if (!mayDrain) return false;
   mayDrain = false;
   try {
     drain!();
   } catch (error) {
-    // A submission can make Node's own code throw here. Rethrow later, outside the kit's `catch` blocks, to end the process.
+    // A submission can make Node's own code throw here. Rethrow later, outside the kit's `catch` blocks, to end the
+    // process.
     waiting.unshift(() => {
       throw error;
     });

@@ -1,13 +1,17 @@
 /**
  * Controls which function formats `error.stack`.
  *
- * V8 uses one function for the whole process, and calls it on the stack of the code that reads the property. Node's default
- * function belongs to the host. If the stack overflows inside it, the submission catches an error object from the host, and can
- * reach the kit's built-ins through it. So while a realm runs, a function from that realm formats the stacks.
+ * V8 uses one function for the whole process, and calls it on the stack of the code that reads the property. Node's
+ * default function belongs to the host. If the stack overflows inside it, the submission catches an error object from
+ * the host, and can reach the kit's built-ins through it. So while a realm runs, a function from that realm formats the
+ * stacks.
  */
 import { createRequire } from "node:module";
 
-/** V8's callback. It receives the global object of the error's realm, the error and its frames, and returns the stack text. */
+/**
+ * V8's callback. It receives the global object of the error's realm, the error and its frames, and returns the stack
+ * text.
+ */
 export type StackWriter = (realm: unknown, error: unknown, frames: readonly unknown[]) => unknown;
 
 /** The Node option that is needed to replace V8's stack formatting callback. */
@@ -28,8 +32,9 @@ let setWriter: ((writer: StackWriter) => void) | undefined;
 export const STACK_WRITER_PROBE = `typeof require("${INTERNALS}").internalBinding("errors").setPrepareStackTraceCallback === "function"`;
 
 /**
- * Enables {@link lendStackWriter}. Call it before running untrusted code. It does nothing if the process was started without
- * {@link EXPOSE_STACK_WRITER}. The parent omits that option if Node lacks support, and the grader reports the missing protection.
+ * Enables {@link lendStackWriter}. Call it before running untrusted code. It does nothing if the process was started
+ * without {@link EXPOSE_STACK_WRITER}. The parent omits that option if Node lacks support, and the grader reports the
+ * missing protection.
  */
 export function chooseStackWriters(): void {
   if (!process.execArgv.includes(EXPOSE_STACK_WRITER)) return;

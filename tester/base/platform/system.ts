@@ -42,7 +42,10 @@ export function neededVariables(): NodeJS.ProcessEnv {
   return Object.fromEntries(system.neededVariables.map((name) => [name, process.env[name]]));
 }
 
-/** Returns the path of esbuild's binary in node_modules. It ignores `RAFTLAB_SYSTEM`, because only the native binary can run. */
+/**
+ * Returns the path of esbuild's binary in node_modules. It ignores `RAFTLAB_SYSTEM`, because only the native binary can
+ * run.
+ */
 export function esbuildProgram(): string {
   const file = process.platform === "win32" ? "esbuild.exe" : "bin/esbuild";
   return `@esbuild/${process.platform}-${process.arch}/${file}`;

@@ -43,7 +43,9 @@ function readSome(descriptor: number, buffer: Buffer): number {
   }
 }
 
-/** Returns undefined if the input exceeds the limit. A pipe has no size, so this also counts the bytes as it reads them. */
+/**
+ * Returns undefined if the input exceeds the limit. A pipe has no size, so this also counts the bytes as it reads them.
+ */
 function readUpTo(descriptor: number, limitBytes: number): Buffer | undefined {
   if (fstatSync(descriptor).size > limitBytes && fstatSync(descriptor).isFile()) return undefined;
   const piece = Buffer.allocUnsafe(PIECE_BYTES);

@@ -1,4 +1,6 @@
-/** Expands `~` in paths. Shells leave it alone in quotes and in `--impl=~/x`, and dash and zsh also in `make IMPL=~/x`. */
+/**
+ * Expands `~` in paths. Shells leave it alone in quotes and in `--impl=~/x`, and dash and zsh also in `make IMPL=~/x`.
+ */
 import { existsSync } from "node:fs";
 import { homedir } from "node:os";
 

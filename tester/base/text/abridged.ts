@@ -1,10 +1,13 @@
-/** Matches the places where a label may be cut: brackets and separators. It also matches JSON strings, to skip over them. */
+/**
+ * Matches the places where a label may be cut: brackets and separators. It also matches JSON strings, to skip over
+ * them.
+ */
 const TOKEN = /"(?:[^"\\]|\\.)*"|, ?|[()[\]{} ]/g;
 const CLOSERS: Readonly<Record<string, string>> = { "(": ")", "[": "]", "{": "}" };
 
 /**
- * Shortens a text as little as possible so that it fits. An ellipsis replaces whole words or values, and brackets are closed:
- * `put("k", …)`. Returns "…" if not even the first word fits.
+ * Shortens a text as little as possible so that it fits. An ellipsis replaces whole words or values, and brackets are
+ * closed: `put("k", …)`. Returns "…" if not even the first word fits.
  */
 export function abridged(text: string, fits: (form: string) => boolean): string {
   if (fits(text)) return text;

@@ -5,7 +5,8 @@ const SURROGATES_FROM = 0xd800;
 const SURROGATES = 0x800;
 
 /**
- * Any code point except a surrogate. fast-check's `unit: "binary"` is equivalent, but builds a million-entry map in every suite.
+ * Any code point except a surrogate. fast-check's `unit: "binary"` is equivalent, but builds a million-entry map in
+ * every suite.
  */
 const codePoint = fc.nat({ max: 0x10ffff - SURROGATES }).map(
   (index) => String.fromCodePoint(index < SURROGATES_FROM ? index : index + SURROGATES),

@@ -30,8 +30,9 @@ function textOf(units: Uint8Array | Uint16Array): string {
 }
 
 /**
- * Returns the byte order if the bytes are UTF-16. Without a byte order mark, it counts zero bytes. In UTF-16 text, the zero bytes
- * of ASCII characters are all at even offsets or all at odd ones. Text in the other encodings has no zero bytes.
+ * Returns the byte order if the bytes are UTF-16. Without a byte order mark, it counts zero bytes. In UTF-16 text, the
+ * zero bytes of ASCII characters are all at even offsets or all at odd ones. Text in the other encodings has no zero
+ * bytes.
  */
 function byteOrderOf(bytes: Uint8Array): keyof typeof UTF16_MARKS | undefined {
   if (bytes.length % 2 === 1) return undefined;
@@ -51,7 +52,9 @@ function fromUtf16(bytes: Uint8Array, order: keyof typeof UTF16_MARKS): string {
   return textOf(units);
 }
 
-/** Decodes with a 256-entry table. Calling the package's `decode` on a large file would allocate a string for each byte. */
+/**
+ * Decodes with a 256-entry table. Calling the package's `decode` on a large file would allocate a string for each byte.
+ */
 function fromWindows1252(bytes: Uint8Array): string {
   const allBytes = textOf(new Uint8Array(256).map((_, byte) => byte));
   const characters = (decode as (latin1: string) => string)(allBytes);
@@ -76,8 +79,9 @@ function isUtf8(bytes: Uint8Array): boolean {
 }
 
 /**
- * Decodes UTF-8 or UTF-16, and drops any byte order mark. Anything else is read as Windows-1252, the Windows default in Western
- * Europe and America. No byte becomes a replacement character, so no information is lost. Line endings are unchanged.
+ * Decodes UTF-8 or UTF-16, and drops any byte order mark. Anything else is read as Windows-1252, the Windows default in
+ * Western Europe and America. No byte becomes a replacement character, so no information is lost. Line endings are
+ * unchanged.
  */
 export function decodeText(bytes: Uint8Array): Decoded {
   const { encoding, pieces } = decodeInPieces(bytes);
@@ -100,7 +104,10 @@ export function decodeInPieces(bytes: Uint8Array): { encoding: Encoding; pieces:
   return { encoding, pieces: pieces() };
 }
 
-/** Converts all line endings to `\n`: those of Windows and old Macs, and the `\r\r\n` of a file that was converted twice. */
+/**
+ * Converts all line endings to `\n`: those of Windows and old Macs, and the `\r\r\n` of a file that was converted
+ * twice.
+ */
 export function withPlainLineEnds(text: string): string {
   return text.replace(/\r\r\n|\r\n?/g, "\n");
 }

@@ -77,7 +77,10 @@ export const anyNasty: fc.Arbitrary<string> = fc
   .array(fc.oneof(fc.constantFrom(...NASTY), anyText({ maxLength: 5 })), { maxLength: 5 })
   .map((parts) => parts.join(""));
 
-/** Lists the CI commands and invisible characters in an output. The list is empty for safe output. Color codes are allowed. */
+/**
+ * Lists the CI commands and invisible characters in an output. The list is empty for safe output. Color codes are
+ * allowed.
+ */
 export function obeyed(output: string, { isMarkup = false } = {}): string[] {
   const bare = output.replace(/\u001b\[\d+m/g, "");
   const unseen = bare.match(

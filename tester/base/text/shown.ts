@@ -1,8 +1,10 @@
 /**
- * Escapes untrusted text for printing: a submission's output, errors, file names, keys and method names, and user input.
+ * Escapes untrusted text for printing: a submission's output, errors, file names, keys and method names, and user
+ * input.
  *
  * Unescaped, such text could clear a terminal, issue a command to a CI server, or reverse the surrounding words with
- * right-to-left marks. All printing functions accept only the type {@link Shown}, so printing unescaped text is a type error.
+ * right-to-left marks. All printing functions accept only the type {@link Shown}, so printing unescaped text is a type
+ * error.
  *
  * Invisible characters become JSON escapes (`\u001b`), so escaped JSON still parses to the same value.
  */
@@ -33,8 +35,8 @@ function unitOf(code: number): string {
 }
 
 /**
- * Matches the start of a CI command. GitHub's runner recognizes `::` at the start of a line, even if indented, and `##[` anywhere
- * (ActionCommand.cs). Azure recognizes `##[` and `##vso[`, and TeamCity `##teamcity[`.
+ * Matches the start of a CI command. GitHub's runner recognizes `::` at the start of a line, even if indented, and
+ * `##[` anywhere (ActionCommand.cs). Azure recognizes `##[` and `##vso[`, and TeamCity `##teamcity[`.
  */
 const COMMAND = /^([^\S\n]*):(?=:)|^([^\S\n]*)#(?=#)|#(?=#\w*\[)/gm;
 
@@ -42,7 +44,10 @@ function withoutCommands(text: string): string {
   return text.replace(COMMAND, (found) => `${found.slice(0, -1)}${unitOf(found.charCodeAt(found.length - 1))}`);
 }
 
-/** The indentation of continuation lines. The kit's own lines never use this indentation, so untrusted text can't pose as one. */
+/**
+ * The indentation of continuation lines. The kit's own lines never use this indentation, so untrusted text can't pose
+ * as one.
+ */
 export const HANGING = 8;
 const INDENT = " ".repeat(HANGING);
 /** Matches the start of a nonempty line that is indented by less than {@link HANGING}. */

@@ -4,8 +4,8 @@ import type * as z from "zod";
 type StoredFields = Record<PropertyKey, unknown>;
 
 /**
- * Like `schema.safeParse`, but drops unknown fields, which a later version of raftlab may have added. The schemas themselves stay
- * strict, because they are also used to check the files that this version writes.
+ * Like `schema.safeParse`, but drops unknown fields, which a later version of raftlab may have added. The schemas
+ * themselves stay strict, because they are also used to check the files that this version writes.
  */
 export function parseStored<T>(schema: z.ZodType<T>, stored: unknown): z.ZodSafeParseResult<T> {
   const read = schema.safeParse(stored);

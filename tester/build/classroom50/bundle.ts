@@ -1,4 +1,7 @@
-/** Generates the grader for Classroom 50. The Docker image must be public, so like a handout it contains only the public tests. */
+/**
+ * Generates the grader for Classroom 50. The Docker image must be public, so like a handout it contains only the public
+ * tests.
+ */
 import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { projectRoot } from "../../base/kit-root";
@@ -36,6 +39,7 @@ export async function publicImageFiles(release: Release): Promise<Map<string, Bu
 
 /**
  * Returns the files of the Docker build context, and the assignment's script.
+ *
  * @param args the arguments of `raftlab grade-one`, without the submission's folder and the output files
  */
 export async function classroom50Files(release: Release, args: readonly string[]): Promise<Map<string, Buffer>> {

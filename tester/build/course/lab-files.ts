@@ -9,7 +9,10 @@ import { unusedAmong, type Unused } from "./unused-files";
 export const ADDED_KINDS = ["scenarios", "hidden", "laws"] as const;
 type AddedKind = (typeof ADDED_KINDS)[number];
 
-/** A lab part's tests and laws that lab.ts doesn't import, and that the build therefore adds. Names are sorted and omit `.ts`. */
+/**
+ * A lab part's tests and laws that lab.ts doesn't import, and that the build therefore adds. Names are sorted and omit
+ * `.ts`.
+ */
 export interface LabFiles extends Record<AddedKind, readonly string[]> {
   lab: string;
   /** The paths of the files that lab.ts imports from any `scenarios/` and from `shared/`. */
@@ -69,7 +72,9 @@ function filesOf(lab: string, listed: readonly string[], own: readonly Definitio
   return { lab, listed: tests, scenarios: namesOf("scenarios"), hidden: namesOf("hidden"), laws: namesOf("laws") };
 }
 
-/** Throws if a test would never run: in a folder without a lab.ts, every definition must be imported by another file. */
+/**
+ * Throws if a test would never run: in a folder without a lab.ts, every definition must be imported by another file.
+ */
 function checkNoneIsLost(sources: readonly LabSource[], orphans: readonly Definition[]): void {
   if (orphans.length === 0) return;
   const imported = sources.flatMap((source) => source.imports());
@@ -107,6 +112,7 @@ function survey(root: string): { parts: LabFiles[]; unused: Unused[] } {
 
 /**
  * Returns all lab parts of the kit in `root`, sorted by name.
+ *
  * @throws UsageError if a file can't be added, or looks like a definition but would be ignored
  */
 export function findLabs(root: string): LabFiles[] {

@@ -28,7 +28,9 @@ export function labList(parts: readonly LabFiles[]): string {
 }
 
 /**
- * Returns a plugin that bundles these texts in place of the kit's files. It also stops other folders from importing `hidden/`.
+ * Returns a plugin that bundles these texts in place of the kit's files. It also stops other folders from importing
+ * `hidden/`.
+ *
  * @param texts keyed by path, relative to `kit`
  */
 export function withTexts(kit: string, texts: ReadonlyMap<string, string>): Plugin {

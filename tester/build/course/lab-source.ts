@@ -21,7 +21,10 @@ export class LabSource {
   /** The source without comments, and with every string literal emptied. */
   private readonly code: string;
 
-  /** @throws UsageError for a UTF-16 file, in which no definitions would be found, so that it would pass for a helper file */
+  /**
+   * @throws UsageError for a UTF-16 file, in which no definitions would be found, so that it would pass for a helper
+   *   file
+   */
   constructor(
     root: string,
     readonly path: string,
@@ -59,7 +62,10 @@ export class LabSource {
     return new RegExp(String.raw`(?<![\w$]|function\s+)${this.definerCall()}`).test(this.code);
   }
 
-  /** Returns the top-level variables defined by calling `scenario`, `law` or `lab`. A call without a variable yields `""`. */
+  /**
+   * Returns the top-level variables defined by calling `scenario`, `law` or `lab`. A call without a variable yields
+   * `""`.
+   */
   definitions(): string[] {
     const calls = this.code.matchAll(new RegExp(String.raw`${TOP}(?:[\w$]+\.)?${this.definerCall()}`, "gm"));
     return [...calls].map(([, name = ""]) => name);

@@ -13,7 +13,10 @@ const MOVED: readonly [old: RegExp, now: string][] = [
   [/^tester\/scenarios\//, "labs/shared/"],
 ];
 
-/** Matches imports that may use old paths. Each match costs a plugin call, so the pattern avoids most of the kit's imports. */
+/**
+ * Matches imports that may use old paths. Each match costs a plugin call, so the pattern avoids most of the kit's
+ * imports.
+ */
 const MAY_BE_OLD = /^(\.\.\/)+(tester\/)?(net|cluster|trace|faults|checks|scenarios)\/|^\.\.?\/(scenario|steer|law)$/;
 
 export function withOldPaths(kit: string): Plugin {

@@ -48,7 +48,10 @@ function openTests(parts: readonly LabFiles[]): string[] {
   );
 }
 
-/** Returns the students' settings. They reserve the points of the hidden tests, so the public ones have the grader's points. */
+/**
+ * Returns the students' settings. They reserve the points of the hidden tests, so the public ones have the grader's
+ * points.
+ */
 function settingsFor(parts: readonly LabFiles[], settings: Settings): Settings {
   const { bounds, raft, scope, tests, grading, playground } = settings;
   const { defaults = LAST_UNRECORDED, continuations = hasDefault("continuations", defaults) } = settings;

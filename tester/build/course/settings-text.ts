@@ -1,4 +1,7 @@
-/** Generates raftlab.config.ts from its values. This drops the instructor's comments and code, which may mention hidden tests. */
+/**
+ * Generates raftlab.config.ts from its values. This drops the instructor's comments and code, which may mention hidden
+ * tests.
+ */
 import type { Settings } from "../../grade/settings";
 
 const TYPES: Readonly<Record<keyof Settings, string>> = {

@@ -4,7 +4,9 @@ import type { LabSource } from "./lab-source";
 
 export interface Unused {
   sentence: string;
-  /** Whether the author probably meant the file to be loaded. If so, the command fails instead of just printing a note. */
+  /**
+   * Whether the author probably meant the file to be loaded. If so, the command fails instead of just printing a note.
+   */
   isMistake: boolean;
 }
 
@@ -36,7 +38,10 @@ function reasonFor({ path, hasDefaultExport }: LabSource, sources: LabSources): 
   return `: labs/${lab}/lab.ts imports it, but doesn't list it.`;
 }
 
-/** Whether a file defines a test, law or lab part. It may do so through a helper in another file, or by re-exporting one. */
+/**
+ * Whether a file defines a test, law or lab part. It may do so through a helper in another file, or by re-exporting
+ * one.
+ */
 function isDefinition(source: LabSource, sources: LabSources): boolean {
   if (source.definitions().length > 0) return true;
   const isExporting = source.hasDefaultExport || source.exportsCall();
@@ -68,7 +73,9 @@ export function isLikeHidden(name: string): boolean {
   return word.startsWith("h") && distance(word, "hidden") <= 2;
 }
 
-/** Reports a file in a misspelled `hidden/` folder. Notes and pictures in such a folder would be handed out to students. */
+/**
+ * Reports a file in a misspelled `hidden/` folder. Notes and pictures in such a folder would be handed out to students.
+ */
 function exposed(path: string): Unused[] {
   const [, lab, ...folders] = path.split("/").slice(0, -1);
   if (folders[0]?.toLowerCase() === "hidden" || !folders.some(isLikeHidden)) return [];
@@ -79,6 +86,7 @@ function exposed(path: string): Unused[] {
 
 /**
  * Returns the unused files and definitions.
+ *
  * @param files all paths in labs/
  * @param sources the source files among them
  * @param roots the files that the build loads because of their location

@@ -75,7 +75,10 @@ function scriptOf(kit: string, name: string): Buffer {
   return Buffer.from(readFileSync(join(kit, "tester", "build", "gradescope", name), "utf8").replaceAll("\r\n", "\n"));
 }
 
-/** Returns a zip entry with a fixed date. Zip files store local time, so a local date gives the same bytes in any time zone. */
+/**
+ * Returns a zip entry with a fixed date. Zip files store local time, so a local date gives the same bytes in any time
+ * zone.
+ */
 function entry(name: string, content: Buffer): ZippableFile {
   const mode = PROGRAMS.includes(name) || name.endsWith("-run.sh") ? 0o100755 : name === "salt" ? 0o100600 : 0o100644;
   const level = LANGUAGES.some(({ id }) => name.startsWith(`${id}/`)) ? 4 : 9;

@@ -91,6 +91,7 @@ function contentsOf(files: readonly HandoutFile[]): Map<string, Buffer> {
 
 /**
  * Returns a handout's files, except for the tester's package and the two files that install it.
+ *
  * @throws UsageError if the starter contains a solution
  */
 export function readableFilesOf(release: Release, { packed }: Pick<HandoutForm, "packed">): FolderContents {

@@ -11,7 +11,10 @@ const ENTRIES = ["tester/kit.ts", OUTPUTS["testing.js"].entry];
 /** Matches side-effect imports, which contribute no types and would pull in the course's labs. */
 const FOR_EFFECTS = new RegExp('^import ".*";\\n', "gm");
 
-/** With `noResolve`, the program has only the listed files, so no inferred type can reveal the course's labs or settings. */
+/**
+ * With `noResolve`, the program has only the listed files, so no inferred type can reveal the course's labs or
+ * settings.
+ */
 const OPTIONS: ts.CompilerOptions = {
   declaration: true,
   emitDeclarationOnly: true,

@@ -35,7 +35,10 @@ function hadHints(out: string): boolean {
   return (manifest as { raftlab?: { hints?: boolean } }).raftlab?.hints !== false;
 }
 
-/** Fills in the omitted options from the earlier handout in `out`, which any release may have written. @throws UsageError */
+/**
+ * Fills in the omitted options from the earlier handout in `out`, which any release may have written. @throws
+ * UsageError
+ */
 export function withEarlier(out: string, { labs, force, packed, hints }: HandoutOptions): HandoutChoice {
   const sums = existsSync(join(out, SUMS)) ? readFileSync(join(out, SUMS), "utf8") : "";
   const isHandout = / {2}labs\/.+\/README\.md$/m.test(sums);

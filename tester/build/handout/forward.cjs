@@ -1,6 +1,6 @@
 /**
- * Up to version 0.5, a handout with the tester's sources built them into .raftlab/. A Makefile or a script from that time still
- * starts those files. `npm run build` runs this script, which makes them forward to the installed tester.
+ * Up to version 0.5, a handout with the tester's sources built them into .raftlab/. A Makefile or a script from that
+ * time still starts those files. `npm run build` runs this script, which makes them forward to the installed tester.
  */
 const { mkdirSync, writeFileSync } = require("node:fs");
 

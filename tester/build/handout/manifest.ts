@@ -1,4 +1,7 @@
-/** Generates a handout's package.json and its lock file. The packages are pinned to the versions that the kit was tested with. */
+/**
+ * Generates a handout's package.json and its lock file. The packages are pinned to the versions that the kit was tested
+ * with.
+ */
 import { jsonFile } from "../../base/text/json";
 import type { Release } from "../course/release";
 import { labHooks, labScripts } from "../lab-scripts";
@@ -26,7 +29,10 @@ function scriptsOf(labs: readonly string[], kit: KitManifest): HandoutScripts {
   };
 }
 
-/** Returns the scripts of released handouts that built the tester from its sources. A handout with sources keeps them working. */
+/**
+ * Returns the scripts of released handouts that built the tester from its sources. A handout with sources keeps them
+ * working.
+ */
 function oldScriptsOf(labs: readonly string[], kit: KitManifest): HandoutScripts {
   const build = `node ${FORWARDER}`;
   const builds = ["build", "build:host", "build:inside", "build:page"];

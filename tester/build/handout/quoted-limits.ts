@@ -31,7 +31,11 @@ export const QUOTED_LIMITS: readonly Limit[] = [
   },
 ];
 
-/** Writes these limits into a page. @throws Error if the page no longer quotes a limit where `QUOTED_LIMITS` expects one */
+/**
+ * Writes these limits into a page.
+ *
+ * @throws Error if the page no longer quotes a limit where `QUOTED_LIMITS` expects one
+ */
 export function withBounds(file: string, text: string, bounds: Bounds): string {
   return QUOTED_LIMITS.filter((promise) => promise.file === file).reduce((now, { after, bound }) => {
     const place = new RegExp(`(${after.source.replaceAll(" ", "\\s+")}\\s+)[\\d.,]+(\\s+)(s|ms|a|messages)\\b`);

@@ -12,7 +12,10 @@ const README = "tester/build/handout/README.md";
 /** Matches the suffixes that editors and merge tools add to backup copies. */
 const BACKUP = /(~|\.(bak|new|off|old|orig))$/i;
 
-/** Whether a file is documentation for students. Excludes code, and the scenario and law folders, which may hold test data. */
+/**
+ * Whether a file is documentation for students. Excludes code, and the scenario and law folders, which may hold test
+ * data.
+ */
 function isRead(path: string): boolean {
   const isCode = CODE.test(path.replace(BACKUP, ""));
   return !isSecret(path) && !isCode && !/^labs\/[^/]+\/(scenarios|laws)\//.test(path);

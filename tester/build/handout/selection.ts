@@ -1,7 +1,10 @@
 /** Lists what a handout gets from the kit. See docs/internals/design/build.md#what-a-handout-contains. */
 import { BUILT } from "../../base/outputs";
 
-/** Files and folders that are copied unchanged. The labs and the starter aren't listed, because they depend on the release. */
+/**
+ * Files and folders that are copied unchanged. The labs and the starter aren't listed, because they depend on the
+ * release.
+ */
 export const TAKEN = [
   "LICENSE",
   ".devcontainer",

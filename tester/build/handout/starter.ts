@@ -25,7 +25,9 @@ export function withDependencies(labs: readonly string[]): string[] {
   return [...all].sort();
 }
 
-/** Throws if a starter file lacks the `todo` calls of a lab part, released or not. Such a file may contain a solution. */
+/**
+ * Throws if a starter file lacks the `todo` calls of a lab part, released or not. Such a file may contain a solution.
+ */
 function checkGaps(root: string, file: string): void {
   if (!existsSync(join(root, file)))
     throw new UsageError(`A lab part lists ${file} as a starter file, but that file doesn't exist.`);
@@ -38,7 +40,10 @@ function checkGaps(root: string, file: string): void {
     );
 }
 
-/** Returns a lab part's starter files. A part that lists none gets those of the first part with the same protocol and role. */
+/**
+ * Returns a lab part's starter files. A part that lists none gets those of the first part with the same protocol and
+ * role.
+ */
 function gapsOf(lab: string): string[] {
   const gapsBelow = (name: string) => withDependencies([name]).flatMap((each) => labPart(each).gaps);
   const { protocol, role } = labPart(lab);
@@ -48,6 +53,7 @@ function gapsOf(lab: string): string[] {
 
 /**
  * Returns the starter's paths. A file or subfolder that only later lab parts need is released with those parts.
+ *
  * @throws UsageError if a file contains a solution
  */
 export function starterOf({ root, labs }: Release): string[] {

@@ -1,4 +1,7 @@
-/** Packs the students' tester as one npm tarball. Its files have no timestamps, so the same kit always gives the same bytes. */
+/**
+ * Packs the students' tester as one npm tarball. Its files have no timestamps, so the same kit always gives the same
+ * bytes.
+ */
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
@@ -37,7 +40,8 @@ export async function testerPackageOf(release: Release): Promise<TesterPackage> 
     ...built.map(({ path, contents }) => [shippedPath(basename(path)), contents] as const),
   ]);
   const fileName = `raftlab-${version}.tgz`;
-  // A later handout may reuse the version number. The checksum still changes the lock file, so `make` installs the new tester.
+  // A later handout may reuse the version number. The checksum still changes the lock file, so `make` installs the new
+  // tester.
   const integrity = `sha512-${createHash("sha512").update(bytes).digest("base64")}`;
   const locked = { version, resolved: `file:${fileName}`, integrity, license, dependencies, bin, engines };
   return { fileName, bytes, locked };

@@ -1,6 +1,6 @@
 /**
- * Checks and builds a course's kit: `course-build.js DRAFT COURSE SOURCE...`. The last line of its output is JSON: the first
- * error in the course's files, or null.
+ * Checks and builds a course's kit: `course-build.js DRAFT COURSE SOURCE...`. The last line of its output is JSON: the
+ * first error in the course's files, or null.
  */
 import { join, relative } from "node:path";
 import ts from "typescript";
@@ -17,7 +17,10 @@ import { mistakeInSettings } from "./whole-settings";
 /** Entry points that a course's kit doesn't need, because it neither runs jest nor builds another course. */
 const NOT_NEEDED = /^tester\/(dev|cli\/(jest|own)|build\/installed)\//;
 
-/** Throws `objection`, if any, as a settings error. The line number is that of the setting or name that the message mentions. */
+/**
+ * Throws `objection`, if any, as a settings error. The line number is that of the setting or name that the message
+ * mentions.
+ */
 function refuse(course: string, objection: string | undefined): void {
   if (objection === undefined) return;
   const path = /^(\S+): /.exec(objection)?.[1].split(".") ?? [];

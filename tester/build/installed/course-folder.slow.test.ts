@@ -1,4 +1,6 @@
-/** Simulates an instructor's first week, in folders outside the repository. npm installs all packages from its cache. */
+/**
+ * Simulates an instructor's first week, in folders outside the repository. npm installs all packages from its cache.
+ */
 import { spawnSync } from "node:child_process";
 import {
   cpSync,
@@ -91,8 +93,8 @@ function repository(): InstallSource {
   shell(kitRoot(), `${git} add -A && ${built} ${git} commit -qm kit`);
   const spec = `git+${pathToFileURL(folder).href}#${shell(folder, "git rev-parse HEAD").trim()}`;
   if (IS_LONG) return { args: spec };
-  // npm installs all development packages in its clone, which is slow, so only `make test-long` does that. Otherwise an npm
-  // variable marks them as installed, and the clone finds this checkout's packages in a folder above the cache.
+  // npm installs all development packages in its clone, which is slow, so only `make test-long` does that. Otherwise an
+  // npm variable marks them as installed, and the clone finds this checkout's packages in a folder above the cache.
   const above = folderWith({});
   symlinkSync(join(kitRoot(), "node_modules"), join(above, "node_modules"), "junction");
   return { args: `--cache "${join(above, "cache")}" ${spec}`, env: { _PACOTE_NO_PREPARE_: spec } };
@@ -101,8 +103,8 @@ function repository(): InstallSource {
 let latest: string | undefined;
 
 /**
- * Moves the packages, the built kit and the grades over from the previous folder, so that each is created only once. The kit and
- * the grades are reused only if both sources produce the same files.
+ * Moves the packages, the built kit and the grades over from the previous folder, so that each is created only once.
+ * The kit and the grades are reused only if both sources produce the same files.
  */
 function takeOver(folder: string): void {
   for (const name of ["node_modules", ".raftlab/kits", "grades"])

@@ -1,6 +1,6 @@
 /**
- * Builds a course's kit into a folder named after the hash of its sources. The folder appears atomically and never changes, so
- * two commands can run at once, and an edit can't affect a grading in progress.
+ * Builds a course's kit into a folder named after the hash of its sources. The folder appears atomically and never
+ * changes, so two commands can run at once, and an edit can't affect a grading in progress.
  */
 import { spawnSync } from "node:child_process";
 import { existsSync, readdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
@@ -19,7 +19,10 @@ import { notesOnStrays } from "./stray-files";
 
 const HOST = hostname().replace(/\W/g, "-");
 
-/** Matches the name of an in-use marker or an unfinished build. Captures the kit's hash, and the owner's host and process id. */
+/**
+ * Matches the name of an in-use marker or an unfinished build. Captures the kit's hash, and the owner's host and
+ * process id.
+ */
 const OWNED = /^(\w+)\.([\w-]*)\.(\d+)\.(?:user|draft)$/;
 
 /** A process on another machine counts as running, because there is no way to check it. */
@@ -61,7 +64,9 @@ function removeUnused(kits: string): void {
   }
 }
 
-/** Builds in a child process, because esbuild's plugins are asynchronous and `require("raftlab/kit")` is synchronous. */
+/**
+ * Builds in a child process, because esbuild's plugins are asynchronous and `require("raftlab/kit")` is synchronous.
+ */
 function runBuild(kit: string, args: readonly string[]): void {
   const program = join(kit, builtPath("course-build.js"));
   const { status, signal, stdout, stderr, error } = spawnSync(process.execPath, [program, ...args], {
@@ -76,6 +81,7 @@ function runBuild(kit: string, args: readonly string[]): void {
 
 /**
  * Returns the folder of the course's built kit. Prints the notes about its settings and unused files on every call.
+ *
  * @param kit the folder of the installed package
  * @throws UsageError if a file of the course has an error
  */

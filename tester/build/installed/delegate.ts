@@ -7,8 +7,9 @@ import { builtPath, type OutputName } from "../../base/outputs";
 import { findCourse } from "./find-course";
 
 /**
- * Returns the exports of a built file of the course's kit. Returns undefined if the running kit is already the right one, as in a
- * checkout, a handout, a bundle or a course's kit.
+ * Returns the exports of a built file of the course's kit. Returns undefined if the running kit is already the right
+ * one, as in a checkout, a handout, a bundle or a course's kit.
+ *
  * @throws UsageError if there is no course, or one of its files has an error
  */
 export function builtForCourse(name: OutputName): unknown {

@@ -27,14 +27,18 @@ export function wantedBy({ dependencies, devDependencies, optionalDependencies }
   return { ...devDependencies, ...optionalDependencies, ...dependencies };
 }
 
-/** Returns the nearest folder that depends on raftlab, searching upward from `folder`. The search stops at a kit's root. */
+/**
+ * Returns the nearest folder that depends on raftlab, searching upward from `folder`. The search stops at a kit's root.
+ */
 function dependentAbove(folder: string): string | undefined {
   const manifest = manifestIn(folder);
   if ("raftlab" in wantedBy(manifest)) return folder;
   return manifest.name === "raftlab" || dirname(folder) === folder ? undefined : dependentAbove(dirname(folder));
 }
 
-/** Returns the folder that depends on raftlab and contains `program`, either in its node_modules or among its own files. */
+/**
+ * Returns the folder that depends on raftlab and contains `program`, either in its node_modules or among its own files.
+ */
 export function ownerOf(program: string): string | undefined {
   return dependentAbove(installedIn(program) ?? dirname(program));
 }
@@ -57,9 +61,12 @@ interface Invocation {
 }
 
 /**
- * Returns the course's folder, or undefined for a checkout, which is its own course. The course is found from the program's
- * location. Trusting the current folder instead would let a submission pose as a course and get its code run.
- * @throws UsageError if the current folder is a course with a different raftlab, or if a course is needed and none is found
+ * Returns the course's folder, or undefined for a checkout, which is its own course. The course is found from the
+ * program's location. Trusting the current folder instead would let a submission pose as a course and get its code
+ * run.
+ *
+ * @throws UsageError if the current folder is a course with a different raftlab, or if a course is needed and none is
+ *   found
  */
 export function findCourse({ kit, program, cwd }: Invocation): string | undefined {
   const own = ownerOf(program);

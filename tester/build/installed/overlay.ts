@@ -25,7 +25,9 @@ export class Overlay {
   readonly notes: string[] = [];
   private readonly own: ReadonlyMap<string, Buffer>;
   private readonly sources: ReadonlyMap<string, Buffer>;
-  /** The packages that the kit can resolve but the course can't, because they are nested or belong to a linked checkout. */
+  /**
+   * The packages that the kit can resolve but the course can't, because they are nested or belong to a linked checkout.
+   */
   private readonly links: readonly [name: string, folder: string][];
 
   constructor(kit: string, course: string) {

@@ -2,7 +2,9 @@
 import { filesAt } from "../course/lab-files";
 import { manifestIn } from "./find-course";
 
-/** Converts a glob to a pattern for a path and everything below it. `*` matches within a name, and `**` across folders. */
+/**
+ * Converts a glob to a pattern for a path and everything below it. `*` matches within a name, and `**` across folders.
+ */
 function patternOf(glob: string): RegExp {
   const source = glob.replace(/\*\*\/|\*|\./g, (sign) => ({ "**/": "(.*/)?", "*": "[^/]*" })[sign] ?? "\\.");
   return new RegExp(`^${source}(/|$)`);

@@ -7,10 +7,14 @@ import { isLikeHidden, WHERE_THEY_BELONG } from "../course/unused-files";
 /** The search depth. It is enough to reach the subfolders of a misplaced folder such as `lab/2a/hidden/`. */
 const DEPTH_MAX = 4;
 
-/** A folder with one of these entries is a kit, a handout, a student's copy or a grading's output, and isn't searched. */
+/**
+ * A folder with one of these entries is a kit, a handout, a student's copy or a grading's output, and isn't searched.
+ */
 const FOREIGN = ["package.json", "my-tests", "grading.json", "grades.json"];
 
-/** Ignores read errors. A course folder may hold other users' files, and an unreadable file can't be one of its tests. */
+/**
+ * Ignores read errors. A course folder may hold other users' files, and an unreadable file can't be one of its tests.
+ */
 function orElse<T>(read: () => T, fallback: T): T {
   try {
     return read();

@@ -1,4 +1,7 @@
-/** npm omits certain files from every package. A handout needs them, so the build copies them into a file that npm does pack. */
+/**
+ * npm omits certain files from every package. A handout needs them, so the build copies them into a file that npm does
+ * pack.
+ */
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { BUILT } from "../../base/outputs";

@@ -26,7 +26,9 @@ function packed(checkout: string): [name: string, bytes: Buffer] {
 }
 
 /**
- * Returns the raftlab specifier for the course's package.json, and the files to vendor for it. A URL or a version needs no files.
+ * Returns the raftlab specifier for the course's package.json, and the files to vendor for it. A URL or a version needs
+ * no files.
+ *
  * @param from the folder that a path in `spec` is relative to
  */
 export function vendoredKit(spec: string, from: string): { spec: string; files: [path: string, bytes: Buffer][] } {

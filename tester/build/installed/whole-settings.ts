@@ -15,7 +15,9 @@ import { inferredRelease } from "./inferred-release";
 
 type Values = Record<string, unknown>;
 
-/** Groups of settings in which each missing member gets its default. Any other setting replaces its default entirely. */
+/**
+ * Groups of settings in which each missing member gets its default. Any other setting replaces its default entirely.
+ */
 const GROUPS = ["", ".bounds", ".grading", ".grading.pages", ".grading.late"];
 
 function isGroup(value: unknown): value is Values {
@@ -52,6 +54,7 @@ function defaultSettings(kit: string, release: DefaultsRelease): Settings {
 
 /**
  * Returns the source of a raftlab.config.ts with all settings.
+ *
  * @param note is called with a sentence for the instructor if the course's release had to be inferred
  * @throws UsageError if the course's file fails to run, or has an unknown export
  */

@@ -1,4 +1,6 @@
-/** Generates the grader for PrairieLearn. Its image must be public, so the hidden tests go into the course's own files. */
+/**
+ * Generates the grader for PrairieLearn. Its image must be public, so the hidden tests go into the course's own files.
+ */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { builtPath, outputsOf } from "../../base/outputs";
@@ -15,6 +17,7 @@ const COURSE_FILES = "serverFilesCourse/raftlab";
 
 /**
  * Returns the Docker build context in image/, the course's files, and a question.
+ *
  * @param args the arguments of `raftlab grade-one`, without the submission's folder and the output files
  */
 export async function prairielearnFiles(release: Release, args: readonly string[]): Promise<Map<string, Buffer>> {

@@ -102,7 +102,10 @@ async function forClassroom50(zip: string, options: BundleFlags): Promise<number
   return EXIT.pass;
 }
 
-/** Returns a lab part's public tests in `--labs` syntax. The user's own `--labs` can't be reused, as it may name a hidden test. */
+/**
+ * Returns a lab part's public tests in `--labs` syntax. The user's own `--labs` can't be reused, as it may name a
+ * hidden test.
+ */
 function openNamesIn({ lab, tests }: LabPlan): string[] {
   const open = tests.filter(({ isHidden }) => !isHidden);
   const isWhole = open.length === scenariosOf(lab).filter(({ isHidden }) => !isHidden).length;

@@ -16,8 +16,8 @@ export interface Cost {
 }
 
 /**
- * Returns each lab part's median cost (not the mean, since a busy machine causes outliers). Only full scores count, because
- * failing submissions stop early. Reused results cost nothing and are skipped.
+ * Returns each lab part's median cost (not the mean, since a busy machine causes outliers). Only full scores count,
+ * because failing submissions stop early. Reused results cost nothing and are skipped.
  */
 export function costsOf(units: readonly Unit[]): Cost[] {
   return labNames().flatMap((lab) => {

@@ -1,4 +1,7 @@
-/** `raftlab dialects`: derives each student's Raft dialect from the salt and adds it to the roster, which the grader reads. */
+/**
+ * `raftlab dialects`: derives each student's Raft dialect from the salt and adds it to the roster, which the grader
+ * reads.
+ */
 import { createHmac } from "node:crypto";
 import { stringify } from "csv-stringify/sync";
 import { studentKey, type Student } from "../../grade/roster/student";
@@ -47,7 +50,8 @@ export function dialects({ roster: file, salt, among }: DialectsOptions): number
     // The grader uses one dialect for a team's submission: that of its first member.
     const first = team === "" ? student : students.find((each) => handleOf(each.team) === handleOf(team))!;
     const { name: dialect, rule } = drawnFor(first, key, chosen);
-    // Drop the plus sign of `+3 days`, or the cell would be escaped like a spreadsheet formula and the grader couldn't read it.
+    // Drop the plus sign of `+3 days`, or the cell would be escaped like a spreadsheet formula and the grader couldn't
+    // read it.
     const times = unreadTimes.map(({ cells }) => cells[i].replace(/^\+/, ""));
     return [name, id, login, section, extension, dialect, rule, ...(hasTeams ? [team] : []), ...times];
   });

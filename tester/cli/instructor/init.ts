@@ -33,8 +33,8 @@ function sourceOf({ kit }: InitOptions): [spec: string, from: string] {
 }
 
 /**
- * Returns the course's files and its install command. If the folder already depends on raftlab, its package.json is left alone,
- * so the install command must name the vendored copy of raftlab.
+ * Returns the course's files and its install command. If the folder already depends on raftlab, its package.json is
+ * left alone, so the install command must name the vendored copy of raftlab.
  */
 function filesFor(folder: string, options: InitOptions): { files: Map<string, string | Buffer>; install: string } {
   const source = sourceOf(options);

@@ -1,6 +1,6 @@
 /**
- * The commands for instructors. They are built into a separate bundle, which cli.ts loads if it exists. Handouts leave it out
- * (handout/selection.ts). As in cli.ts, each command's code is loaded on demand.
+ * The commands for instructors. They are built into a separate bundle, which cli.ts loads if it exists. Handouts leave
+ * it out (handout/selection.ts). As in cli.ts, each command's code is loaded on demand.
  */
 import "../../load-course";
 import { Option, type Command } from "commander";

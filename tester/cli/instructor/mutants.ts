@@ -35,7 +35,9 @@ export interface MutantsOptions {
   weights?: string;
   write?: string;
   types?: boolean;
-  /** Checks the explanations of failures. With `json`, a value selects the bank's programs: `frozen`, `bank` or `all`. */
+  /**
+   * Checks the explanations of failures. With `json`, a value selects the bank's programs: `frozen`, `bank` or `all`.
+   */
   diagnose?: string | true;
   listen?: string;
   writePage?: string;
@@ -50,8 +52,8 @@ export interface MutantsRequest {
 }
 
 /**
- * Runs `raftlab mutants` and returns the exit code. The bank runs in a separate process, because tester/ must not depend on
- * solutions-private/.
+ * Runs `raftlab mutants` and returns the exit code. The bank runs in a separate process, because tester/ must not
+ * depend on solutions-private/.
  */
 export function mutants(names: readonly string[], options: MutantsOptions): Promise<number> {
   return runBank("bank.js", { names, options } satisfies MutantsRequest);
@@ -63,7 +65,8 @@ export async function runBank(program: OutputName, request: object): Promise<num
     throw new UsageError("This command needs solutions-private/. Run it in a clone of raftlab's repository.");
   }
   await buildOutputs(kitRoot(), [program]);
-  // The child is detached so that it gets Ctrl-C only once, forwarded by this process. It exits by itself if we are killed.
+  // The child is detached so that it gets Ctrl-C only once, forwarded by this process. It exits by itself if we are
+  // killed.
   const child = fork(join(kitRoot(), builtPath(program)), { detached: true });
   for (const signal of ["SIGINT", "SIGTERM"] as const) process.on(signal, () => child.kill(signal));
   child.send(request);

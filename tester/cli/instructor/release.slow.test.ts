@@ -1,4 +1,7 @@
-/** Adds a hidden test, a public test and a lab part to a copy of the kit, releases handouts in steps, and grades a class. */
+/**
+ * Adds a hidden test, a public test and a lab part to a copy of the kit, releases handouts in steps, and grades a
+ * class.
+ */
 import { execFileSync } from "node:child_process";
 import { cpSync, existsSync, readFileSync, symlinkSync } from "node:fs";
 import { dirname, join } from "node:path";

@@ -1,6 +1,6 @@
 /**
- * One submission has one grade, whatever the route. This test draws courses and results, and sends each through the real commands.
- * Only the runs are scripted, and the pages and the bundles' code are left out.
+ * One submission has one grade, whatever the route. This test draws courses and results, and sends each through the
+ * real commands. Only the runs are scripted, and the pages and the bundles' code are left out.
  */
 import crypto from "node:crypto";
 import { readFileSync, rmSync } from "node:fs";

@@ -17,6 +17,7 @@ const SHOWN_MAX = 300;
 
 /**
  * Reports whether QuickJS produces the same trace as V8.
+ *
  * @returns the exit code: 0 if the traces match, 2 if they differ or the run left no trace
  */
 export async function replayInQuickJS(token: string, options: SubmissionAsked): Promise<number> {

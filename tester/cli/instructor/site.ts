@@ -9,7 +9,10 @@ import { builtFilePath } from "../../run/kit-identity";
 import { EXIT } from "../../run/outcome";
 import { say } from "../say";
 
-/** Builds the site and returns the exit code. The builder is compiled on demand, so grading needs no Markdown or editor code. */
+/**
+ * Builds the site and returns the exit code. The builder is compiled on demand, so grading needs no Markdown or editor
+ * code.
+ */
 export async function site({ labs, examples }: { labs?: string; examples?: string }): Promise<number> {
   const { forHandbook } = await siteParts(kitRoot());
   await buildOutputs(kitRoot(), ["site.js"], { alias: forHandbook });

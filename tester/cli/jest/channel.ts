@@ -2,5 +2,8 @@
 
 /** The global key that a suite sets to `true` to skip its remaining tests (see environment.ts). */
 export const SKIP_REST = "raftlab.skipRest";
-/** The global key under which environment.ts stores `--testNamePattern`, the jest option that editors use to run one test. */
+/**
+ * The global key under which environment.ts stores `--testNamePattern`, the jest option that editors use to run one
+ * test.
+ */
 export const NAME_PATTERN = "raftlab.namePattern";

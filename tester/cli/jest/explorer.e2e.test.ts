@@ -1,4 +1,7 @@
-/** Runs the tests as an editor does: with the command in .vscode/settings.json and the arguments that the jest extension adds. */
+/**
+ * Runs the tests as an editor does: with the command in .vscode/settings.json and the arguments that the jest extension
+ * adds.
+ */
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -24,7 +24,10 @@ const PREFIX = "not passed:";
 /** jest shows only the tests' results. */
 const SILENT = { warnings() {}, progress() {}, early() {}, endPart() {}, compared() {} };
 
-/** Starts the requested scenarios in child processes as soon as it is constructed. The jest tests only await the results. */
+/**
+ * Starts the requested scenarios in child processes as soon as it is constructed. The jest tests only await the
+ * results.
+ */
 class LabRun {
   private readonly answers = new Map<string, Promise<TestAnswer>>();
   private readonly settle = new Map<string, (answer: TestAnswer) => void>();
@@ -82,7 +85,8 @@ function expectPass(answer: TestAnswer, impl: string): void {
       : run !== undefined
         ? reportOf(withRunReport(answer), impl)
         : "";
-  // Reword lines that start with "at": jest would take them for stack frames, and print the named file's lines unescaped.
+  // Reword lines that start with "at": jest would take them for stack frames, and print the named file's lines
+  // unescaped.
   throw failing(`${PREFIX} ${lab}/${scenario}: ${verdict}\n${text.replace(/^(\s+)at /gm, "$1in ")}`);
 }
 
@@ -102,7 +106,10 @@ function optionsOrError(name: string): LabOptions | UsageError {
   }
 }
 
-/** Defines the jest suite of a lab part, with one test per scenario. Each test awaits its verdict from the child processes. */
+/**
+ * Defines the jest suite of a lab part, with one test per scenario. Each test awaits its verdict from the child
+ * processes.
+ */
 export function lab(name: string): void {
   const asked = optionsOrError(name);
   if (asked instanceof UsageError) {

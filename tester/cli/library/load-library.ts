@@ -1,4 +1,7 @@
-/** Loads the code of `run`, `checkHistory` and `gradeClass` on demand. It is a separate 3 MB bundle that few scripts need. */
+/**
+ * Loads the code of `run`, `checkHistory` and `gradeClass` on demand. It is a separate 3 MB bundle that few scripts
+ * need.
+ */
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";

@@ -102,7 +102,10 @@ function recordOf({ lab, name }: ListedScenario, seed: number): string {
   return relative(process.cwd(), join(projectRoot(), BUILT, "live-tests", `${lab}-${name}-${seed}.jsonl`));
 }
 
-/** Compiles the submission for each role that the scenarios need. It is known to compile, since the simulator has run it. */
+/**
+ * Compiles the submission for each role that the scenarios need. It is known to compile, since the simulator has run
+ * it.
+ */
 async function programsFor(
   scenarios: readonly ListedScenario[],
   impl: string,
@@ -133,7 +136,10 @@ function cellOf({ runs, seedsPlanned }: ScenarioResult): Shown {
   return line`${passed} of ${seedsPlanned}${aligned(fixed(seconds, 1), 6)} s`;
 }
 
-/** Prints the failures in the simulator, then on real processes, then the tests whose verdicts differ. Returns the exit code. */
+/**
+ * Prints the failures in the simulator, then on real processes, then the tests whose verdicts differ. Returns the exit
+ * code.
+ */
 function conclude(impl: string, simulated: SuiteResult, real: SuiteResult): number {
   printFailures(impl, line`In the simulator:`, simulated.scenarios);
   printFailures(impl, line`On real processes:`, real.scenarios);

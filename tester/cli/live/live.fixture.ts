@@ -29,7 +29,10 @@ export function processes(): string[] {
   });
 }
 
-/** Repeats `attempt` until it returns an accepted value. A busy machine only delays this, and jest's timeout detects a hang. */
+/**
+ * Repeats `attempt` until it returns an accepted value. A busy machine only delays this, and jest's timeout detects a
+ * hang.
+ */
 export async function eventually<T>(attempt: () => T | Promise<T>, accepts: (value: T) => boolean): Promise<T> {
   for (;;) {
     const value = await attempt();

@@ -110,7 +110,10 @@ export function diskFor({ disk }: LiveAsked): DiskKind {
   throw new UsageError(`There is no disk type "${disk}". Use real or lossy.`);
 }
 
-/** Clears the data folder if the code or the options have changed. A folder given with `--data` is cleared only by `--fresh`. */
+/**
+ * Clears the data folder if the code or the options have changed. A folder given with `--data` is cleared only by
+ * `--fresh`.
+ */
 export async function prepare(
   data: string,
   { fresh, data: named }: LiveAsked,

@@ -30,6 +30,7 @@ export function isLiveRecord(typed: string): boolean {
 
 /**
  * Replays a recording, and reports whether the replay matches it and whether the laws hold.
+ *
  * @param write writes any other requested output
  * @returns the exit code
  */
@@ -46,7 +47,9 @@ export async function replayLive(file: string, impl: string, write?: (suite: Sui
 }
 
 /**
- * Replays a recording in this process, and pauses the debugger at the first line that the submission runs for the chosen event.
+ * Replays a recording in this process, and pauses the debugger at the first line that the submission runs for the
+ * chosen event.
+ *
  * @throws UsageError if the submission isn't the code that was recorded
  */
 export async function debugLive(file: string, impl: string, choose: ChooseDelivery): Promise<number> {

@@ -1,4 +1,7 @@
-/** Remembers the runs that failed last time, so that the next command can run them first. Nothing else depends on this cache. */
+/**
+ * Remembers the runs that failed last time, so that the next command can run them first. Nothing else depends on this
+ * cache.
+ */
 import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { projectRoot } from "../../base/kit-root";
@@ -29,6 +32,7 @@ export function lastFailures(impl: string, project = projectRoot()): EarlyRun[] 
 
 /**
  * Saves the failures among `results`, simplest first. Keeps older ones that weren't rerun. Ignores write errors.
+ *
  * @param first the failure that the student saw. Its lab part goes in front, and it comes first among its equals.
  */
 export function keepLastFailures(

@@ -64,7 +64,10 @@ export async function runForStudent(
   return { ...suite, compiled: found.compiled };
 }
 
-/** If the lab part still has a `todo`, the report waits for its first test, whose result decides whether to mention that. */
+/**
+ * If the lab part still has a `todo`, the report waits for its first test, whose result decides whether to mention
+ * that.
+ */
 function chooserFor(impl: string, output: StudentOutput): Chooser {
   return async (candidates) => {
     const waits = output.firstToFix !== undefined || firstGapIn(impl, candidates.failure.lab) !== undefined;

@@ -27,7 +27,8 @@ import { OneServer, type ServerSurroundings } from "./one-server";
 /** The options of `bootServer`. */
 export interface BootOptions extends Partial<ServerSurroundings> {
   /**
-   * The lab part, which selects the kind of server: `3a` for key/value, `vr-1` for a VR replica. The default is the first part.
+   * The lab part, which selects the kind of server: `3a` for key/value, `vr-1` for a VR replica. The default is the
+   * first part.
    */
   lab?: string;
   /** The submission's folder. The default is `IMPL=` if it is set, and `starter` otherwise. */

@@ -21,7 +21,10 @@ function discardHooks(node: Node): Insertion[] {
   return [put(expression.start, `${DROPPED}(`), ...within, put(expression.end, ")")];
 }
 
-/** Instruments code to detect a missing `await` or an endless loop. Line numbers don't change, so the source map stays valid. */
+/**
+ * Instruments code to detect a missing `await` or an endless loop. Line numbers don't change, so the source map stays
+ * valid.
+ */
 function instrumented(code: string): string {
   const treeOf = (text: string): Node => parse(text, { ecmaVersion: 2022 });
   const seen = withInsertions(code, discardHooks(treeOf(code))).text;
@@ -32,6 +35,7 @@ function instrumented(code: string): string {
 
 /**
  * Compiles a student's scenario.
+ *
  * @param file the path relative to `root`, with slashes
  * @throws UsageError with the file and line, if it doesn't compile
  */

@@ -1,4 +1,6 @@
-/** Checks which compiler jest chooses for a student's file. It takes the first pattern that matches the absolute path. */
+/**
+ * Checks which compiler jest chooses for a student's file. It takes the first pattern that matches the absolute path.
+ */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";

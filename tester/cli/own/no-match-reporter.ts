@@ -1,4 +1,7 @@
-/** A reporter that makes jest fail if the requested name matches no test. By default, jest skips every test and succeeds. */
+/**
+ * A reporter that makes jest fail if the requested name matches no test. By default, jest skips every test and
+ * succeeds.
+ */
 import type { AggregatedResult, Reporter } from "@jest/reporters";
 import { line } from "../../base/text/shown";
 import { sayAside } from "../say";

@@ -54,7 +54,10 @@ export interface ServerSurroundings {
   maxRaftState: number;
   /** The name of the server's group, in a lab part that has groups. The default is `G1`. */
   group?: string | undefined;
-  /** Simulates the peers. The return value is delivered as the reply 1 ms later. Returning undefined leaves the call pending. */
+  /**
+   * Simulates the peers. The return value is delivered as the reply 1 ms later. Returning undefined leaves the call
+   * pending.
+   */
   peers: (call: SentCall) => unknown;
 }
 
@@ -69,8 +72,8 @@ function jsonOf(value: unknown, what: string): string {
 }
 
 /**
- * A server under test. Virtual time doesn't advance between method calls. If the server's code throws, the method rejects with
- * that error.
+ * A server under test. Virtual time doesn't advance between method calls. If the server's code throws, the method
+ * rejects with that error.
  */
 export class OneServer {
   /** The calls that the server has made to its peers, in order. */
@@ -116,8 +119,8 @@ export class OneServer {
   }
 
   /**
-   * Calls an RPC handler as a peer would. If the handler waits, time advances until it replies. Returns undefined after 7 s
-   * without a reply.
+   * Calls an RPC handler as a peer would. If the handler waits, time advances until it replies. Returns undefined after
+   * 7 s without a reply.
    */
   readonly call = (async (method: string, args: unknown) => {
     const request = await this.receive(method, args);

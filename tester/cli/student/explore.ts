@@ -100,7 +100,10 @@ function summaryOf(
   return lines.join("\n");
 }
 
-/** Describes the chance that the random schedules find a bug, using the bound of probabilistic concurrency testing (PCT). */
+/**
+ * Describes the chance that the random schedules find a bug, using the bound of probabilistic concurrency testing
+ * (PCT).
+ */
 function randomSummary({ servers, random, depth, within }: SearchSpace): string {
   const chance = 1 / (servers * (servers - 1) * within ** (depth - 1));
   const missed = (1 - chance) ** random;

@@ -9,7 +9,10 @@ import { isMine } from "../own/own-files";
 import { say } from "../say";
 import { test, testsAskedFor, type TestOptions } from "./test";
 
-/** Returns the names of each lab part's selected tests. The default parts come first, because a student may skip the others. */
+/**
+ * Returns the names of each lab part's selected tests. The default parts come first, because a student may skip the
+ * others.
+ */
 export function testsByPart(what: readonly string[], options: TestOptions): string[][] {
   const edition = editionAt(options.impl);
   const labs = [...new Set([...defaultLabs(), ...labNames()])];

@@ -29,7 +29,10 @@ class RecordingTree extends FolderTree {
   }
 }
 
-/** Returns the files that decide what the submission is. The selected files won't do: they may be renamed, or all refused. */
+/**
+ * Returns the files that decide what the submission is. The selected files won't do: they may be renamed, or all
+ * refused.
+ */
 function sourcesIn(folder: string): string[] {
   // Also watch top-level files that aren't part of the submission, since a stray file can get the submission rejected.
   const beside = readdirSync(folder).filter((name) => name.endsWith(".ts"));

@@ -63,7 +63,10 @@ interface WatchContext {
   footer: Shown;
 }
 
-/** The abort reason when a new round replaces the current one. The old round's results are outdated, so they aren't reported. */
+/**
+ * The abort reason when a new round replaces the current one. The old round's results are outdated, so they aren't
+ * reported.
+ */
 export const SUPERSEDED = "superseded";
 
 function mine(options: TestOptions, watched: WatchContext | undefined): Promise<number> {

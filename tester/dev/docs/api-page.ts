@@ -1,4 +1,7 @@
-/** Generates docs/extending/api.md from the exports of raftlab/kit, the types that they reference, and their doc comments. */
+/**
+ * Generates docs/extending/api.md from the exports of raftlab/kit, the types that they reference, and their doc
+ * comments.
+ */
 import { join } from "node:path";
 import ts from "typescript";
 
@@ -41,7 +44,10 @@ class Surface {
     return this.program.getTypeChecker();
   }
 
-  /** Adds a symbol and returns its declaration. Returns undefined if the symbol was already added or comes from a package. */
+  /**
+   * Adds a symbol and returns its declaration. Returns undefined if the symbol was already added or comes from a
+   * package.
+   */
   add(alias: ts.Symbol, isExported: boolean): ts.Declaration | undefined {
     const symbol = alias.flags & ts.SymbolFlags.Alias ? this.checker.getAliasedSymbol(alias) : alias;
     const node = symbol.declarations?.[0];
@@ -98,7 +104,10 @@ class Surface {
     return `interface ${name!.text} {\n${lines.join("\n")}\n}`;
   }
 
-  /** Returns a constant's type, widened if it is a literal. Values aren't part of the API, since settings can change them. */
+  /**
+   * Returns a constant's type, widened if it is a literal. Values aren't part of the API, since settings can change
+   * them.
+   */
   private typeOf(node: ts.Declaration): string {
     const written = (node as ts.VariableDeclaration).type?.getText();
     return `${written ?? this.show(this.checker.getBaseTypeOfLiteralType(this.checker.getTypeAtLocation(node)))};`;

@@ -1,4 +1,6 @@
-/** Runs the commands on the instructors' pages for a class of two, in which one student submitted a copy of the handout. */
+/**
+ * Runs the commands on the instructors' pages for a class of two, in which one student submitted a copy of the handout.
+ */
 import { spawnSync } from "node:child_process";
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

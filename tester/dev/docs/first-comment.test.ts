@@ -7,7 +7,10 @@ import { kitRoot } from "../../base/kit-root";
 /** Exempt: the submissions that test the kit, and the report files, whose names describe them. */
 const LEFT_OUT = /^tester\/(run\/determinism|run\/alive|report)\//;
 
-/** Whether a file has a comment that describes it, either on its first line or on the first declaration after the imports. */
+/**
+ * Whether a file has a comment that describes it, either on its first line or on the first declaration after the
+ * imports.
+ */
 function saysWhatItIs(text: string): boolean {
   const hasCommentAt = (place: number): boolean => ts.getLeadingCommentRanges(text, place) !== undefined;
   if (hasCommentAt(0)) return true;

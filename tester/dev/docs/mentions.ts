@@ -1,7 +1,10 @@
 /** Extracts the repository paths, commands and options that a page mentions. */
 import type { Command } from "commander";
 
-/** Matches a path relative to the repository's root. `pathsIn` cuts it off before a placeholder such as `PART` or `NAME.ts`. */
+/**
+ * Matches a path relative to the repository's root. `pathsIn` cuts it off before a placeholder such as `PART` or
+ * `NAME.ts`.
+ */
 const PATH = /(?<![\w./-])(?:tester|labs|docs|starter|solutions-private|\.ci|\.vscode)(?:\/[\w.-]+)+/g;
 
 /** Whether the reader, not the kit, supplies this file: the page says to create it, or it is a course's hidden test. */

@@ -5,7 +5,9 @@ type Syllables = (text: string) => number;
 const SENTENCES = new Intl.Segmenter("en", { granularity: "sentence" });
 const WORDS = new Intl.Segmenter("en", { granularity: "word" });
 
-/** Returns the paragraphs and list items of a Markdown page as plain text, without code, tables, headings or pictures. */
+/**
+ * Returns the paragraphs and list items of a Markdown page as plain text, without code, tables, headings or pictures.
+ */
 export function paragraphsOf(page: string): string[] {
   const prose = page
     .replace(/^```[\s\S]*?^```$/gm, "")
@@ -20,7 +22,10 @@ export function paragraphsOf(page: string): string[] {
   return paragraphs.filter((paragraph) => paragraph !== "");
 }
 
-/** Returns the US school grade level needed to read a text (Kincaid et al., 1975). A 15-year-old can easily read grade 9 text. */
+/**
+ * Returns the US school grade level needed to read a text (Kincaid et al., 1975). A 15-year-old can easily read grade 9
+ * text.
+ */
 export function gradeOf(text: string, syllables: Syllables): number {
   const words = [...WORDS.segment(text)].filter(({ isWordLike }) => isWordLike).map(({ segment }) => segment);
   if (words.length === 0) return 0;

@@ -1,4 +1,6 @@
-/** Applies the examples in docs/extending and docs/internals/changing-the-kit.md to a copy of the kit, and runs them. */
+/**
+ * Applies the examples in docs/extending and docs/internals/changing-the-kit.md to a copy of the kit, and runs them.
+ */
 import { execFileSync, spawnSync } from "node:child_process";
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -21,7 +21,10 @@ afterAll(() => copy.remove());
 /** Caches the output of each command. */
 const printed = new Map<string, string>();
 
-/** Commands that take seconds to start, each with a faster equivalent. The slow form runs once, and the fast form after that. */
+/**
+ * Commands that take seconds to start, each with a faster equivalent. The slow form runs once, and the fast form after
+ * that.
+ */
 const DETOURS: [RegExp, string][] = [
   [/^npx raftlab /, "node .raftlab/cli.js "],
   // make only starts the command, which reads the same variables.
@@ -39,7 +42,10 @@ function withoutDetour(command: string): string {
   return command;
 }
 
-/** Runs a command only once, even if several pages have it. `make test-…` runs once for all lab parts, unless it names a test. */
+/**
+ * Runs a command only once, even if several pages have it. `make test-…` runs once for all lab parts, unless it names a
+ * test.
+ */
 function run(command: string): string {
   const form = command.includes("TEST=") ? command : command.replace(/\btest-\w+/, "test");
   const known = printed.get(form);
@@ -50,8 +56,8 @@ function run(command: string): string {
     encoding: "utf8",
     env,
   });
-  // Exit code 1 is expected for a failed lab or a history that isn't linearizable. A message that starts with "raftlab:" is an
-  // error.
+  // Exit code 1 is expected for a failed lab or a history that isn't linearizable. A message that starts with
+  // "raftlab:" is an error.
   const isWrong = status === null || status > 2 || /^(raftlab|bash): |No rule to make/m.test(stderr);
   if (isWrong) throw new Error(`${command} ended with ${status}:\n${stderr}`);
   printed.set(form, stdout);

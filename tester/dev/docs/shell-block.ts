@@ -2,7 +2,10 @@
 export interface ShellBlock {
   /** One command per line, without comments. */
   commands: string[];
-  /** The text block after the commands. `…` matches any text within a line. Alone on a line, it matches any number of lines. */
+  /**
+   * The text block after the commands. `…` matches any text within a line. Alone on a line, it matches any number of
+   * lines.
+   */
   output?: string;
   /** Why no test runs the block, from a `<!-- not run: REASON -->` comment before it. */
   notRun?: string;
@@ -22,7 +25,10 @@ export function shellBlocksOf(page: string): ShellBlock[] {
   }));
 }
 
-/** Finds commands that no test runs, in non-shell blocks without a `not run` comment. Returns the first line of each block. */
+/**
+ * Finds commands that no test runs, in non-shell blocks without a `not run` comment. Returns the first line of each
+ * block.
+ */
 export function commandsElsewhere(page: string): string[] {
   const block = new RegExp(`${MARK}^\`\`\`(?:text|bash|console)?\\n((?:\\$|make|npx|npm|raftlab) .*)`, "gm");
   return [...page.matchAll(block)].filter(([, notRun]) => notRun === undefined).map(([, , line]) => line);

@@ -16,6 +16,7 @@ export interface Boundary<Case = never> {
   cases: fc.Arbitrary<Case>;
   /**
    * Processes a case as the real command would, with the same output and the same exceptions.
+   *
    * @param folder an empty folder for this case only
    */
   judge(input: Case, folder: string): unknown;
@@ -28,7 +29,10 @@ export interface JudgedCase {
   finding?: string;
 }
 
-/** Matches a stack frame in the kit or in Node. A submission's frames don't match, because their file names have no folder. */
+/**
+ * Matches a stack frame in the kit or in Node. A submission's frames don't match, because their file names have no
+ * folder.
+ */
 const KIT_STACK =
   /an error in raftlab, not in your code|node:internal|(\.raftlab|tester|node_modules)[\\/][\w\\/.-]+\.[cm]?[jt]s:\d+/;
 

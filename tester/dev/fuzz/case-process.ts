@@ -1,4 +1,6 @@
-/** A child process that runs cases one at a time, so that the fuzzer survives an endless loop or an out-of-memory crash. */
+/**
+ * A child process that runs cases one at a time, so that the fuzzer survives an endless loop or an out-of-memory crash.
+ */
 import type { Duplex } from "node:stream";
 import { readLines } from "../../base/lines";
 import { endInWords } from "../../run/sandbox/process-end";
@@ -11,7 +13,10 @@ export const CASES_FD = 3;
 const HEAP_MB = 1_024;
 
 const POLL_MS = 500;
-/** The wall-clock timeout, for a case that blocks without using CPU time. It is generous because the machine may be very busy. */
+/**
+ * The wall-clock timeout, for a case that blocks without using CPU time. It is generous because the machine may be very
+ * busy.
+ */
 const STUCK_MS = 900_000;
 
 export interface CaseAnswer {

@@ -1,4 +1,6 @@
-/** The corpus of stored cases, one JSON file each. A case either once revealed a bug or represents a class of inputs. */
+/**
+ * The corpus of stored cases, one JSON file each. A case either once revealed a bug or represents a class of inputs.
+ */
 import { createHash } from "node:crypto";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -25,7 +27,9 @@ export function keptCases(): KeptCase[] {
   });
 }
 
-/** Stores a case that revealed a bug, unless the corpus has one for the same bug. Returns its path, relative to the kit. */
+/**
+ * Stores a case that revealed a bug, unless the corpus has one for the same bug. Returns its path, relative to the kit.
+ */
 export function keep({ boundary, input }: DrawnCase, { finding, output = "" }: CaseAnswer): string {
   // Cases for the same bug have the same top stack frame.
   const place = /^\s+at .*$/m.exec(output)?.[0] ?? "";

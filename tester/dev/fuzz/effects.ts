@@ -1,4 +1,6 @@
-/** Fuzzes the effects that a realm returns to the host, as if a submission forged effects or corrupted the real ones. */
+/**
+ * Fuzzes the effects that a realm returns to the host, as if a submission forged effects or corrupted the real ones.
+ */
 import fc from "fast-check";
 import type { Mailbox } from "../../engine/realm/mailbox";
 import type { Realm } from "../../engine/realm/realm";

@@ -10,7 +10,9 @@ interface HistoryCase {
   model: string;
   lines: string[];
   edits: TextEdit[];
-  /** Whether to render the HTML page. Only some cases do, because rendering takes as long as everything else combined. */
+  /**
+   * Whether to render the HTML page. Only some cases do, because rendering takes as long as everything else combined.
+   */
   isDrawn: boolean;
 }
 

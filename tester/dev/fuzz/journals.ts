@@ -1,4 +1,6 @@
-/** Fuzzes the journals that let grading or a search resume, by truncating them, editing them or making them outdated. */
+/**
+ * Fuzzes the journals that let grading or a search resume, by truncating them, editing them or making them outdated.
+ */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import fc from "fast-check";

@@ -1,6 +1,6 @@
 /**
- * `npm run tools -- fuzz` runs a number of cases from a seed, on all boundaries or on one. It resumes an interrupted run if the kit hasn't
- * changed. `node fuzz.js judge SEED BOUNDARY` is the child process that runs the cases.
+ * `npm run tools -- fuzz` runs a number of cases from a seed, on all boundaries or on one. It resumes an interrupted
+ * run if the kit hasn't changed. `node fuzz.js judge SEED BOUNDARY` is the child process that runs the cases.
  */
 import "../../load-course";
 import { Socket } from "node:net";
@@ -35,7 +35,8 @@ interface CaseProgress {
 
 async function campaign(seed: number, total: number, only: string): Promise<number> {
   const file = join(kitRoot(), ".raftlab", "fuzz", `${seed}${only}.json`);
-  // Hash the built files to detect a change. The usual kit hash covers only a small part of the code that the cases run.
+  // Hash the built files to detect a change. The usual kit hash covers only a small part of the code that the cases
+  // run.
   const kit = sha256((["fuzz.js", "cli.js", "child.js", "inside.js"] as const).map((name) => builtFile(name)));
   const checkpoint = new Checkpoint<CaseProgress>(file, kit);
   const stage = (process.env.FRESH ? undefined : checkpoint.read()) ?? { done: 0, findings: 0, digest: "" };

@@ -16,7 +16,10 @@ export interface TextEdit {
 }
 
 const MILLION = 1_000_000;
-/** The maximum number of characters that one edit adds. Without it, two large edits could exceed the engine's string limit. */
+/**
+ * The maximum number of characters that one edit adds. Without it, two large edits could exceed the engine's string
+ * limit.
+ */
 const ADDED_MAX = 50 * MILLION;
 const place = fc.nat({ max: MILLION - 1 });
 
@@ -68,7 +71,10 @@ const anyEdit: fc.Arbitrary<TextEdit> = fc.record({
 
 export const anyEdits = fc.array(anyEdit, { maxLength: 4 });
 
-/** Returns the offset at which the character, token or line at `share` starts. `share` is in millionths of the text's length. */
+/**
+ * Returns the offset at which the character, token or line at `share` starts. `share` is in millionths of the text's
+ * length.
+ */
 function startOf(text: string, unit: TextEdit["unit"], share: number): number {
   let at = Math.floor((share * text.length) / MILLION);
   if (unit === "line") return text.lastIndexOf("\n", at - 1) + 1;

@@ -33,7 +33,10 @@ const cases: fc.Arbitrary<SubmissionCase> = fc.record({
   mark: fc.constantFrom("", "", "", "\ufeff"),
 });
 
-/** Corrupts a submission and stages it as the grader does. Returns the staged folder, or undefined if the grader rejects it. */
+/**
+ * Corrupts a submission and stages it as the grader does. Returns the staged folder, or undefined if the grader rejects
+ * it.
+ */
 function staged({ base, file, edits, encoding, mark }: SubmissionCase, folder: string): string | undefined {
   const [source, submitted, impl] = [join(kitRoot(), base), join(folder, "ada"), join(folder, "staged")];
   cpSync(existsSync(source) ? source : join(kitRoot(), "starter"), submitted, { recursive: true });

@@ -108,7 +108,10 @@ describe("a server", () => {
 });
 
 describe("the reply to a request", () => {
-  /** S2 sends S1 a request 200 ms after booting. The arguments specify how S1 handles it, and what S0 and S1 do afterward. */
+  /**
+   * S2 sends S1 a request 200 ms after booting. The arguments specify how S1 handles it, and what S0 and S1 do
+   * afterward.
+   */
   async function ask(
     handle: (request: number) => EffectFields[],
     later: { [server: number]: EffectFields[] } = {},

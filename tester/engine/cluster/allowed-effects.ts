@@ -18,8 +18,9 @@ export interface Position {
 }
 
 /**
- * Returns why the effect at index `at` isn't allowed, or undefined if it is. A node may act only on its own behalf. Code that
- * uses the interface can't violate this, so a violation means that the submission tampered with its realm.
+ * Returns why the effect at index `at` isn't allowed, or undefined if it is. A node may act only on its own behalf.
+ * Code that uses the interface can't violate this, so a violation means that the submission tampered with its realm.
+ *
  * @param effects all effects of the event
  */
 export function violationOf(effects: readonly Effect[], at: number, position: Position): string | undefined {

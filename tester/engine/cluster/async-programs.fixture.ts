@@ -1,4 +1,7 @@
-/** Random programs that nest every way to run code later, and an interpreter that runs them in a realm or in Node itself. */
+/**
+ * Random programs that nest every way to run code later, and an interpreter that runs them in a realm or in Node
+ * itself.
+ */
 import fc from "fast-check";
 
 export interface ProgramStep {

@@ -1,14 +1,16 @@
 /**
- * The time limits for a correct Raft (docs/internals/determinism.md#verdicts). Each limit starts when a scenario requires
- * progress, which it may do only while a majority is healthy. A course can override the limits that appear in the handouts, in
- * raftlab.config.ts.
+ * The time limits for a correct Raft (docs/internals/determinism.md#verdicts). Each limit starts when a scenario
+ * requires progress, which it may do only while a majority is healthy. A course can override the limits that appear in
+ * the handouts, in raftlab.config.ts.
  */
 import { bounds } from "../../../raftlab.config";
 
 /** A healthy majority elects a leader within this time, if no messages are lost. */
 export const LEADER_WITHIN_MS = bounds.leaderWithinMs.is;
 
-/** The time limit for an election on a lossy network. It assumes at least one more healthy server than a bare majority. */
+/**
+ * The time limit for an election on a lossy network. It assumes at least one more healthy server than a bare majority.
+ */
 export const LEADER_UNDER_LOSS_WITHIN_MS = bounds.leaderUnderLossWithinMs.is;
 
 /** A leader gets a command applied within this time, if no messages are lost. */
@@ -18,8 +20,8 @@ export const AGREE_WITHIN_MS = bounds.agreeWithinMs.is;
 export const AGREE_UNDER_LOSS_WITHIN_MS = bounds.agreeUnderLossWithinMs.is;
 
 /**
- * Extra time for each entry by which a leader may have to move a follower's `nextIndex` back. One entry per heartbeat is slow but
- * correct (Figure 2 decrements `nextIndex` by one), and heartbeats may be 250 ms apart.
+ * Extra time for each entry by which a leader may have to move a follower's `nextIndex` back. One entry per heartbeat
+ * is slow but correct (Figure 2 decrements `nextIndex` by one), and heartbeats may be 250 ms apart.
  */
 export const BACKUP_PER_ENTRY_MS = 250;
 
@@ -27,8 +29,8 @@ export const BACKUP_PER_ENTRY_MS = 250;
 export const UNAPPLIED_MAX = 20;
 
 /**
- * The time limit for recovery after a server loses its log. It starts once the server can reach a majority that still has the log
- * and has a leader (labs/vr-2/README.md). It allows 7 s for an earlier RPC to time out, and 3 s to retry.
+ * The time limit for recovery after a server loses its log. It starts once the server can reach a majority that still
+ * has the log and has a leader (labs/vr-2/README.md). It allows 7 s for an earlier RPC to time out, and 3 s to retry.
  */
 export const RECOVERY_WITHIN_MS = 10_000;
 
@@ -38,32 +40,38 @@ export const ELECTION_GRACE_MS = 2_000;
 /** Every healthy server learns a new leader's term within this time, which is one heartbeat plus slack. */
 export const SETTLE_MS = 1_000;
 
-/** Multiplies the time limits for real processes, since the machine may be busy. A higher limit doesn't slow a passing run. */
+/**
+ * Multiplies the time limits for real processes, since the machine may be busy. A higher limit doesn't slow a passing
+ * run.
+ */
 export const REAL_PATIENCE = 3;
 
 /** The longest time that a real process may take to start, in ms. */
 export const REAL_BOOT_MS = 10_000;
 
 /**
- * The maximum number of messages per second that an idle leader may send to each peer (labs/2a/README.md). A follower may respond
- * with requests of its own, so the limit applies to each direction of each link.
+ * The maximum number of messages per second that an idle leader may send to each peer (labs/2a/README.md). A follower
+ * may respond with requests of its own, so the limit applies to each direction of each link.
  */
 export const QUIET_MESSAGES_A_SECOND = bounds.quietMessagesASecond.is;
 
 /**
  * A server must stop sending, saving and applying within this time after `kill()`
- * (docs/students/interface.md#crash-restart-pause-kill). This is enough for a loop that checks a flag every few hundred ms.
+ * (docs/students/interface.md#crash-restart-pause-kill). This is enough for a loop that checks a flag every few hundred
+ * ms.
  */
 export const KILL_GRACE_MS = 1_000;
 
 /**
- * The longest time that a clerk can be stuck in one RPC. This happens if a deposed leader's handler waits for a commit that can't
- * happen. The RPC then times out (docs/students/interface.md#rpc), and the clerk tries another server.
+ * The longest time that a clerk can be stuck in one RPC. This happens if a deposed leader's handler waits for a commit
+ * that can't happen. The RPC then times out (docs/students/interface.md#rpc), and the clerk tries another server.
  */
 export const CLERK_STUCK_MS = 7_000;
 
 /** The number of bytes by which a saved entry may exceed its command. This allows for JSON with long field names. */
 export const ENTRY_OVERHEAD_BYTES = 200;
 
-/** The number of bytes allowed for the saved state, not counting its entries. This is about the size of a few entries. */
+/**
+ * The number of bytes allowed for the saved state, not counting its entries. This is about the size of a few entries.
+ */
 export const STATE_OVERHEAD_BYTES = 600;

@@ -10,9 +10,9 @@ interface Allowance {
 }
 
 /**
- * Deterministic limits on a server's work (docs/students/limits.md), which stop a runaway program at the same event on every
- * machine. Most limits are about twenty times the usage of the busiest correct program, which has a 1 ms ticker and sends one RPC
- * per entry.
+ * Deterministic limits on a server's work (docs/students/limits.md), which stop a runaway program at the same event on
+ * every machine. Most limits are about twenty times the usage of the busiest correct program, which has a 1 ms ticker
+ * and sends one RPC per entry.
  */
 export const BUDGETS = {
   timers: {
@@ -44,7 +44,8 @@ export const BUDGETS = {
     limit: 100,
     unit: "changes of term within one second of virtual time",
   },
-  // The trace keeps every save and message, so this strikes before the memory limit does. It counts all servers together.
+  // The trace keeps every save and message, so this strikes before the memory limit does. It counts all servers
+  // together.
   volume: {
     limit: 300_000_000,
     unit: "bytes saved or sent in requests in one run",
@@ -57,9 +58,9 @@ export const BUDGETS = {
 } as const satisfies { [name: string]: Allowance };
 
 /**
- * The number of timers plus RPCs per second at which a server with no commands counts as busy. Heartbeats and elections need
- * about 140. A busy program can still pass, though slowly. If it fails a test, the report says that it was busy, and the
- * remaining tests are skipped. No verdict depends on this number.
+ * The number of timers plus RPCs per second at which a server with no commands counts as busy. Heartbeats and elections
+ * need about 140. A busy program can still pass, though slowly. If it fails a test, the report says that it was busy,
+ * and the remaining tests are skipped. No verdict depends on this number.
  */
 export const STORM_PER_SECOND = 500;
 

@@ -6,14 +6,18 @@ export interface Storm extends BusySecond {
   server: NodeId;
 }
 
-/** The seconds of virtual time in which commands were submitted. Servers may be busy in each such second and the next. */
+/**
+ * The seconds of virtual time in which commands were submitted. Servers may be busy in each such second and the next.
+ */
 export type Commanded = ReadonlySet<number>;
 
 function isQuiet(second: number, commanded: Commanded): boolean {
   return !commanded.has(second) && !commanded.has(second - 1);
 }
 
-/** Returns the busiest server that had no commands, or the first one in a tie. `busy` lists each server's busy seconds. */
+/**
+ * Returns the busiest server that had no commands, or the first one in a tie. `busy` lists each server's busy seconds.
+ */
 export function stormIn(busy: readonly (readonly BusySecond[])[], commanded: Commanded): Storm | undefined {
   const found = busy.flatMap((seconds, server): Storm[] => {
     const last = seconds.filter(({ second }) => isQuiet(second, commanded)).at(-1);

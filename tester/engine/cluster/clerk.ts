@@ -66,7 +66,9 @@ export class Clerk {
   }
 }
 
-/** Whether an operation's arguments and result are strings, which a trace stores in a short form (trace/operations.ts). */
+/**
+ * Whether an operation's arguments and result are strings, which a trace stores in a short form (trace/operations.ts).
+ */
 function isOnStrings({ takes, returns, isWrite }: OperationSignature): boolean {
   return `${Object.values(takes).join()}:${returns}` === (isWrite ? "string,string:void" : "string:string");
 }
@@ -90,7 +92,9 @@ export function eventOf(operation: number, { op, key, value, args, isWrite = fal
   return args === undefined ? ["operation", operation, op, key, value] : ["ask", operation, op, args, isWrite];
 }
 
-/** Converts a clerk's result to the fields of an `ok` event. A trace embeds `reply` as raw JSON, so it must be valid. */
+/**
+ * Converts a clerk's result to the fields of an `ok` event. A trace embeds `reply` as raw JSON, so it must be valid.
+ */
 export function answerOf(isInJson: boolean, text: string | undefined): ClerkAnswer {
   return isInJson && text !== undefined && isJson(text) && !text.includes("\n") ? { reply: text } : { value: text };
 }

@@ -13,8 +13,8 @@ import type { ClusterEngine } from "./cluster";
 import type { Demands } from "./demands";
 
 /**
- * Returns the time limit for an operation on `servers`, of which `members` are healthy. It allows for an election and for
- * agreement, and for the clerk's RPCs to disconnected servers to time out first.
+ * Returns the time limit for an operation on `servers`, of which `members` are healthy. It allows for an election and
+ * for agreement, and for the clerk's RPCs to disconnected servers to time out first.
  */
 export function operationWithinMs(
   cluster: ClusterEngine,
@@ -29,7 +29,10 @@ export function operationWithinMs(
   return stuckMs + cluster.patience * (leaderMs + commitMs + backupMs);
 }
 
-/** Creates the clerks of the lab part's service, and requires progress for them. The service's model checks their results. */
+/**
+ * Creates the clerks of the lab part's service, and requires progress for them. The service's model checks their
+ * results.
+ */
 export class Clients {
   private readonly clerks: Clerk[] = [];
 
@@ -46,8 +49,8 @@ export class Clients {
   }
 
   /**
-   * Starts one of the service's `otherClients`. A requirement that defaults to all clerks skips this client, unless you pass it
-   * in. Shrinking never removes its operations, because other operations may depend on them.
+   * Starts one of the service's `otherClients`. A requirement that defaults to all clerks skips this client, unless you
+   * pass it in. Shrinking never removes its operations, because other operations may depend on them.
    */
   other(name: string): Promise<Clerk> {
     return this.cluster.clerk(name);
@@ -86,7 +89,10 @@ export class Clients {
     await this.answered(clerk);
   }
 
-  /** Requires the operations of these clerks (all by default) to complete in time. The clerks must reach a healthy majority. */
+  /**
+   * Requires the operations of these clerks (all by default) to complete in time. The clerks must reach a healthy
+   * majority.
+   */
   async answered(...clerks: readonly Clerk[]): Promise<void> {
     const { cluster } = this;
     const whom = clerks.length > 0 ? clerks : this.clerks;
@@ -134,7 +140,9 @@ export class Clients {
     );
   }
 
-  /** Requires an average of at most `withinMs` per operation, given that `operations` of them took `tookMs` in total. */
+  /**
+   * Requires an average of at most `withinMs` per operation, given that `operations` of them took `tookMs` in total.
+   */
   inSpeed(operations: number, tookMs: number, withinMs: number, why: string): void {
     const limitMs = this.cluster.patience * withinMs;
     const eachMs = tookMs / operations;

@@ -32,7 +32,9 @@ import { Waiting } from "./waiting";
 import type { ServiceInterface } from "../realm/entries";
 import type { ClerkRequest } from "../trace/operations";
 
-/** How long a scenario waits for a blocked `start`. Deadlocks are detected sooner, so only a paused server times out. */
+/**
+ * How long a scenario waits for a blocked `start`. Deadlocks are detected sooner, so only a paused server times out.
+ */
 const START_WAIT_US = 3_000_000;
 
 /** Servers boot at random times, up to this far apart (docs/students/interface.md#time). */
@@ -74,7 +76,10 @@ export interface ClusterOptions extends ClusterSetting {
   service?: ServiceInterface | undefined;
   hasOwnMessages?: true | undefined;
   liberties?: readonly Liberty[] | undefined;
-  /** Whether the limits of 0.6 apply: deadlines count only the entries that a server may lack, and two more budgets hold. */
+  /**
+   * Whether the limits of 0.6 apply: deadlines count only the entries that a server may lack, and two more budgets
+   * hold.
+   */
   hasRanges?: boolean | undefined;
   dropsExcessPrints?: boolean | undefined;
   unreachableMaxMs: number;
@@ -95,8 +100,8 @@ export function engineOf(cluster: Cluster): ClusterEngine {
 }
 
 /**
- * The servers, network and disks of one run. {@link Cluster} documents the methods that scenarios use. The other members are for
- * demands, random faults and the code that drives the run.
+ * The servers, network and disks of one run. {@link Cluster} documents the methods that scenarios use. The other
+ * members are for demands, random faults and the code that drives the run.
  */
 export class ClusterEngine implements Cluster {
   readonly sim: RunClock;
@@ -113,7 +118,10 @@ export class ClusterEngine implements Cluster {
   /** Each server's term just before the latest fault at which it could still reach a majority. */
   private readonly electableTerms: number[] = [];
   private commandNumber = 0;
-  /** The last time that the scenario timed out, found no leader or had a command rejected, unless it has succeeded since. */
+  /**
+   * The last time that the scenario timed out, found no leader or had a command rejected, unless it has succeeded
+   * since.
+   */
   private refusedAtUs: number | undefined;
   /** Absent if the protocol keeps its log on disk. */
   private readonly recoveries: Recoveries | undefined;
@@ -141,7 +149,8 @@ export class ClusterEngine implements Cluster {
     if (this.differences.forgets !== undefined) this.recoveries = new Recoveries(this, role === "raft");
     const { sim, snapshotter: stateMachine } = this;
     const afterEvent = (): void | Promise<void> => this.waiting.checkConditions();
-    // Edits never crash a server that has no replica, since it isn't required to save anything. Only the scenario may crash it.
+    // Edits never crash a server that has no replica, since it isn't required to save anything. Only the scenario may
+    // crash it.
     const isPlain = (id: NodeId): boolean =>
       this.groups?.some((group) => group.isPlain && group.servers.includes(id)) ?? false;
     const mayCrash = (id: NodeId): boolean => this.isDispensable(id) && !isPlain(id);
@@ -205,7 +214,10 @@ export class ClusterEngine implements Cluster {
 
   // ---- the run ----
 
-  /** Boots each server at a random time, and resolves when all are up. After a power cut, the scenario boots servers itself. */
+  /**
+   * Boots each server at a random time, and resolves when all are up. After a power cut, the scenario boots servers
+   * itself.
+   */
   async bootAll(): Promise<void> {
     if (this.options.durable !== undefined) return this.waitUpTo(0, () => false);
     const { bootWithinMs = BOOT_WITHIN_MS } = this.options;
@@ -225,7 +237,10 @@ export class ClusterEngine implements Cluster {
     return this.options.real === undefined ? 1 : REAL_PATIENCE;
   }
 
-  /** Suspends the scenario forever, so that another one can take over. Drops its held messages and planned server crashes. */
+  /**
+   * Suspends the scenario forever, so that another one can take over. Drops its held messages and planned server
+   * crashes.
+   */
   abandonScenario(): void {
     this.waiting.abandon();
     this.callOffCrashes();
@@ -285,7 +300,10 @@ export class ClusterEngine implements Cluster {
     return this.waiting.sleptUs / 1_000;
   }
 
-  /** Waits until `condition` holds after an event. Returns false if `withinMs` passes first. Callers must check the result. */
+  /**
+   * Waits until `condition` holds after an event. Returns false if `withinMs` passes first. Callers must check the
+   * result.
+   */
   until(condition: () => boolean, withinMs: number, mark?: string): Promise<boolean> {
     const note = (isReached: boolean): void => {
       this.answers(isReached);
@@ -386,7 +404,10 @@ export class ClusterEngine implements Cluster {
     return this.network.isHolding || this.host.servers.some(({ crashPlan }) => crashPlan !== undefined);
   }
 
-  /** Whether this node has two-way links to a majority of the servers. Only running servers count, including the node itself. */
+  /**
+   * Whether this node has two-way links to a majority of the servers. Only running servers count, including the node
+   * itself.
+   */
   reachesMajority(node: NodeId, among = this.servers): boolean {
     const { links } = this.network;
     const reached = among.filter((id) => this.server(id).isRunning && links.isOpen(node, id) && links.isOpen(id, node));
@@ -458,13 +479,19 @@ export class ClusterEngine implements Cluster {
 
   // ---- commands ----
 
-  /** The number of commands that leaders have accepted. It bounds the length of any log, and so the time needed to repair one. */
+  /**
+   * The number of commands that leaders have accepted. It bounds the length of any log, and so the time needed to
+   * repair one.
+   */
   accepted = 0;
 
   /** The commands that leaders have accepted since the start of the run or the power cut, in order. */
   readonly taken: (Started & { server: NodeId; command: unknown })[] = [];
 
-  /** Returns for how many entries of a log of this length a deadline must allow, because one of the members may lack them. */
+  /**
+   * Returns for how many entries of a log of this length a deadline must allow, because one of the members may lack
+   * them.
+   */
   outstanding(length: number, members: readonly NodeId[]): number {
     if (!this.options.hasRanges) return length;
     const settled = Math.min(...members.map((id) => this.server(id).applied));
@@ -475,7 +502,9 @@ export class ClusterEngine implements Cluster {
     return `${label} ${++this.commandNumber}`.padEnd(sizeBytes, ".");
   }
 
-  /** Calls `start` in a separate event. Returns undefined if the server isn't running, or if an edit skips the command. */
+  /**
+   * Calls `start` in a separate event. Returns undefined if the server isn't running, or if an edit skips the command.
+   */
   start(id: NodeId, command: unknown): Promise<Started | undefined> {
     return this.edits.next("command") === undefined ? Promise.resolve(undefined) : this.startAgain(id, command);
   }
@@ -493,7 +522,9 @@ export class ClusterEngine implements Cluster {
     });
   }
 
-  /** Calls a `start` that may block, say on a lock. Calls to a server never overlap, so each result matches its command. */
+  /**
+   * Calls a `start` that may block, say on a lock. Calls to a server never overlap, so each result matches its command.
+   */
   private async startAndWait(id: NodeId, command: unknown): Promise<Started | undefined> {
     const server = this.server(id);
     const begin = async (): Promise<Server["starting"]> => {
@@ -508,7 +539,8 @@ export class ClusterEngine implements Cluster {
       const isStalled = (): boolean => this.stalls?.servers.includes(id) === true;
       const isOver = await this.waiting.until(() => hasReturned() || isStalled(), START_WAIT_US);
       if (isStalled() && !hasReturned()) {
-        // The call may last as long as the stall. The server may still accept the command, so deadlines must allow for it.
+        // The call may last as long as the stall. The server may still accept the command, so deadlines must allow for
+        // it.
         this.accepted++;
         return undefined;
       }
@@ -604,7 +636,10 @@ export class ClusterEngine implements Cluster {
     for (const id of voters) if (this.reachesMajority(id, voters)) this.electableTerms[id] = this.server(id).term;
   }
 
-  /** Whether a server may have a majority's votes: it was in its term before a fault cut it off, and no other leads that term. */
+  /**
+   * Whether a server may have a majority's votes: it was in its term before a fault cut it off, and no other leads that
+   * term.
+   */
   mayHaveVotes(id: NodeId): boolean {
     const { term } = this.server(id);
     const hasWon = (other: NodeId): boolean => this.server(other).isLeader && this.server(other).term === term;
@@ -768,7 +803,9 @@ export class ClusterEngine implements Cluster {
   }
 }
 
-/** Checks that all nodes are defined, and copies the list so that a scenario can't change what the trace has recorded. */
+/**
+ * Checks that all nodes are defined, and copies the list so that a scenario can't change what the trace has recorded.
+ */
 function checkedCopy<Nodes extends readonly NodeId[]>(nodes: Nodes): Nodes {
   if (nodes.some((node) => node === undefined)) throw new Error("this scenario names a server that doesn't exist");
   return nodes.slice() as readonly NodeId[] as Nodes;

@@ -423,7 +423,9 @@ test("at, atMost and atLeast report the expected and actual values", async () =>
 describe("a demand is waived if it depends on a step that the run's edits skipped", () => {
   /** A correct cluster in which the followers learn of term 1 some time after the election. */
   const late = { ...LED, 1: [[600, state(1, false)]] as ScriptedEffects };
-  /** Each demand would raise a false alarm here. A second run without the guard shows that the guard prevents the alarm. */
+  /**
+   * Each demand would raise a false alarm here. A second run without the guard shows that the guard prevents the alarm.
+   */
   const alarms: [string, string, (demands: Demands, cluster: ClusterEngine) => Promise<unknown> | void][] = [
     ["same-term", "w1", (demands) => demands.calm(100)],
     ["same-term", "w1.10", (demands) => demands.calm(100)],

@@ -60,7 +60,10 @@ export class Demands {
     return this.cluster.majorityOf(this.servers).size;
   }
 
-  /** Whether shrinking has removed a step of any kind in `parts`. Callers then skip requirements that depend on the step. */
+  /**
+   * Whether shrinking has removed a step of any kind in `parts`. Callers then skip requirements that depend on the
+   * step.
+   */
   isWaived(...parts: readonly ScenarioPart[]): boolean {
     const { edits } = this.cluster;
     return edits.hasOmitted(...parts) || (edits.changesNodes && parts.includes("fault"));
@@ -68,6 +71,7 @@ export class Demands {
 
   /**
    * Returns the healthy majority, which must make progress now.
+   *
    * @throws Error if there is none, which is a bug in the scenario and not in the submission
    */
   owing(): NodeId[] {
@@ -89,6 +93,7 @@ export class Demands {
 
   /**
    * Requires the healthy majority to elect a leader (Raft §5.2), and returns the leader as soon as there is one.
+   *
    * @param options `graceMs` is extra time before the usual limit starts
    */
   async leader({ graceMs }: { graceMs?: number } = {}): Promise<NodeId> {
@@ -106,7 +111,10 @@ export class Demands {
     return cluster.claimant(members)!;
   }
 
-  /** Requires a leader whose term all healthy servers share, and then no election for `forMs` (Raft §5.2). Returns the leader. */
+  /**
+   * Requires a leader whose term all healthy servers share, and then no election for `forMs` (Raft §5.2). Returns the
+   * leader.
+   */
   async calm(forMs: number): Promise<NodeId> {
     const { cluster } = this;
     const firstTerm = cluster.server(await this.leader()).term;
@@ -146,7 +154,9 @@ export class Demands {
     }
   }
 
-  /** Returns the healthy servers if they are a minority by count but a majority by weighted votes, and otherwise none. */
+  /**
+   * Returns the healthy servers if they are a minority by count but a majority by weighted votes, and otherwise none.
+   */
   private weightedMajority(): NodeId[] {
     const members = this.cluster.healthy() ?? [];
     return members.length < this.cluster.majority ? members : [];
@@ -161,8 +171,8 @@ export class Demands {
   }
 
   /**
-   * Requires that none of these servers becomes leader for `forMs`, because no majority can elect them. An existing leader may
-   * remain leader, and a candidate may win an election that it began before it was cut off.
+   * Requires that none of these servers becomes leader for `forMs`, because no majority can elect them. An existing
+   * leader may remain leader, and a candidate may win an election that it began before it was cut off.
    */
   async noLeader(among: readonly NodeId[], forMs: number): Promise<void> {
     const { cluster } = this;
@@ -212,8 +222,9 @@ export class Demands {
   }
 
   /**
-   * Requires every healthy server to apply all entries up to `index`, unless `isExcused` becomes true first. A leader elected in
-   * the meantime may need an entry from its own term to commit them (Raft §5.4.2), so it is given a command.
+   * Requires every healthy server to apply all entries up to `index`, unless `isExcused` becomes true first. A leader
+   * elected in the meantime may need an entry from its own term to commit them (Raft §5.4.2), so it is given a
+   * command.
    */
   async applied(index: number, isExcused = (): boolean => false): Promise<void> {
     const { cluster } = this;
@@ -238,8 +249,8 @@ export class Demands {
   }
 
   /**
-   * A service can't execute the tester's commands, so its new leader must spread an entry only if it has applied that entry
-   * itself. The tester can't read a service's snapshot, so any snapshot excuses a follower.
+   * A service can't execute the tester's commands, so its new leader must spread an entry only if it has applied that
+   * entry itself. The tester can't read a service's snapshot, so any snapshot excuses a follower.
    */
   private async appliedAfterElection(
     index: number,
@@ -257,8 +268,9 @@ export class Demands {
   }
 
   /**
-   * Requires every healthy server to apply the command that `leader` accepted, even if no other command follows. An election
-   * lifts the requirement, because a new leader commits older entries only along with an entry from its own term (Raft §5.4.2).
+   * Requires every healthy server to apply the command that `leader` accepted, even if no other command follows. An
+   * election lifts the requirement, because a new leader commits older entries only along with an entry from its own
+   * term (Raft §5.4.2).
    */
   async appliedWhileLeading(leader: NodeId, taken: Started | undefined): Promise<void> {
     if (taken === undefined) return;
@@ -266,15 +278,18 @@ export class Demands {
     await this.applied(taken.index, () => !server.isLeader || server.term !== taken.term);
   }
 
-  /** Requires that no server applies any of these commands for `forMs`, because they went to servers without a majority. */
+  /**
+   * Requires that no server applies any of these commands for `forMs`, because they went to servers without a majority.
+   */
   notApplied(commands: readonly unknown[], forMs: number): Promise<void> {
     const forbidden = new Set(commands.map((command) => canonicalOf(command)));
     return this.noneApplied((_, command) => forbidden.has(command), forMs);
   }
 
   /**
-   * Requires that no server applies `index` or a later entry for `forMs`, because no majority could have stored it. Commands that
-   * `agree` submitted are exempt, since it may submit one twice. Prefer `notApplied`, which assumes nothing about indexes.
+   * Requires that no server applies `index` or a later entry for `forMs`, because no majority could have stored it.
+   * Commands that `agree` submitted are exempt, since it may submit one twice. Prefer `notApplied`, which assumes
+   * nothing about indexes.
    */
   notCommitted(index: number, forMs: number): Promise<void> {
     const { cluster } = this;
@@ -300,8 +315,8 @@ export class Demands {
   }
 
   /**
-   * Requires that a command got the expected index. The index may be higher by one for each time that `agree` had to submit a
-   * command again, because the log may hold every copy.
+   * Requires that a command got the expected index. The index may be higher by one for each time that `agree` had to
+   * submit a command again, because the log may hold every copy.
    */
   at(expected: number, got: number): void {
     const isOwed = this.cluster.differences.noOps === undefined;
@@ -326,6 +341,7 @@ export class Demands {
 
   /**
    * Requires a custom condition to hold right now. The failure message shows `expected` and `got`.
+   *
    * @param law the law that should report the failure. The `unmet` event carries its name.
    */
   that(isMet: boolean, expected: string, got = "something else", law?: { name: string }): void {
@@ -335,6 +351,7 @@ export class Demands {
 
   /**
    * Requires `count` to be at most `limit`. The message says `what` was counted, and `why` the limit applies.
+   *
    * @param law the law that should report the failure. The `unmet` event carries its name.
    */
   atMost(limit: number, count: number, what: string, why: string, law?: { name: string }): void {
@@ -348,7 +365,10 @@ export class Demands {
     this.cluster.unmet("traffic", [], `at least ${limit} ${what}: ${why}`, `${count} ${what}`);
   }
 
-  /** Requires each healthy server's saved state, without its snapshot, to fit in `limitBytes`. Call it on an idle cluster. */
+  /**
+   * Requires each healthy server's saved state, without its snapshot, to fit in `limitBytes`. Call it on an idle
+   * cluster.
+   */
   smallState(limitBytes: number, why: string): void {
     this.small("state-size", ({ state }) => state, limitBytes, `at most ${limitBytes} bytes of Raft state: ${why}`);
   }
@@ -400,14 +420,18 @@ export class Demands {
     );
   }
 
-  /** Returns the time limit for an election. With rotating leaders, it allows an extra try per server that may be down. */
+  /**
+   * Returns the time limit for an election. With rotating leaders, it allows an extra try per server that may be down.
+   */
   private leaderWithinMs(): number {
     const { isLossy, differences, size, majority, patience } = this.cluster;
     const attempts = differences.takesTurns === undefined ? 1 : size - majority + 1;
     return patience * attempts * (isLossy ? LEADER_UNDER_LOSS_WITHIN_MS : LEADER_WITHIN_MS);
   }
 
-  /** Whether `agree` must retry: the leader was deposed, or no server accepted the command and there is a new leader. */
+  /**
+   * Whether `agree` must retry: the leader was deposed, or no server accepted the command and there is a new leader.
+   */
   private isLost(
     members: readonly NodeId[],
     leader: NodeId | undefined,

@@ -1,7 +1,10 @@
 import { apply, planned, playExactly, started, state, type Behaviour, type LoneCluster } from "./lone-cluster.fixture";
 import { crashesAfter, durableStateOf } from "./durable-state";
 
-/** A server applies each command, and accepts all but 0. It saves each snapshot. A clerk sends one request per operation. */
+/**
+ * A server applies each command, and accepts all but 0. It saves each snapshot. A clerk sends one request per
+ * operation.
+ */
 const behaviour: Behaviour =
   () =>
   ({ kind, fields }) => {

@@ -1,4 +1,7 @@
-/** The state that survives a simulated power cut. It is rebuilt from the trace, so that a new cluster can continue the run. */
+/**
+ * The state that survives a simulated power cut. It is rebuilt from the trace, so that a new cluster can continue the
+ * run.
+ */
 import type { EventOf, EventData, NodeId, TraceEvent } from "../trace/event";
 import { partOf } from "../trace/turns";
 import { Server } from "./server";
@@ -60,8 +63,9 @@ function add(event: TraceEvent, durable: DurableState): void {
 }
 
 /**
- * Returns a crash event for each server that is up after event `n`. If a server is partway through a turn's effects, its crash is
- * listed first, because the laws expect that crash right after the server's last completed effect.
+ * Returns a crash event for each server that is up after event `n`. If a server is partway through a turn's effects,
+ * its crash is listed first, because the laws expect that crash right after the server's last completed effect.
+ *
  * @param events the trace, which must include the rest of the interrupted turn
  */
 export function crashesAfter(events: readonly TraceEvent[], n: number, size: number): EventData[] {

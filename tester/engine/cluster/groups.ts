@@ -34,14 +34,17 @@ export class Groups {
     return this.demandsOf(name);
   }
 
-  /** Records what each group owns from now on, such as its shards. Diagrams show `owns`, and failure messages show `text`. */
+  /**
+   * Records what each group owns from now on, such as its shards. Diagrams show `owns`, and failure messages show
+   * `text`.
+   */
   assign(text: string, owns: Readonly<Record<string, readonly string[]>>): void {
     this.cluster.step(text, owns);
   }
 
   /**
-   * Requires these clerks' operations to complete in time, unless the clerks crash. The limit is twice that of the slowest group,
-   * because a clerk may try the wrong group before the right one.
+   * Requires these clerks' operations to complete in time, unless the clerks crash. The limit is twice that of the
+   * slowest group, because a clerk may try the wrong group before the right one.
    */
   async answer(clerks: readonly Clerk[], { by, steps = () => 0 }: AnswerOptions): Promise<void> {
     const waiting = (): Clerk[] => clerks.filter(({ id, open }) => open !== undefined && this.cluster.isUp(id));

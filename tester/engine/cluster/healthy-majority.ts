@@ -4,9 +4,9 @@ import type { Majority } from "../trace/majority";
 import type { Server } from "./server";
 
 /**
- * Returns the servers that must make progress now, or undefined if there are none (docs/internals/determinism.md#verdicts). They
- * must form a majority with all links between them open in both directions. Every other server must be down, paused, or cut off
- * from all of them in both directions.
+ * Returns the servers that must make progress now, or undefined if there are none
+ * (docs/internals/determinism.md#verdicts). They must form a majority with all links between them open in both
+ * directions. Every other server must be down, paused, or cut off from all of them in both directions.
  */
 export function healthyMajority(servers: readonly Server[], links: Links, majority: Majority): NodeId[] | undefined {
   const running = servers.filter((server) => server.isRunning).map(({ id }) => id);

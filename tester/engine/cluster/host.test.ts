@@ -220,7 +220,8 @@ describe("crash", () => {
 
 describe("pause", () => {
   /**
-   * Server 0 has two timers and an RPC pending while it is paused. Server 1 replies after 20 ms, and sends server 0 two requests.
+   * Server 0 has two timers and an RPC pending while it is paused. Server 1 replies after 20 ms, and sends server 0 two
+   * requests.
    */
   const behaviour: Behaviour = (boot) => {
     if (boot.me === 0)

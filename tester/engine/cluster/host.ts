@@ -38,7 +38,9 @@ export interface HostOptions {
   servers: number;
   groups?: readonly Group[] | undefined;
   network: NetworkProfile;
-  /** The longest time that a caller takes to learn that a server is unreachable: 6,999 ms in Lab 2, and 99 ms in Lab 3. */
+  /**
+   * The longest time that a caller takes to learn that a server is unreachable: 6,999 ms in Lab 2, and 99 ms in Lab 3.
+   */
   unreachableMaxMs: number;
   edits: Edits;
   /** Whether an edit may crash this server now. It may not if too few other servers would still have the log. */
@@ -59,7 +61,9 @@ export interface HostOptions {
   afterEvent: () => void | Promise<void>;
   /** Updated before each turn, so that a watchdog can report which server hung, and when. */
   watch?: { server: number; atUs: number } | undefined;
-  /** Called after each turn with the fields that the node changed, the source lines that printed, and the code that ran. */
+  /**
+   * Called after each turn with the fields that the node changed, the source lines that printed, and the code that ran.
+   */
   inspected?: ((seen: Omit<Inspected, "n">) => void) | undefined;
 }
 
@@ -71,13 +75,18 @@ interface OpenOperation {
   answered: (value: string | undefined) => void;
 }
 
-/** The interface through which a cluster runs its servers, either as realms in this process or as separate processes. */
+/**
+ * The interface through which a cluster runs its servers, either as realms in this process or as separate processes.
+ */
 export type Hosting = Omit<Host, "incarnation" | "request" | "settle" | "held" | "process" | "stalls" | "volume">;
 
 /** The start of the error message for an effect that no code can cause through the interface. */
 const FORGED_EFFECT = "this server bypassed the raftlab interface";
 
-/** Runs the servers and clerks: delivers events to their realms, and applies their effects to the network, disks and clock. */
+/**
+ * Runs the servers and clerks: delivers events to their realms, and applies their effects to the network, disks and
+ * clock.
+ */
 export class Host implements Nodes {
   readonly servers: readonly Server[];
   readonly calls: Calls;
@@ -110,7 +119,10 @@ export class Host implements Nodes {
     if (options.durable !== undefined) this.inherit(options.durable);
   }
 
-  /** Continues numbering clerks, operations and calls from before the power cut. The old clerks lost power, and stay down. */
+  /**
+   * Continues numbering clerks, operations and calls from before the power cut. The old clerks lost power, and stay
+   * down.
+   */
   private inherit({ clerks, operations, calls }: DurableState): void {
     for (let i = 0; i < clerks; i++) this.addClerk();
     this.operationNumber = operations;
@@ -130,14 +142,20 @@ export class Host implements Nodes {
     this.options.sim.stop();
   }
 
-  /** Returns a server that was busy although it had no commands. Skips runs with a service, whose clerks may call at any time. */
+  /**
+   * Returns a server that was busy although it had no commands. Skips runs with a service, whose clerks may call at any
+   * time.
+   */
   storm(): Storm | undefined {
     if (this.options.role !== "raft") return undefined;
     const busy = this.servers.map(({ id }) => this.budgets[id].busy);
     return stormIn(busy, this.commanded);
   }
 
-  /** Returns the stack frames that most recently kept a server busy, innermost first. Empty if it is down or wasn't busy. */
+  /**
+   * Returns the stack frames that most recently kept a server busy, innermost first. Empty if it is down or wasn't
+   * busy.
+   */
   busyFrames(id: NodeId): string[] {
     return this.process(id).realm?.busyFrames?.() ?? [];
   }
@@ -166,7 +184,9 @@ export class Host implements Nodes {
 
   /**
    * Creates a clerk, and returns its id. The clerk boots immediately unless an edit omits it.
-   * @param runs the name of a class in the service's `otherClients`, to use instead of the clerk. Edits never omit such a client.
+   *
+   * @param runs the name of a class in the service's `otherClients`, to use instead of the clerk. Edits never omit such
+   *   a client.
    */
   async bootClerk(runs?: string): Promise<NodeId> {
     const clerk = this.addClerk();
@@ -198,7 +218,9 @@ export class Host implements Nodes {
     return this.servers[node] ?? this.clerks[node - this.servers.length];
   }
 
-  /** Crashes a node without calling `kill`. In mid-event, `kept` counts the effects performed, and `cut` those dropped. */
+  /**
+   * Crashes a node without calling `kill`. In mid-event, `kept` counts the effects performed, and `cut` those dropped.
+   */
   crash(id: NodeId, kept = 0, cut = 0): void {
     const server = this.process(id);
     const { incarnation } = server;
@@ -214,8 +236,8 @@ export class Host implements Nodes {
   }
 
   /**
-   * Finishes the round of the event loop that the pause interrupted. Then delivers the waiting messages in order of arrival, and
-   * then the overdue timers by due time (docs/students/interface.md#crash-restart-pause-kill).
+   * Finishes the round of the event loop that the pause interrupted. Then delivers the waiting messages in order of
+   * arrival, and then the overdue timers by due time (docs/students/interface.md#crash-restart-pause-kill).
    */
   resume(id: NodeId): void {
     const server = this.servers[id];
@@ -236,13 +258,16 @@ export class Host implements Nodes {
   async start(id: NodeId, command: JsonText): Promise<Started | undefined> {
     const starting: Process["starting"] = (this.servers[id].starting = {});
     this.commanded.add(Math.floor(this.options.sim.nowUs / 1_000_000));
-    // Awaiting `call` here would delay the scenario by a microtask, which could change the order of its concurrent steps.
+    // Awaiting `call` here would delay the scenario by a microtask, which could change the order of its concurrent
+    // steps.
     this.options.record(recordOf(id, ["start", command]));
     await this.turn(this.servers[id], ["start", command]);
     return starting.answer;
   }
 
-  /** Starts a clerk's operation in a separate event. `answered` is called with the result when the operation returns. */
+  /**
+   * Starts a clerk's operation in a separate event. `answered` is called with the result when the operation returns.
+   */
   async operate(clerk: NodeId, request: ClerkRequest, answered: (value: string | undefined) => void): Promise<void> {
     if (!this.process(clerk).isUp) return;
     const operation = ++this.operationNumber;
@@ -336,7 +361,10 @@ export class Host implements Nodes {
     return this.options.afterEvent();
   }
 
-  /** Whether the turn only set a new timer, like most turns of a program that polls. Such a turn needs no further checks. */
+  /**
+   * Whether the turn only set a new timer, like most turns of a program that polls. Such a turn needs no further
+   * checks.
+   */
   private isIdle({ crashPlan, lastTimer }: Process, effects: readonly Effect[]): boolean {
     if (effects.length !== 1 || crashPlan !== undefined || this.stopped) return false;
     const effect = effects[0];
@@ -361,8 +389,8 @@ export class Host implements Nodes {
   }
 
   /**
-   * If an edit crashes this server (never a clerk) in this turn, schedules its restart and returns the number of effects before
-   * the crash.
+   * If an edit crashes this server (never a clerk) in this turn, schedules its restart and returns the number of
+   * effects before the crash.
    */
   private editedCrash(server: Process, effects: readonly Effect[]): number | undefined {
     const { edits, sim } = this.options;
@@ -487,7 +515,10 @@ export class Host implements Nodes {
     if (this.options.edits.isEarly(server.id, ++server.timersSet)) this.expireEarly(server, timer);
   }
 
-  /** Runs a server's clock ahead to a timer. Firing that timer alone would let it overtake others, which Node never does. */
+  /**
+   * Runs a server's clock ahead to a timer. Firing that timer alone would let it overtake others, which Node never
+   * does.
+   */
   private expireEarly(server: Process, timer: number): void {
     const loop = server.loop!;
     this.options.sim.after(TIMER_MIN_US, () => {

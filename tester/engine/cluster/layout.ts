@@ -19,6 +19,7 @@ interface LayoutOptions {
 
 /**
  * Returns the groups, or undefined if all servers form one cluster of replicas.
+ *
  * @throws Error if the scenario's groups don't fit its service
  */
 export function layoutOf({ servers, groups, service }: LayoutOptions): Group[] | undefined {

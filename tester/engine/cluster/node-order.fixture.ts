@@ -1,13 +1,16 @@
 /**
- * Says whether Node could have run a program's callbacks in a given order. The rules come from Node's guide to the event loop
- * and from lib/internal/timers.js. They mention no clock, so they hold however slow a machine is.
+ * Says whether Node could have run a program's callbacks in a given order. The rules come from Node's guide to the
+ * event loop and from lib/internal/timers.js. They mention no clock, so they hold however slow a machine is.
  */
 
 /** The phases of one round of the event loop, in order. */
 const PHASES = ["timer", "input", "immediate"] as const;
 type Phase = (typeof PHASES)[number];
 
-/** One line of a program's history. Callbacks are numbered in the order in which they were set, and each runs at most once. */
+/**
+ * One line of a program's history. Callbacks are numbered in the order in which they were set, and each runs at most
+ * once.
+ */
 export type HistoryLine =
   | ["set", id: number, kind: Phase | "microtask", delay?: string]
   | ["run" | "clear", id: number];
@@ -32,8 +35,8 @@ class Referee {
   private known = 0;
   private isInMicrotask = false;
   /**
-   * The last timer's microtasks run after Node has told libuv when to wake it. If one of them sets a timer, libuv reads the clock
-   * again, and after a pause it may repeat the timers phase.
+   * The last timer's microtasks run after Node has told libuv when to wake it. If one of them sets a timer, libuv reads
+   * the clock again, and after a pause it may repeat the timers phase.
    */
   private mayRepeatTimers = false;
 
@@ -56,11 +59,14 @@ class Referee {
   private precedes(a: ProgramCallback, b: ProgramCallback): boolean {
     if (a.kind !== b.kind) return a.kind === "microtask";
     if (a.kind === "input" || a.id > b.id || a.list > b.list) return false;
-    // After a pause, Node empties one list before it looks at the next. So b may follow an older timer of its list past a.
+    // After a pause, Node empties one list before it looks at the next. So b may follow an older timer of its list past
+    // a.
     return a.list === b.list || !this.all.some(({ id, list }) => list === b.list && id < a.id);
   }
 
-  /** Moves to a phase in which the callback can run. Returns an immediate that this would leave behind, if there is one. */
+  /**
+   * Moves to a phase in which the callback can run. Returns an immediate that this would leave behind, if there is one.
+   */
   private enterPhase({ id, kind }: ProgramCallback): ProgramCallback | undefined {
     this.isInMicrotask = kind === "microtask";
     if (kind === "microtask") return undefined;

@@ -1,4 +1,6 @@
-/** Node is the specification of a realm: the simulator may choose an order of callbacks only where Node's order varies. */
+/**
+ * Node is the specification of a realm: the simulator may choose an order of callbacks only where Node's order varies.
+ */
 import { execFileSync } from "node:child_process";
 import fc from "fast-check";
 import { reliable } from "../net/profile";
@@ -19,7 +21,10 @@ const IN_REALM = `handlers = [];
     return { index: 1, term: 1, isLeader: true };
   }`;
 
-/** Runs the programs one after another. The file system supplies the inputs, and every other program pauses now and then. */
+/**
+ * Runs the programs one after another. The file system supplies the inputs, and every other program pauses now and
+ * then.
+ */
 const IN_NODE = `${INTERPRETER}
   const { readFileSync, stat } = require("node:fs");
   const programs = JSON.parse(readFileSync(0, "utf8")), histories = [];

@@ -22,7 +22,10 @@ export class Process {
   timersSet = 0;
   visibleEffects = 0;
 
-  /** How far the process's clock is ahead of the run's clock. This survives a crash, so that its clock never goes backward. */
+  /**
+   * How far the process's clock is ahead of the run's clock. This survives a crash, so that its clock never goes
+   * backward.
+   */
   aheadUs = 0;
 
   /** The service above the replica runs slowly until this time. */
@@ -38,7 +41,10 @@ export class Process {
   lastTimer = 0;
   lastCall = 0;
 
-  /** The call to `start` that hasn't returned yet. Only in a language with threads can the call still be open after its event. */
+  /**
+   * The call to `start` that hasn't returned yet. Only in a language with threads can the call still be open after its
+   * event.
+   */
   starting: { answer?: Started } | undefined;
 
   /** Decides, for each event, whether the process crashes during it. */
@@ -56,7 +62,9 @@ export class Process {
 
   /**
    * Advances the process's clock, and its timers with it.
-   * @param alongside processes whose clocks jump too. Their timers aren't moved, so to them they just seem to fire late.
+   *
+   * @param alongside processes whose clocks jump too. Their timers aren't moved, so to them they just seem to fire
+   *   late.
    */
   runAhead(us: number, alongside: readonly Process[]): void {
     for (const process of new Set([this, ...alongside])) process.aheadUs += us;
@@ -81,7 +89,7 @@ export class Process {
 }
 
 /**
- * Chooses where a server crashes. It gets the effects of each event in order, and returns how many of them happen before the
- * crash, or undefined if the server survives the event.
+ * Chooses where a server crashes. It gets the effects of each event in order, and returns how many of them happen
+ * before the crash, or undefined if the server survives the event.
  */
 export type CrashPlan = (effects: readonly Effect[]) => number | undefined;

@@ -15,7 +15,9 @@ import {
   type LoneStory,
 } from "./lone-cluster.fixture";
 
-/** S0 leads, and applies each command at once. After a restart, S1 applies the first command `afterMs` later, or never. */
+/**
+ * S0 leads, and applies each command at once. After a restart, S1 applies the first command `afterMs` later, or never.
+ */
 function recovering(afterMs?: number): Behaviour {
   let boots = 0;
   return ({ me }) =>

@@ -1,6 +1,6 @@
 /**
- * Tracks which servers have the log, for protocols that keep it only in memory. A restarted server counts as recovered only once
- * it applies entries again, or once the handout's time limit has passed.
+ * Tracks which servers have the log, for protocols that keep it only in memory. A restarted server counts as recovered
+ * only once it applies entries again, or once the handout's time limit has passed.
  */
 import { reliable } from "../net/profile";
 import type { NodeId } from "../trace/event";
@@ -11,10 +11,15 @@ import type { Network } from "../net/network";
 import type { Server } from "./server";
 import type { Cluster } from "./verbs";
 
-/** How long a scenario waits for the conditions that let a server recover. After that, it continues without the server. */
+/**
+ * How long a scenario waits for the conditions that let a server recover. After that, it continues without the server.
+ */
 const CHANCE_MS = 2_000;
 
-/** If a restarted server has applied nothing after this time, the tester submits a command. Applying it proves the recovery. */
+/**
+ * If a restarted server has applied nothing after this time, the tester submits a command. Applying it proves the
+ * recovery.
+ */
 const PROBE_AFTER_MS = 300;
 
 interface RecoveryCluster extends Pick<Cluster, "size" | "nowMs" | "claimant" | "command" | "name"> {
@@ -29,7 +34,10 @@ interface RecoveryCluster extends Pick<Cluster, "size" | "nowMs" | "claimant" | 
 }
 
 export class Recoveries {
-  /** For each server, the incarnation that is assumed to have recovered, because it had nothing to apply before time ran out. */
+  /**
+   * For each server, the incarnation that is assumed to have recovered, because it had nothing to apply before time ran
+   * out.
+   */
   private readonly timedOut = new Map<NodeId, number>();
 
   /** @param takesCommands whether the tester may call `start`. With a service, only clerks submit commands. */
@@ -38,7 +46,10 @@ export class Recoveries {
     private readonly takesCommands: boolean,
   ) {}
 
-  /** Whether the server has the log. A checkpoint isn't proof, since a server may fetch one before it recovers (VR §5.1). */
+  /**
+   * Whether the server has the log. A checkpoint isn't proof, since a server may fetch one before it recovers (VR
+   * §5.1).
+   */
   remembers(id: NodeId): boolean {
     const { isUp, incarnation, commands, applied, appliedBefore } = this.cluster.server(id);
     if (incarnation === 0) return true;
@@ -46,7 +57,9 @@ export class Recoveries {
     return isUp && (incarnation === 1 || hasShown || this.timedOut.get(id) === incarnation);
   }
 
-  /** Waits for these servers to recover. A server is required to recover only if the network and its peers allow it to. */
+  /**
+   * Waits for these servers to recover. A server is required to recover only if the network and its peers allow it to.
+   */
   async waitFor(servers: readonly NodeId[]): Promise<void> {
     const { cluster } = this;
     const chanceEndsAtMs = cluster.nowMs + CHANCE_MS;
@@ -56,7 +69,9 @@ export class Recoveries {
     }
   }
 
-  /** Requires one server to recover. Each new leader restarts the time limit. If leaders keep changing, this gives up. */
+  /**
+   * Requires one server to recover. Each new leader restarts the time limit. If leaders keep changing, this gives up.
+   */
   private async demand(id: NodeId): Promise<void> {
     const { cluster } = this;
     const endsAtMs = cluster.nowMs + this.leaderWithinMs;
@@ -101,7 +116,8 @@ export class Recoveries {
     if ((await cluster.until(isOver, withinMs)) || isOver()) return false;
     const owed = Math.min(cluster.server(leader).applied, Math.max(before, probe?.index ?? 0));
     const { applied, appliedBefore, incarnation, disk } = cluster.server(id);
-    // The tester can't read a service's snapshot, so it assumes that the snapshot covers all entries applied before the restart.
+    // The tester can't read a service's snapshot, so it assumes that the snapshot covers all entries applied before the
+    // restart.
     const mayHave = !this.takesCommands && disk.snapshot !== undefined ? appliedBefore : 0;
     if (Math.max(applied, mayHave) >= owed) {
       this.timedOut.set(id, incarnation);
@@ -112,7 +128,10 @@ export class Recoveries {
     return true;
   }
 
-  /** Returns the healthy servers that have the log, if they form a majority and can reach this server without loss or delay. */
+  /**
+   * Returns the healthy servers that have the log, if they form a majority and can reach this server without loss or
+   * delay.
+   */
   private helpersOf(id: NodeId): NodeId[] | undefined {
     const { network } = this.cluster;
     const { losePpm, longPpm, maxUs, links } = network.profile;
@@ -123,7 +142,9 @@ export class Recoveries {
     return members.includes(id) && this.cluster.majorityOf().isMadeBy(helpers) ? helpers : undefined;
   }
 
-  /** Returns a key that covers the leader, its term and `helpersOf(id)`, or undefined unless they all share that term. */
+  /**
+   * Returns a key that covers the leader, its term and `helpersOf(id)`, or undefined unless they all share that term.
+   */
   private leadershipKey(id: NodeId): string | undefined {
     const { cluster } = this;
     const helpers = this.helpersOf(id);

@@ -22,8 +22,9 @@ export interface SnapshotterHost {
 }
 
 /**
- * The service that the tester runs above Raft in Lab 2D. Its state is the list of applied commands, and a snapshot is a string
- * derived from that list. Each index has exactly one snapshot, because all servers apply the same commands (Raft §7).
+ * The service that the tester runs above Raft in Lab 2D. Its state is the list of applied commands, and a snapshot is a
+ * string derived from that list. Each index has exactly one snapshot, because all servers apply the same commands (Raft
+ * §7).
  */
 export class Snapshotter {
   /** The command that was applied first at each index. */
@@ -55,14 +56,19 @@ export class Snapshotter {
     }
   }
 
-  /** Returns the last index that a snapshot covers. Throws for an unknown snapshot, which a law should have rejected. */
+  /**
+   * Returns the last index that a snapshot covers. Throws for an unknown snapshot, which a law should have rejected.
+   */
   indexOf(snapshot: string): number {
     const index = this.indices.get(this.unwrapped(snapshot));
     if (index === undefined) throw new Error(`${JSON.stringify(snapshot)} isn't a snapshot that the tester made`);
     return index;
   }
 
-  /** Returns the service's snapshot inside what a Raft saved or delivered, as text or in base64. Without one, returns `text`. */
+  /**
+   * Returns the service's snapshot inside what a Raft saved or delivered, as text or in base64. Without one, returns
+   * `text`.
+   */
   unwrapped(text: string): string {
     if (!this.mayBeWrapped || this.indices.has(text)) return text;
     const decoded = (text.match(BASE64) ?? []).map((digits) =>
@@ -90,7 +96,10 @@ export class Snapshotter {
     });
   }
 
-  /** Models a slow service: it snapshots at the first entry of the slow period, but calls Raft only when that period ends. */
+  /**
+   * Models a slow service: it snapshots at the first entry of the slow period, but calls Raft only when that period
+   * ends.
+   */
   private giveLateSnapshot(server: Server, index: number): void {
     const { host } = this;
     const { id, slowUntilUs } = server;

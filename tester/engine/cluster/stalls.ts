@@ -1,6 +1,6 @@
 /**
- * Stalls: a thread is held at a scheduling point while the rest of its server keeps running (docs/internals/audits.md#stalls).
- * This file decides which threads are held, and when they are released.
+ * Stalls: a thread is held at a scheduling point while the rest of its server keeps running
+ * (docs/internals/audits.md#stalls). This file decides which threads are held, and when they are released.
  */
 import type { Effect, EventIn, Window } from "../realm/mailbox";
 import type { Stream } from "../sim/random";
@@ -28,8 +28,8 @@ const RELEASE_CONDITIONS = {
 } satisfies Record<string, ReleaseCondition>;
 
 /**
- * What a stall waits for. With `idle`, it ends when the server's other threads are blocked. With `overtaken`, it ends when
- * another thread has passed the same point. With `end`, only {@link Stalls.releaseAll} ends it.
+ * What a stall waits for. With `idle`, it ends when the server's other threads are blocked. With `overtaken`, it ends
+ * when another thread has passed the same point. With `end`, only {@link Stalls.releaseAll} ends it.
  */
 export type Until = keyof typeof RELEASE_CONDITIONS | "idle" | "overtaken" | "end";
 
@@ -44,7 +44,9 @@ export interface Trap {
   untils: readonly Until[];
 }
 
-/** A trap considers only the first few passes through each window, so that a busy window is no likelier than a rare one. */
+/**
+ * A trap considers only the first few passes through each window, so that a busy window is no likelier than a rare one.
+ */
 const PASSES_MAX = 3;
 
 /** A thread that holds a lock may block its whole server, so it is released after a few heartbeats at the latest. */
@@ -64,7 +66,10 @@ interface StallsOptions {
   sim: RunClock;
   record: Recorder;
   dice: Stream;
-  /** The numbers of the stalls that happen, and of other rounds to play. By default, all rounds are played, and the traps choose. */
+  /**
+   * The numbers of the stalls that happen, and of other rounds to play. By default, all rounds are played, and the
+   * traps choose.
+   */
   only: readonly number[] | undefined;
   turn: (server: Process, event: EventIn) => void | Promise<void>;
 }
@@ -80,7 +85,9 @@ export class Stalls {
   private trap: Trap | undefined;
   private readonly passes = new Map<string, number>();
   private readonly current = new Set<Stall>();
-  /** The numbers that have been drawn, with or without a stall. Each counts only the first time, so it names one pass. */
+  /**
+   * The numbers that have been drawn, with or without a stall. Each counts only the first time, so it names one pass.
+   */
   private readonly used = new Set<number>();
 
   constructor(private readonly options: StallsOptions) {}
@@ -97,6 +104,7 @@ export class Stalls {
 
   /**
    * Returns false if the run's edits leave this round out.
+   *
    * @param count the round's position in its audit, from 1
    */
   beginRound(count: number): boolean {
@@ -129,7 +137,10 @@ export class Stalls {
     return this.locks.get(point)!;
   }
 
-  /** A stall's number depends only on the round, the trap, the window and the pass. So it stays the same if other stalls are left out. */
+  /**
+   * A stall's number depends only on the round, the trap, the window and the pass. So it stays the same if other stalls
+   * are left out.
+   */
   private draw(id: NodeId, window: Window): Pick<Stall, "number" | "until"> | undefined {
     const { trap, options } = this;
     if (!trap?.servers.includes(id)) return undefined;

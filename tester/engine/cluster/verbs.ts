@@ -5,11 +5,11 @@ import type { NodeId } from "../trace/event";
 import type { CrashPlan } from "./process";
 
 /**
- * The methods that a scenario uses to wait, and to inject faults into the network and the servers. Each takes effect immediately.
- * A scenario's code runs between events, never during one.
+ * The methods that a scenario uses to wait, and to inject faults into the network and the servers. Each takes effect
+ * immediately. A scenario's code runs between events, never during one.
  *
- * `hold`, `deliverAgain` and `crashWithin` need the simulator. A scenario that uses one of them must list that fault in its
- * `faults`, so that it isn't run on real processes.
+ * `hold`, `deliverAgain` and `crashWithin` need the simulator. A scenario that uses one of them must list that fault in
+ * its `faults`, so that it isn't run on real processes.
  */
 export interface Cluster extends ClusterView {
   // ---- waiting and steering ----
@@ -18,8 +18,9 @@ export interface Cluster extends ClusterView {
   sleep(ms: number): Promise<void>;
 
   /**
-   * Waits up to `withinMs` for `condition` to hold after an event, and returns whether it did. The result is recorded as a mark,
-   * which `raftlab test --marks` shows. A missed mark never fails a program.
+   * Waits up to `withinMs` for `condition` to hold after an event, and returns whether it did. The result is recorded
+   * as a mark, which `raftlab test --marks` shows. A missed mark never fails a program.
+   *
    * @param mark a short, constant description of the situation, such as `"a vote is held"`
    */
   reach(mark: string, condition: () => boolean, withinMs: number): Promise<boolean>;
@@ -63,15 +64,19 @@ export interface Cluster extends ClusterView {
 
   /**
    * Ends a hold, and delivers its messages in a burst.
-   * @param order returns the messages to deliver, in order; the rest are lost. By default all are delivered in their original
-   * order.
+   *
+   * @param order returns the messages to deliver, in order; the rest are lost. By default all are delivered in their
+   *   original order.
    */
   release(hold: Hold, order?: (caught: Message[]) => Message[]): void;
 
   /** Records matching messages as they are sent, to count them or to deliver them again. It doesn't delay them. */
   capture(selector: Selector): Capture;
 
-  /** Redelivers old requests, like a network that duplicates messages. Records a mark, which is missed if `requests` is empty. */
+  /**
+   * Redelivers old requests, like a network that duplicates messages. Records a mark, which is missed if `requests` is
+   * empty.
+   */
   deliverAgain(requests: readonly Message[], how: Redelivery): Promise<void>;
 
   // ---- servers ----
@@ -79,13 +84,19 @@ export interface Cluster extends ClusterView {
   /** Crashes a server between two events. It loses everything except its disk. A crashed clerk never restarts. */
   crash(id: NodeId): void;
 
-  /** Crashes a server or a clerk in the middle of an upcoming event, at the point that `plan` chooses, such as `afterSave`. */
+  /**
+   * Crashes a server or a clerk in the middle of an upcoming event, at the point that `plan` chooses, such as
+   * `afterSave`.
+   */
   crashWithin(id: NodeId, plan: CrashPlan): void;
 
   /** Cancels all pending server crashes that `crashWithin` has planned. */
   callOffCrashes(): void;
 
-  /** Restarts any of these servers that are down, from their disks. Waits until they are up and have had time to recover. */
+  /**
+   * Restarts any of these servers that are down, from their disks. Waits until they are up and have had time to
+   * recover.
+   */
   restart(...servers: readonly NodeId[]): Promise<void>;
 
   /** Like `restart`, but doesn't wait for recovery or require it. The two differ only if the log is kept in memory. */
@@ -100,7 +111,9 @@ export interface Cluster extends ClusterView {
   /** Calls `kill()` on each of these servers that is running. */
   kill(...servers: readonly NodeId[]): void;
 
-  /** Gives a server a snapshot up to `index`, by default its last applied index. Does nothing without `snapshotEvery`. */
+  /**
+   * Gives a server a snapshot up to `index`, by default its last applied index. Does nothing without `snapshotEvery`.
+   */
   snapshot(id: NodeId, index?: number): Promise<void>;
 }
 
@@ -110,7 +123,9 @@ export interface ClusterView {
   readonly servers: readonly NodeId[];
   /** The number of servers. */
   readonly size: number;
-  /** How many servers are always enough for a majority: more than half, unless the protocol counts votes differently. */
+  /**
+   * How many servers are always enough for a majority: more than half, unless the protocol counts votes differently.
+   */
   readonly majority: number;
   /** The time since the start of the run, in ms. */
   readonly nowMs: number;
@@ -137,10 +152,15 @@ export interface ClusterView {
   /** Whether a server or a clerk has booted, and hasn't crashed since. */
   isUp(node: NodeId): boolean;
 
-  /** Returns the running server with the highest term that claims to be leader. Unlike `demands.leader`, it doesn't wait. */
+  /**
+   * Returns the running server with the highest term that claims to be leader. Unlike `demands.leader`, it doesn't
+   * wait.
+   */
   claimant(among?: readonly NodeId[]): NodeId | undefined;
 
-  /** Whether a server has regained the state that it had before its last crash. Always true if the log is kept on disk. */
+  /**
+   * Whether a server has regained the state that it had before its last crash. Always true if the log is kept on disk.
+   */
   remembers(id: NodeId): boolean;
 
   /** Formats node names for a message, such as `S0, S2`. */
@@ -205,5 +225,8 @@ export interface Capture {
   close(): void;
 }
 
-/** The schedule of `cluster.deliverAgain`: deliver once and then wait, or repeat for `forMs` or until `until` returns true. */
+/**
+ * The schedule of `cluster.deliverAgain`: deliver once and then wait, or repeat for `forMs` or until `until` returns
+ * true.
+ */
 export type Redelivery = { thenWaitMs: number } | { everyMs: number; forMs: number; until?: () => boolean };

@@ -17,7 +17,9 @@ export class Waiting {
   /** The total time that the scenario has slept, as opposed to waiting for the servers. */
   sleptUs = 0;
 
-  /** The number of the current scenario. `abandon` increments it, and the waits of an abandoned scenario never resolve. */
+  /**
+   * The number of the current scenario. `abandon` increments it, and the waits of an abandoned scenario never resolve.
+   */
   story = 0;
 
   constructor(private readonly sim: Clock) {}
@@ -29,8 +31,9 @@ export class Waiting {
 
   /**
    * Resolves to true as soon as `condition` holds, now or after an event, or to false after `withinUs`.
-   * @param note is called with the result. Unlike `then`, it adds no microtask, which could reorder a scenario's concurrent
-   * steps.
+   *
+   * @param note is called with the result. Unlike `then`, it adds no microtask, which could reorder a scenario's
+   *   concurrent steps.
    */
   until(condition: () => boolean, withinUs: number, note?: (met: boolean) => void): Promise<boolean> {
     if (condition()) {

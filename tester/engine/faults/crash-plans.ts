@@ -1,6 +1,6 @@
 /**
- * Plans for crashing a server in the middle of an event. An event's effects are ordered, and only those before the crash take
- * place (docs/internals/determinism.md#crashes).
+ * Plans for crashing a server in the middle of an event. An event's effects are ordered, and only those before the
+ * crash take place (docs/internals/determinism.md#crashes).
  */
 import type { CrashPlan, Effect } from "../cluster/process";
 import type { ScenarioDice } from "../cluster/verbs";
@@ -67,8 +67,8 @@ export function afterSnapshot(before: string | undefined): CrashPlan {
 }
 
 /**
- * Crashes between a commit and its reply: just before the first reply that the server sends after applying something. That reply
- * may be in a later event.
+ * Crashes between a commit and its reply: just before the first reply that the server sends after applying something.
+ * That reply may be in a later event.
  */
 export function beforeAnswer(): CrashPlan {
   let hasApplied = false;
@@ -91,7 +91,10 @@ export function afterEffects(count: number): CrashPlan {
   };
 }
 
-/** Returns a random plan. Most plans crash near a save, when a server may have told peers something that isn't on disk yet. */
+/**
+ * Returns a random plan. Most plans crash near a save, when a server may have told peers something that isn't on disk
+ * yet.
+ */
 export function drawCrash(dice: ScenarioDice): CrashPlan {
   const plans = [
     beforeSave,

@@ -1,4 +1,6 @@
-/** Steps that act on one timer or one message. They work with any implementation, and do nothing if there is no target. */
+/**
+ * Steps that act on one timer or one message. They work with any implementation, and do nothing if there is no target.
+ */
 import { engineOf } from "../cluster/cluster";
 import type { Server } from "../cluster/server";
 import type { Cluster, Hold } from "../cluster/verbs";
@@ -7,15 +9,17 @@ import type { NodeId } from "../trace/event";
 /** The limit on fast-forwarding a clock. A server that receives no messages starts an election within this time. */
 const AHEAD_MAX_US = 5_000_000;
 
-/** The maximum number of timers that `timeOut` fires: enough for a server that polls, but far below a server's budget. */
+/**
+ * The maximum number of timers that `timeOut` fires: enough for a server that polls, but far below a server's budget.
+ */
 const TIMERS_MAX = 1_000;
 
 /** The longest time that a message can be in transit. */
 const TRAVEL_MAX_MS = 7_000;
 
 /**
- * Fast-forwards a server's clock from timer to timer, until the server sends a request or changes its state. This makes a
- * follower start an election, or a leader send heartbeats. The run's own clock doesn't advance.
+ * Fast-forwards a server's clock from timer to timer, until the server sends a request or changes its state. This makes
+ * a follower start an election, or a leader send heartbeats. The run's own clock doesn't advance.
  */
 export async function timeOut(cluster: Cluster, id: NodeId): Promise<void> {
   const engine = engineOf(cluster);

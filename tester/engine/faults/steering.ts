@@ -1,6 +1,6 @@
 /**
- * Steps that steer a cluster into a given situation. They work with any correct implementation. A step that misses its goal
- * records a missed mark, but never fails the test.
+ * Steps that steer a cluster into a given situation. They work with any correct implementation. A step that misses its
+ * goal records a missed mark, but never fails the test.
  */
 import { SETTLE_MS } from "../cluster/bounds";
 import { engineOf } from "../cluster/cluster";
@@ -16,7 +16,9 @@ const ATTEMPTS = 4;
 /** A server that receives no messages starts an election within this time. */
 const CAMPAIGN_WITHIN_MS = 5_000;
 
-/** Enough time for the other servers to elect a leader and bring a server up to date, even with timeouts of 1 to 2 s. */
+/**
+ * Enough time for the other servers to elect a leader and bring a server up to date, even with timeouts of 1 to 2 s.
+ */
 const CATCH_UP_MS = 2_500;
 
 /** The time that a message needs on a healthy link, with some slack. */
@@ -31,8 +33,8 @@ export function isUnsolicited({ isAnswer }: Message): boolean {
 }
 
 /**
- * Tries to make `wanted` the leader, and returns whether that worked. If the others refuse it, it gets time to catch up on its
- * log before a second try. If a leader blocks its pre-votes, absent servers return just for the election.
+ * Tries to make `wanted` the leader, and returns whether that worked. If the others refuse it, it gets time to catch up
+ * on its log before a second try. If a leader blocks its pre-votes, absent servers return just for the election.
  */
 export async function elect(cluster: Cluster, wanted: NodeId): Promise<boolean> {
   const leads = (): boolean => cluster.server(wanted).isLeader;
@@ -67,8 +69,9 @@ async function campaign(cluster: Cluster, wanted: NodeId): Promise<void> {
 }
 
 /**
- * With PreVote, pausing the others isn't enough: once resumed, they may reject the pre-votes and win an election themselves. So
- * the requests that they initiate are dropped. A deposed leader's requests pass, since only the answers make it step down.
+ * With PreVote, pausing the others isn't enough: once resumed, they may reject the pre-votes and win an election
+ * themselves. So the requests that they initiate are dropped. A deposed leader's requests pass, since only the answers
+ * make it step down.
  */
 async function campaignWithPreVote(cluster: Cluster, wanted: NodeId): Promise<void> {
   const candidate = cluster.server(wanted);
@@ -87,8 +90,9 @@ async function campaignWithPreVote(cluster: Cluster, wanted: NodeId): Promise<vo
 }
 
 /**
- * With PreVote and no CheckQuorum, a leader never helps to replace itself. So the servers that are crashed or disconnected return
- * for the election. They hear only from `wanted`, and leave as soon as it wins, so their logs stay as they are.
+ * With PreVote and no CheckQuorum, a leader never helps to replace itself. So the servers that are crashed or
+ * disconnected return for the election. They hear only from `wanted`, and leave as soon as it wins, so their logs stay
+ * as they are.
  */
 async function askAbsentVoters(cluster: Cluster, wanted: NodeId): Promise<void> {
   const { network, differences } = engineOf(cluster);
@@ -126,6 +130,7 @@ export async function untilRequestFrom(cluster: Cluster, id: NodeId): Promise<vo
 
 /**
  * Waits until a leader has applied a command that it accepted. The wait also ends if another command takes its index.
+ *
  * @param taken the result of `demands.tryAt`
  * @param mark a distinct name for the mark, for a scenario that calls this in several places
  * @returns `taken`, or undefined if the leader didn't accept the command or didn't apply it in time

@@ -53,7 +53,9 @@ const OLD_REQUESTS = 12;
 /** How long to wait for a commit before crashing the leader anyway. A healthy cluster commits within this time. */
 const COMMIT_WITHIN_MS = 100;
 
-/** The ranges for the gap between two faults, in ms. A gap is usually shorter than an election, but sometimes longer. */
+/**
+ * The ranges for the gap between two faults, in ms. A gap is usually shorter than an election, but sometimes longer.
+ */
 const GAPS_MS = [
   [0, 30],
   [30, 300],
@@ -61,9 +63,9 @@ const GAPS_MS = [
 ] as const;
 
 /**
- * Runs a random schedule of faults. Each run omits some kinds of fault, so the remaining kinds occur in longer streaks (swarm
- * testing). At the end, a random majority is healthy on a reliable network and all other servers are disconnected, so the
- * scenario can require progress.
+ * Runs a random schedule of faults. Each run omits some kinds of fault, so the remaining kinds occur in longer streaks
+ * (swarm testing). At the end, a random majority is healthy on a reliable network and all other servers are
+ * disconnected, so the scenario can require progress.
  */
 export async function swarm(target: Cluster, options: SwarmOptions): Promise<void> {
   const cluster = engineOf(target);
@@ -192,7 +194,10 @@ export async function repeatSome(cluster: ClusterEngine, requests: readonly Mess
   await cluster.deliverAgain(again, { thenWaitMs: 1 });
 }
 
-/** Crashes the leader, and possibly one other server, right after a commit, to test that a majority saved the entry first. */
+/**
+ * Crashes the leader, and possibly one other server, right after a commit, to test that a majority saved the entry
+ * first.
+ */
 async function crashAfterCommit(cluster: ClusterEngine, { commands }: SwarmOptions): Promise<void> {
   const leader = cluster.claimant();
   if (leader === undefined) return;

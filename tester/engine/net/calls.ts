@@ -119,8 +119,8 @@ export class Calls implements Receiver {
     this.record({ kind: "lose", call: message.call, part, from, to, why });
     const call = this.calls.get(message.call);
     if (call === undefined || copy > 0) return;
-    // After a random loss, the RPC fails when the message would have arrived. A dead or disconnected server takes longer to
-    // detect.
+    // After a random loss, the RPC fails when the message would have arrived. A dead or disconnected server takes
+    // longer to detect.
     this.settleLater(call, why === "lost" ? 0 : Math.max(0, message.unreachableAtUs - this.sim.nowUs));
   }
 
@@ -131,7 +131,8 @@ export class Calls implements Receiver {
   private arriveRequest(message: Message): void {
     if (this.nodes.incarnation(message.to) === undefined) return this.lose(message, "down");
     const { from, to, number, method, text, copy } = message;
-    // A duplicate may arrive after its call has settled. The receiver can't know that, so it handles the request anyway.
+    // A duplicate may arrive after its call has settled. The receiver can't know that, so it handles the request
+    // anyway.
     const call = this.calls.get(message.call) ?? {
       number: message.call,
       from,

@@ -19,7 +19,8 @@ const share = (all: readonly Fate[], has: (fate: Fate) => boolean): number => al
 const WIDE_US = 2 ** 31 + 1;
 
 /**
- * All faults are enabled, so every random value matters. The ranges are wide, so any shift in the random sequence is detected.
+ * All faults are enabled, so every random value matters. The ranges are wide, so any shift in the random sequence is
+ * detected.
  */
 const rough: NetworkProfile = {
   name: "rough",

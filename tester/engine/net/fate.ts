@@ -13,9 +13,9 @@ export interface Fate {
 }
 
 /**
- * Generates a message's fate, which depends only on the seed, the link, and the message's number on that link. Every random value
- * is generated even if it isn't used, so changing the profile or editing one message doesn't affect other messages
- * (docs/internals/determinism.md#randomness).
+ * Generates a message's fate, which depends only on the seed, the link, and the message's number on that link. Every
+ * random value is generated even if it isn't used, so changing the profile or editing one message doesn't affect other
+ * messages (docs/internals/determinism.md#randomness).
  */
 export function fateOf(profile: NetworkProfile, unreachableMaxUs: number, dice: Stream): Fate {
   const ordinaryUs = dice.int(profile.minUs, profile.maxUs);

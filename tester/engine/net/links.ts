@@ -5,7 +5,10 @@ import type { Fault, NodeId } from "../trace/event";
  * separately. A server can always reach itself.
  */
 export class Links {
-  /** @param sideOf each node's side of the partition, if there is one. Nodes without a side, such as clerks, reach all sides. */
+  /**
+   * @param sideOf each node's side of the partition, if there is one. Nodes without a side, such as clerks, reach all
+   *   sides.
+   */
   constructor(
     private readonly disconnected = new Set<NodeId>(),
     private readonly cuts = new Set<string>(),
@@ -33,7 +36,8 @@ export class Links {
       case "heal":
         return [this.disconnected, this.cuts, this.sideOf].forEach((each) => each.clear());
       default:
-        // These faults affect messages, not links. `satisfies` makes a new kind of fault a compile error until it is handled.
+        // These faults affect messages, not links. `satisfies` makes a new kind of fault a compile error until it is
+        // handled.
         fault.verb satisfies "network" | "hold" | "release" | "echo";
     }
   }

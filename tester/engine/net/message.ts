@@ -7,14 +7,17 @@ export interface Message {
   readonly to: NodeId;
   /** The call's number, unique in the run. */
   readonly call: number;
-  /** The message's number on its link, from 0, which determines its delay and loss. A duplicate has the original's number. */
+  /**
+   * The message's number on its link, from 0, which determines its delay and loss. A duplicate has the original's
+   * number.
+   */
   readonly number: number;
   /** The RPC's method name, in both the request and the reply. */
   readonly method: string;
   readonly text: JsonText;
   /**
-   * True for a reply. Also true for a request from A to B that is sent at the instant A gets a message from B, because some
-   * programs respond with a request instead of a reply.
+   * True for a reply. Also true for a request from A to B that is sent at the instant A gets a message from B, because
+   * some programs respond with a request instead of a reply.
    */
   readonly isAnswer: boolean;
   /** 0 for the original message. Duplicates of a request are numbered from 1. */
@@ -29,7 +32,10 @@ export interface Selector {
   from?: NodeId | readonly NodeId[] | undefined;
   to?: NodeId | readonly NodeId[] | undefined;
   part?: RpcPart | "answer";
-  /** A method name such as `"Raft.appendEntries"`. Use it only for steering: no verdict may depend on a submission's names. */
+  /**
+   * A method name such as `"Raft.appendEntries"`. Use it only for steering: no verdict may depend on a submission's
+   * names.
+   */
   method?: string;
   /** An additional condition on the message. */
   where?: (message: Message) => boolean;
@@ -59,7 +65,9 @@ function covers(wanted: NodeId | readonly NodeId[] | undefined, node: NodeId): b
 
 const PLURALS = { request: "requests", reply: "replies", answer: "answers", message: "messages" } as const;
 
-/** Describes the selected messages, such as `Raft.appendEntries requests from S0 to S1, S2`. Singular if `count` is 1. */
+/**
+ * Describes the selected messages, such as `Raft.appendEntries requests from S0 to S1, S2`. Singular if `count` is 1.
+ */
 export function wordsOf(selector: Selector, name: (node: NodeId) => string, count?: number): string {
   const list = (nodes: NodeId | readonly NodeId[]): string => [nodes].flat().map(name).join(", ");
   const part = selector.part ?? "message";

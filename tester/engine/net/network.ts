@@ -49,8 +49,9 @@ const EDITED_DELAY_US = 400_000;
 const BURST_GAP_US = 1;
 
 /**
- * Carries messages between nodes. Each message's random fate depends on the seed, the link, and its number on that link. A link
- * must be open at the time of delivery, for a request and again for its reply (docs/students/interface.md#rpc).
+ * Carries messages between nodes. Each message's random fate depends on the seed, the link, and its number on that
+ * link. A link must be open at the time of delivery, for a request and again for its reply
+ * (docs/students/interface.md#rpc).
  */
 export class Network {
   readonly links = new Links();
@@ -118,12 +119,17 @@ export class Network {
     return hold;
   }
 
-  /** Lets messages sent from now on pass the hold. Messages that are already held or in transit still wait for the release. */
+  /**
+   * Lets messages sent from now on pass the hold. Messages that are already held or in transit still wait for the
+   * release.
+   */
   close(hold: HeldMessages): void {
     hold.closedAtUs ??= this.sim.nowUs;
   }
 
-  /** Whether an open hold with no `where` condition blocks a link among these nodes. If so, progress can't be required. */
+  /**
+   * Whether an open hold with no `where` condition blocks a link among these nodes. If so, progress can't be required.
+   */
   isBlocked(nodes: readonly NodeId[]): boolean {
     return this.holds.some(
       ({ selector, closedAtUs }) =>
@@ -144,8 +150,8 @@ export class Network {
   }
 
   /**
-   * Ends a hold, and delivers its messages in a burst. `order` can reorder them. Messages that it omits are lost, and their RPCs
-   * fail immediately.
+   * Ends a hold, and delivers its messages in a burst. `order` can reorder them. Messages that it omits are lost, and
+   * their RPCs fail immediately.
    */
   release(hold: HeldMessages, order: (caught: Message[]) => Message[] = (caught) => caught): void {
     this.holds = this.holds.filter((other) => other !== hold);
@@ -178,8 +184,8 @@ export class Network {
   }
 
   /**
-   * Returns how long a caller takes to learn that the server crashed while handling its request. Each request has its own random
-   * stream, so adding or removing a crash doesn't change other random values.
+   * Returns how long a caller takes to learn that the server crashed while handling its request. Each request has its
+   * own random stream, so adding or removing a crash doesn't change other random values.
    */
   crashNoticeUs(from: NodeId, to: NodeId, number: number): number {
     return this.randomness.stream("news", from, to, number).int(0, this.unreachableMaxUs);

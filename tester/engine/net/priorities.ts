@@ -10,12 +10,12 @@ const SLOWEST_US = 30_000;
 const DEMOTED_US = 400_000;
 
 /**
- * A random priority-based schedule, with links in place of threads (Burckhardt et al., A Randomized Scheduler with Probabilistic
- * Guarantees of Finding Bugs, ASPLOS 2010).
+ * A random priority-based schedule, with links in place of threads (Burckhardt et al., A Randomized Scheduler with
+ * Probabilistic Guarantees of Finding Bugs, ASPLOS 2010).
  *
- * Each link has a fixed delay, so the faster link always wins a race. Among the first `within` messages, `depth` − 1 are chosen
- * at random, and each makes its link the slowest. If a bug needs one link to be the fastest and `depth` − 1 specific messages to
- * be late, a schedule finds it with probability at least 1 / (links · within^(depth − 1)).
+ * Each link has a fixed delay, so the faster link always wins a race. Among the first `within` messages, `depth` − 1
+ * are chosen at random, and each makes its link the slowest. If a bug needs one link to be the fastest and `depth` − 1
+ * specific messages to be late, a schedule finds it with probability at least 1 / (links · within^(depth − 1)).
  */
 export class Priorities {
   private sent = 0;

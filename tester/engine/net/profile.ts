@@ -1,6 +1,6 @@
 /**
- * The random behavior of a network. Delays are one-way, in µs. Rates are in parts per million messages, and a request and its
- * reply count as two messages.
+ * The random behavior of a network. Delays are one-way, in µs. Rates are in parts per million messages, and a request
+ * and its reply count as two messages.
  */
 export interface NetworkProfile {
   name: string;
@@ -37,7 +37,10 @@ export const even: NetworkProfile = { ...reliable, name: "even", minUs: reliable
 /** Loses nothing, but messages take 8–12 ms, which is long enough to intercept them in transit. */
 export const slow: NetworkProfile = { ...reliable, name: "slow", minUs: 8_000, maxUs: 12_000 };
 
-/** The classic labs' unreliable network. It delays messages by up to 27 ms, and loses 10% of requests and 10% of replies. */
+/**
+ * The classic labs' unreliable network. It delays messages by up to 27 ms, and loses 10% of requests and 10% of
+ * replies.
+ */
 export const unreliable: NetworkProfile = { ...reliable, name: "unreliable", maxUs: 27_000, losePpm: 100_000 };
 
 /** Loses nothing, but delivers a third of the requests twice. */

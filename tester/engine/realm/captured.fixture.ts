@@ -1,12 +1,14 @@
 /**
- * A static check for the kit's code inside a realm. Once the submission has run, it may have patched any built-in. So the kit's
- * code must use only the built-ins that inside/builtins.ts captured earlier, and no syntax that looks up a built-in implicitly.
+ * A static check for the kit's code inside a realm. Once the submission has run, it may have patched any built-in. So
+ * the kit's code must use only the built-ins that inside/builtins.ts captured earlier, and no syntax that looks up a
+ * built-in implicitly.
  *
- * "Early" code runs before the submission: the top level of a module, and functions whose names start with `install` or `capture`
- * (but not functions nested in them). All other code is "late".
+ * "Early" code runs before the submission: the top level of a module, and functions whose names start with `install` or
+ * `capture` (but not functions nested in them). All other code is "late".
  *
- * The check relies on types, so a cast can hide a built-in from it. The submission's own objects are cast to the expected shape,
- * as in `(error as { name?: unknown }).name`, because their behavior is the submission's responsibility.
+ * The check relies on types, so a cast can hide a built-in from it. The submission's own objects are cast to the
+ * expected shape, as in `(error as { name?: unknown }).name`, because their behavior is the submission's
+ * responsibility.
  */
 import { relative } from "node:path";
 import ts from "typescript";
@@ -26,8 +28,8 @@ const FIXED = new Set(["undefined", "NaN", "Infinity"]);
 const EARLY = /^(install|capture)/;
 
 /**
- * The only function that may await (inside/builtins.ts), and the only allowed library (inside/console.ts). Both files explain
- * why.
+ * The only function that may await (inside/builtins.ts), and the only allowed library (inside/console.ts). Both files
+ * explain why.
  */
 const AWAITER = "follow";
 const LIBRARY = "object-inspect";
@@ -379,7 +381,9 @@ class SourceChecker {
     return isConstant ? withoutCast(declared.initializer!) : expression;
   }
 
-  /** Reports an assignment to an element. If the element doesn't exist yet, a setter on a prototype could intercept it. */
+  /**
+   * Reports an assignment to an element. If the element doesn't exist yet, a setter on a prototype could intercept it.
+   */
   private lookAtAssignment(node: ts.Node): void {
     const target = assignedBy(node);
     if (target === undefined || !ts.isElementAccessExpression(target)) return;

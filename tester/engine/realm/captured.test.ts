@@ -69,7 +69,9 @@ const TOP = `
 
 const lateFixture = (code: string): string => `${TOP}\nexport function late(${PARAMETERS}) {\n${code}\n}`;
 
-/** Returns the findings for each fixture. All fixtures share one TypeScript program, because creating one takes seconds. */
+/**
+ * Returns the findings for each fixture. All fixtures share one TypeScript program, because creating one takes seconds.
+ */
 async function foundIn(fixtures: readonly string[]): Promise<string[][]> {
   const names = fixtures.map((_, i) => `fixture${i}.ts`);
   const files = Object.fromEntries(names.map((name, i) => [name, fixtures[i]!]));

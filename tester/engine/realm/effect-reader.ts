@@ -17,7 +17,10 @@ export class EffectReader {
     this.checker = new EffectChecker(replica.className, servers);
   }
 
-  /** Returns the first `count` effects of an outbox. A malformed one ends the list with an error that blames the submission. */
+  /**
+   * Returns the first `count` effects of an outbox. A malformed one ends the list with an error that blames the
+   * submission.
+   */
   read(outbox: Readonly<Record<number, unknown>>, count: unknown): Effect[] {
     if (typeof count !== "number") return [misuse("its requests to the tester can't be read")];
     const effects = this.checker.check(outbox, count);
@@ -36,7 +39,9 @@ export class EffectReader {
     return text === "" ? [] : this.positions.rewriteFrames(text.split("\n"));
   }
 
-  /** Returns a position such as `raft.ts:12:3` for each frame in `text`, or "" for a frame outside the student's code. */
+  /**
+   * Returns a position such as `raft.ts:12:3` for each frame in `text`, or "" for a frame outside the student's code.
+   */
   places(text: string): string[] {
     const lines = text.split("\n").slice(0, -1);
     return lines.map((line) => placeIn(this.frames(line)) ?? "");

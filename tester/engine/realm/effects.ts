@@ -1,6 +1,6 @@
 /**
- * Validates the untrusted output of a realm. Each field is checked for type and range, and then copied. Whether a server may
- * cause an effect is checked separately, in engine/cluster/allowed-effects.ts.
+ * Validates the untrusted output of a realm. Each field is checked for type and range, and then copied. Whether a
+ * server may cause an effect is checked separately, in engine/cluster/allowed-effects.ts.
  *
  * JSON fields must be valid and fit on one line, because the trace embeds them verbatim.
  */
@@ -84,13 +84,19 @@ const CACHED_METHODS_MAX = 64;
 export class EffectChecker {
   private readonly methods = new Set<string>();
 
-  /** `replica` and `servers` name the classes that RPCs may call. `servers` is "any" if the program designs its own messages. */
+  /**
+   * `replica` and `servers` name the classes that RPCs may call. `servers` is "any" if the program designs its own
+   * messages.
+   */
   constructor(
     private readonly replica: string,
     private readonly servers: readonly string[] | "any" = [USUAL_SERVER],
   ) {}
 
-  /** Returns copies of the first `count` effects. A malformed effect ends the list with an error that blames the submission. */
+  /**
+   * Returns copies of the first `count` effects. A malformed effect ends the list with an error that blames the
+   * submission.
+   */
   check(raw: Readonly<Record<number, unknown>>, count: number): Effect[] {
     const effects: Effect[] = [];
     try {
@@ -107,7 +113,9 @@ export class EffectChecker {
     return effects;
   }
 
-  /** Validates one effect. Fields are read by index, because the submission controls the array's iterator and methods. */
+  /**
+   * Validates one effect. Fields are read by index, because the submission controls the array's iterator and methods.
+   */
   private effectOf(list: unknown): Effect {
     if (!Array.isArray(list)) throw new Malformed("can't be read");
     const raw: readonly unknown[] = list;

@@ -56,7 +56,10 @@ export interface OperationSignature {
   takes: Readonly<Record<string, string>>;
   /** The type of the result, without `Promise`. The default is `void`. */
   returns: string;
-  /** True if the operation changes the state. No reply may be sent until a majority has stored it and a server has applied it. */
+  /**
+   * True if the operation changes the state. No reply may be sent until a majority has stored it and a server has
+   * applied it.
+   */
   isWrite: boolean;
 }
 
@@ -112,7 +115,9 @@ export function presentPart(role: RoleInterface, files: { named(file: string): u
   return { ...role, otherServers: present(role.otherServers), otherClients: present(role.otherClients) };
 }
 
-/** The file with a student's answer to a bug hunt. If a program has this file, the tester doesn't explain its failures. */
+/**
+ * The file with a student's answer to a bug hunt. If a program has this file, the tester doesn't explain its failures.
+ */
 export const HUNT_FILE = "hunt.ts";
 
 /** The esbuild namespace of the submission's files. Paths in it are relative, so that no host path leaks into a run. */
@@ -126,8 +131,8 @@ export const SUBMISSION_NAME = "submission.js";
 export const INSIDE_NAME = "inside.js";
 
 /**
- * A script that runs between the kit's script and the submission's. It removes the kit's entry points from the global object
- * before the submission can reach them.
+ * A script that runs between the kit's script and the submission's. It removes the kit's entry points from the global
+ * object before the submission can reach them.
  */
 export const TAKE_ENTRY_POINTS = `(() => {
   "use strict";

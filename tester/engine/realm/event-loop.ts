@@ -1,12 +1,15 @@
 /**
- * Decides when a realm's timers and immediates run, in the order of Node's event loop (docs/students/interface.md#time). Every
- * host uses it: the simulator, a live cluster and `raftlab/testing`.
+ * Decides when a realm's timers and immediates run, in the order of Node's event loop
+ * (docs/students/interface.md#time). Every host uses it: the simulator, a live cluster and `raftlab/testing`.
  */
 import { DueQueue, type Due } from "../sim/queue";
 import type { Clock, Scheduled } from "../sim/simulator";
 import { IMMEDIATE_US } from "./wire";
 
-/** How long an immediate waits if another immediate set it. Without a wait, a program that polls this way would stop the clock. */
+/**
+ * How long an immediate waits if another immediate set it. Without a wait, a program that polls this way would stop the
+ * clock.
+ */
 const IDLE_ROUND_US = 1_000;
 
 /** Timers that expire together. `atUs` is their place in the order, and `alarm` says when they may run. */
@@ -26,7 +29,10 @@ export class EventLoop {
   private readonly queue = new DueQueue<Batch>();
   private immediates: number[] = [];
   private immediatesAlarm: Scheduled | undefined;
-  /** The rest of the current phase, last first. A phase runs either timers or immediates, and nothing joins it once it begins. */
+  /**
+   * The rest of the current phase, last first. A phase runs either timers or immediates, and nothing joins it once it
+   * begins.
+   */
   private phase: number[] = [];
   /** Whether the realm's latest event was an immediate. */
   private isAfterImmediate = false;
@@ -38,7 +44,10 @@ export class EventLoop {
     private readonly wake: () => void | Promise<void>,
   ) {}
 
-  /** Sets a timer or an immediate. Lateness never changes the order, and as in Node, nor does a fraction of a millisecond. */
+  /**
+   * Sets a timer or an immediate. Lateness never changes the order, and as in Node, nor does a fraction of a
+   * millisecond.
+   */
   set(timer: number, delayUs: number, lateUs = 0): void {
     if (delayUs !== IMMEDIATE_US) return this.enqueue(timer, delayUs - (delayUs % 1_000), delayUs, lateUs);
     this.pending.set(timer, undefined);
@@ -70,7 +79,10 @@ export class EventLoop {
     this.phase = [];
   }
 
-  /** Call this before each event that doesn't come from {@link next}, such as a message. Waiting immediates follow it at once. */
+  /**
+   * Call this before each event that doesn't come from {@link next}, such as a message. Waiting immediates follow it at
+   * once.
+   */
   beforeInput(): void {
     this.isAfterImmediate = false;
     this.immediatesAlarm &&= this.moved(this.immediatesAlarm, this.clock.nowUs);
@@ -85,7 +97,10 @@ export class EventLoop {
     return undefined;
   }
 
-  /** Whether something must run before the realm reads new messages: the rest of a phase, or the immediates that follow it. */
+  /**
+   * Whether something must run before the realm reads new messages: the rest of a phase, or the immediates that follow
+   * it.
+   */
   get isAmidRound(): boolean {
     const isPending = (timer: number): boolean => this.pending.has(timer);
     return this.phase.some(isPending) || (!this.isAfterImmediate && this.immediates.some(isPending));
@@ -137,7 +152,10 @@ export class EventLoop {
     this.queue.remove(batch);
   }
 
-  /** Immediates follow every other kind of event. After them, expired timers have their turn. Returns false if nothing is due. */
+  /**
+   * Immediates follow every other kind of event. After them, expired timers have their turn. Returns false if nothing
+   * is due.
+   */
   private beginPhase(): boolean {
     const alarm = this.immediatesAlarm;
     if (alarm === undefined || this.isAfterImmediate) this.takeExpired();

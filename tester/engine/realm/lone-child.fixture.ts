@@ -1,9 +1,9 @@
 /**
- * A test helper that runs one realm in its own process, outside the test runner. It reads `{program, boot, events}` as JSON from
- * its first argument, and prints the effects of each event.
+ * A test helper that runs one realm in its own process, outside the test runner. It reads `{program, boot, events}` as
+ * JSON from its first argument, and prints the effects of each event.
  *
- * This is needed because Jest replaces `process`, so Node emits no `unhandledRejection` on it, and because Jest's async storage
- * attaches host objects to every promise.
+ * This is needed because Jest replaces `process`, so Node emits no `unhandledRejection` on it, and because Jest's async
+ * storage attaches host objects to every promise.
  */
 import { chooseStackWriters } from "../../base/platform/stack-writer";
 import { LoneServer } from "./lone-server.fixture";

@@ -55,7 +55,10 @@ export async function programOf(files: Record<string, string>, role: Role = "raf
   return compiled.program;
 }
 
-/** Returns a minimal valid raft.ts. `members` override the default members, and the constructor ends by calling `begin()`. */
+/**
+ * Returns a minimal valid raft.ts. `members` override the default members, and the constructor ends by calling
+ * `begin()`.
+ */
 export function raftWith(members: string, top = ""): string {
   return `import * as raftlab from "raftlab";
 ${top}

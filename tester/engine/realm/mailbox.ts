@@ -1,8 +1,8 @@
 /**
  * The boundary between a submission and the host that runs it.
  *
- * The host delivers one event, the realm runs until its microtasks are done, and the host collects the ordered list of effects.
- * All fields are numbers, strings or booleans. No object crosses the boundary.
+ * The host delivers one event, the realm runs until its microtasks are done, and the host collects the ordered list of
+ * effects. All fields are numbers, strings or booleans. No object crosses the boundary.
  */
 
 import type { Liberty } from "./program";
@@ -12,12 +12,16 @@ import type { MethodCall } from "../trace/replica-methods";
 
 /** The parameters of a new realm, passed as JSON in the `boot` event. */
 export interface Boot {
-  /** `raft` runs the replica alone, `clerk` runs the service's clerk, and a service's name runs that service's server. */
+  /**
+   * `raft` runs the replica alone, `clerk` runs the service's clerk, and a service's name runs that service's server.
+   */
   role: string;
   servers: number;
   /** This server's number, or −1 for a clerk. */
   me: number;
-  /** The server's group, if the run has groups. A clerk gets the first group. `first` is the number of its first server. */
+  /**
+   * The server's group, if the run has groups. A clerk gets the first group. `first` is the number of its first server.
+   */
   group?: { name: string; first: number; size: number } | undefined;
   /** A clerk's number among the clerks. */
   client?: number | undefined;
@@ -42,8 +46,8 @@ export interface Boot {
 /**
  * The events that a host delivers to a realm.
  *
- * A request for a method that the submission lacks causes a `throw` effect of type "no-handler". Its text omits the caller,
- * which only the host knows: `called "Raft.x", but class Raft has no public method x`.
+ * A request for a method that the submission lacks causes a `throw` effect of type "no-handler". Its text omits the
+ * caller, which only the host knows: `called "Raft.x", but class Raft has no public method x`.
  */
 export type EventIn =
   | [kind: "boot", boot: JsonText]
@@ -54,7 +58,10 @@ export type EventIn =
   | [kind: "noreply", call: number]
   | [kind: "fire", timer: number]
   | MethodCall
-  /** Tells the realm that its slow service won't read for another `leftUs`. It precedes each event, and isn't a separate turn. */
+  /**
+   * Tells the realm that its slow service won't read for another `leftUs`. It precedes each event, and isn't a separate
+   * turn.
+   */
   | [kind: "slow", leftUs: number]
   /** Releases a stalled thread. */
   | [kind: "unstall", stall: number]
@@ -86,14 +93,16 @@ export type Effect =
   /** A clerk's operation has returned. `value` is its result, as JSON if an `ask` event started the operation. */
   | [kind: "done", operation: number, value: string | undefined];
 
-/** The code between two scheduling points of a thread, such as an unlock and the next lock. The thread is at its end. */
+/**
+ * The code between two scheduling points of a thread, such as an unlock and the next lock. The thread is at its end.
+ */
 export interface Window {
   /** `key` identifies the pair of points within the program, and `point` the second one. */
   key: number;
   point: number;
   /**
-   * In a `wait`, the thread has waited for time, a reply or a condition, so other threads overtake it even without a stall.
-   * Any other window is a `gap` if it ends at a lock, or else a `step`.
+   * In a `wait`, the thread has waited for time, a reply or a condition, so other threads overtake it even without a
+   * stall. Any other window is a `gap` if it ends at a lock, or else a `step`.
    */
   kind: "gap" | "step" | "wait";
   endsAtLock: boolean;
@@ -111,29 +120,44 @@ export interface Mailbox {
    * (base/platform/end-of-event.ts).
    */
   deliver(nowUs: number, event: EventIn): void;
-  /** Returns the effects since the last call, in order. It also calls `getState`, and adds a `state` effect on a change. */
+  /**
+   * Returns the effects since the last call, in order. It also calls `getState`, and adds a `state` effect on a change.
+   */
   collect(): Effect[];
   /**
-   * Returns the replica's fields that changed since the last call, as JSON, or "" if none did. Only data fields that the protocol
-   * lists are included. This runs none of the submission's code, and doesn't affect the run.
+   * Returns the replica's fields that changed since the last call, as JSON, or "" if none did. Only data fields that
+   * the protocol lists are included. This runs none of the submission's code, and doesn't affect the run.
    */
   inspect?(): string;
-  /** In an inspected realm, returns the position of each print since the last call: `raft.ts:12:3`, or "" if unknown. */
+  /**
+   * In an inspected realm, returns the position of each print since the last call: `raft.ts:12:3`, or "" if unknown.
+   */
   printedAt?(): string[];
-  /** Returns the stack of a timer or RPC from the submission's last busy second, innermost first. Empty if it was never busy. */
+  /**
+   * Returns the stack of a timer or RPC from the submission's last busy second, innermost first. Empty if it was never
+   * busy.
+   */
   busyFrames?(): string[];
-  /** Returns each branch that has run, followed by the µs of its first run: `,7,1500,9,2100`. It runs no submission code. */
+  /**
+   * Returns each branch that has run, followed by the µs of its first run: `,7,1500,9,2100`. It runs no submission
+   * code.
+   */
   branches?(): string;
   /**
-   * In an inspected realm, returns the branches that have run since the last call, in order and without repeats: `,7,9,8`.
-   * Returns undefined if they aren't known.
+   * In an inspected realm, returns the branches that have run since the last call, in order and without repeats:
+   * `,7,9,8`. Returns undefined if they aren't known.
    */
   ran?(): string | undefined;
-  /** In an inspected realm, returns the evaluations of probes since the last call, in the form of `Inspected.probed`. */
+  /**
+   * In an inspected realm, returns the evaluations of probes since the last call, in the form of `Inspected.probed`.
+   */
   probed?(): string;
   /** Called when the realm's server crashes, just before the host discards the realm. */
   ended?: (() => void) | undefined;
-  /** Set by the host. A realm with threads calls it in each window, and holds the thread if it returns a stall's number, not 0. */
+  /**
+   * Set by the host. A realm with threads calls it in each window, and holds the thread if it returns a stall's number,
+   * not 0.
+   */
   chooseStall?: ((window: Window) => number) | undefined;
   /** True if `start` may block and return in a later event. */
   readonly mayWait?: true;
@@ -156,7 +180,10 @@ export interface RunWarning {
   text: string;
 }
 
-/** A program that an engine has loaded, and from which it creates the realms of many runs. `Program` documents the fields. */
+/**
+ * A program that an engine has loaded, and from which it creates the realms of many runs. `Program` documents the
+ * fields.
+ */
 export interface Bootable {
   readonly program: {
     readonly protocol: string;
@@ -169,7 +196,10 @@ export interface Bootable {
   realm(isInspected?: boolean): Mailbox;
 }
 
-/** Whether the effect is visible to another node, the service or the disk. Only these effects make distinct crash points. */
+/**
+ * Whether the effect is visible to another node, the service or the disk. Only these effects make distinct crash
+ * points.
+ */
 export function isVisibleEffect([kind]: Effect): boolean {
   return kind === "send" || kind === "save" || kind === "answer" || kind === "apply" || kind === "applySnapshot";
 }

@@ -18,7 +18,10 @@ function differsBy(edits: number, a: string, b: string, i = 0, j = 0): boolean {
   return differsBy(left, a, b, i + 1, j) || differsBy(left, a, b, i, j + 1) || differsBy(left, a, b, i + 1, j + 1);
 }
 
-/** Returns `". Did you mean requestVote?"` with the closest name, or "" if none is within two edits. The first wins a tie. */
+/**
+ * Returns `". Did you mean requestVote?"` with the closest name, or "" if none is within two edits. The first wins a
+ * tie.
+ */
 export function didYouMean(name: string, names: readonly string[]): string {
   for (let edits = 0; edits <= EDITS_MAX && edits * LETTERS_AN_EDIT <= name.length; edits++) {
     for (let i = 0; i < names.length; i++) {

@@ -3,21 +3,26 @@ import type { ReplicaClass, Role, ServiceInterface } from "./entries";
 /** A part of the submission's code that may or may not run. */
 export interface Branch {
   /**
-   * A `block` belongs to an `if`, an `else`, a `case`, a `catch` or a loop. An `operand` belongs to `?:`, `&&`, `||` or `??`. `no
-   * else` is the false case of an `if` without an `else`. `rest` is the part of a block after a statement that may exit the block
-   * or await.
+   * A `block` belongs to an `if`, an `else`, a `case`, a `catch` or a loop. An `operand` belongs to `?:`, `&&`, `||` or
+   * `??`. `no else` is the false case of an `if` without an `else`. `rest` is the part of a block after a statement
+   * that may exit the block or await.
    */
   kind: "function" | "block" | "operand" | "no else" | "rest";
   name?: string | undefined;
   file: string;
-  /** `line` is where the branch starts. `decidedAt` is the first line of the statement or expression that selects it. */
+  /**
+   * `line` is where the branch starts. `decidedAt` is the first line of the statement or expression that selects it.
+   */
   line: number;
   decidedAt: number;
   /** The lines of the branch's own statements, excluding nested branches. */
   lines: number[];
   /** The branch's other lines: continuation lines of its statements, and the line of the `await` that it follows. */
   moreLines?: number[] | undefined;
-  /** The condition that selects this branch, and the value that it must have. Branches of the same condition share an `id`. */
+  /**
+   * The condition that selects this branch, and the value that it must have. Branches of the same condition share an
+   * `id`.
+   */
   test?: { id: number; isTrue: boolean } | undefined;
   /** The number of the enclosing branch. */
   within?: number | undefined;
@@ -25,7 +30,9 @@ export interface Branch {
 
 /** An expression whose evaluations an inspected run reports. */
 export interface Probe {
-  /** A `read` is a variable, a field or a call's result. A `test` is a whole condition. A `wait` may suspend its task. */
+  /**
+   * A `read` is a variable, a field or a call's result. A `test` is a whole condition. A `wait` may suspend its task.
+   */
   kind: "read" | "test" | "wait";
   file: string;
   line: number;
@@ -39,11 +46,16 @@ export interface Code {
   branches?: Branch[] | undefined;
   /** The probes that an inspected run reports, by number. */
   probes?: Probe[] | undefined;
-  /** The source of each file that a report may quote. The course's own files and all files of a bug hunt are left out. */
+  /**
+   * The source of each file that a report may quote. The course's own files and all files of a bug hunt are left out.
+   */
   texts?: Record<string, string> | undefined;
 }
 
-/** A compiled submission, as plain data that can be sent to child processes. Other languages each add a field of their own. */
+/**
+ * A compiled submission, as plain data that can be sent to child processes. Other languages each add a field of their
+ * own.
+ */
 export interface Program extends Code {
   role: Role;
   /** The name of the protocol that the program was compiled for, and the replica class that the protocol requires. */
@@ -71,6 +83,7 @@ export interface Program extends Code {
 
 /**
  * Something that another course's tester accepts.
+ *
  * - `resent-commands`: a leader may send a command any number of times, because no test counts bytes.
  * - `wrapped-snapshots`: a Raft may add its own data to the service's snapshot.
  * - `int-commands`: a Raft may assume that a command is an int.

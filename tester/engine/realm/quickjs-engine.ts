@@ -1,8 +1,9 @@
 /**
- * The QuickJS engine: one WebAssembly instance that holds many runtimes. Its npm package comes with the instructor's repository.
+ * The QuickJS engine: one WebAssembly instance that holds many runtimes. Its npm package comes with the instructor's
+ * repository.
  *
- * The package's public API creates an instance per runtime, but we can't create an instance in the middle of an event. So this
- * file calls the instance's private functions directly. No other file may do that.
+ * The package's public API creates an instance per runtime, but we can't create an instance in the middle of an event.
+ * So this file calls the instance's private functions directly. No other file may do that.
  */
 // @ts-expect-error -- the package is an ES module, which esbuild turns into CommonJS with this file
 import { JSValueHandle, QuickJS, type QuickJSOptions } from "quickjs-wasi";
@@ -14,12 +15,14 @@ const MEMORY_MAX = 256 * 1_048_576;
 const STACK_MAX = 192 * 1_024;
 
 /**
- * The number of bytes reserved for the allocator at startup. Reserved pages cost nothing until they are used. If the memory had
- * to grow later, the added pages would leak on each {@link QuickJSEngine.restore}.
+ * The number of bytes reserved for the allocator at startup. Reserved pages cost nothing until they are used. If the
+ * memory had to grow later, the added pages would leak on each {@link QuickJSEngine.restore}.
  */
 const RESERVED = 128 * 1_048_576;
 
-/** The maximum number of interrupt checks per event. It stops runaway code that has no step counter, such as a regex. */
+/**
+ * The maximum number of interrupt checks per event. It stops runaway code that has no step counter, such as a regex.
+ */
 const INTERRUPT_CHECKS_MAX = 2_000;
 
 /** The addresses of an isolated QuickJS runtime and its context. */
@@ -89,7 +92,8 @@ export class QuickJSEngine {
   /** Saves a memory image of all runtimes. */
   keep(): void {
     const { exports } = this;
-    // Find the end of the used memory: a block this large doesn't fit in any gap, so it is allocated after everything else.
+    // Find the end of the used memory: a block this large doesn't fit in any gap, so it is allocated after everything
+    // else.
     const end = exports.malloc(RESERVED / 8);
     exports.free(end);
     this.image = new Uint8Array(exports.memory.buffer.slice(0, end));

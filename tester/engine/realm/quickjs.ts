@@ -1,8 +1,8 @@
 /**
  * A second JavaScript engine, which runs the kit's script and the submission's script in QuickJS.
  *
- * QuickJS shares no code with V8, so a trace that is identical in both doesn't depend on either. This file doesn't need Node,
- * because the caller supplies the engine's code.
+ * QuickJS shares no code with V8, so a trace that is identical in both doesn't depend on either. This file doesn't need
+ * Node, because the caller supplies the engine's code.
  */
 // @ts-expect-error -- the package is an ES module, which esbuild turns into CommonJS with this file
 import { JSException, type JSValueHandle, type QuickJSOptions } from "quickjs-wasi";
@@ -13,8 +13,8 @@ import { misuse, type Bootable, type Effect, type EventIn, type Mailbox } from "
 import { QuickJSEngine, type Runtime } from "./quickjs-engine";
 
 /**
- * The maximum number of realms kept loaded between runs. Restoring all of them takes a few milliseconds, about as long as loading
- * the scripts into a single realm.
+ * The maximum number of realms kept loaded between runs. Restoring all of them takes a few milliseconds, about as long
+ * as loading the scripts into a single realm.
  */
 const KEPT_MAX = 24;
 

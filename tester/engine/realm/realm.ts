@@ -12,7 +12,10 @@ import { kitRoot } from "../../base/kit-root";
 import type { Bootable, Effect, EventIn, Mailbox } from "./mailbox";
 import type { WireField } from "./wire";
 
-/** The entry points that the code inside the realm exposes to its host (inside/main.ts). The host passes only primitives. */
+/**
+ * The entry points that the code inside the realm exposes to its host (inside/main.ts). The host passes only
+ * primitives.
+ */
 interface EntryPoints {
   deliver(nowUs: number, kind: WireField, a: WireField, b: WireField, c: WireField, d: WireField): void;
   /** Returns the number of effects in the outbox. */
@@ -60,8 +63,8 @@ export class LoadedProgram implements Bootable {
 /**
  * A new `node:vm` context that contains the submission's script. Its first event must be `boot`.
  *
- * No host object enters the context, and only copies of primitives leave it. The one exception is the reason of a rejected
- * promise, which the host passes straight back without inspecting it (base/platform/end-of-event.ts).
+ * No host object enters the context, and only copies of primitives leave it. The one exception is the reason of a
+ * rejected promise, which the host passes straight back without inspecting it (base/platform/end-of-event.ts).
  */
 export class Realm implements Mailbox {
   private readonly entryPoints: EntryPoints;

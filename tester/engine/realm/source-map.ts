@@ -8,8 +8,8 @@ const POSITION = /submission\.js:(\d+):(\d+)/g;
 const FRAME = /^\s*at .*submission\.js:\d+:\d+\)?$/;
 
 /**
- * The insertions made in a script after its source map was built. Maps each line (from 1) to the column and length of each
- * insertion.
+ * The insertions made in a script after its source map was built. Maps each line (from 1) to the column and length of
+ * each insertion.
  */
 export type Shifts = Record<number, [column: number, characters: number][]>;
 
@@ -46,7 +46,10 @@ export class Positions {
     return `${entry.originalSource.slice(OWN_SOURCE.length)}:${entry.originalLine + 1}:${entry.originalColumn + 1}`;
   }
 
-  /** Returns the student's file and line for a position. Returns undefined for any other code, including generated lines. */
+  /**
+   * Returns the student's file and line for a position. Returns undefined for any other code, including generated
+   * lines.
+   */
   exactly(line: number, column: number): { file: string; line: number } | undefined {
     const entry = this.mappingAt(line, column);
     if (entry?.generatedLine !== line - 1) return undefined;

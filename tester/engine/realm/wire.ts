@@ -6,8 +6,8 @@
 import { execOf, indexOf, slice } from "./inside/builtins";
 
 /**
- * The maximum size of one event's effects, in characters. No legitimate event comes close, and the limit is below V8's maximum
- * string length.
+ * The maximum size of one event's effects, in characters. No legitimate event comes close, and the limit is below V8's
+ * maximum string length.
  */
 export const EFFECTS_MAX = 64 * 1024 * 1024;
 
@@ -15,8 +15,8 @@ export const EFFECTS_MAX = 64 * 1024 * 1024;
 export const EFFECT_COUNT_MAX = 100_000;
 
 /**
- * The maximum number of steps (loop iterations and function calls) in one event. The busiest event measured in a correct program
- * took 700 steps. An endless loop reaches the limit in 0.01 to 1 s.
+ * The maximum number of steps (loop iterations and function calls) in one event. The busiest event measured in a
+ * correct program took 700 steps. An endless loop reaches the limit in 0.01 to 1 s.
  */
 export const STEPS_MAX = 5_000_000;
 
@@ -32,12 +32,17 @@ export const TIMER_MIN_US = 1_000;
 
 const METHOD_MAX = 200;
 const METHOD = /^[^\s.\p{C}]+$/u;
-/** The server class that api.ts declares. RPCs may name it even without a service, so the error can say that it is missing. */
+/**
+ * The server class that api.ts declares. RPCs may name it even without a service, so the error can say that it is
+ * missing.
+ */
 export const USUAL_SERVER = "KVServer";
 
 export type WireField = string | number | boolean | undefined;
 
-/** Whether `method` is a valid RPC name such as `"Raft.x"`, whose class is the replica or one of the service's servers. */
+/**
+ * Whether `method` is a valid RPC name such as `"Raft.x"`, whose class is the replica or one of the service's servers.
+ */
 export function isMethod(method: string, replica: string, servers: readonly string[]): boolean {
   const dot = indexOf(method, ".");
   const owner = dot < 0 ? "" : slice(method, 0, dot);

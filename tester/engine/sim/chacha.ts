@@ -1,9 +1,10 @@
 /**
  * The ChaCha block function. It computes 512 random bits from a key and a stream position, without revealing the key.
  *
- * Source: D. J. Bernstein, "ChaCha, a variant of Salsa20" (2008), with the layout of RFC 8439. It uses 8 rounds, like Go's
- * math/rand/v2; no attack on 8 rounds is known. We don't use a library, because libraries call methods of typed arrays, which a
- * submission can patch. This code only reads and writes elements. A test compares it with `@noble/ciphers`.
+ * Source: D. J. Bernstein, "ChaCha, a variant of Salsa20" (2008), with the layout of RFC 8439. It uses 8 rounds, like
+ * Go's math/rand/v2; no attack on 8 rounds is known. We don't use a library, because libraries call methods of typed
+ * arrays, which a submission can patch. This code only reads and writes elements. A test compares it with
+ * `@noble/ciphers`.
  */
 /* oxlint-disable no-unused-expressions -- a line of a quarter round is one step of the cipher */
 
@@ -21,7 +22,9 @@ state[2] = 0x79622d32;
 state[3] = 0x6b206574;
 
 /**
- * Computes one block into `block`. The rounds are unrolled over local variables, because a loop over arrays is four times slower.
+ * Computes one block into `block`. The rounds are unrolled over local variables, because a loop over arrays is four
+ * times slower.
+ *
  * @param counter the block's index in its stream, from 0
  * @param a, b, c the nonce, which selects one of the key's streams
  */

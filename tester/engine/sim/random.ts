@@ -11,8 +11,8 @@ const CONTEXT = "raftlab 2: the streams of a run";
 const WORD = 0x1_0000_0000;
 
 /**
- * The names of all random streams. Each name's tuple lists the numbers that select one stream with that name. A random value
- * depends only on its own stream, so removing one fault doesn't change the values of any other stream.
+ * The names of all random streams. Each name's tuple lists the numbers that select one stream with that name. A random
+ * value depends only on its own stream, so removing one fault doesn't change the values of any other stream.
  */
 export interface Streams {
   /** The boot times of the servers. */
@@ -23,7 +23,10 @@ export interface Streams {
   late: [number, number, number];
   /** How soon a caller learns that the server crashed while handling its request: sender, receiver, message number. */
   news: [number, number, number];
-  /** The scenario's faults and their times. After a `redraw` edit, the stream's numbers are that edit's `fault` and `draw`. */
+  /**
+   * The scenario's faults and their times. After a `redraw` edit, the stream's numbers are that edit's `fault` and
+   * `draw`.
+   */
   scenario: [] | [number, number];
   /** When the service above Raft takes a snapshot: node, incarnation, index. */
   snapshot: [number, number, number];
@@ -35,7 +38,9 @@ export interface Streams {
   search: [];
   /** The choice of the events at which a run is audited, and of the majority for each audit. */
   audits: [];
-  /** The choice of continuations to run after a run, and of their starting points. Renaming a stream changes its values. */
+  /**
+   * The choice of continuations to run after a run, and of their starting points. Renaming a stream changes its values.
+   */
   sequels: [];
   /** Whether a thread is stalled, and until when: trap, window, and the number of the pass through that window. */
   stalls: [number, number, number];
@@ -46,8 +51,8 @@ export interface Streams {
 export type StreamName = keyof Streams;
 
 /**
- * A stream of random values that doesn't reveal its key. Streams with different names or numbers are independent, so taking an
- * extra value from one never changes another. Edits and shrinking rely on this independence.
+ * A stream of random values that doesn't reveal its key. Streams with different names or numbers are independent, so
+ * taking an extra value from one never changes another. Edits and shrinking rely on this independence.
  */
 export class Stream {
   private readonly block = new Int32Array(BLOCK_WORDS);
@@ -78,8 +83,9 @@ export class Stream {
   }
 
   /**
-   * Returns an integer in [low, high], a range of at most 2³² values. Each call consumes exactly one word of the stream. The bias
-   * is at most one part in 2³²/(high − low + 1), or 1 in 600 for the kit's widest range (seven seconds in microseconds).
+   * Returns an integer in [low, high], a range of at most 2³² values. Each call consumes exactly one word of the
+   * stream. The bias is at most one part in 2³²/(high − low + 1), or 1 in 600 for the kit's widest range (seven seconds
+   * in microseconds).
    */
   int(low: number, high: number): number {
     const range = high - low + 1;
@@ -119,15 +125,16 @@ export interface Dice {
   /** 64 hexadecimal digits. */
   key: string;
   /**
-   * The first words of the key's stream, as two UTF-16 units each, low half first. The realm computes later words itself. The
-   * host precomputes the first ones because a new realm's code is slow until V8 has optimized it.
+   * The first words of the key's stream, as two UTF-16 units each, low half first. The realm computes later words
+   * itself. The host precomputes the first ones because a new realm's code is slow until V8 has optimized it.
    */
   words: string;
 }
 
 /**
- * All random streams of one seed. Each stream name has its own key, which BLAKE3 derives from the seed. Even a submission that
- * learned a whole key would have to invert BLAKE3, or try all seeds, to learn the seed or another stream.
+ * All random streams of one seed. Each stream name has its own key, which BLAKE3 derives from the seed. Even a
+ * submission that learned a whole key would have to invert BLAKE3, or try all seeds, to learn the seed or another
+ * stream.
  */
 export class Randomness {
   private readonly root: Uint8Array;

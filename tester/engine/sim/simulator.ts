@@ -8,8 +8,8 @@ type ScheduledAction = () => void | Promise<void>;
 const EVENTS_IN_A_ROW = 256;
 
 /**
- * A handle to a scheduled action. This is a class because, with object literals, V8 would box every `atUs` as soon as one value
- * exceeded the small-integer range.
+ * A handle to a scheduled action. This is a class because, with object literals, V8 would box every `atUs` as soon as
+ * one value exceeded the small-integer range.
  */
 export class Scheduled implements Due {
   place?: number | undefined;
@@ -28,8 +28,8 @@ export type Clock = Pick<Simulator, "nowUs" | "at" | "after" | "cancel">;
 export type RunClock = Clock & Pick<Simulator, "run" | "stop">;
 
 /**
- * A discrete-event simulator in virtual time. The clock jumps from one scheduled action to the next, and each action finishes
- * before the next one starts. Times are whole microseconds since the start of the run.
+ * A discrete-event simulator in virtual time. The clock jumps from one scheduled action to the next, and each action
+ * finishes before the next one starts. Times are whole microseconds since the start of the run.
  */
 export class Simulator {
   nowUs = 0;
@@ -37,7 +37,9 @@ export class Simulator {
   private stopped = false;
   private readonly queue = new DueQueue<Scheduled>();
 
-  /** Schedules `action` at `atUs`, which must not be in the past. Ties run in the order in which they were scheduled. */
+  /**
+   * Schedules `action` at `atUs`, which must not be in the past. Ties run in the order in which they were scheduled.
+   */
   at(atUs: number, action: ScheduledAction): Scheduled {
     if (!Number.isSafeInteger(atUs) || atUs < this.nowUs) {
       throw new Error(`an event can't be scheduled at ${atUs} µs: the current time is ${this.nowUs} µs`);

@@ -13,8 +13,8 @@ export function text(max = TEXT_MAX): z.ZodString {
 }
 
 /**
- * Returns a schema for a list, which it truncates to `max` items. Parsing stops at the first invalid item. `z.array()` would
- * collect an error for every invalid item, and a hostile list may have a hundred million.
+ * Returns a schema for a list, which it truncates to `max` items. Parsing stops at the first invalid item. `z.array()`
+ * would collect an error for every invalid item, and a hostile list may have a hundred million.
  */
 export function list<T>(item: z.ZodType<T>, max = Infinity): z.ZodType<T[]> {
   const read = (value: unknown[], context: z.RefinementCtx<unknown[]>): T[] => {

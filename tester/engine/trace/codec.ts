@@ -4,7 +4,9 @@ import { frequentLine } from "./frequent";
 /** The fields that already hold JSON text. They are written to the line verbatim, not quoted again. */
 const RAW_FIELDS = ["args", "reply", "command"] as const;
 
-/** Encodes an event as one line of JSON, without the newline. `n`, `atUs` and `kind` come first, then the rest in order. */
+/**
+ * Encodes an event as one line of JSON, without the newline. `n`, `atUs` and `kind` come first, then the rest in order.
+ */
 export function encode(event: TraceEvent): string {
   if (event.kind === "unmet") return anyLine({ ...event, law: undefined, withinMs: undefined });
   if (event.kind !== "fault") return frequentLine(event) ?? anyLine(event);

@@ -1,4 +1,6 @@
-/** An edit is one change to a run's schedule. This file defines the type, and converts edits to and from token syntax. */
+/**
+ * An edit is one change to a run's schedule. This file defines the type, and converts edits to and from token syntax.
+ */
 import type { NodeId } from "./event";
 import { movesIn, textOfMoves, type Move } from "./moves";
 
@@ -23,7 +25,10 @@ const EDITS_FORM = [
   "Numbers can be at most 1000000000, and depths at most 9",
 ].join("\n");
 
-/** The largest number allowed in an edit. No run gets near it, and it keeps random choices within the generator's 32 bits. */
+/**
+ * The largest number allowed in an edit. No run gets near it, and it keeps random choices within the generator's 32
+ * bits.
+ */
 const NUMBER_MAX = 1_000_000_000;
 
 /** The maximum depth of a priority-based schedule (net/priorities.ts). Deeper ones find nothing in reasonable time. */
@@ -54,16 +59,19 @@ export interface ContinuationAudit {
   draw: number;
   /** The stories to play (stories/library.ts). */
   names: readonly string[];
-  /** The numbers of the stalls that happen, and of the rounds that are played without any (stalls.ts). By default, all are. */
+  /**
+   * The numbers of the stalls that happen, and of the rounds that are played without any (stalls.ts). By default, all
+   * are.
+   */
   only?: readonly number[] | undefined;
 }
 
 export type AnyAudit = Audit | ContinuationAudit;
 
 /**
- * One change to a run's schedule. Faults, commands and waits are identified by their number in the run, messages by their link
- * and their number on that link, and effects and timers by their number on their server. The rest of the schedule is unchanged
- * (docs/internals/determinism.md#randomness).
+ * One change to a run's schedule. Faults, commands and waits are identified by their number in the run, messages by
+ * their link and their number on that link, and effects and timers by their number on their server. The rest of the
+ * schedule is unchanged (docs/internals/determinism.md#randomness).
  */
 export type Edit =
   /** Omits the steps or nodes in `range`. An omitted node never boots. */
@@ -75,9 +83,15 @@ export type Edit =
   | { kind: "exempt"; from: NodeId; to: NodeId; range: Range }
   | { kind: "exemptAll" }
   | { kind: "lose" | "delay" | "double"; from: NodeId; to: NodeId; number: number }
-  /** `crash` crashes the server just before effect `number`. `expire` makes the server's timer `number` fire immediately. */
+  /**
+   * `crash` crashes the server just before effect `number`. `expire` makes the server's timer `number` fire
+   * immediately.
+   */
   | { kind: "crash" | "expire"; server: NodeId; number: number }
-  /** A random priority-based schedule, seeded by `draw`. It demotes `depth` − 1 links during the first `within` messages. */
+  /**
+   * A random priority-based schedule, seeded by `draw`. It demotes `depth` − 1 links during the first `within`
+   * messages.
+   */
   | { kind: "priorities"; draw: number; depth: number; within: number }
   /** Replaces random fault number `fault` and all later ones with new ones, using `draw` as the seed. */
   | { kind: "redraw"; fault: number; draw: number }

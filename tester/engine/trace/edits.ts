@@ -34,7 +34,10 @@ export class Edits {
     return ofKind(this.all, ...kinds).at(-1);
   }
 
-  /** Returns the number (from 1) of the next fault, command or wait. Returns undefined if an edit omits it or omits node `by`. */
+  /**
+   * Returns the number (from 1) of the next fault, command or wait. Returns undefined if an edit omits it or omits node
+   * `by`.
+   */
   next(part: ScenarioPart, by?: NodeId): number | undefined {
     const number = ++this.counts[part];
     if (this.leavesOut(part, number) || (by !== undefined && this.isAbsent(by))) {
@@ -104,7 +107,9 @@ export class Edits {
     return isExempt ? "exempt" : undefined;
   }
 
-  /** Starts the next random fault. Returns its number (from 1), and a new seed (`draw`) if an edit reseeds from here on. */
+  /**
+   * Starts the next random fault. Returns its number (from 1), and a new seed (`draw`) if an edit reseeds from here on.
+   */
   nextRandomFault(atUs: number): { number: number; draw: number | undefined } {
     const number = this.faultsAtUs.push(atUs);
     const redraws = ofKind(this.all, "redraw").filter(({ fault }) => fault === number);
@@ -112,9 +117,9 @@ export class Edits {
   }
 
   /**
-   * Returns whether an edit crashes the server before the given effect, and consumes that edit. Sends, saves, replies and applies
-   * are numbered from 1. The crash prevents the effect, so the next effect gets the same number. Listing an edit twice therefore
-   * crashes the server twice at the same point.
+   * Returns whether an edit crashes the server before the given effect, and consumes that edit. Sends, saves, replies
+   * and applies are numbered from 1. The crash prevents the effect, so the next effect gets the same number. Listing an
+   * edit twice therefore crashes the server twice at the same point.
    */
   takeCrash(server: NodeId, effect: number): boolean {
     const at = this.crashesToCome.findIndex((edit) => edit.server === server && edit.number === effect);

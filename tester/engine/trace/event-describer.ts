@@ -1,4 +1,6 @@
-/** Describes an event as a label, a log line or a sentence. Reports choose which events to show, and get the text here. */
+/**
+ * Describes an event as a label, a log line or a sentence. Reports choose which events to show, and get the text here.
+ */
 import { counted } from "../../base/text/counted";
 import { brief } from "./brief";
 import {
@@ -24,8 +26,8 @@ export function isIdle(fault: Fault): boolean {
 }
 
 /**
- * A protocol's descriptions of its messages. `who` is the sender and `whom` the receiver. Each method returns undefined for a
- * message that it doesn't recognize.
+ * A protocol's descriptions of its messages. `who` is the sender and `whom` the receiver. Each method returns undefined
+ * for a message that it doesn't recognize.
  */
 export interface MessageWords {
   /** The protocol's names for term and index, if they differ. */

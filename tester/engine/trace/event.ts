@@ -1,8 +1,8 @@
 /**
  * The event types of a trace. A trace lists everything that happened in one run, in order, one event per line.
  *
- * Nodes are numbers: a cluster of n servers uses 0…n−1, and clerks start at n. Times are virtual, in whole microseconds since the
- * start of the run. Fields of type {@link JsonText} hold unparsed JSON, exactly as it crossed the mailbox.
+ * Nodes are numbers: a cluster of n servers uses 0…n−1, and clerks start at n. Times are virtual, in whole microseconds
+ * since the start of the run. Fields of type {@link JsonText} hold unparsed JSON, exactly as it crossed the mailbox.
  */
 
 import { fixed, line, type Shown } from "../../base/text/shown";
@@ -17,7 +17,10 @@ export type JsonText = string;
 /** The number of a server or a clerk. */
 export type NodeId = number;
 
-/** The role in which a submission runs: `raft` for the replica alone, or the name of a service with clerks, such as `kv`. */
+/**
+ * The role in which a submission runs: `raft` for the replica alone, or the name of a service with clerks, such as
+ * `kv`.
+ */
 export type Role = string;
 
 /** A replica group. Its replicas talk only to each other, and the protocol's laws apply to each group separately. */
@@ -65,12 +68,15 @@ export type LossReason =
   | "late";
 
 /**
- * The errors that the kit tells apart from others of their kind. With `no-such-method`, the caller notices that an RPC names no
- * method. With `no-handler`, the receiver notices. With `start-index`, `start` returns an invalid index.
+ * The errors that the kit tells apart from others of their kind. With `no-such-method`, the caller notices that an RPC
+ * names no method. With `no-handler`, the receiver notices. With `start-index`, `start` returns an invalid index.
  */
 export const ERROR_CODES = { "no-such-method": "misuse", "no-handler": "misuse", "start-index": "contract" } as const;
 
-/** An error caused by the submission: an exception, an unhandled rejection, a misuse of the API, or an unimplemented stub. */
+/**
+ * An error caused by the submission: an exception, an unhandled rejection, a misuse of the API, or an unimplemented
+ * stub.
+ */
 export interface Thrown {
   /** `contract` means that an export or member is missing, or that a result has the wrong shape. */
   how: "throw" | "rejection" | "misuse" | "contract" | "todo" | "endless" | "busy-wait";
@@ -84,7 +90,9 @@ export interface Thrown {
   todo?: { lab: string; what: string };
 }
 
-/** Returns the position of the innermost frame in the student's code: `raft.ts:12:3`. Only TypeScript has the column. */
+/**
+ * Returns the position of the innermost frame in the student's code: `raft.ts:12:3`. Only TypeScript has the column.
+ */
 export function placeIn(frames: readonly string[]): string | undefined {
   return /([\w./-]+\.(?:ts:\d+:\d+|\w+:\d+))\)?$/.exec(frames[0] ?? "")?.[1];
 }
@@ -101,7 +109,9 @@ export const FAULT_VERBS = [...NETWORK_FAULTS, "reconnect", "heal", "mend", "hol
 /** An action that a scenario can perform on the network. */
 export type FaultVerb = (typeof FAULT_VERBS)[number];
 
-/** A change to the network. For `hold` and `release`, `messages` describes the messages in words: `requests from S2`. */
+/**
+ * A change to the network. For `hold` and `release`, `messages` describes the messages in words: `requests from S2`.
+ */
 export type Fault =
   | { verb: "disconnect" | "reconnect"; nodes: readonly NodeId[] }
   | { verb: "cut" | "mend"; link: readonly [from: NodeId, to: NodeId] }
@@ -143,8 +153,8 @@ export type DemandName = (typeof DEMAND_NAMES)[number];
 /** The content of an event, without its number and time. */
 export type EventData =
   /**
-   * The first event of every trace. It lists all inputs of the run except the submission. `shows` lists the situations that the
-   * run must reach before it ends (laws/behaviors.ts).
+   * The first event of every trace. It lists all inputs of the run except the submission. `shows` lists the situations
+   * that the run must reach before it ends (laws/behaviors.ts).
    */
   | {
       kind: "run";
@@ -161,8 +171,8 @@ export type EventData =
       facts: RunFacts;
     }
   /**
-   * The scenario's description of its next step. `owns` lists what each group owns from now on, such as its shards. `endsEarly`
-   * is set if the program's behavior keeps the scenario from continuing.
+   * The scenario's description of its next step. `owns` lists what each group owns from now on, such as its shards.
+   * `endsEarly` is set if the program's behavior keeps the scenario from continuing.
    */
   | {
       kind: "step";
@@ -172,13 +182,16 @@ export type EventData =
     }
   /** A node boots. If `runs` is set, it says which of the service's `otherClients` the node runs. */
   | { kind: "boot"; server: NodeId; incarnation: number; runs?: string | undefined }
-  /** For a mid-turn crash, `kept` is the number of effects performed, and `cut` the number dropped. Both are 0 between turns. */
+  /**
+   * For a mid-turn crash, `kept` is the number of effects performed, and `cut` the number dropped. Both are 0 between
+   * turns.
+   */
   | { kind: "crash"; server: NodeId; incarnation: number; kept: number; cut: number }
   | { kind: "pause"; server: NodeId }
   | { kind: "resume"; server: NodeId }
   /**
-   * The tester holds one thread at `place`, which is `file:line`. `did` and `next` describe the thread's last steps and its next
-   * one. The event precedes all effects of its turn, even those that came first.
+   * The tester holds one thread at `place`, which is `file:line`. `did` and `next` describe the thread's last steps and
+   * its next one. The event precedes all effects of its turn, even those that came first.
    */
   | { kind: "stall"; server: NodeId; stall: number; place: string; did: string[]; next: string }
   | { kind: "unstall"; server: NodeId; stall: number }
@@ -200,7 +213,10 @@ export type EventData =
   | { kind: "arm"; server: NodeId; timer: number; delayUs: number }
   | { kind: "disarm"; server: NodeId; timer: number }
   | { kind: "fire"; server: NodeId; timer: number }
-  /** The tester calls a method of the replica: `start` with a `command`, `snapshot` with an `index` and a `snapshot`, or `kill`. */
+  /**
+   * The tester calls a method of the replica: `start` with a `command`, `snapshot` with an `index` and a `snapshot`, or
+   * `kill`.
+   */
   | MethodCalled
   /** The return value of `start`. */
   | { kind: "started"; server: NodeId; index: number; term: number; isLeader: boolean }
@@ -232,14 +248,17 @@ export type EventData =
       args?: JsonText | undefined;
       isWrite?: boolean | undefined;
     }
-  /** A clerk's operation returns. An operation that never returns may still take effect. Use operations.ts to read the result. */
+  /**
+   * A clerk's operation returns. An operation that never returns may still take effect. Use operations.ts to read the
+   * result.
+   */
   | { kind: "ok"; server: NodeId; operation: number; value?: string | undefined; reply?: JsonText | undefined }
   /** A node exceeded one of its deterministic budgets. `hint` is empty, except in older traces. */
   | { kind: "overrun"; server: NodeId; budget: string; limit: number; unit: string; hint: string }
   /**
-   * A requirement of the scenario wasn't met. `law` names the law that should report it, if the scenario chose one. A stored
-   * trace omits `law`, because the verdict records it. `isTie` is set if exactly half of the servers had to elect a leader or
-   * commit an entry, and didn't.
+   * A requirement of the scenario wasn't met. `law` names the law that should report it, if the scenario chose one. A
+   * stored trace omits `law`, because the verdict records it. `isTie` is set if exactly half of the servers had to
+   * elect a leader or commit an entry, and didn't.
    */
   | {
       kind: "unmet";

@@ -4,6 +4,7 @@ import { nameOf, type Fault, type FaultEventData, type FaultVerb, type EventData
 
 /**
  * Returns the fault as a trace records it.
+ *
  * @param number the fault's number in its run, or 0 for a repair
  */
 export function recordedFault(fault: Fault, number: number, servers: number): FaultEventData {

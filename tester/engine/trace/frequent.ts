@@ -1,6 +1,7 @@
 /**
- * Fast paths that create and encode the most frequent kinds of event. They return undefined for other kinds. A spread or a loop
- * would be several times slower. Fields must be in recorded order; a test checks the output against the general functions.
+ * Fast paths that create and encode the most frequent kinds of event. They return undefined for other kinds. A spread
+ * or a loop would be several times slower. Fields must be in recorded order; a test checks the output against the
+ * general functions.
  */
 import type { EventData, TraceEvent } from "./event";
 

@@ -9,8 +9,8 @@ export function groupsIn({ facts }: Pick<EventOf<"run">, "facts">): readonly Gro
 const NAME = /"(?:[^"\\]|\\.)*"|\b([SC])(\d+)\b/g;
 
 /**
- * Presents one group as a separate cluster: its servers are numbered from 0, and every other node appears as a clerk. This way, a
- * protocol's laws and diagnosis don't need to know about groups.
+ * Presents one group as a separate cluster: its servers are numbered from 0, and every other node appears as a clerk.
+ * This way, a protocol's laws and diagnosis don't need to know about groups.
  */
 export class GroupView {
   /** The first event of the group's own trace. */
@@ -58,8 +58,8 @@ export class GroupView {
   }
 
   /**
-   * Returns the group's own trace: the events of its servers, the RPCs that they received, and the tester's actions. `places`
-   * holds each event's number in the full run.
+   * Returns the group's own trace: the events of its servers, the RPCs that they received, and the tester's actions.
+   * `places` holds each event's number in the full run.
    */
   traceIn(events: readonly TraceEvent[]): { events: TraceEvent[]; places: number[] } {
     const own = events.slice(1).filter((event) => this.concerns(event));

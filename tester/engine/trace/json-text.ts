@@ -1,8 +1,8 @@
 /**
  * Validates strings from a submission that are supposed to be JSON.
  *
- * {@link isJson} scans without building values, so it is three times as fast as `JSON.parse` and creates no garbage. It accepts
- * the same grammar as `JSON.parse` (RFC 8259); a property test compares the two.
+ * {@link isJson} scans without building values, so it is three times as fast as `JSON.parse` and creates no garbage. It
+ * accepts the same grammar as `JSON.parse` (RFC 8259); a property test compares the two.
  */
 import { JSON_DEPTH_MAX } from "./json-depth";
 
@@ -19,7 +19,10 @@ const LITERALS = ["true", "false", "null"];
 const STRING = String.raw`"[^"\\\x00-\x1f]*(?:\\["\\/bfnrt][^"\\\x00-\x1f]*)*"`;
 const SCALAR = String.raw`${STRING}|-?(?:0|[1-9]\d*)|true|false|null`;
 
-/** Returns a pattern for JSON nested up to `levels` deep. A member is followed by a comma and another member, or by a bracket. */
+/**
+ * Returns a pattern for JSON nested up to `levels` deep. A member is followed by a comma and another member, or by a
+ * bracket.
+ */
 function nested(levels: number): string {
   if (levels === 0) return `(?:${SCALAR})`;
   const member = nested(levels - 1);
@@ -27,8 +30,8 @@ function nested(levels: number): string {
 }
 
 /**
- * A fast path for typical messages, which are short and shallow and contain no spaces, fractions or `\u`. Each character matches
- * only one branch of the pattern, so matching takes linear time.
+ * A fast path for typical messages, which are short and shallow and contain no spaces, fractions or `\u`. Each
+ * character matches only one branch of the pattern, so matching takes linear time.
  */
 const USUAL = new RegExp(`^${nested(4)}$`);
 const USUAL_LENGTH_MAX = 20_000;

@@ -2,8 +2,8 @@
 import { nameOf, type NodeId } from "./event";
 
 /**
- * A protocol's voting rules, as in Gifford's weighted voting. By default each server has one vote, and a majority needs more than
- * half of all votes. Any two majorities must have a server in common.
+ * A protocol's voting rules, as in Gifford's weighted voting. By default each server has one vote, and a majority needs
+ * more than half of all votes. Any two majorities must have a server in common.
  */
 export interface Voting {
   /** Returns a server's number of votes. Servers are numbered from 0 within their cluster or group. */
@@ -39,7 +39,9 @@ export class Majority {
     return sum >= this.needed;
   }
 
-  /** A note to print after a server count in a failure: ` (S0 counts as 2 servers)`. Empty if each server has one vote. */
+  /**
+   * A note to print after a server count in a failure: ` (S0 counts as 2 servers)`. Empty if each server has one vote.
+   */
   get weightsNote(): string {
     const notes = this.votes.flatMap((votes, id) =>
       votes === 1 ? [] : [`${nameOf(this.first + id, Infinity)} counts as ${votes} servers`],

@@ -28,7 +28,9 @@ export type Move =
   | { kind: keyof typeof AT_LINK; from: NodeId; to: NodeId }
   /** A move on one message. `newer` identifies the message: it counts the messages sent after it on the same link. */
   | { kind: keyof typeof AT_MESSAGE; from: NodeId; to: NodeId; newer: number }
-  /** A move on a held message. The field `hold` says which earlier `hold` move caught it, counting those moves from 0. */
+  /**
+   * A move on a held message. The field `hold` says which earlier `hold` move caught it, counting those moves from 0.
+   */
   | { kind: keyof typeof AT_HELD; hold: number }
   | { kind: "heal" }
   /** Adds a clerk. `client` names one of the service's other client classes, or is "" for the default. */
@@ -55,7 +57,9 @@ function fieldsOf(move: Move): (string | number)[] {
 
 const WORD = /^[A-Za-z0-9]+$/;
 
-/** Encodes a value. An alphanumeric string is written as is, and anything else as a hyphen followed by its JSON in hex. */
+/**
+ * Encodes a value. An alphanumeric string is written as is, and anything else as a hyphen followed by its JSON in hex.
+ */
 function textOfValue(value: Json): string {
   return typeof value === "string" && WORD.test(value) ? value : `-${bytesToHex(utf8ToBytes(JSON.stringify(value)))}`;
 }

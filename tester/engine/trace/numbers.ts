@@ -9,7 +9,9 @@ export const RAFT_NUMBERS: Numbers = { term: "term", index: "index" };
 /** Matches a quoted string, or the word "term" or "index". */
 const QUOTED_OR_WORD = /"(?:[^"\\]|\\.)*"|\b(?:term|index)\b/g;
 
-/** Replaces "term" and "index" in one of the tester's sentences with the protocol's names. Quoted text stays as it is. */
+/**
+ * Replaces "term" and "index" in one of the tester's sentences with the protocol's names. Quoted text stays as it is.
+ */
 export function withNumbers(text: string, numbers: Numbers): string {
   return text.replace(QUOTED_OR_WORD, (found) =>
     Object.hasOwn(numbers, found) ? numbers[found as keyof Numbers] : found,

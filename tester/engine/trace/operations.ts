@@ -1,8 +1,9 @@
 /**
  * Reads a clerk's operation from its events, which come in two forms.
  *
- * Simple string operations (a read with a string argument and result, or a write with two string arguments and no result) are
- * stored in `key` and `value`. Any other operation is stored as JSON in `args` and `reply`, with an empty `key`.
+ * Simple string operations (a read with a string argument and result, or a write with two string arguments and no
+ * result) are stored in `key` and `value`. Any other operation is stored as JSON in `args` and `reply`, with an empty
+ * `key`.
  */
 import type { Json } from "./json-value";
 import type { EventOf } from "./event";

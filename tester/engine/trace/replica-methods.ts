@@ -1,9 +1,11 @@
 /**
- * The replica's interface as one table. Trace events, mailbox events, realms, the type check, `raftlab live` and the debugger are
- * all derived from it (docs/internals/changing-the-kit.md#add-a-method-to-the-replica).
+ * The replica's interface as one table. Trace events, mailbox events, realms, the type check, `raftlab live` and the
+ * debugger are all derived from it (docs/internals/changing-the-kit.md#add-a-method-to-the-replica).
  */
 
-/** The allowed argument types, and how a trace and the mailbox represent each. A number must be a non-negative integer. */
+/**
+ * The allowed argument types, and how a trace and the mailbox represent each. A number must be a non-negative integer.
+ */
 export interface ArgumentForms {
   number: number;
   string: string;
@@ -18,7 +20,10 @@ export type MethodParameter = readonly [name: string, type: keyof ArgumentForms]
 export interface ReplicaMethod {
   /** At most four parameters. */
   takes: readonly MethodParameter[];
-  /** `void`, or a type from api.ts. A realm reports the return value only if an effect, such as `started`, exists to carry it. */
+  /**
+   * `void`, or a type from api.ts. A realm reports the return value only if an effect, such as `started`, exists to
+   * carry it.
+   */
   returns: string;
   /** True if only some lab parts need the method. A replica that lacks the method fails when it is first called. */
   isOptional: boolean;

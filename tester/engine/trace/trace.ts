@@ -11,7 +11,10 @@ export type Recorder = (data: EventData) => void;
 /** The chunk size for hashing, in characters. V8 flattens a string quickly only if it fits in the CPU cache. */
 const HASHED_AT_ONCE = 16_384;
 
-/** Fields that format 1 didn't store. Readers inferred them from the lab part, since all tests of a part had the same values. */
+/**
+ * Fields that format 1 didn't store. Readers inferred them from the lab part, since all tests of a part had the same
+ * values.
+ */
 const FORMAT_1_FIELDS: ReadonlyMap<string, object> = new Map([
   ["2d", { role: "raft", facts: { snapshotEvery: 10 } }],
   ["3a", { role: "kv", facts: {} }],
@@ -28,7 +31,9 @@ function upToDate(event: TraceEvent): TraceEvent {
 /** The record of one run. Verdicts, messages, timelines and statistics are all computed from it. */
 export class Trace {
   readonly events: TraceEvent[] = [];
-  /** Whether the trace was upgraded from an older format. If so, its hash differs from the hash of the original text. */
+  /**
+   * Whether the trace was upgraded from an older format. If so, its hash differs from the hash of the original text.
+   */
   isMigrated = false;
 
   record(atUs: number, data: EventData): TraceEvent {
@@ -69,8 +74,9 @@ export class Trace {
   }
 
   /**
-   * Parses a trace, which may be untrusted. Checks that each event has a valid shape and that time never goes backward, and
-   * upgrades older formats.
+   * Parses a trace, which may be untrusted. Checks that each event has a valid shape and that time never goes backward,
+   * and upgrades older formats.
+   *
    * @throws Error that names the first invalid line
    */
   static parse(jsonl: string): Trace {
@@ -103,7 +109,10 @@ function tryDecode(line: string): TraceEvent | undefined {
   }
 }
 
-/** Returns the first event at which two traces differ, or undefined if they are equal. A line is undefined past a trace's end. */
+/**
+ * Returns the first event at which two traces differ, or undefined if they are equal. A line is undefined past a
+ * trace's end.
+ */
 export function firstDifference(
   a: Trace,
   b: Trace,

@@ -2,7 +2,10 @@
 import type { EventOf, EventData, NodeId, TraceEvent } from "./event";
 import { perMethod } from "./method-calls";
 
-/** How each kind of event relates to turns: a trigger starts a turn, an effect happens in it, and an error ends it early. */
+/**
+ * How each kind of event relates to turns: a trigger starts a turn, an effect happens in it, and an error ends it
+ * early.
+ */
 const PARTS = {
   boot: "trigger",
   deliver: "trigger",
@@ -46,12 +49,17 @@ type KindsWith<Part> = { [K in keyof typeof PARTS]: (typeof PARTS)[K] extends Pa
 
 export type Trigger = EventOf<KindsWith<"trigger">>;
 
-/** One input to a server, with all of its effects. The trace doesn't show how the server's state changed between effects. */
+/**
+ * One input to a server, with all of its effects. The trace doesn't show how the server's state changed between
+ * effects.
+ */
 export interface Turn {
   server: NodeId;
   trigger: Trigger;
   effects: TraceEvent[];
-  /** For a `resume`, the inputs that arrived during the pause. The trace doesn't show which input caused which effect. */
+  /**
+   * For a `resume`, the inputs that arrived during the pause. The trace doesn't show which input caused which effect.
+   */
   waited: Trigger[];
   /** True if a crash or the end of the run interrupted the turn, so later effects are unknown. */
   isCut: boolean;
@@ -97,12 +105,18 @@ function isInterruption(event: TraceEvent): boolean {
   return event.kind === "throw" || (event.kind === "crash" && event.cut > 0);
 }
 
-/** Whether the run ended in the middle of this turn. A `state` event is a turn's last effect, so it shows that the turn ended. */
+/**
+ * Whether the run ended in the middle of this turn. A `state` event is a turn's last effect, so it shows that the turn
+ * ended.
+ */
 function isEndedBy({ effects }: Turn, last: TraceEvent | undefined): boolean {
   return effects.length > 0 && effects.at(-1) === last && last?.kind !== "state";
 }
 
-/** Returns the turn that `trigger` starts. If the server is paused, queues the trigger for the `resume` and returns undefined. */
+/**
+ * Returns the turn that `trigger` starts. If the server is paused, queues the trigger for the `resume` and returns
+ * undefined.
+ */
 function begin(trigger: Trigger, paused: Map<NodeId, Trigger[]>): Turn | undefined {
   const { server, kind } = trigger;
   const waited = paused.get(server);

@@ -7,7 +7,10 @@ interface BootEvent {
   n: number;
 }
 
-/** A command that a server accepted. A leader's own proposal counts only if there would be no majority without the leader. */
+/**
+ * A command that a server accepted. A leader's own proposal counts only if there would be no majority without the
+ * leader.
+ */
 export interface Acceptance extends BootEvent {
   ballot: number;
   command: JsonText;
@@ -20,7 +23,9 @@ export class Acceptor {
   /** The candidate that each ballot was promised to. */
   readonly promisedTo = new Map<number, NodeId>();
   readonly accepted = new Map<number, Acceptance>();
-  /** The highest ballot with which this server proposed a command for each slot. It may have accepted its own proposal. */
+  /**
+   * The highest ballot with which this server proposed a command for each slot. It may have accepted its own proposal.
+   */
   readonly proposed = new Map<number, number>();
 
   promises(ballot: number, { incarnation, n }: BootEvent): void {
@@ -35,8 +40,9 @@ export class Acceptor {
   }
 
   /**
-   * Returns the first command at or after slot `from` that this server accepted but left out of its promise. The promise may list
-   * the command with an older ballot, because a server needn't accept a command again once it knows that it is decided.
+   * Returns the first command at or after slot `from` that this server accepted but left out of its promise. The
+   * promise may list the command with an older ballot, because a server needn't accept a command again once it knows
+   * that it is decided.
    */
   omittedIn(
     { accepted, decided, snapshot }: Promised,

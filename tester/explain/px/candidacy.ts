@@ -25,7 +25,10 @@ export class Candidacy {
     return this.promises.length;
   }
 
-  /** Returns the commands that some majority of promises lets the leader propose for a slot. An empty list allows any command. */
+  /**
+   * Returns the commands that some majority of promises lets the leader propose for a slot. An empty list allows any
+   * command.
+   */
   owedAt(slot: number): JsonText[] {
     const promise = this.promises.map(({ promise: { decided, accepted } }) => {
       const known = decided.find((each) => each.slot === slot);
@@ -40,7 +43,10 @@ export class Candidacy {
       : possible.map(({ command }) => command).reverse();
   }
 
-  /** Returns what the candidate itself accepted for a slot, if that has a higher ballot than anything the promises report. */
+  /**
+   * Returns what the candidate itself accepted for a slot, if that has a higher ballot than anything the promises
+   * report.
+   */
   ownAt(slot: number): Acceptance | undefined {
     const own = this.own.accepted.get(slot);
     if (own === undefined || own.ballot >= this.ballot || this.isVague) return undefined;

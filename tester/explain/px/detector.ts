@@ -1,4 +1,7 @@
-/** Records each rule that a Multi-Paxos server certainly breaks. It ignores messages whose format differs from the starter's. */
+/**
+ * Records each rule that a Multi-Paxos server certainly breaks. It ignores messages whose format differs from the
+ * starter's.
+ */
 import { counted } from "../../base/text/counted";
 import { canonical } from "../../engine/trace/canonical";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
@@ -13,7 +16,9 @@ interface PaxosCall {
   request: PaxosRequest;
   /** The replies. A duplicated request has several, and the sender may have received any of them. */
   answers: PaxosReply[];
-  /** The events at which the request arrived. A handler that replies later is bound only by promises made before then. */
+  /**
+   * The events at which the request arrived. A handler that replies later is bound only by promises made before then.
+   */
   arrivals: number[];
 }
 
@@ -24,7 +29,10 @@ interface SeenPaxosServer {
   candidacy?: Candidacy;
   /** The ballot with which the server leads, according to `getState`. */
   leads?: number | undefined;
-  /** The highest slot that the server knows to be decided. We keep it across restarts, since the server may have saved it. */
+  /**
+   * The highest slot that the server knows to be decided. We keep it across restarts, since the server may have saved
+   * it.
+   */
   decided: number;
 }
 
@@ -121,7 +129,10 @@ export class PaxosWatch {
     }
   }
 
-  /** Checks a leader's first proposal for a slot. If a command may already be decided there, the leader must propose it again. */
+  /**
+   * Checks a leader's first proposal for a slot. If a command may already be decided there, the leader must propose it
+   * again.
+   */
   private takesOver(event: EventOf<"send">, candidacy: Candidacy, slot: number, command: string): void {
     const { server } = event;
     const who = this.findings.name(server);
@@ -222,7 +233,9 @@ export class PaxosWatch {
     for (const { slot } of proposals) this.acceptorsOf(ballot, slot).add(from);
   }
 
-  /** For state lost in a crash, returns the event that should have saved it and the boot that should have restored it. */
+  /**
+   * For state lost in a crash, returns the event that should have saved it and the boot that should have restored it.
+   */
   private lostAt(server: NodeId, { incarnation, n }: { incarnation: number; n: number }): number[] | undefined {
     const seen = this.seen[server];
     return incarnation === seen.incarnation ? undefined : [n, seen.bootedAt];
@@ -265,7 +278,9 @@ export class PaxosWatch {
     this.findings.add("majority-decides", event, [server], what, { index: slot });
   }
 
-  /** Reports two servers that apply different commands. This is only a hint, because the real culprit may be a leader. */
+  /**
+   * Reports two servers that apply different commands. This is only a hint, because the real culprit may be a leader.
+   */
   private differ(first: EventOf<"apply">, second: EventOf<"apply">): void {
     const [isFirst, isSecond] = [first, second].map((event) => this.hasMajority(event));
     if (isFirst === isSecond) return;

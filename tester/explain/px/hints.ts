@@ -63,7 +63,9 @@ export function suspicions(run: TraceView, violation: Violation, watch: PaxosWat
   );
 }
 
-/** Finds a server that doesn't run for leader, although every request that it receives has a ballot below its promise. */
+/**
+ * Finds a server that doesn't run for leader, although every request that it receives has a ballot below its promise.
+ */
 function followsOldBallots(
   events: readonly TraceEvent[],
   watch: PaxosWatch,
@@ -86,7 +88,9 @@ function followsOldBallots(
   };
 }
 
-/** Returns the server that claims to be leader at the end. A server whose recent messages reached no one doesn't count. */
+/**
+ * Returns the server that claims to be leader at the end. A server whose recent messages reached no one doesn't count.
+ */
 function lastLeader(events: readonly TraceEvent[], watch: PaxosWatch, untilUs: number): EventOf<"state"> | undefined {
   const heard = events.filter((event) => event.kind === "deliver" && event.atUs > untilUs - RECENT_US);
   const isHeard = ({ server }: EventOf<"state">): boolean =>
@@ -96,7 +100,9 @@ function lastLeader(events: readonly TraceEvent[], watch: PaxosWatch, untilUs: n
     .sort((a, b) => b.term - a.term)[0];
 }
 
-/** Explains a lack of progress under a leader: its ballot was rejected, it skipped a slot, or it abandoned a proposal. */
+/**
+ * Explains a lack of progress under a leader: its ballot was rejected, it skipped a slot, or it abandoned a proposal.
+ */
 function stuckUnder(
   leader: EventOf<"state">,
   events: readonly TraceEvent[],

@@ -8,7 +8,9 @@ export interface Claim {
   /** The number of the event in which the reply reached the leader. */
   heard: number;
   term: number;
-  /** `upTo` is the last index that the follower claims to have, and `sent` is the last index in the leader's request. */
+  /**
+   * `upTo` is the last index that the follower claims to have, and `sent` is the last index in the leader's request.
+   */
   upTo: number;
   sent: number;
 }
@@ -27,8 +29,8 @@ export function claimsIn(world: World): Claim[] {
 }
 
 /**
- * Whether the leader believed a follower's claim, so that its next AppendEntries starts after the claimed index. If it didn't,
- * the number in the reply may not be an index at all.
+ * Whether the leader believed a follower's claim, so that its next AppendEntries starts after the claimed index. If it
+ * didn't, the number in the reply may not be an index at all.
  */
 export function isBelieved(world: World, { at: { server, to }, heard, upTo }: Claim): boolean {
   for (let n = heard; n < world.events.length; n++) {

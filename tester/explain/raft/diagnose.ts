@@ -66,7 +66,9 @@ const ELECTION_US = 5_000_000;
 /** The rules that affect only liveness. Breaking them can't violate a safety law. */
 const LIVENESS_RULES: readonly RuleName[] = [ELECTION_TIMING_RULE, "requests-are-answered"];
 
-/** The tester asks for a server's state only when a turn ends, so it knows nothing of a turn that a limit has cut off. */
+/**
+ * The tester asks for a server's state only when a turn ends, so it knows nothing of a turn that a limit has cut off.
+ */
 function isInUnfinishedTurn({ servers, atUs }: RaftFinding, last: TraceEvent | undefined): boolean {
   const isCut = last?.kind === "overrun" || (last?.kind === "throw" && isEndless(last.error));
   return isCut && last.server === servers[0] && last.atUs === atUs;
@@ -84,15 +86,17 @@ function matters(finding: RaftFinding, { events }: World, violation: Violation):
 }
 
 /**
- * Whether different election timing could have prevented the violation. Timing can't prevent an exception in the submission, and
- * it doesn't explain commands that got stuck under a stable leader.
+ * Whether different election timing could have prevented the violation. Timing can't prevent an exception in the
+ * submission, and it doesn't explain commands that got stuck under a stable leader.
  */
 function mayBeElectionTiming(events: readonly TraceEvent[], violation: Violation): boolean {
   const { law } = violation;
   return law !== "submission" && !([...COMMAND_DEMANDS, "end"].includes(law) && isSteady(events, violation));
 }
 
-/** Whether there was a leader, and no server changed its term or role, during the last ELECTION_US before the violation. */
+/**
+ * Whether there was a leader, and no server changed its term or role, during the last ELECTION_US before the violation.
+ */
 function isSteady(events: readonly TraceEvent[], { atUs }: Violation): boolean {
   const isChanging = events.some((event) => event.kind === "state" && event.atUs > atUs - ELECTION_US);
   return !isChanging && leadersAtEnd(events).length > 0;

@@ -31,7 +31,10 @@ export type RaftRequest =
       /** Null if other messages carry the commit index. Undefined if this message's commit index can't be read. */
       leaderCommit: number | null | undefined;
     }
-  /** A leader's message with no log position. `isLoaded` means that it may carry entries or a snapshot that we can't read. */
+  /**
+   * A leader's message with no log position. `isLoaded` means that it may carry entries or a snapshot that we can't
+   * read.
+   */
   | { kind: "heartbeat"; term: number; isLoaded: boolean; leaderCommit?: number | null | undefined }
   | { kind: "install"; term: number; lastIncludedIndex: number; lastIncludedTerm: number; texts: string[] };
 

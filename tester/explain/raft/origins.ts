@@ -15,7 +15,10 @@ const TERM_RULES: readonly RuleName[] = [
 
 const ONE_VOTE_RULES: readonly RuleName[] = ["one-vote-a-term", "vote-kept-in-its-term", "vote-survives-a-crash"];
 
-/** A double vote can't explain violations of these laws: its only harm is a second leader, which would have ended the run. */
+/**
+ * A double vote can't explain violations of these laws: its only harm is a second leader, which would have ended the
+ * run.
+ */
 const AFTER_ELECTIONS = [
   "same-command-same-index",
   "committed-by-a-majority",

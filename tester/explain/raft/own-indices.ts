@@ -1,4 +1,7 @@
-/** Drops the findings that are unreliable because a program's terms or indices are inconsistent, as when it hides its no-ops. */
+/**
+ * Drops the findings that are unreliable because a program's terms or indices are inconsistent, as when it hides its
+ * no-ops.
+ */
 import { canonical } from "../../engine/trace/canonical";
 import type { EventOf, NodeId } from "../../engine/trace/event";
 import type { RaftFinding } from "./findings";
@@ -29,7 +32,10 @@ const WITHOUT_INDICES: readonly RuleName[] = [
   "applied-once-in-order",
 ];
 
-/** Returns the reliable findings. The code in `reading/` trusts `getState` and `start`, so a bug in either causes false ones. */
+/**
+ * Returns the reliable findings. The code in `reading/` trusts `getState` and `start`, so a bug in either causes false
+ * ones.
+ */
 export function comparable(found: readonly RaftFinding[], isRenumbered: boolean): RaftFinding[] {
   const ofTerms = found.filter(({ rule }) => rule === "one-current-term");
   if (ofTerms.length > 0) return ofTerms;
@@ -38,8 +44,8 @@ export function comparable(found: readonly RaftFinding[], isRenumbered: boolean)
 }
 
 /**
- * Whether the program hides entries from the service: some entry is never applied, and some command's log index is always higher
- * than the index that the service sees.
+ * Whether the program hides entries from the service: some entry is never applied, and some command's log index is
+ * always higher than the index that the service sees.
  */
 export function hasOwnIndices(world: World): boolean {
   const reported = reportedIndices(world);

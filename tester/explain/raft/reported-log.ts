@@ -1,19 +1,29 @@
 import type { LogEnd, AppendRequest } from "./message";
 
 /**
- * A server's log, reconstructed from the entries that it has sent or confirmed. It is used when the saved state shows no log. The
- * index that `start` returns isn't trusted. The log becomes unknown if a message is unreadable or contradicts an earlier one.
+ * A server's log, reconstructed from the entries that it has sent or confirmed. It is used when the saved state shows
+ * no log. The index that `start` returns isn't trusted. The log becomes unknown if a message is unreadable or
+ * contradicts an earlier one.
  */
 export class ReportedLog {
   private readonly terms: number[] = [];
   private isKnown = true;
-  /** An upper bound on the log's length, counting commands not yet sent and conflicting entries that a bug may have kept. */
+  /**
+   * An upper bound on the log's length, counting commands not yet sent and conflicting entries that a bug may have
+   * kept.
+   */
   private mayReach = 0;
   /** The event in which the server last sent or confirmed a new entry. */
   witness: number | undefined;
-  /** Entries from this index on may be gone: a correct follower may remove conflicting entries when it rejects a request. */
+  /**
+   * Entries from this index on may be gone: a correct follower may remove conflicting entries when it rejects a
+   * request.
+   */
   private doubtFrom = Infinity;
-  /** Where an accepted AppendEntries ended, if it matched the log but was shorter. A correct server keeps the later entries. */
+  /**
+   * Where an accepted AppendEntries ended, if it matched the log but was shorter. A correct server keeps the later
+   * entries.
+   */
   short: { end: number } | undefined;
 
   forget(): void {
@@ -26,7 +36,10 @@ export class ReportedLog {
     return index === 0 ? 0 : this.terms[index - 1];
   }
 
-  /** A lower bound on the log's end, or undefined if unknown. It stops at `short`, where a buggy program may have truncated. */
+  /**
+   * A lower bound on the log's end, or undefined if unknown. It stops at `short`, where a buggy program may have
+   * truncated.
+   */
   get end(): LogEnd | undefined {
     const index = Math.min(this.terms.length, this.short?.end ?? Infinity, this.doubtFrom - 1);
     const term = this.reportedTermAt(index);

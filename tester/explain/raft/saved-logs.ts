@@ -1,4 +1,6 @@
-/** Reads servers' logs from their saved state, so that a picture can show a log even if the Raft object's fields don't. */
+/**
+ * Reads servers' logs from their saved state, so that a picture can show a log even if the Raft object's fields don't.
+ */
 import { brief } from "../../engine/trace/brief";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import { groupsIn, GroupView } from "../../engine/trace/groups";
@@ -10,7 +12,10 @@ import { World } from "./world";
 
 const COMMAND_MAX = 120;
 
-/** If the servers' own fields don't show their logs, adds a `savedLog` field to `states` at each save that changes a log. */
+/**
+ * If the servers' own fields don't show their logs, adds a `savedLog` field to `states` at each save that changes a
+ * log.
+ */
 export function withSavedLogs(events: readonly TraceEvent[], states: readonly Inspected[]): readonly Inspected[] {
   const has = (name: string): boolean => states.some(({ fields }) => fields.includes(`"${name}":`));
   const hasSnapshots = events.some(({ kind }) => kind === "snapshot" || kind === "applySnapshot");

@@ -1,15 +1,17 @@
 /**
- * Plays the scripts in golden/, which test the diagnosis. A case has a comment, statements, a line of dashes and the expected text,
- * and ends at a blank line. The statements build a trace, in which each event takes one virtual millisecond:
+ * Plays the scripts in golden/, which test the diagnosis. A case has a comment, statements, a line of dashes and the
+ * expected text, and ends at a blank line. The statements build a trace, in which each event takes one virtual
+ * millisecond:
  *
  * - `cluster servers=5 lab=2d` starts the trace. The default is three servers in Lab 2B.
  * - `follow S0 term=1` and `lead S0 term=1` set the result of `getState`.
- * - `save S0 term=2 votedFor=1 log=1,2:x base=3/1` saves. `log` has each entry's term and command, and `3/1` is index 3, term 1.
- * - `vote`, `install` and `append`, as in `append S1->S0 term=2 prev=3/1 entries=2 commit=3`, are requests that arrive at once.
+ * - `save S0 term=2 votedFor=1 log=1,2:x base=3/1` saves. `log` has terms and commands; `3/1` is index 3, term 1.
+ * - `vote`, `install` and `append` are requests that arrive at once: `append S1->S0 term=2 prev=3/1 entries=2`.
  * - `call S1->S0 METHOD key=value` is a request with any fields. `send` leaves it in transit.
  * - `deliver`, `answer key=value` and `return` continue the latest call, or one that `as=NAME` has named.
  * - `fire S0`, `crash S0`, `restart S0` and `apply S0 1 2` record those events, and `event KIND` records any other.
- * - `define NAME` starts a block with `$key` parameters, and `use NAME key=value` inserts it. `repeat N` repeats a statement.
+ * - `define NAME` starts a block with `$key` parameters, and `use NAME key=value` inserts it. `repeat N` repeats a
+ *   statement.
  * - `variants a | b` runs the case once for each variant, and `(x|y)` gives each variant its own text.
  * - `rules` prints the broken rules, and `diagnose LAW show=broken,story,facts` prints parts of the diagnosis.
  */

@@ -83,9 +83,15 @@ export class Seen extends VolatileNode implements ServerSummary {
   /** The last save, and the snapshot on disk. */
   save?: EventOf<"save">;
   snapshot?: string;
-  /** The last term in which the server received an unreadable message as leader. That message may have been an acknowledgment. */
+  /**
+   * The last term in which the server received an unreadable message as leader. That message may have been an
+   * acknowledgment.
+   */
   unreadAsLeader = -1;
-  /** The last term in which the server received an unreadable message while not leader. That message may have been a vote. */
+  /**
+   * The last term in which the server received an unreadable message while not leader. That message may have been a
+   * vote.
+   */
   unreadCandidacy = -1;
   readonly reportedLog = new ReportedLog();
 
@@ -103,7 +109,10 @@ export class Seen extends VolatileNode implements ServerSummary {
   }
 }
 
-/** Whether a server's saved log matches its log in memory: no command or request, except call number `but`, awaits a save. */
+/**
+ * Whether a server's saved log matches its log in memory: no command or request, except call number `but`, awaits a
+ * save.
+ */
 export function isSettled({ pending, taken, savesNothing }: Seen, but?: number): boolean {
   return (
     !savesNothing &&
@@ -112,7 +121,10 @@ export function isSettled({ pending, taken, savesNothing }: Seen, but?: number):
   );
 }
 
-/** Whether the saved log matched the log in memory both before and after a request. Only then do the saves show its effect. */
+/**
+ * Whether the saved log matched the log in memory both before and after a request. Only then do the saves show its
+ * effect.
+ */
 export function isSettledAround(server: Seen, { delivery, send }: SeenCall): boolean {
   return delivery?.isSettled === true && isSettled(server, send.call);
 }

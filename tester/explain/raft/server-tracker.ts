@@ -1,6 +1,6 @@
 /**
- * Tracks each Raft server's state at each event. A value comes from the server's inspected fields if possible. Otherwise it is
- * inferred from what the server sends, saves and applies, or left unknown.
+ * Tracks each Raft server's state at each event. A value comes from the server's inspected fields if possible.
+ * Otherwise it is inferred from what the server sends, saves and applies, or left unknown.
  */
 import type { EventOf, JsonText, NodeId, TraceEvent } from "../../engine/trace/event";
 import { fieldsOf } from "../../engine/trace/json-text";
@@ -30,7 +30,9 @@ const BLANK: ObservedRaftState = { ...BLANK_STATE, votedFor: {}, nextIndex: {}, 
 /** Common field names for the last index that a snapshot covers. */
 export const SNAPSHOT_INDEX = ["lastIncludedIndex", "snapshotIndex"] as const;
 
-/** A change to a saved log: the first `kept` entries after index `base` stay, and the entries in `later` follow them. */
+/**
+ * A change to a saved log: the first `kept` entries after index `base` stay, and the entries in `later` follow them.
+ */
 export interface SavedLogChange {
   base: number;
   kept: number;
@@ -189,7 +191,9 @@ class RaftServers extends Servers<ObservedRaftState> {
     if (isLeader) this.holds(id, index, [{ term, command: "" }]);
   }
 
-  /** Records that the log has these entries starting at `from`. If that leaves a gap, the earlier entries are forgotten. */
+  /**
+   * Records that the log has these entries starting at `from`. If that leaves a gap, the earlier entries are forgotten.
+   */
   private holds(id: NodeId, from: number, entries: readonly ObservedEntry[]): void {
     const { value: log, isInferred } = this.states[id].log;
     if (!isInferred || log === undefined || this.asides[id].savedLog !== undefined) return;
@@ -297,7 +301,10 @@ function grown(before: Log | undefined, first: number, entries: readonly Observe
   return { first, length, entries: before.entries };
 }
 
-/** Returns the log with the entries in `later` written from index `from` on. If one conflicts, the rest of the log is dropped. */
+/**
+ * Returns the log with the entries in `later` written from index `from` on. If one conflicts, the rest of the log is
+ * dropped.
+ */
 function overwritten(log: Log, from: number, later: readonly ObservedEntry[]): Log {
   const entries = log.entries.slice(0, log.length);
   const before = entries.slice(0, Math.max(0, from - log.first));

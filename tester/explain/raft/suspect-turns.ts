@@ -1,4 +1,6 @@
-/** Links a finding to the earlier turn that set up the mistake, so that the report also shows the lines that ran then. */
+/**
+ * Links a finding to the earlier turn that set up the mistake, so that the report also shows the lines that ran then.
+ */
 import type { TraceEvent } from "../../engine/trace/event";
 import { isTurn, type Turn } from "../../engine/trace/turns";
 import type { RaftFinding } from "./findings";

@@ -9,8 +9,8 @@ import type { World } from "./world";
 import { isVoteCall } from "./detectors/elections/vote-calls";
 
 /**
- * Describes what each server was waiting for at the end of a stuck run. If a line has a semicolon, `sinceUs` tells when the
- * state before the semicolon began; the rest of the line is background.
+ * Describes what each server was waiting for at the end of a stuck run. If a line has a semicolon, `sinceUs` tells when
+ * the state before the semicolon began; the rest of the line is background.
  */
 export function waitingAt(world: World, violation: Violation): ServerWait[] {
   if (!isAboutProgress(violation) || ["traffic", "state-size", "snapshot-size"].includes(violation.law)) {
@@ -77,7 +77,10 @@ function lastAppend(world: World, id: NodeId): { atUs: number; from: NodeId } | 
   return last;
 }
 
-/** Returns the server's last election in this incarnation. Earlier ones don't count, because a server restarts as a follower. */
+/**
+ * Returns the server's last election in this incarnation. Earlier ones don't count, because a server restarts as a
+ * follower.
+ */
 function lastVote(world: World, { id, incarnation }: Seen): { atUs: number; term: number } | undefined {
   const own = [...world.calls.values()].filter((call) => call.send.server === id && call.incarnation === incarnation);
   const last = own.findLast(isVoteCall);

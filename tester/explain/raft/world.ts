@@ -87,7 +87,10 @@ export class World {
     return this.starts.get(command) ?? 0;
   }
 
-  /** Whether replies are sent as separate messages. If so, a server may reject by not replying, and late replies still arrive. */
+  /**
+   * Whether replies are sent as separate messages. If so, a server may reject by not replying, and late replies still
+   * arrive.
+   */
   get isOneWay(): boolean {
     return this.readings.isOneWay;
   }
@@ -100,7 +103,10 @@ export class World {
     return this.run.servers;
   }
 
-  /** Returns the highest index held by a majority that includes this server, or 0. `others` has the other servers' indices. */
+  /**
+   * Returns the highest index held by a majority that includes this server, or 0. `others` has the other servers'
+   * indices.
+   */
   reachedWith(others: readonly number[]): number {
     return [...others].sort((a, b) => b - a)[this.majority.size - 2] ?? 0;
   }
@@ -123,7 +129,8 @@ export class World {
   private play(turn: Turn, all: readonly Observer[]): void {
     const now = this.server(turn.server);
     const { trigger } = turn;
-    // The detectors skip a killed server. If it keeps running, that violates one of the tester's laws rather than a rule of Raft.
+    // The detectors skip a killed server. If it keeps running, that violates one of the tester's laws rather than a
+    // rule of Raft.
     now.isKilled ||= trigger.kind === "kill";
     const detectors = now.isKilled ? [] : all;
     if (trigger.kind === "boot") now.boot(trigger);
@@ -242,14 +249,18 @@ export class World {
     now.disk = this.read(effect.state);
     now.save = effect;
     now.hasSaved = true;
-    // Wait until the command is on disk, or until the second save: the first may have begun before the command was accepted.
+    // Wait until the command is on disk, or until the second save: the first may have begun before the command was
+    // accepted.
     if (now.taken !== undefined && (++now.taken.saves > 1 || lastIndex(now.disk ?? NOTHING) >= now.taken.index))
       now.taken = undefined;
     this.saves[now.disk === undefined ? "unread" : "read"]++;
     if (effect.snapshot !== undefined) now.snapshot = effect.snapshot;
   }
 
-  /** Removes a request from `pending`. A success also removes the requests whose entries it covers, as they may get no reply. */
+  /**
+   * Removes a request from `pending`. A success also removes the requests whose entries it covers, as they may get no
+   * reply.
+   */
   private settle(answer: EventOf<"answer">, { pending }: Seen): void {
     pending.delete(answer.call);
     const end = endOf(this.requestOf(answer));
@@ -262,7 +273,9 @@ export class World {
     }
   }
 
-  /** Updates the server's `ReportedLog` from its reply. A reply sent in a later turn than its request proves nothing. */
+  /**
+   * Updates the server's `ReportedLog` from its reply. A reply sent in a later turn than its request proves nothing.
+   */
   private hearConfirmed(
     { request, delivery }: SeenCall,
     answer: EventOf<"answer">,
@@ -277,7 +290,9 @@ export class World {
     else reportedLog.forget();
   }
 
-  /** Forgets the reported log if an AppendEntries got no reply in its turn, because it may still have changed the log. */
+  /**
+   * Forgets the reported log if an AppendEntries got no reply in its turn, because it may still have changed the log.
+   */
   private forgetIfUnanswered({ trigger, waited }: Turn, { reportedLog }: Seen): void {
     const calls = [trigger, ...waited].map((each) => (each.kind === "deliver" ? this.calls.get(each.call) : undefined));
     const isOpen = calls.some((call) => {

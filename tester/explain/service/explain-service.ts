@@ -1,4 +1,7 @@
-/** Adds service-level facts and events to an explanation, because messages between replicas don't explain what a client saw. */
+/**
+ * Adds service-level facts and events to an explanation, because messages between replicas don't explain what a client
+ * saw.
+ */
 import { brief } from "../../engine/trace/brief";
 import type { EventOf, TraceEvent } from "../../engine/trace/event";
 import { isIdle, EventDescriber } from "../../engine/trace/event-describer";
@@ -57,7 +60,9 @@ function lineAt({ n, atUs }: TraceEvent, text: string): StoryLine {
   return { n, atUs, text };
 }
 
-/** Describes an operation's last attempts. For a wrong get, adds the write that it missed or saw twice, and any restore. */
+/**
+ * Describes an operation's last attempts. For a wrong get, adds the write that it missed or saw twice, and any restore.
+ */
 function clientsPart(run: ServiceRun, subject: ServiceOperation, { writeAt, n }: Violation): StoryLine[] {
   const write = run.operations.find(({ invoke }) => invoke.n === writeAt) ?? run.missedBy(subject) ?? subject;
   const { index: word } = new EventDescriber([], run.view.servers, protocolIn(run.events).words).numbers;

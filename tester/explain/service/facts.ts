@@ -70,7 +70,9 @@ function noEntry(run: ServiceRun, operation: ServiceOperation): Observation | un
   };
 }
 
-/** Reports how often the last unanswered request was sent. A get that reached no leader had no effect, so it is ignored. */
+/**
+ * Reports how often the last unanswered request was sent. A get that reached no leader had no effect, so it is ignored.
+ */
 function retries(run: ServiceRun, { invoke, attempts }: ServiceOperation): Observation | undefined {
   const unheard = attempts.filter(({ isReturned }) => isReturned === undefined);
   const last = unheard.findLast(({ send, isAtLeader }) => isAtLeader || !/get$/i.test(send.method))?.send;

@@ -1,6 +1,6 @@
 /**
- * Finds the event that best shows why a clerk got a wrong result. The report quotes only the event. The rule (Raft §8) is a guess,
- * which chooses the code frame.
+ * Finds the event that best shows why a clerk got a wrong result. The report quotes only the event. The rule (Raft §8)
+ * is a guess, which chooses the code frame.
  */
 import { listed } from "../../base/text/shown";
 import { brief } from "../../engine/trace/brief";
@@ -89,8 +89,8 @@ class Guesses {
   }
 
   /**
-   * Detects a clerk that treats a rejection as success. A reply counts as a rejection if it says so, or if it came from a
-   * follower, doesn't claim success, and differs from the replies that leaders give to such operations.
+   * Detects a clerk that treats a rejection as success. A reply counts as a rejection if it says so, or if it came from
+   * a follower, doesn't claim success, and differs from the replies that leaders give to such operations.
    */
   private misread(operation: ServiceOperation): ServiceHint | undefined {
     const { run } = this;
@@ -140,7 +140,10 @@ class Guesses {
     return this.misread(write) ?? hint("answered-when-applied", answer, `${replied} ${when}`, variant);
   }
 
-  /** Whether a server replies to a write at once and never saves or sends the value, although other writes' values do appear. */
+  /**
+   * Whether a server replies to a write at once and never saves or sends the value, although other writes' values do
+   * appear.
+   */
   private bypassesLog(write: ServiceOperation, { arrival, answer }: AnsweredAttempt): boolean {
     const own = this.run.between(answer.server, 0);
     const written = own.flatMap((event) =>
@@ -159,8 +162,8 @@ class Guesses {
   }
 
   /**
-   * Whether the value `seen` shows that a write was executed a second time, after another write to the same key. Either a
-   * repeated put erased the other write, or a repeated append reappeared after a put.
+   * Whether the value `seen` shows that a write was executed a second time, after another write to the same key. Either
+   * a repeated put erased the other write, or a repeated append reappeared after a put.
    */
   private isRevived(
     { invoke: { op, key } }: ServiceOperation,

@@ -85,7 +85,10 @@ export function diagnoseLayers(events: readonly TraceEvent[], violation: Violati
   return ofService(events, violation, groups, below);
 }
 
-/** Explains the violation of a service's law. It blames the replicas only for a mistake that can have led to the violation. */
+/**
+ * Explains the violation of a service's law. It blames the replicas only for a mistake that can have led to the
+ * violation.
+ */
 function ofService(
   events: readonly TraceEvent[],
   violation: Violation,
@@ -93,8 +96,8 @@ function ofService(
   below: string,
 ): Explanation {
   const hasMistake = brokenRules(events).some(({ n }) => n <= violation.n);
-  // If a program has its own message format, the laws that would expose a bug in the service can't read its messages. Since
-  // such a bug can't be ruled out, don't blame the replicas.
+  // If a program has its own message format, the laws that would expose a bug in the service can't read its messages.
+  // Since such a bug can't be ruled out, don't blame the replicas.
   const mayBlame = hasMistake && !(events[0] as EventOf<"run">).facts.hasOwnMessages;
   const broken = mayBlame ? firstCauseIn(groups, violation) : [];
   if (hasMistake && broken.length === 0)
@@ -123,8 +126,8 @@ function firstCauseIn(groups: readonly Replicas[], violation: Violation): Broken
 }
 
 /**
- * Replicas can get stuck without breaking a rule, so either layer may be at fault. A stuck run is recognized by the demand in the
- * last event, not by the violated law, because a lab may report it under a law of its own.
+ * Replicas can get stuck without breaking a rule, so either layer may be at fault. A stuck run is recognized by the
+ * demand in the last event, not by the violated law, because a lab may report it under a law of its own.
  */
 function layerWithoutFinding(last: TraceEvent | undefined, below: string): string {
   const isStuck = last?.kind === "unmet" && isAboutProgress({ law: last.demand });

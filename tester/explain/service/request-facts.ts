@@ -1,4 +1,7 @@
-/** Collects facts about how clerks label their requests, which a server needs in order to tell a retry from a new operation. */
+/**
+ * Collects facts about how clerks label their requests, which a server needs in order to tell a retry from a new
+ * operation.
+ */
 import { brief } from "../../engine/trace/brief";
 import { fieldsOf } from "../../engine/trace/json-text";
 import type { Violation } from "../../laws/violation";
@@ -61,7 +64,9 @@ function sameLabel(run: ServiceRun, write: ServiceOperation): Observation | unde
   };
 }
 
-/** Reports that snapshots hold a write but not its clerk's ID, if the server that answered the get has started from one. */
+/**
+ * Reports that snapshots hold a write but not its clerk's ID, if the server that answered the get has started from one.
+ */
 function notInSnapshot(
   run: ServiceRun,
   write: ServiceOperation,

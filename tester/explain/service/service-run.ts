@@ -54,7 +54,10 @@ export class ServiceRun {
     return `${this.name(server)}'s ${op}${args === undefined ? ` of ${JSON.stringify(value)}` : ""}`;
   }
 
-  /** Returns the operation that a violation is about: the one that returned a wrong result, or the one that took longest. */
+  /**
+   * Returns the operation that a violation is about: the one that returned a wrong result, or the one that took
+   * longest.
+   */
   subjectOf({ n, atUs, law, servers }: Violation): ServiceOperation | undefined {
     const named = this.operations.filter(({ invoke }) => servers.includes(invoke.server));
     if (law === "no-answer-without-majority") return named.findLast(({ ok }) => ok !== undefined);
@@ -73,7 +76,9 @@ export class ServiceRun {
     return this.between(server, from, to).filter((event) => event.kind === "apply");
   }
 
-  /** Returns the last index that a server applied before event `n`. It is unknown right after a restart from a snapshot. */
+  /**
+   * Returns the last index that a server applied before event `n`. It is unknown right after a restart from a snapshot.
+   */
   appliedBy(server: NodeId, n: number): number | undefined {
     const own = this.between(server, 0, n);
     const last = own.findLast(({ kind }) => kind === "apply" || kind === "applySnapshot" || kind === "boot");
@@ -171,7 +176,9 @@ function textsIn(json: string): string[] {
   return (json.match(/"(?:[^"\\]|\\.)*":?/g) ?? []).filter((text) => !text.endsWith(":"));
 }
 
-/** Returns a write's position in the log: its first index, plus a fraction to order several writes within one command. */
+/**
+ * Returns a write's position in the log: its first index, plus a fraction to order several writes within one command.
+ */
 function placeOf({ entries: [{ index, command }], invoke }: ServiceOperation): number {
   return index + command.indexOf(JSON.stringify(invoke.value)) / command.length;
 }

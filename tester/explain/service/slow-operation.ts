@@ -9,7 +9,10 @@ import type { ServiceOperation, ServiceRun } from "./service-run";
 /** A speed test measures at least this many operations. */
 const MEASURED = 20;
 
-/** A time in which an operation went no further until a timer fired. `from` is the last message that its node had received. */
+/**
+ * A time in which an operation went no further until a timer fired. `from` is the last message that its node had
+ * received.
+ */
 interface Delay {
   step: keyof typeof STEPS;
   from: TraceEvent;

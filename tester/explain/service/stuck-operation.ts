@@ -23,7 +23,10 @@ export function stuckOperation(
   return { "request-waits": waits, "client-silent": silent, ...serversAsked(run, subject) };
 }
 
-/** Reports a client that stopped sending. The text says "in this test" because RPCs to nonexistent servers aren't traced. */
+/**
+ * Reports a client that stopped sending. The text says "in this test" because RPCs to nonexistent servers aren't
+ * traced.
+ */
 function silence(run: ServiceRun, { invoke, ok }: ServiceOperation, { n, atUs }: Violation): Observation | undefined {
   const last = run.between(invoke.server, invoke.n).findLast(({ kind }) => kind === "send") ?? invoke;
   if (ok !== undefined || atUs - last.atUs < SILENCE_US) return undefined;
@@ -34,7 +37,10 @@ function silence(run: ServiceRun, { invoke, ok }: ServiceOperation, { n, atUs }:
   };
 }
 
-/** Returns an entry that holds a request's values, if the server applied one before it replied. It may be another request's. */
+/**
+ * Returns an entry that holds a request's values, if the server applied one before it replied. It may be another
+ * request's.
+ */
 function appliedFor(run: ServiceRun, { send, arrival, answer }: RpcAttempt): EventOf<"apply"> | undefined {
   const values = Object.values(fieldsOf(send.args)).filter((value) => !/^(get|put|append|)$/i.test(String(value)));
   const holds = (command: string, text: string): boolean =>
@@ -107,7 +113,9 @@ function isRefusal(run: ServiceRun, { answer }: RpcAttempt, others: readonly Rpc
   return others.some((other) => other.isAtLeader === false && other.answer?.reply === answer.reply);
 }
 
-/** Names the followers that a client tried. With just one, omits "None reached a leader": the test may have forced that. */
+/**
+ * Names the followers that a client tried. With just one, omits "None reached a leader": the test may have forced that.
+ */
 function followersAsked(run: ServiceRun, attempts: readonly RpcAttempt[]): string {
   const asked = [...new Set(attempts.map(({ send }) => send.to))].sort((a, b) => a - b);
   if (asked.length > 1) return `${asked.map(run.name).join(", ")}. None reached a leader.`;

@@ -1,6 +1,6 @@
 /**
- * Records each rule that a Viewstamped Replication replica certainly breaks. It recognizes messages by the names used in the
- * starter code. If a program uses other names, the checks that depend on those messages report nothing.
+ * Records each rule that a Viewstamped Replication replica certainly breaks. It recognizes messages by the names used
+ * in the starter code. If a program uses other names, the checks that depend on those messages report nothing.
  */
 import { counted } from "../../base/text/counted";
 import { brief } from "../../engine/trace/brief";
@@ -140,7 +140,9 @@ export class VrWatch {
     else this.add("log-kept-until-replaced", event, what);
   }
 
-  /** Reports a DoViewChange that is sent repeatedly to one backup, and never to the primary. Broadcasting it is legal. */
+  /**
+   * Reports a DoViewChange that is sent repeatedly to one backup, and never to the primary. Broadcasting it is legal.
+   */
   private directs(event: EventOf<"send">, replica: ReplicaSeen, view: number): void {
     const primary = view % this.servers;
     const sent = replica.logSentTo.get(view) ?? [];
@@ -279,7 +281,9 @@ export class VrWatch {
     replica.prepared.set(key, Math.max(most, replica.prepared.get(key) ?? 0));
   }
 
-  /** Records replies to Recovery. Any f + 1 replies suffice if one comes from the primary of the latest view among them. */
+  /**
+   * Records replies to Recovery. Any f + 1 replies suffice if one comes from the primary of the latest view among them.
+   */
   private helps({ from, n }: EventOf<"return">, replica: ReplicaSeen, answers: readonly VrReply[]): void {
     const { helpers } = replica;
     helpers.push(...answers.map(({ view = 0 }) => ({ from, view, n })));
@@ -291,7 +295,10 @@ export class VrWatch {
 
   // ---- Events at the interface ----
 
-  /** The index that `start` returns may itself be wrong, so we trust it only if the replica's Prepare has the same op-number. */
+  /**
+   * The index that `start` returns may itself be wrong, so we trust it only if the replica's Prepare has the same
+   * op-number.
+   */
   private started(event: EventOf<"started">, replica: ReplicaSeen): void {
     const { index, isLeader } = event;
     const { starting, opNumber } = replica;

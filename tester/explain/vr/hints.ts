@@ -43,7 +43,10 @@ export function suspicions(run: TraceView, violation: Violation): Finding<VrRule
   }
 }
 
-/** Detects a replica that executes an operation at too low an op-number, because its log lacks the operations in between. */
+/**
+ * Detects a replica that executes an operation at too low an op-number, because its log lacks the operations in
+ * between.
+ */
 function ofShiftedLog(events: readonly TraceEvent[], servers: number, { law, n }: Violation): VrHint | undefined {
   const last = events[n];
   if (law !== "same-command-same-index" || last.kind !== "apply") return undefined;

@@ -10,6 +10,7 @@ export interface Mistake {
 
 /**
  * Checks a primary whose StartView carries a log that ends at `opNumber`.
+ *
  * @param others f, out of 2f + 1 replicas
  */
 export function begins(replica: ReplicaSeen, view: number, opNumber: number, others: number): Mistake | undefined {
@@ -26,7 +27,10 @@ export function begins(replica: ReplicaSeen, view: number, opNumber: number, oth
   return { rule: "best-log-wins", what };
 }
 
-/** Detects a new primary that skips or repeats operations because it resumes execution after a commit-number that it received. */
+/**
+ * Detects a new primary that skips or repeats operations because it resumes execution after a commit-number that it
+ * received.
+ */
 export function executes(replica: ReplicaSeen, index: number): Mistake | undefined {
   const { applied, isPrimary } = replica;
   const view = replica.forming > 0 ? replica.forming : replica.view;

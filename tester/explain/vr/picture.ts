@@ -18,7 +18,9 @@ function numberIn(fields: VrFields, ...names: string[]): number | undefined {
   return names.map((name) => fields[name]).find((value): value is number => typeof value === "number");
 }
 
-/** Reads a log wrapped in a class with exactly one list. If the class has numeric fields, one must be the base offset. */
+/**
+ * Reads a log wrapped in a class with exactly one list. If the class has numeric fields, one must be the base offset.
+ */
 function ownLogIn({ logSizes = {} }: VrFields): { length?: number; base?: number | undefined } {
   const sizes = Object.entries(logSizes as VrFields);
   const lists = sizes.flatMap(([, size]) => (Array.isArray(size) ? [size[0] as number] : []));

@@ -102,7 +102,10 @@ export class ProgressHints {
     return this.at(sent, primary, "prepare-sent-again", action);
   }
 
-  /** Detects a backup that, at the end of the run, still reports a log shorter than the primary's, which ends at `opNumber`. */
+  /**
+   * Detects a backup that, at the end of the run, still reports a log shorter than the primary's, which ends at
+   * `opNumber`.
+   */
   private ofGap(backup: Life, primary: Life, opNumber: number): ProgressHint | undefined {
     const last = lastAnswer(backup, primary);
     if (last === undefined || this.isLongAgo(last.event) || last.opNumber >= opNumber) return undefined;
@@ -129,7 +132,10 @@ export class ProgressHints {
     return { rule: "state-transfer-catches-up", n: executed.n, atUs: executed.atUs, servers: [backup.id], what };
   }
 
-  /** Whether a message with this command reached the replica. Also true if no message shows the command, as it may be encoded. */
+  /**
+   * Whether a message with this command reached the replica. Also true if no message shows the command, as it may be
+   * encoded.
+   */
   private wasSent({ events }: Life, command: string): boolean {
     const carriers = this.events.flatMap((event) => {
       if (event.kind === "send") return event.args.includes(command) ? [`deliver ${event.call}`] : [];

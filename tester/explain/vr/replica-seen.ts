@@ -10,13 +10,18 @@ class VolatileReplica {
   isPrimary = false;
   /** Whether the replica has received a message since `asked` that may have returned its status to normal. */
   mayBeNormal = true;
-  /** A lower bound on the replica's op-number, from its own messages. Reset to 0 when a message may have replaced its log. */
+  /**
+   * A lower bound on the replica's op-number, from its own messages. Reset to 0 when a message may have replaced its
+   * log.
+   */
   opNumber = 0;
   /** The value of `opNumber` at the latest checkpoint. */
   checkpointed = -1;
   /** The last view in which the replica's status was certainly normal. */
   normalIn = 0;
-  /** The view that the replica is about to lead, if a view change message for that view has just arrived. Otherwise 0. */
+  /**
+   * The view that the replica is about to lead, if a view change message for that view has just arrived. Otherwise 0.
+   */
   forming = 0;
   /** The latest view whose log the replica may have received. */
   heard = -1;
@@ -39,7 +44,9 @@ export class ReplicaSeen extends VolatileReplica {
   bootedAt = 0;
   /** The time at which the replica's last pause ended. It then handles all queued messages, one after another. */
   resumedUs = -1;
-  /** The highest view for which the replica sent StartViewChange or DoViewChange, with the incarnation and event number. */
+  /**
+   * The highest view for which the replica sent StartViewChange or DoViewChange, with the incarnation and event number.
+   */
   asked = { view: 0, incarnation: 1, n: 0 };
   /** An upper bound on the replica's op-number. */
   opNumberAtMost = 0;
@@ -51,7 +58,10 @@ export class ReplicaSeen extends VolatileReplica {
   committed = 0;
   /** The highest op-number executed in any incarnation. The replica may have saved it as its commit-number. */
   committedBefore = 0;
-  /** The length of the longest log received in a StartView for `startedView`, which is the newest view of any such message. */
+  /**
+   * The length of the longest log received in a StartView for `startedView`, which is the newest view of any such
+   * message.
+   */
   longestStart = 0;
   private startedView = -1;
   /** The last view in which `getState` reported the replica as primary, in any incarnation. */
@@ -75,12 +85,17 @@ export class ReplicaSeen extends VolatileReplica {
     if (name === "prepare" && this.starting !== undefined) this.starting.prepared = opNumber;
   }
 
-  /** Records that a message may have extended the replica's log up to `opNumber`, or by any amount if that is undefined. */
+  /**
+   * Records that a message may have extended the replica's log up to `opNumber`, or by any amount if that is undefined.
+   */
   mayHave(opNumber: number | undefined): void {
     this.opNumberAtMost = Math.max(opNumber ?? Infinity, this.opNumberAtMost);
   }
 
-  /** Records a message from a view that has started. The replica may have entered that view and adopted the operations sent. */
+  /**
+   * Records a message from a view that has started. The replica may have entered that view and adopted the operations
+   * sent.
+   */
   hearPrimary({ name, view, opNumber }: VrMessage & { view: number }): void {
     this.normalAtMost = Math.max(view, this.normalAtMost);
     if (name !== "commit" && view >= this.normalIn) this.mayHave(opNumber);

@@ -7,7 +7,9 @@ export interface DescribedLog {
   commitNumber: number;
 }
 
-/** The log of each replica. It is undefined if it can't be read, or if the replica sent two different logs for one view. */
+/**
+ * The log of each replica. It is undefined if it can't be read, or if the replica sent two different logs for one view.
+ */
 export type DescribedLogs = ReadonlyMap<NodeId, DescribedLog | undefined>;
 
 /** Sorts logs best first: by highest last normal view, then by length (§4.2 step 3). */
@@ -16,8 +18,9 @@ function byRank(a: DescribedLog, b: DescribedLog): number {
 }
 
 /**
- * If the new primary's choice of log can't be correct, returns a better log that it ignored. A primary may choose among any f + 1
- * logs, and one of them may be its own log, which no message shows.
+ * If the new primary's choice of log can't be correct, returns a better log that it ignored. A primary may choose among
+ * any f + 1 logs, and one of them may be its own log, which no message shows.
+ *
  * @param normalAtMost an upper bound on the last normal view of the primary's own log
  * @param opNumber the end of the log that the primary chose
  */

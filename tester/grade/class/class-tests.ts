@@ -76,14 +76,21 @@ function meansFrom(
   return { kit, journal, counts: (name, lab) => !isWantedAgain(name, lab, again) };
 }
 
-/** --only limits --failed and --force to some submissions, and by itself implies --force. Ungraded parts are always retried. */
+/**
+ * --only limits --failed and --force to some submissions, and by itself implies --force. Ungraded parts are always
+ * retried.
+ */
 function isWantedAgain(name: string, lab: LabGrade, { force = false, failed = false, only }: RegradeOptions): boolean {
   if (!isGraded({ labs: [lab] })) return true;
   if (only !== undefined && !only.includes(name)) return false;
   return force || (failed ? lab.earned < lab.points : only !== undefined);
 }
 
-/** Regrades a sample of the class without the journal. @returns whether the regrading finished and every result matched */
+/**
+ * Regrades a sample of the class without the journal.
+ *
+ * @returns whether the regrading finished and every result matched
+ */
 export async function verified(
   { candidates, tested }: { candidates: readonly Candidate[]; tested: readonly Grade[] },
   plan: GradingPlan,

@@ -18,6 +18,7 @@ export function dialectNamed(name: string): Dialect {
 
 /**
  * Adds each student's dialect to their submission. A team uses the dialect of its first member who has one.
+ *
  * @param held the same submissions, with what the platform says about their authors
  */
 export function withDialects(

@@ -53,6 +53,7 @@ export function writeWhole(file: string, text: string | Uint8Array): void {
 
 /**
  * Checks that a gradebook can be filled in, before anything is graded.
+ *
  * @returns the submissions, each with its matching student from the gradebook
  * @throws UsageError
  */

@@ -1,4 +1,6 @@
-/** Each option, setting and table reaches the final points. The runs' outcomes are scripted, so no child process starts. */
+/**
+ * Each option, setting and table reaches the final points. The runs' outcomes are scripted, so no child process starts.
+ */
 import { join } from "node:path";
 import { currentCourse } from "../../course/course";
 import { tokenOf } from "../../course/token";

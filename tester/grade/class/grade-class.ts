@@ -21,7 +21,10 @@ import { verified } from "./class-tests";
 import { tellComparison } from "./publication";
 import { termsOf, type TermsAsked } from "./terms";
 
-/** The options of `raftlab grade`. Omitted options default to those that the folder remembers, or to the course's settings. */
+/**
+ * The options of `raftlab grade`. Omitted options default to those that the folder remembers, or to the course's
+ * settings.
+ */
 export interface GradeOptions extends ExecutorOptions, TermsAsked {
   confined: Confined;
   force?: boolean;
@@ -38,7 +41,9 @@ export interface GradedClass {
 }
 
 /**
- * Grades the submissions in `folder`, and writes all outputs into `options.out`. It resumes an earlier grading in that folder.
+ * Grades the submissions in `folder`, and writes all outputs into `options.out`. It resumes an earlier grading in that
+ * folder.
+ *
  * @param signal stops the grading; finished lab parts stay in the journal
  * @throws UsageError for bad input, before anything is graded
  * @throws MachineFault if the machine can't grade

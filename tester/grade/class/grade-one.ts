@@ -166,7 +166,10 @@ class SingleGrading {
     };
   }
 
-  /** Stops grading if the write fails, because throwing would make the lab part run again. The final write reports the error. */
+  /**
+   * Stops grading if the write fails, because throwing would make the lab part run again. The final write reports the
+   * error.
+   */
   private publishDraft(): void {
     try {
       if (this.draft !== undefined) this.publish(this.draft.grade());

@@ -1,4 +1,7 @@
-/** Gives `grade-one` what a class gets from its ledger and its roster: whether the upload can be judged, and the rest of the sum. */
+/**
+ * Gives `grade-one` what a class gets from its ledger and its roster: whether the upload can be judged, and the rest of
+ * the sum.
+ */
 import { line } from "../../base/text/shown";
 import { hasDefault } from "../../course/defaults";
 import { objectionToOnly } from "../intake/newest-attempt";
@@ -16,7 +19,9 @@ import { courseSettings, isWeighted } from "../settings";
 import { submissionTimeFrom } from "./submission-time";
 import type { Lateness } from "../../score/corrections";
 
-/** Returns why `grade` would leave this upload open. The sentence concerns only the upload, so its author may see it. */
+/**
+ * Returns why `grade` would leave this upload open. The sentence concerns only the upload, so its author may see it.
+ */
 export function objectionToUpload(path: string, protocol: string | undefined, listener: Listener): string | undefined {
   const contents = collectSubmission(path, protocol, { looksForRivals: true });
   const objection = objectionToOnly(contents);

@@ -13,6 +13,7 @@ export interface Matches {
 
 /**
  * Adds the `--match` assignments. Only new ones are checked, because a saved one may name a submission that is gone.
+ *
  * @throws UsageError
  */
 export function withMatches(submissions: readonly HandedIn[], { all, typed, typedForGradebook }: Matches): HandedIn[] {

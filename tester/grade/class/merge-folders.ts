@@ -133,7 +133,10 @@ function merged(folders: readonly string[], { allowMissing = false }: MergeOptio
   return found;
 }
 
-/** Shards from version 0.1 can't be checked against each other. This is only a warning, so that they can still be merged. */
+/**
+ * Shards from version 0.1 can't be checked against each other. This is only a warning, so that they can still be
+ * merged.
+ */
 function warnOfOlder(ungraded: string, listener: Listener): void {
   listener.note(
     line`These grades don't record how they were made, so raftlab can't check that all shards used the same salt and kit.`,

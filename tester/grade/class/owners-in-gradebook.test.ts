@@ -22,7 +22,9 @@ const gradebook = join(
 const FIRST = "Kim Lee,203,kl1,2026-12-09 10:00\n";
 const BOTH = `${FIRST}Kim Lee,204,kl2,\n`;
 
-/** Grades a submission with 20 points. Returns the cells of two students with the same name, and the command's messages. */
+/**
+ * Grades a submission with 20 points. Returns the cells of two students with the same name, and the command's messages.
+ */
 function graded(name: string, rows: string, { match = "", gradebookMatch = "", latePenalty = 10 } = {}) {
   const late = lateRuleFrom({ due: "2026-12-07 23:59", latePenalty });
   const roster = new Roster(`name,id,login,submitted\n${rows}`, late);

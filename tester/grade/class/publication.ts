@@ -52,7 +52,9 @@ export class Publication {
   private readonly backup: Backup;
   private readonly outputs: Outputs;
   private readonly gradebook: FilledGradebook | undefined;
-  /** All outputs except the pages. The pages are built later, because they link only to timelines that exist by then. */
+  /**
+   * All outputs except the pages. The pages are built later, because they link only to timelines that exist by then.
+   */
   private readonly files: ReadonlyMap<string, string>;
 
   /** Prepares the outputs without writing them. @throws UsageError if the gradebook can't be filled in */

@@ -14,11 +14,13 @@ const WARNINGS: Readonly<Record<Weakness, string>> = {
 
 /**
  * Derives the key for a salt, which takes a third of a second, and warns if the salt is weak.
+ *
  * @throws UsageError if the salt is empty
  */
 export function saltFrom(text: string | undefined, listener: Listener): Pick<SeedPlan, "key" | "phrase"> {
   if (text === undefined) return {};
-  // An editor or an email may add a newline or change the case, so undo both. The salt's checksum catches other changes.
+  // An editor or an email may add a newline or change the case, so undo both. The salt's checksum catches other
+  // changes.
   const plain = text.trim().toLowerCase();
   if (isSalt(plain)) return { key: keyOf(plain) };
   if (plain === "")

@@ -23,7 +23,10 @@ const instant = z.iso.datetime({ offset: true }).transform((text) => Math.floor(
 const deadline = instant.transform((ms) => (ms % 60_000 === 0 ? ms + 59_000 : ms));
 const dates = z.object({ due_date: deadline.nullish() }).nullish();
 
-/** Gradescope's submission_metadata.json. A user's own `assignment` has the extension. Only an active submission has users. */
+/**
+ * Gradescope's submission_metadata.json. A user's own `assignment` has the extension. Only an active submission has
+ * users.
+ */
 const metadataSchema = z.object({
   created_at: instant,
   assignment: dates,

@@ -1,4 +1,6 @@
-/** Works out the terms of a grading from the command's options, the folder's saved options and the course's settings. */
+/**
+ * Works out the terms of a grading from the command's options, the folder's saved options and the course's settings.
+ */
 import { UsageError } from "../../base/usage-error";
 import { labNames } from "../../course/registry";
 import type { LentReplica } from "../../submission/lent";

@@ -5,10 +5,15 @@ import { isEndedFromOutside, isTimedOut } from "../../run/child/runaway";
 import { runControl, type ControlConditions } from "./control";
 import { MachineFault } from "../../base/fault";
 
-/** The reason for a control run: a timeout, another failure that the machine may have caused, or `none` for the first check. */
+/**
+ * The reason for a control run: a timeout, another failure that the machine may have caused, or `none` for the first
+ * check.
+ */
 export type ControlReason = "time" | "other" | "none";
 
-/** Every compile error needs a control run, because a broken compiler would also report errors in the student's code. */
+/**
+ * Every compile error needs a control run, because a broken compiler would also report errors in the student's code.
+ */
 export function controlReasonForProblems(problems: readonly Problem[]): ControlReason {
   return problems.some(({ isOutOfTime }) => isOutOfTime) ? "time" : "other";
 }

@@ -26,13 +26,16 @@ export interface ControlConditions {
   staging: string;
   /** True after a submission has timed out. The control run then fails unless it finishes with time to spare. */
   isAboutTime?: boolean;
-  /** The control program's language; unset for TypeScript. Other languages' traces vary by compiler, so they aren't checked. */
+  /**
+   * The control program's language; unset for TypeScript. Other languages' traces vary by compiler, so they aren't
+   * checked.
+   */
   language?: Language | undefined;
 }
 
 /**
- * After a submission times out, the control program must compile within this fraction of the time limit, because other correct
- * programs take up to twice as long.
+ * After a submission times out, the control program must compile within this fraction of the time limit, because other
+ * correct programs take up to twice as long.
  */
 const CONTROL_TIME_SHARE = 1 / 2;
 
@@ -43,6 +46,7 @@ class ControlFailure extends Error {}
 
 /**
  * Runs the control program.
+ *
  * @returns why it failed, as a clause that completes "the control program …", or undefined if it passed or was canceled
  * @throws Error from the operating system, such as a full disk
  */
@@ -80,7 +84,10 @@ function staged(scratch: string, texts: Readonly<Record<string, string>>): Stage
   return { impl, hash: hashOf(files) };
 }
 
-/** Prepares quick starts of the sandboxed children. The type check's cache gets the code that checking the control program uses. */
+/**
+ * Prepares quick starts of the sandboxed children. The type check's cache gets the code that checking the control
+ * program uses.
+ */
 function fillCaches({ impl }: Staged, { sandbox, limits }: Confinement): void {
   if (sandbox.kind === "none") return;
   fillSandboxCache(runCommand(kitRoot(), ["self-test"], limits));
@@ -106,7 +113,10 @@ async function run(program: Program, { confinement, signal, language }: ControlC
     throw new ControlFailure(`produces a different trace here (${traceHash.slice(0, 12)})`);
 }
 
-/** Shortens an error text to one line without a period. From Node's crash output, it keeps the line that names the error. */
+/**
+ * Shortens an error text to one line without a period. From Node's crash output, it keeps the line that names the
+ * error.
+ */
 function causeIn(text: string): string {
   const [first, ...rest] = text.trim().split(/\s*\n\s*/);
   const detail = rest.find((line) => /^\w*Error\b/.test(line)) ?? rest[0];

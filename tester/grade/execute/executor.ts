@@ -54,7 +54,8 @@ async function queueExecutor(
   const address = queueAddress(url, env.RAFTLAB_QUEUE_PASSWORD);
   const tell = (sentence: string): void => listener.note(shownLine(sentence));
   const queue = await QueueExecutor.open(address, kit, signal, tell, patienceFor(timeoutMs));
-  // Collecting a result removes it, so two graders must not share a job. Job keys therefore include the hostname and folder.
+  // Collecting a result removes it, so two graders must not share a job. Job keys therefore include the hostname and
+  // folder.
   const grader = `${hostname()}\n${resolve(out)}`;
   const execute: GraderContext["execute"] = (candidate, lab, key, earlier) =>
     queue.execute(candidate, lab, `${grader}\n${key}`, earlier);

@@ -1,6 +1,6 @@
 /**
- * Explains failed tests in worker threads. Diagnosis takes an eighth of the CPU time needed to grade a class. If it ran on the
- * main thread, every submission's child processes would sit idle while they waited for their next run.
+ * Explains failed tests in worker threads. Diagnosis takes an eighth of the CPU time needed to grade a class. If it ran
+ * on the main thread, every submission's child processes would sit idle while they waited for their next run.
  */
 import { once } from "node:events";
 import { Worker } from "node:worker_threads";
@@ -12,7 +12,10 @@ import type { TestGrade } from "../result";
 /** A trace with fewer characters than this takes only milliseconds to explain, so it isn't worth a thread. */
 const LONG_TRACE = 50_000;
 
-/** The idle threads, which don't keep the process alive. There is at most one for each lab part being graded in parallel. */
+/**
+ * The idle threads, which don't keep the process alive. There is at most one for each lab part being graded in
+ * parallel.
+ */
 const idle: Worker[] = [];
 
 /** Calls {@link failureOf}, in a worker thread if the trace is long. */

@@ -16,8 +16,9 @@ import { TRACE_MAX } from "../../run/limits";
 const LINE_MAX = 500;
 
 /**
- * Describes a test's first failing run as a student's terminal would, including the diagnosis. It doesn't shrink the run, because
- * that would take too long.
+ * Describes a test's first failing run as a student's terminal would, including the diagnosis. It doesn't shrink the
+ * run, because that would take too long.
+ *
  * @param sources the folder with the submission's files; the message refers to them as being in starter/
  */
 export function failureOf(result: ScenarioResult, sources: string): TestGrade["failure"] {

@@ -1,11 +1,13 @@
-/** Identifies the kit for grading, with separate hashes for the code that judges and the code that explains failures. */
+/**
+ * Identifies the kit for grading, with separate hashes for the code that judges and the code that explains failures.
+ */
 import { kitHashes, kitIdentity, labHashes } from "../../run/kit-identity";
 import type { KitIdentity } from "../../run/result";
 import { LANGUAGES, type ByLanguage } from "../../submission/languages";
 
 /**
- * The kit's hashes, and the compiler version of each language other than TypeScript that a submission uses. The hashes in `labs`
- * cover the hidden tests. Grades from an older kit have neither `labs` nor `explanations`.
+ * The kit's hashes, and the compiler version of each language other than TypeScript that a submission uses. The hashes
+ * in `labs` cover the hidden tests. Grades from an older kit have neither `labs` nor `explanations`.
  */
 export interface GraderKit extends KitIdentity, ByLanguage<string> {
   /** The SHA-256 of the code that explains and draws failures, in hex. */
@@ -28,7 +30,10 @@ export function versionsIn(versions: ByLanguage<string>): string[] {
   return LANGUAGES.flatMap(({ id }) => versions[id] ?? []);
 }
 
-/** Identifies the code that decides a lab part's result. The scoring code isn't hashed, so the kit's version represents it. */
+/**
+ * Identifies the code that decides a lab part's result. The scoring code isn't hashed, so the kit's version represents
+ * it.
+ */
 export function groundOf({ version, hash, nodeMajor, labs }: GraderKit, lab: string): string {
   return `${version}\n${labs?.[lab] ?? hash}\n${nodeMajor}`;
 }

@@ -24,8 +24,10 @@ export interface GraderContext {
   counts: (name: string, lab: LabGrade) => boolean;
   /**
    * Grades one lab part, locally or remotely. Returns undefined if it was canceled.
+   *
    * @param key identifies all inputs of the result
-   * @param earlier results for the same plan, newest first; a result for the same program is reused instead of running the tests
+   * @param earlier results for the same plan, newest first; a result for the same program is reused instead of running
+   *   the tests
    */
   execute(
     candidate: Candidate,
@@ -40,6 +42,7 @@ export interface GraderContext {
 
 /**
  * Grades all candidates. Each one's lab parts run in order, because a failed part can make later ones pointless.
+ *
  * @returns the grades in the order of the candidates, with undefined for each canceled one
  */
 export function gradeAll(
@@ -55,8 +58,9 @@ export function gradeAll(
 }
 
 /**
- * Adds the plan's preview, if it has one, to each grade. The preview runs every lab part, because a skipped one would reveal the
- * results that are withheld.
+ * Adds the plan's preview, if it has one, to each grade. The preview runs every lab part, because a skipped one would
+ * reveal the results that are withheld.
+ *
  * @returns undefined for each canceled one
  */
 export async function withPreviews(
@@ -131,7 +135,8 @@ class GradingState {
     const groundHash = groundHashOf(kit, lab, this.candidate);
     const known = journal.get({ submission, submissionHash, groundHash, lab: lab.lab });
     const { fault } = this.candidate;
-    // An unreadable submission has the same hash as an empty one. So after a fault, reuse a result only if its tests ran.
+    // An unreadable submission has the same hash as an empty one. So after a fault, reuse a result only if its tests
+    // ran.
     const isOfTheseFiles = fault === undefined || known?.result.status === "graded";
     if (known !== undefined && isOfTheseFiles && counts(submission, known.result)) {
       const unit = await this.explained(known, lab);

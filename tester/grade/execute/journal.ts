@@ -12,7 +12,10 @@ import { Journal } from "../../base/journal";
 export type UnitKey = Pick<Unit, "submission" | "submissionHash" | "groundHash"> & { lab: string };
 
 export interface Ground {
-  /** This grading's plans, by `groundHash`. Journal lines for other plans, such as an older kit's, may list different tests. */
+  /**
+   * This grading's plans, by `groundHash`. Journal lines for other plans, such as an older kit's, may list different
+   * tests.
+   */
   plans: ReadonlyMap<string, LabPlan>;
   labs: readonly string[];
 }
@@ -53,8 +56,9 @@ export class GradeJournal {
   }
 
   /**
-   * Adds the results in another folder's journal, without changing that file. A line that can't be used is left out, so that its
-   * lab part is graded again.
+   * Adds the results in another folder's journal, without changing that file. A line that can't be used is left out, so
+   * that its lab part is graded again.
+   *
    * @param ground if given, only results for its plans are added
    */
   takeOver(file: string, ground?: Ground): void {

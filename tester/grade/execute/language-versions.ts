@@ -17,6 +17,7 @@ export function installed(language: Language): Promise<Installed> {
 
 /**
  * Adds the compiler version to each submission that isn't in TypeScript.
+ *
  * @param before the versions from the folder's earlier grades, which are used if this machine lacks the compiler
  */
 export async function withVersions(all: readonly Candidate[], before: ByLanguage<string> = {}): Promise<Candidate[]> {

@@ -35,6 +35,7 @@ export class LocalExecutor {
 
   /**
    * Checks that this machine can grade, using a control run in `staging`. {@link execute} calls this automatically.
+   *
    * @throws MachineFault
    */
   check(staging = tmpdir()): Promise<void> {
@@ -83,7 +84,9 @@ export class LocalExecutor {
     return { result: done.result, cost: done.cost, program: programOf(done, program) };
   }
 
-  /** Returns the compiled program, or the lab part's result if it can't run. An error here affects no other submission. */
+  /**
+   * Returns the compiled program, or the lab part's result if it can't run. An error here affects no other submission.
+   */
   private async passed(candidate: Candidate, lab: LabPlan): Promise<{ program: Program } | LabGrade> {
     if (candidate.problem !== undefined) return ungraded(lab, "rejected", candidate.problem);
     try {

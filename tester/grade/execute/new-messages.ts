@@ -1,9 +1,14 @@
-/** Updates the messages in stored grades when the kit's explanations have changed. Only the failing runs are repeated. */
+/**
+ * Updates the messages in stored grades when the kit's explanations have changed. Only the failing runs are repeated.
+ */
 import { parseToken } from "../../course/token";
 import type { LabPlan } from "../plan";
 import type { LabGrade, TestGrade } from "../result";
 
-/** False if the watchdog killed the run, which leaves no trace, or if the run depends on the machine and may not fail again. */
+/**
+ * False if the watchdog killed the run, which leaves no trace, or if the run depends on the machine and may not fail
+ * again.
+ */
 function hasDiagnosis({ failure, note }: TestGrade): boolean {
   return failure !== undefined && failure.violation.n > 0 && note === undefined;
 }

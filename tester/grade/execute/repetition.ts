@@ -1,8 +1,9 @@
 /**
  * Repeats a few runs of a lab part in a fresh process, and compares the traces.
  *
- * A run should depend only on its seed, but a program can detect what its process ran before. For example, the maximum recursion
- * depth depends on which functions V8 has optimized. Repeating runs ensures that such a program gains nothing.
+ * A run should depend only on its seed, but a program can detect what its process ran before. For example, the maximum
+ * recursion depth depends on which functions V8 has optimized. Repeating runs ensures that such a program gains
+ * nothing.
  */
 import { sha256 } from "../../base/platform/sha256";
 import { wordsOfLaw } from "../../explain/law-words";
@@ -15,7 +16,9 @@ import { line, paragraph, shown } from "../../base/text/shown";
 import { planHash, type LabPlan } from "../plan";
 import type { TestGrade } from "../result";
 
-/** The number of runs to repeat for each lab part. They share one process, because starting one takes longer than a run. */
+/**
+ * The number of runs to repeat for each lab part. They share one process, because starting one takes longer than a run.
+ */
 export const REPEATED_RUNS = 2;
 
 /** The id of the law that an unrepeatable run violates. */
@@ -45,6 +48,7 @@ function comparable({ traceHash }: RunOutcome): boolean {
 
 /**
  * Repeats a sample of a lab part's runs. If one of them differs, it also repeats one run of every other test.
+ *
  * @param key identifies the program; together with the plan's hidden seeds, it selects the sample
  * @throws KitFault or GivenUp, from the pool
  */
@@ -81,8 +85,8 @@ function requestOf({ lab, scenario, seed, edits }: RunOutcome): RunRequest {
 }
 
 /**
- * Picks runs by a hash, which students can't predict without the hidden seeds. It picks from the later half of the runs, because
- * the early ones ran in nearly fresh processes anyway.
+ * Picks runs by a hash, which students can't predict without the hidden seeds. It picks from the later half of the
+ * runs, because the early ones ran in nearly fresh processes anyway.
  */
 function sampleOf(runs: readonly RunOutcome[], key: string): RunOutcome[] {
   const rank = ({ token }: RunOutcome): string => sha256([`${key} ${token}`]);

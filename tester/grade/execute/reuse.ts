@@ -9,21 +9,27 @@ type KeptUnit = Pick<Unit, "result" | "program">;
 
 /** An earlier result for the same plan. It can be reused only if it is also for the same program. */
 export interface EarlierResult extends KeptUnit {
-  /** Whether the result is for this submission or identical files. If not, its failures must never be shown to this student. */
+  /**
+   * Whether the result is for this submission or identical files. If not, its failures must never be shown to this
+   * student.
+   */
   isOwn: boolean;
   /** True if the stored failure messages are the ones that this kit would write. */
   hasThisKitsWords: boolean;
 }
 
-/** Returns the program's identity, for reusing its result. Undefined if the machine or a timeout may have affected the result. */
+/**
+ * Returns the program's identity, for reusing its result. Undefined if the machine or a timeout may have affected the
+ * result.
+ */
 export function programOf({ result, controlReason, logsLines }: UnitRun, program: Program): Unit["program"] {
   const isFinal = controlReason === undefined && isGraded({ labs: [result] });
   return isFinal ? { compiled: compiledHash(program), sources: program.hash, logsLines } : undefined;
 }
 
 /**
- * Returns a reusable earlier result, and the tests that must still run. A failure or a warning quotes source lines, so its test
- * runs again unless the sources are identical.
+ * Returns a reusable earlier result, and the tests that must still run. A failure or a warning quotes source lines, so
+ * its test runs again unless the sources are identical.
  */
 export function reuseFor(
   program: Program,

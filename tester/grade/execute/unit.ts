@@ -48,6 +48,7 @@ export interface UnitRun {
 
 /**
  * Grades one lab part of the submission in `impl`, which has already compiled.
+ *
  * @param children provides the child processes, and keeps them for the next lab part
  * @returns undefined if it was canceled
  */

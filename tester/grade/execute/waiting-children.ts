@@ -4,20 +4,24 @@ import { SpareChildren } from "../../run/child/spare-children";
 import type { Confinement } from "../../run/sandbox/sandbox";
 
 /**
- * A child process that uses more memory than this is stopped between lab parts. The child, the parent and the fresh process that
- * repeats some runs must all fit in Gradescope's 768 MB. Most submissions need about 200 MB, and Lab 5 up to 500 MB.
+ * A child process that uses more memory than this is stopped between lab parts. The child, the parent and the fresh
+ * process that repeats some runs must all fit in Gradescope's 768 MB. Most submissions need about 200 MB, and Lab 5 up
+ * to 500 MB.
  */
 const WAITING_MAX_MB = 256;
 
 /**
- * Keeps child processes alive for their submission's next lab part, also if that part needs another of its programs. New
- * processes would have to load the kit and warm up V8 again, which costs a tenth of a submission's CPU time.
+ * Keeps child processes alive for their submission's next lab part, also if that part needs another of its programs.
+ * New processes would have to load the kit and warm up V8 again, which costs a tenth of a submission's CPU time.
  */
 export class WaitingChildren {
   /** The idle children, by the hash of their submission's files. */
   private readonly waiting = new Map<string, SpareChildren>();
   private inUse = 0;
-  /** The peak number of pools in use at once. It limits how many submissions keep children; the longest-idle lose them first. */
+  /**
+   * The peak number of pools in use at once. It limits how many submissions keep children; the longest-idle lose them
+   * first.
+   */
   private most = 0;
 
   /** @param jobs the number of children in each pool */

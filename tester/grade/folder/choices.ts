@@ -100,7 +100,10 @@ export interface SaltGiven {
   isForSome: boolean;
 }
 
-/** Returns why the command must not continue with its salt, or undefined if it may. The caller prefixes the folder's name. */
+/**
+ * Returns why the command must not continue with its salt, or undefined if it may. The caller prefixes the folder's
+ * name.
+ */
 export function saltObjection(remembered: string | undefined, given: SaltGiven): string | undefined {
   const { fingerprint, isTyped, isForSome } = given;
   if (fingerprint === remembered) return undefined;

@@ -48,7 +48,10 @@ export class ClassList {
     return [...this.entries.map(({ submission }) => submission), ...own].filter(Boolean);
   }
 
-  /** Returns a warning if the text selects one student's submission but is also another student's full name, or selects a team by one member. */
+  /**
+   * Returns a warning if the text selects one student's submission but is also another student's full name, or selects
+   * a team by one member.
+   */
   cautionFor(text: string): string[] {
     const meant = this.meantBy(text);
     const entries = "entries" in meant ? meant.entries : [];
@@ -66,7 +69,9 @@ export class ClassList {
     return [`"${text}" selects the submission of ${whose}, not that of ${others}.`];
   }
 
-  /** Looks for an exact submission name, then for a student, then for a submission name ignoring case. It never guesses. */
+  /**
+   * Looks for an exact submission name, then for a student, then for a submission name ignoring case. It never guesses.
+   */
   meantBy(text: string): NameLookup {
     const alike = this.bySubmission.get(handleOf(text)) ?? [];
     const exact = alike.filter(({ submission }) => submission === text);

@@ -12,7 +12,10 @@ export class Copies {
   readonly path: string;
   private readonly aside: string;
 
-  /** Sets the old copies aside. If an interrupted command already did so, keeps that backup and discards the newer copies. */
+  /**
+   * Sets the old copies aside. If an interrupted command already did so, keeps that backup and discards the newer
+   * copies.
+   */
   constructor(folder: string) {
     this.path = join(folder, COPIES);
     this.aside = `${this.path}.before`;
@@ -28,7 +31,10 @@ export class Copies {
     renameSync(this.aside, this.path);
   }
 
-  /** Moves the old copies that have changed to `backup`. Files that belong to no submission are put back where they were. */
+  /**
+   * Moves the old copies that have changed to `backup`. Files that belong to no submission are put back where they
+   * were.
+   */
   settle(backup: Backup, isOfSubmission: IsOfSubmission): void {
     if (!existsSync(this.aside)) return;
     makeFolder(this.path);

@@ -1,4 +1,7 @@
-/** Combines a folder's table of adjustments with those carried over from other folders, and reports any that don't count. */
+/**
+ * Combines a folder's table of adjustments with those carried over from other folders, and reports any that don't
+ * count.
+ */
 import { groupBy } from "../../base/group-by";
 import { line, shownLine } from "../../base/text/shown";
 import type { Listener } from "../listener";
@@ -20,6 +23,7 @@ interface Folder {
 
 /**
  * A submission's rows in the table replace its carried adjustments for good.
+ *
  * @returns the adjustments that apply, and the folder's memory with those that are still carried
  * @throws UsageError
  */

@@ -18,7 +18,9 @@ const RACES = sampleOf([0, 1, 2, 3, 4, 5, 6, 7], 3);
 /** The time allowed for all processes to start. */
 const START_MS = 400;
 
-/** A program that tries to take the lock at a given time, prints whether it succeeded, and holds it until it is killed. */
+/**
+ * A program that tries to take the lock at a given time, prints whether it succeeded, and holds it until it is killed.
+ */
 const RACER = `
   import { FolderLock } from ${JSON.stringify(join(__dirname, "folder-lock"))};
   const [file, atMs] = process.argv.slice(2);

@@ -12,13 +12,18 @@ interface Holder {
   since: string;
 }
 
-/** The offset of the locked byte. It is past the file's contents, because Windows doesn't allow reading a locked range. */
+/**
+ * The offset of the locked byte. It is past the file's contents, because Windows doesn't allow reading a locked range.
+ */
 const LOCKED_AT = 2 ** 30;
-/** The maximum number of attempts to lock. An attempt fails if the previous holder removes the file just after we open it. */
+/**
+ * The maximum number of attempts to lock. An attempt fails if the previous holder removes the file just after we open
+ * it.
+ */
 const TRIES_MAX = 100;
 /**
- * An operating system lock on a grades folder. Only one process can hold it, and it is released even if that process crashes. The
- * file's contents only tell users who the holder is.
+ * An operating system lock on a grades folder. Only one process can hold it, and it is released even if that process
+ * crashes. The file's contents only tell users who the holder is.
  */
 export class FolderLock {
   private constructor(

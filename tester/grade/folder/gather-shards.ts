@@ -57,7 +57,10 @@ function gatherOlderTimeline(shard: string, { submission, file, reader }: Wanted
   writeWholeFile(join(out, file), reader === "students" ? page : page.replace("<body>", () => `<body>\n${BANNER}`));
 }
 
-/** Returns the folder names of the submissions without a grade. This works because each shard has a copy of every submission. */
+/**
+ * Returns the folder names of the submissions without a grade. This works because each shard has a copy of every
+ * submission.
+ */
 export function ungradedIn(shards: readonly string[], grades: readonly Grade[]): string[] {
   const graded = new Set(grades.flatMap(({ submission }) => [folderName(submission), olderFolderName(submission)]));
   const kept = new Set(shards.flatMap((shard) => namesIn(join(shard, "submissions"))));

@@ -28,6 +28,7 @@ export interface EarlierGrading {
 
 /**
  * Reads a folder without changing it. The folder need not exist.
+ *
  * @param dropped see {@link memoryIn}
  * @throws MachineFault
  */
@@ -60,7 +61,9 @@ export function makeOut(out: string): void {
   writeTyped(out, () => makeFolder(out));
 }
 
-/** Saves the options early, so that an interrupted first grading can resume. Later gradings save them with the grades. */
+/**
+ * Saves the options early, so that an interrupted first grading can resume. Later gradings save them with the grades.
+ */
 export function saveFirstOptions(out: string, memory: RememberedOptions): void {
   if (!hasGrades(out)) writeWholeFile(join(out, MEMORY_FILE), memoryText(memory, out));
 }

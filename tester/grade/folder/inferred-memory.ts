@@ -105,7 +105,10 @@ function outputChoices(folder: string, outputs: readonly string[]): Choices {
   });
 }
 
-/** True if the grades don't show whether any seed was hidden. The oldest grades record no salt, and list only failed seeds. */
+/**
+ * True if the grades don't show whether any seed was hidden. The oldest grades record no salt, and list only failed
+ * seeds.
+ */
 export function areHiddenSeedsUnknown({ grades, provenance }: GradesFile): boolean {
   const tests = testsIn(grades);
   return (
@@ -114,8 +117,8 @@ export function areHiddenSeedsUnknown({ grades, provenance }: GradesFile): boole
 }
 
 /**
- * Returns whether the salt must have changed, because the plan has none of the hidden seeds that the old grades failed on. A test
- * is ignored if it now has fewer seeds than it ran before, since that alone could explain the missing seed.
+ * Returns whether the salt must have changed, because the plan has none of the hidden seeds that the old grades failed
+ * on. A test is ignored if it now has fewer seeds than it ran before, since that alone could explain the missing seed.
  */
 export function hasOtherHiddenSeeds({ grades }: GradesFile, plan: GradingPlan): boolean {
   const planned = plan.labs.flatMap(({ tests }) => tests);

@@ -18,7 +18,9 @@ const fileSchema = z.object({
   format: z.literal(FORMAT),
   /** Paths are absolute. */
   choices: z.record(z.string(), z.unknown()),
-  /** The same paths relative to the folder, with forward slashes. They stay valid if the folder moves with the files. */
+  /**
+   * The same paths relative to the folder, with forward slashes. They stay valid if the folder moves with the files.
+   */
   nearby: z.record(z.string(), z.string()),
   fromSettings: z.array(z.string()),
   salt: z.string().optional(),
@@ -29,6 +31,7 @@ const fileSchema = z.object({
 
 /**
  * Returns the file's text. Paths in `choices` are relative to the working directory.
+ *
  * @param folder must exist
  */
 export function memoryText(
@@ -72,6 +75,7 @@ function storedChoices(texts: Record<string, unknown>, file: string, dropped: re
 
 /**
  * Returns a folder's remembered options, or undefined if it has no grading.json.
+ *
  * @param dropped the options that the command sets or forgets; invalid stored values are tolerated for these
  * @throws MachineFault if the file is damaged, and UsageError if the stored value of any other option is invalid
  */
@@ -89,7 +93,8 @@ export function memoryIn(folder: string, dropped: readonly string[] = []): Remem
     const path = choices[name] && nearby[name] && resolve(realpathSync(folder), nearby[name]);
     return path && existsSync(path) ? [[name, path]] : [];
   });
-  // A folder that was graded before safety caps existed stays uncapped, until the instructor passes --forget safety-cap.
+  // A folder that was graded before safety caps existed stays uncapped, until the instructor passes --forget
+  // safety-cap.
   const isBeforeCap = texts.safetyCap === undefined;
   return {
     choices: { safetyCap: "none", ...choices, ...(Object.fromEntries(found) as Choices) },

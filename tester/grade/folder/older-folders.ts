@@ -4,7 +4,9 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { folderName } from "../intake/folder-name";
 
-/** Returns a submission's folder name in version 0.1, which replaced all non-ASCII letters. ASCII names haven't changed. */
+/**
+ * Returns a submission's folder name in version 0.1, which replaced all non-ASCII letters. ASCII names haven't changed.
+ */
 export function olderFolderName(name: string): string {
   if (/^[ -~]*$/.test(name)) return folderName(name);
   const kept = name.replace(/[^A-Za-z0-9._-]/g, "_").slice(0, 80);

@@ -1,6 +1,6 @@
 /**
- * Tracks the files that raftlab wrote into a grades folder. outputs.json lists them with their hashes, so that a later command
- * removes only its own files, and can detect edits.
+ * Tracks the files that raftlab wrote into a grades folder. outputs.json lists them with their hashes, so that a later
+ * command removes only its own files, and can detect edits.
  */
 import { existsSync, lstatSync, readdirSync, readFileSync, rmdirSync, rmSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
@@ -55,8 +55,9 @@ export class Outputs {
   ) {}
 
   /**
-   * Writes `files` in order, as the folder's new outputs. It removes outdated files first, so a killed command may leave files
-   * missing, but never mixes old and new grades.
+   * Writes `files` in order, as the folder's new outputs. It removes outdated files first, so a killed command may
+   * leave files missing, but never mixes old and new grades.
+   *
    * @returns the paths that were backed up because someone else wrote or edited them
    */
   replace(files: OutputFiles): string[] {

@@ -46,7 +46,9 @@ export interface FolderOptions {
 const SALT = "salt";
 const COLUMNS = 80;
 
-/** Resolves a command's options. Command-line options override remembered ones, which override the course's settings. */
+/**
+ * Resolves a command's options. Command-line options override remembered ones, which override the course's settings.
+ */
 export class SavedOptions<T extends MemoryAsked> {
   options: T & Defaults;
   /** The class's time zone: from the command line, or else the remembered one, or else the machine's. */

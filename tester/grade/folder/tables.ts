@@ -1,4 +1,6 @@
-/** Accounts for the tables in a graded folder: each one is an output, an input, the table of adjustments, or reported. */
+/**
+ * Accounts for the tables in a graded folder: each one is an output, an input, the table of adjustments, or reported.
+ */
 import { existsSync, readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { realPath } from "../../base/real-path";
@@ -24,6 +26,7 @@ const OUTPUTS = ["grades.csv", LEDGER_FILE, GRADEBOOK_FILE, CANVAS_FILE];
 
 /**
  * Returns the path of the folder's table of adjustments, if it has one, and reports the tables that nothing reads.
+ *
  * @param choices the options, which may name tables in the folder
  * @throws UsageError if another table seems to hold adjustments
  */

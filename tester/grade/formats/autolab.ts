@@ -8,8 +8,8 @@ import { notesOf, partItems } from "./item";
 import { labScores } from "./lab-scores";
 
 /**
- * Returns the feedback, followed by the scores on the last line. Each lab part is one Autolab problem, named like `2a`, whose
- * maximum is the part's weight. The feedback is indented, so that no line of it can be mistaken for the scores.
+ * Returns the feedback, followed by the scores on the last line. Each lab part is one Autolab problem, named like `2a`,
+ * whose maximum is the part's weight. The feedback is indented, so that no line of it can be mistaken for the scores.
  */
 export function autolab(grade: Grade, sheet: GradeSheet = sheetOf(grade)): Shown {
   const { parts, certainty } = sheet;

@@ -9,7 +9,10 @@ import { sheetOf, sheetLines, type GradeSheet } from "../sheet";
 /** Weights may leave too few points to round, or a fraction of one. The score is then out of this number. */
 const PERCENT = 100;
 
-/** Identifies the submission from the environment. Classroom 50 later overwrites `owner`, `assignment_type` and `datetime`. */
+/**
+ * Identifies the submission from the environment. Classroom 50 later overwrites `owner`, `assignment_type` and
+ * `datetime`.
+ */
 export function classroom50Context(env: NodeJS.ProcessEnv) {
   const { CLASSROOM = "-", ASSIGNMENT = "-", USERNAME = "-", SUBMISSION_TAG = "submit/-", COMMIT_URL = "-" } = env;
   return {
@@ -28,8 +31,8 @@ export function classroom50Context(env: NodeJS.ProcessEnv) {
 export type Classroom50Context = ReturnType<typeof classroom50Context>;
 
 /**
- * Returns result.json. The collector accepts only integers, so points are rounded down. It doesn't compare the score with the
- * tests, which therefore keep their unweighted points.
+ * Returns result.json. The collector accepts only integers, so points are rounded down. It doesn't compare the score
+ * with the tests, which therefore keep their unweighted points.
  */
 export function classroom50(grade: Grade, context: Classroom50Context, sheet: GradeSheet = sheetOf(grade)): string {
   const items = itemsOf(grade, sheet);
@@ -42,7 +45,9 @@ export function classroom50(grade: Grade, context: Classroom50Context, sheet: Gr
   return jsonFile({ schema: "classroom50/result/v1", ...context, score, "max-score": most, tests });
 }
 
-/** The format has no field for remarks, so a remark becomes a zero-point test. It passes only if all real tests pass. */
+/**
+ * The format has no field for remarks, so a remark becomes a zero-point test. It passes only if all real tests pass.
+ */
 function remarkOf(sentence: string, passed: boolean): ReturnType<typeof testOf> {
   return { "test-name": shown(sentence), passed, score: 0, "max-score": 0, message: shown(sentence) };
 }

@@ -73,7 +73,9 @@ export function chargesLateness(name: FormatName): boolean {
   return format.chargesLateness ?? false;
 }
 
-/** Whether a file may be written. With defaults before 0.6, a platform that always records a score also gets a bound. */
+/**
+ * Whether a file may be written. With defaults before 0.6, a platform that always records a score also gets a bound.
+ */
 export function canWrite(name: FormatName, grade: Grade): boolean {
   const { isAlwaysAScore }: GradeFormat = FORMATS[name];
   const { certainty, earned } = sheetOf(withPointsSoFar(grade));
@@ -97,7 +99,10 @@ function seenBy(grade: Grade, { showsHiddenRuns }: FormatContext): Grade {
   return withoutHiddenTests(showsHiddenRuns ? grade : forStudents(grade));
 }
 
-/** Returns one file per submission, or one for the whole class if the format supports that. Names are relative to its folder. */
+/**
+ * Returns one file per submission, or one for the whole class if the format supports that. Names are relative to its
+ * folder.
+ */
 export function classFiles(
   name: FormatName,
   grades: readonly Grade[],

@@ -7,7 +7,9 @@ import { cut, oneLine } from "./plain";
 import { labTitle } from "../../report/terminal/test-lines";
 import { sheetOf, sheetLines, totalInWords } from "../sheet";
 
-/** The maximum length of a message. It keeps a summary of six lab parts under 1 MiB, as GitHub drops larger summaries. */
+/**
+ * The maximum length of a message. It keeps a summary of six lab parts under 1 MiB, as GitHub drops larger summaries.
+ */
 const MESSAGE_MAX = 4_000;
 
 export function githubSummary(grade: Grade): Shown {

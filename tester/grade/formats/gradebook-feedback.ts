@@ -1,7 +1,10 @@
 /** Adds the score sheet to a feedback comment in Moodle, which shows it as HTML. */
 import { escape } from "../../report/markup";
 
-/** Moodle removes all tags when it exports a comment, so plain words mark the sheet. Changing them would leave old sheets behind. */
+/**
+ * Moodle removes all tags when it exports a comment, so plain words mark the sheet. Changing them would leave old
+ * sheets behind.
+ */
 const [START, END] = ["Score sheet:", "(End of the score sheet)"];
 
 /** Returns the comment with these lines in place of an earlier sheet, or else at its end. All other text is kept. */

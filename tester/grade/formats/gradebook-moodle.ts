@@ -1,7 +1,7 @@
 /**
- * Reads the columns of Moodle's grading worksheet that decide what an import does. Moodle translates their names but keeps their
- * order (mod/assign/gradingtable.php): the grade, its maximum or scale, a marking state, whether the grade can be changed, the
- * submission's time and text, the grade's time, and the feedback.
+ * Reads the columns of Moodle's grading worksheet that decide what an import does. Moodle translates their names but
+ * keeps their order (mod/assign/gradingtable.php): the grade, its maximum or scale, a marking state, whether the grade
+ * can be changed, the submission's time and text, the grade's time, and the feedback.
  */
 import { Info } from "luxon";
 import { assignmentIn, keyOf } from "../roster/table/columns";
@@ -80,8 +80,9 @@ export class Worksheet {
   }
 
   /**
-   * Whether Moodle takes the row for outdated. It skips a row that was graded after the time in the worksheet, and it reads that
-   * time with PHP's `strtotime`, which knows only English (mod/assign/feedback/offline/importgradeslib.php).
+   * Whether Moodle takes the row for outdated. It skips a row that was graded after the time in the worksheet, and it
+   * reads that time with PHP's `strtotime`, which knows only English
+   * (mod/assign/feedback/offline/importgradeslib.php).
    */
   seemsOutdated(row: Row): boolean {
     const time = this.modified === undefined ? "" : this.table.peek(row, this.modified);

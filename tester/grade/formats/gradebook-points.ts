@@ -7,7 +7,9 @@ import type { GradeSheet } from "../sheet";
 
 type Total = Pick<GradeSheet, "earned" | "points">;
 
-/** Parses a number as Canvas and Moodle do: the last comma or point starts the decimals. Returns NaN for any other text. */
+/**
+ * Parses a number as Canvas and Moodle do: the last comma or point starts the decimals. Returns NaN for any other text.
+ */
 function numberIn(text: string): number {
   const digits = text.normalize("NFKC").replace(/[\s'’]/g, "");
   return /^-?[\d.,]*\d(E[+-]?\d+)?$/.test(digits)

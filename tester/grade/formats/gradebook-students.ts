@@ -59,7 +59,10 @@ export interface Gradebook {
   entries: GradebookEntry[];
 }
 
-/** Returns the students for each submission that `--gradebook-match` names, or that has one's id or login. @throws TableError */
+/**
+ * Returns the students for each submission that `--gradebook-match` names, or that has one's id or login. @throws
+ * TableError
+ */
 export function studentsIn(exported: TableSource, options: MatchOptions): Map<string, InGradebook> {
   const { gradebookMatch, held = [] } = options;
   const directory = new Directory(opened(exported, options).entries);
@@ -83,7 +86,9 @@ export function opened(exported: TableSource, { gradebookStudent: name }: MatchO
   return { table, student, entries: table.rows.flatMap((row) => entryIn(table, row, student)) };
 }
 
-/** Returns a row's entry. Skips Canvas's special rows and its test student, since Canvas rejects that student on import. */
+/**
+ * Returns a row's entry. Skips Canvas's special rows and its test student, since Canvas rejects that student on import.
+ */
 function entryIn(table: Table, row: Row, student: Column | undefined): GradebookEntry[] {
   const person = personIn(table, row);
   const hasIdentity = IDENTITY.some((meaning) => table.columnsOf(meaning).length > 0);
@@ -113,7 +118,11 @@ function knownBy({ meaning }: Column, text: string, person: Person | undefined):
   };
 }
 
-/** Adds each grade to its students' entries. @returns the grades that match no one, and lines that describe the guesses */
+/**
+ * Adds each grade to its students' entries.
+ *
+ * @returns the grades that match no one, and lines that describe the guesses
+ */
 export function assign(
   grades: readonly Grade[],
   entries: readonly GradebookEntry[],
@@ -158,7 +167,9 @@ function countSubmissions(
       entry.submissions = student.submissions;
 }
 
-/** Returns the student whose Canvas or Moodle number is at the end of the submission's name, if there is exactly one. */
+/**
+ * Returns the student whose Canvas or Moodle number is at the end of the submission's name, if there is exactly one.
+ */
 function holdersOf(directory: Directory<GradebookEntry>, submission: string, authorInfo: AuthorInfo): GradebookEntry[] {
   const own = matchOf(directory, submission, { ...authorInfo, confirmed: undefined });
   const isHolder = (entry: GradebookEntry): boolean =>
@@ -168,6 +179,7 @@ function holdersOf(directory: Directory<GradebookEntry>, submission: string, aut
 
 /**
  * Finds a grade's students in the gradebook.
+ *
  * @param authorInfo `authorInfo.confirmed` is the student from --match
  * @param confirmed the student from --gradebook-match
  */
@@ -216,7 +228,10 @@ function countOf(count: number): string {
   return count === 2 ? "two" : String(count);
 }
 
-/** Warns about a likely team. Canvas names a team's files after the team and one member, so only that member can be matched. */
+/**
+ * Warns about a likely team. Canvas names a team's files after the team and one member, so only that member can be
+ * matched.
+ */
 export function teamNotes({ name, canvasId, grades: [{ submission, students = [] }] }: GradebookEntry): string[] {
   const suffix = `_${canvasId}`;
   if (canvasId === "" || students.length > 1 || !submission.endsWith(suffix)) return [];

@@ -48,8 +48,9 @@ interface FilledRow {
 }
 
 /**
- * Fills in the assignment's column and Moodle's feedback, and leaves all other cells unchanged. It drops any title rows above the
- * header, because no platform imports them.
+ * Fills in the assignment's column and Moodle's feedback, and leaves all other cells unchanged. It drops any title rows
+ * above the header, because no platform imports them.
+ *
  * @throws TableError
  */
 export function fillGradebook(

@@ -27,7 +27,10 @@ export function statusOf(grade: Grade): "graded" | "rejected" | "grade again" | 
   return grade.labs.some((lab) => lab.status === "graded" || isHandGraded(lab)) ? "graded" : "rejected";
 }
 
-/** Returns the tests that didn't pass, such as `2b/backup`. A lab part that wasn't run or was rejected is listed as a whole. */
+/**
+ * Returns the tests that didn't pass, such as `2b/backup`. A lab part that wasn't run or was rejected is listed as a
+ * whole.
+ */
 function lostIn(grade: LabGrade): string[] {
   const { lab, status, tests } = grade;
   if (status === "fault" || isHandGraded(grade)) return [];
@@ -74,8 +77,8 @@ function adjustmentCells(grade: Grade): (string | number)[] {
 }
 
 /**
- * Returns grades.csv: a row for each submission in the given order, then one for each student who submitted nothing. The output
- * is deterministic. Cells that a spreadsheet would treat as formulas are escaped.
+ * Returns grades.csv: a row for each submission in the given order, then one for each student who submitted nothing.
+ * The output is deterministic. Cells that a spreadsheet would treat as formulas are escaped.
  */
 export function gradesCsv(grades: readonly Grade[], absent: readonly Absent[] = []): string {
   const labs = grades[0]?.labs.map(({ lab }) => lab) ?? [];

@@ -19,7 +19,10 @@ export interface GradescopeOptions {
   hiddenTests?: Visibility;
   /** Whether the assignment has hidden tests, even in a lab part that didn't run for this submission. */
   hasHiddenTests?: boolean;
-  /** Whether students see only a preview until then. With defaults before 0.6, they see the public runs among those that count. */
+  /**
+   * Whether students see only a preview until then. With defaults before 0.6, they see the public runs among those that
+   * count.
+   */
   showsPreview?: boolean;
 }
 
@@ -33,9 +36,9 @@ export function visibilityOf(
 }
 
 /**
- * Returns results.json, with one Gradescope test for each item of the sheet, in weighted points. If results are withheld, students
- * first see tests without points, which show the results of the public seeds. The top-level score is then omitted, so that
- * Gradescope adds up the tests and shows the sum once they are visible.
+ * Returns results.json, with one Gradescope test for each item of the sheet, in weighted points. If results are
+ * withheld, students first see tests without points, which show the results of the public seeds. The top-level score is
+ * then omitted, so that Gradescope adds up the tests and shows the sum once they are visible.
  */
 export function gradescope(grade: Grade, options: GradescopeOptions = {}, sheet: GradeSheet = sheetOf(grade)): string {
   const { executionSeconds } = options;
@@ -73,7 +76,9 @@ function previewItems(preview: readonly LabGrade[], lab: string): ScoreItem[] {
   return items.map((item) => ({ ...item, open: item.status === "unjudged" ? undefined : item.open }));
 }
 
-/** Removes the noise of binary fractions. Points and weights have two decimals each, so this loses nothing that counts. */
+/**
+ * Removes the noise of binary fractions. Points and weights have two decimals each, so this loses nothing that counts.
+ */
 function precise(points: number): number {
   return Number(points.toFixed(6));
 }

@@ -12,7 +12,9 @@ import { keepsPoints, sheetOf, type GradeSheet, type LabSheet } from "../sheet";
 /** An item's result. `unjudged` means that a machine error or a timeout prevented a verdict. */
 export type Status = "passed" | "failed" | "unjudged" | "not-run" | "rejected";
 
-/** One line of a score sheet: a test, a deduction, or a lab part in which no test ran. All formats are built from items. */
+/**
+ * One line of a score sheet: a test, a deduction, or a lab part in which no test ran. All formats are built from items.
+ */
 export interface ScoreItem {
   lab: Shown;
   /** A single line, such as `2A: initial election`. */
@@ -103,8 +105,8 @@ function openResult(test: Displayed<TestGrade>, whole: NonNullable<ScoreItem["op
 }
 
 /**
- * Older grades don't count their public seeds. Back then, the first of several seeds was public, and a test stopped at its first
- * failure.
+ * Older grades don't count their public seeds. Back then, the first of several seeds was public, and a test stopped at
+ * its first failure.
  */
 function openSeedsOfOldGrade({ seedsPlanned, seedsRun, seedsPassed, verdict }: TestGrade): {
   planned: number;

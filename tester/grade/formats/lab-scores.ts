@@ -5,8 +5,9 @@ import type { Sheet } from "../../score/sheet";
 type Amount = Pick<Sheet, "earned" | "points">;
 
 /**
- * Returns each lab part's share of the total. A penalty is divided in proportion to the points that each part earned, and an
- * addition in proportion to the points that each part lost.
+ * Returns each lab part's share of the total. A penalty is divided in proportion to the points that each part earned,
+ * and an addition in proportion to the points that each part lost.
+ *
  * @param parts the points to spread it over; by default the weighted ones
  */
 export function labScores(

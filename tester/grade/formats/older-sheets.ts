@@ -5,13 +5,19 @@ import type { Grade } from "../result";
 import { sheetOf, type GradeSheet } from "../sheet";
 import { labScores } from "./lab-scores";
 
-/** Returns a grade whose unfinished lab parts count with their points so far, although a missing run might still cap them. */
+/**
+ * Returns a grade whose unfinished lab parts count with their points so far, although a missing run might still cap
+ * them.
+ */
 export function withPointsSoFar(grade: Grade): Grade {
   const labs = grade.labs.map((lab) => (lab.atLeast === undefined ? lab : { ...lab, atLeast: lab.earned }));
   return { ...grade, labs };
 }
 
-/** Each lab part counts with its own points. The corrections become one line, since their amounts refer to the weighted total. */
+/**
+ * Each lab part counts with its own points. The corrections become one line, since their amounts refer to the weighted
+ * total.
+ */
 export function sheetWithoutWeights(grade: Grade): GradeSheet {
   const weighted = sheetOf(grade);
   const plain = sheetOf({ ...grade, worth: undefined });

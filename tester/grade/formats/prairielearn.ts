@@ -14,7 +14,9 @@ export const PRAIRIELEARN_MAX_BYTES = 1_000_000;
 /** Limits on the length of a test's message. They are tried in order until the file is small enough. */
 const MESSAGE_MAX = [100_000, 10_000, 1_000, 100];
 
-/** Returns results.json. Rejected and ungraded submissions are marked as not gradable, so they don't use up an attempt. */
+/**
+ * Returns results.json. Rejected and ungraded submissions are marked as not gradable, so they don't use up an attempt.
+ */
 export function prairielearn(grade: Grade): string {
   const items = itemsOf(grade);
   for (const max of MESSAGE_MAX) {

@@ -44,7 +44,9 @@ function linesOf(program: Pick<BuildOptions, "entryPoints" | "stdin">): string[]
   return transformSync(outputFiles[0].text).code.trimEnd().split("\n");
 }
 
-/** Returns a submission's compiled lines. It compiles a copy with exact import paths, so that esbuild can resolve them. */
+/**
+ * Returns a submission's compiled lines. It compiles a copy with exact import paths, so that esbuild can resolve them.
+ */
 function linesIn(sources: Sources): string[] {
   const lookup = lookupAmong(sources.files);
   const exact = sources.files.map((file) => ({ name: file.name, text: withExactImports(file, lookup) }));
@@ -132,6 +134,7 @@ function huntedLab(lab: LabGrade, exercise: Exercise | undefined, impl: string):
 
 /**
  * Returns a submission's grade in a hunt.
+ *
  * @param graded its results on the tests of the hunt's lab part
  * @param exercise the student's exercise, or undefined if the student got none
  * @param impl the folder with the submission's files

@@ -1,4 +1,6 @@
-/** A bug hunt's answer key, with each student's buggy program. `raftlab hunt` writes it, and `raftlab grade` reads it. */
+/**
+ * A bug hunt's answer key, with each student's buggy program. `raftlab hunt` writes it, and `raftlab grade` reads it.
+ */
 import { sha256 } from "../../base/platform/sha256";
 import { stringify } from "csv-stringify/sync";
 import * as z from "zod";
@@ -48,7 +50,10 @@ export function rosterOf({ exercises }: Pick<HuntKey, "exercises">): Roster {
   );
 }
 
-/** Returns the exercise assigned to the submission's author, or undefined if the submission doesn't have exactly one author. */
+/**
+ * Returns the exercise assigned to the submission's author, or undefined if the submission doesn't have exactly one
+ * author.
+ */
 export function exerciseOf(
   submission: string,
   { exercises }: HuntKey,

@@ -39,7 +39,9 @@ function newestFiles(uploads: readonly DownloadEntry[]): readonly DownloadEntry[
   return [...newest.values()].sort((a, b) => a.order - b.order);
 }
 
-/** Returns a doubt if an upload that nothing imports, such as `raft_final.ts`, may be a newer version of the main file. */
+/**
+ * Returns a doubt if an upload that nothing imports, such as `raft_final.ts`, may be a newer version of the main file.
+ */
 function newerVersionIn(
   entries: readonly DownloadEntry[],
   tree: LooseFiles,
@@ -69,7 +71,9 @@ function looseAttempt(uploads: readonly DownloadEntry[], protocol: string | unde
   return { entries, path, order: entries.at(-1)!.order, contents: { ...contents, doubt } };
 }
 
-/** Returns the attempts, newest first. Canvas doesn't say where an attempt ends, so only an archive with code ends one. */
+/**
+ * Returns the attempts, newest first. Canvas doesn't say where an attempt ends, so only an archive with code ends one.
+ */
 export function attemptsOf(entries: readonly DownloadEntry[], protocol: string | undefined): Attempt[] {
   const wholes = entries.filter(({ isWhole }) => isWhole).map((entry) => wholeAttempt(entry, protocol));
   const ends = wholes.filter(({ contents }) => contents.instead !== "documents");

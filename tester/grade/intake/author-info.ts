@@ -6,7 +6,10 @@ import type { PlatformName } from "./platform-name";
 export type Submitter = Pick<Student, "name" | "id" | "login">;
 
 export interface InGradebook {
-  /** The gradebook's students whom `--gradebook-match` names, or else the one whose id or login is in the submission's name. */
+  /**
+   * The gradebook's students whom `--gradebook-match` names, or else the one whose id or login is in the submission's
+   * name.
+   */
   students: readonly Submitter[];
   isConfirmed: boolean;
 }

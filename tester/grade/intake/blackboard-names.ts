@@ -4,8 +4,8 @@ import { sharedStart } from "./author-info";
 import { platformNames, type PlatformName } from "./platform-name";
 
 /**
- * Matches `Lab 2_ada_attempt_2026-12-07-21-12-05_raft.ts`. Blackboard translates the word "attempt". An attempt's receipt has
- * `.txt` in place of a file's name.
+ * Matches `Lab 2_ada_attempt_2026-12-07-21-12-05_raft.ts`. Blackboard translates the word "attempt". An attempt's
+ * receipt has `.txt` in place of a file's name.
  */
 const BLACKBOARD = /^((.+?)_([^_]+)_(\d{4}(?:-\d\d){5}))(?:_(.+)|(\.txt))?$/s;
 
@@ -30,8 +30,8 @@ function distinct(names: readonly BlackboardName[], part: "owner" | "word"): str
 }
 
 /**
- * Keeps the names in which the word before the date means "attempt". The same shape also fits `lab_2_ada_2026-…`, where that word
- * is the student, and an upload to Canvas or Moodle that its author has dated.
+ * Keeps the names in which the word before the date means "attempt". The same shape also fits `lab_2_ada_2026-…`, where
+ * that word is the student, and an upload to Canvas or Moodle that its author has dated.
  */
 function fromBlackboard(all: readonly BlackboardName[]): BlackboardName[] {
   const owners = distinct(all, "owner");

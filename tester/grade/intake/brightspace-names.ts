@@ -1,4 +1,7 @@
-/** Parses the names in a download from Brightspace: `40213-9001 - Ada Lovelace - Dec 7, 2026 912 PM`, maybe with ` - raft.ts`. */
+/**
+ * Parses the names in a download from Brightspace: `40213-9001 - Ada Lovelace - Dec 7, 2026 912 PM`, maybe with ` -
+ * raft.ts`.
+ */
 import { groupBy } from "../../base/group-by";
 import { withoutArchiveEnding } from "../../submission/file-name";
 import { dateOrdersOf, ordersOf, withPlainDigits, writtenTimeIn, type WrittenTime } from "./brightspace-time";

@@ -1,6 +1,7 @@
 /**
- * Orders the dates in Brightspace's names, such as `Dec 7, 2026 912 PM`, `7 déc. 2026 21 h 12` and `2026년 12월 7일 오후 912`. They
- * have no time zone, and follow the locale of whoever downloads. The formats are those of D2L's library BrightspaceUI/intl.
+ * Orders the dates in Brightspace's names, such as `Dec 7, 2026 912 PM`, `7 déc. 2026 21 h 12` and `2026년 12월 7일 오후
+ * 912`. They have no time zone, and follow the locale of whoever downloads. The formats are those of D2L's library
+ * BrightspaceUI/intl.
  */
 import { DATE_ORDERS, daysFrom, type DateOrder, type Day } from "../roster/time/day";
 
@@ -70,8 +71,9 @@ export function dateOrdersOf(times: readonly (WrittenTime | undefined)[]): reado
 }
 
 /**
- * Returns a number for each attempt of one student, which is greater for a newer attempt. All attempts of a day are tied if one's
- * time of day is unknown. The number is NaN if the day is unknown, or if the result depends on the order of day and month.
+ * Returns a number for each attempt of one student, which is greater for a newer attempt. All attempts of a day are
+ * tied if one's time of day is unknown. The number is NaN if the day is unknown, or if the result depends on the order
+ * of day and month.
  */
 export function ordersOf(times: readonly (WrittenTime | undefined)[], dateOrders: readonly DateOrder[]): number[] {
   const [one, other = one] = dateOrders.map((dateOrder) => {

@@ -30,6 +30,7 @@ const IGNORED_MAX = 50;
 
 /**
  * Copies the files needed by the labs for `protocol` from a folder or a zip into `impl`, and returns the candidate.
+ *
  * @param lent the course's own replica, which replaces the student's
  */
 export function candidateOf(
@@ -71,7 +72,10 @@ function withLentReplica(
   return { files: files ?? own, lending: [note], keepsOwnReplica: files === undefined };
 }
 
-/** Stages the files. @returns the error message, if any; an error affects only this submission, and the next command retries */
+/**
+ * Stages the files. @returns the error message, if any; an error affects only this submission, and the next command
+ * retries
+ */
 function stagingFault(files: readonly SubmittedFile[], impl: string): string | undefined {
   try {
     stage(files, impl);

@@ -1,6 +1,7 @@
 /**
- * Restores the original names of files from Canvas. If a student uploads the same name again, Canvas appends `-1` to `-7`, and
- * after that a UUID. But a suffix may be part of the original name, as in `figure-8.ts`, so the student's imports decide.
+ * Restores the original names of files from Canvas. If a student uploads the same name again, Canvas appends `-1` to
+ * `-7`, and after that a UUID. But a suffix may be part of the original name, as in `figure-8.ts`, so the student's
+ * imports decide.
  */
 import { LooseFiles } from "./loose-files";
 import { isEntryFile } from "./submission";
@@ -27,6 +28,7 @@ function importsOf(path: string): string[] {
 
 /**
  * Returns the original names of the uploads, in the same order.
+ *
  * @param uploads one student's files, oldest first
  */
 export function ownNames(uploads: readonly { file: string; path: string }[]): string[] {
@@ -37,8 +39,8 @@ export function ownNames(uploads: readonly { file: string; path: string }[]): st
   const plainOf = (file: string): string => file.replace(VERSION, "");
   return files.map((file) => {
     const plain = plainOf(file);
-    // If "./log" and "./log-2" are both imported and `log-2-1.ts` exists, that file is the real `log-2.ts`, and the upload named
-    // `log-2.ts` is a re-upload of `log.ts`.
+    // If "./log" and "./log-2" are both imported and `log-2-1.ts` exists, that file is the real `log-2.ts`, and the
+    // upload named `log-2.ts` is a re-upload of `log.ts`.
     const isOwn =
       isWanted(file) && !(isWanted(plain) && files.some((other) => other !== file && plainOf(other) === file));
     return !isOwn && (isWanted(plain) || files.includes(plain)) ? plain : file;

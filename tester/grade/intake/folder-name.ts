@@ -7,8 +7,9 @@ const NAME_MAX = 80;
 const RESERVED = /^(con|prn|aux|nul|com\d|lpt\d)(\.|$)/i;
 
 /**
- * Returns a portable folder name for a submission. A safe name is used unchanged. Any other name is sanitized, and gets eight
- * hex digits of its SHA-256 to keep it unique. `nul.txt` keeps its reserved `nul.`, to match existing grades folders.
+ * Returns a portable folder name for a submission. A safe name is used unchanged. Any other name is sanitized, and gets
+ * eight hex digits of its SHA-256 to keep it unique. `nul.txt` keeps its reserved `nul.`, to match existing grades
+ * folders.
  */
 export function folderName(name: string): string {
   const kept = name

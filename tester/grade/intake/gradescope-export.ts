@@ -56,8 +56,8 @@ const entrySchema = z.object({
 type NumberedLine = [number: number, text: string];
 
 /**
- * Returns only the lines that we need. It drops the results and the history, which make up nearly all of the file. It also drops
- * `...` and `---`, which Gradescope writes between some submissions.
+ * Returns only the lines that we need. It drops the results and the history, which make up nearly all of the file. It
+ * also drops `...` and `---`, which Gradescope writes between some submissions.
  */
 function linesRead(yaml: string, file: string): NumberedLine[] {
   const indent = /^( +)["']?:?submitters["']?:/m.exec(yaml)?.[1] ?? "  ";
@@ -103,6 +103,7 @@ function damaged(place: string, what: string): FileError {
 
 /**
  * Returns the metadata by folder name, from all exports in a folder. The map is empty if there is no metadata file.
+ *
  * @param names the folder's entries
  * @throws FileError if a file is unreadable or contradicts another, because the names and the late days depend on it
  */

@@ -1,4 +1,6 @@
-/** Accounts for each entry of a download, and returns one submission for each student or team that uploaded something. */
+/**
+ * Accounts for each entry of a download, and returns one submission for each student or team that uploaded something.
+ */
 import { groupBy } from "../../base/group-by";
 import { withoutArchiveEnding } from "../../submission/file-name";
 import { byName } from "../../submission/tree";

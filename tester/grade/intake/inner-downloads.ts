@@ -14,7 +14,9 @@ import type { Unclaimed } from "./unclaimed";
 /** Matches the names that anyone may give to a folder of code. */
 const COMMON_NAME = /^(src|source|code|solutions?|submissions?|reference|tests?|docs?|old|new|final|backup|\d{1,2})$/i;
 
-/** Returns a folder's name without the assignment, as `ada` for `raft-labs-ada` or for GitHub's `raft-labs-ada-main`. */
+/**
+ * Returns a folder's name without the assignment, as `ada` for `raft-labs-ada` or for GitHub's `raft-labs-ada-main`.
+ */
 function loginIn(folder: string, start: string): string {
   const name = folder.replace(/-(main|master)$| ?\(\d+\)$/, "");
   const cuts = [...name.matchAll(/[-_]/g)].map(({ index }) => index);
@@ -27,7 +29,9 @@ function isSameSubmitter(one: Submitter, other: Submitter): boolean {
   return keys.length === 0 ? one.name === other.name : keys.some((key) => one[key] === other[key]);
 }
 
-/** Whether an upload may be by a submission's author. Anyone may be the author of a folder that Gradescope doesn't list. */
+/**
+ * Whether an upload may be by a submission's author. Anyone may be the author of a folder that Gradescope doesn't list.
+ */
 function mayShareAuthor({ name, author, submitters, start = "" }: HandedIn, upload: Upload): boolean {
   if (upload.source === "folders") return loginIn(name, start) === loginIn(upload.owner, start);
   if (upload.source !== "Gradescope") return author === undefined ? name === upload.owner : author === upload.author;

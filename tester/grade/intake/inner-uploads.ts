@@ -1,4 +1,6 @@
-/** Looks into a folder or an archive, and lists the uploads if it is a download for a class rather than one submission. */
+/**
+ * Looks into a folder or an archive, and lists the uploads if it is a download for a class rather than one submission.
+ */
 import { lstatSync } from "node:fs";
 import { systemCode } from "../../base/machine-error";
 import { FileError } from "../../base/platform/text-file";

@@ -1,4 +1,7 @@
-/** Decides which attempt of one student or team counts. An older attempt never stands in for a newer one that may hold code. */
+/**
+ * Decides which attempt of one student or team counts. An older attempt never stands in for a newer one that may hold
+ * code.
+ */
 import { few } from "../../base/text/few";
 import { showName } from "../../submission/file-name";
 import { lookupAmong, meantBy, ownPath, specifiersIn } from "../../submission/imports";
@@ -27,7 +30,10 @@ function namesOf(attempts: readonly Attempt[]): string {
   ).join(", ");
 }
 
-/** Returns a file of an older attempt that the newest one needs and lacks, as when a student uploads only what has changed. */
+/**
+ * Returns a file of an older attempt that the newest one needs and lacks, as when a student uploads only what has
+ * changed.
+ */
 function leftBehind({ path, contents: { files } }: Attempt, { contents: older }: Attempt): string | undefined {
   if (mainFileOf(files) === undefined && mainFileOf(older.files) !== undefined) return mainFileOf(older.files)!.name;
   if (typeof path === "string") return undefined;
@@ -38,7 +44,10 @@ function leftBehind({ path, contents: { files } }: Attempt, { contents: older }:
   return lacking.flatMap((each) => meantBy(each, "code", earlier).files).at(0);
 }
 
-/** Returns why the newest attempt can't be graded. If it is the only one and plainly has no source file, it earns 0 instead. */
+/**
+ * Returns why the newest attempt can't be graded. If it is the only one and plainly has no source file, it earns 0
+ * instead.
+ */
 function objectionTo(newest: Attempt, older: readonly Attempt[]): string | undefined {
   const { problem, instead, fault } = newest.contents;
   if (fault !== undefined) return undefined;

@@ -44,7 +44,10 @@ function canvasName(pattern: RegExp, name: string): PlatformName | undefined {
   };
 }
 
-/** Returns a name's possible parses. With three numbers in a row, one belongs either to the team's name or to the file's. */
+/**
+ * Returns a name's possible parses. With three numbers in a row, one belongs either to the team's name or to the
+ * file's.
+ */
 function readingsOf(name: string): PlatformName[] {
   const [, owner, plugin, file] = MOODLE.exec(name) ?? [];
   if (owner !== undefined)
@@ -57,8 +60,8 @@ function readingsOf(name: string): PlatformName[] {
 }
 
 /**
- * Picks the parse whose attachment id is closer to the typical one in this download. If the download has no unambiguous ids, a
- * number of up to three digits is taken as part of the team's name.
+ * Picks the parse whose attachment id is closer to the typical one in this download. If the download has no unambiguous
+ * ids, a number of up to three digits is taken as part of the team's name.
  */
 function likelier([plain, numbered]: readonly PlatformName[], usualOrder: number | undefined): PlatformName {
   if (usualOrder === undefined) return /_\d{1,3}$/.test(plain.owner) && numbered.order > plain.order ? numbered : plain;

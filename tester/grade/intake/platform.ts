@@ -1,4 +1,7 @@
-/** Decides how to read the names of a download. Only Canvas is in doubt, because `lab_2_7001_ada.zip` fits its pattern too. */
+/**
+ * Decides how to read the names of a download. Only Canvas is in doubt, because `lab_2_7001_ada.zip` fits its pattern
+ * too.
+ */
 import { groupBy } from "../../base/group-by";
 import { archiveEnding, withoutArchiveEnding } from "../../submission/file-name";
 import type { Directory, KnownStudent } from "../roster/match/directory";
@@ -40,7 +43,9 @@ function isFromCanvas(uploads: readonly PlatformName[], roster: Directory<KnownS
   return 2 * against.flat().length <= uploads.length;
 }
 
-/** Returns what the platform says in each name. It omits the other names, such as a folder that the instructor added. */
+/**
+ * Returns what the platform says in each name. It omits the other names, such as a folder that the instructor added.
+ */
 export function readNames(
   names: readonly string[],
   roster: Directory<KnownStudent> | undefined,

@@ -1,4 +1,6 @@
-/** Finds a second version of the main file, which the student may have meant instead of the one that the rules select. */
+/**
+ * Finds a second version of the main file, which the student may have meant instead of the one that the rules select.
+ */
 import { kitRoot } from "../../base/kit-root";
 import { withPlainLineEnds } from "../../base/text/decode";
 import { folded, isDraft, isTestFile } from "../../submission/file-name";
@@ -35,7 +37,9 @@ export function declaresRaft(text: string): boolean {
 }
 
 /**
- * Returns a numbered copy beside the main file, or a Raft outside its folder. If the main file has no work, returns any other Raft.
+ * Returns a numbered copy beside the main file, or a Raft outside its folder. If the main file has no work, returns any
+ * other Raft.
+ *
  * @param files the files that were selected from `folder`
  */
 export function rivalIn(tree: Tree, folder: Path, files: readonly SubmittedFile[]): Path | undefined {

@@ -81,7 +81,9 @@ function mkfifo(path: string): void {
 const mayBeRead = (what: string, { kind }: Sandbox): boolean =>
   what.includes("can't be read") && process.getuid?.() === 0 && kind !== "strict";
 
-/** A sandbox only changes which files are readable, so CI tries a sample of MISHAPS there. `make test-long` tries all. */
+/**
+ * A sandbox only changes which files are readable, so CI tries a sample of MISHAPS there. `make test-long` tries all.
+ */
 const ONE_IN = 4;
 
 describe.each(SANDBOXES)("sandbox $kind", (sandbox) => {

@@ -1,4 +1,7 @@
-/** Collects the files to grade from a folder, an archive or separate uploads. tester/submission/ decides which files count. */
+/**
+ * Collects the files to grade from a folder, an archive or separate uploads. tester/submission/ decides which files
+ * count.
+ */
 import { lstatSync } from "node:fs";
 import { join } from "node:path";
 import { few } from "../../base/text/few";
@@ -47,7 +50,9 @@ export interface Submission extends Taken {
   folder?: string | undefined;
   /** Set if the machine caused the problem, not the student. The sentence says what to do. */
   fault?: string | undefined;
-  /** Set with `problem` if every file was seen and none is in a language of the labs: what the submission has instead. */
+  /**
+   * Set with `problem` if every file was seen and none is in a language of the labs: what the submission has instead.
+   */
   instead?: "documents" | "other files" | undefined;
   /** A sentence, if the student may have meant other files than the selected ones. */
   doubt?: string | undefined;
@@ -173,7 +178,10 @@ class Collector {
     };
   }
 
-  /** Looks for other code in an archive beside the code. One in a repository is a leftover, unless the work is nowhere else. */
+  /**
+   * Looks for other code in an archive beside the code. One in a repository is a leftover, unless the work is nowhere
+   * else.
+   */
   private packedRival(tree: Tree, nesting: number, own: Submission): string | undefined {
     const names = tree
       .list([], Infinity)
@@ -196,9 +204,10 @@ function mayBeMeant(name: string): string {
 }
 
 /**
- * Collects the files to grade from a folder or an archive. If the code is only in an archive inside it, that archive is used. If
- * the submission is a copy of the handout, only starter/ is used. It runs nothing, writes nothing and never follows a link.
- * Problems with the submission are returned, not thrown.
+ * Collects the files to grade from a folder or an archive. If the code is only in an archive inside it, that archive is
+ * used. If the submission is a copy of the handout, only starter/ is used. It runs nothing, writes nothing and never
+ * follows a link. Problems with the submission are returned, not thrown.
+ *
  * @param path a folder or an archive, or the paths of separate files by their names
  * @param protocol the protocol of the labs that are being graded
  */

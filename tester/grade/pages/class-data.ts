@@ -44,6 +44,8 @@ export interface SubmissionData {
   noGrade?: string;
   /** One letter of {@link MARKS} for each test. */
   marks: string;
-  /** For each failure: the test's index, the cause's index, and the part of the token after the lab and the scenario. */
+  /**
+   * For each failure: the test's index, the cause's index, and the part of the token after the lab and the scenario.
+   */
   failures: [test: number, cause: number, run: string][];
 }

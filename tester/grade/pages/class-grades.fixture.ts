@@ -108,7 +108,9 @@ function testsOf(lab: string, dice: ClassDice): SampleTest[] {
   }));
 }
 
-/** Returns `count` grades of every kind: correct, buggy, unfinished, rejected and ungraded. The seed determines them. */
+/**
+ * Returns `count` grades of every kind: correct, buggy, unfinished, rejected and ungraded. The seed determines them.
+ */
 export function sampleGrades(count: number, seed = 1): Grade[] {
   const dice = new ClassDice(seed);
   const planned = defaultLabs().map((lab) => ({ lab, tests: testsOf(lab, dice) }));

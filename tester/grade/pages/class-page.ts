@@ -47,8 +47,9 @@ const SECTIONS = {
 };
 
 /**
- * Returns report.html, the instructor's overview. It shows who needs attention, how the points are distributed, what the
- * class got wrong, and what to do next, in that order. The page is self-contained, and links to the submissions' pages.
+ * Returns report.html, the instructor's overview. It shows who needs attention, how the points are distributed, what
+ * the class got wrong, and what to do next, in that order. The page is self-contained, and links to the submissions'
+ * pages.
  */
 export function classPage(
   grades: readonly Grade[],

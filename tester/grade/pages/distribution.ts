@@ -18,6 +18,7 @@ export function medianOf(values: readonly number[]): number | undefined {
 
 /**
  * Returns a histogram in which zero and full points have their own bins.
+ *
  * @param most the maximum points, which weights can make any positive number
  */
 export function distributionOf(values: readonly number[], most: number): Bin[] {

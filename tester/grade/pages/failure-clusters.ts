@@ -9,7 +9,9 @@ export interface TestCluster {
   title: string;
   /** The indexes of the submissions, in ascending order. */
   submissions: number[];
-  /** An example run from the highest-scoring submission, which has the fewest other bugs and so shows the cause best. */
+  /**
+   * An example run from the highest-scoring submission, which has the fewest other bugs and so shows the cause best.
+   */
   example: { submission: number; token: string };
 }
 
@@ -17,7 +19,9 @@ export interface TestCluster {
 export interface FailureCluster {
   /** The first rule that was broken, or the law's title if the diagnosis found none. */
   cause: string;
-  /** The sections of the Raft paper that the cause refers to. Empty unless the cause is a law, as grades cite only laws. */
+  /**
+   * The sections of the Raft paper that the cause refers to. Empty unless the cause is a law, as grades cite only laws.
+   */
   sources: string[];
   /** The indexes of all affected submissions, in ascending order and without duplicates. */
   submissions: number[];
@@ -60,7 +64,10 @@ function unique<T>(all: readonly T[]): T[] {
   return [...new Set(all)];
 }
 
-/** Groups the failures by cause, and then by test. Causes are sorted by number of submissions, then by number of failures. */
+/**
+ * Groups the failures by cause, and then by test. Causes are sorted by number of submissions, then by number of
+ * failures.
+ */
 export function clustersOf(grades: readonly Grade[]): FailureCluster[] {
   const clusters = [...groupBy(failuresOf(grades), ({ failure }) => failure.cause)].map(
     ([cause, own]): FailureCluster => ({

@@ -7,6 +7,7 @@ import { rounded } from "../../score/rounded";
 
 /**
  * Returns the title and the summary at the top of the class report.
+ *
  * @param absent the number of students who submitted nothing
  */
 export function headlineOf(grades: readonly Grade[], absent = 0): { title: string; sentences: string[] } {

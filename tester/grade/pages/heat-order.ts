@@ -14,7 +14,10 @@ export function mostFailedFirst<T extends Pick<TestColumn, "ran" | "passed">>(te
 export type RowOrder = "points" | "name";
 export type ColumnOrder = "lab" | "rate";
 
-/** Returns the submissions' indexes from top to bottom. Ties keep their order, and ungraded submissions rank below 0 points. */
+/**
+ * Returns the submissions' indexes from top to bottom. Ties keep their order, and ungraded submissions rank below 0
+ * points.
+ */
 export function rowsBy(order: RowOrder, { submissions }: ClassData): number[] {
   const rows = submissions.map((_, i) => i);
   if (order === "name") return rows;

@@ -26,9 +26,9 @@ export interface ReportOptions {
 export const TIMELINES = "timelines";
 
 /**
- * Returns the pages by their path in `folder`. The class gets `report.html`. Each submission gets `students/<folder>/index.html`
- * for the student, and `instructor/<folder>/index.html`, which hides nothing. The pages link to the timelines that exist in
- * `folder`. The same grades always give the same bytes.
+ * Returns the pages by their path in `folder`. The class gets `report.html`. Each submission gets
+ * `students/<folder>/index.html` for the student, and `instructor/<folder>/index.html`, which hides nothing. The pages
+ * link to the timelines that exist in `folder`. The same grades always give the same bytes.
  */
 export function reportFiles(
   grades: readonly Grade[],
@@ -72,6 +72,7 @@ export function timelineFile(token: string): string | undefined {
 
 /**
  * Returns the link from a page in `folder` to a failed test's timeline, or undefined if there is no such file.
+ *
  * @param beside the relative path to another page folder whose timelines to use, or "" to use those in `folder`
  */
 function timelineIn(folder: string, beside: string, { failure }: TestGrade): string | undefined {

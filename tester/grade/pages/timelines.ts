@@ -55,8 +55,8 @@ export interface TimelineContext {
 }
 
 /**
- * Returns the timelines that a class should have. Those of hidden tests go to the instructor's folder, and so do those of hidden
- * seeds, unless `showHidden` is set.
+ * Returns the timelines that a class should have. Those of hidden tests go to the instructor's folder, and so do those
+ * of hidden seeds, unless `showHidden` is set.
  */
 export function wantedTimelines(
   grades: readonly Grade[],
@@ -136,6 +136,7 @@ export interface MissedTimeline {
 
 /**
  * Draws timelines. Each run is repeated under the same conditions, and must fail in the same way.
+ *
  * @returns the timelines that couldn't be drawn, not counting canceled ones
  */
 export async function makeTimelines(

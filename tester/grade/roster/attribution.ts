@@ -102,7 +102,10 @@ export function attribute(
   };
 }
 
-/** If teammates hand in the same files, there is nothing to choose: authors keep their own copies, and the others get the first. */
+/**
+ * If teammates hand in the same files, there is nothing to choose: authors keep their own copies, and the others get
+ * the first.
+ */
 function submissionsByStudent(all: readonly Owned[], hashes: ReadonlyMap<string, string>): Map<Enrolled, Owned[]> {
   const byStudent = new Map<Enrolled, Owned[]>();
   for (const each of all)
@@ -147,7 +150,9 @@ function withStudents(grade: Grade, students: Student[]): Grade {
   return students.length === 0 ? grade : { ...grade, students, notes: [...notes, ...grade.notes] };
 }
 
-/** Adds the rest of the sum to the results of the tests: the lateness, and the weights that differ from the usual one. */
+/**
+ * Adds the rest of the sum to the results of the tests: the lateness, and the weights that differ from the usual one.
+ */
 export function withCircumstances(
   grade: Grade,
   lateness: Lateness | undefined,

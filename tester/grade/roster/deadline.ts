@@ -9,6 +9,7 @@ const HOUR_MS = 60 * MINUTE_MS;
 
 /**
  * Returns the deadline after an extension.
+ *
  * @param extension from the roster: days, hours, a time, or ""
  */
 export function extendedTo(extension: string, dueMs: number, zone?: Zone): number {

@@ -34,6 +34,7 @@ export function lateRuleFrom({ due, latePenalty = 0, graceMinutes, dateOrder }: 
 
 /**
  * Reads a table from a file. The returned `summary` also warns if the encoding was guessed.
+ *
  * @param kind the kind of table, for error messages
  * @throws UsageError
  */

@@ -96,8 +96,9 @@ function listedIn(table: Table, row: Row, times: RosterTimes): RosterRow[] {
 }
 
 /**
- * Merges repeated rows, because a student may be listed once per section. Rows without an id or login aren't merged, since two
- * students may share a name.
+ * Merges repeated rows, because a student may be listed once per section. Rows without an id or login aren't merged,
+ * since two students may share a name.
+ *
  * @throws RowError if two rows with the same id or login conflict
  */
 function withoutRepeats(listed: readonly RosterRow[]): RosterRow[] {

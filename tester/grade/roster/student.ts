@@ -6,7 +6,10 @@ export const studentSchema = z.object({
   id: z.string(),
   login: z.string(),
   section: z.string(),
-  /** How many submissions the student has. Set only if there are several, in which case none counts as the student's grade. */
+  /**
+   * How many submissions the student has. Set only if there are several, in which case none counts as the student's
+   * grade.
+   */
   submissions: z.number().int().min(2).optional(),
 });
 

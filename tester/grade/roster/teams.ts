@@ -58,7 +58,9 @@ export class Teams {
     return this.roster === undefined ? NOBODY : matchOf(this.roster.directory, submission.name, submission);
   }
 
-  /** A "group" may be a tutorial. Groups count as teams only if most of those that submitted are small and did so once. */
+  /**
+   * A "group" may be a tutorial. Groups count as teams only if most of those that submitted are small and did so once.
+   */
   private submitTogether(held: readonly NamedAuthor[]): boolean {
     const groups = held.flatMap((each) => this.teamsOf(this.matchOf(each).owners)).filter(({ length }) => length > 1);
     const submissions = [...groupBy(groups, ([{ team }]) => team).values()];

@@ -31,8 +31,8 @@ export function longestExtension(team: readonly Times[], { dueMs = 0, zone }: La
 }
 
 /**
- * The latest time on the roster counts, or else the platform's. A roster may be the platform's own export, so a time that agrees
- * with the platform's doesn't undo the correction in a teammate's row.
+ * The latest time on the roster counts, or else the platform's. A roster may be the platform's own export, so a time
+ * that agrees with the platform's doesn't undo the correction in a teammate's row.
  */
 export function timingOf(
   { isLate, submittedAtMs: platformMs }: Pick<HandedIn, "isLate" | "submittedAtMs">,

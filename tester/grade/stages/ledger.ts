@@ -1,4 +1,6 @@
-/** The second stage of grading a class: decides what the submissions are, and gathers information about their authors. */
+/**
+ * The second stage of grading a class: decides what the submissions are, and gathers information about their authors.
+ */
 import { withGradebook, type GradebookAsked } from "../class/format-options";
 import { checkMatches, withMatches, type Matches } from "../class/match-options";
 import type { Download } from "../intake/download";

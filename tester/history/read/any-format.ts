@@ -11,9 +11,15 @@ const ONLY_OPENS = /^\s*(?:[[{]|\[\s*\{)\s*$/;
 /** At most two such lines can come first: one opens the list of events, and one opens the first event. */
 const OPENING_LINES_MOST = 2;
 
-/** Matches a tag or a map, possibly inside a vector or list. A bracket alone isn't enough: some logs start with `[time]`. */
+/**
+ * Matches a tag or a map, possibly inside a vector or list. A bracket alone isn't enough: some logs start with
+ * `[time]`.
+ */
 const BEGINS_EDN = /^(?:[#{]|[[(]\s*(?:[#{[(\]);]|$))/;
-/** Matches a JSON object, possibly in an array, up to its first colon. A name right after the colon would be an EDN keyword. */
+/**
+ * Matches a JSON object, possibly in an array, up to its first colon. A name right after the colon would be an EDN
+ * keyword.
+ */
 const BEGINS_JSON = /^(?:\[\s*)?\{\s*"[^"]{0,99}"\s*:(?!(?!true|false|null)[a-z])/;
 
 function beginsTrace(text: string): boolean {
@@ -26,7 +32,10 @@ export class AnyFormat implements FormatReader {
   private format: FormatReader | undefined;
   /** Lines with only opening brackets, buffered until a later line reveals the format. */
   private readonly opening: { text: string; line: number }[] = [];
-  /** The number of the first line that matches no format. Once this is set, the only format still possible is a Jepsen log. */
+  /**
+   * The number of the first line that matches no format. Once this is set, the only format still possible is a Jepsen
+   * log.
+   */
   private unrecognizedLine: number | undefined;
 
   constructor(private readonly sink: Sink) {}

@@ -1,4 +1,7 @@
-/** Encodes a key's value as a state of the key/value model. A string gets a prefix; any other value uses its canonical form. */
+/**
+ * Encodes a key's value as a state of the key/value model. A string gets a prefix; any other value uses its canonical
+ * form.
+ */
 import { spell, type Value } from "./value";
 
 /** The prefix of a string. No other value's canonical form starts with it. */

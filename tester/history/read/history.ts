@@ -17,7 +17,8 @@ export type ModelName = (typeof MODELS)[number];
 /** The operations of a history and their results, from a file in any format. */
 export interface ParsedHistory extends Paired<unknown, unknown> {
   name: ModelName;
-  // The types are `unknown` because the model is chosen at run time. This is safe, since the inputs were parsed for that model.
+  // The types are `unknown` because the model is chosen at run time. This is safe, since the inputs were parsed for
+  // that model.
   model: Model<unknown, unknown, string>;
   hints: SearchHints<unknown, unknown, string>;
   /** False if no model supports the history's operations. In that case `name` is meaningless. */
@@ -41,7 +42,10 @@ function modelWith(f = ""): ModelName | undefined {
   return MODELS.find((name) => WORDS[name].functions.includes(f));
 }
 
-/** Reads a history in chunks, in any format listed in docs/reference/check-history.md. It keeps only the operations in memory. */
+/**
+ * Reads a history in chunks, in any format listed in docs/reference/check-history.md. It keeps only the operations in
+ * memory.
+ */
 export class HistoryReader {
   private readonly lines = new Lines((text, line) => this.take(text, line));
   private readonly problems: LineProblem[] = [];
@@ -107,7 +111,10 @@ export class HistoryReader {
     );
   }
 
-  /** Stops reading if no model fits: the first operation is unknown, or an operation is from an unsupported Jepsen workload. */
+  /**
+   * Stops reading if no model fits: the first operation is unknown, or an operation is from an unsupported Jepsen
+   * workload.
+   */
   private refusesModel({ type, f, line }: HistoryEvent): boolean {
     if (type !== "invoke" || f === undefined || modelWith(f) !== undefined) return false;
     if (this.name !== undefined && otherSubjectOf(f) === undefined) return false;

@@ -43,6 +43,7 @@ export const keyValueWords: Vocabulary<KeyValueInput, KeyValueOutput> = {
 
 /**
  * Converts the operations' values to plain strings, as Lab 3's linearizability law expects them.
+ *
  * @returns undefined if any value isn't a string
  */
 export function plainTexts(

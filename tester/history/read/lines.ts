@@ -8,7 +8,10 @@ export class Lines {
   private line = 1;
   private pieces: string[] = [];
   private length = 0;
-  /** One or two carriage returns at the end of the previous chunk, held back because the next may start with a line feed. */
+  /**
+   * One or two carriage returns at the end of the previous chunk, held back because the next may start with a line
+   * feed.
+   */
   private unfinishedEnd = "";
 
   /** @param take receives each line without its line ending, and its number, which counts from 1 */

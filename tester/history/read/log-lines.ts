@@ -4,16 +4,22 @@ import { quote, type EventType, type FormatReader, type HistoryEvent, type Sink 
 import { TOO_DEEP, TOO_MANY } from "./limits";
 import { isNemesis } from "./nemesis";
 
-/** The loggers that Jepsen uses only for operations. `jepsen.util$fn` is excluded, because it appears in stack traces. */
+/**
+ * The loggers that Jepsen uses only for operations. `jepsen.util$fn` is excluded, because it appears in stack traces.
+ */
 const LOGGER = /jepsen\.(?:util|print)(?!\$)/i;
 
-/** Detects an operation in a line from any other logger, so that the line isn't skipped and its operation left unchecked. */
+/**
+ * Detects an operation in a line from any other logger, so that the line isn't skipped and its operation left
+ * unchecked.
+ */
 const OPERATION = /(?<![\w.:])\d{1,9}[\s,;|]{0,99}:(?:invoke|ok|fail|info)[\s,;|]{0,99}:\w/i;
 
 /**
- * Matches the columns of an operation, as in `INFO jepsen.util - 0 :invoke :read nil`. Newer logs start with `jepsen.print: 0`,
- * and history.txt has only the columns. Tabs separate them, unless an editor has turned them into spaces. A tab after the value
- * starts an error message. All repetitions before the value are bounded, so a line that doesn't match fails quickly.
+ * Matches the columns of an operation, as in `INFO jepsen.util - 0 :invoke :read nil`. Newer logs start with
+ * `jepsen.print: 0`, and history.txt has only the columns. Tabs separate them, unless an editor has turned them into
+ * spaces. A tab after the value starts an error message. All repetitions before the value are bounded, so a line that
+ * doesn't match fails quickly.
  */
 const COLUMNS =
   /^\s{0,99}(?:-|:(?=\s))?\s{0,99}(:?[\w.-]{1,99})\s{1,99}:(invoke|ok|fail|info)\s{1,99}:(\S{1,99})\s{1,99}([^\t]+)/i;
@@ -55,7 +61,8 @@ function eventOf(operation: string, text: string, line: number): HistoryEvent | 
   if (columns === undefined) return `doesn't have the columns client, :type, :f and value: ${quote(text)}`;
   const { client, type, f, value: shown } = columns;
   if (isNemesis(client, f)) return undefined;
-  // The value of a `fail` or `info` event doesn't matter, and without tabs it can't be told apart from the error message.
+  // The value of a `fail` or `info` event doesn't matter, and without tabs it can't be told apart from the error
+  // message.
   if (type === "fail" || type === "info") return { line, type, client, f };
   const value = ednValue(shown);
   if (typeof value !== "string") return { line, type, client, f, value };

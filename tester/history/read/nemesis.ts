@@ -5,8 +5,9 @@ import { registerWords } from "./register";
 const FUNCTIONS: ReadonlySet<string | undefined> = new Set([...keyValueWords.functions, ...registerWords.functions]);
 
 /**
- * Returns whether a process injects faults. In Jepsen, clients have numbers and fault injectors have names. Other tools give
- * clients names too, so a named process that reads or writes counts as a client, unless its name is `nemesis`.
+ * Returns whether a process injects faults. In Jepsen, clients have numbers and fault injectors have names. Other tools
+ * give clients names too, so a named process that reads or writes counts as a client, unless its name is `nemesis`.
+ *
  * @param process in its canonical form: `3`, `:nemesis`, `"nemesis"`
  */
 export function isNemesis(process: string, f: string | undefined): boolean {

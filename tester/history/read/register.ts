@@ -16,8 +16,8 @@ function pairOf(value: Value | undefined): readonly [Value, Value] | undefined {
 }
 
 /**
- * Returns an event's key and value, which jepsen.independent writes as `[key value]`. A `cas` without a key is also a pair,
- * `[from to]`, so a `cas` has a key only if its second element is itself a vector.
+ * Returns an event's key and value, which jepsen.independent writes as `[key value]`. A `cas` without a key is also a
+ * pair, `[from to]`, so a `cas` has a key only if its second element is itself a vector.
  */
 function asked({ f, key, value }: HistoryEvent): KeyAndValue {
   if (key !== undefined && key.kind !== "nil") return { key: spell(key), value };

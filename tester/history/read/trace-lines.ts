@@ -23,7 +23,9 @@ function complaint(kind: string, error: z.ZodError): string {
 
 /** Reads the kit's own trace (`raftlab replay --trace`), complete or filtered to `invoke` and `ok` events. */
 export class TraceFormat implements FormatReader {
-  /** The number of servers, from the `run` event. If the trace has no such event, clerks are named by their node number. */
+  /**
+   * The number of servers, from the `run` event. If the trace has no such event, clerks are named by their node number.
+   */
   private servers = 0;
 
   constructor(private readonly sink: Sink) {}
@@ -35,7 +37,8 @@ export class TraceFormat implements FormatReader {
     if (event.kind === "run") this.run(event, line);
     else if (event.kind === "invoke") this.invoke(event, line);
     else if (event.kind === "ok") this.ok(event, line);
-    // An unknown kind with an `operation` field is a misspelled `invoke` or `ok`. Skipping it would leave an operation unchecked.
+    // An unknown kind with an `operation` field is a misspelled `invoke` or `ok`. Skipping it would leave an operation
+    // unchecked.
     else if (event.kind === undefined || "operation" in event)
       this.sink.problem(line, `isn't a trace event: ${quote(text)}`);
   }

@@ -47,8 +47,8 @@ const { tree } = fc.letrec<{ tree: ValueTree }>((tie) => {
 });
 
 /**
- * A slow but obviously correct equality check to compare against. It walks both values, and searches one set for each element of
- * the other.
+ * A slow but obviously correct equality check to compare against. It walks both values, and searches one set for each
+ * element of the other.
  */
 function isSame(a: ValueTree, b: ValueTree): boolean {
   if (a.kind !== b.kind) return false;

@@ -1,7 +1,9 @@
 /** The kinds of scalar values, other than strings. */
 type AtomKind = "nil" | "boolean" | "number" | "keyword" | "symbol" | "character";
 
-/** A value in a history, from any format. Values are compared only by their canonical form, which {@link spell} returns. */
+/**
+ * A value in a history, from any format. Values are compared only by their canonical form, which {@link spell} returns.
+ */
 export type Value =
   | { readonly kind: "text"; readonly text: string }
   | { readonly kind: AtomKind; readonly spelling: string }
@@ -20,9 +22,9 @@ export function textValue(text: string): Value {
 }
 
 /**
- * Returns a value's canonical form in EDN. Two values are equal exactly when their forms are equal. The form shows the type (`1`,
- * `1.0`, `1N`, `"1"`, `:a`, `":a"`), writes lists as vectors, and sorts sets and maps.
- * Recursion is safe here, because a value nests at most `DEPTH_MOST` levels deep.
+ * Returns a value's canonical form in EDN. Two values are equal exactly when their forms are equal. The form shows the
+ * type (`1`, `1.0`, `1N`, `"1"`, `:a`, `":a"`), writes lists as vectors, and sorts sets and maps. Recursion is safe
+ * here, because a value nests at most `DEPTH_MOST` levels deep.
  */
 export function spell(value: Value): string {
   switch (value.kind) {

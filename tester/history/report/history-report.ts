@@ -19,7 +19,10 @@ export interface PageOperation {
   place: number | null;
   /** The key's value after this operation, shortened. It is set only if `place` is. */
   after?: string;
-  /** True if the operation is in the minimal counterexample: the smallest set of operations found that has no valid order. */
+  /**
+   * True if the operation is in the minimal counterexample: the smallest set of operations found that has no valid
+   * order.
+   */
   isSmallest: boolean;
   /** True if the operation was a candidate to extend the longest valid order, but didn't fit. */
   isStuck: boolean;

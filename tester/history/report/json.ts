@@ -1,4 +1,6 @@
-/** The schema of the file that `raftlab check-history --json FILE` writes. docs/reference/check-history.md explains it. */
+/**
+ * The schema of the file that `raftlab check-history --json FILE` writes. docs/reference/check-history.md explains it.
+ */
 import * as z from "zod";
 
 const count = z.number().int().nonnegative();

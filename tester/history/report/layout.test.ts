@@ -46,7 +46,9 @@ test("an empty history has an empty layout", () => {
   expect(layOut([], SCALE)).toMatchObject({ bars: [], lanes: [], rows: 0 });
 });
 
-/** Builds a linearizable history. On each of its turns, a client invokes an operation, lets it take effect, or returns. */
+/**
+ * Builds a linearizable history. On each of its turns, a client invokes an operation, lets it take effect, or returns.
+ */
 function made(turns: readonly number[]): PageOperation[] {
   const done: PageOperation[] = [];
   const open = new Map<number, PageOperation>();

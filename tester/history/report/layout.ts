@@ -41,8 +41,8 @@ export function byName(a: string, b: string): number {
 }
 
 /**
- * Returns the x position of each event. Events are spaced evenly, so idle time takes no room. Extra space is added where a bar
- * would be too narrow to read.
+ * Returns the x position of each event. Events are spaced evenly, so idle time takes no room. Extra space is added
+ * where a bar would be too narrow to read.
  */
 function positions(shown: readonly PageOperation[], { stepPx, narrowestPx }: Scale): Map<number, number> {
   const begunAt = new Map<number, number>();
@@ -59,8 +59,8 @@ function positions(shown: readonly PageOperation[], { stepPx, narrowestPx }: Sca
 }
 
 /**
- * Places the point at which each operation takes effect: inside its bar, just after the latest invocation among the operation and
- * those ordered before it. Points that fall between the same two events are spaced evenly.
+ * Places the point at which each operation takes effect: inside its bar, just after the latest invocation among the
+ * operation and those ordered before it. Points that fall between the same two events are spaced evenly.
  */
 function points(bars: readonly Bar[], stepPx: number): void {
   const ordered = bars

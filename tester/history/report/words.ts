@@ -28,7 +28,10 @@ export function smallestOf({ data }: HistoryReport): PageOperation[] {
   return data.operations.filter(({ isSmallest, part }) => isSmallest && part === data.first);
 }
 
-/** Returns the operations that couldn't extend the longest valid order, for the key or register that the report shows first. */
+/**
+ * Returns the operations that couldn't extend the longest valid order, for the key or register that the report shows
+ * first.
+ */
 export function stuckOf({ data }: HistoryReport): PageOperation[] {
   return data.operations.filter(({ isStuck, part }) => isStuck && part === data.first);
 }

@@ -1,12 +1,18 @@
 /** A goal is the situation in which a test asks its question. Only a run that reaches it has tested anything. */
 import type { RunView } from "./run-view";
 
-/** A situation that a test aims for. Missing it costs no points: the test tries another seed, and then says "not exercised". */
+/**
+ * A situation that a test aims for. Missing it costs no points: the test tries another seed, and then says "not
+ * exercised".
+ */
 export interface Goal {
   /** The situation as a clause: `a voter restarts, and another candidate of the same term asks it`. */
   name: string;
   isReached(run: RunView): boolean;
-  /** Whether the situation can arise in this program at all. A goal about snapshots in chunks needs a program that has them. */
+  /**
+   * Whether the situation can arise in this program at all. A goal about snapshots in chunks needs a program that has
+   * them.
+   */
   appliesTo?(run: RunView): boolean;
 }
 
@@ -23,15 +29,19 @@ export const GOAL_CHARS_MAX = 300;
 
 /**
  * Defines a goal.
- * @param isReached reads the finished run. Without it, the goal is that the scenario reaches the mark of this name, and never
- * misses it.
+ *
+ * @param isReached reads the finished run. Without it, the goal is that the scenario reaches the mark of this name, and
+ *   never misses it.
  */
 export function goal(name: string, isReached?: Goal["isReached"], appliesTo?: Goal["appliesTo"]): Goal {
   const isMarked = ({ marks }: RunView): boolean => marks.some((mark) => mark.name === name && mark.missed === 0);
   return { name, isReached: isReached ?? isMarked, ...(appliesTo && { appliesTo }) };
 }
 
-/** Returns undefined if the goal doesn't apply. One that throws is missed, so that a strange program still gets its grade. */
+/**
+ * Returns undefined if the goal doesn't apply. One that throws is missed, so that a strange program still gets its
+ * grade.
+ */
 function resultOf(wanted: Goal, run: RunView): GoalResult | undefined {
   const name = wanted.name.slice(0, GOAL_CHARS_MAX);
   try {

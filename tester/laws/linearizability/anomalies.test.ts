@@ -51,7 +51,8 @@ test("a write that a put may have overwritten isn't reported as lost", () => {
   const append = asked(0, "append", "a", 0, 2);
   expect(found(append, asked(1, "put", "b", 1, 3), asked(2, "get", "b", 4, 5))).toBeUndefined();
   expect(found(append, asked(1, "put", "b", 1), asked(2, "get", "b", 4, 5))).toBeUndefined();
-  // The put can't explain the missing append if another get saw the append after it, or if the result lacks the put too.
+  // The put can't explain the missing append if another get saw the append after it, or if the result lacks the put
+  // too.
   const both = asked(3, "get", "ba", 6, 7);
   expect(found(append, asked(1, "put", "b", 1, 3), asked(2, "get", "b", 4, 5), both)?.kind).toBe("stale read");
   expect(found(append, asked(1, "put", "b", 1, 3), asked(2, "get", "", 4, 5))?.kind).toBe("lost write");

@@ -16,7 +16,10 @@ export interface Anomaly {
   expected: string;
   got: string;
   get: KeyValueOperation;
-  /** The incorrect get, the write in question, and another get that saw the write, if they exist. Sorted by invocation time. */
+  /**
+   * The incorrect get, the write in question, and another get that saw the write, if they exist. Sorted by invocation
+   * time.
+   */
   operations: KeyValueOperation[];
 }
 
@@ -24,9 +27,10 @@ export interface Anomaly {
 export type InstantOf = (event: number) => string;
 
 /**
- * Checks one key for anomalies that can be found without a search. A reported anomaly can't occur in a linearizable history that
- * starts with an empty store, but some violations are missed. Returns undefined if a value doesn't identify its write because it
- * is empty, equal to another value, or a prefix of one.
+ * Checks one key for anomalies that can be found without a search. A reported anomaly can't occur in a linearizable
+ * history that starts with an empty store, but some violations are missed. Returns undefined if a value doesn't
+ * identify its write because it is empty, equal to another value, or a prefix of one.
+ *
  * @param operations the operations on one key
  */
 export function anomalyOf(operations: readonly KeyValueOperation[], instantOf: InstantOf): Anomaly | undefined {

@@ -7,8 +7,8 @@ export const NOWHERE = -1;
 const NODE_BYTES = 256;
 
 /**
- * A radix tree of the answers (the values that gets returned). Each node is a prefix of an answer, and is identified by a number.
- * Node 0 is the empty prefix. Edges are split on demand, when a lookup ends in the middle of one.
+ * A radix tree of the answers (the values that gets returned). Each node is a prefix of an answer, and is identified by
+ * a number. Node 0 is the empty prefix. Edges are split on demand, when a lookup ends in the middle of one.
  */
 export class Answers {
   private nodeBytes = 0;

@@ -2,8 +2,8 @@
 export const WRONG = -1;
 
 /**
- * A model compiled for the operations of one part of a history. States are small numbers, starting at 0, and each transition is a
- * table lookup. Operations are identified by their index in the part.
+ * A model compiled for the operations of one part of a history. States are small numbers, starting at 0, and each
+ * transition is a table lookup. Operations are identified by their index in the part.
  *
  * States that no result in the part can distinguish may share a number.
  */
@@ -14,6 +14,9 @@ export interface Automaton {
   canReach(state: number, observer: number): boolean;
   /** The estimated memory use. It is the same on every machine. */
   readonly bytes: number;
-  /** For an operation that never returned: false if no valid order needs it. By default any such operation may be needed. */
+  /**
+   * For an operation that never returned: false if no valid order needs it. By default any such operation may be
+   * needed.
+   */
   mayHelp?(operation: number): boolean;
 }

@@ -33,7 +33,10 @@ export interface Spent {
   steps: number;
 }
 
-/** Checks each part of a history with its own budget. A part that isn't linearizable takes precedence over an unknown one. */
+/**
+ * Checks each part of a history with its own budget. A part that isn't linearizable takes precedence over an unknown
+ * one.
+ */
 export function check<Input, Output, State extends string | number>(
   model: Model<Input, Output, State>,
   operations: readonly Operation<Input, Output>[],

@@ -3,7 +3,10 @@ import { WRONG, type Automaton } from "./automaton";
 import type { KeyValueInput, KeyValueOutput } from "./model-operations";
 import type { Operation } from "./operation";
 
-/** The states for values that no get's result starts with: one for strings, one for other types. Only a put can leave them. */
+/**
+ * The states for values that no get's result starts with: one for strings, one for other types. Only a put can leave
+ * them.
+ */
 const LOST_TEXT = -2;
 const LOST_OTHER = -3;
 /** Marks a put whose node hasn't been looked up yet. */
@@ -11,8 +14,8 @@ const UNKNOWN = -4;
 const BYTES_PER_OPERATION = 4;
 
 /**
- * The states of one key. Each prefix of a value that a get returned is a state (a node of {@link Answers}). All other strings
- * share one state, which no append can leave, and all non-string values share another.
+ * The states of one key. Each prefix of a value that a get returned is a state (a node of {@link Answers}). All other
+ * strings share one state, which no append can leave, and all non-string values share another.
  */
 export class KeyValueAutomaton implements Automaton {
   private readonly answers: Answers;

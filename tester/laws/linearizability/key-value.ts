@@ -17,9 +17,9 @@ export function formatKeyValue(
 }
 
 /**
- * The model of Lab 3's store, for one key. An unwritten key has the state `""`. A string value is stored with the prefix `mark`.
- * If `mark` isn't empty, a state without that prefix is a value of another type, and appending to it is invalid. A get of an
- * unwritten key may return `""` or the marked empty string.
+ * The model of Lab 3's store, for one key. An unwritten key has the state `""`. A string value is stored with the
+ * prefix `mark`. If `mark` isn't empty, a state without that prefix is a value of another type, and appending to it is
+ * invalid. A get of an unwritten key may return `""` or the marked empty string.
  */
 export function keyValueStore(mark: string): Model<KeyValueInput, KeyValueOutput, string> {
   return {
@@ -36,8 +36,9 @@ export function keyValueStore(mark: string): Model<KeyValueInput, KeyValueOutput
 }
 
 /**
- * Returns the search hints for the store. An append only extends a value and a put overwrites the value, so a get's result
- * reveals which writes came before the get.
+ * Returns the search hints for the store. An append only extends a value and a put overwrites the value, so a get's
+ * result reveals which writes came before the get.
+ *
  * @param mark see {@link keyValueStore}
  * @param hasOnlyTexts whether every put writes a string, so that an append is always valid
  */
@@ -52,8 +53,9 @@ export function keyValueStoreHints(
     reopens: ({ op, value }, _, output) => op === "put" && output.startsWith(value),
     isAlwaysRight: ({ op }) => op === "put" || (op === "append" && hasOnlyTexts),
     forgets: ({ op }) => op === "put",
-    // If a get's result lacks a write's value, the write came before the last visible put or after the get. If some values aren't
-    // strings, a put also matters to an append, because it may have stored the string that the append needs.
+    // If a get's result lacks a write's value, the write came before the last visible put or after the get. If some
+    // values aren't strings, a put also matters to an append, because it may have stored the string that the append
+    // needs.
     mayMatter(write, { op }, output) {
       if (write.op === "get") return false;
       if (op === "get") return output !== undefined && output.includes(write.value);

@@ -5,6 +5,7 @@ import { keyValueWorkload, simulate } from "./simulated.fixture";
 
 /**
  * A slow, obvious version of `firstMissing`, which compares every write with every get.
+ *
  * @returns the first get that misses a write, and all writes that it misses
  */
 function slowly(

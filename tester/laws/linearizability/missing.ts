@@ -12,10 +12,11 @@ export interface MissedWrite {
 }
 
 /**
- * Finds the first get that misses a write it must see: one that precedes the get, and that no put could have overwritten.
+ * Finds the first get that misses a write it must see: one that precedes the get, and that no put could have
+ * overwritten.
  *
- * A write precedes a get if it had already returned, or if another get had already seen it. For speed, the first pass only counts
- * how many writes each get must see and how many it does see.
+ * A write precedes a get if it had already returned, or if another get had already seen it. For speed, the first pass
+ * only counts how many writes each get must see and how many it does see.
  */
 export function firstMissing(
   readings: readonly Reading[],
@@ -27,7 +28,8 @@ export function firstMissing(
   if (first === undefined) return undefined;
   const isShown = new Set(first.shows);
   const missed = writes.filter((each) => !isShown.has(each) && shown.isDue(each, first));
-  // If the get missed any puts, the last of them overwrote all earlier writes, so don't report one of those earlier writes.
+  // If the get missed any puts, the last of them overwrote all earlier writes, so don't report one of those earlier
+  // writes.
   const puts = missed.filter(({ input }) => input.op === "put");
   const lastPut = puts.reduce((latest, { invokedAt }) => Math.max(latest, invokedAt), 0);
   const write = missed.find((each) => shown.dueAt.get(each)! >= lastPut)!;
@@ -60,8 +62,8 @@ class SeenWrites {
   /** Whether a get must see the write. */
   isDue(write: KeyValueOperation, { get, base }: Reading): boolean {
     if (this.dueAt.get(write)! >= get.invokedAt) return false;
-    // Only `base`, the put that the result starts with, may have overwritten the write. Every other put came before `base` or
-    // after the get.
+    // Only `base`, the put that the result starts with, may have overwritten the write. Every other put came before
+    // `base` or after the get.
     return base === undefined || isAfter(write, base) || this.behind.get(base)!.has(write);
   }
 
@@ -89,7 +91,10 @@ class SeenWrites {
     return counts;
   }
 
-  /** For each put, returns the sorted `dueAt` times of the writes seen after it. Omits writes invoked after the put returned. */
+  /**
+   * For each put, returns the sorted `dueAt` times of the writes seen after it. Omits writes invoked after the put
+   * returned.
+   */
   private tallyBehind(): Map<KeyValueOperation, Float64Array> {
     const found = new Map<KeyValueOperation, Float64Array>();
     for (const [base, writes] of this.behind) {

@@ -4,7 +4,9 @@ export interface KeyValueInput {
   op: "get" | "put" | "append";
   /** The key as it is displayed, such as `"x"`. Two keys are equal if these strings are equal. */
   key: string;
-  /** The value that a put stores (encoded like a {@link KeyValueOutput}), or the string to append. It is `""` for a get. */
+  /**
+   * The value that a put stores (encoded like a {@link KeyValueOutput}), or the string to append. It is `""` for a get.
+   */
   value: string;
 }
 

@@ -28,7 +28,9 @@ test("a window's sources are the latest earlier writes of each value that it ret
 describe("a history with a wrong get as its 100th operation", () => {
   const WRONG_AT = 99;
 
-  /** Returns the operations left and the steps spent. `writes` replaces some of the history's gets, which all return "". */
+  /**
+   * Returns the operations left and the steps spent. `writes` replaces some of the history's gets, which all return "".
+   */
   function left(
     length: number,
     writes: Record<number, SampleOperation["input"]["op"]>,

@@ -22,9 +22,10 @@ const FIRST_TRY = 32;
 const SOURCES_MAX = 100;
 
 /**
- * Searches a long part for a short window that still isn't linearizable, so that minimization doesn't have to consider 100,000
- * operations. The window starts at a write that overwrites the whole state, and ends at or before the point where the search got
- * stuck.
+ * Searches a long part for a short window that still isn't linearizable, so that minimization doesn't have to consider
+ * 100,000 operations. The window starts at a write that overwrites the whole state, and ends at or before the point
+ * where the search got stuck.
+ *
  * @param search the search that found no valid order
  * @param spent accumulates the steps spent on checking windows
  */
@@ -57,9 +58,9 @@ function lastOverwrite(part: AnyPart, from: number): number | undefined {
 }
 
 /**
- * A window of a history, from a write that overwrites the whole state up to a given time. An operation that returned after the
- * window counts as pending. One that returned before the first write is dropped, because it was overwritten. One that overlaps
- * the first write may have come before it, so its result isn't checked.
+ * A window of a history, from a write that overwrites the whole state up to a given time. An operation that returned
+ * after the window counts as pending. One that returned before the first write is dropped, because it was overwritten.
+ * One that overlaps the first write may have come before it, so its result isn't checked.
  */
 export class Cut {
   readonly kept: UntypedOperation[] = [];
@@ -81,8 +82,8 @@ export class Cut {
   }
 
   /**
-   * Adds the latest writes before the window whose values may appear in the window's results. They are overwritten, so they don't
-   * affect the verdict. But without them, a reader would think that a returned value was never written.
+   * Adds the latest writes before the window whose values may appear in the window's results. They are overwritten, so
+   * they don't affect the verdict. But without them, a reader would think that a returned value was never written.
    */
   withSources(): Narrowed {
     const { operations, returned, returnedAt, invokedAt, hints } = this.part;

@@ -6,8 +6,8 @@ import { Relevance } from "./relevance";
 import { Transitions } from "./transitions";
 
 /**
- * The operations of one part of a history, indexed for the search. Completed operations come first, then pending ones, each in
- * order of invocation. The search skips pending operations that can't help to explain any result.
+ * The operations of one part of a history, indexed for the search. Completed operations come first, then pending ones,
+ * each in order of invocation. The search skips pending operations that can't help to explain any result.
  */
 export class Part<Input, Output, State extends string | number> {
   readonly operations: readonly Operation<Input, Output>[];
@@ -17,13 +17,21 @@ export class Part<Input, Output, State extends string | number> {
   /** When each operation was invoked and when it returned. A pending operation returns at `Infinity`. */
   readonly invokedAt: Float64Array;
   readonly returnedAt: Float64Array;
-  /** The completed operations' events, in time order: `i` for an invocation, and `i + operations.length` for its return. */
+  /**
+   * The completed operations' events, in time order: `i` for an invocation, and `i + operations.length` for its return.
+   */
   readonly events: Int32Array;
   /** The read-only operations, in order of return. */
   readonly observers: readonly number[];
-  /** The writes that may make an observer's result reachable again (see `SearchHints.mayReopen`), in order of invocation. */
+  /**
+   * The writes that may make an observer's result reachable again (see `SearchHints.mayReopen`), in order of
+   * invocation.
+   */
   readonly writes: readonly number[];
-  /** 1 for each completed operation that isn't valid in every state. A valid order must explain these operations' results. */
+  /**
+   * 1 for each completed operation that isn't valid in every state. A valid order must explain these operations'
+   * results.
+   */
   readonly isAnswer: Uint8Array;
   /**
    * The pending operations, grouped by input, so the members of a group are interchangeable. Each group is in order of

@@ -22,7 +22,10 @@ export class Writers {
     this.sorted = sorted;
   }
 
-  /** Returns undefined if the values don't identify their writes, because one is empty, repeated, or a prefix of another. */
+  /**
+   * Returns undefined if the values don't identify their writes, because one is empty, repeated, or a prefix of
+   * another.
+   */
   static of(writes: readonly KeyValueOperation[]): Writers | undefined {
     const sorted = [...writes].sort((a, b) => (a.input.value < b.input.value ? -1 : 1));
     const isTelling = sorted.every(({ input: { value } }, i) => {
@@ -43,7 +46,9 @@ export class Writers {
     return shows;
   }
 
-  /** Returns the write whose value appears at this offset. At most one value can match, and a binary search finds it. */
+  /**
+   * Returns the write whose value appears at this offset. At most one value can match, and a binary search finds it.
+   */
   private at(answer: string, at: number): KeyValueOperation | undefined {
     let [low, high] = [0, this.sorted.length];
     while (low < high) {

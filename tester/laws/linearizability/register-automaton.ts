@@ -15,8 +15,8 @@ const UNSEEN = -2;
 const BYTES_PER_OPERATION = 16;
 
 /**
- * The states of a register. Each value that a read returned or a compare-and-set expected is a state. All other values share one
- * state, because no result can distinguish them.
+ * The states of a register. Each value that a read returned or a compare-and-set expected is a state. All other values
+ * share one state, because no result can distinguish them.
  */
 export class RegisterAutomaton implements Automaton {
   readonly bytes: number;

@@ -63,7 +63,8 @@ export const registerHints: SearchHints<RegisterInput, RegisterOutput, string> =
     const written = writtenBy(write);
     if (written === undefined || input.op === "write") return false;
     if (input.op === "read") return output !== undefined && output === written;
-    // A compare-and-set fails if the register holds anything but `from`, so a write of any other value can explain the failure.
+    // A compare-and-set fails if the register holds anything but `from`, so a write of any other value can explain the
+    // failure.
     return output === false ? written !== input.from : written === input.from;
   },
   automaton: (operations, initial) => new RegisterAutomaton(initial, operations),

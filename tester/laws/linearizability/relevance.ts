@@ -20,13 +20,14 @@ const EXAMINED_MAX = 1_000;
 type AffectedOperations = readonly number[];
 
 /**
- * Computes which results each write can affect, given the timing. A write can't affect an operation that returned before the
- * write was invoked, or an operation that was invoked after the written value had certainly been overwritten.
+ * Computes which results each write can affect, given the timing. A write can't affect an operation that returned
+ * before the write was invoked, or an operation that was invoked after the written value had certainly been
+ * overwritten.
  */
 export class Relevance {
   /**
-   * The results that each write can affect. Undefined if the write isn't valid in every state, if a pending operation may need
-   * it, or if it overlaps too many operations.
+   * The results that each write can affect. Undefined if the write isn't valid in every state, if a pending operation
+   * may need it, or if it overlaps too many operations.
    */
   private readonly answers: (AffectedOperations | undefined)[];
   /** The invocation times of the operations that overwrite the whole state, in order. */
@@ -44,7 +45,10 @@ export class Relevance {
     this.look();
   }
 
-  /** Returns the results that a write can affect, if known. The latest come first, since they stay unexplained the longest. */
+  /**
+   * Returns the results that a write can affect, if known. The latest come first, since they stay unexplained the
+   * longest.
+   */
   answersThat(write: number): AffectedOperations | undefined {
     return this.answers[write];
   }
@@ -70,7 +74,9 @@ export class Relevance {
     return this.firstReturns[low] ?? Infinity;
   }
 
-  /** Walks through the events, and computes each write's relevance when it is invoked, given the operations in progress. */
+  /**
+   * Walks through the events, and computes each write's relevance when it is invoked, given the operations in progress.
+   */
   private look(): void {
     const { part } = this;
     const count = part.operations.length;

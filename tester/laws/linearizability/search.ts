@@ -11,12 +11,14 @@ const LOOK_AHEAD = 16;
 const WORD_BYTES = 4;
 
 /**
- * A depth-first search for a valid order of a part's operations (Wing & Gong 1993), with memoization (Lowe 2017). The next
- * operation may be any one that was invoked before the earliest return among the remaining operations.
+ * A depth-first search for a valid order of a part's operations (Wing & Gong 1993), with memoization (Lowe 2017). The
+ * next operation may be any one that was invoked before the earliest return among the remaining operations.
  *
  * Five optimizations prune the search. All but the second need the model's search hints.
- * 1. A valid observer is taken immediately, without trying alternatives. It changes no state, so moving it to the front keeps any
- * order valid. A write of the current value isn't an observer, because the order may need it in a different state.
+ *
+ * 1. A valid observer is taken immediately, without trying alternatives. It changes no state, so moving it to the front
+ *    keeps any order valid. A write of the current value isn't an observer, because the order may need it in a
+ *    different state.
  * 2. Pending operations are tried last, and never if they would leave the state unchanged.
  * 3. The search backtracks as soon as an observer's result is unreachable.
  * 4. A write that affects no remaining result is taken just before an operation that overwrites it.
@@ -26,7 +28,9 @@ const WORD_BYTES = 4;
  */
 export class OrderFinder {
   steps = 0;
-  /** The time of the latest return that influenced the search. Operations invoked after this time were never examined. */
+  /**
+   * The time of the latest return that influenced the search. Operations invoked after this time were never examined.
+   */
   horizon = -1;
   private length = 0;
   private readonly order: Int32Array;
@@ -36,7 +40,9 @@ export class OrderFinder {
   private shared = 0;
 
   private readonly count: number;
-  /** A circular doubly linked list of the remaining invocations and returns, in time order. The head is at 2 × count. */
+  /**
+   * A circular doubly linked list of the remaining invocations and returns, in time order. The head is at 2 × count.
+   */
   private readonly next: Int32Array;
   private readonly previous: Int32Array;
   /** A circular doubly linked list of the remaining observers, in order of return. The head is at count. */
@@ -47,7 +53,9 @@ export class OrderFinder {
   private readonly nextWrite: Int32Array;
   private readonly previousWrite: Int32Array;
   private readonly isWrite: Uint8Array;
-  /** A circular doubly linked list of the `part.groups` that have operations left. The head is at `part.groups.length`. */
+  /**
+   * A circular doubly linked list of the `part.groups` that have operations left. The head is at `part.groups.length`.
+   */
   private readonly nextGroup: Int32Array;
   private readonly previousGroup: Int32Array;
   /** The number of operations taken from each group. `groupOf` maps each pending operation to its group. */
@@ -132,9 +140,9 @@ export class OrderFinder {
   }
 
   /**
-   * After a failed search, returns the longest valid partial order, and the candidates for its next operation, which are all
-   * invalid. The search backtracks early when a later result is unreachable. For a clearer report, this extends that order
-   * greedily, earliest return first, until no operation fits.
+   * After a failed search, returns the longest valid partial order, and the candidates for its next operation, which
+   * are all invalid. The search backtracks early when a later result is unreachable. For a clearer report, this extends
+   * that order greedily, earliest return first, until no operation fits.
    */
   stuck(): { prefix: number[]; stuck: number[] } {
     const { automaton, returnedAt } = this.part;
@@ -178,8 +186,8 @@ export class OrderFinder {
   }
 
   /**
-   * If the chosen operation overwrites the state, first appends every other candidate that affects no remaining result. This
-   * loses no solution, because moving such a candidate here keeps any valid order valid.
+   * If the chosen operation overwrites the state, first appends every other candidate that affects no remaining result.
+   * This loses no solution, because moving such a candidate here keeps any valid order valid.
    */
   private sweep(from: number, to: number, tried: number): void {
     const { part, candidates } = this;
@@ -190,7 +198,10 @@ export class OrderFinder {
     }
   }
 
-  /** Appends all observers that are valid in `state` to the order, then collects the other candidates for the next operation. */
+  /**
+   * Appends all observers that are valid in `state` to the order, then collects the other candidates for the next
+   * operation.
+   */
   private settle(state: number): void {
     const { count, next } = this;
     const { automaton } = this.part;
@@ -199,7 +210,8 @@ export class OrderFinder {
       this.steps++;
       const after = automaton.next(state, event);
       if (after === state && this.isObserver[event] === 1) {
-        // `take` unlinks the operation's return before its invocation, so `next[event]` stays valid and the loop can go on.
+        // `take` unlinks the operation's return before its invocation, so `next[event]` stays valid and the loop can go
+        // on.
         this.take(event);
       } else if (after !== WRONG) this.gather(event, after);
       event = next[event];
@@ -271,9 +283,9 @@ export class OrderFinder {
   }
 
   /**
-   * Records the current position, and returns false if it was visited before. The key needs only the state and the operations in
-   * progress, because every other operation is done if and only if it was invoked before the earliest remaining return. For
-   * pending operations, the key holds the progress of each unfinished group.
+   * Records the current position, and returns false if it was visited before. The key needs only the state and the
+   * operations in progress, because every other operation is done if and only if it was invoked before the earliest
+   * remaining return. For pending operations, the key holds the progress of each unfinished group.
    */
   private isNew(state: number): boolean {
     const { count, next } = this;

@@ -31,7 +31,10 @@ function hasOrder<Input, Output, State extends string | number>(
   });
 }
 
-/** Whether an order is valid: every result is correct, and no operation precedes one that returned before it was invoked. */
+/**
+ * Whether an order is valid: every result is correct, and no operation precedes one that returned before it was
+ * invoked.
+ */
 export function isRightOrder<Input, Output, State extends string | number>(
   model: Model<Input, Output, State>,
   order: readonly Operation<Input, Output>[],

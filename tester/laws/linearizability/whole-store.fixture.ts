@@ -8,8 +8,8 @@ import type { Model } from "./model";
 type StoreState = Int32Array;
 
 /**
- * The key/value store as a single object whose state is the whole map. It is far slower than checking each key separately, and
- * exists only for comparison. Equal maps get the same state number within one instance.
+ * The key/value store as a single object whose state is the whole map. It is far slower than checking each key
+ * separately, and exists only for comparison. Equal maps get the same state number within one instance.
  */
 export class WholeStore implements Model<KeyValueInput, KeyValueOutput, number> {
   readonly initial = 0;

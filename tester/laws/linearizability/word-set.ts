@@ -6,8 +6,8 @@ const PAGE_WORDS = 1 << 18;
 const WORD_BYTES = 4;
 
 /**
- * A set of integer sequences, which holds the positions that a search has visited. It compares whole sequences, not just hashes,
- * because a collision would cause a wrong verdict.
+ * A set of integer sequences, which holds the positions that a search has visited. It compares whole sequences, not
+ * just hashes, because a collision would cause a wrong verdict.
  */
 export class WordSet {
   /** The allocated memory. It is the same on every machine. */

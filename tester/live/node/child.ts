@@ -1,8 +1,7 @@
 /**
- * The entry point of a live cluster's child processes.
- * `serve FOLDER NAME ID PORT CLOCK_ORIGIN_US DISK` runs one server, or all clerks, and connects to the switchboard on PORT as ID.
- * `replay FILE` replays a record and prints the result.
- * `watch FOLDER` checks a running cluster against the laws on each request.
+ * The entry point of a live cluster's child processes. `serve FOLDER NAME ID PORT CLOCK_ORIGIN_US DISK` runs one
+ * server, or all clerks, and connects to the switchboard on PORT as ID. `replay FILE` replays a record and prints the
+ * result. `watch FOLDER` checks a running cluster against the laws on each request.
  */
 import "../../load-course";
 import { readFileSync } from "node:fs";

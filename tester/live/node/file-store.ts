@@ -31,8 +31,8 @@ export const realStore: FileStore = {
 };
 
 /**
- * A store that treats a killed process like a worst-case power failure: unsynced data exists only in memory. If a file is renamed
- * before it is synced, half of its contents are lost.
+ * A store that treats a killed process like a worst-case power failure: unsynced data exists only in memory. If a file
+ * is renamed before it is synced, half of its contents are lost.
  */
 export class LossyStore implements FileStore {
   private readonly texts = new Map<string, string>();

@@ -23,7 +23,10 @@ export interface NodeServices {
 }
 
 export class LiveNode {
-  /** The time from which new timers count. It stands still between saves, so that timers that are set together expire together. */
+  /**
+   * The time from which new timers count. It stands still between saves, so that timers that are set together expire
+   * together.
+   */
   private readonly timerClock: LoopClock;
   private readonly loop: EventLoop;
   private readonly delaysUs = new Map<number, number>();
@@ -44,8 +47,8 @@ export class LiveNode {
   }
 
   /**
-   * Handles one event. The event is recorded before its effects are performed, so no other node can see an effect that the record
-   * lacks.
+   * Handles one event. The event is recorded before its effects are performed, so no other node can see an effect that
+   * the record lacks.
    */
   async turn(event: EventIn, more: Pick<RecordedTurn, "call" | "incarnation"> = {}): Promise<void> {
     const { clock, record, disk } = this.around;

@@ -4,8 +4,8 @@ import { withFile } from "../../base/machine-error";
 import { realStore, type FileStore } from "./file-store";
 
 /**
- * A server's disk. Once {@link save} returns, the state survives a crash of the process or the machine: it writes and syncs a new
- * file, and then renames that over the old one.
+ * A server's disk. Once {@link save} returns, the state survives a crash of the process or the machine: it writes and
+ * syncs a new file, and then renames that over the old one.
  */
 export class SavedFile {
   /** The number of saves so far. */

@@ -8,8 +8,8 @@ export function steadyUs(): number {
 }
 
 /**
- * A wall clock that never goes backward, and is always ahead of the timestamp of every message received. Timestamps are therefore
- * consistent with causality (Lamport 1978).
+ * A wall clock that never goes backward, and is always ahead of the timestamp of every message received. Timestamps are
+ * therefore consistent with causality (Lamport 1978).
  */
 export class WallClock implements RunClock {
   private leastUs = 0;
@@ -30,7 +30,10 @@ export class WallClock implements RunClock {
     this.leastUs = Math.max(this.leastUs, atUs + 1);
   }
 
-  /** Runs an action at `atUs`, or as soon as possible if that time has passed. Unlike Node's timers, it never fires early. */
+  /**
+   * Runs an action at `atUs`, or as soon as possible if that time has passed. Unlike Node's timers, it never fires
+   * early.
+   */
   at(atUs: number, action: () => void): Scheduled {
     const scheduled: Scheduled = { atUs, order: this.scheduled++, action };
     this.wait(scheduled);

@@ -8,7 +8,10 @@ function field(name: string, value: string): [HTMLElement, HTMLInputElement] {
   return [element("label", "", name, input), input];
 }
 
-/** Builds the form for the key/value service or for a plain log. Other services have no HTTP routes, so they get no form. */
+/**
+ * Builds the form for the key/value service or for a plain log. Other services have no HTTP routes, so they get no
+ * form.
+ */
 export function fillClientForm(form: HTMLElement, role: string): void {
   const output = element("output");
   const [keyLabel, key] = field("Key", "x");

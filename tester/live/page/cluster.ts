@@ -41,7 +41,9 @@ export class LiveView {
     this.view.play();
   }
 
-  /** Returns the menu for a server or link, based on the cluster's current state even if the view shows an earlier time. */
+  /**
+   * Returns the menu for a server or link, based on the cluster's current state even if the view shows an earlier time.
+   */
   private actionsOf(target: SpriteTarget): MenuAction[] {
     const { servers, cut } = this.status;
     const action = (label: string, ...words: string[]): MenuAction => ({ label, run: () => this.command(...words) });

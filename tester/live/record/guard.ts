@@ -9,7 +9,10 @@ import { childLaunch } from "../live-process";
 import { ProcessGroup } from "../../run/sandbox/process-group";
 import { onJson, sendJson } from "../sockets";
 
-/** To leave CPU time for the servers, wait REST_MS between checks, or REST_FACTOR times the last check's duration if longer. */
+/**
+ * To leave CPU time for the servers, wait REST_MS between checks, or REST_FACTOR times the last check's duration if
+ * longer.
+ */
 const REST_MS = 1_000;
 const REST_FACTOR = 3;
 
@@ -52,7 +55,9 @@ export class Guard {
     this.group.kill();
   }
 
-  /** Requests a check. Calls must not overlap. Resolves with undefined if the child has exited (as in a very long run). */
+  /**
+   * Requests a check. Calls must not overlap. Resolves with undefined if the child has exited (as in a very long run).
+   */
   private look(request: CheckRequest): Promise<CheckResult | undefined> {
     const looked = new Promise<CheckResult>((done) => (this.answered = done));
     if (this.group.isStarted) sendJson(this.group.pipe<Duplex>(0), request);

@@ -91,10 +91,16 @@ export interface RecordVerdict {
   commits: number;
 }
 
-/** If the machine delays heartbeats this much, it can cause needless elections, so a missed deadline doesn't prove a bug. */
+/**
+ * If the machine delays heartbeats this much, it can cause needless elections, so a missed deadline doesn't prove a
+ * bug.
+ */
 const LATE_MS = 100;
 
-/** Makes the verdict unknown if the machine was busy and the run only missed a demand or never showed the tested behavior. */
+/**
+ * Makes the verdict unknown if the machine was busy and the run only missed a demand or never showed the tested
+ * behavior.
+ */
 function forgiven(breach: LawResult, data: EventData, lateUs: number): LawResult {
   const isDemand = data.kind === "unmet" || breach.law === showsItsPoint.name;
   const lateMs = Math.round(lateUs / 1_000);
@@ -141,7 +147,9 @@ function count(judged: RecordVerdict, data: EventData): void {
 /** The maximum number of events in a run that can be displayed. A longer trace doesn't fit in memory. */
 const SHOWN_MAX = 1_000_000;
 
-/** Wraps a judged record as a test result, so that the usual reports can show it. The file's path serves as its token. */
+/**
+ * Wraps a judged record as a test result, so that the usual reports can show it. The file's path serves as its token.
+ */
 export function resultOfRecord(file: string, judged: RecordVerdict): ScenarioResult {
   const { facts } = headOf(file);
   const { breach, events, virtualUs, rpcs, commits } = judged;

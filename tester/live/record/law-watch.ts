@@ -47,7 +47,8 @@ export class LawWatch {
     for (const { file, doneUs = Infinity } of records) {
       const { reader, lines } = this.sourceOf(file);
       for (const line of reader.read()) lines.push(line as Recorded);
-      // A kill may still cut off the effects of a process's last event, so don't check that event until the process is past it.
+      // A kill may still cut off the effects of a process's last event, so don't check that event until the process is
+      // past it.
       const isDone = reader.last === undefined || reader.last.atUs < doneUs;
       untilUs = Math.min(untilUs, isDone ? doneUs : reader.last!.atUs);
       if (!isDone) continue;

@@ -40,8 +40,8 @@ export function mergeRecords(data: string, file: string): number {
   writer.append({ kind: "head", atUs: 0, format: "raftlab/live/1", ...startedWith(data) });
   let events = 0;
   const files = recordsIn(data);
-  // The cluster may still be running, so stop at the latest time recorded so far, or earlier if a remote copy lags. An event's
-  // causes are recorded before the event, so no cause is missing.
+  // The cluster may still be running, so stop at the latest time recorded so far, or earlier if a remote copy lags. An
+  // event's causes are recorded before the event, so no cause is missing.
   const copiedUs = files.map((each) => copiedUntil(dirname(each)) ?? Infinity);
   const untilUs = Math.min(Math.max(0, ...files.map(lastInstantOf)), ...copiedUs);
   for (const line of mergedLines(files)) {

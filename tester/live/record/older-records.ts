@@ -1,4 +1,7 @@
-/** Records of versions up to 0.4 state some facts only in words. These functions add the fields that hold those facts now. */
+/**
+ * Records of versions up to 0.4 state some facts only in words. These functions add the fields that hold those facts
+ * now.
+ */
 import type { Effect, ThrownHow } from "../../engine/realm/mailbox";
 import type { EventData } from "../../engine/trace/event";
 

@@ -1,4 +1,7 @@
-/** The record of a real run: an append-only file with one line for each event that a process handled, including its effects. */
+/**
+ * The record of a real run: an append-only file with one line for each event that a process handled, including its
+ * effects.
+ */
 import { appendFileSync, closeSync, existsSync, fstatSync, ftruncateSync, openSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { readAt, readPart } from "../../base/read-part";
@@ -25,7 +28,10 @@ export interface RecordedTurn {
   incarnation?: number | undefined;
   /** The server's total number of saves after this event. */
   saves?: number | undefined;
-  /** If the process was killed during this event, the number of effects that happened. The reader sets it from a `cut` line. */
+  /**
+   * If the process was killed during this event, the number of effects that happened. The reader sets it from a `cut`
+   * line.
+   */
   kept?: number | undefined;
 }
 
@@ -69,7 +75,10 @@ export interface LiveFacts {
 export type Recorded = RecordedTurn | RecordedAction;
 type RecordLine = Recorded | RecordedCut | RecordedHead;
 
-/** The length of the hash at the start of each line. The hash covers that line and all earlier ones, so it reveals tampering. */
+/**
+ * The length of the hash at the start of each line. The hash covers that line and all earlier ones, so it reveals
+ * tampering.
+ */
 const HASH_DIGITS = 16;
 const FIRST_HASH = "0".repeat(HASH_DIGITS);
 
@@ -101,7 +110,9 @@ export function lastInstantOf(file: string): number {
   return text === "" ? 0 : (JSON.parse(text.slice(HASH_DIGITS)) as RecordLine).atUs;
 }
 
-/** Tracks each node's saved state since its latest boot, so that the record needs to store only what each save changed. */
+/**
+ * Tracks each node's saved state since its latest boot, so that the record needs to store only what each save changed.
+ */
 class SavedTexts {
   private readonly nodes = new Map<NodeId, TextChanges>();
 
@@ -143,8 +154,9 @@ export class RecordWriter {
 }
 
 /**
- * Finalizes the record of a server whose process has exited, and returns the time of its last line. A process records effects
- * before it performs them, so if its last recorded saves never reached the disk, this appends a `cut` line.
+ * Finalizes the record of a server whose process has exited, and returns the time of its last line. A process records
+ * effects before it performs them, so if its last recorded saves never reached the disk, this appends a `cut` line.
+ *
  * @param saves the number of saves according to the server's disk
  */
 export function completeRecord(file: string, saves: number): number {

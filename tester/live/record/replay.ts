@@ -88,7 +88,10 @@ function isOlderImmediate(real: Effect | undefined, again: Effect | undefined): 
   return again?.[0] === "arm" && again[2] === IMMEDIATE_US && isSame(real, ["arm", again[1], TIMER_MIN_US]);
 }
 
-/** Upgrades a program from a version 0.2 record, which has no `service`. Adds the service to the script's final call too. */
+/**
+ * Upgrades a program from a version 0.2 record, which has no `service`. Adds the service to the script's final call
+ * too.
+ */
 export function withService(program: Program): Program {
   const service = program.service ?? roleInterface(program.role);
   if (service === "raft" || program.service !== undefined) return program;

@@ -1,4 +1,7 @@
-/** Delta-encodes saved state for a record. A server saves its whole log for each new entry, so successive saves barely differ. */
+/**
+ * Delta-encodes saved state for a record. A server saves its whole log for each new entry, so successive saves barely
+ * differ.
+ */
 import { ChangingText, type TextChange } from "../../base/text/changing-text";
 import type { Effect } from "../../engine/realm/mailbox";
 

@@ -105,7 +105,9 @@ class Connection {
     this.send({ kind: "ready" });
   }
 
-  /** Deletes the folders of clusters that are no longer running. Any other file belongs to the user and is left alone. */
+  /**
+   * Deletes the folders of clusters that are no longer running. Any other file belongs to the user and is left alone.
+   */
   private forgetOthers(cluster: string): void {
     const inUse = [...this.busy.keys()];
     for (const name of readdirSync(this.options.data).filter(isClusterId)) {
@@ -118,7 +120,8 @@ class Connection {
     const { name, folder, data } = this;
     const joinOptions = { data, secret: randomBytes(16).toString("hex"), originUs: steadyUs() - atUs, disk };
     const launcher = new Launcher(joinOptions, (output) => {
-      // A progress marker (a message without effects) implies that the record is complete so far, so send the record first.
+      // A progress marker (a message without effects) implies that the record is complete so far, so send the record
+      // first.
       if (output.effects.length === 0) this.copy();
       this.send({ kind: "output", output });
     });

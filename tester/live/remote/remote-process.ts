@@ -25,7 +25,10 @@ export interface RemoteServer {
   data: string;
 }
 
-/** Returns the time (µs) up to which a remote server's record has been copied here, or undefined if the copy is complete. */
+/**
+ * Returns the time (µs) up to which a remote server's record has been copied here, or undefined if the copy is
+ * complete.
+ */
 export function copiedUntil(folder: string): number | undefined {
   const file = join(folder, "copied-until");
   return existsSync(file) ? Number(readFileSync(file, "utf8")) : undefined;
@@ -54,7 +57,11 @@ export class RemoteProcess implements ServerProcess {
     });
   }
 
-  /** Copies the missing part of the server's record, and disconnects. @throws UsageError if the host refuses or is down */
+  /**
+   * Copies the missing part of the server's record, and disconnects.
+   *
+   * @throws UsageError if the host refuses or is down
+   */
   static async copyRecord(remote: RemoteServer, program: Program): Promise<void> {
     const process = new RemoteProcess(remote, () => undefined);
     await process.greet(program);

@@ -13,7 +13,10 @@ export interface TimedMove {
   move: Exclude<Move, { kind: "wait" }>;
 }
 
-/** These kinds of moves take effect after all others made at the same time. A move that must follow them needs a later time. */
+/**
+ * These kinds of moves take effect after all others made at the same time. A move that must follow them needs a later
+ * time.
+ */
 const DEFERRED: readonly Move["kind"][] = ["ask", "resume"];
 
 /** A list of timed moves. It is immutable, so Undo can restore an earlier list. */
@@ -58,8 +61,9 @@ export class Drive {
   }
 
   /**
-   * Returns the time for a move at the cursor: after the events already shown, before the next event, and on a whole millisecond
-   * if possible.
+   * Returns the time for a move at the cursor: after the events already shown, before the next event, and on a whole
+   * millisecond if possible.
+   *
    * @param place the index of the last event shown
    */
   instantAt(events: readonly TraceEvent[], place: number, cursorUs: number): number {

@@ -39,7 +39,10 @@ export async function drive(asked: DriveRequest, assets: Assets, answer: (driven
   }
 }
 
-/** Runs the moves. With a `title`, runs them as the saved test, because the trace hash depends on the test's name and edits. */
+/**
+ * Runs the moves. With a `title`, runs them as the saved test, because the trace hash depends on the test's name and
+ * edits.
+ */
 async function run(
   loaded: QuickJSProgram,
   { lab, servers, seed, moves: given, title }: DriveRequest,

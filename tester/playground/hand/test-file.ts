@@ -14,7 +14,10 @@ export interface SavedTest {
   setting: ClusterSetting;
   /** The moves to replay. The caller must pass only moves that the lab part allows. */
   moves: readonly Move[];
-  /** True if a restarted server recovers from its peers. The test then calls `boot`, since `restart` would wait for recovery. */
+  /**
+   * True if a restarted server recovers from its peers. The test then calls `boot`, since `restart` would wait for
+   * recovery.
+   */
   forgets: boolean;
 }
 
@@ -59,7 +62,10 @@ function literal(value: unknown): string {
 }
 
 class Writer {
-  /** The names that the generated code imports from `raftlab/kit`. `uses` lists those it takes from the scenario's context. */
+  /**
+   * The names that the generated code imports from `raftlab/kit`. `uses` lists those it takes from the scenario's
+   * context.
+   */
   readonly imports = new Set<string>();
   readonly uses = new Set(["cluster"]);
   private clerks = 0;

@@ -1,6 +1,9 @@
 /** Names a saved test. This is a separate file so that the page can import it without the simulator. */
 
-/** Returns the file name for a title: `figure-8` for "Figure 8". The name is empty if the title has no ASCII letter or digit. */
+/**
+ * Returns the file name for a title: `figure-8` for "Figure 8". The name is empty if the title has no ASCII letter or
+ * digit.
+ */
 export function nameFor(title: string): string {
   const words =
     title

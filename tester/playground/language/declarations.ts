@@ -1,4 +1,6 @@
-/** The contents of `declarations.json`: the types that the editor's TypeScript needs. tester/build/site.ts writes it. */
+/**
+ * The contents of `declarations.json`: the types that the editor's TypeScript needs. tester/build/site.ts writes it.
+ */
 import type { ReplicaClass, ServiceInterface } from "../../engine/realm/entries";
 
 export interface Declarations {

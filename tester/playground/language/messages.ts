@@ -1,4 +1,7 @@
-/** The messages between the page and the TypeScript worker: calls to {@link EditorLanguage}'s methods, and their results. */
+/**
+ * The messages between the page and the TypeScript worker: calls to {@link EditorLanguage}'s methods, and their
+ * results.
+ */
 import type { Declarations } from "./declarations";
 import type { EditorLanguage, EditedSubmission } from "./language";
 

@@ -24,7 +24,8 @@ export class TestChoice {
     if (!this.set(lab, test, seeds)) this.set(labs[0].lab, "", "quick");
     this.lab.addEventListener("change", () => this.set(this.lab.value, "", "quick"));
     this.test.addEventListener("change", () => {
-      // A single seed is meant for replaying one failure, so go back to the usual seeds when the user picks another test.
+      // A single seed is meant for replaying one failure, so go back to the usual seeds when the user picks another
+      // test.
       if (/^(\d+)(\.\.\1$|\+)/.test(this.seeds.value)) this.seeds.value = "quick";
     });
     this.seeds.addEventListener("input", () => this.seeds.setCustomValidity(""));
@@ -42,7 +43,10 @@ export class TestChoice {
     return seeds && { lab: this.lab.value, test: this.test.value, ...seeds };
   }
 
-  /** Selects the run that a token names, such as `2a/initial-election/7`. Returns false if the page doesn't have that test. */
+  /**
+   * Selects the run that a token names, such as `2a/initial-election/7`. Returns false if the page doesn't have that
+   * test.
+   */
   takeToken(token: string): boolean {
     const [, lab, test, seed = ""] = /^([^/]+)\/([^/]+)\/(.+)$/.exec(token) ?? [];
     return this.set(lab, test, seed.includes("+") ? seed : `${seed}..${seed}`);

@@ -7,7 +7,10 @@ import { classHighlighter } from "@lezer/highlight";
 import { basicSetup, EditorView } from "codemirror";
 import { languageHelp, type Ask } from "./language-help";
 
-/** Scrolls an unfocused editor without moving the page. CodeMirror would scroll both, which hides the cluster on a phone. */
+/**
+ * Scrolls an unfocused editor without moving the page. CodeMirror would scroll both, which hides the cluster on a
+ * phone.
+ */
 function scrollsInside(view: EditorView, { head }: { head: number }): boolean {
   if (view.hasFocus) return false;
   view.scrollDOM.scrollTop = view.lineBlockAt(head).top - view.scrollDOM.clientHeight / 2;

@@ -50,7 +50,10 @@ export class HandPane {
   /** Undefined while a recorded scene is shown. */
   private shown: ShownDrive | undefined;
   private readonly undone: { drive: Drive; atUs: number }[] = [];
-  /** The task queue. Each task starts after the previous one finishes, so it sees the run that the previous task produced. */
+  /**
+   * The task queue. Each task starts after the previous one finishes, so it sees the run that the previous task
+   * produced.
+   */
   private tasks: Promise<void> = Promise.resolve();
   private pending = 0;
   /** True if the cursor is at the last event. Playing from there extends the run. */
@@ -96,7 +99,9 @@ export class HandPane {
     return true;
   }
 
-  /** Clears the messages about an earlier version of the code. An outdated run stays hidden until the user reruns it. */
+  /**
+   * Clears the messages about an earlier version of the code. An outdated run stays hidden until the user reruns it.
+   */
   codeChanged(): void {
     const { shown, around } = this;
     if (shown === undefined) return this.record.updateGaps(around.files());
@@ -271,7 +276,10 @@ export class HandPane {
     });
   }
 
-  /** A clerk runs one operation at a time. The operation goes to the first idle clerk of its class, or else to a new clerk. */
+  /**
+   * A clerk runs one operation at a time. The operation goes to the first idle clerk of its class, or else to a new
+   * clerk.
+   */
   private ask({ client, op, args }: TypedOperation): void {
     this.make((atUs, { drive, asked }) => {
       const classes = drive.upTo(atUs).flatMap(({ move }) => (move.kind === "clerk" ? [move.client] : []));
@@ -294,8 +302,8 @@ export class HandPane {
   }
 
   /**
-   * Called when playback reaches the end of the run. Extends the run if the user asked to continue or the cluster is still
-   * changing. Returns true if playback should continue.
+   * Called when playback reaches the end of the run. Extends the run if the user asked to continue or the cluster is
+   * still changing. Returns true if playback should continue.
    */
   private handleEnd(how: "play" | "step"): boolean {
     const { shown, film, view } = this;

@@ -30,7 +30,9 @@ export class HandRecord {
     this.unwrittenLab = undefined;
   }
 
-  /** Tells the user that the servers reach a `todo` before any move can be made, and lists the lab part's `todo` calls. */
+  /**
+   * Tells the user that the servers reach a `todo` before any move can be made, and lists the lab part's `todo` calls.
+   */
   showGaps({ lab, what }: { lab: string; what: string }, files: EditorFiles): void {
     const gaps = gapsIn(files, lab);
     const missing = gaps.length === 0 ? `${what}.` : `the missing parts of Lab ${lab.toUpperCase()}:`;

@@ -1,4 +1,6 @@
-/** The playground page: edit a submission, test it, drive it by hand, and view timelines. Nothing leaves the browser. */
+/**
+ * The playground page: edit a submission, test it, drive it by hand, and view timelines. Nothing leaves the browser.
+ */
 import type { Role } from "../../submission/compiler/compile";
 import { showProblem } from "../../submission/compiler/problem";
 import { find } from "../../report/element";
@@ -213,7 +215,8 @@ async function begin(): Promise<void> {
   const kit = await loadKit();
   const linked = linkedIn(location.hash);
   if (linked === undefined && location.hash.startsWith("#run=")) throw new Error("the link is incomplete");
-  // Opening another playground link in this tab changes only the URL's fragment, so the browser wouldn't reload the page.
+  // Opening another playground link in this tab changes only the URL's fragment, so the browser wouldn't reload the
+  // page.
   addEventListener("hashchange", () => location.reload());
   const assets = loadAssets(kit, esbuild);
   const playground = new Playground(kit, linked, loadLanguage(assets));

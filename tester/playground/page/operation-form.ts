@@ -37,7 +37,9 @@ export class OperationForm {
     if (!this.form.hidden) this.showArguments();
   }
 
-  /** Shows the selected operation's fields. A field keeps its value if the previous operation had one of the same name. */
+  /**
+   * Shows the selected operation's fields. A field keeps its value if the previous operation had one of the same name.
+   */
   private showArguments(): void {
     const before = new Map(this.inputs.map(({ name, value }) => [name, value]));
     this.inputs = this.offered[this.choice.selectedIndex].takes.map(([name, type], i) => {
@@ -58,7 +60,10 @@ export class OperationForm {
   }
 }
 
-/** Parses a field: a string as typed, any other type as JSON. If it is invalid, sets the field's error and returns undefined. */
+/**
+ * Parses a field: a string as typed, any other type as JSON. If it is invalid, sets the field's error and returns
+ * undefined.
+ */
 function read(input: HTMLInputElement, type: string): Json | undefined {
   if (type === "string") return input.value;
   const isSimple = SIMPLE.includes(type);

@@ -11,6 +11,7 @@ export function kept(group: StorageGroup): Record<string, string> {
 
 /**
  * Writes only the given keys, because another tab may have changed the others. `undefined` removes a key.
+ *
  * @returns false if the browser refused to store the change
  */
 export function keep(group: StorageGroup, changes: Readonly<Record<string, string | undefined>>): boolean {

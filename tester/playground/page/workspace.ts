@@ -73,7 +73,10 @@ export class Workspace {
     return this.lab.starter === "" ? "submission" : `submission.${this.lab.starter}`;
   }
 
-  /** The code from a link or an example, if the editor is showing either. This code never overwrites the user's stored code. */
+  /**
+   * The code from a link or an example, if the editor is showing either. This code never overwrites the user's stored
+   * code.
+   */
   private get foreign(): EditorFiles | undefined {
     return this.linked ?? this.kit.examples[this.example.value];
   }

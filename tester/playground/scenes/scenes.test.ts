@@ -9,8 +9,8 @@ const text = readFileSync(join(kitRoot(), SCENES), "utf8");
 const scenes = JSON.parse(text) as DemoScene[];
 
 /**
- * Returns a line for each caption. `L2:12*` is a leader in term 2 with entries from terms 1 and 2; `*` marks the last committed
- * entry.
+ * Returns a line for each caption. `L2:12*` is a leader in term 2 with entries from terms 1 and 2; `*` marks the last
+ * committed entry.
  */
 function picturesOf(title: string): string[] {
   const { events, story } = scenes.find((scene) => scene.title === title)!;

@@ -1,4 +1,6 @@
-/** Multi-Paxos, as described by Lamport and by van Renesse and Altinbuken. Changes in this folder can affect verdicts. */
+/**
+ * Multi-Paxos, as described by Lamport and by van Renesse and Altinbuken. Changes in this folder can affect verdicts.
+ */
 import { onlyStartedCommandsOr } from "../../laws/only-started-commands";
 import { showsBehaviors } from "../../laws/shows-its-point";
 import type { Protocol } from "../protocol";

@@ -9,8 +9,9 @@ interface Joined {
 }
 
 /**
- * Checks that a primary starts a view only after it has heard from f of the other 2f replicas in that view (VR §4.2 step 3). View
- * 0 is exempt. A crash during a turn can hide which view a replica entered, so that turn counts as entering every view.
+ * Checks that a primary starts a view only after it has heard from f of the other 2f replicas in that view (VR §4.2
+ * step 3). View 0 is exempt. A crash during a turn can hide which view a replica entered, so that turn counts as
+ * entering every view.
  */
 export const begunByAMajority: Law = {
   name: "begun-by-a-majority",

@@ -12,7 +12,10 @@ function restartBefore({ n, servers, words, what }: Broken, events: readonly Tra
   return boots.length > 1 ? [boots.at(-1)!.n] : [];
 }
 
-/** Returns the lines that ran, by turn, most relevant first. Empty if the cause is uncertain or the run wasn't inspected. */
+/**
+ * Returns the lines that ran, by turn, most relevant first. Empty if the cause is uncertain or the run wasn't
+ * inspected.
+ */
 export function linesOfFailure({
   runReport,
   trace,

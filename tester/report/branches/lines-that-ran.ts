@@ -1,4 +1,6 @@
-/** Finds which of the submission's lines ran during a given event, using the branches logged during an inspected run. */
+/**
+ * Finds which of the submission's lines ran during a given event, using the branches logged during an inspected run.
+ */
 import type { Branch, Code, Probe } from "../../engine/realm/program";
 import { placeIn, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import type { Inspected } from "../../engine/trace/inspected";
@@ -98,15 +100,17 @@ export class RunLines {
     return executionsOf(this.reportsOf(turn).filter(isOwn));
   }
 
-  /** Returns the values that a line read in a turn: by default, the last time that it ran, or the time that it threw. */
+  /**
+   * Returns the values that a line read in a turn: by default, the last time that it ran, or the time that it threw.
+   */
   valuesOf(turn: LoggedTurn, place: SourceLine, execution = this.executionOf(turn, place)): ProbedValue[] {
     const source = this.texts.get(place.file)?.slice(place.line - 1, this.lastLineOf(place)) ?? [];
     return valuesIn(execution ?? [], source.join("\n"));
   }
 
   /**
-   * A turn goes on after an async function throws, so the line may run again. The execution that threw is the one that read the
-   * least. If all read the same, it is known only if nothing ran after it.
+   * A turn goes on after an async function throws, so the line may run again. The execution that threw is the one that
+   * read the least. If all read the same, it is known only if nothing ran after it.
    */
   private executionOf(turn: LoggedTurn, place: SourceLine): Report[] | undefined {
     // A long loop may also report the end of an earlier pass, which starts with another probe.
@@ -158,7 +162,8 @@ export class RunLines {
     };
     for (const branch of path) {
       const within = this.hostOf(branch, active);
-      // Add the condition's line too. After an await, a loop's condition may run in a later turn than the code before the loop.
+      // Add the condition's line too. After an await, a loop's condition may run in a later turn than the code before
+      // the loop.
       const decided = branch.kind === "block" || branch.kind === "no else" ? [branch.decidedAt] : [];
       for (const line of [...decided, ...branch.lines, ...(branch.moreLines ?? [])]) add(branch, line, within);
     }
@@ -185,7 +190,9 @@ export class RunLines {
       : this.functionOf(this.branches[branch.within]);
   }
 
-  /** Returns the function to list a branch under. A callback is listed under its enclosing function, if that also ran. */
+  /**
+   * Returns the function to list a branch under. A callback is listed under its enclosing function, if that also ran.
+   */
   private hostOf(branch: Branch, active: ReadonlySet<Branch>): Branch {
     const own = this.functionOf(branch);
     const outer = own.within === undefined ? undefined : this.functionOf(this.branches[own.within]);
@@ -211,7 +218,10 @@ function inReadingOrder(lines: readonly RanLine[]): RanLine[] {
     .map(({ line }) => line);
 }
 
-/** Drops the lines after the throw in each function on the stack. They never ran, but entering a branch logs all its lines. */
+/**
+ * Drops the lines after the throw in each function on the stack. They never ran, but entering a branch logs all its
+ * lines.
+ */
 function beforeThrow(lines: RanLine[], frames: readonly string[]): RanLine[] {
   const places = frames.map((frame) => placeIn([frame]) ?? "");
   const last = lines.filter(({ file, line }) => places.some((place) => `${place}:`.startsWith(`${file}:${line}:`)));

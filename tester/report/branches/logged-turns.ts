@@ -21,10 +21,15 @@ interface UnassignedEvents {
   isPaused: boolean;
 }
 
-/** The triggers that are messages. A message is handled after the other triggers that were recorded at the same time. */
+/**
+ * The triggers that are messages. A message is handled after the other triggers that were recorded at the same time.
+ */
 const MESSAGES: ReadonlySet<string> = new Set(["deliver", "return", "noreply"]);
 
-/** Maps each trigger and effect to its turn, by event number. `states` is needed to separate the turns that follow a pause. */
+/**
+ * Maps each trigger and effect to its turn, by event number. `states` is needed to separate the turns that follow a
+ * pause.
+ */
 export function loggedTurns(events: readonly TraceEvent[], states: readonly Inspected[]): Map<number, LoggedTurn> {
   const turns = new Map<number, LoggedTurn>();
   const nodes = new Map<NodeId, UnassignedEvents>();

@@ -20,7 +20,10 @@ export function reportsIn(probed: string, probes: readonly Probe[]): Report[] {
   });
 }
 
-/** Splits the reports of one statement into its executions. A probe reports once in each, and the first probe always starts one. */
+/**
+ * Splits the reports of one statement into its executions. A probe reports once in each, and the first probe always
+ * starts one.
+ */
 export function executionsOf(reports: readonly Report[]): Report[][] {
   const executions: Report[][] = [];
   for (const report of reports) {

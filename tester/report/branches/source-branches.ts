@@ -1,4 +1,7 @@
-/** Merges branch coverage across programs. A file that several programs load, such as raft.ts under a service, counts once. */
+/**
+ * Merges branch coverage across programs. A file that several programs load, such as raft.ts under a service, counts
+ * once.
+ */
 import type { Branch } from "../../engine/realm/program";
 import type { Coverage } from "../../run/coverage";
 

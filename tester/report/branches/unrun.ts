@@ -18,7 +18,9 @@ export interface UnrunOptions {
   lcov: string;
   width: number;
   textAt(file: string, line: number): string;
-  /** The last lab part that the code implements, if that part's tests haven't run. They would cover many more branches. */
+  /**
+   * The last lab part that the code implements, if that part's tests haven't run. They would cover many more branches.
+   */
   waitsFor: string | undefined;
   /** Whether the tests of every lab part have run. If so, no uncovered function can belong to another part. */
   isWhole: boolean;

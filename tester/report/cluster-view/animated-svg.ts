@@ -1,4 +1,7 @@
-/** Writes a film as one SVG file that plays without a script. If the reader prefers reduced motion, it is a still picture. */
+/**
+ * Writes a film as one SVG file that plays without a script. If the reader prefers reduced motion, it is a still
+ * picture.
+ */
 import { secondsOf } from "../../engine/trace/event";
 import { Animation, escaped } from "./animation";
 import { headingOf, latestNews } from "./captions";

@@ -1,11 +1,15 @@
-/** Tracks the entries that each server has applied. These are known for every program, even if its log is unreadable. */
+/**
+ * Tracks the entries that each server has applied. These are known for every program, even if its log is unreadable.
+ */
 import type { JsonText, NodeId, TraceEvent } from "../../engine/trace/event";
 import type { ObservedEntry } from "../../explain/server-state";
 import { Changes } from "./changes";
 
 /** The entries that one server has applied since its latest boot. */
 export interface Applied {
-  /** The entries by index. All `Applied` values of one boot share this map, so it may also hold entries beyond `last`. */
+  /**
+   * The entries by index. All `Applied` values of one boot share this map, so it may also hold entries beyond `last`.
+   */
   entries: Map<number, ObservedEntry>;
   last: number;
   /** The last index that the server's snapshot covers. */
@@ -56,7 +60,10 @@ export class AppliedLogs {
     return this.logs[server].at(place);
   }
 
-  /** Returns an entry's term. A service's `start` calls aren't traced, so use the leader's term when it was first applied. */
+  /**
+   * Returns an entry's term. A service's `start` calls aren't traced, so use the leader's term when it was first
+   * applied.
+   */
   private termOf(index: number, command: JsonText): number | undefined {
     if (!this.firstTerms.has(index)) this.firstTerms.set(index, this.leaderTerm);
     return this.terms.get(`${index} ${command}`) ?? this.firstTerms.get(index);

@@ -56,8 +56,8 @@ const OF_OPERATIONS = new Set(["invoke", "ok", "crash"]);
 const OF_ENTRIES = new Set(["start", "invoke", "apply"]);
 
 /**
- * A run that the cluster view can play. A "place" is an index into its events, and equals the event's number unless earlier
- * events were omitted.
+ * A run that the cluster view can play. A "place" is an index into its events, and equals the event's number unless
+ * earlier events were omitted.
  */
 export class Film {
   readonly picture: Picture;
@@ -131,13 +131,19 @@ export class Film {
     return (flight.words ??= { label: picture.labelOf(flight.message), gist: picture.gistOf?.(flight.message) });
   }
 
-  /** Returns the index of the first event in the turn that contains `place`. A turn is one event at a node and its effects. */
+  /**
+   * Returns the index of the first event in the turn that contains `place`. A turn is one event at a node and its
+   * effects.
+   */
   turnStart(place: number): number {
     while (place > 0 && this.continuesTurn(place)) place--;
     return place;
   }
 
-  /** Returns the index of the last event in the turn that contains `place`. A server's state is known only between turns. */
+  /**
+   * Returns the index of the last event in the turn that contains `place`. A server's state is known only between
+   * turns.
+   */
   turnEnd(place: number): number {
     while (place < this.last && this.continuesTurn(place + 1)) place++;
     return place;

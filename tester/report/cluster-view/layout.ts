@@ -49,7 +49,10 @@ export class Layout {
   deskPx = 0;
   /** The position of the note that counts the clients without a box. */
   more: Point | undefined;
-  /** The point toward which clients' messages travel. A message leaves its client's box on the side nearest to this point. */
+  /**
+   * The point toward which clients' messages travel. A message leaves its client's box on the side nearest to this
+   * point.
+   */
   hub: Point = { x: 0, y: 0 };
   readonly height: number;
 

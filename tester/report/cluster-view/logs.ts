@@ -37,8 +37,9 @@ function firstConflict(logs: readonly LogRow[]): number | undefined {
 }
 
 /**
- * Returns the log indices that get a column; 0 stands for a gap. If the logs are long, it favors the entry that is `meant`, their
- * ends and their first conflict.
+ * Returns the log indices that get a column; 0 stands for a gap. If the logs are long, it favors the entry that is
+ * `meant`, their ends and their first conflict.
+ *
  * @param others further indices at issue, which come before the ends of the shorter logs
  */
 export function columnsOf(
@@ -65,7 +66,9 @@ export function columnsOf(
   return withGaps(chosen);
 }
 
-/** Draws the logs of one group. If the highlighted server has an unsaved entry, an extra row shows the log on its disk. */
+/**
+ * Draws the logs of one group. If the highlighted server has an unsaved entry, an extra row shows the log on its disk.
+ */
 export class GroupLogs {
   private readonly disk: { server: NodeId; log: LogRow; unsaved: number } | undefined;
   private readonly meant: number | undefined;
@@ -157,7 +160,9 @@ export class GroupLogs {
 
 type UnplacedSprite = Omit<Sprite, "x" | "y">;
 
-/** Returns the row for a server's disk and the first index that the disk lacks, or undefined if it has the whole log. */
+/**
+ * Returns the row for a server's disk and the first index that the disk lacks, or undefined if it has the whole log.
+ */
 function diskRowOf(inMemory: LogRow, { server, first, terms }: DiskLog) {
   const last = first + terms.length - 1;
   const isSaved = (index: number): boolean => {
@@ -172,7 +177,10 @@ function diskRowOf(inMemory: LogRow, { server, first, terms }: DiskLog) {
   return { server, unsaved, log: { isApplied: false, snapshot: first - 1, committed, last, knownAt } };
 }
 
-/** Draws the leader's nextIndex for a server as a triangle below that entry, and its matchIndex as a dot after the entry. */
+/**
+ * Draws the leader's nextIndex for a server as a triangle below that entry, and its matchIndex as a dot after the
+ * entry.
+ */
 function progressOf({ next, match }: PeerProgress, columns: readonly number[]): Shape[] {
   const [nextAt, matchAt] = [next, match].map((index) => (index ? columns.indexOf(index) : -1));
   return [

@@ -12,7 +12,10 @@ export interface DrawnMessage {
   /** The message's contents. For a reply, `args` holds the contents of the request. */
   json: JsonText;
   args: JsonText;
-  /** The numbers of the message's first and last events. `end` is undefined if it was still in flight when the run ended. */
+  /**
+   * The numbers of the message's first and last events. `end` is undefined if it was still in flight when the run
+   * ended.
+   */
   sent: number;
   end?: number;
   /** Why the message didn't arrive, or undefined if it did. */
@@ -29,7 +32,9 @@ interface DrawnCall {
   replies: DrawnMessage[];
 }
 
-/** Pairs events into messages, one event at a time. An RPC is ignored if the tracker never saw its request being sent. */
+/**
+ * Pairs events into messages, one event at a time. An RPC is ignored if the tracker never saw its request being sent.
+ */
 export class MessageTracker {
   readonly found: DrawnMessage[] = [];
   private readonly calls = new Map<number, DrawnCall>();
@@ -74,7 +79,9 @@ export class MessageTracker {
     return message && Object.assign(message, ending);
   }
 
-  /** Returns the original request the first time that one arrives or is lost, and a new duplicate each time after that. */
+  /**
+   * Returns the original request the first time that one arrives or is lost, and a new duplicate each time after that.
+   */
   private nextCopy(call: DrawnCall, copy: number | undefined): DrawnMessage {
     if (!call.hasEnded) {
       call.hasEnded = true;

@@ -69,7 +69,10 @@ export interface Moment {
 
 /** Shorter timers belong to polling loops. They aren't drawn, because they would only flicker. */
 const TIMER_MIN_US = 25_000;
-/** A held message waits at this fraction of its path. A message that is still in flight when the film ends stops halfway. */
+/**
+ * A held message waits at this fraction of its path. A message that is still in flight when the film ends stops
+ * halfway.
+ */
 const HELD_PART = 0.25;
 /** The maximum number of events to search for a candidate's votes. */
 const ELECTION_MAX = 600;
@@ -136,8 +139,8 @@ export function titleOf({ picture }: Film, state: ObservedState): string {
 }
 
 /**
- * Picks the timer to draw. A leader shows the timer that is due first. Any other server shows the timer that is due last, because
- * it may have left stale election timers running.
+ * Picks the timer to draw. A leader shows the timer that is due first. Any other server shows the timer that is due
+ * last, because it may have left stale election timers running.
  */
 function countdownOf(timers: readonly FilmTimer[], role: ServerRole, atUs: number): ServerLook["countdown"] {
   const timer = timers.filter(({ delayUs }) => delayUs >= TIMER_MIN_US).at(role === "leader" ? 0 : -1);

@@ -1,6 +1,6 @@
 /**
- * Assigns each event a screen time. A message takes a millisecond and a timeout takes hundreds, so no single speed suits both.
- * Every message gets enough time to be seen, while idle time is slowed down only a little.
+ * Assigns each event a screen time. A message takes a millisecond and a timeout takes hundreds, so no single speed
+ * suits both. Every message gets enough time to be seen, while idle time is slowed down only a little.
  */
 import { firstFrom } from "../../base/first-from";
 
@@ -56,7 +56,10 @@ export class Pace {
     return ms >= leaveMs && landMs - ms > IDLE_SHOWN_MS ? landMs : ms;
   }
 
-  /** Returns a nearby time with no message in flight, to make a jump look smooth. `side` is 0 to search forward, -1 backward. */
+  /**
+   * Returns a nearby time with no message in flight, to make a jump look smooth. `side` is 0 to search forward, -1
+   * backward.
+   */
   private restNear(ms: number, side: 0 | -1): number {
     const restMs = this.rests[firstFrom(this.rests, ms) + side] ?? ms;
     return Math.abs(restMs - ms) <= IDLE_SHOWN_MS ? restMs : ms;

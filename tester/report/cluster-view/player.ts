@@ -1,4 +1,6 @@
-/** Moves a cursor through a film: by single steps, at the film's pace, or along a story. It uses no clock and no DOM. */
+/**
+ * Moves a cursor through a film: by single steps, at the film's pace, or along a story. It uses no clock and no DOM.
+ */
 import type { NodeId } from "../../engine/trace/event";
 import type { DiskLog } from "./sprite";
 import type { Film } from "./film";
@@ -133,8 +135,8 @@ export class Player {
   }
 
   /**
-   * Whether live playback may skip ahead. Even an idle cluster outruns the playback, so skipping is unavoidable. But a full round
-   * of messages is shown between two skips.
+   * Whether live playback may skip ahead. Even an idle cluster outruns the playback, so skipping is unavoidable. But a
+   * full round of messages is shown between two skips.
    */
   private mayCatchUp(): boolean {
     const { film, cursor, noticeMs } = this;

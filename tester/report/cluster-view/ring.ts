@@ -105,14 +105,19 @@ function oneWaySign(from: Point, to: Point): Shape {
   return path("sign", through(nearMiddle(from, to, -4, 6), nearMiddle(from, to, 4, 0), nearMiddle(from, to, -4, -6)));
 }
 
-/** Returns the clerks that get a box. If there are too many, it prefers featured clerks, and then the most recently active. */
+/**
+ * Returns the clerks that get a box. If there are too many, it prefers featured clerks, and then the most recently
+ * active.
+ */
 export function seatedClerks({ clerks }: Moment, { desks }: Layout, featured: readonly NodeId[]): ClerkLook[] {
   const weight = ({ id, place }: ClerkLook): number => (featured.includes(id) ? Number.MAX_VALUE : place);
   const chosen = new Set([...clerks].sort((a, b) => weight(b) - weight(a)).slice(0, desks.length));
   return clerks.filter((clerk) => chosen.has(clerk));
 }
 
-/** Returns a call and its result on one line. The result is kept intact if possible, and the call always keeps its name. */
+/**
+ * Returns a call and its result on one line. The result is kept intact if possible, and the call always keeps its name.
+ */
 function operationLine(call: string, ending: string, widthPx: number): string {
   const [leastPx, restPx] = [widthOf(`${call.split("(")[0]}(…)`, 11), widthPx - widthOf(ending, 11)];
   const first = clipped(call, 11, restPx >= leastPx ? restPx : Math.min(widthPx, Math.max(leastPx, widthPx / 2)));

@@ -116,7 +116,10 @@ export function emphasisOf(player: Player): Emphasis | undefined {
   };
 }
 
-/** Returns `Emphasis.overdue` if the run failed to reach agreement, and the player is at that step or where progress stopped. */
+/**
+ * Returns `Emphasis.overdue` if the run failed to reach agreement, and the player is at that step or where progress
+ * stopped.
+ */
 function overdueEntries({ film, story, shownStep: step }: Player): Map<NodeId, number> | undefined {
   const end = film.events[film.last];
   const isAtEnd = step?.kind === "stuck" || step?.kind === "violation";
@@ -132,7 +135,10 @@ function messageMeant(film: Film, place: number, kind: PlayerStep["kind"] = "eve
   return kind === "event" ? place : arrivingLike(film, place);
 }
 
-/** If the request is lost, returns a matching one from the same turn that arrives, if any. Its arrow is more informative. */
+/**
+ * If the request is lost, returns a matching one from the same turn that arrives, if any. Its arrow is more
+ * informative.
+ */
 function arrivingLike(film: Film, place: number): number {
   const { label } = film.wordsOf(film.flightAt(place)!);
   for (let at = place; film.events[at]?.kind === "send"; at++) {

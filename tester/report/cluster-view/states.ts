@@ -19,7 +19,10 @@ function hasSameLog(a: ObservedState, b: ObservedState): boolean {
 
 export class StatesOverTime {
   private readonly changes: Changes<ObservedState>[];
-  /** A coarser history of each server. It changes only with the role, term or connectivity, or at a crash, restart or pause. */
+  /**
+   * A coarser history of each server. It changes only with the role, term or connectivity, or at a crash, restart or
+   * pause.
+   */
   readonly spans: Changes<ObservedState>[];
   private count = 0;
 
@@ -28,9 +31,13 @@ export class StatesOverTime {
     this.spans = all.states.map(() => new Changes(all.blank));
   }
 
-  /** Processes the next event and the states that were inspected after it. Returns whether any server looks different now. */
+  /**
+   * Processes the next event and the states that were inspected after it. Returns whether any server looks different
+   * now.
+   */
   take(event: TraceEvent, inspected: readonly Inspected[]): boolean {
-    // The boot may be among the omitted events of a long run. If a server receives a message or fires a timer, it must be up.
+    // The boot may be among the omitted events of a long run. If a server receives a message or fires a timer, it must
+    // be up.
     const isActing = event.kind === "deliver" || event.kind === "fire";
     if (isActing && this.all.states[event.server]?.isUp === false)
       this.all.take({ ...event, kind: "boot", incarnation: 2 }, []);
@@ -50,7 +57,9 @@ export class StatesOverTime {
     return true;
   }
 
-  /** Returns the servers' states after the event at index `place`. A negative index gives their states before the run. */
+  /**
+   * Returns the servers' states after the event at index `place`. A negative index gives their states before the run.
+   */
   at(place: number): readonly ObservedState[] {
     return this.changes.map((changes) => (place < 0 ? this.all.blank : changes.at(place)));
   }

@@ -15,7 +15,9 @@ const ASIDE_PX = 5;
 const LOST_PART = 0.5;
 /** To find room for a label, these text widths and these positions along its message's path are tried in order. */
 const LABEL = { heightPx: 18, widthsPx: [170, 110, 70], parts: [0.5, 0.35, 0.65, 0.2, 0.8] };
-/** The distances from its path at which a label may be placed. Only the highlighted message tries more than the first. */
+/**
+ * The distances from its path at which a label may be placed. Only the highlighted message tries more than the first.
+ */
 const GAPS_PX = [6, 20, 34, 48];
 /** How far the middle of the highlighted message's arrow may be from the straight line: 0, 10, -10, 20, and so on. */
 const BENDS_PX = Array.from({ length: 33 }, (_, i) => (i % 2 === 0 ? -10 : 10) * Math.ceil(i / 2));
@@ -62,7 +64,10 @@ export class Traffic {
     return this;
   }
 
-  /** Whether a message gets a label. Heartbeats and replies don't: the legend explains them, and they would crowd the picture. */
+  /**
+   * Whether a message gets a label. Heartbeats and replies don't: the legend explains them, and they would crowd the
+   * picture.
+   */
   private isWorthWords({ flight, isHeld }: MessageLook): boolean {
     const { gist, label } = this.film.wordsOf(flight);
     if (flight.message.part === "reply" || gist === "heartbeat" || isHeld) return false;

@@ -31,7 +31,8 @@ export function codeFrame(site: Site, options: FrameOptions, rows = FRAME_ROWS):
   const headingWith = (path: Shown): Shown => line`  ${path}:${site.line}${name}, ${shownLine(when)}`;
   const whole = headingWith(pathIn(options.impl, file));
   const heading = clipped([columnsOf(whole) > options.width ? headingWith(shownLine(file)) : whole], 2, options.width);
-  // A longer frame is better. Among those of one length, it is better to wrap the lines further from the marked one, too.
+  // A longer frame is better. Among those of one length, it is better to wrap the lines further from the marked one,
+  // too.
   const frames = rangesOf(site).flatMap(([first, last], others) => {
     const reaches = others < LINES_WANTED ? [0, 1, 2, 4, Infinity] : [Infinity];
     return reaches.map((reach) => [...heading, ...rowsFrom(site, first, last, { ...options, reach })]);
@@ -126,7 +127,9 @@ function annotated(marker: string, { note, values = [] }: Site, width: number): 
   return [noted(marker, note, width), ...rows.slice(0, VALUE_ROWS)];
 }
 
-/** Puts the note after the marker, which shrinks to make room. If that isn't enough, the note goes before the marker. */
+/**
+ * Puts the note after the marker, which shrinks to make room. If that isn't enough, the note goes before the marker.
+ */
 function noted(marker: string, note: string, width: number): string {
   const [start, room] = [marker.indexOf("^"), width - note.length - 1];
   if (start < room) return `${marker.slice(0, room)} ${note}`;

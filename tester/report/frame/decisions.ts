@@ -1,4 +1,7 @@
-/** Follows calls from the line that took an action to the line that decided on it. It goes by the code's structure, not by names. */
+/**
+ * Follows calls from the line that took an action to the line that decided on it. It goes by the code's structure, not
+ * by names.
+ */
 import { languageOfFile } from "../../submission/languages";
 import type { RanLine } from "../branches/lines-that-ran";
 import { isSameFunction } from "../branches/ran-line";
@@ -91,8 +94,8 @@ export const saverOf: SearchStep = (search, first) =>
   });
 
 /**
- * Finds what should have stopped a timer's callback, given the first line that ran. If the program keeps the timer's handle, the
- * callback may lack a check, or some other function may have forgotten to cancel it.
+ * Finds what should have stopped a timer's callback, given the first line that ran. If the program keeps the timer's
+ * handle, the callback may lack a check, or some other function may have forgotten to cancel it.
  */
 export const callbackOf: SearchStep = (search, hit) => {
   const timer = hit && /(= )?(?:setTimeout|setInterval|time\.AfterFunc)\((.*)/.exec(codeOf(hit.line.text));

@@ -16,6 +16,7 @@ const ACCESSOR_LINES = 5;
 
 /**
  * Follows the strongest lead: a certain rule, then a stack, then facts and guesses, and last the law.
+ *
  * @param stuck the line at which the run is stuck, if it is
  */
 export function locate(report: RunReport, recording: Recording, stuck?: Hit): Hit | undefined {

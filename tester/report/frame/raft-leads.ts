@@ -66,7 +66,9 @@ function secondVote(search: Search): Hit | undefined {
   return isCleared ? clearedVote(search) : search.here("checksVote", "votes");
 }
 
-/** Most tests have an odd number of servers. If a majority fails with an even number, the threshold is the likely cause. */
+/**
+ * Most tests have an odd number of servers. If a majority fails with an even number, the threshold is the likely cause.
+ */
 function evenThreshold(search: Search): Hit | undefined {
   const [run] = search.run.events;
   return run.kind === "run" && run.servers % 2 === 0 ? search.latest("halves") : undefined;

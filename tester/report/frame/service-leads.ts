@@ -10,7 +10,10 @@ function duplicateCheck(turn: Search): Hit | undefined {
   return guardOf(turn, turn.here("writes"), DUPLICATE_TABLE) ?? turn.here("checksDuplicate");
 }
 
-/** Points to the duplicate check if the server both checks and records requests when it writes, and otherwise to the write. */
+/**
+ * Points to the duplicate check if the server both checks and records requests when it writes, and otherwise to the
+ * write.
+ */
 function executedTwice(search: Search): Hit | undefined {
   const write = search.on(Infinity).latest("writes");
   const turn = search.from(write?.n);

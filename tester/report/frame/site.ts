@@ -10,7 +10,9 @@ export interface Site {
   source: readonly string[];
   /** The enclosing function. Lines count from 1. */
   within: { name: string | undefined; first: number; last: number };
-  /** The marked line. Without a column, the marker covers the whole line, or its condition if the note is about that. */
+  /**
+   * The marked line. Without a column, the marker covers the whole line, or its condition if the note is about that.
+   */
   line: number;
   column?: number | undefined;
   /** The fraction of the frame that should be above the marked line. */
@@ -34,7 +36,10 @@ function lastLines(branches: readonly Branch[]): number[] {
   return lasts;
 }
 
-/** Finds the innermost named function around a line. Returns undefined if there is no function, or the file may not be quoted. */
+/**
+ * Finds the innermost named function around a line. Returns undefined if there is no function, or the file may not be
+ * quoted.
+ */
 export function placeAt({ branches = [], texts = {} }: Code, file: string, line: number): SiteLine | undefined {
   if (!Object.hasOwn(texts, file)) return undefined;
   const lasts = lastLines(branches);

@@ -1,4 +1,7 @@
-/** Answers the question why a line didn't run. It walks back from the line to its callers, until something stands in the way. */
+/**
+ * Answers the question why a line didn't run. It walks back from the line to its callers, until something stands in the
+ * way.
+ */
 import type { NodeId } from "../../engine/trace/event";
 import { ACTIONS } from "../frame/actions";
 import { conditionBefore } from "./conditions";
@@ -43,7 +46,10 @@ function timerAt(period: Period, spots: readonly Spot[]): Blocker | undefined {
     : undefined;
 }
 
-/** Returns the spots, then those that call their functions, and so on. It doesn't look beyond a timer that has been set, or an election. */
+/**
+ * Returns the spots, then those that call their functions, and so on. It doesn't look beyond a timer that has been set,
+ * or an election.
+ */
 function callChain(period: Period, targets: readonly Spot[]): Spot[][] {
   const { outline } = period;
   const seen = new Set(outline.spotsOf(...ACTIONS.leads.patterns).map(({ branch }) => outline.functionOf(branch)));
@@ -61,7 +67,10 @@ function timerSetters({ outline }: Period, spots: readonly Spot[]): Spot[] {
   return spots.flatMap((spot) => (SETS_TIMER.test(outline.textAt(spot)) && outline.spotAt(spot)) || []);
 }
 
-/** Returns what kept a timer's callback, or a reply's handler, from setting the next timer. Otherwise describes the last timer. */
+/**
+ * Returns what kept a timer's callback, or a reply's handler, from setting the next timer. Otherwise describes the last
+ * timer.
+ */
 function stoppedTimer(period: Period, spots: readonly Spot[], turns: readonly Timed[]): Blocker | undefined {
   const { outline } = period;
   const setters = timerSetters(period, spots);
@@ -83,9 +92,10 @@ function stoppedTimer(period: Period, spots: readonly Spot[], turns: readonly Ti
 }
 
 /**
- * Returns what kept the node from running the spots during the period, or undefined if the recording doesn't show it. Several
- * paths may lead to a spot, and most of them are rightly closed. So a wait for something definite comes first, then a timer that
- * has stopped, and then the nearest condition or wait for a signal.
+ * Returns what kept the node from running the spots during the period, or undefined if the recording doesn't show it.
+ * Several paths may lead to a spot, and most of them are rightly closed. So a wait for something definite comes first,
+ * then a timer that has stopped, and then the nearest condition or wait for a signal.
+ *
  * @param peer the only peer that the spots didn't run for
  */
 export function blockerOf(period: Period, targets: readonly Spot[], peer?: NodeId): Blocker | undefined {

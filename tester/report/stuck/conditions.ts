@@ -82,6 +82,7 @@ function blockerIn(period: Period, timed: Timed, { detour, skipped, endsLoop }: 
 
 /**
  * Returns the nearest decision that led away from one of the spots, in the first of the turns in which any did.
+ *
  * @param isOfLoops whether to look only at decisions that end a loop
  */
 export function conditionBefore(

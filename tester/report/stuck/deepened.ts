@@ -6,7 +6,9 @@ import { conditionBefore } from "./conditions";
 import { placeOf, type Period } from "./period";
 import { waitBefore, type Blocker } from "./waits";
 
-/** Returns the last operand that an expression read, if that is a boolean. With `&&` and `||`, it decides the result. */
+/**
+ * Returns the last operand that an expression read, if that is a boolean. With `&&` and `||`, it decides the result.
+ */
 function decidingRead(execution: readonly Report[] = []): Report | undefined {
   const read = execution.findLast(({ probe }) => probe.kind === "read");
   return /^(true|false)$/.test(read?.result ?? "") ? read : undefined;

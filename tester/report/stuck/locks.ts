@@ -20,7 +20,10 @@ interface LockHolder {
   holder: Wait | undefined;
   taken: SourceLine;
   atUs: number;
-  /** The last `return`, `break`, `continue` or closing brace that the holder has passed in the function that took the lock. */
+  /**
+   * The last `return`, `break`, `continue` or closing brace that the holder has passed in the function that took the
+   * lock.
+   */
   exit: SourceLine | undefined;
 }
 
@@ -73,7 +76,10 @@ function keeperOf(period: Period, hold: LockHolder): Hit | undefined {
   return { ...period.hitAt(holder, call ?? holder.probe, 0.7), note, says };
 }
 
-/** Whether the holder left the code that should have released the lock. A `return` that calls a function may not have ended. */
+/**
+ * Whether the holder left the code that should have released the lock. A `return` that calls a function may not have
+ * ended.
+ */
 function hasLeft({ outline }: Period, { waiter, holder, taken }: LockHolder, exit: SourceLine): boolean {
   if (holder === undefined) return true;
   const text = outline.textAt(exit);
@@ -99,8 +105,8 @@ function waitText({ probe, object }: Wait): string {
 }
 
 /**
- * Returns a call that leads to a wait from the function that took the lock, if there is only one such path. A call in a helper's
- * loop comes first, because it should often have started a thread.
+ * Returns a call that leads to a wait from the function that took the lock, if there is only one such path. A call in a
+ * helper's loop comes first, because it should often have started a thread.
  */
 function callOf({ outline }: Period, wait: SourceLine, taken: SourceLine): SourceLine | undefined {
   const [inner, outer] = [wait, taken].map((place) => outline.spotAt(place));

@@ -22,7 +22,9 @@ function branchesOf({ code }: Recording, { ran }: LoggedTurn): Branch[] {
     .flatMap((number) => code.branches?.[Number(number)] ?? []);
 }
 
-/** Returns the service's branches that ran whenever an applied entry led to the reply that ended an operation, in order. */
+/**
+ * Returns the service's branches that ran whenever an applied entry led to the reply that ended an operation, in order.
+ */
 function wakingPath(run: Recording): Branch[] {
   const { events, lines } = run;
   const turnsWith = (kind: string): Set<LoggedTurn | undefined> =>
@@ -91,7 +93,9 @@ function judgedReply({ run, turn, lead }: Search): Hit | undefined {
   return line && { line, turn, n: lead.at[0], above: 0.4 };
 }
 
-/** A leader that sends only when a timer fires either set that timer for the command, or wasn't prompted to send at all. */
+/**
+ * A leader that sends only when a timer fires either set that timer for the command, or wasn't prompted to send at all.
+ */
 function sentByTimer(search: Search): Hit | undefined {
   const timer = timerFiredAt(search);
   const request = search.earlier;

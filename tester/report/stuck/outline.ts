@@ -1,4 +1,6 @@
-/** A program's structure, as far as its branches and its text show it: what encloses a line, and what calls a function. */
+/**
+ * A program's structure, as far as its branches and its text show it: what encloses a line, and what calls a function.
+ */
 import { groupBy } from "../../base/group-by";
 import type { Branch, Code } from "../../engine/realm/program";
 import { LINE_BREAK, type SourceLine } from "../branches/lines-that-ran";
@@ -80,7 +82,10 @@ export class Outline {
     return kind === "block" && LOOP.test(this.textAt({ file, line: decidedAt }));
   }
 
-  /** Returns the spots that call a function or pass it on. For an anonymous function, that is the place where it is written. */
+  /**
+   * Returns the spots that call a function or pass it on. For an anonymous function, that is the place where it is
+   * written.
+   */
   callersOf(called: Branch): Spot[] {
     const { name, file, line, within } = called;
     if (name === undefined) return within === undefined ? [] : [{ file, line, branch: this.branches[within] }];

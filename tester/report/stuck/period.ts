@@ -1,4 +1,7 @@
-/** What one node did during a part of an inspected run: its turns, the lines that they ran, and the waits that they left open. */
+/**
+ * What one node did during a part of an inspected run: its turns, the lines that they ran, and the waits that they left
+ * open.
+ */
 import type { Branch, Probe } from "../../engine/realm/program";
 import { nameOf, secondsOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import type { SourceLine } from "../branches/lines-that-ran";

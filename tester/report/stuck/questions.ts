@@ -8,12 +8,18 @@ import { conditionBefore } from "./conditions";
 import { Period } from "./period";
 import { blockerAt, type Blocker } from "./waits";
 
-/** Returns the period of the lead's first node, from the lead's second event to its first. With one event, that is one turn. */
+/**
+ * Returns the period of the lead's first node, from the lead's second event to its first. With one event, that is one
+ * turn.
+ */
 export function periodOf({ run, lead: { nodes, at } }: Search): Period {
   return new Period(run, nodes[0], at.at(1) ?? at[0], at[0]);
 }
 
-/** Returns what kept the node from sending the RPCs whose names match `method`, to the lead's second node if there is one. */
+/**
+ * Returns what kept the node from sending the RPCs whose names match `method`, to the lead's second node if there is
+ * one.
+ */
 export function whyNotSent(search: Search, method: string): Blocker | undefined {
   const period = periodOf(search);
   const named = new RegExp(String.raw`["'\x60]\w+\.\w*(${method})\w*["'\x60]`, "i");
@@ -21,7 +27,9 @@ export function whyNotSent(search: Search, method: string): Blocker | undefined 
   return deepened(period, blockerOf(period, period.outline.spotsOf(named, ...ACTIONS.sends.patterns), peer), peer);
 }
 
-/** Returns the condition that kept the turn of the search's event from taking an action, at most `calls` calls above it. */
+/**
+ * Returns the condition that kept the turn of the search's event from taking an action, at most `calls` calls above it.
+ */
 export function whyNotHere(search: Search, action: ActionName, calls = 1): Blocker | undefined {
   const { run, turn, lead } = search;
   if (turn === undefined) return undefined;

@@ -58,7 +58,9 @@ function notCommitted(leader: Search): Hit | undefined {
   return framing(hit ?? whyNotHere(leader, "setsMatch") ?? exitOf(leader), count || undefined);
 }
 
-/** Whether the leader's record of its followers reaches the confirmed index, as far as the turn has read that record. */
+/**
+ * Whether the leader's record of its followers reaches the confirmed index, as far as the turn has read that record.
+ */
 function isConfirmed({ run, turn, lead }: Search): boolean {
   const write = run.lines.linesOf(turn!).find(({ text }) => ACTIONS.setsMatch.patterns[0].test(text));
   const reads = run.lines
@@ -84,7 +86,9 @@ function isCommitSkipped(search: Search): boolean {
   return !isCommitAhead(search) && whyNotHere(search, "commits") !== undefined;
 }
 
-/** Frames what stops the applier. If the applier only waits to be woken, it frames the code that moved the commit index. */
+/**
+ * Frames what stops the applier. If the applier only waits to be woken, it frames the code that moved the commit index.
+ */
 function notApplied(search: Search): Hit | undefined {
   const { run, lead } = search;
   const applied = search.from(run.events.length - 1).back("apply").lead.at[0];

@@ -19,8 +19,8 @@ export function cutTo(text: Shown, width: number): Shown {
 const COLUMN_MAX = 16;
 
 /**
- * Wraps text to `width` columns. In a table row, the wrapped part lines up under the table column that it belongs to. It is
- * always indented by at least `HANGING`, so that a submission's text can't pass for a line printed by the kit.
+ * Wraps text to `width` columns. In a table row, the wrapped part lines up under the table column that it belongs to.
+ * It is always indented by at least `HANGING`, so that a submission's text can't pass for a line printed by the kit.
  */
 export function fitted(text: Shown, width: number): Shown {
   return paragraph(text.split("\n").flatMap((line) => linesFrom(line, width) as Shown[]));
@@ -38,7 +38,9 @@ function linesFrom(line: string, width: number): string[] {
 /** Matches an unbreakable piece. A line may break before a space, or after a comma in JSON, but not within `5 ms`. */
 const PIECE = / *(?:[^ ,]|(?<=\d) (?=m?s\b)|,(?!["{[]))+,?|,/g;
 
-/** Wraps a line to `width` columns, indenting later lines by `indent`. A word is split only if it is longer than a line. */
+/**
+ * Wraps a line to `width` columns, indenting later lines by `indent`. A word is split only if it is longer than a line.
+ */
 export function wrapped(line: string, width: number, indent: number): string[] {
   if (columnsOf(line) <= width) return [line];
   const further = " ".repeat(indent);

@@ -1,4 +1,7 @@
-/** Reports the goals that tests missed, and the table of `raftlab test --marks` with all goals and the steps toward them. */
+/**
+ * Reports the goals that tests missed, and the table of `raftlab test --marks` with all goals and the steps toward
+ * them.
+ */
 import { counted } from "../../base/text/counted";
 import { aligned, line, paragraph, shownLine, type Shown } from "../../base/text/shown";
 import { marksOfRuns, type Mark } from "../../engine/cluster/marks";

@@ -32,7 +32,9 @@ function ownSentence(first: ExplainedResult, same: readonly ExplainedResult[]): 
     : line`${testsFail(same)} in this way${pointsOf(same)}.`;
 }
 
-/** Counts the tests that lost points: those with the cause of `first`, and the rest. Failed audits cost a test nothing. */
+/**
+ * Counts the tests that lost points: those with the cause of `first`, and the rest. Failed audits cost a test nothing.
+ */
 export function mistakeSentences(
   first: ExplainedResult,
   results: readonly ExplainedResult[],

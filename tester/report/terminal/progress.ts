@@ -2,7 +2,10 @@ import type { SingleBar } from "cli-progress";
 
 const INTERVAL_MS = 100;
 
-/** How many redraws the speed is averaged over. Keep it small, so that results resumed from a journal don't skew it for long. */
+/**
+ * How many redraws the speed is averaged over. Keep it small, so that results resumed from a journal don't skew it for
+ * long.
+ */
 const SPEED_OVER = 50;
 
 /** Formats the remaining time. cli-progress passes something other than a number while the time is unknown. */

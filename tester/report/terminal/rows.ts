@@ -27,7 +27,9 @@ export type ReportPart = (rows: number) => readonly Shown[];
 
 /**
  * Returns the lines of all parts, in at most `rows` rows.
- * @param claims the parts in order of priority, each with a row limit. A part may appear again later with a higher limit.
+ *
+ * @param claims the parts in order of priority, each with a row limit. A part may appear again later with a higher
+ *   limit.
  */
 export function shared(
   parts: readonly ReportPart[],

@@ -23,7 +23,7 @@ export function printLine({ at, server, text }: Print): string {
   return `${at}  ${server}: ${text}`;
 }
 
-/** Returns the servers' output in a run, as `0.512 s  S1: text`. */
+/** Returns the servers' output in a run, as `0.512 s S1: text`. */
 export function printedIn(trace: Pick<Trace, "events">): string[] {
   return printsIn(trace).map(printLine);
 }

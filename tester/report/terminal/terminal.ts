@@ -28,7 +28,10 @@ export interface TerminalOptions extends Omit<SummaryOptions, "first"> {
   verbose: boolean;
   /** Print every failure in full as soon as it is known. */
   printsAll?: boolean | undefined;
-  /** Returns the rows used by other output. If given, the report fits on one screen, unless `verbose` or `printsAll` is set. */
+  /**
+   * Returns the rows used by other output. If given, the report fits on one screen, unless `verbose` or `printsAll` is
+   * set.
+   */
   rowsTaken?: (() => number) | undefined;
   /** How many of those rows come after the report. */
   rowsAfter?: number | undefined;
@@ -157,6 +160,7 @@ export class TerminalReport {
 
   /**
    * Prints the rest of a lab part's results. In one-screen mode, passed tests are shown only if no test failed.
+   *
    * @param below the paragraphs that end the report; absent if another lab part follows
    */
   private closePart(below?: readonly Shown[]): void {
@@ -172,7 +176,10 @@ export class TerminalReport {
     for (const text of others) this.paragraph(text);
   }
 
-  /** Lists a lab part's passed tests. The last part gets all the rows that `below` doesn't need; earlier parts get one each. */
+  /**
+   * Lists a lab part's passed tests. The last part gets all the rows that `below` doesn't need; earlier parts get one
+   * each.
+   */
   private passedBriefly(passed: readonly ScenarioResult[], below: readonly Shown[] | undefined): void {
     const { paint } = this.options;
     if (below === undefined) {
@@ -183,7 +190,10 @@ export class TerminalReport {
     this.paragraph(paragraph(passedTable(passed, rows, paint, this.options.numbers)));
   }
 
-  /** Prints the first failure to fix, if known. A `beyond` test is chosen only if no required test in its lab part fails. */
+  /**
+   * Prints the first failure to fix, if known. A `beyond` test is chosen only if no required test in its lab part
+   * fails.
+   */
   private choose(isAll: boolean): void {
     const first = this.firstInPart(isAll);
     if (first !== undefined) this.printFirst(first);
@@ -201,7 +211,10 @@ export class TerminalReport {
     if (this.first.verdict === "fail") this.options.remember?.(this.first);
   }
 
-  /** If the lab part's first and most basic test fails, a remaining `todo` is mentioned too, even though no run reached it. */
+  /**
+   * If the lab part's first and most basic test fails, a remaining `todo` is mentioned too, even though no run reached
+   * it.
+   */
   private gapBefore(first: ExplainedResult): ReachedGap | undefined {
     if (first.verdict === "not-started") return first.shown?.violation;
     return this.part.at(0)?.verdict === "fail" ? this.options.gapIn?.(first.lab) : undefined;
@@ -241,7 +254,10 @@ export class TerminalReport {
     this.print(failureText(result.runReport!, { ...this.failureOptions(result), timeline, isOnline }));
   }
 
-  /** Prints a shortened failure, leaving room for the summary that follows the last test. Warnings go next to the diagnosis. */
+  /**
+   * Prints a shortened failure, leaving room for the summary that follows the last test. Warnings go next to the
+   * diagnosis.
+   */
   private failedBriefly(result: ExplainedResult, warnings: readonly Shown[]): void {
     const { rowsAfter = 0, timelineOf, hasHint, draw } = this.options;
     const options = { ...this.failureOptions(result), timeline: timelineOf?.(result) };

@@ -37,7 +37,7 @@ export function tableHead(lab: string, numbers?: LabNumbers): Shown {
   return line`${padded(labTitle(lab, numbers), TITLE_WIDTH + 8)}${joined(names, "")}`;
 }
 
-/** Formats a row such as `Passed  initial election      3.1 s    58    16840       0`. */
+/** Formats a row such as `Passed initial election 3.1 s 58 16840 0`. */
 export function passedLine({ title, runs }: ScenarioResult, paint: Paint): Shown {
   const { virtualUs, rpcs, bytes, commits } = runs[0].stats;
   const values = [line`${fixed(virtualUs / 1_000_000, 1)} s`, rpcs, bytes, commits];
@@ -46,7 +46,9 @@ export function passedLine({ title, runs }: ScenarioResult, paint: Paint): Shown
   return line`${paint.good(line`Passed`)}  ${name}${joined(numbers, "")}`;
 }
 
-/** Returns a lab part's table in at most `rows` lines (minimum 2). If some tests don't fit, the last line counts them. */
+/**
+ * Returns a lab part's table in at most `rows` lines (minimum 2). If some tests don't fit, the last line counts them.
+ */
 export function passedTable(
   results: readonly ScenarioResult[],
   rows: number,
@@ -70,7 +72,10 @@ function certainCause({ runReport }: ExplainedResult): string | undefined {
   return failure?.origin?.isCertain === true ? failure.cause : undefined;
 }
 
-/** Returns the cause for a group's heading. It includes the source location, so that different errors form different groups. */
+/**
+ * Returns the cause for a group's heading. It includes the source location, so that different errors form different
+ * groups.
+ */
 function causeOf(result: ExplainedResult): Shown {
   const cause = certainCause(result);
   if (cause !== undefined) return line`, broken first: ${shownLine(cause)}`;
@@ -88,7 +93,7 @@ function reasonOf(result: ExplainedResult): Shown {
   return isComplete ? line`Unknown: ${shown(run.reason ?? "no verdict")}` : line`Stopped early`;
 }
 
-/** Formats the virtual time of the failure and the run's token: `5.089 s  2a/re-election/1`. */
+/** Formats the virtual time of the failure and the run's token: `5.089 s 2a/re-election/1`. */
 function runLine({ lab, scenario, shown: run }: ExplainedResult): Shown {
   const at = run?.violation === undefined ? line`` : secondsOf(run.violation.atUs);
   return line`  ${aligned(at, 10)}  ${shownLine(run?.token ?? `${lab}/${scenario}`)}`;

@@ -29,7 +29,10 @@ export class AllFields {
     }
   }
 
-  /** Returns a server's fields after the event at index `place`. Names include their class only if the server has several. */
+  /**
+   * Returns a server's fields after the event at index `place`. Names include their class only if the server has
+   * several.
+   */
   at(server: NodeId, place: number): Map<string, string> {
     const all = [...this.of(server)];
     const isOneClass = new Set(all.map(([name]) => name.split(".")[0])).size === 1;

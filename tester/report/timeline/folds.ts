@@ -12,9 +12,11 @@ export interface Fold {
 const ROWS_MIN = 12;
 
 /**
- * Returns the stretches of turns that each look like an earlier turn since the last news. So one round always stays visible.
- * @param lookOf returns a text that is equal for turns that look alike. It is undefined for a turn with news, and "" for one
- * that is never worth a row between repeats.
+ * Returns the stretches of turns that each look like an earlier turn since the last news. So one round always stays
+ * visible.
+ *
+ * @param lookOf returns a text that is equal for turns that look alike. It is undefined for a turn with news, and ""
+ *   for one that is never worth a row between repeats.
  */
 export function foldsOf(turns: Iterable<number>, lookOf: (turn: number) => string | undefined): Fold[] {
   const folds: Fold[] = [];

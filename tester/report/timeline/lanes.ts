@@ -4,8 +4,9 @@ import type { PlayerStep } from "../cluster-view/player";
 import { featuredNodes, nodesOf } from "../cluster-view/scene";
 
 /**
- * Returns the nodes to hide so that `most` lanes remain. The nodes involved in the cause and the violation always stay. Next come
- * the nodes in the story, latest first, and then the other servers of the failing groups. Without a story, nothing is hidden.
+ * Returns the nodes to hide so that `most` lanes remain. The nodes involved in the cause and the violation always stay.
+ * Next come the nodes in the story, latest first, and then the other servers of the failing groups. Without a story,
+ * nothing is hidden.
  */
 export function lanesToHide(
   { film, steps, nodes }: { film: Film; steps: readonly PlayerStep[]; nodes: readonly NodeId[] },
@@ -20,7 +21,8 @@ export function lanesToHide(
     ...groups.filter((servers) => servers.some((id) => featured.has(id))).flat(),
   ]);
   let shown = new Set([...ranked].slice(0, Math.max(most, featured.size)));
-  // Fill the remaining lanes with whole groups, and then with clients. A partly shown group would be mistaken for a smaller one.
+  // Fill the remaining lanes with whole groups, and then with clients. A partly shown group would be mistaken for a
+  // smaller one.
   for (const more of [...groups, ...nodes.filter((node) => node >= film.servers).map((node) => [node])]) {
     const wider = new Set([...shown, ...more]);
     if (wider.size <= most) shown = wider;

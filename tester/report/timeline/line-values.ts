@@ -1,4 +1,6 @@
-/** Collects the values that each line read in each event, within a budget that keeps a page small and quick to write. */
+/**
+ * Collects the values that each line read in each event, within a budget that keeps a page small and quick to write.
+ */
 import type { RunLines } from "../branches/lines-that-ran";
 import type { LoggedTurn } from "../branches/logged-turns";
 import type { ProbedValue } from "../branches/probed";
@@ -22,6 +24,7 @@ function keyOf({ ran, probed, frames }: LoggedTurn): string {
 
 /**
  * Returns the values for each of the events. If they exceed the budget, those closest to an anchor get theirs.
+ *
  * @param anchors the numbers of the events that a reader looks at first
  */
 export function lineValuesOf(

@@ -17,6 +17,7 @@ function marked(ran: RanLine, index: number, all: readonly RanLine[]): MarkedLin
 
 /**
  * Returns the listings for all events except the first `omitted`, or undefined if no line may be shown.
+ *
  * @param keyEvents the numbers of the events that need their values most
  */
 export function listingsOf(

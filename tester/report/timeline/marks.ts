@@ -20,6 +20,7 @@ const ORDER: readonly TimelineMark["kind"][] = ["turning point", "event", "stuck
 
 /**
  * Returns the marks in order. Without a diagnosis, they are the run's turning points.
+ *
  * @param most the maximum number of steps
  */
 export function marksOf(events: readonly TraceEvent[], runReport: RunReport, most = STORY_MAX): TimelineMark[] {
@@ -43,7 +44,10 @@ export function marksOf(events: readonly TraceEvent[], runReport: RunReport, mos
   return shortened(merged(story, events), needed, most).map((mark) => ({ ...mark, text: capitalized(mark.text) }));
 }
 
-/** Turns each line of evidence that names an event into a mark. The line's time is stripped, because a mark shows its own. */
+/**
+ * Turns each line of evidence that names an event into a mark. The line's time is stripped, because a mark shows its
+ * own.
+ */
 function evidenceOf({ violation: { evidence = [], evidenceAt = [] } }: Failure, end: number): TimelineMark[] {
   return evidence.flatMap((text, i): TimelineMark[] =>
     evidenceAt[i] <= end ? [{ n: evidenceAt[i], kind: "event", text: text.replace(/^[\d.]+ s +/, "") }] : [],
@@ -81,7 +85,9 @@ function withoutRepeats(marks: readonly TimelineMark[], more: readonly TimelineM
   return inOrder([...marks, ...more.filter(({ n }) => marks.every((mark) => mark.n !== n))]);
 }
 
-/** Returns the violation's mark. It gives the event and what was expected, because the headline already says the rest. */
+/**
+ * Returns the violation's mark. It gives the event and what was expected, because the headline already says the rest.
+ */
 function violationMark({ violation }: Failure, event: TraceEvent, narrator: Narrator): TimelineMark {
   const { what, expected, got, servers } = violation;
   const said = ["state", "apply", "ok"].includes(event.kind) ? narrator.sentence(event) : undefined;
@@ -94,7 +100,9 @@ function violationMark({ violation }: Failure, event: TraceEvent, narrator: Narr
   return { n: event.n, kind: "violation", text: brief(text, CAPTION_MAX), nodes: [...servers] };
 }
 
-/** Returns the mark of the first mistake. For an unexplained timeout, it also marks the point where progress stopped. */
+/**
+ * Returns the mark of the first mistake. For an unexplained timeout, it also marks the point where progress stopped.
+ */
 function causesOf({ failure, diagnosis }: RunReport, past: readonly TraceEvent[], narrator: Narrator): TimelineMark[] {
   const [{ origin }, rule] = [failure!, ruleAlone(failure!)];
   const causes: TimelineMark[] = [];
@@ -111,7 +119,9 @@ function causesOf({ failure, diagnosis }: RunReport, past: readonly TraceEvent[]
   return [{ n: stop.n, kind: "stuck", text: `${narrator.sentence(stop)}. ${quiet}` }, ...causes];
 }
 
-/** Returns the earlier events that the last event contradicts, such as another leader's election or a completed write. */
+/**
+ * Returns the earlier events that the last event contradicts, such as another leader's election or a completed write.
+ */
 function counterpartsOf(past: readonly TraceEvent[], nodes: readonly NodeId[]): TraceEvent[] {
   const last = past[past.length - 1];
   if (!("server" in last)) return [];
@@ -149,7 +159,10 @@ function merged(story: readonly TimelineMark[], events: readonly TraceEvent[]): 
   return steps;
 }
 
-/** Shortens a story to `most` steps by dropping those furthest from the `needed` steps. In a tie, the earlier step is dropped. */
+/**
+ * Shortens a story to `most` steps by dropping those furthest from the `needed` steps. In a tie, the earlier step is
+ * dropped.
+ */
 function shortened(story: readonly TimelineMark[], needed: readonly TimelineMark[], most: number): TimelineMark[] {
   const anchors = story.flatMap((mark, i) => (needed.includes(mark) ? [i] : []));
   const distance = (i: number): number => Math.min(...anchors.map((anchor) => Math.abs(anchor - i)));

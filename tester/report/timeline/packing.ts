@@ -1,6 +1,7 @@
 /**
- * Compresses a run for a page. Saved states, messages and inspected fields are long, and change little from one event to the
- * next, so each long string is stored as a diff against the previous one of the same kind. The packed data is then deflated.
+ * Compresses a run for a page. Saved states, messages and inspected fields are long, and change little from one event
+ * to the next, so each long string is stored as a diff against the previous one of the same kind. The packed data is
+ * then deflated.
  */
 import { ChangingText, type TextChange } from "../../base/text/changing-text";
 import type { TraceEvent } from "../../engine/trace/event";

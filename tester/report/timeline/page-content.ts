@@ -40,7 +40,9 @@ export interface DrawnRun {
   impl: string;
 }
 
-/** Returns the lines that describe a failure, except for the story and the servers' output, which the page draws itself. */
+/**
+ * Returns the lines that describe a failure, except for the story and the servers' output, which the page draws itself.
+ */
 function factsOf(failure: Failure): Shown[] {
   const { violation, rule, often, waiting, hidden, readAgain, storm } = failure;
   const { what, expected, got, frames, evidence = [] } = violation;

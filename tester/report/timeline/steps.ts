@@ -16,8 +16,9 @@ export function stepsOf({ marks, omitted, events }: TimelineData): (PlayerStep &
 }
 
 /**
- * Returns the index of the step at which the page opens. That is the one that the headline describes: an error, or else a certain
- * cause, or else the violation. A run that timed out or exceeded a limit has nothing to show at its end, so any cause will do.
+ * Returns the index of the step at which the page opens. That is the one that the headline describes: an error, or else
+ * a certain cause, or else the violation. A run that timed out or exceeded a limit has nothing to show at its end, so
+ * any cause will do.
  */
 export function openingOf(steps: readonly PlayerStep[], events: readonly TraceEvent[]): number {
   const violation = steps.findIndex(({ kind }) => kind === "violation");

@@ -27,12 +27,15 @@ import { withFewestStalls } from "./fewest-stalls";
 import { auditsOfGroups } from "./group-audit";
 
 /**
- * The fraction of runs that are audited at a random event, in a course without continuations. Otherwise, those end in such
- * losses. If `powerFails` is "anywhere", every run is audited, because a power cut needs no replay.
+ * The fraction of runs that are audited at a random event, in a course without continuations. Otherwise, those end in
+ * such losses. If `powerFails` is "anywhere", every run is audited, because a power cut needs no replay.
  */
 const SAMPLED_RUNS_PPM = 500_000;
 
-/** The fraction of runs with groups that are audited, with or without a crash. It is lower because an audit replays the run. */
+/**
+ * The fraction of runs with groups that are audited, with or without a crash. It is lower because an audit replays the
+ * run.
+ */
 const SAMPLED_RUNS_OF_GROUPS_PPM = 250_000;
 
 /** The maximum number of audits that try to reach a continuation's goals. */
@@ -68,6 +71,7 @@ export class Auditor {
 
   /**
    * Returns the first audit that doesn't pass, if any.
+   *
    * @param edits the edits of the passing run, none of which is an audit
    */
   async audit(events: readonly TraceEvent[], edits: readonly Edit[]): Promise<Run | undefined> {
@@ -112,8 +116,8 @@ export class Auditor {
   }
 
   /**
-   * Repeats an audit's continuations on a run whose edits have changed. The edits have shifted the audit's starting event, so
-   * this tries `sample` random starting events.
+   * Repeats an audit's continuations on a run whose edits have changed. The edits have shifted the audit's starting
+   * event, so this tries `sample` random starting events.
    */
   async continueLike({ draw, names, only }: ContinuationAudit, base: Base): Promise<Run | undefined> {
     for (let i = 0; i < (this.sample ?? 1); i++) {
@@ -158,7 +162,10 @@ export class Auditor {
     return auditsOf(events, { powerFails, sample, after: 0 }, dice);
   }
 
-  /** Decides where audits may cut the power. If a test has no crashes, audits must not fail a program that saves nothing. */
+  /**
+   * Decides where audits may cut the power. If a test has no crashes, audits must not fail a program that saves
+   * nothing.
+   */
   private powerFails(events: readonly TraceEvent[]): AuditOptions["powerFails"] {
     const { abilities, groups } = this.scenario;
     // A group's audit crashes that group's servers itself, while the other groups keep running.
@@ -199,8 +206,8 @@ export class Auditor {
     }
     const powerFails = this.powerFails(base.events);
     if (audit.kind === "powerCut" || powerFails === "nowhere") return undefined;
-    // If a leader counted an unsaved acknowledgment during this audit, too few disks now hold a committed entry. Look for a point
-    // at which a power cut would expose that.
+    // If a leader counted an unsaved acknowledgment during this audit, too few disks now hold a committed entry. Look
+    // for a point at which a power cut would expose that.
     const later = auditsOf(played.trace.events, { powerFails, sample: 0, after: audit.n }, this.dice);
     const powerCut = later.find(({ kind }) => kind === "powerCut");
     return powerCut && this.make(powerCut, { events: played.trace.events, edits: editsUpTo(powerCut.n) });

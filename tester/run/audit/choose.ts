@@ -53,7 +53,8 @@ function membersOf({ kind, wanted, unwanted }: AuditMoment, servers: number, siz
   const first = isOrdered ? wanted : all.filter((id) => wanted.includes(id));
   const members = [...new Set([...first, ...all.filter((id) => id !== unwanted), ...all])];
   const majority = members.slice(0, size);
-  // A server whose state has just changed may reveal a bug either as a candidate or as a voter, so vary who campaigns first.
+  // A server whose state has just changed may reveal a bug either as a candidate or as a voter, so vary who campaigns
+  // first.
   return kind === "new term" || kind === "snapshot" ? dice.shuffle(majority) : majority;
 }
 

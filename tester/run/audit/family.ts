@@ -5,6 +5,7 @@ import { storyNamed } from "../../stories/library";
 
 /**
  * An audit of a walk belongs to the walks. Otherwise, the last fault that began decides.
+ *
  * @param edits the edits in the failed run's token
  */
 export function familyOf(edits: string): Family {

@@ -1,4 +1,6 @@
-/** Reads the goals of an audit's stories from its trace. Only what happens while a story plays counts toward its goals. */
+/**
+ * Reads the goals of an audit's stories from its trace. Only what happens while a story plays counts toward its goals.
+ */
 import type { ContinuationAudit } from "../../engine/trace/edit";
 import type { TraceEvent } from "../../engine/trace/event";
 import { resultsOfGoals, type GoalResult } from "../../laws/goals/goal";
@@ -6,7 +8,9 @@ import { IndexedRun, type RunView } from "../../laws/goals/run-view";
 import { storyNamed } from "../../stories/library";
 import { startsIn } from "./takeover";
 
-/** Returns the goals of each story of an audit, in the order of its names. One that never began has missed its goals. */
+/**
+ * Returns the goals of each story of an audit, in the order of its names. One that never began has missed its goals.
+ */
 export function goalsOfAudit(events: readonly TraceEvent[], audit: ContinuationAudit): GoalResult[][] {
   const run = new IndexedRun(events);
   const starts = startsIn(events, audit);

@@ -1,4 +1,6 @@
-/** Chooses where to audit a run with several groups. Right after a leader replies to a client, its group loses power. */
+/**
+ * Chooses where to audit a run with several groups. Right after a leader replies to a client, its group loses power.
+ */
 import type { Stream } from "../../engine/sim/random";
 import type { Audit } from "../../engine/trace/edit";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
@@ -6,7 +8,9 @@ import { groupsIn } from "../../engine/trace/groups";
 import { Majority } from "../../engine/trace/majority";
 import { protocolIn } from "../../protocols/protocols";
 
-/** Returns `count` audits, each at a leader's reply. Every RPC method is equally likely to be picked, even a rare one. */
+/**
+ * Returns `count` audits, each at a leader's reply. Every RPC method is equally likely to be picked, even a rare one.
+ */
 export function auditsOfGroups(events: readonly TraceEvent[], count: number, dice: Stream): Audit[] {
   const run = events[0] as EventOf<"run">;
   const methods = new Map<number, string>();

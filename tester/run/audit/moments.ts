@@ -1,9 +1,10 @@
 /**
- * Finds the events of a passing run that are worth auditing: those where a server commits to something (it applies an entry,
- * votes or replies), and those that suggest that it may not honor that commitment.
+ * Finds the events of a passing run that are worth auditing: those where a server commits to something (it applies an
+ * entry, votes or replies), and those that suggest that it may not honor that commitment.
  *
- * This module knows nothing about a program's fields. It searches for a command's text in saves and messages, and for `true` in
- * replies. That only selects where to audit, so a wrong guess may miss a bug but never fails a correct program.
+ * This module knows nothing about a program's fields. It searches for a command's text in saves and messages, and for
+ * `true` in replies. That only selects where to audit, so a wrong guess may miss a bug but never fails a correct
+ * program.
  */
 import type { EventOf, JsonText, NodeId, TraceEvent } from "../../engine/trace/event";
 import { majorityIn } from "../../protocols/protocols";
@@ -29,7 +30,9 @@ export interface AuditMoment {
   unwanted?: NodeId | undefined;
 }
 
-/** To learn which entries an acknowledged request carried, we search it for this many of the next committed commands. */
+/**
+ * To learn which entries an acknowledged request carried, we search it for this many of the next committed commands.
+ */
 const LOOKED_AHEAD = 3;
 
 /** A new command is usually within this many characters of the end of a save, so that part is searched first. */
@@ -51,6 +54,7 @@ interface TracedServer {
 
 /**
  * Returns a run's moments in order. Stops at the first `kill`, because nothing is required of a killed server.
+ *
  * @param mustSave whether the servers are required to persist their logs
  */
 export function momentsIn(events: readonly TraceEvent[], mustSave: boolean): AuditMoment[] {
@@ -154,8 +158,8 @@ class MomentReader {
   }
 
   /**
-   * Returns the servers whose disks lack a command. If saves are unreadable, returns those that haven't saved since the command
-   * was submitted.
+   * Returns the servers whose disks lack a command. If saves are unreadable, returns those that haven't saved since the
+   * command was submitted.
    */
   private disksWithout(command: JsonText): TracedServer[] | undefined {
     const { servers } = this;

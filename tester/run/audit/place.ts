@@ -10,7 +10,9 @@ import { replicatedGroups } from "./takeover";
 /** The largest `draw`, which is the seed of an audit's random choices. The smallest is 1. */
 const DRAW_MAX = 999;
 
-/** An audit starts at one of this many first moments. Stories create their own situations, so they need little history. */
+/**
+ * An audit starts at one of this many first moments. Stories create their own situations, so they need little history.
+ */
 const EARLY_MOMENTS = 12;
 
 /** Returns an audit that plays these stories from a random event, or undefined if the run can't be continued. */
@@ -30,7 +32,10 @@ export function continuationAuditOf(
 
 type AuditPlace = Pick<ContinuationAudit, "n" | "draw">;
 
-/** Picks the starting event, after all servers have booted. It is an early one, because the run must be replayed up to it. */
+/**
+ * Picks the starting event, after all servers have booted. It is an early one, because the run must be replayed up to
+ * it.
+ */
 function placeInCluster(events: readonly TraceEvent[], dice: Stream): AuditPlace | undefined {
   const booted = allBootedAt(events);
   const moments = events.filter(({ n, kind }) => n > booted && (kind === "state" || kind === "apply"));
@@ -40,8 +45,8 @@ function placeInCluster(events: readonly TraceEvent[], dice: Stream): AuditPlace
 }
 
 /**
- * Picks the starting event and the group. A story can't issue a shard controller's operations itself, so it starts while
- * an operation is in progress, preferably a controller's. It targets the first group that this operation calls.
+ * Picks the starting event and the group. A story can't issue a shard controller's operations itself, so it starts
+ * while an operation is in progress, preferably a controller's. It targets the first group that this operation calls.
  */
 function placeInGroup(events: readonly TraceEvent[], dice: Stream): AuditPlace | undefined {
   const groups = replicatedGroups(groupsIn(events[0] as EventOf<"run">));

@@ -58,7 +58,10 @@ export function bestHost(tests: readonly Scenario[], audit: PlannedAudit): Scena
   return fitting(hostsAmong(tests), audit)[0]?.test;
 }
 
-/** Returns 0 if the story fits none of these tests, 2 if one of them also has the feature that it prefers, and otherwise 1. */
+/**
+ * Returns 0 if the story fits none of these tests, 2 if one of them also has the feature that it prefers, and otherwise
+ * 1.
+ */
 function suitability(story: Story, hosts: readonly AuditHost[]): number {
   const fitting = hosts.filter(({ setting }) => fits(story, setting));
   return Math.min(1, fitting.length) + Number(fitting.some(({ setting }) => story.prefers && setting[story.prefers]));
@@ -73,7 +76,10 @@ function shareOf(test: Scenario, seed: number, plan: readonly PlannedAudit[], ti
   return share.filter((_, i) => i % turns === seed % turns);
 }
 
-/** Returns the tests that may play audits. Students must get the same deal as the grader, so hidden tests are a last resort. */
+/**
+ * Returns the tests that may play audits. Students must get the same deal as the grader, so hidden tests are a last
+ * resort.
+ */
 function hostsAmong(tests: readonly Scenario[] = []): AuditHost[] {
   const hosts = tests
     .filter((test) => test.abilities?.isAudited && !faultsOf(test).includes("kill"))

@@ -8,8 +8,9 @@ import { isTrigger, isTurn, turnsOf } from "../../engine/trace/turns";
 const SHOWN_MAX = 3;
 
 /**
- * Returns a paragraph for each of the last few stalls whose windows may matter, and one that says that the run passes without
- * stalls. Returns undefined if there is no such stall.
+ * Returns a paragraph for each of the last few stalls whose windows may matter, and one that says that the run passes
+ * without stalls. Returns undefined if there is no such stall.
+ *
  * @param control the same run without stalls, which passed
  */
 export function stallStory(events: readonly TraceEvent[], control: readonly TraceEvent[]): string[] | undefined {
@@ -30,7 +31,9 @@ function isLateReply({ stall }: StallSpan): boolean {
   return RPC.test(stall.did.at(-1) ?? "");
 }
 
-/** Whether the thread was about to send a request that didn't change in the window. A slow network has the same effect. */
+/**
+ * Whether the thread was about to send a request that didn't change in the window. A slow network has the same effect.
+ */
 function isLateRequest(
   { stall, end }: StallSpan,
   events: readonly TraceEvent[],

@@ -56,8 +56,8 @@ function serversOf({ groups, servers }: ClusterEngine, audit: AnyAudit): readonl
 }
 
 /**
- * Crashes the shard controllers that are cut off. A story restores all links, which would reconnect them, but a lab may promise
- * students that a cut-off controller never comes back.
+ * Crashes the shard controllers that are cut off. A story restores all links, which would reconnect them, but a lab may
+ * promise students that a cut-off controller never comes back.
  */
 function endCutOffClients(cluster: ClusterEngine, events: readonly TraceEvent[]): void {
   for (const { server: client } of new Operations(events).open("other clients"))

@@ -1,7 +1,9 @@
 import { writeSync } from "node:fs";
 import { POSITION_FD, type PositionReport } from "./child-messages";
 
-/** Reports the server and the time before each event, so that the parent knows which server is stuck in an endless loop. */
+/**
+ * Reports the server and the time before each event, so that the parent knows which server is stuck in an endless loop.
+ */
 export class Announcer {
   atUs = 0;
   private current = -1;

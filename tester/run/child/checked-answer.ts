@@ -1,8 +1,8 @@
 /**
  * Validates the messages from a child process.
  *
- * A submission that escapes its realm controls the child and can send anything. It can then forge its own outcomes, but it can't
- * reply for a different run or send a malformed message. Only the fields in the schemas are copied.
+ * A submission that escapes its realm controls the child and can send anything. It can then forge its own outcomes, but
+ * it can't reply for a different run or send a malformed message. Only the fields in the schemas are copied.
  */
 import * as z from "zod";
 import { sha256 } from "../../base/platform/sha256";

@@ -31,7 +31,10 @@ export interface RunRequest extends RunName {
   branches?: true | undefined;
   /** A law or demand to disable. */
   without?: string | undefined;
-  /** Requests each server's Raft fields after every event. Unless `trace` is `never`, they are sent only if the trace is. */
+  /**
+   * Requests each server's Raft fields after every event. Unless `trace` is `never`, they are sent only if the trace
+   * is.
+   */
   inspects?: true;
 }
 
@@ -51,8 +54,8 @@ export interface RunReply {
 export type ToChild =
   | { kind: "load"; program: Program }
   /**
-   * A child executes one run at a time. `own` carries a student's own scenario, which isn't built into the child. `scope` passes
-   * on the submission's scope.
+   * A child executes one run at a time. `own` carries a student's own scenario, which isn't built into the child.
+   * `scope` passes on the submission's scope.
    */
   | { kind: "run"; request: RunRequest; scope?: string; own?: OwnScript | undefined };
 
@@ -78,8 +81,8 @@ export const MESSAGE_FD = 3;
 export const MESSAGE_MAX_BYTES = 256 * 1_048_576;
 
 /**
- * How a child is monitored. `plain`: not monitored. `watched`: a thread reports the current position in the code (watcher.ts).
- * `announced`: the child reports before each event, for sandboxes that don't allow a debugger.
+ * How a child is monitored. `plain`: not monitored. `watched`: a thread reports the current position in the code
+ * (watcher.ts). `announced`: the child reports before each event, for sandboxes that don't allow a debugger.
  */
 export type Mode = "plain" | "watched" | "announced";
 

@@ -46,7 +46,10 @@ const PRINTED_MAX = 16_384;
 /** A run counts as stuck if a single event has used this fraction of the run's CPU limit. */
 const STUCK_SHARE = 0.5;
 
-/** If the kernel kills a child that is using at least this fraction of its memory limit, the run counts as out of memory. */
+/**
+ * If the kernel kills a child that is using at least this fraction of its memory limit, the run counts as out of
+ * memory.
+ */
 const LARGE_SHARE = 0.5;
 
 /** Each follow-up gets a fresh CPU limit, so their number must be capped too. A normal request has a few dozen. */
@@ -64,7 +67,10 @@ export interface ChildRunnerOptions {
   cpuLimitMs?: number;
 }
 
-/** The parent's handle on one child process. It executes one run at a time, and kills the child if the run exceeds a limit. */
+/**
+ * The parent's handle on one child process. It executes one run at a time, and kills the child if the run exceeds a
+ * limit.
+ */
 export class ChildRunner {
   /** The child's resident memory at its last reply. */
   keptMb = 0;
@@ -214,7 +220,10 @@ export class ChildRunner {
     else this.finish(this.crashEnding(end));
   }
 
-  /** Whether the kernel's out-of-memory killer ended the child. That happens if the machine has less memory than our limit. */
+  /**
+   * Whether the kernel's out-of-memory killer ended the child. That happens if the machine has less memory than our
+   * limit.
+   */
   private isTooLarge(end: ProcessEnd): boolean {
     return signalOf(end) === "SIGKILL" && this.residentMb > this.confinement.limits.memoryMb * LARGE_SHARE;
   }
@@ -232,8 +241,8 @@ export class ChildRunner {
   }
 
   /**
-   * Returns the child's last position report if the child is stuck in that event. Otherwise no server is blamed: the point at
-   * which a slow run is stopped depends on the machine, and any of the servers may have used up the memory.
+   * Returns the child's last position report if the child is stuck in that event. Otherwise no server is blamed: the
+   * point at which a slow run is stopped depends on the machine, and any of the servers may have used up the memory.
    */
   private announced(): PositionReport {
     const isStuck = this.verdict === "cpu" && this.positionChangedAtMs < this.allowedMs * STUCK_SHARE;

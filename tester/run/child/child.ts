@@ -1,8 +1,8 @@
 /**
  * The entry point of a child process. It executes the parent's requests one at a time, and replies with each outcome.
  *
- * `node child.js plain|watched|announced`: the last two modes repeat a run that exceeded a limit, and report its position on a
- * separate pipe. `node child.js self-test` exits immediately, to show that a sandbox can start it.
+ * `node child.js plain|watched|announced`: the last two modes repeat a run that exceeded a limit, and report its
+ * position on a separate pipe. `node child.js self-test` exits immediately, to show that a sandbox can start it.
  */
 import "../../load-course";
 import { builtPath } from "../../base/outputs";

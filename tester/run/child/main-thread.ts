@@ -7,7 +7,10 @@ const SAMPLE_LIMIT_MS = 1_000;
 /** Samples this process's main thread from another thread. V8's debugger pauses it briefly, whatever it is doing. */
 export class MainThread {
   private readonly session = new Session();
-  /** The ids of the matching scripts. A frame's `url` is empty unless the script's name is a URL, which `submission.js` isn't. */
+  /**
+   * The ids of the matching scripts. A frame's `url` is empty unless the script's name is a URL, which `submission.js`
+   * isn't.
+   */
   private readonly scripts = new Set<string>();
   private answer: ((places: PausedPosition[]) => void) | undefined;
 
@@ -22,8 +25,8 @@ export class MainThread {
   }
 
   /**
-   * Returns the script's stack frames, innermost first. If the script isn't running, waits until it is. Empty if the thread can't
-   * be paused.
+   * Returns the script's stack frames, innermost first. If the script isn't running, waits until it is. Empty if the
+   * thread can't be paused.
    */
   look(): Promise<PausedPosition[]> {
     return new Promise((resolve) => {
@@ -38,21 +41,23 @@ export class MainThread {
   }
 
   /**
-   * Detaches the debugger, because V8 lets the heap exceed its limit while one is attached. The sampling thread must stay alive
-   * for a while afterward, or Node aborts.
+   * Detaches the debugger, because V8 lets the heap exceed its limit while one is attached. The sampling thread must
+   * stay alive for a while afterward, or Node aborts.
    */
   disconnect(): void {
     this.session.disconnect();
   }
 
   /**
-   * If the thread paused between two promise callbacks, the stack has no script code, so this steps into the next callback. It
-   * also resumes a pause whose sample has timed out, or the thread would hang forever without using CPU time.
+   * If the thread paused between two promise callbacks, the stack has no script code, so this steps into the next
+   * callback. It also resumes a pause whose sample has timed out, or the thread would hang forever without using CPU
+   * time.
    */
   private onPaused(frames: Debugger.CallFrame[]): void {
     const places = this.placesOf(frames);
     if (this.answer !== undefined && places.length === 0) return this.session.post("Debugger.stepInto");
-    // Answer only after the thread has resumed. If the next pause were requested any earlier, the request would be lost.
+    // Answer only after the thread has resumed. If the next pause were requested any earlier, the request would be
+    // lost.
     this.session.once("Debugger.resumed", () => this.answer?.(places));
     this.session.post("Debugger.resume");
   }

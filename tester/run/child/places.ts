@@ -8,7 +8,10 @@ export interface PausedPosition {
   column: number;
 }
 
-/** The limits on the number of frames (the innermost are kept) and on a name's length. Either could run into the thousands. */
+/**
+ * The limits on the number of frames (the innermost are kept) and on a name's length. Either could run into the
+ * thousands.
+ */
 const FRAMES_MAX = 12;
 const NAME_MAX = 200;
 
@@ -17,8 +20,9 @@ function isBefore(a: PausedPosition, b: PausedPosition): boolean {
 }
 
 /**
- * Returns the frames that all stack samples of a loop share, as stack trace lines. Each frame gets the earliest position sampled
- * in its function. Frames are listed innermost first, so the first one returned is the function that loops.
+ * Returns the frames that all stack samples of a loop share, as stack trace lines. Each frame gets the earliest
+ * position sampled in its function. Frames are listed innermost first, so the first one returned is the function that
+ * loops.
  */
 export function commonFrames(stacks: readonly PausedPosition[][]): string[] {
   if (stacks.length === 0) return [];

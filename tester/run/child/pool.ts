@@ -42,8 +42,8 @@ function runOf(request: RunRequest, { followUp }: ChildEnding): RunRequest {
 }
 
 /**
- * Whether a request ended in its audit with stalls. That is the last follow-up, so all others have passed. An exceeded limit or a
- * crashed process then proves nothing, since a thread may have been stalled.
+ * Whether a request ended in its audit with stalls. That is the last follow-up, so all others have passed. An exceeded
+ * limit or a crashed process then proves nothing, since a thread may have been stalled.
  */
 function wasStalling({ edits }: RunRequest, { followUp }: ChildEnding): boolean {
   return parseEdits(followUp?.edits ?? "").some(hasStalls) && !parseEdits(edits).some(hasStalls);
@@ -120,7 +120,10 @@ export class Pool implements Runner {
     return this.afterKill(request, ending, await this.alone(runOf(request, ending), ending, failed));
   }
 
-  /** A child that ends in a follow-up takes the earlier ones' failures with it. Finds them again, so that hanging hides none. */
+  /**
+   * A child that ends in a follow-up takes the earlier ones' failures with it. Finds them again, so that hanging hides
+   * none.
+   */
   private async afterKill(request: RunRequest, ending: ChildEnding, own: RunReply): Promise<RunReply> {
     const reply = endedIn(ending, own);
     if (!request.auditsAll || ending.followUp === undefined || !isFailure(reply.outcome)) return reply;
@@ -171,8 +174,10 @@ export class Pool implements Runner {
 
   /**
    * Executes a run in a fresh, monitored child.
+   *
    * @param before the attempt that exceeded a limit, if there was one
-   * @param failed an earlier attempt that got no reply. If it is given and this attempt gets none either, there is no retry.
+   * @param failed an earlier attempt that got no reply. If it is given and this attempt gets none either, there is no
+   *   retry.
    */
   private async alone(request: RunRequest, before?: LimitEnding, failed?: NoReply): Promise<RunReply> {
     const { sandbox, limits } = this.confinement;

@@ -133,8 +133,8 @@ export function unloadableOutcome(request: RunRequest, text: string): RunOutcome
 const HOW_MAX = 60;
 
 /**
- * Returns the outcome of a run whose process crashed twice, although a run without the submission works. `how` starts with the
- * exit status. Anything after its first colon is the process's own output, which can't be trusted.
+ * Returns the outcome of a run whose process crashed twice, although a run without the submission works. `how` starts
+ * with the exit status. Anything after its first colon is the process's own output, which can't be trusted.
  */
 export function crashedOutcome(request: RunRequest, how: string): RunOutcome {
   const said = how.split(/[:\n]/, 1)[0].slice(0, HOW_MAX);

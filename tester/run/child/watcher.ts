@@ -1,9 +1,10 @@
 /**
- * The watcher thread of a monitored child. It reports which server is running and, when the run nears a limit, the code location.
+ * The watcher thread of a monitored child. It reports which server is running and, when the run nears a limit, the code
+ * location.
  *
- * The main thread may be stuck in an endless loop. V8's debugger can still pause it, both in a synchronous loop and in an endless
- * chain of promises. A sample can land anywhere in the loop's body, so the watcher takes several. It reports the innermost
- * function common to all of them, at the earliest line seen.
+ * The main thread may be stuck in an endless loop. V8's debugger can still pause it, both in a synchronous loop and in
+ * an endless chain of promises. A sample can land anywhere in the loop's body, so the watcher takes several. It reports
+ * the innermost function common to all of them, at the earliest line seen.
  */
 import { writeSync } from "node:fs";
 import { workerData } from "node:worker_threads";
@@ -20,8 +21,8 @@ const SAMPLE_AT_CPU_MS = RUN_CPU_LIMIT_MS * 0.5;
 /** Sampling also starts when resident memory reaches this fraction of the heap limit. */
 const SAMPLE_AT_HEAP = 0.7;
 /**
- * How many samples should land in the submission's code, and how many to take at most. There must be enough samples to hit both
- * functions if a loop spans two.
+ * How many samples should land in the submission's code, and how many to take at most. There must be enough samples to
+ * hit both functions if a loop spans two.
  */
 const SAMPLES_WANTED = 20;
 const SAMPLES_MAX = 60;
@@ -70,5 +71,6 @@ async function sampleStacks(): Promise<void> {
   thread.disconnect();
 }
 
-// This interval keeps the thread alive, so don't unref it. child.ts unrefs the thread instead, so that the process can exit.
+// This interval keeps the thread alive, so don't unref it. child.ts unrefs the thread instead, so that the process can
+// exit.
 setInterval(tick, INTERVAL_MS);

@@ -1,6 +1,6 @@
 /**
- * The control program, in which servers count each other's calls. It isn't Raft, but it uses the same features as a submission:
- * multiple files, timers, promises, random numbers, RPCs, the disk and the console.
+ * The control program, in which servers count each other's calls. It isn't Raft, but it uses the same features as a
+ * submission: multiple files, timers, promises, random numbers, RPCs, the disk and the console.
  */
 
 const COUNTER = `import type { Persister } from "raftlab";
@@ -55,5 +55,8 @@ export const CONTROL_FILES: Readonly<Record<string, string>> = { "raft.ts": SERV
 /** The protocol that the control program is compiled for, regardless of the course's dialect. */
 export const CONTROL_PROTOCOL = "raft";
 
-/** The hash of the control run's trace on every machine. It changes only with the program, the scenario or the simulator. */
+/**
+ * The hash of the control run's trace on every machine. It changes only with the program, the scenario or the
+ * simulator.
+ */
 export const CONTROL_TRACE_HASH = "b33fd405a94800ac0b78fb0d9d32653623d0af48d3075d7d21963abc5058a538";

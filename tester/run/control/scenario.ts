@@ -1,4 +1,7 @@
-/** The scenario that the kit uses to test the machine. It belongs to no lab part and has no checks, so no setting affects it. */
+/**
+ * The scenario that the kit uses to test the machine. It belongs to no lab part and has no checks, so no setting
+ * affects it.
+ */
 import { reliable } from "../../engine/net/profile";
 import type { Scenario } from "../../course/scenario";
 import type { RunRequest } from "../child/child-messages";

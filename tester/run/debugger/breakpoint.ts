@@ -21,9 +21,9 @@ function awaitDebugger(): void {
 }
 
 /**
- * Pauses the attached debugger at the next line that the submission executes: a handler's first line, or the one after an
- * `await`. An in-process inspector session sets a breakpoint on every line, and removes them all at the first hit. Stepping then
- * works normally, and the run is unaffected.
+ * Pauses the attached debugger at the next line that the submission executes: a handler's first line, or the one after
+ * an `await`. An in-process inspector session sets a breakpoint on every line, and removes them all at the first hit.
+ * Stepping then works normally, and the run is unaffected.
  */
 export class Stop {
   private readonly session = new Session();

@@ -103,8 +103,8 @@ export class Deliveries {
 }
 
 /**
- * Returns the delivery that produced trace event `n`. If no node produced the event, returns the next delivery, or the previous
- * delivery if the event is an unmet demand or the run has no more deliveries.
+ * Returns the delivery that produced trace event `n`. If no node produced the event, returns the next delivery, or the
+ * previous delivery if the event is an unmet demand or the run has no more deliveries.
  */
 export function deliveryOf(
   n: number,

@@ -18,7 +18,9 @@ import type { ScenarioResult, SuiteResult } from "../result";
 import { Deliveries, stopIn, type DeliveredEvent } from "./deliveries";
 import { scoreTest } from "../../score/test-score";
 
-/** Returns the program with an inline source map that points to the real files, so that a debugger can find the sources. */
+/**
+ * Returns the program with an inline source map that points to the real files, so that a debugger can find the sources.
+ */
 export function debuggable(program: Program, impl: string): Program {
   const map = JSON.parse(program.map) as { sources: string[] };
   const sources = map.sources.map((source) =>
@@ -39,8 +41,8 @@ export type ChooseDelivery = (
 /**
  * Executes one run in this process without a watchdog, so that breakpoints work and pauses don't time out.
  *
- * The trace is the same as in a child process. The type check is skipped. With `choose`, the run executes twice, and the second
- * time it pauses at the submission's first line for the chosen event.
+ * The trace is the same as in a child process. The type check is skipped. With `choose`, the run executes twice, and
+ * the second time it pauses at the submission's first line for the chosen event.
  */
 export async function runInProcess(
   impl: string,
@@ -76,7 +78,10 @@ export async function runInProcess(
   return { ...suite, submissionHash: compiled.program.hash, scenarios: [result], wallMs };
 }
 
-/** Runs once to record the deliveries. That run's script has no source map, so the editor's breakpoints don't fire in it. */
+/**
+ * Runs once to record the deliveries. That run's script has no source map, so the editor's breakpoints don't fire in
+ * it.
+ */
 async function stopAt(
   choose: ChooseDelivery,
   program: Program,

@@ -18,8 +18,9 @@ import { SandboxedToolRunner } from "./tool-runner";
 const STACK_OVERFLOW = /stack overflow|stack exceeds|service (was stopped|is no longer running)/i;
 
 /**
- * Compiles the submission in `dir`. Without a sandbox, this happens in the current process. Otherwise it uses a child process
- * that can be killed, since a few lines of code can keep a compiler busy for minutes.
+ * Compiles the submission in `dir`. Without a sandbox, this happens in the current process. Otherwise it uses a child
+ * process that can be killed, since a few lines of code can keep a compiler busy for minutes.
+ *
  * @throws KitFault if the compiler itself fails
  */
 export async function compileIn(

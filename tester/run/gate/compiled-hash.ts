@@ -3,8 +3,8 @@ import type { Program } from "../../engine/realm/program";
 import { languageOf } from "../../submission/languages";
 
 /**
- * Returns the hex SHA-256 of everything in a program that affects a run. Programs with equal hashes get equal verdicts, though
- * source positions may differ. If a script embeds its own line numbers, moving a line changes the hash.
+ * Returns the hex SHA-256 of everything in a program that affects a run. Programs with equal hashes get equal verdicts,
+ * though source positions may differ. If a script embeds its own line numbers, moving a line changes the hash.
  */
 export function compiledHash(program: Program): string {
   const { role, protocol, replica, service, isHunt, script } = program;

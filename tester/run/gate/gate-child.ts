@@ -95,7 +95,10 @@ async function endOf(attempt: ToolExecution): Promise<ToolEnding> {
   return { kind: isFromOutside(end) ? "killed" : "died", how };
 }
 
-/** Runs a command in a separate process. If it exceeds a limit or crashes, it is retried once, with no other retries running. */
+/**
+ * Runs a command in a separate process. If it exceeds a limit or crashes, it is retried once, with no other retries
+ * running.
+ */
 export class GateChild {
   private attempt: ToolExecution | undefined;
   private isStopped = false;

@@ -10,7 +10,10 @@ import { verifyChecksum } from "./checksum";
 import { compileIn } from "./compile-in-child";
 import { Typecheck, type TypecheckOptions } from "./typecheck";
 
-/** Picks the clearest errors: ours for forbidden imports and missing files, tsc's for syntax errors, and otherwise esbuild's. */
+/**
+ * Picks the clearest errors: ours for forbidden imports and missing files, tsc's for syntax errors, and otherwise
+ * esbuild's.
+ */
 export async function preferTscErrors(
   { problems, withoutEsbuilds }: NotCompiled,
   typecheck: Typecheck | undefined,
@@ -25,6 +28,7 @@ export type Gated = { program: Program } | { problems: Problem[] };
 
 /**
  * Compiles and type-checks a submission for a role, before any of its code runs.
+ *
  * @throws KitFault if the check itself fails, or the files don't match the checksum
  */
 export async function gate(

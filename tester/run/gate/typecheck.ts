@@ -1,4 +1,7 @@
-/** Type-checks a submission in a separate process, in parallel with the runs. Tests, `submit-check` and grading all use it. */
+/**
+ * Type-checks a submission in a separate process, in parallel with the runs. Tests, `submit-check` and grading all use
+ * it.
+ */
 import { UsageError } from "../../base/usage-error";
 import { checksumToArg } from "../../submission/compiler/checksum";
 import type { Role } from "../../submission/compiler/compile";
@@ -25,7 +28,9 @@ export class Typecheck {
   private readonly said: Promise<StepResult<TypecheckReply>>;
   private step: GateStep<TypecheckReply> | undefined;
   private isStopped = false;
-  /** Type errors, followed by violations of the required interface. Rejects with a KitFault if the check itself fails. */
+  /**
+   * Type errors, followed by violations of the required interface. Rejects with a KitFault if the check itself fails.
+   */
   readonly problems: Promise<Problem[]>;
 
   constructor(
@@ -55,7 +60,8 @@ export class Typecheck {
   private async check(): Promise<StepResult<TypecheckReply>> {
     const { sandbox, options } = this;
     const [role, protocol, folder] = [roleInterface(this.role), interfaceOf(options.protocol), folderAt(this.dir)];
-    // Don't use the cache when grading or in a sandbox: a cached result may date from a time when the machine was broken.
+    // Don't use the cache when grading or in a sandbox: a cached result may date from a time when the machine was
+    // broken.
     const isOwn = sandbox.kind === "none" && options.checksum === undefined;
     const answer = isOwn && options.checker ? await options.checker.check({ role, protocol, folder }) : undefined;
     if (answer !== undefined) return { answer };

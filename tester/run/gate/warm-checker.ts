@@ -1,4 +1,7 @@
-/** Keeps the type checker's process alive between saves. It runs the same tool as a fresh check, so the results are the same. */
+/**
+ * Keeps the type checker's process alive between saves. It runs the same tool as a fresh check, so the results are the
+ * same.
+ */
 import type { Duplex, Readable } from "node:stream";
 import { kitRoot } from "../../base/kit-root";
 import { readLines } from "../../base/lines";

@@ -4,7 +4,10 @@ import { ENDLESS_EVENT } from "../../laws/endless-event";
 import type { RunOutcome } from "../outcome";
 import type { ScenarioResult } from "../result";
 
-/** The laws that a runaway program violates: it loops forever, or uses far more timers and messages than any program needs. */
+/**
+ * The laws that a runaway program violates: it loops forever, or uses far more timers and messages than any program
+ * needs.
+ */
 const OUT_OF_CONTROL: readonly (string | undefined)[] = [ENDLESS_EVENT, budgets.name];
 
 export function isOutOfControl({ violation }: RunOutcome): boolean {
@@ -16,7 +19,10 @@ export function isStuck({ shown }: Pick<ScenarioResult, "shown">): boolean {
   return shown !== undefined && (shown.storm !== undefined || isOutOfControl(shown));
 }
 
-/** Returns a suite's `endsAfter`: `--first` stops at any failure, `--all` never stops, and the default stops at a runaway. */
+/**
+ * Returns a suite's `endsAfter`: `--first` stops at any failure, `--all` never stops, and the default stops at a
+ * runaway.
+ */
 export function endOf(asked: {
   first?: boolean | undefined;
   all?: boolean | undefined;

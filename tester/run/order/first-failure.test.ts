@@ -17,7 +17,10 @@ function outcomeOf(ending: FakeEnding, { scenario, seed, followsUp }: RunRequest
   return { ...FAILED, ...run, violation, followUps: ending === "audit" ? 1 : undefined };
 }
 
-/** Runs one test for each ending, named by its position. Returns the failure that is shown, and the runs made until then. */
+/**
+ * Runs one test for each ending, named by its position. Returns the failure that is shown, and the runs made until
+ * then.
+ */
 async function suiteOf(endings: readonly FakeEnding[], more: Partial<SuiteOptions> = {}) {
   const made: string[] = [];
   let shown: { token: string; after: string } | undefined;

@@ -51,7 +51,10 @@ export class FirstFailure {
     await this.choosing;
   }
 
-  /** A worker awaits this after each run. The one that finds the failure thus lends its core and child process to the choice. */
+  /**
+   * A worker awaits this after each run. The one that finds the failure thus lends its core and child process to the
+   * choice.
+   */
   async afterRun(): Promise<void> {
     const { choose } = this.suite;
     if (choose === undefined || this.choosing !== undefined) return;
@@ -59,7 +62,10 @@ export class FirstFailure {
     if (lead !== undefined) await (this.choosing = this.chooseAndReport(lead, choose));
   }
 
-  /** Returns the first early run that fails, or else the first test. Returns undefined until everything before it has ended. */
+  /**
+   * Returns the first early run that fails, or else the first test. Returns undefined until everything before it has
+   * ended.
+   */
   private lead(): LeadTest | undefined {
     const { early, tallies } = this.suite;
     const step = early.find(({ isDone, reply }) => !isDone || reply?.outcome.verdict === "fail");

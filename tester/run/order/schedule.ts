@@ -1,4 +1,6 @@
-/** Decides from a test's runs so far whether it needs another. The answer doesn't depend on timing or on other tests. */
+/**
+ * Decides from a test's runs so far whether it needs another. The answer doesn't depend on timing or on other tests.
+ */
 import type { SeedSchedule } from "../../course/tiers";
 import { missedGoals, type GoalResult } from "../../laws/goals/goal";
 import type { RunOutcome } from "../outcome";
@@ -7,7 +9,9 @@ import { isFailure } from "../../score/run";
 
 type Goals = Pick<RunOutcome, "goals" | "auditGoals" | "marks">;
 
-/** Returns the results of a test's own goals. A run that ended early skipped its last demands, so it has reached none. */
+/**
+ * Returns the results of a test's own goals. A run that ended early skipped its last demands, so it has reached none.
+ */
 function ownGoals({ goals = [], marks = [] }: Goals): GoalResult[] {
   const isComplete = marks.every(({ name }) => name !== COMES_TO_ITS_END);
   const all = [...goals, { name: COMES_TO_ITS_END, isReached: true }];
@@ -26,6 +30,7 @@ export function notExercisedIn(runs: readonly Goals[]): string[] {
 
 /**
  * Returns the seed of the next run, or undefined if the test is over.
+ *
  * @param runs the outcomes of all of `schedule.seeds`, and of the seeds that this function has returned
  * @param isLost whether a run has cost the test its points
  */

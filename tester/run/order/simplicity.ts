@@ -8,7 +8,10 @@ export function isOwnError({ violation }: RunOutcome): boolean {
   return violation?.law === submissionErrors.name;
 }
 
-/** Sorts the simplest failure first. A test's own run comes before an audit or a walk, and then an error before a broken law. */
+/**
+ * Sorts the simplest failure first. A test's own run comes before an audit or a walk, and then an error before a broken
+ * law.
+ */
 export function bySimplicity(a: RunOutcome, b: RunOutcome): number {
   return Number(isFailedFollowUp(a)) - Number(isFailedFollowUp(b)) || Number(isOwnError(b)) - Number(isOwnError(a));
 }

@@ -1,6 +1,6 @@
 /**
- * Decides how many seeds a test runs under the scale, once its lab part has failed somewhere. A single seed would let the salt
- * move the score. More runs never lower these numbers, so the order in which runs finish doesn't matter.
+ * Decides how many seeds a test runs under the scale, once its lab part has failed somewhere. A single seed would let
+ * the salt move the score. More runs never lower these numbers, so the order in which runs finish doesn't matter.
  */
 import { SEEDS_MAX, type SeedSchedule } from "../../course/tiers";
 import { isFailedFollowUp, isFailure } from "../../score/run";
@@ -10,7 +10,9 @@ import { isOutOfControl } from "./early-stop";
 /** The seeds of each test after any failure. Only this many are followed by audits and walks. */
 export const SEEDS_AFTER_FAILURE = 3;
 
-/** The seeds of each test once some test's seeds disagree. That program fails by chance, so three passes prove little. */
+/**
+ * The seeds of each test once some test's seeds disagree. That program fails by chance, so three passes prove little.
+ */
 const SEEDS_AFTER_DISAGREEMENT = 8;
 
 function failsItself(run: RunOutcome): boolean {
@@ -28,6 +30,7 @@ export function endsTest(run: RunOutcome): boolean {
 
 /**
  * Returns the fewest seeds that each test of a lab part must run.
+ *
  * @param tests the runs of each test that has points
  */
 export function seedsMinAfter(tests: readonly (readonly RunOutcome[])[]): number {
@@ -36,8 +39,9 @@ export function seedsMinAfter(tests: readonly (readonly RunOutcome[])[]): number
 }
 
 /**
- * Returns the number of seeds that a test's share is out of, if a run ended it although other seeds passed. The seeds that it
- * didn't run count as failed. Otherwise, a program that passes only the public seed could give up early and keep half the points.
+ * Returns the number of seeds that a test's share is out of, if a run ended it although other seeds passed. The seeds
+ * that it didn't run count as failed. Otherwise, a program that passes only the public seed could give up early and
+ * keep half the points.
  */
 export function seedsOfEndedTest({ spares }: SeedSchedule, runs: readonly RunOutcome[]): number | undefined {
   return spares !== undefined && runs.some(endsTest) && disagree(runs) ? SEEDS_MAX : undefined;

@@ -32,7 +32,10 @@ interface TallyOptions {
   showsSimplest?: boolean | undefined;
 }
 
-/** Gives spare seeds to the tests of each lab part whose runs so far call for them. Returns whether any test has more to run. */
+/**
+ * Gives spare seeds to the tests of each lab part whose runs so far call for them. Returns whether any test has more to
+ * run.
+ */
 export function addSpareSeeds(tallies: readonly Tally[]): boolean {
   const counting = tallies.filter(({ scenario }) => scenario.points > 0);
   const added = [...groupBy(counting, ({ scenario }) => scenario.lab).values()].flatMap((part) => {
@@ -50,7 +53,10 @@ export class Tally {
   end = this.ending.resolve;
   isUnaudited: true | undefined;
   private takesSpares: boolean;
-  /** The fewest seeds that the test must run because its lab part has failed. Once it is above 0, each new seed is a spare. */
+  /**
+   * The fewest seeds that the test must run because its lab part has failed. Once it is above 0, each new seed is a
+   * spare.
+   */
   private seedsMin = 0;
   /** The seeds that are known to be needed. The list grows when a run misses a goal, and with spare seeds. */
   private readonly seeds: number[];
@@ -66,7 +72,10 @@ export class Tally {
   private last: number;
   /** The best run to report so far. Only this run's trace is kept. */
   private shown: { position: number; reply: RunReply } | undefined;
-  /** Tracks wall time: the number of active runs, the start of the current busy period, and the total of earlier periods. */
+  /**
+   * Tracks wall time: the number of active runs, the start of the current busy period, and the total of earlier
+   * periods.
+   */
   private running = 0;
   private runningSinceMs = 0;
   private spentMs = 0;
@@ -106,7 +115,10 @@ export class Tally {
     return isKept ? this.shown!.reply : undefined;
   }
 
-  /** Hands out the seed at a position, by default the next one. Returns undefined if it is already taken or isn't needed. */
+  /**
+   * Hands out the seed at a position, by default the next one. Returns undefined if it is already taken or isn't
+   * needed.
+   */
   take(position = this.next): { position: number; seed: number } | undefined {
     if (position < this.next || position > this.last || this.takenEarly.has(position)) return undefined;
     this.takenEarly.add(position);
@@ -125,7 +137,10 @@ export class Tally {
     if (--this.running === 0) this.spentMs += performance.now() - this.runningSinceMs;
   }
 
-  /** Records a seed's reply, which is undefined if the run was canceled. Returns true if the test now needs one more seed. */
+  /**
+   * Records a seed's reply, which is undefined if the run was canceled. Returns true if the test now needs one more
+   * seed.
+   */
   put(position: number, reply: RunReply | undefined): boolean {
     this.out--;
     if (reply !== undefined) this.add(position, reply);
@@ -205,7 +220,10 @@ export class Tally {
     return this.options.stopsAt === "any failure" ? isFailure(run) : costsTest(run, this.options.rules);
   }
 
-  /** Prefers a run that costs the test its points, then the worse verdict, the simpler failure, and the public or earlier seed. */
+  /**
+   * Prefers a run that costs the test its points, then the worse verdict, the simpler failure, and the public or
+   * earlier seed.
+   */
   private isWorseThanShown(position: number, run: RunOutcome): boolean {
     if (this.shown === undefined) return true;
     const before = this.shown.reply.outcome;
@@ -233,7 +251,8 @@ export class Tally {
     const isComplete = runs.length === this.last + 1;
     const { rules, takesSpares } = this.options;
     const seedsPlanned = (takesSpares ? seedsOfEndedTest(this.schedule, runs) : undefined) ?? this.seeds.length;
-    // A test that stopped at a failed audit has passed all the seeds that it needs. An estimate counts only the seeds that ran.
+    // A test that stopped at a failed audit has passed all the seeds that it needs. An estimate counts only the seeds
+    // that ran.
     const isEstimate = rules.safetyCap === "scale" && !takesSpares;
     const needed = !isEstimate && runs.some((run) => costsTest(run, rules)) ? seedsPlanned : this.last + 1;
     const score = scoreTest({ points: this.scenario.points, runs, seedsPlanned: needed }, rules);

@@ -1,4 +1,7 @@
-/** Validates the arguments that a student's scenario passes to `cluster` and `demands`, since the file isn't type-checked. */
+/**
+ * Validates the arguments that a student's scenario passes to `cluster` and `demands`, since the file isn't
+ * type-checked.
+ */
 import type { ScenarioContext } from "../../course/scenario";
 import type { Cluster } from "../../engine/cluster/verbs";
 
@@ -74,6 +77,7 @@ function checked<T extends object>(name: string, verbs: T, cluster: Cluster, wai
 
 /**
  * Wraps a scenario's context with argument checks. It adds no `await`, so the trace is unchanged.
+ *
  * @param waits called during each call that returns a promise
  */
 export function checkedStage(stage: ScenarioContext, waits: () => void): ScenarioContext {

@@ -36,6 +36,7 @@ async function play(script: OwnScript, stage: ScenarioContext): Promise<void> {
 
 /**
  * Loads a student's test, registers it under its name, and returns it.
+ *
  * @param noticed receives what the scenario throws, unless edits have removed parts of it
  * @throws UsageError if the file is invalid
  */
@@ -61,7 +62,10 @@ export function loadOwnTest(lab: string, name: string, script: OwnScript, notice
   }
 }
 
-/** Executes a student's scenario in a child process. A broken law takes precedence over a later exception in the scenario. */
+/**
+ * Executes a student's scenario in a child process. A broken law takes precedence over a later exception in the
+ * scenario.
+ */
 export async function performOwn(
   script: OwnScript,
   request: RunRequest,

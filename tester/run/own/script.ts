@@ -44,7 +44,9 @@ const REFUSED = {
   setImmediate: refusing("a real timer", "await cluster.sleep(ms)"),
 };
 
-/** Wraps the kit to reject unknown names. The file isn't type-checked, so a misspelled import would just be undefined. */
+/**
+ * Wraps the kit to reject unknown names. The file isn't type-checked, so a misspelled import would just be undefined.
+ */
 function checkedKit(): object {
   const kit = currentCourse().kit!();
   return new Proxy(kit, {
@@ -57,7 +59,9 @@ function checkedKit(): object {
 
 type Assert = (value: unknown, message: unknown) => void;
 
-/** Node builds the default message from V8's call sites, which it can't get in a child (base/platform/stack-writer.ts). */
+/**
+ * Node builds the default message from V8's call sites, which it can't get in a child (base/platform/stack-writer.ts).
+ */
 function withDefaultMessage(assert: Assert): Assert {
   return new Proxy(assert, {
     apply: (_, __, [value, message]: unknown[]) => assert(value, message ?? "The asserted condition is false"),
@@ -82,8 +86,8 @@ function imported(name: string): unknown {
 }
 
 /**
- * Called with every discarded call result, and throws if it is a promise. A scenario with a missing `await` would otherwise pass
- * before checking anything.
+ * Called with every discarded call result, and throws if it is a promise. A scenario with a missing `await` would
+ * otherwise pass before checking anything.
  */
 function dropped(value: unknown): void {
   if (!(value instanceof Promise)) return;
@@ -92,7 +96,9 @@ function dropped(value: unknown): void {
   throw new Error("Put await before this call, or void if the scenario should continue without waiting.");
 }
 
-/** Returns the hook that long loops call periodically. It throws if virtual time hasn't advanced since the last call. */
+/**
+ * Returns the hook that long loops call periodically. It throws if virtual time hasn't advanced since the last call.
+ */
 function loopWatch(surroundings: ScriptSurroundings): () => void {
   let lastUs: number | undefined;
   return () => {
@@ -103,6 +109,7 @@ function loopWatch(surroundings: ScriptSurroundings): () => void {
 
 /**
  * Evaluates the script from scratch, so that no state survives from an earlier run, and returns its default export.
+ *
  * @throws whatever the script throws
  */
 export function definitionIn({ code }: OwnScript, surroundings: ScriptSurroundings): ScenarioDefinition {

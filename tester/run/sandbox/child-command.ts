@@ -17,8 +17,8 @@ export interface ChildCommand {
   /** Tunes V8 for many short runs, with as few threads as possible, since there is already one child per core. */
   isForRuns?: boolean;
   /**
-   * The kernel's limit on the process's data size. It is well above the parent's limit, which should fire first. Runs have no
-   * such limit, because a server could catch a failed allocation and learn how much memory the others use.
+   * The kernel's limit on the process's data size. It is well above the parent's limit, which should fire first. Runs
+   * have no such limit, because a server could catch a failed allocation and learn how much memory the others use.
    */
   dataMb?: number;
   /** The limit on processes and threads combined. */
@@ -33,7 +33,9 @@ const THREADS = 24;
 /** An allowance for address space that V8 reserves but that isn't resident. */
 const SPARE_MB = 1_024;
 
-/** Returns the command that executes runs. The submission arrives as a message, so the child reads only the kit's code. */
+/**
+ * Returns the command that executes runs. The submission arrives as a message, so the child reads only the kit's code.
+ */
 export function runCommand(kit: string, args: readonly string[], limits: { heapMb: number }): ChildCommand {
   const reads = (["child.js", "inside.js", "watcher.js"] as const).map(builtPath);
   return {
@@ -47,7 +49,10 @@ export function runCommand(kit: string, args: readonly string[], limits: { heapM
   };
 }
 
-/** Returns the command for a live cluster's server or clerks. The process writes to its own folder, so it can't be sandboxed. */
+/**
+ * Returns the command for a live cluster's server or clerks. The process writes to its own folder, so it can't be
+ * sandboxed.
+ */
 export function liveCommand(kit: string, args: readonly string[], limits: { heapMb: number }): ChildCommand {
   return { ...runCommand(kit, args, limits), script: "live-child.js" };
 }

@@ -5,7 +5,9 @@ const HUNG_AFTER_S = 60;
 
 export const HANG_REASON = `it did nothing for ${HUNG_AFTER_S} s`;
 
-/** Tells a hung process from a slow one. It counts samples instead of seconds, so that a laptop's sleep doesn't count. */
+/**
+ * Tells a hung process from a slow one. It counts samples instead of seconds, so that a laptop's sleep doesn't count.
+ */
 export class HangDetector {
   private cpuMs = -1;
   private samples = 0;

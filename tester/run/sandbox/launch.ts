@@ -28,8 +28,9 @@ const INNER_NODE = "/node";
 const NOBODY = 65_534;
 
 /**
- * Returns a kit file's path as Node finds it and then, if different, its path with links resolved. A package may be installed
- * in a folder above the kit, and esbuild's binary next to esbuild. The strict sandbox mounts them all in the kit's node_modules.
+ * Returns a kit file's path as Node finds it and then, if different, its path with links resolved. A package may be
+ * installed in a folder above the kit, and esbuild's binary next to esbuild. The strict sandbox mounts them all in the
+ * kit's node_modules.
  */
 function placesOf(kit: string, path: string): string[] {
   const [, name, rest] = /^node_modules\/((?:@[^/]+\/)?[^/]+)(\/.*)$/.exec(path) ?? [];
@@ -43,7 +44,10 @@ function placeOf(kit: string, path: string): string {
   return placesOf(kit, path).at(-1)!;
 }
 
-/** Returns a child's environment. It inherits only what Node needs to start. `kit` is the kit's path as the child sees it. */
+/**
+ * Returns a child's environment. It inherits only what Node needs to start. `kit` is the kit's path as the child sees
+ * it.
+ */
 function environment({ starts }: ChildCommand, kit: string): NodeJS.ProcessEnv {
   const program = starts && { [starts.variable]: placeOf(kit, starts.path) };
   return { TZ: "UTC", LC_ALL: "en_US.UTF-8", ...program, ...neededVariables() };
@@ -71,7 +75,9 @@ export function cachedStart(kit: string): string[] {
 
 const SANDBOXED_START = builtPath("sandboxed-start.js");
 
-/** Lets a sandboxed command read its code cache, if it has one and the permission model will keep it from writing there. */
+/**
+ * Lets a sandboxed command read its code cache, if it has one and the permission model will keep it from writing there.
+ */
 function withSandboxCache(command: ChildCommand): ChildCommand {
   const files = [SANDBOXED_START, sandboxCacheOf(builtPath(command.script))];
   const isThere = files.every((path) => existsSync(join(command.kit, path)));
@@ -94,7 +100,10 @@ function nodeArguments(command: ChildCommand, kit: string, isOpen: boolean): str
   ];
 }
 
-/** Starts a command outside any sandbox, with the V8 options that it has inside one, so that it writes its cache for sandboxes. */
+/**
+ * Starts a command outside any sandbox, with the V8 options that it has inside one, so that it writes its cache for
+ * sandboxes.
+ */
 export function cacheFillingLaunch(command: ChildCommand): Launch {
   const { kit } = command;
   const options = [...engineOptions(command, abilities()), `--require=${join(kit, SANDBOXED_START)}`];
@@ -115,11 +124,12 @@ function kernelLimits({ dataMb, threads }: ChildCommand): string[] {
 }
 
 /**
- * Returns bubblewrap's arguments: new namespaces for everything, an empty read-only root, and the few files that the child needs.
+ * Returns bubblewrap's arguments: new namespaces for everything, an empty read-only root, and the few files that the
+ * child needs.
  *
- * There is no `--new-session`, because process-group.ts already creates a session, and a signal to the group would miss a nested
- * one. There is no `--json-status-fd`, because if we exit before bubblewrap writes to it, bubblewrap dies of the broken pipe and
- * its child waits forever.
+ * There is no `--new-session`, because process-group.ts already creates a session, and a signal to the group would miss
+ * a nested one. There is no `--json-status-fd`, because if we exit before bubblewrap writes to it, bubblewrap dies of
+ * the broken pipe and its child waits forever.
  */
 function bubblewrapArguments(command: ChildCommand, variables: NodeJS.ProcessEnv, { prlimit }: Tools): string[] {
   const { kit, reads, folder } = command;

@@ -3,7 +3,10 @@ import { system } from "../../base/platform/system";
 import { WATCH_INTERVAL_MS } from "../limits";
 import { familyUsage, groupUsage, type Usage } from "./usage";
 
-/** Returns the usage of a process and its children, or undefined if it is unavailable. `look` is the sample's number, from 1. */
+/**
+ * Returns the usage of a process and its children, or undefined if it is unavailable. `look` is the sample's number,
+ * from 1.
+ */
 export type Gauge = (pid: number, look: number) => Usage | undefined;
 
 /** Running ps starts a process, so it is done only for every fifth sample. Almost all runs finish before then. */
@@ -20,8 +23,8 @@ function gaugeOfThisSystem(): Gauge {
 }
 
 /**
- * Sums the differences between samples, so that earlier usage doesn't count. If the system reports nothing, each sample counts as
- * a full interval of CPU time. Counting samples ignores the time that a laptop is asleep.
+ * Sums the differences between samples, so that earlier usage doesn't count. If the system reports nothing, each sample
+ * counts as a full interval of CPU time. Counting samples ignores the time that a laptop is asleep.
  */
 export class Meter {
   private looks = 0;
@@ -30,7 +33,9 @@ export class Meter {
 
   constructor(private readonly gauge: Gauge = gaugeOfThisSystem()) {}
 
-  /** Call this once per {@link WATCH_INTERVAL_MS}. Returns the CPU time since the first call, and the current memory. */
+  /**
+   * Call this once per {@link WATCH_INTERVAL_MS}. Returns the CPU time since the first call, and the current memory.
+   */
   look(pid: number | undefined): Usage {
     const now = pid === undefined ? undefined : this.gauge(pid, ++this.looks);
     // The total drops when a subprocess exits, so ignore negative differences.

@@ -6,18 +6,21 @@ import { MachineFault } from "../../base/fault";
 import type { ChildCommand } from "./child-command";
 
 /**
- * Disables V8's background threads and its mid-tier compiler. Servers live for milliseconds, and code compiled for one is useless
- * to the next. This saves a third of the CPU time on Node 24, a tenth on 22, and nothing on 20.
+ * Disables V8's background threads and its mid-tier compiler. Servers live for milliseconds, and code compiled for one
+ * is useless to the next. This saves a third of the CPU time on Node 24, a tenth on 22, and nothing on 20.
  */
 const FOR_SHORT_RUNS = ["--single-threaded", "--no-maglev"];
 
-/** Optimizes only the hottest WebAssembly functions, mostly the scheduler. With V8's default, short labs take longer. */
+/**
+ * Optimizes only the hottest WebAssembly functions, mostly the scheduler. With V8's default, short labs take longer.
+ */
 const FOR_WEBASSEMBLY = ["--wasm-tiering-budget=30000000"];
 
 /**
- * Makes a function run five to ten times longer before V8 optimizes it. Hot functions are still optimized quickly. Early
- * optimization wastes a sixth of a run's CPU time on short-lived servers, and a fifth of the CPU time of the TypeScript compiler,
- * which checks one submission and exits. Node 20 supports the first option, and later versions support the others.
+ * Makes a function run five to ten times longer before V8 optimizes it. Hot functions are still optimized quickly.
+ * Early optimization wastes a sixth of a run's CPU time on short-lived servers, and a fifth of the CPU time of the
+ * TypeScript compiler, which checks one submission and exits. Node 20 supports the first option, and later versions
+ * support the others.
  */
 const OPTIMIZING_LATE = [
   "--interrupt-budget=700000",
@@ -26,8 +29,9 @@ const OPTIMIZING_LATE = [
 ];
 
 /**
- * The simulator's functions are used by all runs, so they should be optimized sooner than a server's. Node 20 delays optimizing
- * large functions, such as the simulator's. These options remove that delay, and make each optimization faster.
+ * The simulator's functions are used by all runs, so they should be optimized sooner than a server's. Node 20 delays
+ * optimizing large functions, such as the simulator's. These options remove that delay, and make each optimization
+ * faster.
  */
 const OPTIMIZING_THE_HOST = [
   "--interrupt-budget=300000",
@@ -36,8 +40,8 @@ const OPTIMIZING_THE_HOST = [
 ];
 
 /**
- * Compiles all functions before a run and keeps them compiled. Servers share compiled code, so with lazy compilation a server
- * near its stack limit could detect which functions another has called.
+ * Compiles all functions before a run and keeps them compiled. Servers share compiled code, so with lazy compilation a
+ * server near its stack limit could detect which functions another has called.
  */
 const COMPILED_AHEAD = ["--no-lazy", "--no-flush-bytecode"];
 
@@ -97,6 +101,7 @@ function nameOf(option: string): string {
 
 /**
  * Tries all options at once, then retries without those that Node rejects by name.
+ *
  * @throws MachineFault if Node doesn't start at all
  */
 export function abilitiesOf(
@@ -129,8 +134,8 @@ export function permissionOption({ options }: NodeAbilities): string | undefined
 }
 
 /**
- * The fraction of its heap that a child fills before V8 collects the old generation, where every realm is allocated. By default,
- * V8 collects every few runs, which takes a tenth of their CPU time.
+ * The fraction of its heap that a child fills before V8 collects the old generation, where every realm is allocated. By
+ * default, V8 collects every few runs, which takes a tenth of their CPU time.
  */
 const UNCOLLECTED_SHARE = 0.25;
 
@@ -147,7 +152,9 @@ export function engineOptions(
   return [...heap, ...OPTIMIZING_LATE, ...forRuns].filter((option) => options.has(nameOf(option)));
 }
 
-/** Returns a sentence for each security guarantee that this Node can't give. Options that only save time are ignored. */
+/**
+ * Returns a sentence for each security guarantee that this Node can't give. Options that only save time are ignored.
+ */
 export function missingGuarantees(has: NodeAbilities): string[] {
   const lacks = (options: readonly string[]): boolean => options.some((option) => !has.options.has(nameOf(option)));
   const lacking: [isLacking: boolean, what: string, promise: string][] = [

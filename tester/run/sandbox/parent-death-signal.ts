@@ -8,8 +8,9 @@ const PROBE_LIMIT_MS = 10_000;
 let found: readonly string[] | undefined;
 
 /**
- * Returns a command-line prefix that makes the kernel kill the child when this process exits for any reason. It requires Linux
- * and util-linux's setpriv. Otherwise the prefix is empty, and a child exits the next time it reads its pipe.
+ * Returns a command-line prefix that makes the kernel kill the child when this process exits for any reason. It
+ * requires Linux and util-linux's setpriv. Otherwise the prefix is empty, and a child exits the next time it reads its
+ * pipe.
  */
 export function parentDeathSignal(): readonly string[] {
   found ??= find();

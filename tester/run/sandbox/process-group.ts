@@ -22,9 +22,9 @@ function killAll(): void {
 }
 
 /**
- * A child process and everything that it starts. Every child that handles student code is started and killed through this class.
- * Each leads its own process group and session, so a signal reaches all members, even one that is just being forked. (Killing
- * only a sandbox during its setup would leave its child behind.)
+ * A child process and everything that it starts. Every child that handles student code is started and killed through
+ * this class. Each leads its own process group and session, so a signal reaches all members, even one that is just
+ * being forked. (Killing only a sandbox during its setup would leave its child behind.)
  */
 export class ProcessGroup {
   private readonly child: ChildProcess;

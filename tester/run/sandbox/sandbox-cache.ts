@@ -1,6 +1,6 @@
 /**
- * Fills the code caches that sandboxed children read. Each lies beside its program, so only someone who can change the program
- * can change the cache. Children outside a sandbox have other caches, which no sandboxed child reads.
+ * Fills the code caches that sandboxed children read. Each lies beside its program, so only someone who can change the
+ * program can change the cache. Children outside a sandbox have other caches, which no sandboxed child reads.
  */
 import { accessSync, constants, existsSync, statSync, utimesSync } from "node:fs";
 import { dirname, join } from "node:path";

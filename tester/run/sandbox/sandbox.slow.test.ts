@@ -1,4 +1,7 @@
-/** Tests the operating system's sandbox without a realm. A stub of child.js plays a submission that has escaped its realm. */
+/**
+ * Tests the operating system's sandbox without a realm. A stub of child.js plays a submission that has escaped its
+ * realm.
+ */
 import { chmodSync, copyFileSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";

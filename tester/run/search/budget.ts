@@ -19,6 +19,7 @@ export class SearchBudget<Reply = RunReply> {
 
   /**
    * Returns a budget for the runs' CPU time.
+   *
    * @param clock adds this process's own CPU time
    */
   static ofCpuTime(limitMs: number, clock = (): number => 0): SearchBudget {

@@ -4,9 +4,9 @@ import type { RunReply, RunRequest } from "../child/child-messages";
 import type { SearchBudget } from "./budget";
 
 /**
- * Yields a batch of runs, and receives their replies in the same order, so its choices don't depend on the number of jobs or on
- * the order in which runs finish. A reply is undefined if the run was canceled or its error was ignored. The search may stop at
- * any `yield`, so a strategy must store its findings where the caller can read them.
+ * Yields a batch of runs, and receives their replies in the same order, so its choices don't depend on the number of
+ * jobs or on the order in which runs finish. A reply is undefined if the run was canceled or its error was ignored. The
+ * search may stop at any `yield`, so a strategy must store its findings where the caller can read them.
  */
 export type Strategy<Result = void, Request = RunRequest, Reply = RunReply> = Generator<
   readonly Request[],

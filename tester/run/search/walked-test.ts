@@ -1,4 +1,7 @@
-/** Applies the token edit `g`, which replaces a test's steps with a short walk (random faults) that keeps the test's settings. */
+/**
+ * Applies the token edit `g`, which replaces a test's steps with a short walk (random faults) that keeps the test's
+ * settings.
+ */
 import type { Scenario } from "../../course/scenario";
 import { walkOf } from "../../course/walks";
 import type { EditOf } from "../../engine/trace/edit";

@@ -1,6 +1,6 @@
 /**
- * The search that counts toward a grade: short walks (runs with random faults) after a test's run has passed. Its budget is
- * counted in events, so it is a pure function of submission, test, seed and scope.
+ * The search that counts toward a grade: short walks (runs with random faults) after a test's run has passed. Its
+ * budget is counted in events, so it is a pure function of submission, test, seed and scope.
  */
 import type { Scenario } from "../../course/scenario";
 import type { Bootable } from "../../engine/realm/mailbox";
@@ -16,10 +16,15 @@ import { search, type Strategy } from "./search";
 import { WALK_LENGTH } from "./walked-test";
 import { settingOf } from "../../course/setting";
 
-/** The cluster sizes to pick from. Three servers find the most bugs per event, but some election bugs need more servers. */
+/**
+ * The cluster sizes to pick from. Three servers find the most bugs per event, but some election bugs need more servers.
+ */
 const SIZES = { withCommands: [3, 3, 3, 3, 3, 4, 5, 5], without: [3, 4, 5, 5] };
 
-/** An event costs 1 unless it is listed here. Timers and logs are free, so that polling or printing doesn't mean fewer walks. */
+/**
+ * An event costs 1 unless it is listed here. Timers and logs are free, so that polling or printing doesn't mean fewer
+ * walks.
+ */
 const COSTS: Readonly<Partial<Record<TraceEvent["kind"], number>>> = { boot: 60, arm: 0, disarm: 0, fire: 0, log: 0 };
 
 /** The ends of the range of cluster sizes. They are walked last, outside the budget. */
@@ -37,7 +42,10 @@ interface Walked {
   failed: Run | undefined;
 }
 
-/** Runs walks and audits their suspicious events. Returns the first run that doesn't pass, if any, and the number of runs. */
+/**
+ * Runs walks and audits their suspicious events. Returns the first run that doesn't pass, if any, and the number of
+ * runs.
+ */
 export async function searchByWalks(
   loaded: Bootable,
   test: Scenario,

@@ -1,4 +1,7 @@
-/** Repeats a run to see what happened inside its servers: their fields, the lines that ran, their values and their waits. */
+/**
+ * Repeats a run to see what happened inside its servers: their fields, the lines that ran, their values and their
+ * waits.
+ */
 import type { Program } from "../../engine/realm/program";
 import type { RunOutcome } from "../outcome";
 import type { ScenarioResult } from "../result";

@@ -11,8 +11,8 @@ import type { Runner } from "../runner";
 import type { Confinement } from "../sandbox/sandbox";
 
 /**
- * Picks one of a lab part's failures, and adds other runs that help explain it. Executes those runs with `runner` (which it may
- * close), using at most `cpuMs`. Returns undefined if it has nothing to add.
+ * Picks one of a lab part's failures, and adds other runs that help explain it. Executes those runs with `runner`
+ * (which it may close), using at most `cpuMs`. Returns undefined if it has nothing to add.
  */
 export type Comparer = (
   failed: readonly ScenarioResult[],
@@ -44,7 +44,10 @@ export interface SuiteOptions {
   rules?: PartRules;
   /** Called with each result. Returning true stops the suite and skips the remaining scenarios. */
   endsAfter?: ((result: ScenarioResult) => boolean) | undefined;
-  /** Once this returns true, only the score matters. Failures aren't inspected, and audits that can't change it are skipped. */
+  /**
+   * Once this returns true, only the score matters. Failures aren't inspected, and audits that can't change it are
+   * skipped.
+   */
   needsOnlyScore?: (() => boolean) | undefined;
   /** Whether to keep the traces of passing runs too. */
   traceAlways?: boolean | undefined;

@@ -1,4 +1,6 @@
-/** Reports a suite's results in scenario order, each with what explains it: an inspected run, and other runs to compare. */
+/**
+ * Reports a suite's results in scenario order, each with what explains it: an inspected run, and other runs to compare.
+ */
 import { KitGap } from "../../base/fault";
 import { sumBy } from "../../base/sum";
 import { areAuditsMoot } from "../../score/part-score";
@@ -85,7 +87,10 @@ export class Reports {
     }
   }
 
-  /** Returns the CPU budget for comparing runs. In a language with slow runs, it is a fraction of the lab part's own CPU time. */
+  /**
+   * Returns the CPU budget for comparing runs. In a language with slow runs, it is a fraction of the lab part's own CPU
+   * time.
+   */
   private comparingCpuMs(lab: string): number {
     const share = languageOf(this.runnable.program)?.comparingShare;
     if (share === undefined) return Infinity;

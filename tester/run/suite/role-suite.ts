@@ -163,7 +163,10 @@ export class RoleSuite {
     return new Workers(work, this.options);
   }
 
-  /** Builds a program in another language again, to report what it does. Returns undefined if that fails, or its files have changed. */
+  /**
+   * Builds a program in another language again, to report what it does. Returns undefined if that fails, or its files
+   * have changed.
+   */
   private async instrumented({ program }: Runnable): Promise<Runnable | undefined> {
     const { impl, protocol, signal, environment, confinement = UNCONFINED, newRunner } = this.options;
     if (languageOf(program) === undefined) return undefined;

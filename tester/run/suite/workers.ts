@@ -1,4 +1,7 @@
-/** Hands a suite's seeds to its workers: the early runs, then each test's own with their retries, and then the spare ones. */
+/**
+ * Hands a suite's seeds to its workers: the early runs, then each test's own with their retries, and then the spare
+ * ones.
+ */
 import type { EarlyStep } from "../order/early-runs";
 import type { RunReply } from "../child/child-messages";
 import { longTestsBefore } from "../order/long-runs";
@@ -109,7 +112,9 @@ export class Workers {
     return needsMore ? { tally, ...tally.take()!, early: isRetried ? early : undefined } : undefined;
   }
 
-  /** A suite that will stop at this test needs no spare seeds. Its tests end now, so that their results are reported. */
+  /**
+   * A suite that will stop at this test needs no spare seeds. Its tests end now, so that their results are reported.
+   */
   private forgoSparesIfLast(tally: Tally): void {
     if (!this.options.takesSpares || !tally.isIdle || !this.options.endsAfter?.(tally.result())) return;
     for (const each of this.work.tallies) each.forgoSpares();

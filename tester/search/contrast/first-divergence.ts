@@ -1,4 +1,7 @@
-/** Finds where a failing run diverges from a passing one: the first time that a server acts differently in the same situation. */
+/**
+ * Finds where a failing run diverges from a passing one: the first time that a server acts differently in the same
+ * situation.
+ */
 import type { Divergence } from "../../run/result";
 import { brief } from "../../engine/trace/brief";
 import { methodName, nameOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
@@ -14,7 +17,10 @@ interface Decision {
   outcome: string;
 }
 
-/** Returns the first event at which the runs diverge. Election winners vary from seed to seed, so they are compared last. */
+/**
+ * Returns the first event at which the runs diverge. Election winners vary from seed to seed, so they are compared
+ * last.
+ */
 export function divergenceOf(failing: readonly TraceEvent[], passing: readonly TraceEvent[]): Divergence | undefined {
   const there = groupBy(decisionsIn(passing), ({ situation }) => situation);
   const isElection = ({ event }: Decision): number => Number(event.kind === "state");

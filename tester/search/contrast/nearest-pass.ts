@@ -1,4 +1,7 @@
-/** Looks for the passing run that is most similar to a failing one: the same run with one fault removed, or another seed. */
+/**
+ * Looks for the passing run that is most similar to a failing one: the same run with one fault removed, or another
+ * seed.
+ */
 import type { RunSize } from "../../run/run-size";
 import { isAudit, ofKind, parseEdits } from "../../engine/trace/edit";
 import type { RunReply } from "../../run/child/child-messages";
@@ -10,7 +13,10 @@ import { Trace } from "../../engine/trace/trace";
 import { shortText } from "../shrink/edit-list";
 import { divergenceOf } from "./first-divergence";
 
-/** The number of faults to try removing, one per run. The latest faults are tried, because they are the most likely cause. */
+/**
+ * The number of faults to try removing, one per run. The latest faults are tried, because they are the most likely
+ * cause.
+ */
 const FAULTS_MAX = 10;
 const SEEDS_MAX = 4;
 /** The number of concurrent runs. The first passing run in request order wins, regardless of which finishes first. */
@@ -22,7 +28,8 @@ export async function contrastTo(name: RunName, plan: SearchPlan): Promise<Contr
   let found: RunReply | undefined;
   function* strategy(): Strategy {
     const [failed] = yield [{ ...name, trace: "always", runSize: true }];
-    // Removing a fault would move the event at which an audit starts, so a passing run would say nothing about that fault.
+    // Removing a fault would move the event at which an audit starts, so a passing run would say nothing about that
+    // fault.
     if (failed?.trace === undefined || failed.runSize === undefined || parseEdits(name.edits).some(isAudit)) return;
     ({ events } = Trace.parse(failed.trace));
     const near = [withOneFaultLess(name, failed.runSize, events), otherSeeds(name)];
@@ -43,8 +50,8 @@ export async function contrastTo(name: RunName, plan: SearchPlan): Promise<Contr
 }
 
 /**
- * Returns variants of the run with one fault removed. After an unmet demand, only message losses are undone, because removing one
- * of the scenario's faults could weaken the demand, and a pass would then prove nothing.
+ * Returns variants of the run with one fault removed. After an unmet demand, only message losses are undone, because
+ * removing one of the scenario's faults could weaken the demand, and a pass would then prove nothing.
  */
 function withOneFaultLess(name: RunName, { dispensable }: RunSize, events: readonly TraceEvent[]): RunName[] {
   const kinds = events.at(-1)?.kind === "unmet" ? (["exempt"] as const) : (["fault", "exempt"] as const);

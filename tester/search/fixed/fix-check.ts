@@ -1,4 +1,7 @@
-/** Checks whether a code change fixed a failure. It reruns the failed run, then similar runs, then the lab part as in grading. */
+/**
+ * Checks whether a code change fixed a failure. It reruns the failed run, then similar runs, then the lab part as in
+ * grading.
+ */
 import { KitFault, MachineFault } from "../../base/fault";
 import type { RunName } from "../../course/run-name";
 import { isAudit, parseEdits } from "../../engine/trace/edit";
@@ -15,14 +18,16 @@ import { likenessOf, type Likeness } from "./same-cause";
 
 /**
  * `fixed`: every run passes. `masked`: the failed run ends differently now, but another run fails in the original way.
- * `unchanged`: the failed run fails as before. `broken elsewhere`: no run fails in the original way, but one violates another law
- * or has another cause, which may hide the first.
+ * `unchanged`: the failed run fails as before. `broken elsewhere`: no run fails in the original way, but one violates
+ * another law or has another cause, which may hide the first.
  */
 export type FixVerdict = "fixed" | "masked" | "unchanged" | "broken elsewhere";
 
 export interface FixFinding {
   answer: FixVerdict;
-  /** The failed run with the old code, or with the new code if the old is gone. `now` is the same run with the new code. */
+  /**
+   * The failed run with the old code, or with the new code if the old is gone. `now` is the same run with the new code.
+   */
   failed: RunOutcome;
   now: RunOutcome;
   /** A run in which the new code fails. It is absent if the failure is fixed. */

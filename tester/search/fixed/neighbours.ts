@@ -13,6 +13,7 @@ const SHRUNK_SEEDS = 20;
 
 /**
  * Returns about 100 runs, interleaved so that any prefix is a fair sample.
+ *
  * @param runSize absent if the run never finished
  * @param smaller a shrunk version of the run
  */

@@ -1,4 +1,6 @@
-/** Decides whether a run with the new code shows the bug that the old code had. Different bugs often break the same law. */
+/**
+ * Decides whether a run with the new code shows the bug that the old code had. Different bugs often break the same law.
+ */
 import type { RunReport } from "../../explain/run-report";
 import { errorKey } from "../../laws/submission-errors";
 

@@ -1,7 +1,9 @@
 import { isAudit, ofKind, printEdits, type Edit, type EditOf } from "../../engine/trace/edit";
 import { rangesOf } from "../../engine/trace/ranges";
 
-/** Formats edits, merging consecutive numbers into ranges. Edits of one kind are grouped together, and audits come last. */
+/**
+ * Formats edits, merging consecutive numbers into ranges. Edits of one kind are grouped together, and audits come last.
+ */
 export function shortText(edits: readonly Edit[]): string {
   const alike = new Map<string, EditOf<"fault" | "command" | "wait" | "node" | "exempt">[]>();
   const others: Edit[] = [];

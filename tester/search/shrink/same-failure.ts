@@ -16,8 +16,8 @@ function certainRuleOf(reply: RunReply): string | undefined {
 }
 
 /**
- * Whether two runs fail the same way. They must violate the same law, and any exception must come from the same location. If the
- * diagnosis proves that the first run broke a rule, the other must break the same one.
+ * Whether two runs fail the same way. They must violate the same law, and any exception must come from the same
+ * location. If the diagnosis proves that the first run broke a rule, the other must break the same one.
  */
 export function failsAlike(first: RunReply, other: RunReply): boolean {
   const [a, b] = [first.outcome.violation, other.outcome.violation];

@@ -34,7 +34,9 @@ const SEEDS = 8;
 /** The number of starting points. The smallest failing runs are used, each with its own seed. */
 const STARTS = 3;
 
-/** The number of concurrent runs. The first smaller run in request order wins, so every machine finds the same token. */
+/**
+ * The number of concurrent runs. The first smaller run in request order wins, so every machine finds the same token.
+ */
 const CONCURRENT_RUNS = 2;
 
 /** Returns the size of a run, for comparisons. A fault or a command weighs as much as three messages. */
@@ -53,10 +55,15 @@ const REMOVED_WHOLE: readonly (readonly Edit["kind"][])[] = [
   ["exempt"],
 ];
 
-/** The shrinker goes through these groups of step kinds in order, and removes each group's steps in ever smaller chunks. */
+/**
+ * The shrinker goes through these groups of step kinds in order, and removes each group's steps in ever smaller chunks.
+ */
 const REMOVED_IN_CHUNKS: typeof REMOVED_WHOLE = [["node"], REMOVED_WHOLE[0], ["command"], ["fault"], ["wait"]];
 
-/** Shrinks a run. If the search stops early, it returns the smallest run so far, or undefined if the first run was canceled. */
+/**
+ * Shrinks a run. If the search stops early, it returns the smallest run so far, or undefined if the first run was
+ * canceled.
+ */
 export async function shrinkRun(
   name: RunName,
   plan: SearchPlan,
@@ -74,7 +81,9 @@ export async function shrinkRun(
   return { ...ended, first, best, token, reply };
 }
 
-/** Pairs a run with its requested edits. Audit edits come from the result, because a different audit may have failed. */
+/**
+ * Pairs a run with its requested edits. Audit edits come from the result, because a different audit may have failed.
+ */
 function failingOf(reply: RunReply | undefined, asked: readonly Edit[]): FailingSchedule | undefined {
   if (reply?.runSize === undefined) return undefined;
   const audits = asked.some(isAudit) ? parseEdits(reply.outcome.edits).filter(isAudit) : [];
@@ -104,9 +113,9 @@ function isLonger(one: FailingSchedule, other: FailingSchedule): boolean {
 }
 
 /**
- * Tries the scenario on a few other seeds, and then applies delta debugging (Zeller and Hildebrandt, "Simplifying and Isolating
- * Failure-Inducing Input", 2002). It removes chunks of steps of decreasing size, and keeps each removal after which the run is
- * smaller and still fails the same way.
+ * Tries the scenario on a few other seeds, and then applies delta debugging (Zeller and Hildebrandt, "Simplifying and
+ * Isolating Failure-Inducing Input", 2002). It removes chunks of steps of decreasing size, and keeps each removal after
+ * which the run is smaller and still fails the same way.
  */
 class Shrinker {
   /** The result of the original run. `first` is set too if that run can be shrunk. */
@@ -128,7 +137,8 @@ class Shrinker {
     [this.reply] = yield [this.requestOf(edits, this.name.seed)];
     this.first = this.reply?.outcome.verdict === "fail" ? failingOf(this.reply, edits) : undefined;
     if (this.first === undefined) return;
-    // The scenario may fail with a smaller run on another seed. Edits belong to one seed, so an edited run keeps its seed.
+    // The scenario may fail with a smaller run on another seed. Edits belong to one seed, so an edited run keeps its
+    // seed.
     for (let seed = 1; seed <= SEEDS && edits.length === 0; seed++) {
       if (seed === this.name.seed) continue;
       const [reply] = yield [this.requestOf([], seed)];
@@ -147,7 +157,9 @@ class Shrinker {
     return this.bests.at(-1)!;
   }
 
-  /** Returns the starting points. Comparing failures takes longer than a run, so only the smallest runs are compared. */
+  /**
+   * Returns the starting points. Comparing failures takes longer than a run, so only the smallest runs are compared.
+   */
   private starts(): FailingSchedule[] {
     const starts: FailingSchedule[] = [];
     for (const each of [this.first!, ...this.others].sort((a, b) => weightOf(a.runSize) - weightOf(b.runSize))) {
@@ -222,7 +234,8 @@ class Shrinker {
     const replies = untried.length === 0 ? [] : yield untried.map((edits) => this.requestOf(edits, seed));
     for (const [i, edits] of untried.entries()) {
       const failing = failingOf(replies[i], edits);
-      // Check the size first, because comparing failures is slow. The best run only shrinks, so a larger run can be discarded.
+      // Check the size first, because comparing failures is slow. The best run only shrinks, so a larger run can be
+      // discarded.
       const counts =
         failing !== undefined &&
         isSmaller(failing, best) &&

@@ -22,7 +22,9 @@ export const loss: Story = {
   },
 };
 
-/** Plays a loss whose surviving majority is chosen. Its first member campaigns first. Finally, all servers come back. */
+/**
+ * Plays a loss whose surviving majority is chosen. Its first member campaigns first. Finally, all servers come back.
+ */
 export async function playLoss(stage: Stage, audit: Omit<Audit, "n">): Promise<void> {
   const { cluster, dice, servers } = stage;
   const members = stage.majorityWith(audit.members.filter((id) => servers.includes(id)));

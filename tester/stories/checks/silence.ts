@@ -3,7 +3,10 @@ import { BACKUP_PER_ENTRY_MS, UNAPPLIED_MAX } from "../../engine/cluster/bounds"
 import { demandsOn, mustProgress } from "../workload";
 import type { NodeId, Stage, Story } from "../kit";
 
-/** A reconnected server may depose the leader. The deadline restarts with each new leader, for at most this many leaders. */
+/**
+ * A reconnected server may depose the leader. The deadline restarts with each new leader, for at most this many
+ * leaders.
+ */
 const LEADERS_MAX = 3;
 
 export const silence: Story = {
@@ -19,8 +22,8 @@ export const silence: Story = {
 };
 
 /**
- * Requires every server to apply what the leader has applied. It can't require more, because a new leader may not know what is
- * committed until it gets a command (Raft §5.4.2).
+ * Requires every server to apply what the leader has applied. It can't require more, because a new leader may not know
+ * what is committed until it gets a command (Raft §5.4.2).
  */
 export async function demandCatchingUp(stage: Stage): Promise<void> {
   const { cluster, servers } = stage;
@@ -32,7 +35,8 @@ export async function demandCatchingUp(stage: Stage): Promise<void> {
     if (id === undefined) return;
     const leader = cluster.server(id);
     const { term } = leader;
-    // If the leader has applied nothing beyond the snapshot that it restarted from, it may not know that anything is committed.
+    // If the leader has applied nothing beyond the snapshot that it restarted from, it may not know that anything is
+    // committed.
     const index = leader.applied > leader.restored ? leader.applied : 0;
     const isDeposed = (): boolean => !leader.isLeader || leader.term !== term || cluster.claimant(members) !== id;
     const isOver = (): boolean => isDeposed() || members.every((member) => mayHave(stage, member, index));

@@ -1,4 +1,7 @@
-/** Replaces a paused or isolated leader, and sends reads to the old one. It gets stale replies before it sees the new term. */
+/**
+ * Replaces a paused or isolated leader, and sends reads to the old one. It gets stale replies before it sees the new
+ * term.
+ */
 import { EVENLY, HEARTBEAT_MS, ROUND_TRIP_MS, type Story } from "../kit";
 
 export const deposedReader: Story = {

@@ -1,4 +1,7 @@
-/** Loses the first message of each kind between each client and each server. Afterward, every server has been sent a request. */
+/**
+ * Loses the first message of each kind between each client and each server. Afterward, every server has been sent a
+ * request.
+ */
 import type { Message } from "../../engine/net/message";
 import { losesBothWays } from "../pairs/goals";
 import { whileLosing } from "../pairs/lost-and-repeated";

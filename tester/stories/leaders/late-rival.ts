@@ -1,4 +1,6 @@
-/** Checks that a vote lasts for its whole term: two candidates run in one term, and the loser's requests arrive late. */
+/**
+ * Checks that a vote lasts for its whole term: two candidates run in one term, and the loser's requests arrive late.
+ */
 import type { Hold } from "../../engine/cluster/verbs";
 import type { Delivery, RunView } from "../../laws/goals/run-view";
 import { lateIn } from "../pairs/goals";
@@ -36,7 +38,8 @@ export const lateRival: Story = {
     // Add no entry here, since that would make the rival's log out of date.
     await stage.elect([winner, ...voters]);
     await cluster.sleep(dice.pick([1, 2]) * HEARTBEAT_MS);
-    // A voter may reject all candidates for a while after it hears from a leader, so wait that out with the voters paused.
+    // A voter may reject all candidates for a while after it hears from a leader, so wait that out with the voters
+    // paused.
     for (const id of voters) cluster.pause(id);
     stage.split([rival, ...voters]);
     await cluster.sleep(ELECTION_MS);
@@ -97,7 +100,8 @@ async function heldCampaign(stage: Stage, id: NodeId, voters: readonly NodeId[])
   const { term } = server;
   let requests = cluster.hold({ from: id, part: "request" });
   await stage.triggerElection([id, ...voters]);
-  // If the term hasn't increased, the held requests are only pre-votes. Deliver them, and hold the requests that follow.
+  // If the term hasn't increased, the held requests are only pre-votes. Deliver them, and hold the requests that
+  // follow.
   if (server.term <= term) {
     const { nowUs } = cluster;
     cluster.release(requests);

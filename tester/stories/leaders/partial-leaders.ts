@@ -20,7 +20,10 @@ export const partialLeaders: Story = {
   },
 };
 
-/** Gives the leader commands while it reaches only some servers, whose replies may be lost. Deposed leaders may get one too. */
+/**
+ * Gives the leader commands while it reaches only some servers, whose replies may be lost. Deposed leaders may get one
+ * too.
+ */
 async function leadFor(stage: Stage, leader: NodeId): Promise<void> {
   const { cluster, dice, servers, majority, workload } = stage;
   const others = stage.except(leader);

@@ -1,4 +1,7 @@
-/** Checks for state left over from an earlier term. A server is leader or candidate twice, with another leader in between. */
+/**
+ * Checks for state left over from an earlier term. A server is leader or candidate twice, with another leader in
+ * between.
+ */
 import type { Hold } from "../../engine/cluster/verbs";
 import { EVENLY, goal, USUALLY, type Goal, type NodeId, type Stage, type Story } from "../kit";
 import { HEARTBEAT_MS, ROUND_TRIP_MS } from "../times";
@@ -46,8 +49,8 @@ export const secondCandidacy: Story = {
 };
 
 /**
- * A leader accepts commands in a minority, loses them to the next leader, and leads again. Returns the replies of its first term,
- * if they are late.
+ * A leader accepts commands in a minority, loses them to the next leader, and leads again. Returns the replies of its
+ * first term, if they are late.
  */
 export async function reelect(stage: Stage, first: NodeId, replies: "on time" | "late"): Promise<Hold[]> {
   const { cluster, dice, servers, majority, workload, traps } = stage;

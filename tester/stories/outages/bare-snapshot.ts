@@ -1,6 +1,7 @@
 /**
- * Checks that a snapshot doesn't make a log look newer than it is. A server installs a snapshot from a leader of a later term,
- * and gets nothing after it. It then asks for the votes of servers that have more committed entries, but none from that term.
+ * Checks that a snapshot doesn't make a log look newer than it is. A server installs a snapshot from a leader of a
+ * later term, and gets nothing after it. It then asks for the votes of servers that have more committed entries, but
+ * none from that term.
  */
 import { isUnsolicited, SAVED_MS } from "../../engine/faults/steering";
 import { compact } from "../log-steps";
@@ -74,7 +75,10 @@ async function campaignTwice(stage: Stage, members: readonly NodeId[]): Promise<
   if (cluster.server(candidate).isLeader) await stage.commit(candidate, 1);
 }
 
-/** Whether a server installs a snapshot in a later term than its last entry's, and then asks a server that has applied more. */
+/**
+ * Whether a server installs a snapshot in a later term than its last entry's, and then asks a server that has applied
+ * more.
+ */
 function campaignsOnSnapshot(run: RunView): boolean {
   return run.all("applySnapshot").some(({ server, index, n }) => {
     const last = run.all("started").find((each) => each.isLeader && each.index === index);

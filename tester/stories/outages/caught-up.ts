@@ -73,7 +73,9 @@ async function absence(stage: Stage, first: NodeId): Promise<{ absent: NodeId; l
   return { absent, leader: dice.chance(wasBusy ? USUALLY : EVENLY) ? await successor(stage, leader, absent) : leader };
 }
 
-/** Gives the leader many commands. Usually drops the last replies, so that the leader can't tell who has the entries. */
+/**
+ * Gives the leader many commands. Usually drops the last replies, so that the leader can't tell who has the entries.
+ */
 async function burst(stage: Stage, leader: NodeId): Promise<void> {
   const { cluster, dice, workload, past } = stage;
   await cluster.sleep(2 * ROUND_TRIP_MS);
@@ -88,7 +90,10 @@ async function burst(stage: Stage, leader: NodeId): Promise<void> {
   sent.close();
 }
 
-/** Drops only the replies to requests with entries. A leader that sends small batches needs the other replies to proceed. */
+/**
+ * Drops only the replies to requests with entries. A leader that sends small batches needs the other replies to
+ * proceed.
+ */
 async function loseReplies({ cluster }: Stage, leader: NodeId, sent: Capture): Promise<void> {
   cluster.heal();
   const replies = cluster.hold({

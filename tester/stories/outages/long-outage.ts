@@ -7,8 +7,8 @@ import { goal, type Story } from "../kit";
 const OUTAGE_MS = 120_000;
 
 /**
- * An outage ends early after this many events, because events cost CPU time and virtual time doesn't. A program that backs off
- * stays within this budget, so it gets the full outage.
+ * An outage ends early after this many events, because events cost CPU time and virtual time doesn't. A program that
+ * backs off stays within this budget, so it gets the full outage.
  */
 const EVENTS_MAX = 2_500;
 

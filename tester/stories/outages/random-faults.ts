@@ -1,6 +1,6 @@
 /**
- * Aims random faults at what has just happened. A swarm injects faults at random times, so most of them hit an idle cluster. This
- * story instead waits for an election, a save or a commit, and hits that server right then.
+ * Aims random faults at what has just happened. A swarm injects faults at random times, so most of them hit an idle
+ * cluster. This story instead waits for an election, a save or a commit, and hits that server right then.
  */
 import type { Server } from "../../engine/cluster/server";
 import { drawCrash } from "../../engine/faults/crash-plans";

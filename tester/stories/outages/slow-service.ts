@@ -1,9 +1,15 @@
-/** Checks that a slow service is harmless. The service on one server falls behind, and its calls into the replica arrive late. */
+/**
+ * Checks that a slow service is harmless. The service on one server falls behind, and its calls into the replica arrive
+ * late.
+ */
 import { leaveBehind } from "../log-steps";
 import { EVENLY, goal, OFTEN, RARELY, SOMETIMES, type NodeId, type Stage, type Story } from "../kit";
 import { HEARTBEAT_MS, ROUND_TRIP_MS } from "../times";
 
-/** How long the service is blocked. A replica may hold its lock this long and be paused for 500 ms more; 2 s counts as a deadlock. */
+/**
+ * How long the service is blocked. A replica may hold its lock this long and be paused for 500 ms more; 2 s counts as a
+ * deadlock.
+ */
 export const SLOW_MS = 1_400;
 
 export const slowService: Story = {

@@ -9,8 +9,8 @@ import { ELECTION_MS, HEARTBEAT_MS, ROUND_TRIP_MS, SOMETIMES, type NodeId, type 
 const RESTARTS_MAX = 6;
 
 /**
- * Changes a healthy cluster, and returns closed holds with more late messages. Most changes end with an entry that only a bare
- * majority has, so that a loss reveals whether one server has dropped it.
+ * Changes a healthy cluster, and returns closed holds with more late messages. Most changes end with an entry that only
+ * a bare majority has, so that a loss reveals whether one server has dropped it.
  */
 export type ClusterChange = (stage: Stage, leader: NodeId) => Promise<Hold[]>;
 
@@ -42,7 +42,9 @@ export const installation: ClusterChange = async (stage, leader) => {
   return [];
 };
 
-/** The followers restart, and sometimes the leader too. Each kind of request is the first to arrive after some restart. */
+/**
+ * The followers restart, and sometimes the leader too. Each kind of request is the first to arrive after some restart.
+ */
 export const restart: ClusterChange = async (stage, leader) => {
   const { cluster, dice } = stage;
   const late = await dice.pick(stage.setting.compacts ? [compaction, installation] : [growth])(stage, leader);
@@ -86,8 +88,8 @@ async function shrinkToMajority(stage: Stage, leader: NodeId): Promise<{ members
 }
 
 /**
- * Gives the leader entries that only a minority gets, and holds its last requests and their answers. Another server is elected,
- * does the work, and brings the former leader up to date.
+ * Gives the leader entries that only a minority gets, and holds its last requests and their answers. Another server is
+ * elected, does the work, and brings the former leader up to date.
  */
 async function depose(
   stage: Stage,
@@ -114,6 +116,7 @@ async function depose(
 
 /**
  * Brings paused servers up to date within a bare majority. Returns that majority, with its leader first.
+ *
  * @param moveOn lets the other servers get ahead, and returns their leader
  */
 async function catchUpAfter(

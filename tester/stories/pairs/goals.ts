@@ -1,4 +1,7 @@
-/** The goals of the pairs. They read from a trace which messages were stale, and what their receivers had done meanwhile. */
+/**
+ * The goals of the pairs. They read from a trace which messages were stale, and what their receivers had done
+ * meanwhile.
+ */
 import { goal, type Goal } from "../../laws/goals/goal";
 import type { Delivery, RunView, TermAndRole } from "../../laws/goals/run-view";
 import { groupBy } from "../../base/group-by";
@@ -100,7 +103,9 @@ function outlastChange(run: RunView, hasChanged: ReceiverChange["holds"], fate: 
   });
 }
 
-/** The goal that some server gets a request again after the change, for each kind of request that its peers had sent it. */
+/**
+ * The goal that some server gets a request again after the change, for each kind of request that its peers had sent it.
+ */
 export function repeatedAfter({ text, holds: hasChanged }: ReceiverChange): Goal {
   return goal(`each kind of request arrives again, after its receiver has ${text}`, (run) => {
     const stale = run.deliveries.filter((each) => isCopy(each) && hasChanged(run, each));

@@ -8,7 +8,10 @@ const DEPTH_MAX = 2;
 /** Matches a string such as `ErrWrongLeader`, which names a case instead of carrying data. */
 const TAG = /^[A-Za-z_-]{0,24}$/;
 
-/** Returns a message's method and shape: its keys, booleans and tags, which numbers are negative, and which lists are empty. */
+/**
+ * Returns a message's method and shape: its keys, booleans and tags, which numbers are negative, and which lists are
+ * empty.
+ */
 export function kindOf(method: string, text: JsonText): string {
   return `${method} ${shapeOf(JSON.parse(text), 0)}`;
 }

@@ -1,4 +1,7 @@
-/** Checks that late replies are harmless. A server retries and moves on, and then the replies to its first requests arrive. */
+/**
+ * Checks that late replies are harmless. A server retries and moves on, and then the replies to its first requests
+ * arrive.
+ */
 import type { Hold } from "../../engine/cluster/verbs";
 import { stretch } from "../log-steps";
 import { lateIn } from "./goals";

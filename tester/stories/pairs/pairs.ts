@@ -1,4 +1,7 @@
-/** The pairs: messages of every kind arrive late or again (`stale-…`), or are lost (`lost-…`), after a change of their receiver. */
+/**
+ * The pairs: messages of every kind arrive late or again (`stale-…`), or are lost (`lost-…`), after a change of their
+ * receiver.
+ */
 import { reelect } from "../leaders/second-reign";
 import type { Story } from "../story";
 import { compaction, deposal, growth, installation, overtaking, restart, type ClusterChange } from "./changes";

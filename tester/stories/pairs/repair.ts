@@ -1,4 +1,6 @@
-/** Makes a program send all its kinds of message: a new leader is elected, and has to repair the logs of its followers. */
+/**
+ * Makes a program send all its kinds of message: a new leader is elected, and has to repair the logs of its followers.
+ */
 import { compact } from "../log-steps";
 import { HEARTBEAT_MS, OFTEN, ROUND_TRIP_MS, type NodeId, type Stage } from "../kit";
 
@@ -32,7 +34,9 @@ interface Repairer {
   repair: () => Promise<boolean>;
 }
 
-/** Elects a leader that doesn't know how far behind the laggard is. The former leader gets its request for a vote late. */
+/**
+ * Elects a leader that doesn't know how far behind the laggard is. The former leader gets its request for a vote late.
+ */
 export async function electRepairer(stage: Stage, { leader: former, laggard }: LaggingCluster): Promise<Repairer> {
   const { cluster, dice } = stage;
   const members = [...dice.shuffle(stage.except(former, laggard)), laggard];

@@ -33,7 +33,10 @@ export const secondCampaign: ClusterChange = async (stage, leader) => {
   return [votes];
 };
 
-/** Pauses the voters until the candidate asks them. Returns whether it has kept its term, as a program with PreVote does. */
+/**
+ * Pauses the voters until the candidate asks them. Returns whether it has kept its term, as a program with PreVote
+ * does.
+ */
 async function asksInSameTerm({ cluster }: Stage, candidate: NodeId, voters: readonly NodeId[]): Promise<boolean> {
   const { term } = cluster.server(candidate);
   for (const id of voters) cluster.pause(id);

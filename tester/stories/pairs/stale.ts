@@ -1,4 +1,7 @@
-/** Checks that stale messages are harmless: messages of every kind arrive late or again, after their receivers have changed. */
+/**
+ * Checks that stale messages are harmless: messages of every kind arrive late or again, after their receivers have
+ * changed.
+ */
 import { groupBy } from "../../base/group-by";
 import type { Hold } from "../../engine/cluster/verbs";
 import type { Message } from "../../engine/net/message";
@@ -51,7 +54,9 @@ export async function collectAnswers(stage: Stage, first: NodeId): Promise<{ lea
 
 /**
  * Delivers the stale messages. No new request arrives meanwhile, because it could repair the damage.
- * @param early the requests from before the change. A server that the change has paused gets only these, so that it stays behind.
+ *
+ * @param early the requests from before the change. A server that the change has paused gets only these, so that it
+ *   stays behind.
  */
 async function deliver(stage: Stage, late: readonly Hold[], early: readonly Message[]): Promise<void> {
   const { cluster, dice, servers } = stage;
@@ -76,8 +81,8 @@ async function deliver(stage: Stage, late: readonly Hold[], early: readonly Mess
 }
 
 /**
- * Returns the requests that a server gets again: each two kinds in a row, and then a few of each kind from each peer, namely the
- * first, the last, and some in between.
+ * Returns the requests that a server gets again: each two kinds in a row, and then a few of each kind from each peer,
+ * namely the first, the last, and some in between.
  */
 function sampleOfKinds(stage: Stage, requests: readonly Message[], id: NodeId): Message[] {
   const own = requests.filter(({ to }) => to === id);
@@ -101,7 +106,10 @@ function inOrder({ dice }: Stage, messages: readonly Message[]): Message[] {
   return dice.chance(USUALLY) ? [...messages].sort((a, b) => b.call - a.call) : dice.shuffle(messages);
 }
 
-/** Delivers each server's requests one by one. It stops if the server's saved state shrinks, since entries may then be lost. */
+/**
+ * Delivers each server's requests one by one. It stops if the server's saved state shrinks, since entries may then be
+ * lost.
+ */
 async function repeatUntilHarmed({ cluster }: Stage, queues: readonly (readonly Message[])[]): Promise<void> {
   const sizeAt = (id: NodeId): number => cluster.server(id).disk.state?.length ?? 0;
   const before = cluster.servers.map(sizeAt);

@@ -34,7 +34,9 @@ async function oneByOne(stage: Stage, leader: NodeId): Promise<void> {
   await stage.wakeBy(absent, leader);
 }
 
-/** Only a minority gets the last burst at first. Its follower later learns in one message that all of it is committed. */
+/**
+ * Only a minority gets the last burst at first. Its follower later learns in one message that all of it is committed.
+ */
 async function inBursts(stage: Stage, leader: NodeId): Promise<void> {
   const { dice, servers, majority } = stage;
   const witnesses = dice.sample(stage.except(leader), servers.length - majority - 1);

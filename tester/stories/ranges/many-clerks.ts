@@ -1,4 +1,7 @@
-/** Checks that a service tells many clerks apart. One misses its reply, and retries after all the others have been served. */
+/**
+ * Checks that a service tells many clerks apart. One misses its reply, and retries after all the others have been
+ * served.
+ */
 import { Operations } from "../operations";
 import { goal, HEARTBEAT_MS, type Story } from "../kit";
 

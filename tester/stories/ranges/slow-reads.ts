@@ -1,4 +1,7 @@
-/** Checks that a read waits until its index is applied. A new leader's service lacks a write that the old leader acknowledged. */
+/**
+ * Checks that a read waits until its index is applied. A new leader's service lacks a write that the old leader
+ * acknowledged.
+ */
 import { nameOf } from "../../engine/trace/event";
 import type { RunView } from "../../laws/goals/run-view";
 import { SLOW_MS } from "../outages/slow-service";

@@ -1,4 +1,7 @@
-/** Checks the repair of a log that diverges from the leader's just before, at, or just after the end of the leader's snapshot. */
+/**
+ * Checks the repair of a log that diverges from the leader's just before, at, or just after the end of the leader's
+ * snapshot.
+ */
 import { demandCatchingUp } from "../checks/silence";
 import { EVENLY, goal, HEARTBEAT_MS, type Stage, type Story } from "../kit";
 

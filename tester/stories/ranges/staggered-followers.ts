@@ -1,4 +1,7 @@
-/** Checks how the leader of a large cluster counts: its followers get the same entries at different times, in a random order. */
+/**
+ * Checks how the leader of a large cluster counts: its followers get the same entries at different times, in a random
+ * order.
+ */
 import { lateIn } from "../pairs/goals";
 import { goal, ROUND_TRIP_MS, type Story } from "../kit";
 

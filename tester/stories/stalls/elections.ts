@@ -30,7 +30,9 @@ export const rivals: Story = {
   },
 };
 
-/** A voter is still handling one candidate's request when another candidate of the same term asks. Both need its vote. */
+/**
+ * A voter is still handling one candidate's request when another candidate of the same term asks. Both need its vote.
+ */
 export const twoRequests: Story = {
   name: "two-requests",
   summary: "let two candidates ask one voter at once",
@@ -58,7 +60,9 @@ export const twoRequests: Story = {
   },
 };
 
-/** A candidate is still counting its votes when it starts an election for a later term, which another server has won. */
+/**
+ * A candidate is still counting its votes when it starts an election for a later term, which another server has won.
+ */
 export const candidateAgain: Story = {
   name: "candidate-again",
   summary: "let a candidate run again while it counted its votes",
@@ -86,7 +90,10 @@ export const candidateAgain: Story = {
   },
 };
 
-/** Like `triggerElection`, but a new term is enough. The candidate's timer may be stalled, so this ends the stalls until then. */
+/**
+ * Like `triggerElection`, but a new term is enough. The candidate's timer may be stalled, so this ends the stalls until
+ * then.
+ */
 async function insistOnElection({ cluster, traps }: Stage, id: NodeId, voters: readonly NodeId[]): Promise<void> {
   const { term } = cluster.server(id);
   const asked = cluster.capture({ from: id, where: isUnsolicited });

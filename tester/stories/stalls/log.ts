@@ -1,4 +1,6 @@
-/** The stories that make threads run into a trap while they handle a command, and then cause what their stalls wait for. */
+/**
+ * The stories that make threads run into a trap while they handle a command, and then cause what their stalls wait for.
+ */
 import { HEARTBEAT_MS, OFTEN, RARELY, ROUND_TRIP_MS, SOMETIMES, type NodeId, type Stage, type Story } from "../kit";
 
 /** Slightly more than the usual timeouts of a service's handlers. */
@@ -22,7 +24,10 @@ export const traffic: Story = {
   },
 };
 
-/** Stalls a command in its next untried windows, until a second one is committed and a service's handlers have timed out. */
+/**
+ * Stalls a command in its next untried windows, until a second one is committed and a service's handlers have timed
+ * out.
+ */
 async function overtake(stage: Stage, leader: NodeId, follower: NodeId): Promise<void> {
   const { cluster, dice, traps } = stage;
   traps.setEverywhere([leader, follower]);

@@ -1,4 +1,7 @@
-/** Stalls on a server without replicas. A write and a read are stalled in each window, while the same write overtakes them. */
+/**
+ * Stalls on a server without replicas. A write and a read are stalled in each window, while the same write overtakes
+ * them.
+ */
 import type { ContinuationAudit } from "../../engine/trace/edit";
 import type { TraceEvent } from "../../engine/trace/event";
 import type { Race } from "../setting";

@@ -21,8 +21,8 @@ export async function demandWakeUps(stage: Stage, begunAt: number): Promise<void
 }
 
 /**
- * Requires a server that stays leader to reply to a request that a clerk keeps waiting for. Only the simulator's timeout for RPCs
- * frees such a clerk. In the course's own network, it would wait forever.
+ * Requires a server that stays leader to reply to a request that a clerk keeps waiting for. Only the simulator's
+ * timeout for RPCs frees such a clerk. In the course's own network, it would wait forever.
  */
 async function demandReplies({ cluster, past, workload }: Stage, begunAt: number): Promise<void> {
   const round = past.events.slice(begunAt);

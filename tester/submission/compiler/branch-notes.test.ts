@@ -7,7 +7,10 @@ import { BranchLog, NEVER } from "../../run/branch-log";
 /** The line in `raftWith` where the first member's body starts. */
 const FIRST_LINE = 14;
 
-/** Calls a method with this body at 7 µs. Returns one string per branch: `+` if it ran, its kind, and its line in the body. */
+/**
+ * Calls a method with this body at 7 µs. Returns one string per branch: `+` if it ran, its kind, and its line in the
+ * body.
+ */
 async function branchesOf(body: string): Promise<string[]> {
   const program = await programOf({ "raft.ts": raftWith(`requestVote(yes) {\n${body}\n}`) });
   const log = new BranchLog(new LoadedProgram(program));

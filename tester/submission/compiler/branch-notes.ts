@@ -1,8 +1,8 @@
 /**
- * Instruments a compiled script to record which of the submission's branches run. Each branch gets a variable whose name appears
- * nowhere in the submission. The first time a branch runs, it notifies inside/steps.ts. If the variable starts as NaN, the branch
- * notifies every time it runs. The inserted code (a "note") contains no assignment, because V8 names an anonymous function after
- * the assignment's target.
+ * Instruments a compiled script to record which of the submission's branches run. Each branch gets a variable whose
+ * name appears nowhere in the submission. The first time a branch runs, it notifies inside/steps.ts. If the variable
+ * starts as NaN, the branch notifies every time it runs. The inserted code (a "note") contains no assignment, because
+ * V8 names an anonymous function after the assignment's target.
  */
 import type { AnyNode, Function as FunctionNode, Identifier, IfStatement, Node, SwitchCase, TryStatement } from "acorn";
 import type { Branch } from "../../engine/realm/program";
@@ -10,7 +10,10 @@ import type { Positions } from "../../engine/realm/source-map";
 import { childrenOf, type Insertion } from "./insertions";
 import { isExportList, isQuoted } from "./syntax";
 
-/** The maximum number of recorded branches. QuickJS allows 65,535 variables per function, and a typical Raft needs about 200. */
+/**
+ * The maximum number of recorded branches. QuickJS allows 65,535 variables per function, and a typical Raft needs about
+ * 200.
+ */
 const BRANCHES_MAX = 10_000;
 
 const LEAVES = /^(Return|Throw|Break|Continue)Statement$/;
@@ -63,7 +66,10 @@ export class BranchNotes {
   /** Indexed by branch number. An outer branch comes before the branches inside it. */
   readonly branches: Branch[] = [];
   readonly insertions: Insertion[] = [];
-  /** The number of `return`, `throw`, `break`, `continue`, `await` and `yield` nodes seen so far in the current function. */
+  /**
+   * The number of `return`, `throw`, `break`, `continue`, `await` and `yield` nodes seen so far in the current
+   * function.
+   */
   private exits = 0;
   /** The ancestors of the current node. */
   private readonly path: AnyNode[] = [];
@@ -146,6 +152,7 @@ export class BranchNotes {
 
   /**
    * Adds a branch for the code after a statement, unless that code runs whenever the enclosing branch does.
+   *
    * @returns the branch that contains that code
    */
   private addRest(statement: AnyNode, within: number | undefined, hasExit: boolean, isLast: boolean) {

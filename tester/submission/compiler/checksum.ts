@@ -3,7 +3,10 @@ import { createHash } from "node:crypto";
 import { lstatSync, readdirSync, readFileSync, type Dirent } from "node:fs";
 import { join, sep } from "node:path";
 
-/** The size limit for a hashed file. It is far larger than a whole submission, so the kit can't have written a larger file. */
+/**
+ * The size limit for a hashed file. It is far larger than a whole submission, so the kit can't have written a larger
+ * file.
+ */
 const BYTES_MAX = 16 * 1_048_576;
 
 export interface HashedFile {

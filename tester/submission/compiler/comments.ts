@@ -1,6 +1,7 @@
 /**
- * Removes the comments that esbuild keeps, such as those on class members. A program can read its own source and the positions in
- * its stack traces, so stripping comments ensures that two sources that differ only in comments behave identically.
+ * Removes the comments that esbuild keeps, such as those on class members. A program can read its own source and the
+ * positions in its stack traces, so stripping comments ensures that two sources that differ only in comments behave
+ * identically.
  */
 import { decodedMappings, encodedMappings, TraceMap, type EncodedSourceMap } from "@jridgewell/trace-mapping";
 import { parse, type Comment } from "acorn";
@@ -11,14 +12,20 @@ export interface Mapped {
   map: string;
 }
 
-/** Finds the comments to remove. esbuild puts a line break after each one. Its own annotations, such as `@__PURE__`, are kept. */
+/**
+ * Finds the comments to remove. esbuild puts a line break after each one. Its own annotations, such as `@__PURE__`, are
+ * kept.
+ */
 function keptCommentsIn(script: string): Comment[] {
   const comments: Comment[] = [];
   parse(script, { ecmaVersion: 2022, locations: true, onComment: comments });
   return comments.filter(({ end }) => script[end] === "\n");
 }
 
-/** Returns where the whitespace before a comment starts: at the end of the previous line, if the comment is on its own line. */
+/**
+ * Returns where the whitespace before a comment starts: at the end of the previous line, if the comment is on its own
+ * line.
+ */
 function spaceBefore(script: string, { start }: Comment): number {
   let from = start;
   while (script[from - 1] === " ") from--;

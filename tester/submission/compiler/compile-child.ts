@@ -1,6 +1,6 @@
 /**
- * `node compile-child.js ROLE PROTOCOL CHECKSUM DIR` prints one line of JSON: the compiled submission, its problems, or how its
- * files have changed. With `self-test` as the role, it compiles a fixed line to check that the machine works.
+ * `node compile-child.js ROLE PROTOCOL CHECKSUM DIR` prints one line of JSON: the compiled submission, its problems, or
+ * how its files have changed. With `self-test` as the role, it compiles a fixed line to check that the machine works.
  */
 import { transform } from "esbuild";
 import { compile } from "./compile";

@@ -42,8 +42,8 @@ const FACADE = "raftlab-facade";
 const NODE = "raftlab-node";
 
 /**
- * Returns the code of Node's modules if the bundled modules use one, and "" otherwise. It goes on the script's first line, which
- * isn't instrumented, has no source positions, and is left out of stack traces.
+ * Returns the code of Node's modules if the bundled modules use one, and "" otherwise. It goes on the script's first
+ * line, which isn't instrumented, has no source positions, and is left out of stack traces.
  */
 function nodeCodeFor(modules: string): string {
   if (!modules.includes(NODE_BUNDLE)) return "";
@@ -54,8 +54,9 @@ function nodeCodeFor(modules: string): string {
 const HIDE_FUNCTIONS = `Object.defineProperty(Function.prototype,"toString",{value:()=>"function () { [hidden] }"});`;
 
 /**
- * Wraps the bundled modules in a script that passes three things to the realm's loader: a function that runs the modules and
- * returns their exports, the classes they must export, and a setter for the step count. The script is strict, as modules are.
+ * Wraps the bundled modules in a script that passes three things to the realm's loader: a function that runs the
+ * modules and returns their exports, the classes they must export, and a setter for the step count. The script is
+ * strict, as modules are.
  */
 function scriptOf(
   modules: Mapped,
@@ -99,7 +100,10 @@ function entryCode(role: RoleInterface, { file }: ReplicaClass, sources: Sources
     .join("\n");
 }
 
-/** An esbuild plugin that resolves allowed imports, rejects all others, and records the submission's files as they are read. */
+/**
+ * An esbuild plugin that resolves allowed imports, rejects all others, and records the submission's files as they are
+ * read.
+ */
 function allowList(sources: Sources, entry: string, files: Map<string, string>, { className }: ReplicaClass): Plugin {
   const facadeFor = (file: string) => facadeOf(sources.named(file)!, className);
   const refusal = (text: string) => ({ errors: [{ text }] });
@@ -161,7 +165,9 @@ function clearerText({ id, text }: Message): string | undefined {
   return CLEARER_MESSAGES[id] ?? (text.startsWith("Top-level await") ? TOP_LEVEL_AWAIT : undefined);
 }
 
-/** Whether esbuild describes a place in the code in its own words. The errors from our import check name their plugin. */
+/**
+ * Whether esbuild describes a place in the code in its own words. The errors from our import check name their plugin.
+ */
 function isEsbuilds(message: Message): boolean {
   return message.location !== null && message.pluginName === "" && clearerText(message) === undefined;
 }
@@ -231,7 +237,10 @@ const SETTINGS = {
   tsconfigRaw: { compilerOptions: { target: "es2022", useDefineForClassFields: true } },
 } as const;
 
-/** Compiles a submission without writing any files. Its errors are returned as problems, so an exception is a bug in the kit. */
+/**
+ * Compiles a submission without writing any files. Its errors are returned as problems, so an exception is a bug in the
+ * kit.
+ */
 export async function compile(
   origin: Origin,
   role: RoleInterface,

@@ -7,7 +7,9 @@ export interface Insertion {
   from: number;
   to: number;
   text: string;
-  /** The start of the node that the text belongs to. If two insertions share an offset, the inner node's comes first. */
+  /**
+   * The start of the node that the text belongs to. If two insertions share an offset, the inner node's comes first.
+   */
   opensAt: number;
 }
 

@@ -1,4 +1,7 @@
-/** Instruments a compiled script to count its steps and record its branches. A second copy, for inspected runs, also has probes. */
+/**
+ * Instruments a compiled script to count its steps and record its branches. A second copy, for inspected runs, also has
+ * probes.
+ */
 import { parse } from "acorn";
 import type { Branch, Probe } from "../../engine/realm/program";
 import { Positions, withShifts } from "../../engine/realm/source-map";
@@ -11,15 +14,17 @@ import { stepCounts } from "./step-count";
 interface Instrumented {
   counted: Mapped;
   probed: Mapped;
-  /** The name of the step counter. It is the prefix of all other inserted names, and appears nowhere in the submission. */
+  /**
+   * The name of the step counter. It is the prefix of all other inserted names, and appears nowhere in the submission.
+   */
   name: string;
   branches: Branch[];
   probes: Probe[];
 }
 
 /**
- * V8 quotes the first 111 characters of a function in some errors. Every function starts with the counter's name, so a long name
- * hides the code.
+ * V8 quotes the first 111 characters of a function in some errors. Every function starts with the counter's name, so a
+ * long name hides the code.
  */
 const QUOTED_CHARS = 128;
 

@@ -1,6 +1,7 @@
 /**
- * Instruments a compiled script to report the values that it reads, its conditions and its waits to inside/inspection/probes.ts. Each probe
- * wraps an expression in a call that returns the expression's value, so nothing is evaluated twice or out of order.
+ * Instruments a compiled script to report the values that it reads, its conditions and its waits to
+ * inside/inspection/probes.ts. Each probe wraps an expression in a call that returns the expression's value, so nothing
+ * is evaluated twice or out of order.
  */
 import type { AnyNode, Node } from "acorn";
 import type { Probe } from "../../engine/realm/program";

@@ -6,7 +6,9 @@ export type Compiled = { ok: true; program: Program } | NotCompiled;
 export interface NotCompiled {
   ok: false;
   problems: Problem[];
-  /** Set if some problems are in esbuild's words, which are less clear than the type checker's. It lists all the others. */
+  /**
+   * Set if some problems are in esbuild's words, which are less clear than the type checker's. It lists all the others.
+   */
   withoutEsbuilds?: Problem[];
 }
 

@@ -1,7 +1,7 @@
 /**
- * Counts the steps of a compiled script. Each loop iteration and each function call is one step. The counter is a variable whose
- * name appears nowhere in the submission. inside/steps.ts resets it before each event, and is notified of each step past the
- * limit.
+ * Counts the steps of a compiled script. Each loop iteration and each function call is one step. The counter is a
+ * variable whose name appears nowhere in the submission. inside/steps.ts resets it before each event, and is notified
+ * of each step past the limit.
  */
 import type { Node } from "acorn";
 import { STEPS_MAX } from "../../engine/realm/wire";

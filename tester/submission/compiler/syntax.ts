@@ -1,7 +1,10 @@
 /** Questions about a compiled script's syntax that several kinds of instrumentation ask. */
 import type { AnyNode } from "acorn";
 
-/** Whether V8 quotes this field in errors such as `(a || b).c is not a function`. Code inserted there would show in the trace. */
+/**
+ * Whether V8 quotes this field in errors such as `(a || b).c is not a function`. Code inserted there would show in the
+ * trace.
+ */
 export function isQuoted(node: AnyNode, field: string): boolean {
   if (field === "callee" || field === "tag") return true;
   if (node.type === "VariableDeclarator") return node.id.type.endsWith("Pattern");

@@ -1,6 +1,6 @@
 /**
- * Decides whether a build includes a Go file, following `go help buildconstraint`. Always assumes Linux on x86-64 without extra
- * tags, so that a submission has the same files on every machine.
+ * Decides whether a build includes a Go file, following `go help buildconstraint`. Always assumes Linux on x86-64
+ * without extra tags, so that a submission has the same files on every machine.
  */
 
 /** The oldest supported minor version of Go. It is the first whose WebAssembly modules can export functions. */
@@ -66,7 +66,10 @@ function holds(constraint: string, minor: number): boolean {
   return valueOf(clause);
 }
 
-/** The parser's state inside one pair of parentheses: `any` is the value before the last `||`, and `all` the value after it. */
+/**
+ * The parser's state inside one pair of parentheses: `any` is the value before the last `||`, and `all` the value after
+ * it.
+ */
 interface Clause {
   any: boolean;
   all: boolean;

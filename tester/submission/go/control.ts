@@ -1,6 +1,6 @@
 /**
- * The Go control program, which checks that a machine can grade. Its servers count each other's requests. Its trace depends on
- * the Go version.
+ * The Go control program, which checks that a machine can grade. Its servers count each other's requests. Its trace
+ * depends on the Go version.
  */
 
 const SERVER = `package raft

@@ -1,9 +1,14 @@
-/** The names that the course's own files declare in any edition from 2020 to 2026. A student's code can use any of them. */
+/**
+ * The names that the course's own files declare in any edition from 2020 to 2026. A student's code can use any of them.
+ */
 
 const PERSISTER = `Persister MakePersister Persister.Copy Persister.Checkpoint Persister.Save Persister.SaveRaftState
   Persister.SaveSnapshot Persister.SaveStateAndSnapshot Persister.ReadRaftState Persister.ReadSnapshot Persister.RaftStateSize Persister.SnapshotSize`;
 
-/** The kit declares the `provided` names too. The `missing` ones belong to the course's tester, and no server needs them. */
+/**
+ * The kit declares the `provided` names too. The `missing` ones belong to the course's tester, and no server needs
+ * them.
+ */
 const NAMES: Readonly<Record<string, { provided: string; missing: string }>> = {
   raft: {
     provided: `${PERSISTER} Persister.mu Persister.raftstate Persister.snapshot clone randstring makeSeed ncpu_once

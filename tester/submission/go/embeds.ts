@@ -8,7 +8,10 @@ export function embedPatternsIn(source: string): string[] {
   return words.map((word) => word.replace(/^(["`])(.*)\1$/, "$2"));
 }
 
-/** Whether a pattern embeds the file at this path, relative to the package. A folder embeds all its files except hidden ones. */
+/**
+ * Whether a pattern embeds the file at this path, relative to the package. A folder embeds all its files except hidden
+ * ones.
+ */
 export function isEmbedded(pattern: string, path: string): boolean {
   const [wanted, steps] = [pattern.replace(/^all:/, "").split("/"), path.split("/")];
   const isHidden = !pattern.startsWith("all:") && steps.slice(wanted.length).some((step) => /^[._]/.test(step));

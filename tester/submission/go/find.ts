@@ -15,7 +15,10 @@ export const RAFT_FILE = "raft.go";
 /** Limits on the search for raft.go: its depth, the folders searched, and the packages compared. */
 const [DEPTH_MAX, FOLDERS_MAX, COMPARED_MAX] = [6, 1_000, 20];
 
-/** The maximum number of entries in a folder. It is high because a package may contain the logs of thousands of test runs. */
+/**
+ * The maximum number of entries in a folder. It is high because a package may contain the logs of thousands of test
+ * runs.
+ */
 const NAMES_MAX = 50_000;
 
 export interface GoPlace {
@@ -81,7 +84,10 @@ function rootOf(folders: FolderListings, top: Path, raft: Path): Path {
   return raft.length > top.length && RAFT_FOLDERS.includes(raft.at(-1)!) ? raft.slice(0, -1) : raft;
 }
 
-/** Scores a candidate folder, most important criterion first. The last one prefers more code, as a sign of more progress. */
+/**
+ * Scores a candidate folder, most important criterion first. The last one prefers more code, as a sign of more
+ * progress.
+ */
 function meritsOf(folders: FolderListings, top: Path, raft: Path): number[] {
   const sources = folders.items(raft).filter(({ name, kind }) => kind === "file" && isSourceName(name));
   const main = textAt(folders.tree, [...raft, RAFT_FILE]);
@@ -122,7 +128,10 @@ function storeElsewhere(folders: FolderListings, top: Path, raft: Path, all: rea
     .at(-1);
 }
 
-/** Locates a submission that has services but no Raft. The course's first lab needs none, and an instructor may supply one. */
+/**
+ * Locates a submission that has services but no Raft. The course's first lab needs none, and an instructor may supply
+ * one.
+ */
 function withoutRaft(folders: FolderListings, top: Path, all: readonly Path[]): GoPlace | undefined {
   const packages = all.slice(1).filter((folder) => folders.items(folder).some(({ name }) => isSourceName(name)));
   const newer = packages.find((folder) => SERVICE_FOLDERS.includes(folder.at(-1)!));
@@ -140,8 +149,8 @@ function bestOf(folders: FolderListings, top: Path, found: readonly Path[]): Pat
 }
 
 /**
- * Returns the module that contains a package folder, since a package may import its siblings. Returns undefined for a draft, so
- * that a user who names a draft tests that draft and not the real package.
+ * Returns the module that contains a package folder, since a package may import its siblings. Returns undefined for a
+ * draft, so that a user who names a draft tests that draft and not the real package.
  */
 export function moduleAround(folder: string): string | undefined {
   const service = SERVICE_FOLDERS.find((name) => resolve(folder).split(sep).join("/").endsWith(`/${name}`));

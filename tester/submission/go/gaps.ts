@@ -1,4 +1,7 @@
-/** Detects gaps: things that a student's course or laptop has but the kit lacks. A gap results in no grade, never in a zero. */
+/**
+ * Detects gaps: things that a student's course or laptop has but the kit lacks. A gap results in no grade, never in a
+ * zero.
+ */
 import { posix } from "node:path";
 import { OWN_COPY } from "../../engine/realm/go/warnings";
 import type { SubmittedFile } from "../taken";
@@ -27,7 +30,10 @@ export function doubtAbout(what: string): string | undefined {
   return OWN_COPY.test(what) ? DOUBT : undefined;
 }
 
-/** An optional exercise in the Go course: students change the shard tester to keep the configuration in a replicated store. */
+/**
+ * An optional exercise in the Go course: students change the shard tester to keep the configuration in a replicated
+ * store.
+ */
 const EXTENDED = { tester: "shardkv1/test.go", line: /\bMakeConfig\(.*\bkvraft/ };
 
 function isExtended({ name, text }: SubmittedFile): boolean {

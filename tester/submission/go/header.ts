@@ -1,6 +1,6 @@
 /**
- * Reads the package clause and the imports at the top of a Go file. Selecting a submission's files needs them, and must work on a
- * machine without Go. The build reads those files with Go's own parser (outline.ts).
+ * Reads the package clause and the imports at the top of a Go file. Selecting a submission's files needs them, and must
+ * work on a machine without Go. The build reads those files with Go's own parser (outline.ts).
  */
 import { posix } from "node:path";
 

@@ -49,7 +49,9 @@ function packageIn(tree: Tree, path: string): SubmittedFile[] {
   }
 }
 
-/** Rejects imports of other local packages and embedded files, because only this package is copied into a submission. */
+/**
+ * Rejects imports of other local packages and embedded files, because only this package is copied into a submission.
+ */
 function checkImports({ text }: SubmittedFile, path: string): void {
   for (const each of headerOf(text).imports) {
     const imported = importedBy(each.path, PACKAGE, undefined);
@@ -63,7 +65,10 @@ function movedTo(folder: string, { name, text }: SubmittedFile): SubmittedFile {
   return { name: `${folder}/${posix.basename(name)}`, text };
 }
 
-/** Substitutes the course's Raft. The services determine the skeleton, since the student's Raft may be missing or unreadable. */
+/**
+ * Substitutes the course's Raft. The services determine the skeleton, since the student's Raft may be missing or
+ * unreadable.
+ */
 function withRaft(
   files: readonly SubmittedFile[],
   raft: readonly SubmittedFile[],
@@ -73,7 +78,8 @@ function withRaft(
   const folder = raftFolderIn(files);
   const others = files.filter(({ name }) => posix.dirname(name) !== folder);
   if (familyOf(skeletonOf(raftFolderIn(others) === folder ? others : files)) !== family) return undefined;
-  // Drop the build constraints. They have already been checked, and Go rejects one after the comment that `asLent` adds.
+  // Drop the build constraints. They have already been checked, and Go rejects one after the comment that `asLent`
+  // adds.
   const lent = raft.map(({ name, text }) => ({ name, text: asLent(text.replace(/^\/\/go:build .*/m, "")) }));
   return [...others, ...lent.map((file) => movedTo(folder, file))].sort(byName);
 }

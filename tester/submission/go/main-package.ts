@@ -77,7 +77,9 @@ interface SubmittedCode {
   serversShareGlobals: boolean;
 }
 
-/** Returns the files of package main, which create the service's servers and clients with the submission's constructors. */
+/**
+ * Returns the files of package main, which create the service's servers and clients with the submission's constructors.
+ */
 export function serviceFiles(
   { classes, receiver, methods, fields }: GoService,
   submitted: SubmittedCode,

@@ -7,14 +7,17 @@ export const GO_MOD = "go.mod";
 /** The minor version that Go assumes if go.mod doesn't specify one. */
 const UNNAMED = 16;
 
-/** Returns the minor language version, or undefined if there is no go.mod, in which case Go uses the compiler's own version. */
+/**
+ * Returns the minor language version, or undefined if there is no go.mod, in which case Go uses the compiler's own
+ * version.
+ */
 export function languageIn(goMod: string | undefined): number | undefined {
   return goMod === undefined ? undefined : Number(/^\s*go\s+1\.(\d+)/m.exec(goMod)?.[1] ?? UNNAMED);
 }
 
 /**
- * Returns the submission's folders that an import may refer to, most likely first. `from` is the importing file's folder. Without
- * go.mod the module name is unknown, so any suffix of the path may be the folder.
+ * Returns the submission's folders that an import may refer to, most likely first. `from` is the importing file's
+ * folder. Without go.mod the module name is unknown, so any suffix of the path may be the folder.
  */
 export function foldersFor(path: string, from: string, goMod: string | undefined): string[] {
   const imported = importedBy(path, from, moduleIn(goMod));

@@ -17,7 +17,9 @@ export interface GoOutline extends SubmittedFile {
   declared: string[];
   /** The fields of named structs, such as `Persister.snapshot`. */
   fields: string[];
-  /** `request` is the type of a function's first parameter if it has the signature of an RPC handler, and otherwise "". */
+  /**
+   * `request` is the type of a function's first parameter if it has the signature of an RPC handler, and otherwise "".
+   */
   functions: { name: string; isVariadic: boolean; request: string }[];
 }
 

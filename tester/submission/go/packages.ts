@@ -35,7 +35,9 @@ export const SERVICE_FOLDERS: readonly string[] = [
 /** The folder of the course's test helpers. The kit ignores a submission's copy. */
 export const HELPERS_FOLDER = "kvtest1";
 
-/** The kit's file for each course package that is compiled with a submission, unless the submission has its own copy. */
+/**
+ * The kit's file for each course package that is compiled with a submission, unless the submission has its own copy.
+ */
 export const GIVEN_FILES: ReadonlyMap<string, string> = new Map([
   [HELPERS_FOLDER, "kvtest1/kvtest.go"],
   ["kvsrv1/rpc", "kvsrv1/rpc/rpc.go"],
@@ -63,7 +65,10 @@ export function moduleIn(goMod: string | undefined): string | undefined {
   return /^\s*module\s+"?([^\s"]+)/m.exec(goMod ?? "")?.[1];
 }
 
-/** Classifies an import. `from` is the importing file's folder. The 2020 edition has no module, and uses relative imports. */
+/**
+ * Classifies an import. `from` is the importing file's folder. The 2020 edition has no module, and uses relative
+ * imports.
+ */
 export function importedBy(path: string, from: string, module: string | undefined): Imported {
   const name = posix.basename(path);
   if (STAND_INS.includes(name) || name === TESTER_FOLDER || path === "encoding/gob") return { kind: "stand-in", name };
@@ -77,7 +82,9 @@ export function importedBy(path: string, from: string, module: string | undefine
   return [...RAFT_FOLDERS, API_FOLDER].includes(name) ? { kind: "own", folder: name } : { kind: "standard" };
 }
 
-/** Whether a file in a student's package is the course's tester. The build keeps only what the student has added to it. */
+/**
+ * Whether a file in a student's package is the course's tester. The build keeps only what the student has added to it.
+ */
 export function isCourseFile({ name: path, text: source }: SubmittedFile): boolean {
   const name = posix.basename(path);
   if (name === "config.go" || name === "test.go") return /"testing"/.test(codeOf(source));

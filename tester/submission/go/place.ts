@@ -24,7 +24,10 @@ function raftFileIn(folder: Path): string {
   return [...folder, RAFT_FILE].join("/");
 }
 
-/** Returns the other files named raft.go, except those that are built as part of another package, such as kvraft/raft.go. */
+/**
+ * Returns the other files named raft.go, except those that are built as part of another package, such as
+ * kvraft/raft.go.
+ */
 function ignoredIn(tree: Tree, place: GoPlace): string[] {
   const others = place.others.map(raftFileIn);
   if (others.length === 0) return [];

@@ -46,7 +46,9 @@ export interface GoPlan {
   /** Each package comes after those that it imports. The last is the kit's package main. */
   packages: GoPackage[];
   standard: string[];
-  /** The minor language version in go.mod, if there is one. It determines the semantics of loop variables and timers. */
+  /**
+   * The minor language version in go.mod, if there is one. It determines the semantics of loop variables and timers.
+   */
   language: number | undefined;
   isService: boolean;
   /** The submission's Go files that are in the packages. */
@@ -130,7 +132,9 @@ class Planner {
     return this.filesIn(this.raft).some(({ declared }) => declared.some((name) => name.endsWith(".Kill")));
   }
 
-  /** The stand-in for package raftapi. In 2025, a service returns its Raft through an interface that has a Kill method. */
+  /**
+   * The stand-in for package raftapi. In 2025, a service returns its Raft through an interface that has a Kill method.
+   */
   private get apiStandIn(): string {
     return this.plan.isService && this.hasKill ? `${API_FOLDER}/killable` : API_FOLDER;
   }
@@ -216,7 +220,10 @@ class Planner {
     this.plan.packages.push({ path: `submission/${folder}`, files, isRaft, hasPersister, embedded });
   }
 
-  /** Embeds the time zone database, which a laptop has but a module lacks. Only a package that loads a time zone gets it. */
+  /**
+   * Embeds the time zone database, which a laptop has but a module lacks. Only a package that loads a time zone gets
+   * it.
+   */
   private timeZones(folder: string, name: string): PlannedFile[] {
     if (!this.filesIn(folder).some(({ text }) => text.includes("LoadLocation"))) return [];
     this.plan.standard.push("time/tzdata");
@@ -244,7 +251,10 @@ class Planner {
     ];
   }
 
-  /** Returns the kit's persister, or the course's methods for the student's own. The courses grade with their original file. */
+  /**
+   * Returns the kit's persister, or the course's methods for the student's own. The courses grade with their original
+   * file.
+   */
   private persister(into: CoursePackage): PlannedFile[] {
     const { saves, copies } = this.plan.skeleton.persister!;
     const own = this.filesIn(into.folder).find((file) => declares([file], "Persister"));

@@ -7,7 +7,10 @@ import { MINOR_MIN } from "./constraints";
 
 export const VERSION_FILE = ".go-version";
 
-/** Returns a version such as `1.26.3`, or undefined if the folder records none. @throws UsageError if the file is invalid */
+/**
+ * Returns a version such as `1.26.3`, or undefined if the folder records none. @throws UsageError if the file is
+ * invalid
+ */
 export function recordedVersion(root = projectRoot()): string | undefined {
   const file = join(root, VERSION_FILE);
   if (!existsSync(file)) return undefined;

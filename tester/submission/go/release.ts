@@ -1,4 +1,7 @@
-/** Selects the files of a Go release for a Gradescope bundle, so that the image grades with the instructor's version of Go. */
+/**
+ * Selects the files of a Go release for a Gradescope bundle, so that the image grades with the instructor's version of
+ * Go.
+ */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { UsageError } from "../../base/usage-error";

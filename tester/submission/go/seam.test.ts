@@ -6,10 +6,15 @@ import { sourcesUnder } from "../../dev/import-rules";
 const LIST = "tester/submission/language-list.ts";
 const WORD_FOR_THREADS = "tester/engine/trace/stalls.ts";
 
-/** These files mention Go for other reasons: esbuild is written in Go, and the random number generator cites Go's library. */
+/**
+ * These files mention Go for other reasons: esbuild is written in Go, and the random number generator cites Go's
+ * library.
+ */
 const ABOUT_OTHER_THINGS = ["tester/build/build.ts", "tester/engine/sim/chacha.ts"];
 
-/** Matches Go as a word, or in a name, import, file, field or id. Doesn't match the English verb or the scope "go-labs". */
+/**
+ * Matches Go as a word, or in a name, import, file, field or id. Doesn't match the English verb or the scope "go-labs".
+ */
 const NAMES_GO =
   /\bGo\b(?! (on|to|back|beyond|labs)\b)|\b(is|[iI]n)Go\b|\bgo(?!On|To|Back)[A-Z]|\bGO_(?!LABS)|_GO\b|\/go[/"]|\.go\b(?!\()|(= |\[)"go"|[gG]oroutine/;
 

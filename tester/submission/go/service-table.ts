@@ -11,8 +11,8 @@ interface Constructed {
 /** A class that the lab provides, such as a client that wraps the submission's clerk. */
 interface ProvidedClass {
   /**
-   * A Go file without a package clause. It declares a function `new<ClassName>`, and imports the submission's packages by
-   * paths such as `course/kvsrv1`. All files of one table share a package.
+   * A Go file without a package clause. It declares a function `new<ClassName>`, and imports the submission's packages
+   * by paths such as `course/kvsrv1`. All files of one table share a package.
    */
   source: string;
   /** If the submission can't be built with this class, only the tests that use it fail. */
@@ -20,9 +20,10 @@ interface ProvidedClass {
 }
 
 /**
- * A server or client class. A server's constructor receives its arguments by type: its peers, its group, its persister, and two
- * ints (its number and `maxraftstate`). It returns its RPC receivers, including its Raft. A client's constructor has no
- * parameters. It returns a value with a method for each operation, whose arguments and results are passed as JSON.
+ * A server or client class. A server's constructor receives its arguments by type: its peers, its group, its persister,
+ * and two ints (its number and `maxraftstate`). It returns its RPC receivers, including its Raft. A client's
+ * constructor has no parameters. It returns a value with a method for each operation, whose arguments and results are
+ * passed as JSON.
  */
 export type GoClass = Constructed | ProvidedClass;
 
@@ -35,8 +36,8 @@ export interface GoService {
   /** The lab's name for each method of the receiver. A trace shows any other RPC under the submission's name for it. */
   methods: Readonly<Record<string, string>>;
   /**
-   * The methods that tests must find even if a student renames them: the package of their handlers, and for each method a word
-   * that the name of its handler or of its request type contains.
+   * The methods that tests must find even if a student renames them: the package of their handlers, and for each method
+   * a word that the name of its handler or of its request type contains.
    */
   steps?: { package: string; words: Readonly<Record<string, string>> };
   /** The lab's name for each field of these methods' arguments and replies. */

@@ -1,4 +1,6 @@
-/** Selects the files of a Go submission: the Raft package, the service packages, and everything they import or embed. */
+/**
+ * Selects the files of a Go submission: the Raft package, the service packages, and everything they import or embed.
+ */
 import { posix } from "node:path";
 import { isPortable, showName } from "../file-name";
 import { bytesIn, FILE_BYTES_MAX, sourceText } from "../source-text";
@@ -82,7 +84,10 @@ class GoFileSelector {
     this.notes.push(...other.notes);
   }
 
-  /** Adds a service's package. A package that exceeds a limit is skipped entirely, so that the other labs can still be graded. */
+  /**
+   * Adds a service's package. A package that exceeds a limit is skipped entirely, so that the other labs can still be
+   * graded.
+   */
   private takeService(folder: string): void {
     const [count, seen] = [this.files.length, new Set(this.seen)];
     try {
@@ -119,14 +124,18 @@ class GoFileSelector {
     }
   }
 
-  /** Adds the student's persister. Since 2025 it is in the course's tester package, and a student may have extended it. */
+  /**
+   * Adds the student's persister. Since 2025 it is in the course's tester package, and a student may have extended it.
+   */
   private takePersister(steps: Path): void {
     const isUsed = this.files.some(({ text }) => text.includes(`/${TESTER_FOLDER}"`));
     if (!isUsed || !this.isFolder(steps) || !this.folders.has([...this.place.root, ...steps], PERSISTER_FILE)) return;
     this.takeFile(steps, PERSISTER_FILE, this.read([...steps, PERSISTER_FILE], "file")!);
   }
 
-  /** Adds a file and its dependencies. A file that was submitted without a folder goes into one named after its package. */
+  /**
+   * Adds a file and its dependencies. A file that was submitted without a folder goes into one named after its package.
+   */
   private takeFile(found: Path, file: string, text: string): void {
     const header = headerOf(text);
     if (header.package === "main") return;
@@ -139,7 +148,9 @@ class GoFileSelector {
     for (const each of imported) if (!isTester || !belongsToCourse(each)) this.takePackage(each);
   }
 
-  /** Adds the embedded files in the subfolder `inner` of the package at `found`, and names them relative to `folder`. */
+  /**
+   * Adds the embedded files in the subfolder `inner` of the package at `found`, and names them relative to `folder`.
+   */
   private takeEmbedded(found: Path, inner: Path, folder: string, patterns: readonly string[]): void {
     for (const { name, kind } of this.items([...found, ...inner])) {
       const path = [...inner, name].join("/");
@@ -166,7 +177,10 @@ class GoFileSelector {
       throw new Refusal(`The submission's .go files exceed the limit of ${TOTAL_BYTES_MAX / 1_024} KiB in total.`);
   }
 
-  /** Reads a source file. An unreadable file rejects the submission only if Raft needs it, so that Lab 3 can't block Lab 2. */
+  /**
+   * Reads a source file. An unreadable file rejects the submission only if Raft needs it, so that Lab 3 can't block
+   * Lab 2.
+   */
   private read(path: Path, kind: TreeItem["kind"]): string | undefined {
     try {
       if (kind === "link") throw new Unreadable("a link, and links are not followed");

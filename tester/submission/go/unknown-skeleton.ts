@@ -1,11 +1,17 @@
-/** Detects code that may have been written for a skeleton that the kit doesn't know. It gets no grade, rather than a zero. */
+/**
+ * Detects code that may have been written for a skeleton that the kit doesn't know. It gets no grade, rather than a
+ * zero.
+ */
 import { few } from "../../base/text/few";
 import { wordsOfStruct, type SkeletonClues, type Skeleton } from "./skeletons/skeleton";
 
 /** The maximum number of functions that a message names. */
 const NAMED_MAX = 10;
 
-/** Returns the Raft package's exported functions, and then its exported methods. A package without any has no skeleton at all. */
+/**
+ * Returns the Raft package's exported functions, and then its exported methods. A package without any has no skeleton
+ * at all.
+ */
 export function exportedIn({ raft }: SkeletonClues): string[] {
   const named = (pattern: RegExp): string[] => [...raft.matchAll(pattern)].map(([, name]) => name);
   const withoutPersister = /\bfunc\s*\((?![^()]*Persister\))[^()]*\)\s*([A-Z]\w*)\s*\(/g;

@@ -1,4 +1,7 @@
-/** The kit's files that a submission is type-checked against. They are read at run time, so every distribution includes them. */
+/**
+ * The kit's files that a submission is type-checked against. They are read at run time, so every distribution includes
+ * them.
+ */
 export const DECLARATIONS = [
   "tester/api.ts",
   "tester/realm/globals.d.ts",

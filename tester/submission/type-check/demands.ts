@@ -28,9 +28,9 @@ export function demandsOf(role: RoleInterface, { file, className }: ReplicaClass
 }
 
 /**
- * Returns the source of the interfaces for a replica, for the server that holds it, and for each client of the service. They
- * deliberately declare methods rather than function-typed properties, so that TypeScript lets a submission narrow an argument, as
- * in `start(command: MyCommand)`.
+ * Returns the source of the interfaces for a replica, for the server that holds it, and for each client of the service.
+ * They deliberately declare methods rather than function-typed properties, so that TypeScript lets a submission narrow
+ * an argument, as in `start(command: MyCommand)`.
  */
 export function interfacesSource(role: RoleInterface): string {
   const replica = Object.entries(REPLICA_METHODS).map(([name, { takes, returns, isOptional }]) =>

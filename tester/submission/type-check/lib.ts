@@ -2,11 +2,11 @@
 export const LANGUAGE = "ES2023";
 
 /**
- * The TypeScript library declarations that a submission may use, including the parts of ES2024 that every realm provides
- * (inside/es2024.ts).
+ * The TypeScript library declarations that a submission may use, including the parts of ES2024 that every realm
+ * provides (inside/es2024.ts).
  *
- * Features that a realm lacks are omitted: shared memory and Atomics, weak references, and `Intl` (except the little that ES5
- * declares). starter/tsconfig.json repeats this list for editors, and a test compares the two.
+ * Features that a realm lacks are omitted: shared memory and Atomics, weak references, and `Intl` (except the little
+ * that ES5 declares). starter/tsconfig.json repeats this list for editors, and a test compares the two.
  */
 export const LIB = [
   "ES5",

@@ -3,7 +3,9 @@ import type ts from "typescript";
 
 const parsed = new Map<string, ts.SourceFile | undefined>();
 
-/** Makes `host` cache the files for which `isFixed` is true. All programs that share them must have the same options. */
+/**
+ * Makes `host` cache the files for which `isFixed` is true. All programs that share them must have the same options.
+ */
 export function parseOnce(host: ts.CompilerHost, isFixed: (path: string) => boolean): ts.CompilerHost {
   const { getSourceFile } = host;
   host.getSourceFile = (path, ...how) => {

@@ -1,4 +1,7 @@
-/** Finds promises that lack an `await`. It flags only uses that can't work, since correct code often sends without waiting. */
+/**
+ * Finds promises that lack an `await`. It flags only uses that can't work, since correct code often sends without
+ * waiting.
+ */
 import * as ts from "typescript";
 import type { RoleInterface } from "../../engine/realm/entries";
 
@@ -61,7 +64,9 @@ class PromiseFinder {
     return ts.findAncestor(declaration, ts.isModuleDeclaration)?.name.text === "timers/promises";
   }
 
-  /** If the called function only returns or awaits one expression, such as `new Promise(…)`, returns that expression. */
+  /**
+   * If the called function only returns or awaits one expression, such as `new Promise(…)`, returns that expression.
+   */
   private pauseBehind(call: ts.CallExpression): ts.Node | undefined {
     const declaration = this.checker.getResolvedSignature(call)?.declaration;
     if (declaration === undefined || !("body" in declaration) || declaration.body === undefined) return undefined;

@@ -1,6 +1,6 @@
 /**
- * The types of the classes that a submission must export. The type check compares the submission's classes with them. demands.ts
- * generates the types of a replica, its server and a clerk from their tables.
+ * The types of the classes that a submission must export. The type check compares the submission's classes with them.
+ * demands.ts generates the types of a replica, its server and a clerk from their tables.
  */
 import type { ApplyCh, Connect, Peer, Persister } from "../../api";
 

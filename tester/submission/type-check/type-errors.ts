@@ -1,4 +1,7 @@
-/** Runs the TypeScript compiler on a submission to find type errors and violations of the required interface. Slow to load. */
+/**
+ * Runs the TypeScript compiler on a submission to find type errors and violations of the required interface. Slow to
+ * load.
+ */
 import { join } from "node:path";
 import * as ts from "typescript";
 import { Sources } from "../sources";
@@ -166,7 +169,9 @@ function placeOf(source: ts.SourceFile, at: number): { file: string; line: numbe
 const PROBLEMS_MAX = 200;
 const TEXT_MAX = 4_000;
 
-/** Converts a diagnostic to a problem, without any path on this machine. Indented lines after the first give the cause. */
+/**
+ * Converts a diagnostic to a problem, without any path on this machine. Indented lines after the first give the cause.
+ */
 function problemOf({ file, start, length = 0, messageText, code }: ts.Diagnostic): Problem {
   const words = ts
     .flattenDiagnosticMessageText(messageText, "\n")
@@ -178,7 +183,9 @@ function problemOf({ file, start, length = 0, messageText, code }: ts.Diagnostic
   return file === undefined || start === undefined ? { text } : { ...placeOf(file, start), text };
 }
 
-/** The error for an unused `@ts-expect-error`. We ignore it, so that supporting a new feature can't break old programs. */
+/**
+ * The error for an unused `@ts-expect-error`. We ignore it, so that supporting a new feature can't break old programs.
+ */
 const NEEDLESS_EXPECTATION = 2578;
 
 /** Names that TypeScript's ES5 library declares but a realm lacks. */
@@ -207,8 +214,8 @@ const REFERENCE_RULE = "a submission can't load additional type declarations: re
 const LINE_MAX = 100;
 
 /**
- * Reports lines such as `/// <reference lib="dom" />`, which would declare names that no realm has. References to files or
- * packages are harmless because they resolve only within the submission, and TypeScript 6 ignores `no-default-lib`.
+ * Reports lines such as `/// <reference lib="dom" />`, which would declare names that no realm has. References to files
+ * or packages are harmless because they resolve only within the submission, and TypeScript 6 ignores `no-default-lib`.
  */
 function libraryReferences(source: ts.SourceFile): Problem[] {
   return source.libReferenceDirectives.map(({ pos }) => {
@@ -226,6 +233,7 @@ function warningsIn(program: ts.Program, source: ts.SourceFile, role: RoleInterf
 
 /**
  * Type-checks a submission against exactly the declarations that it may use.
+ *
  * @param submission the submission's folder, or its files
  * @param kit the kit's root folder
  */

@@ -1,6 +1,6 @@
 /**
- * Limits what the TypeScript compiler can see to the submission's files, the standard library and the kit's declarations.
- * Otherwise a submission could import any file on the machine, and learn its contents from the errors.
+ * Limits what the TypeScript compiler can see to the submission's files, the standard library and the kit's
+ * declarations. Otherwise a submission could import any file on the machine, and learn its contents from the errors.
  */
 import { realpathSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
@@ -13,7 +13,9 @@ import { parseOnce } from "./parsed-once";
 /** The virtual folder in which the compiler sees the submission's files. */
 export const OWN_FOLDER = "/raftlab-submission/";
 
-/** Doc comments make up most of the standard library's declarations. Stripping them is much faster than parsing them. */
+/**
+ * Doc comments make up most of the standard library's declarations. Stripping them is much faster than parsing them.
+ */
 const DOC_COMMENT = /\/\*\*[^]*?\*\//g;
 
 /** Resolves links, and uses forward slashes, as TypeScript does even on Windows. */
@@ -67,7 +69,8 @@ export function hostFor(
     return path.startsWith(languages) ? text?.replace(DOC_COMMENT, "") : text;
   };
   host.readFile = (path) => ownText(path) ?? shownText(path);
-  // Tell the compiler that these folders exist, so that it searches them. A sandbox may allow access only to their files.
+  // Tell the compiler that these folders exist, so that it searches them. A sandbox may allow access only to their
+  // files.
   const known = [`${real(join(kit, "tester"))}/`, ...shown];
   host.directoryExists = (path) =>
     known.includes(`${real(path)}/`) || (isShown(path) && directoryExists!.call(host, path));
@@ -76,7 +79,9 @@ export function hostFor(
   return parseOnce(host, (path) => path.startsWith(languages));
 }
 
-/** Resolves a submission's imports as compile.ts does. TypeScript itself resolves `raftlab` and the kit's own imports. */
+/**
+ * Resolves a submission's imports as compile.ts does. TypeScript itself resolves `raftlab` and the kit's own imports.
+ */
 export function resolverFor(
   host: ts.ModuleResolutionHost,
   options: ts.CompilerOptions,

@@ -1,4 +1,6 @@
-/** Rewrites TypeScript's messages for students, who can change neither the compiler options nor the installed packages. */
+/**
+ * Rewrites TypeScript's messages for students, who can change neither the compiler options nor the installed packages.
+ */
 import { NODE_SPECIFIERS, withoutPrefix } from "../../engine/realm/node-modules/names";
 import { refusedImport, refusedMember } from "../import-advice";
 import { LANGUAGE } from "./lib";
@@ -95,7 +97,10 @@ const CLAUSES: readonly [clause: RegExp, instead: string][] = [
 const SETTING =
   /(?<![\w"])--[a-z]|' is set to |\b[Cc]ompiler option|' (option|flag)\b|option '|\btsconfig\b|`npm |\btargeting\b|target library/;
 
-/** Removes tsc's advice about settings. If the first sentence is about a setting, says that the code is unsupported instead. */
+/**
+ * Removes tsc's advice about settings. If the first sentence is about a setting, says that the code is unsupported
+ * instead.
+ */
 function withoutSettings(words: string): string {
   const plain = CLAUSES.reduce((text, [clause, instead]) => text.replace(clause, instead), words);
   const sentences = plain.split(/(?<=[.?])(?=\s)/);

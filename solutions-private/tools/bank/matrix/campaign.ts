@@ -93,7 +93,9 @@ async function programsOf({ changed, parts }: Row): Promise<Map<Role, Program>> 
   return programs;
 }
 
-/** Returns a part's journal key. It covers all inputs except the kit and the seed options, which are in the file name. */
+/**
+ * Returns a part's journal key. It covers all inputs except the kit and the seed options, which are in the file name.
+ */
 function keyOf({ changed, parts }: Row, number: number, programs: Map<Role, Program>, { until }: RunSettings): string {
   const { role, runs } = parts[number];
   const asked = sha256(runs.map(({ lab, scenario, seed }) => `${lab}/${scenario}/${seed}\n`));

@@ -21,7 +21,10 @@ const mutantSchema = playedSchema.extend({
   first: firstKillSchema.optional(),
   /** The name of the test that kills the mutant in the least CPU time. */
   cheapest: z.string().optional(),
-  /** Whether the classic scenarios alone kill the mutant: with only their first seed (`oneSeed`), and with all seeds (`all`). */
+  /**
+   * Whether the classic scenarios alone kill the mutant: with only their first seed (`oneSeed`), and with all seeds
+   * (`all`).
+   */
   classic: z.strictObject({ oneSeed: z.boolean(), all: z.boolean() }),
 });
 
@@ -80,7 +83,10 @@ export const matrixSchema = z.strictObject({
   mutants: z.array(mutantSchema),
   variants: z.array(variantSchema),
   scenarios: z.array(scenarioSchema),
-  /** For each law, the mutants that it caught first (`first`), and the mutants that survive when it is disabled (`only`). */
+  /**
+   * For each law, the mutants that it caught first (`first`), and the mutants that survive when it is disabled
+   * (`only`).
+   */
   canaries: z
     .array(z.strictObject({ law: z.string(), first: z.array(z.string()), only: z.array(z.string()) }))
     .optional(),

@@ -24,7 +24,9 @@ export interface PlannedRun {
   isRetry?: true;
 }
 
-/** A batch of one program's runs. One child process executes them in order, and the journal stores them as one entry. */
+/**
+ * A batch of one program's runs. One child process executes them in order, and the journal stores them as one entry.
+ */
 export interface Part {
   role: Role;
   runs: readonly PlannedRun[];
@@ -42,8 +44,8 @@ export interface Field {
 }
 
 /**
- * The maximum number of runs in a part. A full part takes at least 30 s, so V8's one-second warm-up in a new child process hardly
- * matters. With only 500 runs per part, warm-up would take a tenth of the time.
+ * The maximum number of runs in a part. A full part takes at least 30 s, so V8's one-second warm-up in a new child
+ * process hardly matters. With only 500 runs per part, warm-up would take a tenth of the time.
  */
 const RUNS_PER_PART = 2_000;
 
@@ -69,13 +71,18 @@ export function partsOfMutant({ name, lab }: Mutant, field: Field): Part[] {
   );
 }
 
-/** Whether a program uses the reference's Raft. If so, its Lab 2 runs are identical to the reference's and add no evidence. */
+/**
+ * Whether a program uses the reference's Raft. If so, its Lab 2 runs are identical to the reference's and add no
+ * evidence.
+ */
 function hasReferencesRaft({ folder, changes }: Changed): boolean {
   const isOfService = ({ file }: Change): boolean => file === "server.ts" || file === "client.ts";
   return folder === undefined && changes.length > 0 && changes.every(isOfService);
 }
 
-/** Returns a correct program's runs, in parts: every lab in which it differs from the reference, minus its exempt tests. */
+/**
+ * Returns a correct program's runs, in parts: every lab in which it differs from the reference, minus its exempt tests.
+ */
 export function partsOfVariant(variant: Changed & Partial<Variant>, field: Field): Part[] {
   const { exempt = [], protocol } = variant;
   if (variant.isElective) return partsOfLabs(electiveLabs(), field);

@@ -9,6 +9,7 @@ import { isOver } from "./until";
 
 /**
  * Runs one program's parts without a journal, and returns their combined result, or `undefined` after an interrupt.
+ *
  * @throws KitFault if the kit itself failed in a run, since that run says nothing about the program
  */
 export async function playParts(

@@ -37,7 +37,10 @@ type RunEnd = { cpuMs: number; edits?: string | undefined } & ({ law: string; wh
 /** Placeholders for `law` that don't count as kills: a run without a verdict, and an internal error of the kit. */
 const UNKNOWN = "unknown";
 const FAULT = "tester";
-/** The `law` of a run that the watchdog killed for using too much CPU time or memory. Unlike a real law, it can't be disabled. */
+/**
+ * The `law` of a run that the watchdog killed for using too much CPU time or memory. Unlike a real law, it can't be
+ * disabled.
+ */
 const RUNAWAY = "runaway";
 
 /** Executes one part's runs in a child process. Returns `undefined` after an interrupt. */
@@ -82,7 +85,10 @@ function cellFor({ lab, scenario }: PlannedRun, cells: Map<string, Cell>): Cell 
   return cell;
 }
 
-/** @param isLawDisabled if true, internal errors are ignored, since a run that continues past a violation may crash the tester */
+/**
+ * @param isLawDisabled if true, internal errors are ignored, since a run that continues past a violation may crash the
+ *   tester
+ */
 function endOf(ending: ChildEnding, isLawDisabled: boolean): RunEnd {
   if (ending.kind === "reply") return endOfOutcome(ending.reply.outcome);
   if (ending.kind === "fault") return isLawDisabled ? { cpuMs: 0 } : { cpuMs: 0, law: FAULT, what: ending.text };

@@ -1,4 +1,7 @@
-/** Tests must reach their goals with every correct design in the bank. Otherwise a buggy program with that design could pass. */
+/**
+ * Tests must reach their goals with every correct design in the bank. Otherwise a buggy program with that design could
+ * pass.
+ */
 import { sampleOf } from "../../../../tester/dev/sample.fixture";
 import { correctEntries, countGoals, GOALS_TARGET } from "./goals";
 import { mapEntries } from "./graded-runs";

@@ -1,4 +1,7 @@
-/** `npm run tools -- goals`: checks that the tests reach their goals with every correct design. Bugs could hide in a gap. */
+/**
+ * `npm run tools -- goals`: checks that the tests reach their goals with every correct design. Bugs could hide in a
+ * gap.
+ */
 import { sumBy } from "../../../../tester/base/sum";
 import { findScenario } from "../../../../tester/course/registry";
 import { marksOfRuns } from "../../../../tester/engine/cluster/marks";

@@ -1,4 +1,6 @@
-/** Runs tests on programs exactly as a grade with a salt would, but in warm child processes and without a type check. */
+/**
+ * Runs tests on programs exactly as a grade with a salt would, but in warm child processes and without a type check.
+ */
 import { createHash } from "node:crypto";
 import { resolve } from "node:path";
 import pLimit from "p-limit";

@@ -1,4 +1,7 @@
-/** `npm run tools -- margins`: checks that the buggy programs lose points under every salt, and so aren't caught by luck. */
+/**
+ * `npm run tools -- margins`: checks that the buggy programs lose points under every salt, and so aren't caught by
+ * luck.
+ */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../../../tester/base/kit-root";

@@ -1,4 +1,6 @@
-/** `npm run tools -- stories`: plays each story alone on buggy programs, and reports what it catches and what it costs. */
+/**
+ * `npm run tools -- stories`: plays each story alone on buggy programs, and reports what it catches and what it costs.
+ */
 import { medianOf } from "../../../../tester/grade/pages/distribution";
 import { EXIT } from "../../../../tester/run/outcome";
 import { isWithStalls } from "../../../../tester/engine/trace/edit";

@@ -1,4 +1,7 @@
-/** A goal must stay unreached in a run that doesn't stage its situation. These runs have only an ordinary change of leader. */
+/**
+ * A goal must stay unreached in a run that doesn't stage its situation. These runs have only an ordinary change of
+ * leader.
+ */
 import { anotherLeaderCommits, anotherServes } from "../../../../labs/shared/change-of-leader";
 import { findScenario, labPart, protocolOfLab } from "../../../../tester/course/registry";
 import type { ScenarioContext } from "../../../../tester/course/scenario";

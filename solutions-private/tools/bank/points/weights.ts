@@ -7,13 +7,19 @@ import { nameOfCell } from "../matrix/cell";
 import type { Matrix } from "../matrix/matrix";
 import { aligned } from "../matrix/table";
 
-/** The number of a lab part's points that are split equally among its tests, so that simple tests are worth something too. */
+/**
+ * The number of a lab part's points that are split equally among its tests, so that simple tests are worth something
+ * too.
+ */
 const EQUAL_POINTS = 50;
 
 /** How far a test's points may differ from the formula. Points are integers, and some are a matter of judgment. */
 export const SLACK = 2;
 
-/** Each test's credit, by its full name. A mutant is worth 1, split equally among the tests of its lab part that catch it. */
+/**
+ * Each test's credit, by its full name. A mutant is worth 1, split equally among the tests of its lab part that catch
+ * it.
+ */
 export type Credits = Readonly<Record<string, number>>;
 
 export const creditsSchema = z.strictObject({

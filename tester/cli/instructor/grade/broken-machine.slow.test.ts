@@ -1,4 +1,7 @@
-/** If any stage of grading is broken, the control run detects it, no one gets a grade, and the command exits with code 3. */
+/**
+ * If any stage of grading is broken, the control run detects it, no one gets a grade, and the command exits with code
+ * 3.
+ */
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -1,7 +1,8 @@
 /**
- * Kills twenty gradings at random times while staged files vanish and the disk fills, then twenty more that use a queue and
- * workers. Each must exit promptly and leave no process behind. Every grade must either be missing or match an undisturbed
- * grading. `SEED=7` picks different kill times, and `ENDS=200` runs more rounds.
+ * Kills twenty gradings at random times while staged files vanish and the disk fills, then twenty more that use a queue
+ * and workers. Each must exit promptly and leave no process behind. Every grade must either be missing or match an
+ * undisturbed grading. `SEED=7` picks different kill times, and `ENDS=200` runs more rounds.
+ *
  * @own-gate
  */
 import { spawn } from "node:child_process";
@@ -24,8 +25,8 @@ jest.setTimeout(3_600_000);
 const SEED = Number(process.env.SEED || 1);
 const ENDS = Number(process.env.ENDS || 20);
 /**
- * The window for the kills, as a fraction of an undisturbed grading's duration. After it, only the resource bombs are left to
- * grade.
+ * The window for the kills, as a fraction of an undisturbed grading's duration. After it, only the resource bombs are
+ * left to grade.
  */
 const SPAN_SHARE = 0.2;
 /** The maximum time from signal to exit. */

@@ -1,5 +1,7 @@
 /**
- * No matter how or when a grading is stopped, it exits promptly and leaves no process behind. The long test tries more cases.
+ * No matter how or when a grading is stopped, it exits promptly and leaves no process behind. The long test tries more
+ * cases.
+ *
  * @own-gate
  */
 import { existsSync, readFileSync, rmSync } from "node:fs";
@@ -33,7 +35,8 @@ longTests(() => {
       try {
         rmSync(submissions, { recursive: true, force: true });
       } catch {
-        // The grader has just written another file there. Part of the folder was still removed, which is enough for this test.
+        // The grader has just written another file there. Part of the folder was still removed, which is enough for
+        // this test.
       }
     };
     const ended = await gradings.end("SIGTERM", 700, gradings.args("gone"), { happen: vanish });

@@ -12,7 +12,10 @@ jest.setTimeout(240_000);
 
 const CLASS = ["throw-in-timer", "type-error", "missing-file", "todo-in-2b"];
 const SALT = newSalt();
-/** Later gradings skip the sandbox, so that type checks are cached. They must match the first grading, which is sandboxed. */
+/**
+ * Later gradings skip the sandbox, so that type checks are cached. They must match the first grading, which is
+ * sandboxed.
+ */
 const OPEN = ["--sandbox", "none"];
 
 let folder: string;

@@ -119,7 +119,10 @@ export class EndedGradings {
     }
   }
 
-  /** Recognizes our processes by their command line, their working directory, or the submission mounted in their sandbox. */
+  /**
+   * Recognizes our processes by their command line, their working directory, or the submission mounted in their
+   * sandbox.
+   */
   private isOurs(pid: string, command: string): boolean {
     if (command.includes(this.folder) || command.includes(`--max-old-space-size=${Math.floor(this.memoryMb / 2)} `))
       return true;

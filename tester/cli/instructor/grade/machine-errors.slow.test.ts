@@ -1,6 +1,6 @@
 /**
- * When a system call fails, every command prints one sentence of advice without a stack trace, and exits with the documented
- * code.
+ * When a system call fails, every command prints one sentence of advice without a stack trace, and exits with the
+ * documented code.
  */
 import { builtPath } from "../../../base/outputs";
 import { spawn, spawnSync } from "node:child_process";

@@ -1,4 +1,6 @@
-/** Options from earlier releases. They still work, but are hidden from the help and print the name of their replacement. */
+/**
+ * Options from earlier releases. They still work, but are hidden from the help and print the name of their replacement.
+ */
 import { join } from "node:path";
 import { Option, type Command } from "commander";
 import { line, shownLine } from "../../../base/text/shown";

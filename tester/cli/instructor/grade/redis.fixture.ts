@@ -18,6 +18,7 @@ export function freePort(): Promise<number> {
 
 /**
  * Starts Redis and resolves once it accepts connections.
+ *
  * @param data the folder where it logs every command; without one, nothing is persisted
  */
 export async function startRedis(port: number, data?: string, password = ""): Promise<ChildProcess> {

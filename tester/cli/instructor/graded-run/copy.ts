@@ -19,14 +19,19 @@ function namesIn(folder: string): string[] {
   return existsSync(folder) ? readdirSync(folder) : [];
 }
 
-/** Lists the folders with copies. A backup holds only those that changed next, and an unfinished grading sets all aside. */
+/**
+ * Lists the folders with copies. A backup holds only those that changed next, and an unfinished grading sets all aside.
+ */
 function storesAround(folder: string): string[] {
   const root = basename(dirname(resolve(folder))) === "earlier" ? join(folder, "..", "..") : folder;
   const backups = namesIn(join(root, "earlier")).map((number) => join(root, "earlier", number));
   return [...[folder, root, ...backups].map((each) => join(each, "submissions")), join(root, "submissions.before")];
 }
 
-/** Hashes the whole folder first, since an older kit may have taken other files. The second hash skips an editor's leftovers. */
+/**
+ * Hashes the whole folder first, since an older kit may have taken other files. The second hash skips an editor's
+ * leftovers.
+ */
 function isIntact(copy: string, { submissionHash, labs }: Grade): boolean {
   if (mismatchOf(copy, submissionHash) === undefined) return true;
   const protocol = protocolBuiltIn(labs.map(({ lab }) => lab).filter(isLab));

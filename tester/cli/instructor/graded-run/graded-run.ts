@@ -118,7 +118,10 @@ function comparerFor(command: Command, grade: Grade): SubmissionAsked["compareWi
   };
 }
 
-/** Returns the submission of the student with this name, id or login, or `name` unchanged if there is none. @throws UsageError */
+/**
+ * Returns the submission of the student with this name, id or login, or `name` unchanged if there is none. @throws
+ * UsageError
+ */
 function submissionCalled(grades: string, name: string): string {
   const all = join(grades, "submissions");
   const list = classListIn(grades);

@@ -10,10 +10,14 @@ import { UsageError } from "../../../base/usage-error";
 
 const EVENT_FORMS = `an event number (n in the trace), "violation", or a time such as 1.204s`;
 
-/** Times in logs are rounded to whole milliseconds, so a time that the user copies from a log may be off by this much. */
+/**
+ * Times in logs are rounded to whole milliseconds, so a time that the user copies from a log may be off by this much.
+ */
 const HALF_A_MILLISECOND_US = 500;
 
-/** Returns a function that picks the event for `--break EVENT`. Parsing `event` or picking it may throw a UsageError. */
+/**
+ * Returns a function that picks the event for `--break EVENT`. Parsing `event` or picking it may throw a UsageError.
+ */
 export function breakpointChoice(event: string): ChooseDelivery {
   const seconds = /^(\d+(?:\.\d+)?) ?s$/.exec(event)?.[1];
   if (event !== "violation" && seconds === undefined && !/^\d+$/.test(event)) {

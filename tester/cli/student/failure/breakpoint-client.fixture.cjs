@@ -1,8 +1,8 @@
 /**
  * Test helper that acts as the editor in `node -r breakpoint-client.fixture.cjs cli.js replay … --in-process`.
  *
- * A worker thread debugs the main thread through the inspector protocol. Like VS Code, it pauses before each script that has a
- * source map, and sets a breakpoint at BREAKPOINT (`file:///…/raft.ts:12`). It prints the first hit.
+ * A worker thread debugs the main thread through the inspector protocol. Like VS Code, it pauses before each script
+ * that has a source map, and sets a breakpoint at BREAKPOINT (`file:///…/raft.ts:12`). It prints the first hit.
  *
  * Without BREAKPOINT, it prints where the program pauses: the file and line, `this.me`, and the line after one step.
  */

@@ -54,7 +54,10 @@ function isSame(field: keyof Identity, expected: string, actual: string): boolea
   return field === "node" ? actual === expected : actual.startsWith(expected);
 }
 
-/** Returns a sentence for each value that differs from the expected one. `labHash` is accepted in place of the kit's hash. */
+/**
+ * Returns a sentence for each value that differs from the expected one. `labHash` is accepted in place of the kit's
+ * hash.
+ */
 export function differences(expected: Partial<Identity>, actual: Identity, labHash: string): string[] {
   return FIELDS.flatMap((field) => {
     const wanted = expected[field];

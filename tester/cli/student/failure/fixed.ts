@@ -63,7 +63,10 @@ export async function fixed(text: string | undefined, options: FixedOptions): Pr
   return found.answer === "fixed" ? EXIT.pass : EXIT.fail;
 }
 
-/** Builds the `--json` output. `runsBefore` and `failedBefore` are always 1: the old code is only tried on the failed run. */
+/**
+ * Builds the `--json` output. `runsBefore` and `failedBefore` are always 1: the old code is only tried on the failed
+ * run.
+ */
 function jsonOf({ answer, failed, shows, runs }: FixFinding): unknown {
   return {
     format: "raftlab/fixed/1",

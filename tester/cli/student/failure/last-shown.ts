@@ -27,7 +27,11 @@ export function keepLastShown({ token, impl }: ShownFailure, project = projectRo
   unlessRefused(() => writeWholeFile(join(project, FILE), JSON.stringify({ token, impl: resolve(impl) })));
 }
 
-/** The folder's path is relative if it is inside the working directory. @throws UsageError if no failure is remembered */
+/**
+ * The folder's path is relative if it is inside the working directory.
+ *
+ * @throws UsageError if no failure is remembered
+ */
 export function lastShown(project = projectRoot()): ShownFailure {
   const file = join(project, FILE);
   const kept = existsSync(file) ? parsedJson(readFileSync(file, "utf8")) : undefined;
@@ -38,7 +42,10 @@ export function lastShown(project = projectRoot()): ShownFailure {
   return { token, impl: near.startsWith("..") ? impl : near };
 }
 
-/** Without a token, returns the last failure shown, and by default its folder. Make passes an empty token if it has none. */
+/**
+ * Without a token, returns the last failure shown, and by default its folder. Make passes an empty token if it has
+ * none.
+ */
 export function chooseFailure(
   token: string | undefined,
   impl: string | undefined,

@@ -9,7 +9,9 @@ import { printData } from "../../say";
 import { submissionFolder, type SubmissionAsked } from "../../submission";
 import { UsageError } from "../../../base/usage-error";
 
-/** The longest URL that Chromium displays in full, according to its URL display guidelines. Other browsers allow more. */
+/**
+ * The longest URL that Chromium displays in full, according to its URL display guidelines. Other browsers allow more.
+ */
 const ADDRESS_MAX = 32_768;
 
 export interface LinkOptions extends SubmissionAsked {

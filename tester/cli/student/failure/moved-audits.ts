@@ -1,4 +1,7 @@
-/** Keeps an audit at its place when a program prints more or less. Its token counts events, and each printed line is one. */
+/**
+ * Keeps an audit at its place when a program prints more or less. Its token counts events, and each printed line is
+ * one.
+ */
 import { line, shownLine } from "../../../base/text/shown";
 import { tokenOf } from "../../../course/token";
 import type { Program } from "../../../engine/realm/program";
@@ -12,7 +15,10 @@ import { interruptSignal } from "../../interrupt";
 import { keptFailure } from "../../kept-failure";
 import { sayAside } from "../../say";
 
-/** Returns the run that corresponds, with the code in `impl`, to a saved failure of an audit. Any other run stays the same. */
+/**
+ * Returns the run that corresponds, with the code in `impl`, to a saved failure of an audit. Any other run stays the
+ * same.
+ */
 export async function followingPrints(chosen: ChosenRun, impl: string): Promise<ChosenRun> {
   const { run, scenario } = chosen;
   const kept = parseEdits(run.edits).some(isAudit) ? keptFailure(tokenOf(run)) : undefined;
@@ -31,7 +37,9 @@ export async function followingPrints(chosen: ChosenRun, impl: string): Promise<
 }
 
 /**
- * Renumbers a token's audits for a program that prints other lines. An audit keeps its number if the run differs in other ways.
+ * Renumbers a token's audits for a program that prints other lines. An audit keeps its number if the run differs in
+ * other ways.
+ *
  * @param trace the run of the original program
  */
 export async function renumberedAudits(

@@ -84,7 +84,9 @@ test("shrinking a passing run prints a short message, and isn't an error", async
   expect(code).toBe(0);
 });
 
-/** Returns an environment that extends the time limit for shrinking, because a busy machine may find nothing within it. */
+/**
+ * Returns an environment that extends the time limit for shrinking, because a busy machine may find nothing within it.
+ */
 function withMoreTime(): NodeJS.ProcessEnv {
   const preload = join(folders.add(), "more-time.cjs");
   writeFileSync(

@@ -14,7 +14,10 @@ const BYTES_MOST = 16 * 1024 * 1024;
 
 const takenSchema = z.object({
   format: z.literal("raftlab/hints/1"),
-  /** A failure is identified by its token and its first broken rule, since new code may break another rule in the same run. */
+  /**
+   * A failure is identified by its token and its first broken rule, since new code may break another rule in the same
+   * run.
+   */
   failures: z.array(z.object({ token: z.string(), rule: z.string(), hints: z.int().positive() })),
 });
 

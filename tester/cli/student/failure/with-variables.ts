@@ -1,4 +1,7 @@
-/** Replays a run with extra environment variables for the servers. These usually enable logging and don't change the run. */
+/**
+ * Replays a run with extra environment variables for the servers. These usually enable logging and don't change the
+ * run.
+ */
 import { line } from "../../../base/text/shown";
 import { UsageError } from "../../../base/usage-error";
 import type { SuiteResult } from "../../../run/result";
@@ -19,7 +22,10 @@ export function variablesOf(typed: readonly string[]): TypedVariables {
   );
 }
 
-/** Replays with the variables set, and reports the result under the original token. Warns if the variables change the outcome. */
+/**
+ * Replays with the variables set, and reports the result under the original token. Warns if the variables change the
+ * outcome.
+ */
 export async function runWithVariables(
   chosen: ChosenRun,
   impl: string,

@@ -1,10 +1,15 @@
-/** The clock of one Go server. Go manages its own timers, so the host only needs to wake the server when the first one is due. */
+/**
+ * The clock of one Go server. Go manages its own timers, so the host only needs to wake the server when the first one
+ * is due.
+ */
 import { TIMER_MAX_MS, type WireField } from "../wire";
 
 const NS_A_US = 1_000;
 const TIMER_MIN_NS = 1_000_000;
 
-/** The tolerance for `dueNs`, which comes out slightly too late because Go reads the clock once more before it sleeps. */
+/**
+ * The tolerance for `dueNs`, which comes out slightly too late because Go reads the clock once more before it sleeps.
+ */
 const DUE_MARGIN_NS = 100;
 
 export class GoClock {
@@ -15,7 +20,8 @@ export class GoClock {
   /** The time at which Go's earliest timer is due. */
   private dueNs = Infinity;
   /**
-   * The due time of each host timer, by number. Timers are never canceled: an obsolete timer simply does nothing when it fires.
+   * The due time of each host timer, by number. Timers are never canceled: an obsolete timer simply does nothing when
+   * it fires.
    */
   private readonly armed = new Map<number, number>();
   private lastTimer = 0;
@@ -27,7 +33,10 @@ export class GoClock {
     return Math.min(this.nowNs++, this.latestNs);
   }
 
-  /** Keeps Go's timers from expiring, so that no goroutine wakes while inside/realm/peek.go has released the program's locks. */
+  /**
+   * Keeps Go's timers from expiring, so that no goroutine wakes while inside/realm/peek.go has released the program's
+   * locks.
+   */
   holdTimers(isHeld: boolean): void {
     this.latestNs = isHeld ? this.dueNs - DUE_MARGIN_NS : Infinity;
   }
@@ -60,7 +69,8 @@ export class GoClock {
   }
 
   /**
-   * Returns an `arm` effect that wakes the server for its next timer, or within `withinNs`. Returns undefined if none is needed.
+   * Returns an `arm` effect that wakes the server for its next timer, or within `withinNs`. Returns undefined if none
+   * is needed.
    */
   arm(withinNs: number): WireField[] | undefined {
     const delayNs = Math.max(TIMER_MIN_NS, Math.min(this.dueNs - this.nowNs, withinNs));

@@ -4,7 +4,9 @@ import { fail, FileSystem, type FileNode } from "./file-system";
 /** The descriptor of the root folder, from which Go opens every path. Lower descriptors are the standard streams. */
 export const ROOT = 3;
 
-/** The limit on open files. It is high because a program may open its log file for every line, and let the GC close it. */
+/**
+ * The limit on open files. It is high because a program may open its log file for every line, and let the GC close it.
+ */
 const OPEN_MAX = 65_536;
 
 /** The flags of `open`. */

@@ -8,7 +8,9 @@ export interface FileUser {
   readonly bytes: Buffer;
   readonly world: {
     readonly files: Descriptors;
-    /** Writes to the console. Descriptor 2 is reserved for Go's runtime, and all of the submission's output goes to 1. */
+    /**
+     * Writes to the console. Descriptor 2 is reserved for Go's runtime, and all of the submission's output goes to 1.
+     */
     write(descriptor: number, bytes: Buffer): void;
     /** Called with the bytes that the submission writes to a file. */
     logged(bytes: Buffer): void;

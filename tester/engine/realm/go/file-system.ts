@@ -1,6 +1,6 @@
 /**
- * An in-memory file system for a Go server, so that the program can write a log file as it would on a laptop. It never touches
- * real files, other servers can't see it, and a crash erases it. Paths must be absolute and normalized.
+ * An in-memory file system for a Go server, so that the program can write a log file as it would on a laptop. It never
+ * touches real files, other servers can't see it, and a crash erases it. Paths must be absolute and normalized.
  */
 import { ENVIRONMENT } from "./environment";
 
@@ -19,7 +19,8 @@ const ERRORS = {
 } as const;
 
 /**
- * A failed system call. It doesn't extend Error, because a stack trace is expensive and a program may fail a call in every event.
+ * A failed system call. It doesn't extend Error, because a stack trace is expensive and a program may fail a call in
+ * every event.
  */
 export class SystemCallError {
   constructor(readonly code: number) {}
@@ -30,8 +31,8 @@ export function fail(error: keyof typeof ERRORS): never {
 }
 
 /**
- * The maximum number of bytes stored for all files. Writes beyond the limit still succeed, because a long log must not fail a
- * run.
+ * The maximum number of bytes stored for all files. Writes beyond the limit still succeed, because a long log must not
+ * fail a run.
  */
 export const KEPT_BYTES_MAX = 2 * 1_048_576;
 
@@ -67,8 +68,8 @@ export class FileSystem {
   constructor() {
     for (const path of [ENVIRONMENT.PWD, ENVIRONMENT.TMPDIR]) this.create(path, "folder");
     for (const [path, kind] of Object.entries(DEVICES)) this.create(path, kind);
-    // Programs may listen on localhost for pprof, so that name must resolve. In WebAssembly, Go's network stays inside the
-    // module.
+    // Programs may listen on localhost for pprof, so that name must resolve. In WebAssembly, Go's network stays inside
+    // the module.
     this.write(this.create("/etc/hosts", "file"), 0, Buffer.from("127.0.0.1 localhost\n"));
   }
 
@@ -80,7 +81,9 @@ export class FileSystem {
     return this.find(path) ?? fail("notFound");
   }
 
-  /** Creates a file or folder and any missing parents, since a program may rely on folders from its author's machine. */
+  /**
+   * Creates a file or folder and any missing parents, since a program may rely on folders from its author's machine.
+   */
   create(path: string, kind: FileNode["kind"]): FileNode {
     if (this.nodes.has(path)) fail("exists");
     this.makeRoomFor(path);

@@ -1,4 +1,7 @@
-/** Estimates the size that saved data would have in gob. Size limits assume gob, but the kit's labgob writes longer JSON. */
+/**
+ * Estimates the size that saved data would have in gob. Size limits assume gob, but the kit's labgob writes longer
+ * JSON.
+ */
 import { utf8Bytes } from "../../../base/platform/utf8";
 
 const BASE64 = "base64:";
@@ -7,8 +10,8 @@ const BASE64 = "base64:";
 const TOKEN = /"([^"\\]*(?:\\.[^"\\]*)*)"(:?)|(-?\d+)|true|[[{]/g;
 
 /**
- * Matches the description of a value's Go type at the start of a line, such as `"log":"[]{Term int}",`. The description has
- * the same key as the value that follows it (inside/labgob/labgob.go).
+ * Matches the description of a value's Go type at the start of a line, such as `"log":"[]{Term int}",`. The description
+ * has the same key as the value that follows it (inside/labgob/labgob.go).
  */
 const SHAPE = /^\{?("[^"]*":)"[^"]*",(?=\1)/gm;
 
@@ -33,8 +36,8 @@ export function gobSize(text: string): number {
 }
 
 /**
- * Returns a number's size in gob, in bytes. Zero is omitted. Any other number takes an extra byte for the field tag, and a large
- * number takes one more for its length.
+ * Returns a number's size in gob, in bytes. Zero is omitted. Any other number takes an extra byte for the field tag,
+ * and a large number takes one more for its length.
  */
 function numberBytes(size: number): number {
   if (size < 64) return size === 0 ? 0 : 2;

@@ -1,6 +1,7 @@
 /**
- * Everything that a Go module can access: a clock, random bytes, the console, in-memory files, a fixed environment, and the
- * mailbox. Only the WASI functions that Go's runtime needs are implemented (https://github.com/WebAssembly/WASI, preview 1).
+ * Everything that a Go module can access: a clock, random bytes, the console, in-memory files, a fixed environment, and
+ * the mailbox. Only the WASI functions that Go's runtime needs are implemented (https://github.com/WebAssembly/WASI,
+ * preview 1).
  */
 import { ROOT, type Descriptors } from "./descriptors";
 import { fileImports } from "./file-imports";
@@ -13,7 +14,9 @@ import { wasm, type WasmImports, type WasmModule } from "./web-assembly";
 export interface BootState {
   /** The string arguments of the current event. */
   texts: readonly string[];
-  /** Reads the clock, in nanoseconds from the start of the run. `isAsked` means that it is known to be for the program. */
+  /**
+   * Reads the clock, in nanoseconds from the start of the run. `isAsked` means that it is known to be for the program.
+   */
   readClockNs(isAsked: boolean): number;
   /** How far the server's wall clock is ahead of the run's, in nanoseconds. */
   readonly skewNs: number;
@@ -25,7 +28,9 @@ export interface BootState {
   logged(bytes: Buffer): void;
   /** `NAME=value` for each variable. */
   readonly environment: readonly string[];
-  /** Called when all goroutines are blocked. The next timer is due after `delayNs`, which is Infinity if there is none. */
+  /**
+   * Called when all goroutines are blocked. The next timer is due after `delayNs`, which is Infinity if there is none.
+   */
   idle(delayNs: number): void;
   /** Called when the module sleeps outside an event, such as in an `init` function. */
   sleep(delayNs: number): void;
@@ -58,8 +63,8 @@ const [REAL_TIME, CHARACTER_DEVICE, FILE, NON_BLOCKING, CLOCK_EVENT, READ_EVENT]
 const [SUBSCRIPTION_BYTES, EVENT_BYTES, STAT_BYTES] = [48, 32, 24];
 const WORD = 2 ** 32;
 /**
- * The wall-clock time at the start of a run, 2020-01-01T00:00Z, as for TypeScript programs. It is split into two 32-bit halves,
- * because BigInt is too slow to use in every clock read.
+ * The wall-clock time at the start of a run, 2020-01-01T00:00Z, as for TypeScript programs. It is split into two 32-bit
+ * halves, because BigInt is too slow to use in every clock read.
  */
 const ORIGIN_NS = 1_577_836_800n * 1_000_000_000n;
 const [ORIGIN_HIGH, ORIGIN_LOW] = [Number(ORIGIN_NS / BigInt(WORD)), Number(ORIGIN_NS % BigInt(WORD))];
@@ -114,8 +119,8 @@ function process(served: Served): Functions {
 }
 
 /**
- * Detects that all goroutines are blocked. The module's `step` function waits by reading file descriptor 0, and these imports let
- * that read return only when Go's runtime is about to sleep (inside/host/host.go).
+ * Detects that all goroutines are blocked. The module's `step` function waits by reading file descriptor 0, and these
+ * imports let that read return only when Go's runtime is about to sleep (inside/host/host.go).
  */
 function idling(served: Served, files: Functions): Functions {
   let isIdle = false;

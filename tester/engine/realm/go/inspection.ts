@@ -1,4 +1,7 @@
-/** Reads a Go Raft's fields from its memory, for the visualization of a run. No Go code executes, so the run isn't affected. */
+/**
+ * Reads a Go Raft's fields from its memory, for the visualization of a run. No Go code executes, so the run isn't
+ * affected.
+ */
 import type { ReplicaClass } from "../entries";
 import { valueText, type ValueShape } from "./values";
 
@@ -10,7 +13,9 @@ interface GoType {
   fields?: [name: string, offset: number, shape: GoType][];
 }
 
-/** A Raft's address, the type pointers that tag a string and an int in a Go interface value, and the Raft's `GoType`. */
+/**
+ * A Raft's address, the type pointers that tag a string and an int in a Go interface value, and the Raft's `GoType`.
+ */
 export type MemoryLayout = [address: number, stringType: number, intType: number, shape: string];
 
 /** A value in memory. */
@@ -40,12 +45,16 @@ interface Places {
 const [TEXT_MAX, ITEMS_MAX, ENTRIES_MAX] = [120, 64, 100_000];
 
 /**
- * The inspection's budget, which keeps it much cheaper than the run: the number of values that it may read initially, and the
- * number added per event. When the budget runs out, the inspection skips events, and reports the accumulated changes later.
+ * The inspection's budget, which keeps it much cheaper than the run: the number of values that it may read initially,
+ * and the number added per event. When the budget runs out, the inspection skips events, and reports the accumulated
+ * changes later.
  */
 const [VALUES_AT_FIRST, VALUES_AN_EVENT] = [20_000, 80];
 
-/** The number of trailing entries to reread on every event if entries are pointers, because they may be modified in place. */
+/**
+ * The number of trailing entries to reread on every event if entries are pointers, because they may be modified in
+ * place.
+ */
 const REREAD = 2;
 
 const LOG = /^(raft)?(logs?|(log)?entries)$/i;
@@ -55,7 +64,10 @@ const INTEGER = /^u?int\d*$/;
 const STRING: GoType = { kind: "string", size: 16 };
 const INT: GoType = { kind: "int", size: 8 };
 
-/** Converts a type for `valueText`. Returns undefined for a type that can't be shown, such as a mutex, a channel or a peer. */
+/**
+ * Converts a type for `valueText`. Returns undefined for a type that can't be shown, such as a mutex, a channel or a
+ * peer.
+ */
 function valueShapeOf({ kind, size, elem, fields }: GoType): ValueShape | undefined {
   if (INTEGER.test(kind)) return { kind: kind.startsWith("u") ? "uint" : "int", size };
   if (kind === "bool" || kind === "string" || kind === "interface") return { kind, size };
@@ -115,7 +127,10 @@ export class GoInspection {
     return (this.known = { fields, log, pointers, all: this.replica.showsAllFields ? this.shownIn("Raft", raft) : [] });
   }
 
-  /** Lists the fields to show as text. Those of a nested struct are listed one by one, and a sync/atomic type as its value. */
+  /**
+   * Lists the fields to show as text. Those of a nested struct are listed one by one, and a sync/atomic type as its
+   * value.
+   */
   private shownIn(name: string, { at, shape }: MemoryValue): TextField[] {
     const { kind, elem, fields } = shape;
     if (kind === "pointer" && elem?.fields !== undefined && this.word(at) !== 0)
@@ -181,7 +196,9 @@ export class GoInspection {
     return [`"${this.replica.log}":[${[kept, ...added].join(",")}]`];
   }
 
-  /** Returns a struct's fields, followed by those of nested structs. Records in `pointers` each pointer that it follows. */
+  /**
+   * Returns a struct's fields, followed by those of nested structs. Records in `pointers` each pointer that it follows.
+   */
   private fieldsOf({ at, shape }: MemoryValue, pointers: Places["pointers"]): NamedValue[] {
     if (shape.kind === "pointer" && shape.elem?.fields !== undefined) {
       pointers.push([at, this.word(at)]);
@@ -220,7 +237,10 @@ export class GoInspection {
     return shape && this.valueAt({ at: this.word(at + 8), shape });
   }
 
-  /** Decodes a struct, lowercasing the first letter of each name for the viewer. A sync/atomic type is shown as its value. */
+  /**
+   * Decodes a struct, lowercasing the first letter of each name for the viewer. A sync/atomic type is shown as its
+   * value.
+   */
   private structAt(at: number, fields: NonNullable<GoType["fields"]>): unknown {
     const values = fields.map(([name, offset, shape]) => {
       return [name[0].toLowerCase() + name.slice(1), this.valueAt({ at: at + offset, shape })] as const;

@@ -59,7 +59,9 @@ export class Instance implements Served {
     return this.exports.review();
   }
 
-  /** Delivers one event. Returns the id of the oldest call from the tester that is still blocked, or 0 if there is none. */
+  /**
+   * Delivers one event. Returns the id of the oldest call from the tester that is still blocked, or 0 if there is none.
+   */
   step({ kind, numbers, texts }: GoStep, withStalls: boolean): number {
     this.world.texts = texts;
     return this.exports.step(kind, numbers[0] ?? 0, numbers[1] ?? 0, numbers[2] ?? 0, Number(withStalls));
@@ -73,7 +75,9 @@ export class Instances {
 
   constructor(private readonly module: WasmModule) {}
 
-  /** Returns an uninitialized instance. A reused one may have a larger memory, but that doesn't change Go's addresses. */
+  /**
+   * Returns an uninitialized instance. A reused one may have a larger memory, but that doesn't change Go's addresses.
+   */
   take(world: BootState): Instance {
     const used = this.free.pop();
     if (used === undefined) {

@@ -22,6 +22,7 @@ const IN_RPC = /^raftlab\/labrpc\./m;
 
 /**
  * Returns a warning for each line at which goroutines have piled up.
+ *
  * @param laterDump lets many more timeouts expire, and returns another dump. It is called at most once.
  */
 export function leaksIn(dump: string, laterDump: () => string): RunWarning[] {

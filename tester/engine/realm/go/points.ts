@@ -1,4 +1,7 @@
-/** Follows a server's goroutines through the scheduling points that the build inserts (inside/adapter/rewrite/stalls.go). */
+/**
+ * Follows a server's goroutines through the scheduling points that the build inserts
+ * (inside/adapter/rewrite/stalls.go).
+ */
 import type { Window } from "../mailbox";
 
 /** What a goroutine does at each kind of point. `%` stands for the point's subject. */
@@ -28,13 +31,18 @@ export interface InstrumentedPoint {
   isInRaft: boolean;
 }
 
-/** The point at which the tester calls a handler, `Start` or `GetState`. Other negative numbers are calls from its service. */
+/**
+ * The point at which the tester calls a handler, `Start` or `GetState`. Other negative numbers are calls from its
+ * service.
+ */
 const TESTER_CALLS = -1;
 
 /** The maximum number of characters that a message quotes from an expression. */
 const SUBJECT_MAX = 60;
 
-/** The skeleton's `killed()` reads a flag that no stall can outdate. A point there would only hide its caller's lines. */
+/**
+ * The skeleton's `killed()` reads a flag that no stall can outdate. A point there would only hide its caller's lines.
+ */
 const KILL_CHECK = /^(is)?killed$/i;
 
 /** A goroutine that is woken through a channel runs at once, so only a stall lets others act before it does. */

@@ -1,8 +1,12 @@
-/** Limits a Go server's output. The Go labs allow unlimited printing, so excess output is dropped and never fails a run. */
+/**
+ * Limits a Go server's output. The Go labs allow unlimited printing, so excess output is dropped and never fails a run.
+ */
 import { isUtf8 } from "node:buffer";
 import { BUDGETS } from "../../cluster/budget";
 
-/** The fraction of the print budget that each boot of a Go server may use. The margin keeps printing from failing a run. */
+/**
+ * The fraction of the print budget that each boot of a Go server may use. The margin keeps printing from failing a run.
+ */
 const SHARE = 0.9;
 
 const LEFT_OUT = "… (too much output: the tester omits the rest of this second)";
@@ -13,7 +17,8 @@ export class PrintAllowance {
   private characters = 0;
 
   /**
-   * Returns the line if it is within this second's limit. Returns a note for the first line over the limit, and then undefined.
+   * Returns the line if it is within this second's limit. Returns a note for the first line over the limit, and then
+   * undefined.
    */
   take(line: string, nowUs: number): string | undefined {
     const second = Math.floor(nowUs / 1_000_000);

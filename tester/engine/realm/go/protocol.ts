@@ -1,6 +1,6 @@
 /**
- * The messages between the host and a Go module. Each has a kind, up to three numbers, and some strings. The Go side is in
- * inside/.
+ * The messages between the host and a Go module. Each has a kind, up to three numbers, and some strings. The Go side is
+ * in inside/.
  */
 import { parametersOf } from "../../trace/method-calls";
 import type { MethodCall } from "../../trace/replica-methods";
@@ -58,7 +58,10 @@ export function bootStep({
   return step("server", [servers, me, role === "raft" ? snapshotEvery : maxRaftState], state, snapshot, `${serial}`);
 }
 
-/** Returns the boot step for a program that designs its own messages. The last string is a `Node` (inside/service/service.go). */
+/**
+ * Returns the boot step for a program that designs its own messages. The last string is a `Node`
+ * (inside/service/service.go).
+ */
 export function nodeStep(boot: Boot, service: ServiceInterface): GoStep {
   const { me, runs, maxRaftState, state = "", snapshot = "" } = boot;
   const serverOf = (name: string | undefined): ServerClass => service.otherServers?.[name ?? ""] ?? service.server;
@@ -108,7 +111,10 @@ export function stepOf(event: Exclude<EventIn, ["boot", ...unknown[]]>): GoStep 
   }
 }
 
-/** Returns the step that calls a method unknown to the Go labs' tester. Capitalizes the name, and passes arguments as JSON. */
+/**
+ * Returns the step that calls a method unknown to the Go labs' tester. Capitalizes the name, and passes arguments as
+ * JSON.
+ */
 function methodStep([name, ...args]: MethodCall): GoStep {
   const texts = parametersOf(name).map(([, type], i) => (type === "Json" ? `${args[i]}` : JSON.stringify(args[i])));
   return step("method", [texts.length], exported(name), ...texts);
@@ -143,7 +149,7 @@ export const EFFECTS: readonly ((...raw: RawEffect) => WireField[])[] = [
 ];
 
 /**
- * The grace period in which a killed server's calls and saves are ignored, as in the Go labs' own tester. Students' loops check
- * `killed()` only between waits, so this leaves time for one last timeout.
+ * The grace period in which a killed server's calls and saves are ignored, as in the Go labs' own tester. Students'
+ * loops check `killed()` only between waits, so this leaves time for one last timeout.
  */
 export const GO_KILL_GRACE_US = 2_500_000;

@@ -20,13 +20,20 @@ import { crashOf, deadlockOf, stackOverflow } from "./stacks";
 import { Twin } from "./twin";
 import { wasm } from "./web-assembly";
 
-/** A call from the tester that blocks this long counts as a deadlock. It is reported before any time limit can expire. */
+/**
+ * A call from the tester that blocks this long counts as a deadlock. It is reported before any time limit can expire.
+ */
 const DEADLOCK_S = 2;
 
-/** How often a server with a blocked call is checked. A longer gap means it was paused, and doesn't count toward a deadlock. */
+/**
+ * How often a server with a blocked call is checked. A longer gap means it was paused, and doesn't count toward a
+ * deadlock.
+ */
 const CHECK_EVERY_NS = 500_000_000;
 
-/** The maximum skew between wall clocks. Skew gives each server its own seed in `rand.NewSource(time.Now().UnixNano())`. */
+/**
+ * The maximum skew between wall clocks. Skew gives each server its own seed in `rand.NewSource(time.Now().UnixNano())`.
+ */
 const SKEW_MAX_NS = 1_000_000;
 
 /** The maximum number of characters kept from the runtime's output in one event. */
@@ -79,8 +86,8 @@ class GoRealm implements Mailbox, BootState {
   private diceKey = "";
   private draws = 0;
   /**
-   * The current event's unvalidated effects, and their size in characters. The `state` effect is stored separately because it
-   * must come last.
+   * The current event's unvalidated effects, and their size in characters. The `state` effect is stored separately
+   * because it must come last.
    */
   private effects: WireField[][] = [];
   private size = 0;

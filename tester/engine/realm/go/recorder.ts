@@ -1,4 +1,7 @@
-/** Collects the notes of an instrumented Go module (inside/probe/), in the form of `Inspected.ran` and `Inspected.probed`. */
+/**
+ * Collects the notes of an instrumented Go module (inside/probe/), in the form of `Inspected.ran` and
+ * `Inspected.probed`.
+ */
 import type { GoProbe } from "./program";
 import { valueText } from "./values";
 import { Waits } from "./waits";

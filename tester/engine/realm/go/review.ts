@@ -1,4 +1,7 @@
-/** Examines a Go server or client after its run, for likely mistakes that cost no points. Nothing here reaches the trace. */
+/**
+ * Examines a Go server or client after its run, for likely mistakes that cost no points. Nothing here reaches the
+ * trace.
+ */
 import type { RunWarning } from "../mailbox";
 import type { BootState } from "./imports";
 import type { Instance } from "./instances";

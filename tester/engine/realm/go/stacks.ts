@@ -47,7 +47,10 @@ function endless(goroutine: Goroutine, loops: Loops): Effect {
   return failure("endless", loops[place] ?? "", stackOf(goroutine));
 }
 
-/** Go's message for a stack overflow. It is also used if the JavaScript engine's stack overflows, so both cases look the same. */
+/**
+ * Go's message for a stack overflow. It is also used if the JavaScript engine's stack overflows, so both cases look the
+ * same.
+ */
 const OVERFLOW = "fatal error: stack overflow";
 
 export function stackOverflow(): Effect {
@@ -55,7 +58,8 @@ export function stackOverflow(): Effect {
 }
 
 /**
- * Returns the failure for a program that has terminated. `printed` is the Go runtime's output, and `how` is the engine's error.
+ * Returns the failure for a program that has terminated. `printed` is the Go runtime's output, and `how` is the
+ * engine's error.
  */
 export function crashOf(printed: string, how: string, loops: Loops): Effect {
   const goroutine = goroutinesIn(printed).at(0);
@@ -80,7 +84,10 @@ const WAITS: readonly (readonly [RegExp, string])[] = [
   [/^/, "waits"],
 ];
 
-/** Returns the failure for a server that has blocked a tester call for `seconds`. `printed` is the dump of all its goroutines. */
+/**
+ * Returns the failure for a server that has blocked a tester call for `seconds`. `printed` is the dump of all its
+ * goroutines.
+ */
 export function deadlockOf(printed: string, seconds: number, loops: Loops): Effect {
   const goroutines = goroutinesIn(printed).filter(({ frames }) => frames.length > 0);
   const spinning = goroutines.find(({ text }) => text.includes("raftlab/realm.preempted("));

@@ -1,8 +1,8 @@
 /**
- * Runs the instrumented build of a server beside the graded one. Go's runtime reads the clock and draws random numbers for its own
- * bookkeeping, and how often depends on the code, so a second build can't repeat a run by itself. The graded instance therefore
- * makes the run, and its twin repeats each step with the times and stalls that the graded one got. The twin's notes count only as
- * long as both have the same effects.
+ * Runs the instrumented build of a server beside the graded one. Go's runtime reads the clock and draws random numbers
+ * for its own bookkeeping, and how often depends on the code, so a second build can't repeat a run by itself. The
+ * graded instance therefore makes the run, and its twin repeats each step with the times and stalls that the graded one
+ * got. The twin's notes count only as long as both have the same effects.
  */
 import { Descriptors } from "./descriptors";
 import type { BootState } from "./imports";

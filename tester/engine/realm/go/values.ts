@@ -1,4 +1,7 @@
-/** Reads a Go value from a module's memory, and writes it as a student would. No Go code executes, so the run isn't affected. */
+/**
+ * Reads a Go value from a module's memory, and writes it as a student would. No Go code executes, so the run isn't
+ * affected.
+ */
 
 /** A Go type, as described by inside/adapter/rewrite/shapes.go. */
 export interface ValueShape {
@@ -15,7 +18,10 @@ const TEXT_MAX = 60;
 
 const WORD_BYTES = 8;
 
-/** Where the runtime's description of a type has its kind, and the kinds that are shown inside an interface (`reflect.Kind`). */
+/**
+ * Where the runtime's description of a type has its kind, and the kinds that are shown inside an interface
+ * (`reflect.Kind`).
+ */
 const [KIND_AT, KIND_MASK] = [23, 31];
 const HELD: Readonly<Record<number, ValueShape | undefined>> = {
   1: { kind: "bool", size: 1 },

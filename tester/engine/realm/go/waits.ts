@@ -1,9 +1,15 @@
-/** Follows where a server's goroutines wait, and who holds its locks. It writes the lines for waits in `Inspected.probed`. */
+/**
+ * Follows where a server's goroutines wait, and who holds its locks. It writes the lines for waits in
+ * `Inspected.probed`.
+ */
 import type { GoProbe } from "./program";
 
 /** A call of a function that may take a lock. */
 interface LockingCall {
-  /** The line of its latest `return`, `break` or `continue`, or of its closing brace. 0 if it has passed none since it locked. */
+  /**
+   * The line of its latest `return`, `break` or `continue`, or of its closing brace. 0 if it has passed none since it
+   * locked.
+   */
   exit: number;
 }
 
@@ -31,7 +37,9 @@ interface GoroutineWait {
 }
 
 export class Waits {
-  /** Each goroutine's unfinished waits, outermost first. There are several only while it evaluates the operands of one. */
+  /**
+   * Each goroutine's unfinished waits, outermost first. There are several only while it evaluates the operands of one.
+   */
   private readonly open = new Map<number, GoroutineWait[]>();
   /** The waits that the running goroutine has begun. They may still end without blocking. */
   private fresh: GoroutineWait[] = [];

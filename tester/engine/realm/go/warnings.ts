@@ -29,8 +29,8 @@ export function withGoNames(text: string): string {
 }
 
 /**
- * Adds a failed run's warnings to its message, such as one about a field that gob drops. In Go, only the kit logs at the
- * `warn` level, so the program's own output is never included.
+ * Adds a failed run's warnings to its message, such as one about a field that gob drops. In Go, only the kit logs at
+ * the `warn` level, so the program's own output is never included.
  */
 export function withGoWarnings<T extends { law: string; what: string; expected: string; often: string }>(
   violation: T,

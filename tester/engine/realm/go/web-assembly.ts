@@ -1,5 +1,6 @@
 /**
- * Types for the part of the WebAssembly API that realms use. Node's types lack it, and students' tests don't load the DOM types.
+ * Types for the part of the WebAssembly API that realms use. Node's types lack it, and students' tests don't load the
+ * DOM types.
  */
 export type WasmModule = object;
 

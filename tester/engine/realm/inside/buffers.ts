@@ -1,6 +1,6 @@
 /**
- * Replaces `ArrayBuffer` with a version that can't create resizable buffers. These reserve address space without using memory.
- * All servers share one finite address space, so one server could detect how much another had reserved.
+ * Replaces `ArrayBuffer` with a version that can't create resizable buffers. These reserve address space without using
+ * memory. All servers share one finite address space, so one server could detect how much another had reserved.
  */
 import { construct, install, ProxyBuiltin, realm } from "./builtins";
 

@@ -1,10 +1,12 @@
 /**
  * The language's built-ins, captured before the submission runs.
  *
- * A submission may patch any built-in (`Array.prototype.push = …`), and the kit must not be affected. So once the submission has
- * run, code inside the realm uses these captured versions instead of calling built-ins directly. captured.test.ts enforces this.
+ * A submission may patch any built-in (`Array.prototype.push = …`), and the kit must not be affected. So once the
+ * submission has run, code inside the realm uses these captured versions instead of calling built-ins directly.
+ * captured.test.ts enforces this.
  *
- * Methods that look up other methods can't be captured safely, such as `split` (`Symbol.split`) and `then` (`Symbol.species`).
+ * Methods that look up other methods can't be captured safely, such as `split` (`Symbol.split`) and `then`
+ * (`Symbol.species`).
  */
 
 type BuiltinMethod = (this: never, ...args: never[]) => unknown;
@@ -69,14 +71,17 @@ export function own<T extends object, K extends keyof T>(holder: T, key: K): T[K
 }
 
 /**
- * Defines a non-enumerable property, like those of the built-ins. Call it only before the submission runs. To replace an existing
- * property, assign to it instead, which keeps its attributes and is twice as fast.
+ * Defines a non-enumerable property, like those of the built-ins. Call it only before the submission runs. To replace
+ * an existing property, assign to it instead, which keeps its attributes and is twice as fast.
  */
 export function install(holder: object, key: string | symbol, value: unknown): void {
   defineProperty(holder, key, { value, writable: true, enumerable: false, configurable: true });
 }
 
-/** An array-like object without a prototype. It inherits no setters, so plain assignment can replace the slow {@link put}. */
+/**
+ * An array-like object without a prototype. It inherits no setters, so plain assignment can replace the slow
+ * {@link put}.
+ */
 export interface Bare<T> {
   [at: number]: T | undefined;
 }
@@ -105,8 +110,8 @@ export function hide(holder: object, key: string, value: unknown): void {
 /**
  * Awaits a value, which may or may not be a promise, and calls `fulfilled` or `rejected` with the outcome.
  *
- * We use `await` because it reads only `constructor` or `then` of the value, which belongs to the submission anyway. Calling
- * `then` directly would also read `Symbol.species`, which the submission may have patched.
+ * We use `await` because it reads only `constructor` or `then` of the value, which belongs to the submission anyway.
+ * Calling `then` directly would also read `Symbol.species`, which the submission may have patched.
  */
 export async function follow(
   value: unknown,

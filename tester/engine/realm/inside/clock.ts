@@ -8,7 +8,10 @@ let nowUs = 0;
 let bootUs = 0;
 let readings = 0;
 
-/** How many clock reads make an event count as stuck. This is below the step limit, because a read is slower than a step. */
+/**
+ * How many clock reads make an event count as stuck. This is below the step limit, because a read is slower than a
+ * step.
+ */
 const READINGS_MAX = 500_000;
 
 /** Sets the clock for a new event. Virtual time doesn't advance during an event. */

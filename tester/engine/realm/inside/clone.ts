@@ -1,4 +1,7 @@
-/** Implements `structuredClone`, which a bare realm lacks. It supports the language's built-in types and cyclic references. */
+/**
+ * Implements `structuredClone`, which a bare realm lacks. It supports the language's built-in types and cyclic
+ * references.
+ */
 import { ErrorBuiltin, hasOwn, hide, install, isArray, keys, kindOf, mapGet, mapSet, put, realm } from "./builtins";
 import { execOf, setAdd, StringBuiltin, timeOf, uncurry } from "./builtins";
 import { BytesBuiltin, elementsOf, isView, byteRangeOf, sizeOfBuffer, typedArrayName } from "./views";
@@ -59,7 +62,9 @@ const VIEWS: readonly (NewView | undefined)[] = [
   (globalThis as { Float16Array?: NewView }).Float16Array, // only in newer Node versions
 ];
 
-/** The tags of built-ins that can't be cloned. An object with a tag of the submission's own is cloned like any other. */
+/**
+ * The tags of built-ins that can't be cloned. An object with a tag of the submission's own is cloned like any other.
+ */
 const UNCLONEABLE = /^(Promise|WeakMap|WeakSet|Symbol|Arguments|(Async)?Generator|.+ Iterator|Iterator Helper)$/;
 
 function named<T>(name: unknown, names: readonly string[], things: readonly T[]): T | undefined {
@@ -95,7 +100,10 @@ function cloneArray(from: unknown[], copies: Clones): unknown[] {
   return to;
 }
 
-/** Clones a Map. It lists the entries first, because cloning one may run a getter of the submission that changes the Map. */
+/**
+ * Clones a Map. It lists the entries first, because cloning one may run a getter of the submission that changes the
+ * Map.
+ */
 function cloneMap(from: object, copies: Clones): Map<unknown, unknown> {
   const to = remember(copies, from, new MapBuiltin<unknown, unknown>());
   const found: unknown[] = [];

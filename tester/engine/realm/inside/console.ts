@@ -11,7 +11,10 @@ let inspect: Inspect | undefined;
 /** The bundler replaces the call to `require` with the package's code. */
 declare const require: (name: "object-inspect") => Inspect;
 
-/** Loads object-inspect on first use. Loading it eagerly would double this script's load time, and most realms never print. */
+/**
+ * Loads object-inspect on first use. Loading it eagerly would double this script's load time, and most realms never
+ * print.
+ */
 function loadInspect(): Inspect {
   return (inspect ??= require("object-inspect"));
 }
@@ -41,7 +44,10 @@ function log(level: Level, text: string): void {
   if (places !== undefined) places += firstFrame() + "\n";
 }
 
-/** The source position of each print since the last {@link takePlaces}. Only inspected realms pay for these stack traces. */
+/**
+ * The source position of each print since the last {@link takePlaces}. Only inspected realms pay for these stack
+ * traces.
+ */
 let places: string | undefined;
 
 function firstFrame(): string {
@@ -79,8 +85,9 @@ function dateText(value: object): string | undefined {
 /**
  * Formats an object, a function or a quoted string.
  *
- * object-inspect uses built-ins that the submission may have patched, unlike the rest of this folder (see builtins.ts). That is
- * safe, because it only formats the submission's values for the submission's log, and its result is used only if it is a string.
+ * object-inspect uses built-ins that the submission may have patched, unlike the rest of this folder (see builtins.ts).
+ * That is safe, because it only formats the submission's values for the submission's log, and its result is used only
+ * if it is a string.
  */
 function inspectedByLibrary(value: unknown, depth: number): string {
   const options = { __proto__: null, depth, quoteStyle: "single", customInspect: false } as const;

@@ -1,4 +1,6 @@
-/** Run-time checks that a submission has the required classes and methods. The type check usually catches these first. */
+/**
+ * Run-time checks that a submission has the required classes and methods. The type check usually catches these first.
+ */
 
 import { REPLICA_METHODS } from "../../trace/replica-methods";
 import type { ReplicaClass } from "../entries";

@@ -1,4 +1,7 @@
-/** Implements `Math.random` and `crypto` from the seed. It uses only integer arithmetic, so all machines get the same values. */
+/**
+ * Implements `Math.random` and `crypto` from the seed. It uses only integer arithmetic, so all machines get the same
+ * values.
+ */
 import { BLOCK_WORDS, drawBlock, KEY_WORDS } from "../../sim/chacha";
 import type { Dice } from "../../sim/random";
 import { charCodeAt, ErrorBuiltin, install, put, realm, setHas, TypeErrorBuiltin } from "./builtins";

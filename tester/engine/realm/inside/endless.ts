@@ -41,7 +41,9 @@ function newPlace(number: number, header: string): RunningCode {
   return latest;
 }
 
-/** Returns the outermost loop or function, which contains or calls all the others and is the one that never finishes. */
+/**
+ * Returns the outermost loop or function, which contains or calls all the others and is the one that never finishes.
+ */
 function outermostPlace(): RunningCode {
   let found = latest!;
   for (let place = latest; place !== undefined; place = place.before) {
@@ -52,7 +54,10 @@ function outermostPlace(): RunningCode {
   return found;
 }
 
-/** Called for each step beyond the limit. Once the loop is reported, every step throws, so catching the error doesn't help. */
+/**
+ * Called for each step beyond the limit. Once the loop is reported, every step throws, so catching the error doesn't
+ * help.
+ */
 export function stepOver(number: number, header: string): void {
   if (!areStepsOver()) watch(number, header);
   if (areStepsOver()) throw new ErrorBuiltin("this event has taken too many steps");

@@ -1,4 +1,6 @@
-/** These tests pass on every Node version. Node 20 uses the kit's polyfills, and later versions use their own built-ins. */
+/**
+ * These tests pass on every Node version. Node 20 uses the kit's polyfills, and later versions use their own built-ins.
+ */
 import { ofKind, serverWith, worthOf } from "../lone-server.fixture";
 
 test("Promise.withResolvers makes a promise that its functions settle", async () => {

@@ -1,4 +1,7 @@
-/** Polyfills for the ES2024 features that a submission may use. They are installed only where they are missing, as in Node 20. */
+/**
+ * Polyfills for the ES2024 features that a submission may use. They are installed only where they are missing, as in
+ * Node 20.
+ */
 import { apply, create, get, install, mapGet, mapSet, PromiseBuiltin, put, TypeErrorBuiltin } from "./builtins";
 
 type KeyOf = (item: unknown, index: number) => unknown;
@@ -23,7 +26,8 @@ function callOn(owner: object, method: string | symbol): object {
 
 function group(items: Iterable<unknown>, keyOf: KeyOf, groupOf: (key: unknown) => unknown[]): void {
   if (typeof keyOf !== "function") throw new TypeErrorBuiltin("groupBy needs a function");
-  // Use the iterator of `items`, as the built-in `groupBy` does. It may be patched, but it is the submission's own data.
+  // Use the iterator of `items`, as the built-in `groupBy` does. It may be patched, but it is the submission's own
+  // data.
   const iterator = callOn(ObjectBuiltin(items) as object, ITERATOR);
   for (let index = 0; ; index++) {
     const step = callOn(iterator, "next");

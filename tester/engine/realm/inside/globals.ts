@@ -12,7 +12,10 @@ import { installStacks } from "./stack";
 import { installTextEncoding } from "./text-encoding";
 import { clearTimer, queueMicrotask, setImmediate, setInterval, setTimeout } from "./timers";
 
-/** Built-ins that expose the host's clock, garbage collector, locale or threads, or that run code the kit didn't compile. */
+/**
+ * Built-ins that expose the host's clock, garbage collector, locale or threads, or that run code the kit didn't
+ * compile.
+ */
 const ABSENT = [
   "Atomics",
   "FinalizationRegistry",

@@ -1,4 +1,6 @@
-/** Serializes values that leave a realm. If a value isn't valid JSON, the error gives the path to the offending part. */
+/**
+ * Serializes values that leave a realm. If a value isn't valid JSON, the error gives the path to the offending part.
+ */
 import { execOf, getPrototypeOf, indexOf, isArray, isFinite, keys, kindOf } from "./builtins";
 import { ObjectPrototype, slice, stringify } from "./builtins";
 import { JSON_DEPTH_MAX } from "../../trace/json-depth";
@@ -6,7 +8,9 @@ import { misuse } from "./thrown";
 
 const ArrayPrototype = Array.prototype;
 
-/** A fast check that doesn't track paths. If it returns false, {@link findNonJson} checks again and locates any problem. */
+/**
+ * A fast check that doesn't track paths. If it returns false, {@link findNonJson} checks again and locates any problem.
+ */
 function isPlainJson(value: unknown, depth: number): boolean {
   switch (typeof value) {
     case "string":
@@ -118,8 +122,9 @@ function shortened(path: string): string {
 }
 
 /**
- * Serializes `value` as JSON. For the error message, `what` describes the value (`RPC argument of "Raft.x"`), and `name` is the
- * root of its path (`args`).
+ * Serializes `value` as JSON. For the error message, `what` describes the value (`RPC argument of "Raft.x"`), and
+ * `name` is the root of its path (`args`).
+ *
  * @throws TypeError if JSON can't represent the value. The error is also reported as a misuse.
  */
 export function toJson(value: unknown, what: string, name: string): string {

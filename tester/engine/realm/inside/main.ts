@@ -1,9 +1,10 @@
 /**
  * The kit's code inside a realm, which is the submission's side of the mailbox.
  *
- * It is bundled into one script that runs first in every new context and exposes a few entry points to the host. They take and
- * return only primitives, with two exceptions: a rejection's reason, which the host passes back without inspecting it, and an
- * error whose stack is being formatted, which comes from V8. The host copies the effects' fields out of the outbox.
+ * It is bundled into one script that runs first in every new context and exposes a few entry points to the host. They
+ * take and return only primitives, with two exceptions: a rejection's reason, which the host passes back without
+ * inspecting it, and an error whose stack is being formatted, which comes from V8. The host copies the effects' fields
+ * out of the outbox.
  */
 import type { Boot, EventIn } from "../mailbox";
 import type { WireField } from "../wire";

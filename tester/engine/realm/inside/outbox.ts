@@ -30,7 +30,9 @@ export function emit(...effect: Effect): void {
   if (size > EFFECTS_MAX || count > EFFECT_COUNT_MAX) endSteps();
 }
 
-/** Emits an `arm` effect faster than {@link emit} would. In a program that polls, most turns do nothing but set a timer. */
+/**
+ * Emits an `arm` effect faster than {@link emit} would. In a program that polls, most turns do nothing but set a timer.
+ */
 export function emitArm(timer: number, delayUs: number): void {
   if (size > EFFECTS_MAX) return;
   outbox[count++] = ["arm", timer, delayUs];

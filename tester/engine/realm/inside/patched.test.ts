@@ -8,8 +8,8 @@ import { ofKind, serverWith, throwsIn } from "../lone-server.fixture";
 import type { Effect, EventIn } from "../mailbox";
 
 /**
- * Returns every identifier in the kit's realm code, since a submission could add an accessor of that name to `Object.prototype`.
- * Names that are looked up on any object, including the submission's own, are excluded.
+ * Returns every identifier in the kit's realm code, since a submission could add an accessor of that name to
+ * `Object.prototype`. Names that are looked up on any object, including the submission's own, are excluded.
  */
 function kitWords(): string[] {
   const script = readFileSync(join(kitRoot(), builtPath("inside.js")), "utf8");
@@ -19,8 +19,9 @@ function kitWords(): string[] {
 }
 
 /**
- * Helpers with which a submission spies on the kit. `patch` wraps every replaceable function and accessor to record the kit's
- * calls, except those that involve only the submission's values. The flag `state.own` is 0 while the kit's code runs.
+ * Helpers with which a submission spies on the kit. `patch` wraps every replaceable function and accessor to record the
+ * kit's calls, except those that involve only the submission's values. The flag `state.own` is 0 while the kit's code
+ * runs.
  */
 const TOOLS = `
   static tools = (() => {

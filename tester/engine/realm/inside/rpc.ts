@@ -32,7 +32,9 @@ let serverNames: readonly string[] = [];
 
 type Targets = Readonly<Record<string, object>>;
 
-/** This node's RPC targets, by class name. Peers use the same classes, so outgoing calls can be checked against them. */
+/**
+ * This node's RPC targets, by class name. Peers use the same classes, so outgoing calls can be checked against them.
+ */
 let targets: Targets = {};
 
 /** Sets the classes that RPCs may name. Call it before the submission's modules run. */
@@ -142,8 +144,8 @@ function ownerOf(name: string): string {
 }
 
 /**
- * Dispatches an incoming request. The error message for an unknown method omits the caller's name, which only the host knows and
- * prepends later.
+ * Dispatches an incoming request. The error message for an unknown method omits the caller's name, which only the host
+ * knows and prepends later.
  */
 export function serve(id: number, method: string, args: string): void {
   const dot = indexOf(method, ".");

@@ -63,7 +63,10 @@ test("deep recursion throws a RangeError that belongs to the submission", async 
   expect(thrown!.frames.length).toBeLessThanOrEqual(12);
 });
 
-/** Reads stack traces at the point of overflow and while unwinding, and counts the errors by the realm that they belong to. */
+/**
+ * Reads stack traces at the point of overflow and while unwinding, and counts the errors by the realm that they belong
+ * to.
+ */
 const READS_STACKS_NEAR_OVERFLOW = `(() => {
   const found = { own: 0, foreign: 0, accessors: 0 };
   const note = (error) => {

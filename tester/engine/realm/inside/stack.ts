@@ -1,9 +1,9 @@
 /**
  * Formats stack traces so that they show only the submission's frames, and expose no object from outside the realm.
  *
- * Node looks up `Error.prepareStackTrace` on the global `Error` of the realm that created the error. A submission's own formatter
- * would receive V8's call sites, and the host's formatter would reveal host paths. So the kit installs a formatter of its own,
- * and makes both `Error` and `prepareStackTrace` read-only.
+ * Node looks up `Error.prepareStackTrace` on the global `Error` of the realm that created the error. A submission's own
+ * formatter would receive V8's call sites, and the host's formatter would reveal host paths. So the kit installs a
+ * formatter of its own, and makes both `Error` and `prepareStackTrace` read-only.
  */
 import { charCodeAt, defineProperty, slice } from "./builtins";
 
@@ -13,7 +13,10 @@ export const SCRIPT_NAME = "submission.js";
 /** The line of that script that holds only the kit's code, including the Node modules that the submission imports. */
 const KIT_LINE = 1;
 
-/** The number of frames that V8 records. It exceeds the number kept, because the kit's and the host's frames are dropped. */
+/**
+ * The number of frames that V8 records. It exceeds the number kept, because the kit's and the host's frames are
+ * dropped.
+ */
 const RECORDED_FRAMES = 50;
 /** The maximum number of frames in a formatted stack. */
 const KEPT_FRAMES = 12;
@@ -29,7 +32,9 @@ export interface CallSite {
   isAsync(): boolean;
 }
 
-/** Returns an error's first line, such as `TypeError: x is not a function`, or undefined for a non-error. Never throws. */
+/**
+ * Returns an error's first line, such as `TypeError: x is not a function`, or undefined for a non-error. Never throws.
+ */
 export function headOf(error: unknown): string | undefined {
   try {
     if (typeof error !== "object" || error === null) return undefined;

@@ -32,7 +32,10 @@ export function endSteps(): void {
   set(Infinity);
 }
 
-/** Records that a branch ran. Unless the realm is inspected, the script calls this only the first time that each branch runs. */
+/**
+ * Records that a branch ran. Unless the realm is inspected, the script calls this only the first time that each branch
+ * runs.
+ */
 export function noteBranch(branch: number, atUs: number): void {
   if (lastTurns[branch] === turn) return;
   if (lastTurns[branch] === undefined) branches += "," + branch + "," + atUs;

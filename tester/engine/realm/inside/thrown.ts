@@ -6,11 +6,16 @@ import { emit } from "./outbox";
 import { areStepsOver } from "./steps";
 import { headOf, SCRIPT_NAME } from "./stack";
 
-/** Prevents duplicate reports: a misuse is reported where it happens, and would be reported again as an uncaught TypeError. */
+/**
+ * Prevents duplicate reports: a misuse is reported where it happens, and would be reported again as an uncaught
+ * TypeError.
+ */
 const reported = new WeakSet<object>();
 let anyThrown = false;
 
-/** Whether this realm has reported an error. If so, the run has failed, and the tester stops querying the submission. */
+/**
+ * Whether this realm has reported an error. If so, the run has failed, and the tester stops querying the submission.
+ */
 export function hasThrown(): boolean {
   return anyThrown;
 }
@@ -25,7 +30,9 @@ function emitThrow(how: ThrownHow, text: string, frames: string, todo?: { lab: s
   emit("throw", how, cut(text), frames, todo && cut(todo.lab), todo && cut(todo.what));
 }
 
-/** The maximum number and length of the frames kept from an error's stack, which the submission may have overwritten. */
+/**
+ * The maximum number and length of the frames kept from an error's stack, which the submission may have overwritten.
+ */
 const KEPT_FRAMES = 12;
 const FRAME_MAX = 500;
 
@@ -102,7 +109,10 @@ export function reportViolation(text: string, how: ThrownHow = "contract"): void
   emitThrow(how, text, "");
 }
 
-/** Reports a misuse of the interface, and returns an error to throw. The run fails even if the submission catches the error. */
+/**
+ * Reports a misuse of the interface, and returns an error to throw. The run fails even if the submission catches the
+ * error.
+ */
 export function misuse(text: string, how: ThrownHow = "misuse"): TypeError {
   const error = new TypeErrorBuiltin(text);
   weakAdd(reported, error);

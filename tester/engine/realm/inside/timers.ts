@@ -27,7 +27,10 @@ interface Timer {
   args: unknown[];
   delayUs: number;
   repeats: boolean;
-  /** For a fast interval, the stack at its creation. When the interval repeats, the stack has none of the submission's code. */
+  /**
+   * For a fast interval, the stack at its creation. When the interval repeats, the stack has none of the submission's
+   * code.
+   */
   frames: string;
 }
 

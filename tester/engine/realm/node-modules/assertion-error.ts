@@ -30,7 +30,9 @@ export class AssertionError extends Error {
 }
 AssertionError.prototype.name = "AssertionError";
 
-/** Returns the error to throw: the caller's own, or one with the caller's message, or else one with the default message. */
+/**
+ * Returns the error to throw: the caller's own, or one with the caller's message, or else one with the default message.
+ */
 export function failure(message: AssertionMessage, defaultMessage: string, details: AssertionDetails): Error {
   if (message instanceof Error) return message;
   const error = new AssertionError({ ...details, message: message ?? defaultMessage });

@@ -1,4 +1,7 @@
-/** Implements `node:events`. The class comes from the `events` package, which lacks `on` and the `signal` option of `once`. */
+/**
+ * Implements `node:events`. The class comes from the `events` package, which lacks `on` and the `signal` option of
+ * `once`.
+ */
 import { onAbort, throwIfAborted, type Abortable } from "./abortable";
 
 type Emitter = NodeJS.EventEmitter;
@@ -10,7 +13,9 @@ declare const require: (name: "events/events.js") => { new (): Emitter; defaultM
 /** If this were named `EventEmitter`, the bundler would rename the class, and stacks would show that name. */
 const emitterClass = require("events/events.js");
 
-/** Passes each event to `take`, and an error or an abort to `fail`. Returns a function that removes all its listeners. */
+/**
+ * Passes each event to `take`, and an error or an abort to `fail`. Returns a function that removes all its listeners.
+ */
 function subscribe(
   source: EventOrigin,
   name: Name,

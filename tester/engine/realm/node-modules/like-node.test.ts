@@ -32,7 +32,10 @@ const EMITTER_STEP = fc.constantFrom(
   "await timers.setImmediate()",
 );
 
-/** Each case is the body of an async function that gets a new emitter `e`, a controller `stop` with its `signal`, and `see`. */
+/**
+ * Each case is the body of an async function that gets a new emitter `e`, a controller `stop` with its `signal`, and
+ * `see`.
+ */
 const CASES = [
   "see(ok === assert.ok, allAssert.default === assert, allAssert.strict === strict, equal === allStrict.strictEqual)",
   "see(Emitter === EventEmitter, allEvents.once === once, allTimers.setTimeout === delay, allRandom.default === random)",

@@ -1,6 +1,7 @@
 /**
- * The Node modules that a submission may import. The compiler adds this bundle only to programs that import one. It runs with the
- * submission's rights and uses only a realm's globals, so it follows the simulator's clock and random numbers.
+ * The Node modules that a submission may import. The compiler adds this bundle only to programs that import one. It
+ * runs with the submission's rights and uses only a realm's globals, so it follows the simulator's clock and random
+ * numbers.
  */
 import type { NodeModule } from "./names";
 import { assert, strict } from "./assert";

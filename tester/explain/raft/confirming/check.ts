@@ -6,8 +6,8 @@ export interface Check {
   /** A program may encode a field differently in each situation, such as an empty log or the first of two saves. */
   situation: string;
   /**
-   * A value that differs is "acted on" if the program itself then uses it as we read it. It is "recovered" if the program still has
-   * the right value, because a restart continues from that value or another field holds it.
+   * A value that differs is "acted on" if the program itself then uses it as we read it. It is "recovered" if the
+   * program still has the right value, because a restart continues from that value or another field holds it.
    */
   result: "fits" | "differs" | "acted on" | "recovered";
 }
@@ -17,9 +17,9 @@ export function check(situation: string, isFit: boolean): Check {
 }
 
 /**
- * A mistake is an exception to what the program normally does, or it misleads the program itself. Any other difference may be a
- * convention. So in every situation, most checks must fit, or the program must act on a wrong value. A single recovery shows
- * that we misread the field.
+ * A mistake is an exception to what the program normally does, or it misleads the program itself. Any other difference
+ * may be a convention. So in every situation, most checks must fit, or the program must act on a wrong value. A single
+ * recovery shows that we misread the field.
  */
 export function isConfirmed(checks: readonly Check[]): boolean {
   return [...groupBy(checks, ({ situation }) => situation).values()].every((own) => {

@@ -6,8 +6,8 @@ import type { Violation } from "../../../laws/violation";
 import type { RaftFinding } from "../findings";
 
 /**
- * If servers seem to break a rule more than once and then apply new commands as usual, the program has a habit, which may be a convention
- * that we misread. A finding about a habit stays only if the violation confirms it.
+ * If servers seem to break a rule more than once and then apply new commands as usual, the program has a habit, which
+ * may be a convention that we misread. A finding about a habit stays only if the violation confirms it.
  */
 export function withoutHabits(
   found: readonly RaftFinding[],

@@ -5,7 +5,9 @@ import type { Readings } from "../reading/readings";
 import { lastIndex, type SavedState } from "../saved-state";
 import { check, type Check } from "./check";
 
-/** Accepted entries should be at the indices where they are applied, and a log with no entries should end at index 0. */
+/**
+ * Accepted entries should be at the indices where they are applied, and a log with no entries should end at index 0.
+ */
 export function prevIndexChecks(readings: Readings): Check[] {
   const checks = new Map<string, Check>();
   for (const event of readings.events) {

@@ -7,8 +7,9 @@ import type { Readings } from "../reading/readings";
 import { check, type Check } from "./check";
 
 /**
- * After a success, a leader shouldn't go back before the request's prevLogIndex. If it does, the flag means something else to it,
- * such as "your term is current", and another field reports the mismatch. So the situation is the set of fields in use.
+ * After a success, a leader shouldn't go back before the request's prevLogIndex. If it does, the flag means something
+ * else to it, such as "your term is current", and another field reports the mismatch. So the situation is the set of
+ * fields in use.
  */
 export function successChecks({ events, messages, replies }: Readings): Check[] {
   const answers = new Map<number, EventOf<"answer">>();

@@ -1,4 +1,7 @@
-/** Compares the start of each compacted log, as we read it, with the snapshot beside it and with what a restart recovers. */
+/**
+ * Compares the start of each compacted log, as we read it, with the snapshot beside it and with what a restart
+ * recovers.
+ */
 import { groupBy } from "../../../base/group-by";
 import type { EventOf, TraceEvent } from "../../../engine/trace/event";
 import type { Readings } from "../reading/readings";
@@ -59,7 +62,8 @@ class DiskHistory {
     const { savedStates, evidence } = this.readings;
     const [had, has, isNew] = [this.disk, savedStates.read(state), snapshot !== this.snapshot && snapshot !== ""];
     [this.disk, this.snapshot] = [has, snapshot];
-    // The tester doesn't see a student's service make a snapshot. Most services make one right after they apply an entry.
+    // The tester doesn't see a student's service make a snapshot. Most services make one right after they apply an
+    // entry.
     if (isNew) this.ends = evidence.endsOf(snapshot).length > 0 ? evidence.endsOf(snapshot) : [this.applied];
     if (has === undefined || (has.base === 0 && snapshot === "")) return;
     this.states.push(state);

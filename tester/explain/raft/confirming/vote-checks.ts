@@ -5,8 +5,8 @@ import type { Readings } from "../reading/readings";
 import { check, type Check } from "./check";
 
 /**
- * A vote should be in the voter's saved state. A program may do without that, for example if it votes only as it enters a term.
- * A second vote in one term shows that it can't.
+ * A vote should be in the voter's saved state. A program may do without that, for example if it votes only as it enters
+ * a term. A second vote in one term shows that it can't.
  */
 export function savedVoteChecks(readings: Readings): Check[] {
   const [states, votes] = [new Map<NodeId, string>(), new Map<string, NodeId>()];

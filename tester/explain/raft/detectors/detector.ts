@@ -4,8 +4,8 @@ import type { RaftFindings } from "../findings";
 import type { Observer, Scene, World } from "../world";
 
 /**
- * Watches a run for violations of one rule, or of a few rules that need the same state. The `on…` hooks run before their effect
- * is applied to `scene.now`. docs/internals/diagnosis.md shows how to add a detector.
+ * Watches a run for violations of one rule, or of a few rules that need the same state. The `on…` hooks run before
+ * their effect is applied to `scene.now`. docs/internals/diagnosis.md shows how to add a detector.
  */
 export abstract class Detector implements Observer {
   constructor(protected readonly findings: RaftFindings) {}

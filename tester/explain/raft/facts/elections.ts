@@ -8,7 +8,9 @@ import { REPEATS_MIN, fact, LATELY, ms, type Ending } from "./ending";
 import { timersSince } from "./timers";
 import { voteFacts } from "./votes";
 
-/** How many elections must have the same timing to rule out coincidence, even if a coarse ticker rounds the timeouts. */
+/**
+ * How many elections must have the same timing to rule out coincidence, even if a coarse ticker rounds the timeouts.
+ */
 const ELECTIONS = 6;
 const TIMEOUT_MIN_US = 150_000;
 /** Intervals that differ by at most this much count as equal, because timers fire up to a millisecond late. */
@@ -57,7 +59,10 @@ function timeoutsOf(end: Ending): number[] {
   });
 }
 
-/** Finds election timeouts that are far too short. It ignores short timers that rarely start an election: those just poll. */
+/**
+ * Finds election timeouts that are far too short. It ignores short timers that rarely start an election: those just
+ * poll.
+ */
 export function shortTimeouts(end: Ending): Fact[] {
   const timeouts = timeoutsOf(end);
   const longest = timeouts.reduce((most, each) => Math.max(most, each), 0);

@@ -1,4 +1,6 @@
-/** For an entry that was applied and later replaced, counts the servers that had saved it at the time (Raft §5.3, §5.5). */
+/**
+ * For an entry that was applied and later replaced, counts the servers that had saved it at the time (Raft §5.3, §5.5).
+ */
 import type { NodeId } from "../../../engine/trace/event";
 import type { Fact } from "../../diagnosis";
 import { savedEntry, type SavedState } from "../saved-state";

@@ -170,7 +170,9 @@ function notApplied(end: Ending, leader: Seen, links: readonly FollowerCalls[]):
   );
 }
 
-/** Reports a leader that has applied entries but doesn't send them to a follower, or doesn't report them as committed. */
+/**
+ * Reports a leader that has applied entries but doesn't send them to a follower, or doesn't report them as committed.
+ */
 function notOffered(end: Ending, { leader, follower, sent, lately }: FollowerCalls): Fact[] {
   const [from, to, applied] = [end.name(leader.id), end.name(follower.id), appliedBy(leader)];
   if (lately.length < REPEATS_MIN) return [];
@@ -209,7 +211,9 @@ function followerBehind(end: Ending, { follower, lately }: FollowerCalls): Fact[
   );
 }
 
-/** Names the server that is behind, if its messages don't show why. It relies only on `start` and on what was applied. */
+/**
+ * Names the server that is behind, if its messages don't show why. It relies only on `start` and on what was applied.
+ */
 function stillWaiting(end: Ending, leader: Seen, links: readonly FollowerCalls[]): Fact[] {
   const [name, applied] = [end.name(leader.id), appliedBy(leader)];
   const own = end.eventsOf("started", leader.id).filter(({ isLeader, term }) => isLeader && term === leader.term);
@@ -227,7 +231,9 @@ function stillWaiting(end: Ending, leader: Seen, links: readonly FollowerCalls[]
   return fact("follower-waits", text, [follower.id], { at: [lately.at(-1)!.delivery!.at.n] });
 }
 
-/** Returns the maximum, or NaN if any number is unreadable. Comparisons with NaN are false, so no fact is reported then. */
+/**
+ * Returns the maximum, or NaN if any number is unreadable. Comparisons with NaN are false, so no fact is reported then.
+ */
 function highest(calls: readonly SeenCall[], numberOf: (call: SeenCall) => number): number {
   return calls.reduce((most, call) => Math.max(most, numberOf(call)), 0);
 }

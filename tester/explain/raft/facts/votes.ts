@@ -34,7 +34,9 @@ function waitingIn(end: Ending, { send, request }: SeenCall): string {
   return `${end.name(send.server)} ${hasMovedOn ? "asked" : "waits"} for votes in term ${request!.term}`;
 }
 
-/** Finds a candidate that received a majority of the votes while it was still in their term, but never led that term. */
+/**
+ * Finds a candidate that received a majority of the votes while it was still in their term, but never led that term.
+ */
 function ignoredVotes(end: Ending, answered: readonly SeenCall[]): Fact[] {
   const states = groupBy(end.eventsOf("state"), ({ server }) => server);
   const isInTime = (call: SeenCall): boolean => {

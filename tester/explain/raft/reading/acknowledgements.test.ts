@@ -66,7 +66,8 @@ test("reports a follower that acknowledges more than it was sent", () => {
   const stage = new AcknowledgedLog();
   for (let upTo = 1; upTo < 10; upTo++) stage.acknowledges(upTo);
   stage.sends(10);
-  // S1 has saved all the entries that it claims, so nothing is reported unless "committed-by-a-majority" is violated too.
+  // S1 has saved all the entries that it claims, so nothing is reported unless "committed-by-a-majority" is violated
+  // too.
   expect(found(stage)).toEqual([]);
   const apply = stage.events.filter(({ kind }) => kind === "apply").at(-1)!;
   const words = { title: "", source: "", what: "", expected: "", got: "", often: "" };

@@ -15,16 +15,18 @@ interface PossibleAcknowledgement {
   form: string;
   /** The message's integers, by JSON path. */
   numbers: ReadonlyMap<string, number>;
-  /** Maps the JSON path of each integer that equals an unanswered request's last index to that request's call number. */
+  /**
+   * Maps the JSON path of each integer that equals an unanswered request's last index to that request's call number.
+   */
   ends: ReadonlyMap<string, number>;
   /** The leader's request with the highest last index. */
   last: { end: number; call: number };
 }
 
 /**
- * Returns the trace with acknowledgments turned into replies. Each replaces the empty reply to the last request that ends at the
- * acknowledged index. A form of message counts as an acknowledgment if one of its fields usually equals a request's last index,
- * and leaders commit up to that index when they receive the message.
+ * Returns the trace with acknowledgments turned into replies. Each replaces the empty reply to the last request that
+ * ends at the acknowledged index. A form of message counts as an acknowledgment if one of its fields usually equals a
+ * request's last index, and leaders commit up to that index when they receive the message.
  */
 export function withAcknowledgements(
   events: readonly TraceEvent[],
@@ -40,7 +42,8 @@ export function withAcknowledgements(
     const path = indexPathOf(own, commits);
     if (path === undefined) continue;
     for (const { call, numbers, ends, last } of own) {
-      // If a follower claims more entries than it was sent, treat the message as the reply to the request that went furthest.
+      // If a follower claims more entries than it was sent, treat the message as the reply to the request that went
+      // furthest.
       const isBeyond = (numbers.get(path) ?? 0) > last.end;
       const request = isBeyond ? last.call : ends.get(path);
       if (request !== undefined) answered.set(call, request);
@@ -71,7 +74,10 @@ function candidatesIn(
   return candidates;
 }
 
-/** The requests from a leader's latest term that a follower hasn't replied to. `ends` maps a last index to a call number. */
+/**
+ * The requests from a leader's latest term that a follower hasn't replied to. `ends` maps a last index to a call
+ * number.
+ */
 interface Unanswered {
   term: number;
   ends: Map<number, number>;

@@ -11,7 +11,9 @@ const TERM = /^(.*term|t)$/i;
 export interface EntryShape {
   command: string;
   term: string;
-  /** The encoding of commands: "text" for JSON in a string, or "unknown" if they can't be read and so can't be compared. */
+  /**
+   * The encoding of commands: "text" for JSON in a string, or "unknown" if they can't be read and so can't be compared.
+   */
   code?: "text" | "unknown" | undefined;
 }
 
@@ -27,7 +29,10 @@ function fieldsOf(item: unknown): [name: string, value: unknown][] {
   return [...own, ...nested];
 }
 
-/** Infers the layout of entries from lists that may contain some. Returns undefined if no item has both a term and a command. */
+/**
+ * Infers the layout of entries from lists that may contain some. Returns undefined if no item has both a term and a
+ * command.
+ */
 export function entryShapeOf(lists: readonly List[], evidence: Evidence): EntryShape | undefined {
   const items = lists.flatMap((list) => list.items.map(([, item]) => item));
   if (items.length === 0) return { command: "command", term: "term" };
@@ -121,8 +126,8 @@ export function shiftOf({ items }: List, shape: EntryShape, evidence: Evidence):
 }
 
 /**
- * Whether at least half of the known commands in these rows are at their expected indices. Every inferred layout must pass this
- * check. It is lenient because a buggy program may misplace a few commands.
+ * Whether at least half of the known commands in these rows are at their expected indices. Every inferred layout must
+ * pass this check. It is lenient because a buggy program may misplace a few commands.
  */
 export function isSupported(
   rows: readonly { first: number; entries: readonly SeenEntry[] }[],

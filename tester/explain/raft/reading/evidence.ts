@@ -3,10 +3,16 @@ import type { EventOf, JsonText, NodeId, TraceEvent } from "../../../engine/trac
 import type { Turn } from "../../../engine/trace/turns";
 import type { SeenEntry } from "../message";
 
-/** The fraction of the evidence that an inferred layout must explain. It is below 1 because bugs can contradict the layout. */
+/**
+ * The fraction of the evidence that an inferred layout must explain. It is below 1 because bugs can contradict the
+ * layout.
+ */
 export const MOST = 0.8;
 
-/** The minimum length of a recognizable command. Shorter values, such as `0`, appear in too many places to prove anything. */
+/**
+ * The minimum length of a recognizable command. Shorter values, such as `0`, appear in too many places to prove
+ * anything.
+ */
 const COMMAND_LENGTH_MIN = 4;
 
 /** The state of a server in the turn in which it sent or saved something. */
@@ -25,8 +31,8 @@ interface TurnContext {
 }
 
 /**
- * The facts that a run proves regardless of the program's data formats: the index and term of each command, and each server's
- * term. The readers use them to infer the layout of messages and saved states.
+ * The facts that a run proves regardless of the program's data formats: the index and term of each command, and each
+ * server's term. The readers use them to infer the layout of messages and saved states.
  */
 export class Evidence {
   /** All commands passed to `start`, however short. */
@@ -122,7 +128,9 @@ export class Evidence {
     return n < Math.min(...this.snapshotAt.values());
   }
 
-  /** Whether a leader accepted an entry with this term at `index`. Returns undefined if no entry is known at that index. */
+  /**
+   * Whether a leader accepted an entry with this term at `index`. Returns undefined if no entry is known at that index.
+   */
   hasTerm(index: number, term: unknown): boolean | undefined {
     return this.termsOfIndices.get(index)?.has(term as number);
   }
@@ -138,7 +146,10 @@ export class Evidence {
     return indices?.size === 1 ? [...indices][0] : undefined;
   }
 
-  /** Whether the run shows any of these entries at its place after index `before`. Undefined if it shows none of them anywhere. */
+  /**
+   * Whether the run shows any of these entries at its place after index `before`. Undefined if it shows none of them
+   * anywhere.
+   */
   isPlacedAfter(before: number, entries: readonly SeenEntry[]): boolean | undefined {
     let isPlaced: false | undefined;
     for (const [i, { command }] of entries.entries()) {

@@ -5,7 +5,10 @@ import { commonest } from "./json";
 /** The values that programs use for "no server". */
 const NOBODY: readonly unknown[] = [null, undefined, -1, "", false];
 
-/** Maps a program's server IDs to nodes. It learns the IDs from vote requests: they may be strings, or count from 0 or 1. */
+/**
+ * Maps a program's server IDs to nodes. It learns the IDs from vote requests: they may be strings, or count from 0 or
+ * 1.
+ */
 export class Ids {
   private readonly nodes = new Map<string, NodeId>();
   private readonly areNumbers: boolean;

@@ -89,7 +89,9 @@ export function listOf(root: unknown, path: string): List | undefined {
   return typeof value === "object" && value !== null ? listAt(path, value) : undefined;
 }
 
-/** Like {@link listOf}, but for messages, where `[1, command]` is an entry with term 1 rather than a pair from a Map. */
+/**
+ * Like {@link listOf}, but for messages, where `[1, command]` is an entry with term 1 rather than a pair from a Map.
+ */
 export function rowOf(root: unknown, path: string): List | undefined {
   const value = valueAt(root, path);
   if (!Array.isArray(value)) return listOf(root, path);

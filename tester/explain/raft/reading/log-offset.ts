@@ -4,7 +4,9 @@ import { commandOf, entryOf, shiftOf, type EntryShape } from "./entries";
 import { MOST, type Evidence } from "./evidence";
 import { commonest, isInteger, isObject, listOf, nameAt, scalarsIn, valueAt, type Fields, type List } from "./json";
 
-/** The number of early saves used to find where an uncompacted log starts. A buggy program may misplace entries later. */
+/**
+ * The number of early saves used to find where an uncompacted log starts. A buggy program may misplace entries later.
+ */
 export const EARLY = 20;
 
 /** Matches the most common names for the last index of a snapshot. */
@@ -22,16 +24,16 @@ export interface SaveSample {
 }
 
 /**
- * How to convert an item's position to its log index: position + `add` + the number at `path`, if there is a path. A state
- * without that number was saved before the first snapshot, so its items have the index position + `whole`.
+ * How to convert an item's position to its log index: position + `add` + the number at `path`, if there is a path. A
+ * state without that number was saved before the first snapshot, so its items have the index position + `whole`.
  */
 export interface IndexOffset {
   path?: string;
   add: number;
   whole: number;
   /**
-   * Set if the log has a dummy first item only before its first compaction, or only after it. `whole` then also applies while the
-   * number at `path` is 0.
+   * Set if the log has a dummy first item only before its first compaction, or only after it. `whole` then also applies
+   * while the number at `path` is 0.
    */
   changesNumbering?: true;
 }
@@ -94,7 +96,10 @@ export class IndexMapper {
     return filled !== undefined && !filled.list.isKeyed && isBlank(filled.list.items[0][1], this.entry) ? 0 : 1;
   }
 
-  /** Returns the mapping for the whole run. With snapshots, it looks for a saved number that tracks the start of the log. */
+  /**
+   * Returns the mapping for the whole run. With snapshots, it looks for a saved number that tracks the start of the
+   * log.
+   */
   place(add: number): IndexOffset | undefined {
     const isKeyed = this.known.every(({ list }) => list.isKeyed);
     const hasSnapshot = ({ sample }: (typeof this.known)[0]): boolean =>
@@ -133,8 +138,8 @@ export class IndexMapper {
   }
 
   /**
-   * Whether the first compaction removes or adds a dummy first item. Compacting at the wrong index looks the same at first, but
-   * then the entries that are appended later don't line up with the earlier ones.
+   * Whether the first compaction removes or adds a dummy first item. Compacting at the wrong index looks the same at
+   * first, but then the entries that are appended later don't line up with the earlier ones.
    */
   private changesNumbering(path: string, add: number): boolean {
     if (add !== 0 && add !== 1) return false;
@@ -174,7 +179,10 @@ export class IndexMapper {
     return Object.keys(indexed[0].item).find((name) => indexed.every(({ index, item }) => item[name] === index));
   }
 
-  /** Tests whether the number at `path` tracks the log's start. It must match two different starts, to rule out a constant. */
+  /**
+   * Tests whether the number at `path` tracks the log's start. It must match two different starts, to rule out a
+   * constant.
+   */
   private fitOf(path: string, proven: typeof this.known): { path: string; add: number; share: number } | undefined {
     const differences = proven.map(({ sample, list, shift }) => shift! - (numberAt(sample.root, list, path) ?? NaN));
     const best = commonest(differences);

@@ -1,4 +1,6 @@
-/** Classifies messages by form: the method, plus the kind if one method carries several, as in `{ type: "vote", … }`. */
+/**
+ * Classifies messages by form: the method, plus the kind if one method carries several, as in `{ type: "vote", … }`.
+ */
 import { groupBy } from "../../../base/group-by";
 import type { EventOf, TraceEvent } from "../../../engine/trace/event";
 import { isInteger, nameAt, scalarsIn, valueAt } from "./json";
@@ -8,7 +10,10 @@ const DEPTH = 2;
 /** The maximum number of distinct values in a field that names a message's kind. */
 const KINDS_MAX = 8;
 const WORD = /^(?=.*\p{L})[^"{}[\]]{1,30}$/u;
-/** Matches the names of fields that give the message kind. There may be several: `{ callType: "request", procedure: "vote" }`. */
+/**
+ * Matches the names of fields that give the message kind. There may be several: `{ callType: "request", procedure:
+ * "vote" }`.
+ */
 export const KIND = /type|kind|method|procedure|action|rpc/i;
 
 /** Whether a number with this name may be a code for a message's kind, rather than a serial number such as `rpcId`. */
@@ -35,8 +40,9 @@ export class MessageForms {
 }
 
 /**
- * Returns the paths of the fields that give the message kind: words or numeric codes that every message has, with few distinct
- * values. A word that is constant on each link may just be a server's name, so it counts only if its field name matches `KIND`.
+ * Returns the paths of the fields that give the message kind: words or numeric codes that every message has, with few
+ * distinct values. A word that is constant on each link may just be a server's name, so it counts only if its field
+ * name matches `KIND`.
  */
 function kindPaths(
   sends: readonly { send: EventOf<"send">; root: unknown }[],

@@ -19,7 +19,9 @@ export class Messages {
   /** The number to add to an index in a message to get the paper's index, which counts from 1. */
   private readonly shift: number;
   readonly ids: Ids;
-  /** Whether only some requests of a form have readable entries. If so, we can't tell what followers have acknowledged. */
+  /**
+   * Whether only some requests of a form have readable entries. If so, we can't tell what followers have acknowledged.
+   */
   hasGaps = false;
 
   constructor(
@@ -52,8 +54,9 @@ export class Messages {
   }
 
   /**
-   * Returns the offset that makes indices count from 1. A program's first command may have index 1, index 0, or a higher index if
-   * the log starts with a non-command entry. We assume that all of a program's messages count the same way.
+   * Returns the offset that makes indices count from 1. A program's first command may have index 1, index 0, or a
+   * higher index if the log starts with a non-command entry. We assume that all of a program's messages count the same
+   * way.
    */
   private countFromOne(readers: readonly (readonly [form: string, reader: RequestReader])[]): number {
     const own = readers.flatMap(([form, reader]) => {
@@ -73,7 +76,8 @@ export class Messages {
     const impliedShift = ofEmptyLogs.length > 0 ? 0 - Math.min(...ofEmptyLogs) : (proven[0] ?? 0);
     // Indices often start at 0. Accept a first index above 1 only if all messages agree on it.
     const shift = impliedShift < 0 && known.some(({ end }) => end! + impliedShift !== 0) ? 0 : impliedShift;
-    // If candidates count differently from leaders, we can't tell whether that is a bug, so we don't read their log positions.
+    // If candidates count differently from leaders, we can't tell whether that is a bug, so we don't read their log
+    // positions.
     for (const { shape, end } of known) if (shape.kind === "vote" && end! + shift !== 0) shape.index = undefined;
     for (const { reader, shape } of own) shape.commitShift = reader.commitShift(shape.commit, shift);
     return shift;
@@ -86,7 +90,9 @@ export class Messages {
     });
   }
 
-  /** Returns a call's request in the form of Figure 2, or undefined if it is another kind of message or can't be read. */
+  /**
+   * Returns a call's request in the form of Figure 2, or undefined if it is another kind of message or can't be read.
+   */
   requestOf(call: number): RaftRequest | undefined {
     return this.requests.get(call);
   }

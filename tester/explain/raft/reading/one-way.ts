@@ -1,4 +1,6 @@
-/** Rewrites the trace of a program that replies with separate one-way messages, so that it looks like RPCs with replies. */
+/**
+ * Rewrites the trace of a program that replies with separate one-way messages, so that it looks like RPCs with replies.
+ */
 import { methodName, type EventOf, type TraceEvent } from "../../../engine/trace/event";
 import { parseJson } from "../../../engine/trace/json-text";
 import { isTurn, turnsOf, type Turn } from "../../../engine/trace/turns";
@@ -28,8 +30,8 @@ interface PossibleReply {
 }
 
 /**
- * Returns the trace with each one-way reply replacing the empty reply to its request. Events keep their numbers. The trace is
- * unchanged if the servers use ordinary replies.
+ * Returns the trace with each one-way reply replacing the empty reply to its request. Events keep their numbers. The
+ * trace is unchanged if the servers use ordinary replies.
  */
 export function withAnswers(events: readonly TraceEvent[], servers: number): readonly TraceEvent[] {
   const replies = events.filter((event) => event.kind === "answer" && event.server < servers && event.to < servers);
@@ -40,8 +42,8 @@ export function withAnswers(events: readonly TraceEvent[], servers: number): rea
 }
 
 /**
- * Returns the trace with each call in `answered` turned into the reply to its request. If a request form gets one-way replies,
- * the empty replies to all requests of that form are replaced with no-op events.
+ * Returns the trace with each call in `answered` turned into the reply to its request. If a request form gets one-way
+ * replies, the empty replies to all requests of that form are replaced with no-op events.
  */
 export function answeredBy(
   events: readonly TraceEvent[],
@@ -83,8 +85,9 @@ function answersIn(
 }
 
 /**
- * Pairs each reply with its request. If several requests were being handled, we choose the one whose ID the reply repeats, or
- * else the one whose form gets this form of reply elsewhere in the run. If that leaves several, the reply stays unpaired.
+ * Pairs each reply with its request. If several requests were being handled, we choose the one whose ID the reply
+ * repeats, or else the one whose form gets this form of reply elsewhere in the run. If that leaves several, the reply
+ * stays unpaired.
  */
 function paired(
   answers: readonly PossibleReply[],
@@ -152,7 +155,8 @@ function translated(
   if (request === undefined) return event;
   switch (event.kind) {
     case "send": {
-      // Include the reply's method name if it differs from the request's, because it may be the result: `granted`, `refused`.
+      // Include the reply's method name if it differs from the request's, because it may be the result: `granted`,
+      // `refused`.
       const reply = event.method === methods.get(request) ? event.args : withMethod(event);
       return { n, atUs, kind: "answer", server: event.server, to: event.to, call: request, reply };
     }

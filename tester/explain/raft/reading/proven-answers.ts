@@ -1,4 +1,7 @@
-/** Finds the replies that must have been a yes or a no, judging by what the servers did next. This assumes a correct program. */
+/**
+ * Finds the replies that must have been a yes or a no, judging by what the servers did next. This assumes a correct
+ * program.
+ */
 import type { EventOf, JsonText, NodeId, TraceEvent } from "../../../engine/trace/event";
 import { isTrigger } from "../../../engine/trace/turns";
 import type { RaftRequest } from "../message";
@@ -25,7 +28,9 @@ class Prover {
   private readonly replies = new Map<number, JsonText>();
   /** The event that started each server's current turn. */
   private readonly triggers = new Map<NodeId, TraceEvent>();
-  /** The latest AppendEntries whose reply arrived, keyed by `leader follower`. It is removed at the leader's next send. */
+  /**
+   * The latest AppendEntries whose reply arrived, keyed by `leader follower`. It is removed at the leader's next send.
+   */
   private readonly returned = new Map<string, number>();
 
   constructor(

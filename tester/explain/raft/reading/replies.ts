@@ -33,11 +33,15 @@ interface ReplyShape {
   term?: string | undefined;
   /** The path of the verdict, and whether each of its values (as JSON) means yes. */
   verdict?: { path: string; values: ReadonlyMap<string, boolean> } | undefined;
-  /** The paths of numbers that can't be flags: they have values other than 0 and 1, or were 0 in a reply that meant yes. */
+  /**
+   * The paths of numbers that can't be flags: they have values other than 0 and 1, or were 0 in a reply that meant yes.
+   */
   numbers?: ReadonlySet<string> | undefined;
   /** The path of the ID that the server voted for. `above` is that ID minus the kit's number for the same server. */
   voted?: { path: string; above: number } | undefined;
-  /** The path at which a follower reports its last matching index. `above` is the reported number minus the real index. */
+  /**
+   * The path at which a follower reports its last matching index. `above` is the reported number minus the real index.
+   */
   upTo?: { path: string; above: number } | undefined;
 }
 
@@ -121,7 +125,9 @@ export class Replies {
   }
 }
 
-/** Whether a reply names the candidate as the server that it voted for. Returns undefined if replies have no such field. */
+/**
+ * Whether a reply names the candidate as the server that it voted for. Returns undefined if replies have no such field.
+ */
 function isVoteFor(candidate: NodeId | undefined, scalars: Scalars, { voted }: ReplyShape): boolean | undefined {
   if (voted === undefined || candidate === undefined) return undefined;
   return scalars.get(voted.path) === candidate + voted.above;
@@ -131,7 +137,9 @@ function candidateOf(request: RaftRequest | undefined): NodeId | undefined {
   return request?.kind === "vote" ? request.candidate : undefined;
 }
 
-/** Finds the field that holds the candidate's ID in every reply that was certainly a yes, for at least two candidates. */
+/**
+ * Finds the field that holds the candidate's ID in every reply that was certainly a yes, for at least two candidates.
+ */
 function votedIn(all: readonly ReadReply[], term: string | undefined): ReplyShape["voted"] {
   const yesses = all.filter(({ isYes, candidate }) => isYes === true && candidate !== undefined);
   const paths = new Set(yesses.flatMap(({ scalars }) => [...scalars.keys()]));
@@ -171,7 +179,10 @@ function hasAll(scalars: Scalars, shape: ReplyShape, request: RaftRequest | unde
   return upTo !== undefined && upTo === endOf(request) ? true : undefined;
 }
 
-/** Finds the field that holds the request's last index when the reply is a yes, and usually something else when it is a no. */
+/**
+ * Finds the field that holds the request's last index when the reply is a yes, and usually something else when it is a
+ * no.
+ */
 function upToIn(all: readonly ReadReply[], shape: ReplyShape): ReplyShape["upTo"] {
   const observed = all
     .filter(({ end }) => end !== undefined)
@@ -194,8 +205,8 @@ function upToIn(all: readonly ReadReply[], shape: ReplyShape): ReplyShape["upTo"
 }
 
 /**
- * Returns a shape in which no number counts as a yes. A numeric field may be a backtracking hint, which keeps its default value
- * both on success and when a server in a later term rejects the request.
+ * Returns a shape in which no number counts as a yes. A numeric field may be a backtracking hint, which keeps its
+ * default value both on success and when a server in a later term rejects the request.
  */
 function certain(shape: ReplyShape): ReplyShape {
   if (shape.verdict === undefined) return shape;
@@ -247,7 +258,10 @@ function shapeOf(all: readonly ReadReply[]): ReplyShape {
   return { term, verdict, numbers: numbersIn(all), voted: votedIn(all, term) };
 }
 
-/** An index keeps pace with the term while each leader appends one entry. But no term is higher than any that its server knows. */
+/**
+ * An index keeps pace with the term while each leader appends one entry. But no term is higher than any that its server
+ * knows.
+ */
 function outrunsTerm(path: string, known: readonly ReadReply[]): boolean {
   return known.some(({ scalars, term, requestTerm }) => Number(scalars.get(path)) > Math.max(term!, requestTerm));
 }
@@ -258,8 +272,8 @@ function mayBeTerm(path: string, all: readonly ReadReply[]): boolean {
 }
 
 /**
- * Whether a field may be the replying server's ID, which matters because IDs 0 and 1 look like no and yes. A field qualifies if
- * it is named like an ID, or if it is constant for each server but differs between servers.
+ * Whether a field may be the replying server's ID, which matters because IDs 0 and 1 look like no and yes. A field
+ * qualifies if it is named like an ID, or if it is constant for each server but differs between servers.
  */
 function isNameOfServer(path: string, all: readonly ReadReply[]): boolean {
   if (pathBy([path], NAMES.sender) !== undefined) return true;
@@ -289,7 +303,8 @@ function verdictAt(path: string, all: readonly ReadReply[]): VerdictField | unde
   if (!isOfFlags && [...counts.keys()].some((value) => /^-?\d/.test(value))) return undefined;
   // If the value is 0 only in replies to requests that end at index 0, the field may be an index rather than a flag.
   const mayBeIndex = counts.has("0") && all.every(({ scalars, end }) => scalars.get(path) !== 0 || end === 0);
-  // If a flag has two values, one means yes and the other no. A string field may have a third value that we haven't seen yet.
+  // If a flag has two values, one means yes and the other no. A string field may have a third value that we haven't
+  // seen yet.
   const isBinary = counts.size === 2 && isOfFlags && !mayBeIndex;
   const noes = [...counts.keys()].filter((value) => !values.has(value) && (isBinary || NO_WORD.test(value)));
   for (const value of noes) values.set(value, false);

@@ -63,7 +63,10 @@ const IS_APPEND = /append|replicat|heart_?beat|entries/i;
 export const APPEND_ENTRIES = /(^|\.)appendEntries$/i;
 const IS_PRE_VOTE = /^pre|pre_?vote/i;
 
-/** In a short run, an index, its term and the commit index often have the same value, so only their names tell them apart. */
+/**
+ * In a short run, an index, its term and the commit index often have the same value, so only their names tell them
+ * apart.
+ */
 function mayBeIndex(path: string): boolean {
   return !/term|commit/i.test(nameAt(path));
 }
@@ -85,8 +88,8 @@ export function pathBy(paths: readonly string[], names: readonly RegExp[]): stri
 }
 
 /**
- * Identifies a request's fields by the names in Figure 2 if it has them. Otherwise it uses evidence from the run: which term or
- * entry a number matches, who sends the request, and when.
+ * Identifies a request's fields by the names in Figure 2 if it has them. Otherwise it uses evidence from the run: which
+ * term or entry a number matches, who sends the request, and when.
  */
 export class RequestReader {
   private readonly samples: readonly RequestSample[];
@@ -112,6 +115,7 @@ export class RequestReader {
 
   /**
    * Returns the form's layout, or undefined if it isn't one of Raft's requests or can't be identified with certainty.
+   *
    * @param knownTerm the name of the term field in the program's other requests
    */
   shape(knownTerm?: string): RequestShape | undefined {
@@ -124,8 +128,8 @@ export class RequestReader {
   }
 
   /**
-   * Whether this form has a yes-or-no flag, which makes it a reply rather than a request. A flag with an unknown name counts only
-   * if these messages usually go back to the sender of a request.
+   * Whether this form has a yes-or-no flag, which makes it a reply rather than a request. A flag with an unknown name
+   * counts only if these messages usually go back to the sender of a request.
    */
   private hasVerdict(): boolean {
     const flags = this.scalars.filter((path) =>
@@ -135,7 +139,9 @@ export class RequestReader {
     return flags.length > 0 && this.shareOf(({ send }) => this.evidence.at(send.n).isAnswering) >= 0.5;
   }
 
-  /** Returns the fraction of samples that pass a test, or 0 if there are none. A result of undefined skips the sample. */
+  /**
+   * Returns the fraction of samples that pass a test, or 0 if there are none. A result of undefined skips the sample.
+   */
   private shareOf(test: (sample: RequestSample) => boolean | undefined): number {
     const outcomes = this.samples.flatMap((sample) => test(sample) ?? []);
     return outcomes.length === 0 ? 0 : outcomes.filter(Boolean).length / outcomes.length;
@@ -216,7 +222,9 @@ export class RequestReader {
     return this.shareOf(({ send: { n } }) => this.evidence.at(n).isLeader) >= MOST;
   }
 
-  /** Whether these requests usually come from candidates: the sender has just increased its term, and isn't replying. */
+  /**
+   * Whether these requests usually come from candidates: the sender has just increased its term, and isn't replying.
+   */
   private isByCandidates(): boolean {
     const { evidence } = this;
     return this.shareOf(({ send: { n } }) => evidence.at(n).hasRisen && !evidence.at(n).isAnswering) >= MOST;
@@ -327,8 +335,8 @@ export class RequestReader {
   }
 
   /**
-   * Returns the path that holds the term of the entry at `index`. Ties go to a field that is named like a term, and then to one
-   * in the same object as the index.
+   * Returns the path that holds the term of the entry at `index`. Ties go to a field that is named like a term, and
+   * then to one in the same object as the index.
    */
   private termOfIndex(index: string | undefined, paths: readonly string[]): string | undefined {
     if (index === undefined) return undefined;
@@ -362,7 +370,10 @@ export class RequestReader {
     });
   }
 
-  /** Whether the run supports a layout: the term is usually the sender's, and a leader's request usually comes from a leader. */
+  /**
+   * Whether the run supports a layout: the term is usually the sender's, and a leader's request usually comes from a
+   * leader.
+   */
   private isSupported({ term, kind }: RequestShape): boolean {
     const { evidence } = this;
     if (kind === "vote") return this.shareOf(({ send }) => evidence.at(send.n).isAnswering) < 0.5;
@@ -374,7 +385,9 @@ export class RequestReader {
     return isOfLeaders && 2 * isOwn.length >= known.length;
   }
 
-  /** Returns the offset from the indices in messages to the commands' real indices, or undefined if no command shows it. */
+  /**
+   * Returns the offset from the indices in messages to the commands' real indices, or undefined if no command shows it.
+   */
   wireShift({ index, entries, entry }: RequestShape): number | undefined {
     if (index === undefined || entries === undefined || entry === undefined) return undefined;
     const shifts = this.samples.flatMap(({ root }) => {
@@ -392,7 +405,10 @@ export class RequestReader {
     return filled ? filled.send.n : Infinity;
   }
 
-  /** Returns the index that messages before event `n` use for an empty log, which we recognize by a last term of 0 or less. */
+  /**
+   * Returns the index that messages before event `n` use for an empty log, which we recognize by a last term of 0 or
+   * less.
+   */
   emptyEndBefore(n: number, { index, indexTerm }: RequestShape): number | undefined {
     if (index === undefined || indexTerm === undefined) return undefined;
     const ofNoTerm = this.samples.filter(({ send, root }) => send.n < n && !((valueAt(root, indexTerm) as number) > 0));

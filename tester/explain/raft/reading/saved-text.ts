@@ -1,4 +1,7 @@
-/** Parses a saved state that isn't JSON, but lines of words and JSON values, such as `3 1` followed by a line for each entry. */
+/**
+ * Parses a saved state that isn't JSON, but lines of words and JSON values, such as `3 1` followed by a line for each
+ * entry.
+ */
 import { parseJson } from "../../../engine/trace/json-text";
 
 const BETWEEN = /[\s,;|:=]/;
@@ -6,8 +9,9 @@ const OPENS = /[[{]/;
 const CLOSES = /[\]}]/;
 
 /**
- * Parses the leading scalars as `head`, and the remaining lines as a list that may be the log. Each value is parsed as JSON if
- * possible, and is otherwise kept as a string.
+ * Parses the leading scalars as `head`, and the remaining lines as a list that may be the log. Each value is parsed as
+ * JSON if possible, and is otherwise kept as a string.
+ *
  * @returns undefined if a JSON value is unterminated
  */
 export function linesOf(text: string): unknown {

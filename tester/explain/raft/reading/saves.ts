@@ -51,7 +51,10 @@ const UNKNOWN = "?";
 
 const BASE64 = /^(?:[A-Za-z0-9+/]{4})+(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$/;
 
-/** Parses a saved state, which may be JSON or lines of text, optionally in base64. Its fields may themselves be JSON strings. */
+/**
+ * Parses a saved state, which may be JSON or lines of text, optionally in base64. Its fields may themselves be JSON
+ * strings.
+ */
 function rootOf(state: string): unknown {
   const text = BASE64.test(state) ? new TextDecoder().decode(bytesOf(state)) : state;
   const root = parseJson(text) ?? linesOf(text);
@@ -79,7 +82,8 @@ function termPathOf(samples: readonly SaveSample[]): string | undefined {
   const named = withoutEntryTerms(paths).find((path) => OWN_TERM.test(nameAt(path)));
   if (named !== undefined) return named;
   const likely = paths.filter((path) => /term|epoch/i.test(nameAt(path)) && !OTHER_TERM.test(nameAt(path)));
-  // A vote can equal the term by chance, as with server 1 in term 1, so choose the field that matches the term most often.
+  // A vote can equal the term by chance, as with server 1 in term 1, so choose the field that matches the term most
+  // often.
   const most = Math.max(MOST, ...paths.map(share));
   const fitting = [...likely, ...paths].filter((path) => share(path) >= most);
   const varies = (path: string): boolean => new Set(samples.map(({ root }) => valueAt(root, path))).size > 1;
@@ -158,7 +162,9 @@ function logShapeOf(
   return { path, entry, place, hasSentinel, baseTerm };
 }
 
-/** Whether the number at `path` is the term of the entry just before the log, in every save where that term is known. */
+/**
+ * Whether the number at `path` is the term of the entry just before the log, in every save where that term is known.
+ */
 function isTermBefore(
   path: string,
   samples: readonly SaveSample[],
@@ -175,8 +181,8 @@ function isTermBefore(
 }
 
 /**
- * Whether the log starts with a dummy entry, for programs that store each entry at its log index. After a compaction, a keyed log
- * may start with the snapshot's last entry, which acts as the dummy, or with the entry after it.
+ * Whether the log starts with a dummy entry, for programs that store each entry at its log index. After a compaction, a
+ * keyed log may start with the snapshot's last entry, which acts as the dummy, or with the entry after it.
  */
 function beginsWithSentinel(lists: readonly List[], { snapshots }: Evidence): boolean {
   const firsts = lists.flatMap(({ isKeyed, items }) => (items.length === 0 ? [] : [{ isKeyed, first: items[0][0] }]));
@@ -185,7 +191,9 @@ function beginsWithSentinel(lists: readonly List[], { snapshots }: Evidence): bo
   return firsts.some(({ first }) => first === 0);
 }
 
-/** Whether compacted logs start right after the snapshot, which means that the first compaction removed the dummy entry. */
+/**
+ * Whether compacted logs start right after the snapshot, which means that the first compaction removed the dummy entry.
+ */
 function dropsSentinel(
   samples: readonly SaveSample[],
   log: string,
@@ -244,6 +252,7 @@ export class SavedStates {
 
   /**
    * Enables reading votes. If no field has a usual name, the vote is the field in which candidates saved their own ID.
+   *
    * @param candidacies the states that servers saved when they started an election
    */
   learnVotes(candidacies: readonly { state: string; candidate: NodeId }[], ids: Ids): void {
@@ -295,7 +304,10 @@ export class SavedStates {
     return { term, votedFor: this.voteIn(root), ...log };
   }
 
-  /** Whether a number that may say where the log starts has changed since the first save, the one known to start at index 1. */
+  /**
+   * Whether a number that may say where the log starts has changed since the first save, the one known to start at
+   * index 1.
+   */
   private hasMovedStart(root: unknown): boolean {
     return [...scalarsIn(this.samples[0].root)].some(
       ([path, first]) => START.test(path) && isInteger(first) && (valueAt(root, path) ?? first) !== first,
@@ -338,7 +350,10 @@ function termInUse(ofSentinel: number | undefined, ofField: unknown): unknown {
   return ofSentinel === undefined || (ofSentinel === 0 && isInteger(ofField)) ? ofField : ofSentinel;
 }
 
-/** Returns the index of the log's first item. An empty keyed log has no keys to show it, so we use the saved snapshot index. */
+/**
+ * Returns the index of the log's first item. An empty keyed log has no keys to show it, so we use the saved snapshot
+ * index.
+ */
 function firstIn(root: unknown, { items, isKeyed }: List, shift: number): number {
   if (items.length > 0 || !isKeyed) return (items[0]?.[0] ?? 0) + shift;
   const named = [...scalarsIn(root)].find(([path]) => BASE.test(nameAt(path)));

@@ -5,8 +5,8 @@ import { isTurn, type Trigger, type Turn } from "../../../engine/trace/turns";
 const WAKES: readonly Trigger["kind"][] = ["deliver", "return", "noreply", "fire"];
 
 /**
- * Merges triggers that reach a server at the same time if it hasn't acted in between, because the trace doesn't show which effect
- * belongs to which trigger. The merged turn is represented as if the server had resumed after a pause.
+ * Merges triggers that reach a server at the same time if it hasn't acted in between, because the trace doesn't show
+ * which effect belongs to which trigger. The merged turn is represented as if the server had resumed after a pause.
  */
 export function together(items: readonly (Turn | TraceEvent)[]): readonly (Turn | TraceEvent)[] {
   const last = new Map<number, { turn: Turn; at: number }>();

@@ -1,4 +1,6 @@
-/** Converts terms and indices to plain numbers, for programs that send or save them as strings or in wrapper objects. */
+/**
+ * Converts terms and indices to plain numbers, for programs that send or save them as strings or in wrapper objects.
+ */
 import type { TraceEvent } from "../../../engine/trace/event";
 
 /** Matches `"term":"12"` and `"term":{"nr":12}`, for any field that is named like one of Raft's numbers. */
@@ -7,7 +9,9 @@ const COUNTED =
 /** The number of messages and saves to check before concluding that a program writes only plain numbers. */
 const SAMPLES = 200;
 
-/** Replaces quoted or wrapped terms and indices in a trace with plain numbers. Returns the same array if there are none. */
+/**
+ * Replaces quoted or wrapped terms and indices in a trace with plain numbers. Returns the same array if there are none.
+ */
 export function withNumbers(events: readonly TraceEvent[]): readonly TraceEvent[] {
   const texts = events.flatMap((event) =>
     event.kind === "send" ? event.args : event.kind === "save" ? event.state : [],

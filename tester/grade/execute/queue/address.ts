@@ -15,6 +15,7 @@ const UNREADABLE =
 
 /**
  * Parses every form that ioredis accepts: a URL with or without its scheme, a port, or the path of a socket.
+ *
  * @param password used if the address has none
  * @throws UsageError, which doesn't quote the address, because any part of it may be the password
  */

@@ -1,6 +1,6 @@
 /**
- * The grader's side of a queue. The grader owns the list of pending lab parts, and Redis holds only a copy. The grader polls
- * Redis, collects the finished jobs, and adds the missing ones.
+ * The grader's side of a queue. The grader owns the list of pending lab parts, and Redis holds only a copy. The grader
+ * polls Redis, collects the finished jobs, and adds the missing ones.
  */
 import { sha256 } from "../../../base/platform/sha256";
 import type { Job, JobsOptions, JobType, Queue } from "bullmq";
@@ -24,7 +24,9 @@ const POLL_EVERY_MS = 250;
 const COUNT_EVERY_MS = 10_000;
 /** How long Redis keeps a result that no grader collects, in seconds. */
 const KEPT_S = 7 * 24 * 3_600;
-/** The limit on earlier results in a job. Only this submission's results are sent: those of a class would be too large. */
+/**
+ * The limit on earlier results in a job. Only this submission's results are sent: those of a class would be too large.
+ */
 const EARLIER_MAX = 3;
 const PATIENCE_MIN_MS = 120_000;
 /** Node fires a longer timer at once. */
@@ -56,7 +58,9 @@ export class QueueExecutor {
   private readonly waiting = new Map<string, WaitingJob>();
   private readonly timers: NodeJS.Timeout[];
   private readonly refused: (error: unknown) => void;
-  /** Fires when the queue has made no progress for too long. It is independent of polling, which hangs while Redis does. */
+  /**
+   * Fires when the queue has made no progress for too long. It is independent of polling, which hangs while Redis does.
+   */
   private readonly watchdog: NodeJS.Timeout;
   /** The jobs that workers have started, including those of other graders, which may be ahead in the queue. */
   private readonly started = new Set<string>();
@@ -189,7 +193,8 @@ export class QueueExecutor {
       const waiter = this.waiting.get(id);
       const job = waiter && (await this.queue.getJob(id));
       if (waiter === undefined) continue;
-      // If the job has lost its record, or failed under an earlier grader, just remove it, so that `addMissing` queues it again.
+      // If the job has lost its record, or failed under an earlier grader, just remove it, so that `addMissing` queues
+      // it again.
       if (job?.finishedOn !== undefined && (waiter.isHandedOut || job.returnvalue !== null)) {
         this.waiting.delete(id);
         this.watchdog.refresh();

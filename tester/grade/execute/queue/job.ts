@@ -14,13 +14,18 @@ export interface GradingJob {
   earlier?: EarlierResult[] | undefined;
 }
 
-/** The name includes the kit, Node and compiler versions, because other versions would give different traces or messages. */
+/**
+ * The name includes the kit, Node and compiler versions, because other versions would give different traces or
+ * messages.
+ */
 export function queueName(kit: GraderKit): string {
   const name = `raftlab-${kit.hash.slice(0, 16)}${(kit.explanations ?? "").slice(0, 8)}-node${kit.nodeMajor}`;
   return [name, ...versionsIn(kit).map((version) => version.replace(/[^\w.]/g, "-"))].join("-");
 }
 
-/** Returns the queues that a worker serves: one for each subset of its compilers, since a class may not need them all. */
+/**
+ * Returns the queues that a worker serves: one for each subset of its compilers, since a class may not need them all.
+ */
 export function queuesOf(kit: GraderKit): string[] {
   const kits = LANGUAGES.reduce((all, { id }) => all.flatMap((each) => [{ ...each, [id]: undefined }, each]), [kit]);
   return [...new Set(kits.map(queueName))];

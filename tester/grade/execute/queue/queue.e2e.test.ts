@@ -1,4 +1,6 @@
-/** Runs graders and workers in this process, with a real redis-server on loopback. A fake executor keeps the tests fast. */
+/**
+ * Runs graders and workers in this process, with a real redis-server on loopback. A fake executor keeps the tests fast.
+ */
 import type { ChildProcess } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

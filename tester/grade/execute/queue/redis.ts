@@ -28,6 +28,7 @@ export function packages(): { bull: typeof import("bullmq"); redis: typeof impor
 
 /**
  * Returns a connection that reconnects until it is closed, and reports when Redis goes down or comes back.
+ *
  * @throws UsageError if the first attempt fails
  */
 export async function connect(address: QueueAddress, tell: Tell): Promise<Redis> {

@@ -15,7 +15,10 @@ import type { GraderKit } from "../grader-kit";
 
 /** A worker that is silent for this long is presumed dead, and another worker gets its job. */
 const LOCK_MS = 30_000;
-/** How often a job may be requeued after its worker dies. It is high, so that machine shutdowns don't leave a job ungraded. */
+/**
+ * How often a job may be requeued after its worker dies. It is high, so that machine shutdowns don't leave a job
+ * ungraded.
+ */
 const STALLED_MAX = 20;
 
 type WorkerExecutor = Pick<LocalExecutor, "check" | "execute" | "close">;
@@ -33,6 +36,7 @@ export interface WorkerContext {
 
 /**
  * Grades lab parts from the queue until the signal aborts. It starts only after the control run has passed.
+ *
  * @throws UsageError if it can't connect to Redis
  * @throws MachineFault if a control run fails or Redis stays away, or a system error; its jobs return to the queue
  */

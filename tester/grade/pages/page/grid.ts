@@ -10,7 +10,9 @@ export interface Grid {
   columns: number;
 }
 
-/** `whole` shrinks the cells, down to a minimum, to fit the class in view. `names` leaves room for symbols and names. */
+/**
+ * `whole` shrinks the cells, down to a minimum, to fit the class in view. `names` leaves room for symbols and names.
+ */
 export type GridSize = "whole" | "names";
 
 const CELL_PX = 18;

@@ -1,4 +1,7 @@
-/** The class report's estimate of how thoroughly the passing submissions were tested. It is hidden until a link is clicked. */
+/**
+ * The class report's estimate of how thoroughly the passing submissions were tested. It is hidden until a link is
+ * clicked.
+ */
 import { escape, table } from "../../../report/markup";
 import { unseenText, type Thoroughness } from "../../../run/thoroughness";
 import type { Grade } from "../../result";
@@ -6,7 +9,10 @@ import { medianOf } from "../distribution";
 
 const HEADS = ["submissions", "runs", "situations", "seen once", "new (median)", "new (highest)"];
 
-/** Shows a row for each lab part that someone passed. Only passes matter here, because a failure has already proved a bug. */
+/**
+ * Shows a row for each lab part that someone passed. Only passes matter here, because a failure has already proved a
+ * bug.
+ */
 export function thoroughnessSection(grades: readonly Grade[]): string {
   const passed = grades.flatMap(({ labs }) => labs).filter(({ earned, points }) => earned === points);
   const rows = [...new Set(passed.map(({ lab }) => lab))].sort().flatMap((lab) => {

@@ -14,7 +14,10 @@ import { labsInWords, testAnchor } from "./words";
 export interface FailedTestOptions {
   /** The submission's folder for use in commands. Only the instructor's page has it. */
   impl?: string | undefined;
-  /** Whether to show runs with hidden seeds in full. Never set this for students if a later class will use the same salt. */
+  /**
+   * Whether to show runs with hidden seeds in full. Never set this for students if a later class will use the same
+   * salt.
+   */
   showHidden: boolean;
   /** Returns the link to the timeline of a test's failed run, or undefined if there is none. */
   timelineOf: (test: TestGrade) => string | undefined;
@@ -53,7 +56,10 @@ function testHeading(lab: LabGrade, test: TestGrade): string {
   return `${sign} ${escape(test.title)} <span class="faint">${escape(where)}, ${word}</span>`;
 }
 
-/** Returns a group's heading. Without a diagnosis, it says only that the tests break the same law, as their causes may differ. */
+/**
+ * Returns a group's heading. Without a diagnosis, it says only that the tests break the same law, as their causes may
+ * differ.
+ */
 function causeHeading(lab: LabGrade, { scenario, failure }: TestGrade, tests: number): string {
   const { sign, word } = MARKS[markOf(lab, scenario)];
   const shared = failure!.cause === failure!.violation.title ? "law" : "requirement";

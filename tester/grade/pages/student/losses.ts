@@ -50,7 +50,10 @@ export function isAwaited({ verdict, points }: TestGrade): boolean {
   return verdict === "unknown" && points > 0;
 }
 
-/** A deduction that several failures caused is counted with the first of them. Deductions aren't final while runs are missing. */
+/**
+ * A deduction that several failures caused is counted with the first of them. Deductions aren't final while runs are
+ * missing.
+ */
 function lossesIn(lab: LabGrade, part: LabSheet): Loss[] {
   const failed = part.tests.filter((test) => test.verdict !== "pass" && !isAwaited(test));
   const causes = (part.certainty === "final" ? part.deductions : []).map((deduction) => ({

@@ -1,7 +1,7 @@
 /**
- * The section of a student's page that says why there is no grade, and what happens next. A lab part's own `because` may name
- * other students, hidden tests or paths of the grader's machine, so students get fixed sentences instead. The exception is
- * the reason why the kit can't test their code, which they can often fix.
+ * The section of a student's page that says why there is no grade, and what happens next. A lab part's own `because`
+ * may name other students, hidden tests or paths of the grader's machine, so students get fixed sentences instead. The
+ * exception is the reason why the kit can't test their code, which they can often fix.
  */
 import { groupBy } from "../../../base/group-by";
 import { few } from "../../../base/text/few";
@@ -84,7 +84,9 @@ function faultCauses(labs: readonly LabGrade[]): Cause[] {
   });
 }
 
-/** Returns a cause for each reason why tests have no verdict. The kit writes these reasons, and a masked test has none. */
+/**
+ * Returns a cause for each reason why tests have no verdict. The kit writes these reasons, and a masked test has none.
+ */
 function awaitedTests(labs: readonly LabGrade[]): Cause[] {
   const all = labs.flatMap((lab) =>
     lab.tests.filter(isAwaited).map(({ title, reason }) => ({ name: `“${title}” (${labsInWords([lab])})`, reason })),
@@ -104,7 +106,10 @@ function asSentence(text: string): string {
   return text.replace(/^[a-z]/, (first) => first.toUpperCase()).replace(/[^.!?]$/, "$&.");
 }
 
-/** A doubt reveals a failed run, which may have had a hidden seed. The other reasons come from the student's files alone. */
+/**
+ * A doubt reveals a failed run, which may have had a hidden seed. The other reasons come from the student's files
+ * alone.
+ */
 function hasPublicReason({ isUnsupported, hasHiddenTests, isInDoubt }: LabGrade): boolean {
   return isUnsupported === true && !hasHiddenTests && !isInDoubt;
 }

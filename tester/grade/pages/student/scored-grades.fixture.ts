@@ -44,7 +44,10 @@ const anyCappedLab = fc
   .tuple(anyTests, sometimes(fc.constantFrom(50, 80, "scale" as const)))
   .map(([tests, safetyCap]) => scoredLab("2a", tests, { credit: "fraction", safetyCap }));
 
-/** A lab part under a rule that the pages don't know, which makes several deductions. Each takes a share of what is left. */
+/**
+ * A lab part under a rule that the pages don't know, which makes several deductions. Each takes a share of what is
+ * left.
+ */
 const anyDeductedLab = fc
   .tuple(anyTests, fc.array(fc.integer({ min: 1, max: 40 }), { minLength: 1, maxLength: 3 }))
   .map(([tests, percents]): LabGrade => {

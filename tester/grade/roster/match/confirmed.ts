@@ -5,7 +5,9 @@ import type { AuthorInfo } from "../../intake/author-info";
 import type { Directory, KnownStudent } from "./directory";
 import { confirmedOwners } from "./owners";
 
-/** Normalizes a submission's name to its printed form, so that a suggested `--match` option still matches when pasted. */
+/**
+ * Normalizes a submission's name to its printed form, so that a suggested `--match` option still matches when pasted.
+ */
 function keyOf(submission: string): string {
   return shownLine(submission.normalize("NFC"));
 }

@@ -9,7 +9,9 @@ export type KnownStudent = Pick<Student, "name" | "id" | "login"> & Partial<Pers
 /** The limit on people with the same name. Each submission is compared with all of them, so this bounds the work. */
 const NAMESAKES_MAX = 50;
 
-/** Returns a function that finds people by a key. Each index is built on first use, as most classes need only one index. */
+/**
+ * Returns a function that finds people by a key. Each index is built on first use, as most classes need only one index.
+ */
 function indexOf<T>(
   people: readonly T[],
   keysOf: (person: T) => readonly string[],
@@ -41,7 +43,10 @@ export function participantNumberOf({ participant = "" }: KnownStudent): string 
 }
 
 export class Directory<T extends KnownStudent> {
-  /** Finds people by any id, login or email address. Several may match, as one student's id can be another's Canvas number. */
+  /**
+   * Finds people by any id, login or email address. Several may match, as one student's id can be another's Canvas
+   * number.
+   */
   readonly byHandle;
   readonly byMailbox;
   readonly byCanvasId;
@@ -79,7 +84,9 @@ export class Directory<T extends KnownStudent> {
     return found.length > 0 ? found : [...new Set(plainSpellingsOf(name).flatMap(this.byPlainSpelling))];
   }
 
-  /** Resolves a name that the instructor typed: by id or login, or else by full name or the start of an email address. */
+  /**
+   * Resolves a name that the instructor typed: by id or login, or else by full name or the start of an email address.
+   */
   called(text: string): readonly T[] {
     const found = this.byHandle(text);
     return found.length > 0 ? found : [...new Set([...this.byName(text), ...this.byMailbox(text)])];

@@ -16,7 +16,10 @@ export interface Match<T> {
 
 export const NOBODY: Match<never> = { owners: [], candidates: [], reasons: [] };
 
-/** Returns an exact match. Like `doubt` and `guess`, it returns undefined for an empty list, so that the next rule can run. */
+/**
+ * Returns an exact match. Like `doubt` and `guess`, it returns undefined for an empty list, so that the next rule can
+ * run.
+ */
 export function exact<T>(owners: readonly T[]): Match<T> | undefined {
   return owners.length === 0 ? undefined : { ...NOBODY, owners };
 }
@@ -26,7 +29,10 @@ export function doubt<T>(candidates: readonly T[], reason: string): Match<T> | u
   return candidates.length === 0 ? undefined : { owners: [], candidates, reasons: [reason] };
 }
 
-/** Returns an inexact match: the one person found gets the grade, and `reason` says why. If several are found, no one gets it. */
+/**
+ * Returns an inexact match: the one person found gets the grade, and `reason` says why. If several are found, no one
+ * gets it.
+ */
 export function guess<T>(found: readonly T[], reason: string): Match<T> | undefined {
   if (found.length !== 1) return doubt(found, `${found.length} students match it equally well`);
   return { owners: found, candidates: [], reasons: [reason] };

@@ -1,4 +1,6 @@
-/** Matches a submission's name to students. Only an id or a login is certain. Anything else is a guess or a suggestion. */
+/**
+ * Matches a submission's name to students. Only an id or a login is certain. Anything else is a guess or a suggestion.
+ */
 import { TOGETHER } from "../../intake/gradescope-export";
 import type { AuthorInfo } from "../../intake/author-info";
 import { participantNumberOf, type Directory, type KnownStudent } from "./directory";
@@ -30,7 +32,10 @@ export function matchOf<T extends KnownStudent>(
   return isDecided || students.length === 0 ? own : throughGradebook(directory, students[0], own);
 }
 
-/** Matches the students whom the instructor named in the gradebook, so that the grade has their late days and extensions. */
+/**
+ * Matches the students whom the instructor named in the gradebook, so that the grade has their late days and
+ * extensions.
+ */
 function throughConfirmed<T extends KnownStudent>(
   directory: Directory<T>,
   students: readonly KnownStudent[],
@@ -43,7 +48,10 @@ function throughConfirmed<T extends KnownStudent>(
     : own;
 }
 
-/** Matches through the gradebook, which maps a platform's user number to an id and login. These outrank the folder's name. */
+/**
+ * Matches through the gradebook, which maps a platform's user number to an id and login. These outrank the folder's
+ * name.
+ */
 function throughGradebook<T extends KnownStudent>(
   directory: Directory<T>,
   student: KnownStudent,
@@ -69,7 +77,10 @@ function matchOfName<T extends KnownStudent>(
   return search.whole(submission) ?? together(parts.map((part) => search.one(part)));
 }
 
-/** Returns the people in a `--match` value: a student, a team, or students joined by `+`. Empty if any name is ambiguous. */
+/**
+ * Returns the people in a `--match` value: a student, a team, or students joined by `+`. Empty if any name is
+ * ambiguous.
+ */
 export function confirmedOwners<T extends KnownStudent>(directory: Directory<T>, who: string): readonly T[] {
   const found = directory.called(who);
   if (found.length > 0) return found.length === 1 ? found : [];
@@ -89,7 +100,9 @@ class OwnerFinder<T extends KnownStudent> {
     return this.identified(submission) ?? exact(this.directory.team(submission.replace(/_\d+$/, "")));
   }
 
-  /** Matches a Gradescope submitter. If the student has no id, looks up the submission's number in Gradescope's table. */
+  /**
+   * Matches a Gradescope submitter. If the student has no id, looks up the submission's number in Gradescope's table.
+   */
   submitter(student: KnownStudent, part: string): Match<T> {
     const match = sameStudent(this.directory, student);
     const listed = student.id === "" ? this.directory.bySubmission(part.slice(part.lastIndexOf("_") + 1)) : [];
@@ -162,13 +175,18 @@ class OwnerFinder<T extends KnownStudent> {
     return guessByName(fitting) ?? this.byNumberAlone(name, numbered);
   }
 
-  /** Whether the submission comes from Canvas. If the platform is unknown, as for merged grades, guesses from the name. */
+  /**
+   * Whether the submission comes from Canvas. If the platform is unknown, as for merged grades, guesses from the name.
+   */
   private looksLikeCanvas(submission: string): boolean {
     const { platform } = this.authorInfo;
     return platform === undefined ? /^[^\s\p{Lu}]+_\d+$/u.test(submission) : platform === "Canvas";
   }
 
-  /** Whether the number in the submission's name rules this person out, as it looks like someone else's id or Moodle number. */
+  /**
+   * Whether the number in the submission's name rules this person out, as it looks like someone else's id or Moodle
+   * number.
+   */
   private hasOtherNumber(person: T, number: string, looksLikeCanvas: boolean): boolean {
     const { platform } = this.authorInfo;
     if (participantNumberOf(person) !== "")
@@ -176,7 +194,10 @@ class OwnerFinder<T extends KnownStudent> {
     return platform === undefined && (person.ids ?? []).some((id) => handleOf(id).length === handleOf(number).length);
   }
 
-  /** Guesses by id if the name doesn't contradict it. A platform's or a team's number may equal a student's id by chance. */
+  /**
+   * Guesses by id if the name doesn't contradict it. A platform's or a team's number may equal a student's id by
+   * chance.
+   */
   private byNumberAlone(name: string, numbered: readonly T[]): Match<T> | undefined {
     const isTeam = /^(team|group|gruppe)$/i.test(name) || this.authorInfo.platform === "Moodle";
     const fits = (person: T): boolean =>
@@ -185,8 +206,8 @@ class OwnerFinder<T extends KnownStudent> {
   }
 
   /**
-   * Matches a GitHub Classroom repository, which is named after the assignment and the login, as in `raft-labs-ada-l`. The prefix
-   * must look like an assignment's name, so that `mary-ann` doesn't match the login `ann`.
+   * Matches a GitHub Classroom repository, which is named after the assignment and the login, as in `raft-labs-ada-l`.
+   * The prefix must look like an assignment's name, so that `mary-ann` doesn't match the login `ann`.
    */
   private afterAssignment(name: string): Match<T> | undefined {
     const { start = "" } = this.authorInfo;
@@ -207,7 +228,10 @@ class OwnerFinder<T extends KnownStudent> {
     return team && { ...NOBODY, owners: team, reasons: ["a team's name follows the assignment's name"] };
   }
 
-  /** Matches a course's own pattern, such as `lab_2_7001_ada`, if two of its words identify one student and none another. */
+  /**
+   * Matches a course's own pattern, such as `lab_2_7001_ada`, if two of its words identify one student and none
+   * another.
+   */
   private byIdAndLogin(name: string): Match<T> | undefined {
     const ends = cutsOf(name).map(([, after]) => after);
     const found = [...new Set([...longWordsOf(name), ...ends])].flatMap(this.directory.byHandle);
@@ -216,7 +240,10 @@ class OwnerFinder<T extends KnownStudent> {
       : undefined;
   }
 
-  /** Suggests the owners of `raft-labs-ada` for `raft-labs-ada-1`. That is no proof, because `ada-1` may be another login. */
+  /**
+   * Suggests the owners of `raft-labs-ada` for `raft-labs-ada-1`. That is no proof, because `ada-1` may be another
+   * login.
+   */
   private copied(name: string): Match<T> | undefined {
     if (!COPY.test(name) || this.authorInfo.platform !== undefined) return undefined;
     return doubt(this.one(name.replace(COPY, "")).owners, ONLY_PART);

@@ -1,4 +1,6 @@
-/** Finds a student from one table in another: from a roster in a gradebook, or from Gradescope's metadata in a roster. */
+/**
+ * Finds a student from one table in another: from a roster in a gradebook, or from Gradescope's metadata in a roster.
+ */
 import { isParticipant } from "../table/person";
 import type { Directory, KnownStudent } from "./directory";
 import { doubt, exact, guess, guessByName, labelOf, NOBODY, type Match } from "./match";

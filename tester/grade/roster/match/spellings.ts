@@ -26,7 +26,9 @@ export function squeezed(text: string): string {
 /** The maximum number of words of a name that are considered. */
 const WORDS_MAX = 12;
 
-/** Returns every rotation of a name's words, because platforms write `Ada Lovelace`, `Lovelace, Ada` and `lovelaceada`. */
+/**
+ * Returns every rotation of a name's words, because platforms write `Ada Lovelace`, `Lovelace, Ada` and `lovelaceada`.
+ */
 export function rotationsOf(name: string): string[] {
   const words = name.split(/[\s,/]+/).map(squeezed);
   return words.slice(0, WORDS_MAX).map((_, i) => [...words.slice(i), ...words.slice(0, i)].join(""));
@@ -45,7 +47,10 @@ const TYPED: Readonly<Record<string, string>> = {
   ı: "i",
 };
 
-/** Returns a name's spellings without accents: `Müller` gives `muller` and `mueller`. Marks outside U+0300-036F are kept. */
+/**
+ * Returns a name's spellings without accents: `Müller` gives `muller` and `mueller`. Marks outside U+0300-036F are
+ * kept.
+ */
 export function plainSpellingsOf(name: string): string[] {
   const letters = name
     .toLowerCase()
@@ -73,7 +78,9 @@ export function mayBeOne(one: string, other: string): boolean {
   return one === "" || other === "" || keyOf(one) === keyOf(other) || isIn(one, other) || isIn(other, one);
 }
 
-/** Normalizes a team's name. A roster may say `4` for `Team 4`. Separated digits stay apart, so that `1.1` isn't `11`. */
+/**
+ * Normalizes a team's name. A roster may say `4` for `Team 4`. Separated digits stay apart, so that `1.1` isn't `11`.
+ */
 export function teamOf(text: string): string {
   // Moodle escapes `&` as `&amp;`, and then drops the `&` from folder names.
   const name = text.replace(/&?amp;/g, "");

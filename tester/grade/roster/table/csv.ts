@@ -15,7 +15,10 @@ import {
 /** Semicolons come from locales with a decimal comma, tabs from Excel's "Unicode Text", and bars from databases. */
 const SEPARATORS = [",", ";", "\t", "|"];
 
-/** A file may mix these line endings. The one with two carriage returns occurs in files that were converted to CRLF twice. */
+/**
+ * A file may mix these line endings. The one with two carriage returns occurs in files that were converted to CRLF
+ * twice.
+ */
 const LINE_ENDS = ["\r\r\n", "\r\n", "\n", "\r"];
 
 /** Matches the line with which Excel declares the separator, such as `sep=;`. */
@@ -27,7 +30,10 @@ const SAMPLE_CHARS = 65_536;
 /** Ways to parse quotes, strictest first: standard, with surrounding spaces, and with quotes inside a cell. */
 const QUOTINGS: readonly Options[] = [{}, { trim: true }, { trim: true, relax_quotes: true }];
 
-/** @param scoreOf rates how much a row looks like the header; the separator that gives the best row wins @throws TableError */
+/**
+ * @param scoreOf rates how much a row looks like the header; the separator that gives the best row wins @throws
+ *   TableError
+ */
 export function csvSheet(text: string, scoreOf: (cells: readonly string[]) => number): TableSheet {
   const mark = text.startsWith("\uFEFF") ? "\uFEFF" : "";
   const [line = "", named] = SEPARATOR_LINE.exec(text.slice(mark.length)) ?? [];
@@ -83,7 +89,9 @@ function rowsIn(text: string, delimiter: string, firstNumber: number): Row[] {
   throw new RowError(`row ${firstNumber + rowsRead}: a cell has an opening quotation mark but no closing one`);
 }
 
-/** Formats rows as CSV in the original file's layout. A cell is quoted if it was quoted before, or if it needs to be. */
+/**
+ * Formats rows as CSV in the original file's layout. A cell is quoted if it was quoted before, or if it needs to be.
+ */
 export function csvText(rows: readonly (readonly Cell[])[], { mark, separator, lineEnd, closing }: CsvLayout): string {
   const written = ({ text, quoted }: Cell): string =>
     quoted || text.includes(separator) || /["\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;

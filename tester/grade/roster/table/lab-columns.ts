@@ -36,7 +36,9 @@ export class LabNames {
 
   /**
    * For each graded lab part, returns the columns with this meaning that name either that part or no part at all.
-   * @throws TableError if all such columns name other lab parts, which may mean that the course numbers its labs differently
+   *
+   * @throws TableError if all such columns name other lab parts, which may mean that the course numbers its labs
+   *   differently
    */
   columnsOf(table: Table, meaning: Meaning): LabColumns[] {
     const all = table.columns.filter((column) => this.meaningOf(column) === meaning);

@@ -26,7 +26,10 @@ export interface Person {
 
 export const PERSONAL: readonly Meaning[] = ["name", "first", "last", "id", "login", "section", "team", "submission"];
 
-/** Matches a word and a number, such as `Participant 40213`. The word has a minimum length, so that student ids don't match. */
+/**
+ * Matches a word and a number, such as `Participant 40213`. The word has a minimum length, so that student ids don't
+ * match.
+ */
 const PARTICIPANT = /^(?:\p{L}[\p{L}\p{M}/*:.() ]{5,40}|\p{Lo}{2,6}) ?\d+$/u;
 
 export function isParticipant(id: string): boolean {
@@ -42,7 +45,10 @@ const TEST_STUDENT = "Test Student";
 const NO_TEAM =
   /^([-–—?]*|n\/?a|none|null|nan|false|no|tb[ad]|solo|alone|individual|unassigned|(no|default) (team|group)s?|(not a )?member of .*|keine( gruppe)?|standardgruppe|groupe par défaut|grupo por defecto)$/i;
 
-/** Ignores the slips of typing one name in several rows. Other punctuation counts, because `C++` and `C#` may be two teams. */
+/**
+ * Ignores the slips of typing one name in several rows. Other punctuation counts, because `C++` and `C#` may be two
+ * teams.
+ */
 export function teamKey(team: string): string {
   return handleOf(team.normalize("NFKC").replace(/\s|\.$/g, ""));
 }

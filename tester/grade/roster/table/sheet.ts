@@ -24,7 +24,9 @@ export interface CsvLayout {
 export interface TableSheet {
   readonly rows: readonly Row[];
   readonly layout: CsvLayout;
-  /** The sheet's name, set only for a workbook. Only sheets without a name (CSV files) are checked for shifted cells. */
+  /**
+   * The sheet's name, set only for a workbook. Only sheets without a name (CSV files) are checked for shifted cells.
+   */
   readonly name?: string;
 }
 

@@ -1,4 +1,6 @@
-/** Reads extensions from the Status column of Moodle's worksheet: `Submitted for grading - Extension granted until: …`. */
+/**
+ * Reads extensions from the Status column of Moodle's worksheet: `Submitted for grading - Extension granted until: …`.
+ */
 import { readingsOf } from "../time/readings";
 import { keyOf } from "./columns";
 import { isParticipant } from "./person";
@@ -8,7 +10,10 @@ import { TimeColumn, type TimeOptions } from "./time-column";
 
 const NAMES = ["status", "statut", "estado", "estatus", "stato"];
 
-/** Detects an extension in Moodle's status, in any language. No other part of the status has a date: lateness is a duration. */
+/**
+ * Detects an extension in Moodle's status, in any language. No other part of the status has a date: lateness is a
+ * duration.
+ */
 const DATE = /\p{Nd}{4}|\p{Nd}:\p{Nd}{2}/u;
 /** In a table that isn't from Moodle, the status must mention an extension explicitly. */
 const EXTENSION = /\bexten[sd].*[1-9]/i;
@@ -36,7 +41,10 @@ function extensionsIn(status: string, isMoodle: boolean): string[] {
   return parts.filter((part) => EXTENSION.test(part) || (isMoodle && DATE.test(part))).map((part) => part.trim());
 }
 
-/** Returns each row's extensions, unparsed. Adds "Extension:" where needed, so they are recognized outside a Moodle table. */
+/**
+ * Returns each row's extensions, unparsed. Adds "Extension:" where needed, so they are recognized outside a Moodle
+ * table.
+ */
 export function statusExtensions(table: Table, rows: readonly Row[]): string[] {
   const column = statusColumnOf(table);
   if (column === undefined) return [];

@@ -133,7 +133,11 @@ export class Table {
     return text;
   }
 
-  /** Returns the row's first nonempty value with this meaning. @throws RowError if two columns with the same name differ */
+  /**
+   * Returns the row's first nonempty value with this meaning.
+   *
+   * @throws RowError if two columns with the same name differ
+   */
   value(row: Row, meaning: Meaning): string {
     return this.valueIn(row, this.columnsOf(meaning));
   }
@@ -150,6 +154,7 @@ export class Table {
 
   /**
    * Returns a message that locates and quotes a cell.
+   *
    * @param clause the words that follow the cell's text
    */
   sentenceAt(row: Row, column: Column, clause: string): string {
@@ -201,7 +206,8 @@ export class Table {
   private checkShifts(): void {
     const { separator } = this.sheet.layout;
     const width = this.columns.map(({ name }) => name !== "").lastIndexOf(true) + 1;
-    // If every row has an extra cell, assume a trailing separator. But a leading space suggests an unquoted name: `Quill, Ada`.
+    // If every row has an extra cell, assume a trailing separator. But a leading space suggests an unquoted name:
+    // `Quill, Ada`.
     const isEven = this.rows.every(({ cells }) => cells.length === this.rows[0].cells.length);
     for (const row of this.rows) {
       const texts = textsOf(row);

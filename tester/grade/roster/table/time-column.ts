@@ -9,7 +9,10 @@ import type { Labs } from "./lab-columns";
 import { inQuotes, TableError, type Row } from "./sheet";
 import type { Column, Table } from "./table";
 
-/** The furthest that a plausible date is from the deadline. A date further away has the wrong year, or year and day swapped. */
+/**
+ * The furthest that a plausible date is from the deadline. A date further away has the wrong year, or year and day
+ * swapped.
+ */
 export const NEAR_MS = 300 * 86_400_000;
 
 export interface TimeOptions extends DateLocale {
@@ -31,7 +34,11 @@ function orderIn({ name }: Column): Order | undefined {
   return first === undefined ? undefined : { is: /m/i.test(first) ? "month-first" : "day-first", source: "the header" };
 }
 
-/** Reads the time zone from a remark in the column's name, such as `(UTC)`. @throws TableError if the zone is ambiguous */
+/**
+ * Reads the time zone from a remark in the column's name, such as `(UTC)`.
+ *
+ * @throws TableError if the zone is ambiguous
+ */
 function zoneIn({ name }: Column, own: Zone | undefined): Zone | undefined {
   const words = [remarkIn(name), ...remarkIn(name).split(/[\s,]+/)];
   const zone = words.map((word) => zoneFrom(word, own)).find((found) => found !== undefined);

@@ -118,7 +118,10 @@ export class RosterTimes {
     return this.table.columns.filter((column) => meanings.includes(this.labNames.meaningOf(column)));
   }
 
-  /** Returns the time columns that weren't parsed (for example, because there is no deadline), with their cells from `rows`. */
+  /**
+   * Returns the time columns that weren't parsed (for example, because there is no deadline), with their cells from
+   * `rows`.
+   */
   unread(rows: readonly Row[]): UnreadColumn[] {
     const read = this.columns;
     const unread = this.timeColumns()
@@ -173,7 +176,10 @@ export class RosterTimes {
     }));
   }
 
-  /** Returns the row's value, which must be the same for all lab parts, since a grade has one late penalty. @throws RowError */
+  /**
+   * Returns the row's value, which must be the same for all lab parts, since a grade has one late penalty. @throws
+   * RowError
+   */
   private agreed<T>(row: Row, labs: readonly ForLab[], read: (column: TimeColumn) => T): T | undefined {
     const values = labs.map(({ columns }) => this.valueIn(row, columns, read));
     const [first, ...others] = values.map((value) => (/^0 /.test(String(value)) ? undefined : value));
@@ -195,7 +201,10 @@ export class RosterTimes {
     return values.at(0);
   }
 
-  /** @param isGranted true for a column of extensions; false for one of deadlines, which a platform fills in for every student */
+  /**
+   * @param isGranted true for a column of extensions; false for one of deadlines, which a platform fills in for every
+   *   student
+   */
   private extensionIn(row: Row, times: TimeColumn, { isGranted }: { isGranted: boolean }): string {
     const { column } = times;
     const { dueMs, zone } = this.options;
@@ -252,7 +261,10 @@ export class RosterTimes {
     return (hasTime ? moment : moment.set({ hour: 12 })).toMillis();
   }
 
-  /** Rejects pairs such as `Extension (votes)` and `Extension (log)`, which may belong to two assignments. @throws TableError */
+  /**
+   * Rejects pairs such as `Extension (votes)` and `Extension (log)`, which may belong to two assignments. @throws
+   * TableError
+   */
   private checkRemarks(): void {
     const isLabelled = ({ column, hasFormat }: TimeColumn): boolean =>
       !hasFormat &&
@@ -267,7 +279,10 @@ export class RosterTimes {
       );
   }
 
-  /** Rejects an unrecognized column that looks relevant, because ignoring it would silently change grades. @throws TableError */
+  /**
+   * Rejects an unrecognized column that looks relevant, because ignoring it would silently change grades. @throws
+   * TableError
+   */
   private checkSuspects(meaning: keyof typeof SUSPECT, known: readonly ForLab[]): void {
     const isMissing = known.some(({ columns }) => columns.length === 0);
     const hasValue = (column: Column): boolean =>

@@ -7,14 +7,20 @@ const SHEETS_MAX = 200;
 const PARTS_MAX = 10_000;
 /** Excel's own limit on rows. */
 const EXCEL_ROWS = 2 ** 20;
-/** The number of bytes to unpack at a time. It is small because a piece can grow a thousandfold before we check its size. */
+/**
+ * The number of bytes to unpack at a time. It is small because a piece can grow a thousandfold before we check its
+ * size.
+ */
 const PIECE_BYTES = 4_096;
 
 export function tooLargeUnpacked(): TableError {
   return new TableError(`it exceeds the limit of ${UNPACKED_BYTES_MAX / 2 ** 20} MB when unpacked`);
 }
 
-/** Returns the parts (the files in the workbook's zip) that are needed to read its cells, keyed by path. @throws TableError */
+/**
+ * Returns the parts (the files in the workbook's zip) that are needed to read its cells, keyed by path. @throws
+ * TableError
+ */
 export function workbookParts(bytes: Uint8Array): Record<string, Uint8Array> {
   const parts = unpacked(bytes);
   if (!parts.has("xl/workbook.xml"))
@@ -25,7 +31,10 @@ export function workbookParts(bytes: Uint8Array): Record<string, Uint8Array> {
   return Object.fromEntries([...parts].map(([name, xml]) => [name, bytesOf(xml)]));
 }
 
-/** Returns each part as a Latin-1 string. It counts the unpacked bytes, because the sizes in a zip's headers may be wrong. */
+/**
+ * Returns each part as a Latin-1 string. It counts the unpacked bytes, because the sizes in a zip's headers may be
+ * wrong.
+ */
 function unpacked(bytes: Uint8Array): Map<string, string> {
   const parts = new Map<string, Uint8Array[]>();
   let unpackedBytes = 0;
@@ -80,7 +89,10 @@ function cellsIn(xml: string): number {
   return cells;
 }
 
-/** Removes hyperlinks and formula ranges, which the library would copy into every cell that they cover. We need only values. */
+/**
+ * Removes hyperlinks and formula ranges, which the library would copy into every cell that they cover. We need only
+ * values.
+ */
 function withoutRanges(xml: string): string {
   return xml
     .replace(/<(?:\w+:)?hyperlink\s[^<>]*>/g, "")

@@ -22,7 +22,8 @@ export function workbookSheets(bytes: Uint8Array): TableSheet[] {
   // oxlint-disable-next-line typescript/no-require-imports -- it is large, and only a workbook needs it
   const { parse } = require("node-xlsx") as typeof import("node-xlsx");
   const sheets: SheetJSWorkSheet[] = [];
-  // Capture each sheet and read its cells ourselves. The library would visit the whole range, which may have billions of cells.
+  // Capture each sheet and read its cells ourselves. The library would visit the whole range, which may have billions
+  // of cells.
   const range = (sheet: SheetJSWorkSheet): string => {
     sheets.push(sheet);
     return "A1:A1";
@@ -84,7 +85,10 @@ function textOf({ t: type, v: value, w: shown = "", f: formula }: CellValue): st
   return typeof value === "number" && /^0\d+$/.test(shown) && Number(shown) === value ? shown : String(value);
 }
 
-/** Formats a date without a zone, since workbooks store none. A time of midnight is dropped, unless the cell displays it. */
+/**
+ * Formats a date without a zone, since workbooks store none. A time of midnight is dropped, unless the cell displays
+ * it.
+ */
 function timeOf(value: Date, shown: string): string {
   const text = new Date(Math.round(value.getTime() / 1_000) * 1_000).toISOString().slice(0, 19).replace("T", " ");
   return shown.includes(":") ? text : text.replace(" 00:00:00", "");

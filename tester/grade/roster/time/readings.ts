@@ -74,6 +74,7 @@ export class TimeError extends Error {
 
 /**
  * Returns the interpretations of a time: none for invalid text, and two if day and month can be swapped.
+ *
  * @param own the class's time zone; defaults to the machine's
  * @param otherwise the zone to use if the text has none
  * @throws TimeError if the zone's name is ambiguous

@@ -36,7 +36,10 @@ const REGIONS: ReadonlyMap<string, string> = new Map([
   ["PT", "America/Los_Angeles"],
 ]);
 
-/** Ambiguous abbreviations, with their possible offsets in hours. The class's time zone must determine which offset is meant. */
+/**
+ * Ambiguous abbreviations, with their possible offsets in hours. The class's time zone must determine which offset is
+ * meant.
+ */
 const AMBIGUOUS: ReadonlyMap<string, readonly number[]> = new Map([
   ["CST", [-6, 8]],
   ["IST", [5.5, 1, 2]],
@@ -50,7 +53,9 @@ export function isAmbiguousZone(text: string): boolean {
   return AMBIGUOUS.has(text.toUpperCase());
 }
 
-/** Returns the machine's zone. TZ is used if it is a name or a POSIX rule, but not if it is the path of a local file. */
+/**
+ * Returns the machine's zone. TZ is used if it is a name or a POSIX rule, but not if it is the path of a local file.
+ */
 export function machineZoneName(): string {
   const { TZ = "" } = process.env;
   return /^[a-z<]/i.test(TZ) ? TZ : SystemZone.instance.name;
@@ -78,6 +83,7 @@ function ownOf(abbreviation: string, zone: Zone): number | undefined {
 
 /**
  * Returns undefined if the text isn't a zone or is ambiguous.
+ *
  * @param own the class's time zone
  */
 export function zoneFrom(text: string, own: Zone = SystemZone.instance): Zone | undefined {

@@ -13,7 +13,10 @@ const WRITTEN: Readonly<Record<Syntax, (name: string) => string>> = {
   JSON: (name) => `"${name}"`,
 };
 
-/** Normalizes a field's name, such as `:key`, `":key"` or `"Key"`. If `key` went unrecognized, all registers would be merged. */
+/**
+ * Normalizes a field's name, such as `:key`, `":key"` or `"Key"`. If `key` went unrecognized, all registers would be
+ * merged.
+ */
 function plainName(spelling: string): string {
   return spelling
     .replace(/^"?\s*:?|"$/g, "")
@@ -22,8 +25,8 @@ function plainName(spelling: string): string {
 }
 
 /**
- * Returns the fields of a map, which may be tagged (`#jepsen.history.Op{…}`). If a name appears in several forms, `:key` wins,
- * then `"key"`.
+ * Returns the fields of a map, which may be tagged (`#jepsen.history.Op{…}`). If a name appears in several forms,
+ * `:key` wins, then `"key"`.
  */
 export function fieldsOf(value: Value): EdnFields | undefined {
   if (value.kind === "tagged") return fieldsOf(value.of);

@@ -13,8 +13,9 @@ const LONG_DIGITS = 19;
 const EXPONENT_DIGITS = 9;
 
 /**
- * Returns the canonical form of a number, which shows its type: `1` (long), `1N` (big integer), `1.0` (double), `1M` (decimal) or
- * `1/2`. Equal numbers of one type get the same form: `+1` and `1`, `1.50` and `1.5`, `2/4` and `1/2`.
+ * Returns the canonical form of a number, which shows its type: `1` (long), `1N` (big integer), `1.0` (double), `1M`
+ * (decimal) or `1/2`. Equal numbers of one type get the same form: `+1` and `1`, `1.50` and `1.5`, `2/4` and `1/2`.
+ *
  * @returns undefined if the token isn't a number
  */
 export function spellNumber(token: string): string | undefined {

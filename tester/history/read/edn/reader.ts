@@ -4,8 +4,8 @@ import { spellNumber } from "./number";
 import { tagged } from "./tagged";
 
 /**
- * The reason that the reader returned no value: the text is exhausted, ends inside a value, has a syntax error, nests too deeply,
- * or has too many values.
+ * The reason that the reader returned no value: the text is exhausted, ends inside a value, has a syntax error, nests
+ * too deeply, or has too many values.
  */
 export type ReadFault = "nothing" | "unfinished" | "malformed" | "too deep" | "too many";
 
@@ -42,10 +42,14 @@ const CHARACTERS: ReadonlyMap<string, string> = new Map([
 const ENDS_TOKEN = new Uint8Array(128);
 for (const sign of ' \t\n\r\f\v,()[]{}";\\') ENDS_TOKEN[sign.charCodeAt(0)] = 1;
 
-/** The EDN reader also reads JSON, because `JSON.parse` rounds large integers, which could make different values equal. */
+/**
+ * The EDN reader also reads JSON, because `JSON.parse` rounds large integers, which could make different values equal.
+ */
 export type Syntax = "EDN" | "JSON";
 
-/** Reads the values of a text one at a time. It uses an explicit stack, so deep nesting can't overflow the call stack. */
+/**
+ * Reads the values of a text one at a time. It uses an explicit stack, so deep nesting can't overflow the call stack.
+ */
 export class EdnReader {
   at = 0;
   private open: OpenConstruct[] = [];
@@ -206,7 +210,9 @@ function indexOrEnd(text: string, sign: string, from: number): number {
   return at < 0 ? text.length : at;
 }
 
-/** Parses the escape after a backslash in a string: a single character, an octal code, or `u` with a hexadecimal code. */
+/**
+ * Parses the escape after a backslash in a string: a single character, an octal code, or `u` with a hexadecimal code.
+ */
 function escapeAt(text: string, at: number): { meant: string; end: number } | ReadFault {
   if (at >= text.length) return "unfinished";
   const simple = ESCAPES.get(text[at]);

@@ -1,12 +1,14 @@
 /**
- * A dialect is Raft with one rule changed, for one course or semester. A standard Raft solution fails it, but a student who
- * understands the solution can adapt it in a few lines.
+ * A dialect is Raft with one rule changed, for one course or semester. A standard Raft solution fails it, but a student
+ * who understands the solution can adapt it in a few lines.
  */
 import type { Law } from "../../../laws/law";
 import type { Protocol } from "../../protocol";
 import { raft } from "../raft";
 
-/** One replacement in a handout. `find` must occur exactly once in the file, and a space in it matches any whitespace. */
+/**
+ * One replacement in a handout. `find` must occur exactly once in the file, and a space in it matches any whitespace.
+ */
 interface HandoutChange {
   file: string;
   find: string;
@@ -24,7 +26,10 @@ export interface Dialect extends Protocol {
   handout: readonly HandoutChange[];
 }
 
-/** How a dialect differs from Raft. `laws[0]` checks the changed rule, and its title is the first sentence of the rule's text. */
+/**
+ * How a dialect differs from Raft. `laws[0]` checks the changed rule, and its title is the first sentence of the rule's
+ * text.
+ */
 interface DialectChange extends Partial<Pick<Dialect, "without" | "differences" | "voting" | "topics">> {
   name: string;
   laws: readonly [Law, ...Law[]];

@@ -18,7 +18,10 @@ interface LastApplied {
 class FirstCommands {
   private readonly asked = new Map<NodeId, JsonText>();
   private readonly begun = new Set<number>();
-  /** Maps `index command` to the term in which that command came first, or to undefined if it followed another in any term. */
+  /**
+   * Maps `index command` to the term in which that command came first, or to undefined if it followed another in any
+   * term.
+   */
   private readonly taken = new Map<string, number | undefined>();
 
   ask({ server, command }: EventOf<"start">): void {
@@ -32,15 +35,18 @@ class FirstCommands {
     this.begun.add(term);
   }
 
-  /** Returns the term in which the applied command came first, or undefined if it may not have been a term's first command. */
+  /**
+   * Returns the term in which the applied command came first, or undefined if it may not have been a term's first
+   * command.
+   */
   termOf({ index, command }: EventOf<"apply">): number | undefined {
     return this.taken.get(`${index} ${canonical(command)}`);
   }
 }
 
 /**
- * Checks that the first command of a term directly follows a no-op. Every log that has the command also has the no-op, so a
- * server must have applied the no-op first.
+ * Checks that the first command of a term directly follows a no-op. Every log that has the command also has the no-op,
+ * so a server must have applied the no-op first.
  */
 const termsBeginWithANoOp: Law = {
   name: "terms-begin-with-a-no-op",

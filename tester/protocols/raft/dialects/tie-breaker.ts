@@ -2,7 +2,10 @@
 import type { Law } from "../../../laws/law";
 import { dialect } from "./dialect";
 
-/** Reports an unmet demand as a violation of this law if the half of the cluster that includes S0 failed to elect or commit. */
+/**
+ * Reports an unmet demand as a violation of this law if the half of the cluster that includes S0 failed to elect or
+ * commit.
+ */
 const server0BreaksTies: Law = {
   name: "server-0-breaks-ties",
   title: "Server 0 breaks ties",
@@ -24,7 +27,8 @@ const server0BreaksTies: Law = {
 export const tieBreaker = dialect({
   name: "raft-tie-breaker",
   laws: [server0BreaksTies],
-  // The diagnosis checks this rule by counting acknowledgments, and doesn't know that an acknowledgment from S0 counts twice.
+  // The diagnosis checks this rule by counting acknowledgments, and doesn't know that an acknowledgment from S0 counts
+  // twice.
   without: ["majority-commits"],
   voting: { votes: (server, servers) => (server === 0 && servers % 2 === 0 ? 2 : 1) },
   explanation:

@@ -10,9 +10,9 @@ interface Reign {
 }
 
 /**
- * Checks that a restarted server starts as a follower (Raft §5.2), because the role isn't persistent state (Figure 2). To lead
- * again, it must win an election in a later term. A server that needs only its own vote may forget an election, as long as it
- * hasn't sent or applied anything since. It may have been about to save.
+ * Checks that a restarted server starts as a follower (Raft §5.2), because the role isn't persistent state (Figure 2).
+ * To lead again, it must win an election in a later term. A server that needs only its own vote may forget an election,
+ * as long as it hasn't sent or applied anything since. It may have been about to save.
  */
 export const beginsAsFollower: Law = {
   name: "begins-as-follower",

@@ -7,7 +7,9 @@ import type { ViolationDetails, Law } from "../../../laws/law";
 
 interface Standing {
   term: number;
-  /** The server's logical time (see HappenedBefore) when it entered the term. It can't have requested votes any earlier. */
+  /**
+   * The server's logical time (see HappenedBefore) when it entered the term. It can't have requested votes any earlier.
+   */
   epoch: number;
 }
 
@@ -22,9 +24,14 @@ interface TermArrival {
 class TermArrivals {
   private readonly byTerm = new Map<number, TermArrival[]>();
   private readonly latest = new Map<NodeId, TermArrival>();
-  /** The servers that have reported no state since their restart. The crash may have hidden how they entered their term. */
+  /**
+   * The servers that have reported no state since their restart. The crash may have hidden how they entered their term.
+   */
   private readonly restarted = new Set<NodeId>();
-  /** The turns that a crash interrupted. The tester never saw their terms, so it assumes that they could have spread any term. */
+  /**
+   * The turns that a crash interrupted. The tester never saw their terms, so it assumes that they could have spread any
+   * term.
+   */
   private readonly cut: Pick<TermArrival, "server" | "epoch">[] = [];
 
   constructor(private readonly before: HappenedBefore) {}
@@ -60,7 +67,10 @@ class TermArrivals {
     this.latest.set(server, arrival);
   }
 
-  /** A candidate that crashes before it saves its term or sends a request may vote for another server in that term later. */
+  /**
+   * A candidate that crashes before it saves its term or sends a request may vote for another server in that term
+   * later.
+   */
   private forgetAfter(server: NodeId, savedTerm: number): void {
     for (const [term, arrivals] of this.byTerm)
       for (const arrival of arrivals) if (term > savedTerm && arrival.server === server) arrival.isSilent = false;
@@ -72,15 +82,15 @@ class TermArrivals {
 }
 
 /**
- * Checks that a leader has exchanged messages with a majority since it entered its term (Raft §5.2; Figure 2, Candidates). Any
- * path counts: replies, separate RPCs, or messages through other servers. If a server restarts in the same term, the time at
- * which it first entered that term still applies.
+ * Checks that a leader has exchanged messages with a majority since it entered its term (Raft §5.2; Figure 2,
+ * Candidates). Any path counts: replies, separate RPCs, or messages through other servers. If a server restarts in the
+ * same term, the time at which it first entered that term still applies.
  *
- * A server normally enters a term by learning of it or by requesting votes. If a majority does neither (for example, because it
- * derives the term from the clock), there was no election. But a correct server may occasionally increase its term without
- * starting an election, and then vote in that term. So this second check fails a run only at the end, and only if several terms,
- * and most of the terms that had a leader, had no election. One such term is enough if it is the run's first and is above 1,
- * because no occasional increase leads there.
+ * A server normally enters a term by learning of it or by requesting votes. If a majority does neither (for example,
+ * because it derives the term from the clock), there was no election. But a correct server may occasionally increase
+ * its term without starting an election, and then vote in that term. So this second check fails a run only at the end,
+ * and only if several terms, and most of the terms that had a leader, had no election. One such term is enough if it is
+ * the run's first and is above 1, because no occasional increase leads there.
  */
 export const electedByAMajority: Law = {
   name: "elected-by-a-majority",
@@ -90,7 +100,10 @@ export const electedByAMajority: Law = {
   kinds: ["boot", "send", "state", "crash", "end"],
   fold: ({ servers }, before, majority) => {
     const standings = new Map<NodeId, Standing>();
-    /** For each server that crashed in the middle of a turn, before it could report its term: the logical time of that turn. */
+    /**
+     * For each server that crashed in the middle of a turn, before it could report its term: the logical time of that
+     * turn.
+     */
     const cut = new Map<NodeId, number>();
     const arrivals = new TermArrivals(before);
     /** The terms that had a leader, split by whether a majority had learned of the term or campaigned in it. */

@@ -1,4 +1,7 @@
-/** Finds the terms that a server has revealed to other servers. It reads the replies that arrived, regardless of their format. */
+/**
+ * Finds the terms that a server has revealed to other servers. It reads the replies that arrived, regardless of their
+ * format.
+ */
 import type { EventOf, NodeId, TraceEvent } from "../../../engine/trace/event";
 
 /** A field must match this many different terms to count as the term field. A constant could match a single term. */
@@ -14,8 +17,8 @@ interface RevealingReply {
 }
 
 /**
- * Infers which numeric field of a reply is the term. That field must equal the sender's term in every reply of the same RPC
- * method, and must take more than one value. Replies are parsed only on demand.
+ * Infers which numeric field of a reply is the term. That field must equal the sender's term in every reply of the same
+ * RPC method, and must take more than one value. Replies are parsed only on demand.
  */
 export class RevealedTerms {
   private readonly methods: string[] = [];

@@ -3,24 +3,29 @@ import { stepBack } from "../../../laws/terms-never-go-back";
 import type { NodeId } from "../../../engine/trace/event";
 import { RevealedTerms } from "./revealed-terms";
 
-/** A server that keeps sending messages this long after it entered a term must have saved that term, even if it batches saves. */
+/**
+ * A server that keeps sending messages this long after it entered a term must have saved that term, even if it batches
+ * saves.
+ */
 const SAVED_WITHIN_US = 1_000_000;
 
 /** One server's term, as `getState` reported it. */
 interface StatedTerm {
   term: number;
   sinceUs: number;
-  /** The highest term that must survive a crash, because the server was still sending messages long after entering it. */
+  /**
+   * The highest term that must survive a crash, because the server was still sending messages long after entering it.
+   */
   lasting: number;
   /** The highest term before a crash. The server may forget this term, unless it has revealed it to another server. */
   lost: number;
 }
 
 /**
- * Checks that a server's term never decreases (Raft §5.1). This also holds across a crash, because the term is saved before the
- * server replies (Figure 2). But a term that the server hasn't revealed may be lost. A term counts as revealed once a reply that
- * carries it has arrived. Because the tester can't read every reply format, a term also counts as revealed if the server kept
- * sending messages long after entering it.
+ * Checks that a server's term never decreases (Raft §5.1). This also holds across a crash, because the term is saved
+ * before the server replies (Figure 2). But a term that the server hasn't revealed may be lost. A term counts as
+ * revealed once a reply that carries it has arrived. Because the tester can't read every reply format, a term also
+ * counts as revealed if the server kept sending messages long after entering it.
  */
 export const termsNeverGoBack: Law = {
   name: "terms-never-go-back",

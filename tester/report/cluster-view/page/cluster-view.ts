@@ -1,4 +1,7 @@
-/** The cluster view: a caption, the picture, its controls and a legend. A page that uses it must import cluster-view.css. */
+/**
+ * The cluster view: a caption, the picture, its controls and a legend. A page that uses it must import
+ * cluster-view.css.
+ */
 import { element } from "../../element";
 import type { Film } from "../film";
 import { legendOf } from "../legend";

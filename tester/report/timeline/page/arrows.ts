@@ -17,7 +17,9 @@ export interface Segment {
   y2: number;
 }
 
-/** Draws messages as arrows between lanes. Requests are solid, replies are dashed, and a lost message ends in a cross. */
+/**
+ * Draws messages as arrows between lanes. Requests are solid, replies are dashed, and a lost message ends in a cross.
+ */
 export class Arrows {
   constructor(
     private readonly run: PageRun,
@@ -34,12 +36,16 @@ export class Arrows {
     pen.globalAlpha = 1;
   }
 
-  /** Draws the labels for which there is room, starting with the selected message and those that are part of the failure. */
+  /**
+   * Draws the labels for which there is room, starting with the selected message and those that are part of the
+   * failure.
+   */
   labels(colours: Palette, { message: chosen }: TimelineSelection, space: FreeSpace): void {
     if (this.view.rowPx < WORDS_PX) return;
     const messages = this.inView();
     const important = messages.filter((message) => message.sent === chosen?.sent || this.isBad(message));
-    // Don't label messages that are still in flight when the run ends. There may be many, all crowded into the last row.
+    // Don't label messages that are still in flight when the run ends. There may be many, all crowded into the last
+    // row.
     const others = messages.filter((message) => message.end !== undefined && !important.includes(message));
     for (const message of [...important, ...others]) this.label(message, colours, space);
   }
@@ -123,8 +129,8 @@ export class Arrows {
     if (shown === "") return;
     const width = pen.measureText(shown).width + 4;
     const x = this.view.keptInView(x2, x2 > x1 ? x2 - 12 - width : x2 + 12, width);
-    // Put the label above the arrowhead, to leave room for the receiver's notes. If the message never ends, put it below the last
-    // row.
+    // Put the label above the arrowhead, to leave room for the receiver's notes. If the message never ends, put it
+    // below the last row.
     const box = space.claim({ x, y: message.end === undefined ? y2 + 17 : y2 - 19, width, height: 13 });
     if (box !== undefined) plate(pen, shown, box, lost === undefined ? colours.ink : colours.faint, colours.paper);
   }

@@ -24,7 +24,10 @@ export class CodeView {
     });
   }
 
-  /** Shows the lines of the event at `place`. It scrolls to the failure's line if that ran, or else to the first line that ran. */
+  /**
+   * Shows the lines of the event at `place`. It scrolls to the failure's line if that ran, or else to the first line
+   * that ran.
+   */
   show(place: number, when: string, isAtSite: boolean): void {
     const { lines, lists, ofEvents, values, valuesOfEvents, site } = this.listings;
     const isSite = ({ file, line }: FileLine): boolean => file === site?.file && line === site.line;

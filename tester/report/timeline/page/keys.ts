@@ -94,7 +94,8 @@ export function keysOf(timeline: KeyboardTarget): (event: KeyboardEvent) => void
     if (event.ctrlKey || event.metaKey || event.altKey || find<HTMLDialogElement>("help").open) return;
     const target = event.target as Element;
     if (event.key === "Escape" && (isTyping(event) || target.id === "source")) {
-      // On Escape, the browser would clear the search field without an `input` event, so the filter would silently stay on.
+      // On Escape, the browser would clear the search field without an `input` event, so the filter would silently stay
+      // on.
       event.preventDefault();
       find("frame").focus();
     }

@@ -97,7 +97,9 @@ class Timeline {
     this.follow(choice, where);
   }
 
-  /** Syncs the timeline with the cluster view. Drawing is slow, so during playback this happens only every `FOLLOW_MS`. */
+  /**
+   * Syncs the timeline with the cluster view. Drawing is slow, so during playback this happens only every `FOLLOW_MS`.
+   */
   private followSoon(place: number): void {
     if (this.cluster.player.mode === "paused") return this.follow({ place });
     this.choice = { place };
@@ -132,7 +134,9 @@ class Timeline {
     this.setFilter({ unfolded: [...view.filter.unfolded, fold.first] });
   }
 
-  /** Selects a clicked event. Inside the playground, it also tells the editor which line printed or threw in that turn. */
+  /**
+   * Selects a clicked event. Inside the playground, it also tells the editor which line printed or threw in that turn.
+   */
   private click(choice: TimelineSelection): void {
     this.choose(choice);
     if (this.panel !== "code" || choice.message !== undefined) this.open("detail");
@@ -320,7 +324,10 @@ class Timeline {
     this.extend();
   }
 
-  /** Sizes the scrollable area for the whole timeline, and scrolls to the selection. The canvas covers only the visible part. */
+  /**
+   * Sizes the scrollable area for the whole timeline, and scrolls to the selection. The canvas covers only the visible
+   * part.
+   */
   private extend(): void {
     const space = find("space");
     space.style.height = `${this.view.contentHeightPx}px`;

@@ -11,7 +11,9 @@ import { GUTTER_PX, type View } from "./view";
 
 const BAND_PX = { follower: 3, candidate: 6, leader: 9 } as const;
 
-/** The lines along the lane of a paused or cut-off server. In `sides`, -1 is the lane's left edge and 1 its right edge. */
+/**
+ * The lines along the lane of a paused or cut-off server. In `sides`, -1 is the lane's left edge and 1 its right edge.
+ */
 const PAUSED = { sides: [-1, -0.5, 0.5, 1], dash: [1, 4], widthPx: 1 };
 const CUT_OFF = { sides: [-1, 1], dash: [6, 4], widthPx: 1.5 };
 const OPERATION_PX = 140;
@@ -163,7 +165,9 @@ export class Painter {
     pen.setLineDash([]);
   }
 
-  /** Labels the running operations whose start is out of view. The labels go at the top edge, stacked if they collide. */
+  /**
+   * Labels the running operations whose start is out of view. The labels go at the top edge, stacked if they collide.
+   */
   private earlierOperations(colours: Palette, space: FreeSpace): void {
     const { pen, view, run } = this;
     if (view.rowPx < READABLE_PX) return;

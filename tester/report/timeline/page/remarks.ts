@@ -122,7 +122,9 @@ export class Remarks {
     this.unprinted.push({ notes: all.filter(({ kind }) => kind === "print"), beside });
   }
 
-  /** Draws the prints of the turns that `turns` has drawn. Call it last, so that they get only the space that is left. */
+  /**
+   * Draws the prints of the turns that `turns` has drawn. Call it last, so that they get only the space that is left.
+   */
   prints(colours: Palette, space: FreeSpace): void {
     const roomPx = Math.max(PRINT_PX, this.view.lanePx - 16);
     for (const { notes, beside } of this.unprinted)
@@ -169,7 +171,10 @@ export class Remarks {
     return found;
   }
 
-  /** Draws the marks' symbols, or the frames around the cause and the violation. A row shows only its most important mark. */
+  /**
+   * Draws the marks' symbols, or the frames around the cause and the violation. A row shows only its most important
+   * mark.
+   */
   marks(colours: Palette, part: "signs" | "frames"): void {
     const { view, run, markTurns } = this;
     const { first, last } = view.turnsInView();

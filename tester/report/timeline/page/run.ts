@@ -152,7 +152,10 @@ export class PageRun {
     return this.flights.at(first, last).map(({ message }) => message);
   }
 
-  /** Returns the turns in which a message starts and ends. A message that is still in flight ends in the run's last turn. */
+  /**
+   * Returns the turns in which a message starts and ends. A message that is still in flight ends in the run's last
+   * turn.
+   */
   turnsOf({ sent, end = this.events.length - 1 }: DrawnMessage): [from: number, to: number] {
     return [this.turnOf[sent], this.turnOf[end]];
   }

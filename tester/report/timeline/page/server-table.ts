@@ -28,7 +28,9 @@ export function serverTable(run: PageRun, states: readonly ObservedState[]): HTM
 /** The servers whose lists the reader has opened or closed. The choice outlasts the selection. */
 const toggled = new Map<number, boolean>();
 
-/** Returns a list of all fields for each server. The list of the server that acts at `place` comes first, and is open. */
+/**
+ * Returns a list of all fields for each server. The list of the server that acts at `place` comes first, and is open.
+ */
 export function fieldLists(run: PageRun, place: number): HTMLElement[] {
   const acting = nodeOf(run.events[place]);
   const servers = run.nodes.slice(0, run.servers).sort((a, b) => Number(b === acting) - Number(a === acting));

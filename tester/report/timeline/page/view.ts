@@ -26,7 +26,9 @@ export interface Filter {
   words: string;
   /** Whether to show rows that have only timer events. */
   timers: boolean;
-  /** Whether to show all repeats. Otherwise they are folded, except for the folds that start at the turns in `unfolded`. */
+  /**
+   * Whether to show all repeats. Otherwise they are folded, except for the folds that start at the turns in `unfolded`.
+   */
   repeats: boolean;
   unfolded: readonly number[];
 }

@@ -5,8 +5,8 @@ import { sleep } from "raftlab";
 const bootedAt = new Date();
 
 /**
- * Not Raft: a gossip protocol. It uses every possible source of nondeterminism: the clock, random numbers, timers, promises,
- * RPCs, the disk, the console, and text that depends on the time zone and locale.
+ * Not Raft: a gossip protocol. It uses every possible source of nondeterminism: the clock, random numbers, timers,
+ * promises, RPCs, the disk, the console, and text that depends on the time zone and locale.
  */
 export class Raft {
   private readonly rumours = new Map<string, number>();

@@ -1,4 +1,7 @@
-/** Runs the adapter, the kit's Go program that reads and rewrites a submission with go/parser and go/types (inside/adapter/). */
+/**
+ * Runs the adapter, the kit's Go program that reads and rewrites a submission with go/parser and go/types
+ * (inside/adapter/).
+ */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { MachineFault } from "../../../base/fault";
@@ -50,8 +53,8 @@ export async function outlinesOf(files: readonly SubmittedFile[], site: BuildSit
 
 /**
  * @param compiled the import configuration of the packages that are already compiled
- * @param how a `plain` rewrite changes only the imports. If it compiles and the `full` one doesn't, the kit is at fault. An
- *   `instrumented` one is a full one in which the student's own files report what they do.
+ * @param how a `plain` rewrite changes only the imports. If it compiles and the `full` one doesn't, the kit is at
+ *   fault. An `instrumented` one is a full one in which the student's own files report what they do.
  */
 export function rewrite(
   plan: GoPlan,
@@ -60,7 +63,8 @@ export function rewrite(
   site: BuildSite,
 ): Promise<Rewritten> {
   const { packages, isService } = plan;
-  // A student can copy the marker. A course lends only the Raft under a service, so the marker exempts no other file from stalls.
+  // A student can copy the marker. A course lends only the Raft under a service, so the marker exempts no other file
+  // from stalls.
   const lendable = packages.flatMap(({ isRaft, files }) => (isService && isRaft ? files : []));
   const lent = lendable.filter(({ text }) => isLent(text)).map(({ name }) => name);
   const own = how === "instrumented" ? plan.sources.filter((file) => !isLent(file.text) && !isCourseFile(file)) : [];

@@ -42,8 +42,8 @@ export function gapAmong(errors: readonly Problem[], build: FailedBuild): string
 }
 
 /**
- * Describes a mismatch between the course's Raft and the submission. The compiler's message may quote that Raft, so only a name
- * is reported.
+ * Describes a mismatch between the course's Raft and the submission. The compiler's message may quote that Raft, so
+ * only a name is reported.
  */
 function misfitOf({ file, line, text }: Problem, { files }: FailedBuild): string | undefined {
   const source = files.find(({ name }) => name === file)?.text;
@@ -84,7 +84,9 @@ export function plainText({ text }: Problem): string {
   return text.replace(/"?\b(submission|raftlab)\/(\w+\/)*/g, (found) => (found[0] === '"' ? '"' : ""));
 }
 
-/** Formats the errors for the student. Errors in the kit's files are shown only if the student's own files have none. */
+/**
+ * Formats the errors for the student. Errors in the kit's files are shown only if the student's own files have none.
+ */
 export function problemsAmong(errors: readonly Problem[]): Problem[] {
   const own = errors.filter((error) => error.file !== undefined && !isAdded(error));
   return (own.length > 0 ? own : errors).map((error) => {

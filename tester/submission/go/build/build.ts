@@ -1,6 +1,6 @@
 /**
- * Builds a Go submission into a WebAssembly module. Calls Go's compiler and linker directly, so a submission can't use the
- * network, cgo, `go generate` or another module.
+ * Builds a Go submission into a WebAssembly module. Calls Go's compiler and linker directly, so a submission can't use
+ * the network, cgo, `go generate` or another module.
  */
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, posix } from "node:path";
@@ -34,7 +34,10 @@ import { compiledPackages, GO_INSIDE, isOnLinux, isStandard, toolchain, type Too
 /** A module needs no source map, because Go's runtime tracks line numbers itself. */
 const NO_MAP = '{"version":3,"sources":[],"names":[],"mappings":""}';
 
-/** Since Go 1.23, a timer's channel never holds a stale value. Go 1.27 removes the setting that restores the old behavior. */
+/**
+ * Since Go 1.23, a timer's channel never holds a stale value. Go 1.27 removes the setting that restores the old
+ * behavior.
+ */
 const [FRESH_TIMERS, ONLY_FRESH_TIMERS] = [23, 27];
 
 /** Probes are generic functions. Go 1.21 has those, and is the last version in which older code keeps its meaning. */
@@ -43,7 +46,10 @@ const FOR_PROBES = 21;
 /** The maximum number of characters that a message quotes from a loop. */
 const LOOP_MAX = 100;
 
-/** Pins the Go version of the course's Raft, so that a student's go.mod can't change its behavior. It keeps the line numbers. */
+/**
+ * Pins the Go version of the course's Raft, so that a student's go.mod can't change its behavior. It keeps the line
+ * numbers.
+ */
 const LENT_HEAD = `//go:build go1.${MINOR_MIN}\n//line :1:1\n`;
 
 /**
@@ -232,7 +238,10 @@ function isAbout(error: Problem, { file, line, name }: Use): boolean {
   return error.file === file && error.line === line && error.text.includes(name.split(/[. ]/).at(-1)!);
 }
 
-/** The compiler skips a missing type's arguments, and takes `v2` for the name of a missing package such as `encoding/json/v2`. */
+/**
+ * The compiler skips a missing type's arguments, and takes `v2` for the name of a missing package such as
+ * `encoding/json/v2`.
+ */
 function mayFollowFrom({ file, text }: Problem, use: Use): boolean {
   const versioned = /(\w+)\/v\d+$/.exec(use.name);
   const isItsName = versioned !== null && text === `undefined: ${versioned[1]}`;

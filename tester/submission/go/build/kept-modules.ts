@@ -1,4 +1,7 @@
-/** Caches the most recent modules built from the user's own code, so that a replay or the next lab part needs no rebuild. */
+/**
+ * Caches the most recent modules built from the user's own code, so that a replay or the next lab part needs no
+ * rebuild.
+ */
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { projectRoot } from "../../../base/kit-root";

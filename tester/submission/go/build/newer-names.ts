@@ -8,11 +8,16 @@ import type { SubmittedFile } from "../../taken";
 import type { Use } from "../plan";
 import { isPublicPath, type Toolchain } from "./toolchain";
 
-/** The names that Go 1.25 and 1.26 add, and that look like typos of older ones. Go lists its additions in its `api` folder. */
+/**
+ * The names that Go 1.25 and 1.26 add, and that look like typos of older ones. Go lists its additions in its `api`
+ * folder.
+ */
 const LOOKALIKES =
   /^(reflect\.(Type|Value)\.(Fields|Methods)|reflect\.Type\.(Ins|Outs)|(fs|fstest\.MapFS)\.Lstat|types\.FieldVar|unicode\.(Cn|LC))$/;
 
-/** The language's additions since Go 1.24, each with the error of an older compiler. The adapter finds promoted fields. */
+/**
+ * The language's additions since Go 1.24, each with the error of an older compiler. The adapter finds promoted fields.
+ */
 const SYNTAX = [
   { since: 26, name: "new with a value", error: /is not a type/, code: /\bnew\(/ },
   {
@@ -31,7 +36,9 @@ const MINOR_KNOWN = Math.max(...SYNTAX.map(({ since }) => since));
 /** Errors that no new syntax explains. Names in the library are judged separately. */
 const MISTAKE = /^undefined: |^missing return|(declared|imported( as \S+)?) and not used|^too many errors/;
 
-/** If go.mod names a Go that is newer than both the compiler and the table, returns the first error that it may accept. */
+/**
+ * If go.mod names a Go that is newer than both the compiler and the table, returns the first error that it may accept.
+ */
 export function unknownSyntaxIn(
   errors: readonly Problem[],
   language: number | undefined,
@@ -69,7 +76,9 @@ export function mayBeNewer({ name, known }: { name: string; known: readonly stri
   return LOOKALIKES.test(name) || !known.some((each) => isTypo(name.split(".").at(-1)!, each));
 }
 
-/** Whether a newer Go may have this package: a new folder in an existing one, unlike `fmtt`, or `rand` for `math/rand`. */
+/**
+ * Whether a newer Go may have this package: a new folder in an existing one, unlike `fmtt`, or `rand` for `math/rand`.
+ */
 export function mayBecomeStandard({ root }: Pick<Toolchain, "root">, path: string): boolean {
   const [parent, name] = [join(root, "src", path, ".."), posix.basename(path)];
   if (!isPublicPath(path) || !existsSync(parent) || !statSync(parent).isDirectory()) return false;
@@ -80,7 +89,9 @@ export function mayBecomeStandard({ root }: Pick<Toolchain, "root">, path: strin
 }
 
 /**
- * Returns the error for code that may compile on the student's machine. Another attempt helps only if the course's Go is newer.
+ * Returns the error for code that may compile on the student's machine. Another attempt helps only if the course's Go
+ * is newer.
+ *
  * @param course the version that the course has recorded, such as `1.26.3`
  */
 export function notInThisGo(

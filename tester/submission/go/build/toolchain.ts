@@ -75,7 +75,10 @@ export function isPublicPath(path: string): boolean {
   return /^[a-z][a-z0-9]*(\/[a-z0-9]+)*$/.test(path) && !/(^|\/)(cmd|internal|vendor|testdata|cgo)(\/|$)/.test(path);
 }
 
-/** Whether a path is a standard library package that a submission may import. A folder such as `container` is not a package. */
+/**
+ * Whether a path is a standard library package that a submission may import. A folder such as `container` is not a
+ * package.
+ */
 export function isStandard({ root }: Pick<Toolchain, "root">, path: string): boolean {
   const folder = join(root, "src", path);
   return isPublicPath(path) && existsSync(folder) && readdirSync(folder).some((name) => name.endsWith(".go"));
@@ -91,6 +94,7 @@ export function isOnLinux({ root }: Toolchain, name: string): boolean {
 
 /**
  * Compiles the kit's packages and these standard packages, unless they are in Go's cache.
+ *
  * @returns the import configuration that tells the compiler and the linker where each package is
  */
 export function compiledPackages({ cache }: Toolchain, standard: readonly string[]): Promise<string> {
@@ -102,7 +106,9 @@ export function compiledPackages({ cache }: Toolchain, standard: readonly string
 /** The build in progress, which concurrent callers share. */
 let adapter: Promise<string> | undefined;
 
-/** Returns the path of the adapter. It is built once for each version of its sources and of Go, and kept in Go's cache. */
+/**
+ * Returns the path of the adapter. It is built once for each version of its sources and of Go, and kept in Go's cache.
+ */
 export function builtAdapter(tools: Toolchain): Promise<string> {
   return (adapter ??= buildAdapter(tools).finally(() => (adapter = undefined)));
 }

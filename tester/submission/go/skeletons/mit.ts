@@ -18,7 +18,10 @@ const mit2020: Skeleton = {
   untaken: "raftlab doesn't support MapReduce, the single key/value server of 2024, or the shard labs before 2025.",
 };
 
-/** The student's files are the same in 2021 and 2022. Only the tester of 2022 decodes the saved snapshot, in `ingestSnap`. */
+/**
+ * The student's files are the same in 2021 and 2022. Only the tester of 2022 decodes the saved snapshot, in
+ * `ingestSnap`.
+ */
 const mit2021: Skeleton = {
   ...mit2020,
   title: "MIT 6.824 of 2021",

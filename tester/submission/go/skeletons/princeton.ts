@@ -1,4 +1,6 @@
-/** Princeton's COS 418: assignments 3 and 4 are Raft, and assignment 5 is the store. MIT used the same names until 2017. */
+/**
+ * Princeton's COS 418: assignments 3 and 4 are Raft, and assignment 5 is the store. MIT used the same names until 2017.
+ */
 import { wordsOfStruct, type Skeleton } from "./skeleton";
 
 export const princeton: Skeleton = {

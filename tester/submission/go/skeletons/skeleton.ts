@@ -17,17 +17,28 @@ export interface SkeletonClues {
 
 export interface Skeleton {
   title: string;
-  /** The skeletons of one family can run their services on each other's Raft. By default a skeleton is its own family. */
+  /**
+   * The skeletons of one family can run their services on each other's Raft. By default a skeleton is its own family.
+   */
   family?: string;
   /** Whether the submission was written for this skeleton. The first in skeletons.ts that fits is used. */
   fits(clues: SkeletonClues): boolean;
-  /** The names in package raft: its constructor, its method for a new command, its message type, and that type's index field. */
+  /**
+   * The names in package raft: its constructor, its method for a new command, its message type, and that type's index
+   * field.
+   */
   names: { make: string; start: string; message: string; index: string };
   /** The import path of the RPC package, unless it ends in `labrpc`. */
   rpc?: string;
-  /** Go code for a constructor or methods that differ from MIT's. It declares `adapted`, with the parameters of MIT's `Make`. */
+  /**
+   * Go code for a constructor or methods that differ from MIT's. It declares `adapted`, with the parameters of MIT's
+   * `Make`.
+   */
   adapter?: string;
-  /** The persister's folder, unless it is in package raft, its methods that save, and whether it copies the caller's bytes. */
+  /**
+   * The persister's folder, unless it is in package raft, its methods that save, and whether it copies the caller's
+   * bytes.
+   */
   persister?: { folder?: string; saves: readonly string[]; copies: boolean };
   /** What the course's labs include besides elections and the log. The other lab parts get no grade. */
   parts: readonly GoFeature[];
@@ -51,7 +62,9 @@ export function takesSnapshots({ raft }: SkeletonClues): boolean {
   return /\)\s*Snapshot\s*\(/.test(raft) && /\bSnapshotValid\b/.test(raft);
 }
 
-/** Whether the submitted tester asks Raft before it installs a snapshot. Some students add that call to a later edition. */
+/**
+ * Whether the submitted tester asks Raft before it installs a snapshot. Some students add that call to a later edition.
+ */
 export function asksToInstall({ tester }: SkeletonClues): boolean {
   return /\bCondInstallSnapshot\b/.test(tester);
 }

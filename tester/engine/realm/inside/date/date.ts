@@ -1,4 +1,6 @@
-/** Implements `Date` and `performance` on the virtual clock. They use UTC and en-US, regardless of the host's settings. */
+/**
+ * Implements `Date` and `performance` on the virtual clock. They use UTC and en-US, regardless of the host's settings.
+ */
 import {
   apply,
   construct,
@@ -32,7 +34,10 @@ function isObject(value: unknown): value is object {
   return typeof value === "function" || (typeof value === "object" && value !== null);
 }
 
-/** Converts the argument of `new Date(value)` to a primitive, as the built-in does. A resulting string must go to our parser. */
+/**
+ * Converts the argument of `new Date(value)` to a primitive, as the built-in does. A resulting string must go to our
+ * parser.
+ */
 function primitiveOf(value: unknown): unknown {
   if (!isObject(value)) return value;
   try {

@@ -1,4 +1,7 @@
-/** Reports all fields of a server as text, with the contents of collections and objects. It never runs the submission's code. */
+/**
+ * Reports all fields of a server as text, with the contents of collections and objects. It never runs the submission's
+ * code.
+ */
 import { captureGetter, getPrototypeOf, isArray, keys, ObjectPrototype } from "../builtins";
 import { mapGet, mapSet, slice, stringify, uncurry, weakAdd, weakHas } from "../builtins";
 import { dataOf, isProxy } from "./replica";
@@ -156,7 +159,9 @@ function changesIn(className: string, owner: object): string {
 }
 
 /**
- * Returns the changed fields of a server's objects as JSON, in the form of `all` in `Inspected.fields`, or "" if none changed.
+ * Returns the changed fields of a server's objects as JSON, in the form of `all` in `Inspected.fields`, or "" if none
+ * changed.
+ *
  * @param owners the objects by class name
  */
 export function changedFields(owners: Record<string, object>): string {

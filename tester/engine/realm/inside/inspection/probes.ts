@@ -1,10 +1,16 @@
-/** The kit's side of the probes that compiler/probes.ts adds to an inspected script. `Inspected.probed` describes the result. */
+/**
+ * The kit's side of the probes that compiler/probes.ts adds to an inspected script. `Inspected.probed` describes the
+ * result.
+ */
 import { bare, follow, inherits, keys, PromiseBuiltin } from "../builtins";
 import { isProxy } from "./replica";
 import { markEffects, outbox } from "../outbox";
 import { valueText } from "./value-text";
 
-/** How often a probe reports in one turn, which is enough for two loops over the peers. Its last evaluation is reported too. */
+/**
+ * How often a probe reports in one turn, which is enough for two loops over the peers. Its last evaluation is reported
+ * too.
+ */
 const REPORTS_MAX = 16;
 
 const PromisePrototype = PromiseBuiltin.prototype;
@@ -26,7 +32,10 @@ function evaluated(probe: number, value: unknown): void {
   busy[probe] = { order: ++lastOrder, value };
 }
 
-/** Reports the last evaluations in their order, so that one from an earlier pass of a loop isn't taken for part of the last pass. */
+/**
+ * Reports the last evaluations in their order, so that one from an earlier pass of a loop isn't taken for part of the
+ * last pass.
+ */
 function reportBusy(): void {
   const probes = keys(busy);
   const byOrder = bare<number>();

@@ -1,7 +1,8 @@
 /**
  * Reports a replica's state as JSON, for the visualization of a run. It reads only the fields that the protocol lists.
  *
- * It never runs the submission's code, such as a getter, `toJSON` or a proxy trap, so inspection doesn't change the run.
+ * It never runs the submission's code, such as a getter, `toJSON` or a proxy trap, so inspection doesn't change the
+ * run.
  */
 import type { ReplicaClass } from "../../entries";
 import { construct, get, getOwnPropertyDescriptor, getOwnPropertyNames, hasOwn, hide, isArray } from "../builtins";
@@ -14,7 +15,10 @@ export function setInspectedFields(replica: ReplicaClass): void {
   inspectedFields = replica;
 }
 
-/** The maximum reported length of a string, the maximum length of a field's or entry's JSON, and the maximum nesting depth. */
+/**
+ * The maximum reported length of a string, the maximum length of a field's or entry's JSON, and the maximum nesting
+ * depth.
+ */
 const TEXT_MAX = 120;
 const JSON_MAX = 2_000;
 const DEPTH_MAX = 6;
@@ -95,7 +99,9 @@ function plainObject(value: object, depth: number): string {
   return json === "" ? "" : "{" + json + "}";
 }
 
-/** A log entry that has been reported. Entries rarely change, so the same object with the same term counts as unchanged. */
+/**
+ * A log entry that has been reported. Entries rarely change, so the same object with the same term counts as unchanged.
+ */
 interface CachedEntry {
   entry: unknown;
   term: unknown;
@@ -124,7 +130,9 @@ function cached(entry: unknown, last: CachedEntry | undefined): CachedEntry {
   return { entry, term, json: entryJson(entry) };
 }
 
-/** Returns `[kept, …later]`: the number of unchanged entries, followed by the new ones. Returns "" if nothing changed. */
+/**
+ * Returns `[kept, …later]`: the number of unchanged entries, followed by the new ones. Returns "" if nothing changed.
+ */
 function logJson(log: unknown): string {
   if (!isArray(log) || weakHas(proxies, log)) return "";
   const before = reportedLog ?? [];
@@ -158,7 +166,9 @@ function sizesJson(log: unknown): string {
 }
 
 /**
- * Returns the fields that changed since the last call, such as `{"currentTerm":2,"log":[1,{"term":2}]}`, or "" if none did.
+ * Returns the fields that changed since the last call, such as `{"currentTerm":2,"log":[1,{"term":2}]}`, or "" if none
+ * did.
+ *
  * @param all the JSON of the member `all`, or "". `Inspected.fields` describes it.
  */
 export function inspect(replica: object | undefined, all: string): string {

@@ -1,4 +1,7 @@
-/** Formats a value briefly, as a student would write it. It never runs the submission's code, such as a getter or a proxy trap. */
+/**
+ * Formats a value briefly, as a student would write it. It never runs the submission's code, such as a getter or a
+ * proxy trap.
+ */
 import { captureGetter, getPrototypeOf, isArray, keys, ObjectPrototype, slice, stringify } from "../builtins";
 import { dataOf, isProxy } from "./replica";
 

@@ -61,7 +61,10 @@ export class Acknowledgements {
   }
 }
 
-/** Returns the index that a heartbeat reply confirms. If duplicates got conflicting replies, assumes the follower's whole log. */
+/**
+ * Returns the index that a heartbeat reply confirms. If duplicates got conflicting replies, assumes the follower's
+ * whole log.
+ */
 function confirmedBy({ send, reply }: SeenCall, world: World): number {
   if (reply === undefined || reply.upTo !== undefined || reply.term !== undefined) return reply?.upTo ?? 0;
   return lastIndex(world.server(send.to).disk ?? NOTHING);

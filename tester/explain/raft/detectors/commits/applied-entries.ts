@@ -1,4 +1,7 @@
-/** Checks that a server applies each entry once, in order, and only when it can know that the entry is committed (Raft §5.3). */
+/**
+ * Checks that a server applies each entry once, in order, and only when it can know that the entry is committed (Raft
+ * §5.3).
+ */
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import type { RaftFindings } from "../../findings";
 import { isOfTurn, type Seen } from "../../seen";
@@ -11,7 +14,9 @@ export class AppliedEntries extends Detector {
   private readonly knowledge = new Map<NodeId, CommitKnowledge>();
   /** The event in which each server last applied an entry or a snapshot. */
   private readonly appliedAt = new Map<NodeId, number>();
-  /** The last snapshot that each server received. In some languages, delivering a stale one to the service isn't traced. */
+  /**
+   * The last snapshot that each server received. In some languages, delivering a stale one to the service isn't traced.
+   */
   private readonly installs = new Map<NodeId, { n: number; index: number }>();
 
   constructor(
@@ -54,8 +59,8 @@ export class AppliedEntries extends Detector {
   }
 
   /**
-   * A server may apply an entry long after it commits it, and change its role in between. So this checks the rule of the role in
-   * which it committed, and none if either role may have.
+   * A server may apply an entry long after it commits it, and change its role in between. So this checks the rule of
+   * the role in which it committed, and none if either role may have.
    */
   private checkCommit(apply: EventOf<"apply">, scene: Scene, known: CommitKnowledge): void {
     const { now, before, turn, world } = scene;
@@ -112,7 +117,10 @@ export class AppliedEntries extends Detector {
     this.report("commit-to-the-last-new-entry", apply, [now.id], what, more);
   }
 
-  /** Reports an entry applied despite a mismatched AppendEntries. It mentions a rejection only if that was in the same turn. */
+  /**
+   * Reports an entry applied despite a mismatched AppendEntries. It mentions a rejection only if that was in the same
+   * turn.
+   */
   private reportMismatch(apply: EventOf<"apply">, lacking: { index: number; from: NodeId }, scene: Scene): void {
     const { now, turn, world } = scene;
     const from = this.name(lacking.from);
@@ -124,7 +132,9 @@ export class AppliedEntries extends Detector {
   }
 }
 
-/** Whether the server acts as leader in this turn. getState shows a change of leadership only at the end of the turn. */
+/**
+ * Whether the server acts as leader in this turn. getState shows a change of leadership only at the end of the turn.
+ */
 function isLeading({ turn, call, before, now }: Scene): boolean {
   if (turn.trigger.kind === "deliver" && call?.request !== undefined && call.request.term > before.term) return false;
   return before.isLeader || now.isLeader || turn.effects.some((each) => each.kind === "state" && each.isLeader);

@@ -9,7 +9,10 @@ export class CommitKnowledge {
   hasHeardCommit = false;
   /** The latest term in which the server has followed a leader. */
   term = 0;
-  /** `matched` is the last index known to match that leader's log, and `leaderCommit` is the highest leaderCommit from that leader. */
+  /**
+   * `matched` is the last index known to match that leader's log, and `leaderCommit` is the highest leaderCommit from
+   * that leader.
+   */
   matched = 0;
   leaderCommit = 0;
   /** The highest leaderCommit in any request, even in one that the server had to reject. */
@@ -22,7 +25,10 @@ export class CommitKnowledge {
   /** @param commit the highest index that the server may apply */
   constructor(public commit: number) {}
 
-  /** Returns what the server can know after a restart. Entries that matched the leader's log are on disk, so they still match. */
+  /**
+   * Returns what the server can know after a restart. Entries that matched the leader's log are on disk, so they still
+   * match.
+   */
   restarted(snapshotIndex: number): CommitKnowledge {
     return Object.assign(new CommitKnowledge(snapshotIndex), { term: this.term, matched: this.matched });
   }
@@ -35,7 +41,9 @@ export class CommitKnowledge {
     this.reign = { term, end: disk === undefined || savesNothing ? Infinity : lastIndex(disk) };
   }
 
-  /** `isMerged` means that the request queued up during a pause, so the server's term and log at the time are unknown. */
+  /**
+   * `isMerged` means that the request queued up during a pause, so the server's term and log at the time are unknown.
+   */
   hear({ request, send }: SeenCall, now: Seen, isMerged: boolean): void {
     if (request === undefined || request.kind === "vote") return;
     if (request.kind !== "install") this.announced = Math.max(this.announced, request.leaderCommit ?? 0);
@@ -63,7 +71,10 @@ export class CommitKnowledge {
     this.raise(Math.min(this.leaderCommit, this.matched));
   }
 
-  /** Whether the log lacks the entry at prevLogIndex. Entries received earlier in this term count as present, even if unsaved. */
+  /**
+   * Whether the log lacks the entry at prevLogIndex. Entries received earlier in this term count as present, even if
+   * unsaved.
+   */
   private lacksPrevious(disk: SavedState | undefined, { prevLogIndex: prev, prevLogTerm }: AppendRequest): boolean {
     return disk !== undefined && prev > disk.base && prev > this.matched && termOfEntry(disk, prev) !== prevLogTerm;
   }

@@ -5,8 +5,9 @@ import { lastIndex, termOfEntry } from "../../saved-state";
 import type { World } from "../../world";
 
 /**
- * Returns the extra proof needed to blame a leader for committing too early. If a majority may have stored the entry, the leader
- * may have learned that from a message that we can't read, so the same event must also violate "committed-by-a-majority".
+ * Returns the extra proof needed to blame a leader for committing too early. If a majority may have stored the entry,
+ * the leader may have learned that from a message that we can't read, so the same event must also violate
+ * "committed-by-a-majority".
  */
 export function proofOf(world: World, leader: NodeId, index: number): Pick<RaftFinding, "provenBy"> {
   const others = Array.from({ length: world.servers }, (_, id) => id).filter((id) => id !== leader);

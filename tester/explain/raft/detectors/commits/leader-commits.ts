@@ -1,6 +1,6 @@
 /**
- * Checks that a leader commits only after a majority has acknowledged an entry from its own term (Raft §5.3, §5.4.2). We observe
- * a commit when the leader applies the entry.
+ * Checks that a leader commits only after a majority has acknowledged an entry from its own term (Raft §5.3, §5.4.2).
+ * We observe a commit when the leader applies the entry.
  */
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import { claimsIn, isBelieved, type Claim } from "../../claimed-match";
@@ -50,7 +50,8 @@ export class LeaderCommits extends Detector {
     const byMajority = world.majority.size === 1 ? Infinity : world.reachedWith(indices);
     if (byMajority >= apply.index) {
       if ((indices[world.majority.size - 1] ?? 0) < apply.index) this.checkOwnCopy(apply, now, world);
-      // Also count what followers claim to have. The leader may believe them, and a claim may cover an entry from its term.
+      // Also count what followers claim to have. The leader may believe them, and a claim may cover an entry from its
+      // term.
       const counted = Math.max(byMajority, world.reachedWith(claimed.indices(now.id, term)));
       return this.checkTerm(apply, now, counted, term);
     }
@@ -80,8 +81,8 @@ export class LeaderCommits extends Detector {
   }
 
   /**
-   * Checks that a leader counts replicas only for an entry from its own term. The immediately preceding term is also safe,
-   * because no other leader came in between.
+   * Checks that a leader counts replicas only for an entry from its own term. The immediately preceding term is also
+   * safe, because no other leader came in between.
    */
   private checkTerm(apply: EventOf<"apply">, now: Seen, counted: number, term: number): void {
     const { id, disk, savesNothing, reportedLog } = now;
@@ -93,7 +94,10 @@ export class LeaderCommits extends Detector {
     this.report("own-term-commits", apply, [id], what, { index: apply.index, term });
   }
 
-  /** Returns each follower's last reply that claims to have the applied index, although the request didn't reach that index. */
+  /**
+   * Returns each follower's last reply that claims to have the applied index, although the request didn't reach that
+   * index.
+   */
   private claimsOn({ apply: { server, index, n }, term }: EarlyCommit, world: World): Claim[] {
     this.claims ??= claimsIn(world);
     const heard = this.claims.filter((claim) => claim.at.to === server && claim.term === term && claim.heard <= n);

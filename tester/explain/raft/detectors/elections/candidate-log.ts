@@ -7,7 +7,9 @@ import { Detector } from "../detector";
 import { candidacyIn, endWords, type VoteCall } from "./vote-calls";
 
 export class CandidateLog extends Detector {
-  /** The elections seen so far, as `server term`. We check only an election's first request, since retries may be stale. */
+  /**
+   * The elections seen so far, as `server term`. We check only an election's first request, since retries may be stale.
+   */
   private readonly elections = new Set<string>();
 
   override end(scene: Scene): void {

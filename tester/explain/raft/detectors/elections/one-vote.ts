@@ -55,7 +55,10 @@ export class OneVote extends Detector {
     } else if (first.candidate !== candidate) this.reportSecondVote(answer, call.request, first, now);
   }
 
-  /** Records a candidate's vote for itself. If it sends itself a RequestVote, we record its reply to that request instead. */
+  /**
+   * Records a candidate's vote for itself. If it sends itself a RequestVote, we record its reply to that request
+   * instead.
+   */
   override end(scene: Scene): void {
     const { now, turn } = scene;
     const call = candidacyIn(scene);

@@ -23,7 +23,8 @@ export class SilentHandlers extends Detector {
     const [{ delivery, send }] = calls;
     const { at } = delivery!;
     if (calls.length < REPEATS_MIN || endUs - at.atUs < WAIT_MAX_US) return;
-    // If the handler sent the candidate a message, that message may be the reply, so an empty return value is no mistake.
+    // If the handler sent the candidate a message, that message may be the reply, so an empty return value is no
+    // mistake.
     if (calls.some((call) => sent.has(sentAs(call.send.to, call.send.server, call.delivery!.at.atUs)))) return;
     const answers = calls.flatMap(({ answer }) => answer ?? []);
     if (answers.length === 0) {

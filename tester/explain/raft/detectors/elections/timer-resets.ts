@@ -17,8 +17,8 @@ export class TimerResets extends Detector {
   }
 
   /**
-   * Whether a server may restart its timer when it leaves a term. A candidate may, since it becomes a follower. With pre-votes any
-   * server may, because only a candidate that can win raises the term.
+   * Whether a server may restart its timer when it leaves a term. A candidate may, since it becomes a follower. With
+   * pre-votes any server may, because only a candidate that can win raises the term.
    */
   private mayRestartAfter(term: number, { stood }: Seen): boolean {
     return stood.has(term) || this.hasPreVotes;
@@ -43,7 +43,9 @@ export class TimerResets extends Detector {
   }
 }
 
-/** Whether this call reset the timer. False if the turn also replies to another call, which may have caused the reset. */
+/**
+ * Whether this call reset the timer. False if the turn also replies to another call, which may have caused the reset.
+ */
 function resetsTimer({ effects }: Turn, call: number): boolean {
   return (
     effects.every((each) => each.kind !== "answer" || each.call === call) &&

@@ -17,11 +17,17 @@ interface Elected {
 
 /** The maximum time that a program may take to become leader after the deciding vote arrives. */
 const BECOME_LEADER_US = 100_000;
-/** A candidate may ignore a reply that takes longer than this. Even a bad network allows several round trips in this time. */
+/**
+ * A candidate may ignore a reply that takes longer than this. Even a bad network allows several round trips in this
+ * time.
+ */
 const PROMPT_US = 50_000;
 
 export class VoteCount extends Detector {
-  /** Maps a candidate and a term to its possible voters. A voter's value is true if the candidate certainly knows of the vote. */
+  /**
+   * Maps a candidate and a term to its possible voters. A voter's value is true if the candidate certainly knows of the
+   * vote.
+   */
   private readonly voters = new Map<NodeId, Map<number, Map<NodeId, boolean>>>();
   private readonly elected = new Map<NodeId, Elected>();
   /** The latest term in which each server has saved a vote for itself. */
@@ -92,7 +98,8 @@ export class VoteCount extends Detector {
   /** Checks that the leader has saved its own vote when that vote is needed for the majority. */
   private checkOwnVoteSaved(state: EventOf<"state">, { id, disk }: Seen): void {
     if (disk === undefined || this.savedOwnVote.get(id) === state.term) return;
-    // `votedFor` is undefined if no vote request has revealed the servers' IDs. Then assume that the server voted for itself.
+    // `votedFor` is undefined if no vote request has revealed the servers' IDs. Then assume that the server voted for
+    // itself.
     const isOwn = disk.votedFor === undefined || disk.votedFor === id;
     if (disk.term > state.term || (disk.term === state.term && isOwn)) return;
     const what = `${this.name(id)} needs its own vote to lead term ${state.term}, but hasn't saved that vote`;
@@ -119,7 +126,9 @@ export class VoteCount extends Detector {
   }
 }
 
-/** Whether `getState` later reports the server as leader. That report may be delayed while the server holds its lock. */
+/**
+ * Whether `getState` later reports the server as leader. That report may be delayed while the server holds its lock.
+ */
 function leadsLater({ events }: World, { at, term }: Elected): boolean {
   return events.some(
     (each) => each.kind === "state" && each.server === at.server && each.isLeader && each.term === term,
@@ -132,7 +141,10 @@ function isCandidate(now: Seen, term: number): boolean {
   return now.term === term && now.stood.has(term) && !now.led.has(term) && !hasGivenItsVote;
 }
 
-/** Whether a candidate has since sent a different kind of request. It may have abandoned the election and started a pre-vote. */
+/**
+ * Whether a candidate has since sent a different kind of request. It may have abandoned the election and started a
+ * pre-vote.
+ */
 function hasMovedOn({ events }: World, { send }: SeenCall, until: number): boolean {
   const since = events.slice(send.n + 1, until);
   return since.some((each) => each.kind === "send" && each.server === send.server && each.method !== send.method);

@@ -1,4 +1,6 @@
-/** Checks that a follower reports success only if it has saved the previous entry and the new ones, unaltered (§5.3). */
+/**
+ * Checks that a follower reports success only if it has saved the previous entry and the new ones, unaltered (§5.3).
+ */
 import { brief } from "../../../../engine/trace/brief";
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import type { SeenEntry } from "../../message";
@@ -40,7 +42,8 @@ export class AppendSuccess extends AppendDetector {
     const { call, request, answer, had } = success;
     const { prevLogIndex: prev, prevLogTerm } = request;
     const did = `replies with success to ${this.name(call.send.server)} for entries after index ${prev} (term ${prevLogTerm}), but ${savedInstead(had, prev)}`;
-    // If the server has applied that index or is busy with another request, it may have the entry in memory but not on disk.
+    // If the server has applied that index or is busy with another request, it may have the entry in memory but not on
+    // disk.
     const mayBeUnsaved = now.applied >= prev || !isSettled(now, answer.call);
     if (mayBeUnsaved) this.lagging.add(now.id);
     this.blame(mayBeUnsaved ? "saved-before-answered" : "previous-entry-checked", success, did, prev);
@@ -77,7 +80,9 @@ export class AppendSuccess extends AppendDetector {
     this.blame("entries-stored-as-sent", success, did, index);
   }
 
-  /** Reports that the disk lacks the entry at `index` with term `sent`. Later events may show whether it was in memory. */
+  /**
+   * Reports that the disk lacks the entry at `index` with term `sent`. Later events may show whether it was in memory.
+   */
   private reportMissing(success: Success, index: number, sent: number, { now, world, turn }: Scene): void {
     const { call, answer, had, has } = success;
     const own = termOfEntry(has, index);

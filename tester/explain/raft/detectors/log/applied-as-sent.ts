@@ -1,4 +1,7 @@
-/** Checks that a follower applies the command that its leader sends for that index, since a leader has all committed entries. */
+/**
+ * Checks that a follower applies the command that its leader sends for that index, since a leader has all committed
+ * entries.
+ */
 import { brief } from "../../../../engine/trace/brief";
 import { canonical } from "../../../../engine/trace/canonical";
 import type { EventOf } from "../../../../engine/trace/event";

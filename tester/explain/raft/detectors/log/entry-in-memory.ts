@@ -4,9 +4,9 @@ import type { Seen } from "../../seen";
 import type { World } from "../../world";
 
 /**
- * Whether a server had an entry in memory that wasn't on its disk. We judge by the next event that depends on the entry: an apply
- * or a save at that index, or a reply to an AppendEntries that starts right after it. Returns undefined if the server crashes
- * before any such event, or if another message may have changed the entry first.
+ * Whether a server had an entry in memory that wasn't on its disk. We judge by the next event that depends on the
+ * entry: an apply or a save at that index, or a reply to an AppendEntries that starts right after it. Returns undefined
+ * if the server crashes before any such event, or if another message may have changed the entry first.
  */
 export function isInMemory(world: World, { id }: Seen, from: number, index: number, term: number): boolean | undefined {
   const sent = commandOf(world, index, term);
@@ -20,14 +20,18 @@ export function isInMemory(world: World, { id }: Seen, from: number, index: numb
   return undefined;
 }
 
-/** Returns true if the event saves this entry, false if it saves another entry at that index, and undefined otherwise. */
+/**
+ * Returns true if the event saves this entry, false if it saves another entry at that index, and undefined otherwise.
+ */
 function saves(world: World, event: TraceEvent, index: number, term: number): boolean | undefined {
   const saved = event.kind === "save" ? world.read(event.state) : undefined;
   const own = saved && savedEntry(saved, index);
   return own && own.term === term;
 }
 
-/** Returns true if the reply accepts entries right after this entry, false if it rejects them, and undefined otherwise. */
+/**
+ * Returns true if the reply accepts entries right after this entry, false if it rejects them, and undefined otherwise.
+ */
 function confirms(world: World, answer: EventOf<"answer">, index: number, term: number): boolean | undefined {
   const request = world.requestOf(answer);
   if (request?.kind !== "append" || request.prevLogIndex !== index || request.prevLogTerm !== term) return undefined;

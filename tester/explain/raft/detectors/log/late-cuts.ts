@@ -1,4 +1,7 @@
-/** Checks that a follower truncates its log only on a conflict (Raft §5.3), for truncations that are saved in a later turn. */
+/**
+ * Checks that a follower truncates its log only on a conflict (Raft §5.3), for truncations that are saved in a later
+ * turn.
+ */
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import { endOf, type AppendRequest } from "../../message";
 import { savedEntry, lastIndex, type SavedState } from "../../saved-state";
@@ -7,7 +10,10 @@ import type { Scene } from "../../world";
 import { Detector } from "../detector";
 
 export class LateCuts extends Detector {
-  /** The AppendEntries that each server received since its last save. Undefined if another message may have changed its log. */
+  /**
+   * The AppendEntries that each server received since its last save. Undefined if another message may have changed its
+   * log.
+   */
   private readonly appends = new Map<NodeId, SeenCall[] | undefined>();
 
   override begin({ turn, now, call }: Scene): void {

@@ -1,4 +1,6 @@
-/** Checks that a rejected AppendEntries changes nothing, and that a successful one removes only conflicts (Raft §5.3). */
+/**
+ * Checks that a rejected AppendEntries changes nothing, and that a successful one removes only conflicts (Raft §5.3).
+ */
 import type { RaftFindings } from "../../findings";
 import { savedEntry, lastIndex, termOfEntry, type SavedState } from "../../saved-state";
 import { isSettledAround } from "../../seen";
@@ -58,7 +60,10 @@ export class LogAfterAppend extends AppendDetector {
   }
 }
 
-/** Returns the AppendEntries that started this turn, if the turn ran to completion and its first reply is to that request. */
+/**
+ * Returns the AppendEntries that started this turn, if the turn ran to completion and its first reply is to that
+ * request.
+ */
 function answeredAppendIn({ turn, call }: Scene): AnsweredAppend | undefined {
   if (turn.isCut || turn.trigger.kind !== "deliver" || call?.request?.kind !== "append") return undefined;
   const answer = firstIn(turn, "answer");

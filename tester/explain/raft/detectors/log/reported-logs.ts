@@ -1,4 +1,6 @@
-/** Checks the log rules (Raft §5.3) when no readable save shows a server's log, using the entries that it has confirmed. */
+/**
+ * Checks the log rules (Raft §5.3) when no readable save shows a server's log, using the entries that it has confirmed.
+ */
 import type { EventOf } from "../../../../engine/trace/event";
 import { isOfTurn, type Seen } from "../../seen";
 import type { Scene } from "../../world";
@@ -29,7 +31,10 @@ export class ReportedLogs extends AppendDetector {
     this.blame("previous-entry-checked", append, did, prev);
   }
 
-  /** Detects a server that dropped a confirmed entry when it accepted a shorter AppendEntries that didn't conflict with it. */
+  /**
+   * Detects a server that dropped a confirmed entry when it accepted a shorter AppendEntries that didn't conflict with
+   * it.
+   */
   private checkRefusal(append: AnsweredAppend, { reportedLog }: Seen): void {
     const { prevLogIndex: prev, prevLogTerm } = append.request;
     const { short } = reportedLog;

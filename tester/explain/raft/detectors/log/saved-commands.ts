@@ -1,4 +1,7 @@
-/** Checks that a saved command never changes, and that one call to `start` adds its command to a log only once (Raft §5.3). */
+/**
+ * Checks that a saved command never changes, and that one call to `start` adds its command to a log only once (Raft
+ * §5.3).
+ */
 import { brief } from "../../../../engine/trace/brief";
 import type { EventOf, JsonText } from "../../../../engine/trace/event";
 import { parseJson } from "../../../../engine/trace/json-text";
@@ -15,7 +18,10 @@ export class SavedCommands extends Detector {
     this.checkOnce(save, log, world);
   }
 
-  /** A leader only appends. So if a saved command turns into one that `start` never received, the program mutated the object. */
+  /**
+   * A leader only appends. So if a saved command turns into one that `start` never received, the program mutated the
+   * object.
+   */
   private checkUnchanged(save: EventOf<"save">, had: SavedState, has: SavedState, world: World): void {
     for (const [i, { term, command }] of has.entries.entries()) {
       const index = has.base + 1 + i;

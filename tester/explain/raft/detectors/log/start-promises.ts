@@ -1,4 +1,7 @@
-/** Checks that `start` accepts a command only on a leader, and that the entry gets the returned index and term (Raft §5.3). */
+/**
+ * Checks that `start` accepts a command only on a leader, and that the entry gets the returned index and term (Raft
+ * §5.3).
+ */
 import { brief } from "../../../../engine/trace/brief";
 import type { EventOf, JsonText, NodeId } from "../../../../engine/trace/event";
 import { lastIndex } from "../../saved-state";

@@ -1,4 +1,7 @@
-/** Checks that a restarted server still has the entries that it confirmed (Raft §5.5), when its saved state can't be read. */
+/**
+ * Checks that a restarted server still has the entries that it confirmed (Raft §5.5), when its saved state can't be
+ * read.
+ */
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import { endOf, type LogEnd } from "../../message";
 import type { Scene } from "../../world";
@@ -8,7 +11,10 @@ export class ForgottenEntries extends Detector {
   /** The last entry that each server confirmed, with the incarnation and the event. */
   private readonly confirmed = new Map<NodeId, LogEnd & { incarnation: number; n: number }>();
 
-  /** Forgets the confirmed entry when a request from a later term arrives. Even a rejected one may make the server drop it. */
+  /**
+   * Forgets the confirmed entry when a request from a later term arrives. Even a rejected one may make the server drop
+   * it.
+   */
   override begin({ turn, now, call }: Scene): void {
     if (turn.trigger.kind !== "deliver" || call?.request?.kind === "vote") return;
     if ((call?.request?.term ?? Infinity) > (this.confirmed.get(now.id)?.term ?? 0)) this.confirmed.delete(now.id);

@@ -1,4 +1,7 @@
-/** Checks that a restarted server continues with the state that it saved, and reapplies the entries after its snapshot (§5.5). */
+/**
+ * Checks that a restarted server continues with the state that it saved, and reapplies the entries after its snapshot
+ * (§5.5).
+ */
 import type { EventOf } from "../../../../engine/trace/event";
 import { lastIndex } from "../../saved-state";
 import type { Scene } from "../../world";

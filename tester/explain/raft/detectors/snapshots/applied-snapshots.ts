@@ -1,4 +1,6 @@
-/** Checks that the service gets a snapshot with the right index, and only if it hasn't applied that far yet (Raft §7). */
+/**
+ * Checks that the service gets a snapshot with the right index, and only if it hasn't applied that far yet (Raft §7).
+ */
 import type { EventOf } from "../../../../engine/trace/event";
 import type { Scene } from "../../world";
 import { SnapshotDetector } from "./known-snapshots";

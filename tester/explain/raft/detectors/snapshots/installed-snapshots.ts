@@ -1,4 +1,7 @@
-/** Checks that a leader's snapshot replaces the entries it covers. Later entries may stay only if the log matches (Figure 13). */
+/**
+ * Checks that a leader's snapshot replaces the entries it covers. Later entries may stay only if the log matches
+ * (Figure 13).
+ */
 import type { EventOf } from "../../../../engine/trace/event";
 import { parseJson } from "../../../../engine/trace/json-text";
 import type { InstallRequest } from "../../message";

@@ -1,4 +1,6 @@
-/** Checks that log compaction keeps the entries after the snapshot, and the term of the last discarded entry (Raft §7). */
+/**
+ * Checks that log compaction keeps the entries after the snapshot, and the term of the last discarded entry (Raft §7).
+ */
 import type { EventOf } from "../../../../engine/trace/event";
 import { mayCarryMore, type SeenEntry } from "../../message";
 import { lastIndex, termOfEntry, type SavedState } from "../../saved-state";
@@ -49,8 +51,8 @@ function isOwnSnapshot({ turn: { trigger, waited }, now, call }: Scene, had: Sav
 }
 
 /**
- * Whether a snapshot that matches the log arrived during a pause. The log must also end in the sender's term, so that no other
- * queued message can have removed its entries.
+ * Whether a snapshot that matches the log arrived during a pause. The log must also end in the sender's term, so that
+ * no other queued message can have removed its entries.
  */
 function isInstalledInPause({ turn, world }: Scene, had: SavedState, has: SavedState): boolean {
   return turn.waited.some((each) => {

@@ -23,7 +23,8 @@ export class SavedSnapshots extends SnapshotDetector {
     const covers = this.snapshots.indexOf(save.snapshot);
     const ranAt = [this.snapshots.givenAt.get(now.id) ?? save.n];
     if (index > had.base && save.snapshot === undefined) {
-      // A program may save in two steps: first the snapshot, and then the log without the entries that the snapshot covers.
+      // A program may save in two steps: first the snapshot, and then the log without the entries that the snapshot
+      // covers.
       if ((this.snapshots.indexOf(now.snapshot) ?? 0) >= index) return;
       const what = `${name} saves a log that starts after index ${index}, but passes no snapshot to the persister with it`;
       this.report("snapshot-saved-with-its-state", save, [now.id], what, { index, ranAt });
@@ -47,8 +48,8 @@ export class SavedSnapshots extends SnapshotDetector {
   }
 
   /**
-   * Checks a save whose log starts at the same index as before. Compacted entries must not reappear, and an old snapshot must not
-   * trim the log again.
+   * Checks a save whose log starts at the same index as before. Compacted entries must not reappear, and an old
+   * snapshot must not trim the log again.
    */
   private checkUncut(save: EventOf<"save">, had: SavedState, has: SavedState, { now, turn: { trigger } }: Scene): void {
     const at = has.entries.findIndex(

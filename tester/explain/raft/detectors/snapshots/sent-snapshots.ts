@@ -36,7 +36,8 @@ export class SentSnapshots extends SnapshotDetector {
     const own = this.saved.get(send.server)!;
     const same = own.filter(({ text }) => texts.includes(text));
     if (same.length === 0 || same.some(({ index }) => index === sentIndex)) return;
-    // The saved log's start may be out of date, because some programs save the new snapshot first and trim the log later.
+    // The saved log's start may be out of date, because some programs save the new snapshot first and trim the log
+    // later.
     if (same.some(({ text }) => this.snapshots.indexOf(text) === sentIndex)) return;
     const [{ index }] = same;
     // If we don't know the snapshot's index, the saved log may simply start before the snapshot's end.

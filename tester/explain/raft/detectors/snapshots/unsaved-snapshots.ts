@@ -4,7 +4,10 @@ import type { Scene } from "../../world";
 import { SnapshotDetector } from "./known-snapshots";
 
 export class UnsavedSnapshots extends SnapshotDetector {
-  /** Per server, a save that omitted the snapshot it had just received. Another save at that instant may still include it. */
+  /**
+   * Per server, a save that omitted the snapshot it had just received. Another save at that instant may still include
+   * it.
+   */
   private readonly unsaved = new Map<NodeId, { at: EventOf<"save">; index: number }>();
 
   protected override onSave(save: EventOf<"save">, { turn: { trigger }, now }: Scene): void {
@@ -21,7 +24,10 @@ export class UnsavedSnapshots extends SnapshotDetector {
     }
   }
 
-  /** Detects a restarted server that reapplies entries its snapshot covers, because its state lacks the snapshot's index. */
+  /**
+   * Detects a restarted server that reapplies entries its snapshot covers, because its state lacks the snapshot's
+   * index.
+   */
   protected override onApply(apply: EventOf<"apply">, { now, world }: Scene): void {
     const { index } = apply;
     const { booted, save } = now;

@@ -17,13 +17,18 @@ interface HigherTermReply {
 
 export class HigherTerm extends Detector {
   /**
-   * A key `server sender term` for each request received. A leader's requests count too, because a server may save the leader's
-   * ID as its vote.
+   * A key `server sender term` for each request received. A leader's requests count too, because a server may save the
+   * leader's ID as its vote.
    */
   private readonly asked = new Set<string>();
-  /** Higher-term replies, by leader. We check them only after time advances, since a leader may batch simultaneous replies. */
+  /**
+   * Higher-term replies, by leader. We check them only after time advances, since a leader may batch simultaneous
+   * replies.
+   */
   private readonly replies = new Map<NodeId, HigherTermReply>();
-  /** Each server's saved vote that nobody asked for. The program may not count it as a vote, so we wait for a refusal. */
+  /**
+   * Each server's saved vote that nobody asked for. The program may not count it as a vote, so we wait for a refusal.
+   */
   private readonly unasked = new Map<NodeId, { at: EventOf<"save">; term: number; votedFor: NodeId; what: string }>();
 
   override begin({ turn, now, call }: Scene): void {

@@ -1,6 +1,6 @@
 /**
- * Checks that getState and a server's messages report the same term, and that this term comes from a message or from the server's
- * own election. If these sources disagree, no check that compares terms can be trusted.
+ * Checks that getState and a server's messages report the same term, and that this term comes from a message or from
+ * the server's own election. If these sources disagree, no check that compares terms can be trusted.
  */
 import type { NodeId, TraceEvent } from "../../../../engine/trace/event";
 import { paperFieldsOf } from "../../paper-names";
@@ -11,7 +11,10 @@ import { candidacyIn } from "../elections/vote-calls";
 import { asksForVotes } from "./leadership";
 
 export class ReportedTerm extends Detector {
-  /** The highest term in any message that each server has received. It is Infinity after a message whose term can't be read. */
+  /**
+   * The highest term in any message that each server has received. It is Infinity after a message whose term can't be
+   * read.
+   */
   private readonly heard = new Map<NodeId, number>();
 
   override begin({ turn: { trigger }, now, call, world }: Scene): void {
@@ -30,7 +33,8 @@ export class ReportedTerm extends Detector {
 
   private checkLeader({ turn, now, world }: Scene): void {
     const send = firstIn(turn, "send");
-    // Read the field directly, because the code in `reading/` treats a request whose term exceeds its sender's as unreadable.
+    // Read the field directly, because the code in `reading/` treats a request whose term exceeds its sender's as
+    // unreadable.
     const { term } = send === undefined || send.to >= world.servers ? { term: 0 } : paperFieldsOf(send.args);
     if (typeof term === "number" && term > now.term)
       this.blame(send!, `sends a request with term ${term}, while getState says that it leads term ${now.term}`);
@@ -56,7 +60,8 @@ export class ReportedTerm extends Detector {
     if (replyTerm > Math.max(now.term, heard))
       this.blame(answer!, `replies with term ${replyTerm}, while getState says that it is in term ${now.term}`);
     const got = termOfTrigger(turn.trigger, call);
-    // A timeout may legitimately raise the term right after the message, but then the disk has the same term as `getState`.
+    // A timeout may legitimately raise the term right after the message, but then the disk has the same term as
+    // `getState`.
     const isAhead = now.term > heard && now.disk?.term !== now.term;
     if (state !== undefined && got === heard && heard > before.term && isAhead && !now.isLeader)
       this.blame(state, `receives a message with term ${heard}, but getState then says that it is in term ${now.term}`);

@@ -31,7 +31,9 @@ export class TermsGrow extends Detector {
   }
 }
 
-/** Whether any message that the server sent after this event arrived. If not, losing the term in a crash is harmless. */
+/**
+ * Whether any message that the server sent after this event arrived. If not, losing the term in a crash is harmless.
+ */
 function hasSpokenSince({ server, n }: EventOf<"state">, world: World): boolean {
   return [...world.calls.values()].some(({ send, answer, delivery, isReturned }) => {
     const isAsked = send.server === server && send.n > n && delivery !== undefined;
