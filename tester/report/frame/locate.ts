@@ -11,7 +11,7 @@ import { SERVICE_FACT_LEADS, SERVICE_LAW_LEADS, SERVICE_RULE_LEADS } from "./ser
 const BY_RULE = new Map(Object.entries({ ...RULE_LEADS, ...SERVICE_RULE_LEADS }));
 const BY_LAW = new Map(Object.entries({ ...LAW_LEADS, ...SERVICE_LAW_LEADS }));
 
-/** A missing value in a function this short usually comes from its arguments. */
+/** A missing value in a function this short usually comes from its arguments, unless it has a loop. */
 const ACCESSOR_LINES = 5;
 
 /**
@@ -89,7 +89,8 @@ function thrownAt(search: Search, frames: readonly string[], message: string): H
   // These are V8's words for reading a property of a missing value, and other languages' for a missing element.
   const isMissing = /of undefined|out of range/.test(message);
   const inner = hitAt(search, frames[0], "the run stopped here");
-  const isAccessor = isMissing && search.bodyOf(inner).split("\n").length <= ACCESSOR_LINES;
+  const body = search.bodyOf(inner);
+  const isAccessor = isMissing && body.split("\n").length <= ACCESSOR_LINES && !/\b(for|while)\b/.test(body);
   const hit = (isAccessor ? hitAt(search, frames[1], "the run stopped in this call") : undefined) ?? inner;
   return (hit !== undefined && isMissing ? missingEntry(search, hit) : undefined) ?? hit;
 }
