@@ -7,7 +7,7 @@ export default {
     "tester/build/{build,lab-scripts,serve-site}.ts",
     "tester/dev/{before-suites,suite-environment}.ts",
     "solutions-private/tools/judge/plugin.ts",
-    "tester/released/programs/*.ts",
+    "tester/released/{programs/*,write-samples.fixture}.ts",
     // without-node.ts substitutes these for Node's modules.
     "tester/playground/node/*.ts",
     // The build finds these by their folders.

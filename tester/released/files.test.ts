@@ -66,7 +66,7 @@ test.each([
   ["0.2/trace-3b.jsonl", { role: "kv", facts: { maxRaftState: 1_000 } }],
   ["0.4/trace-2c.jsonl", { role: "raft", edits: "g3.7" }],
   ["0.4/trace-continued.jsonl", { role: "raft", edits: "q4.7.second-reign.late-rival" }],
-  ["0.5/trace-continued.jsonl", { role: "raft", edits: "q4.7.stale-deposal.silence" }],
+  ["0.5-early/trace-continued.jsonl", { role: "raft", edits: "q4.7.stale-deposal.silence" }],
 ])("%s", (name, run) => {
   const { events } = Trace.parse(textOf(name));
   expect(events[0]).toMatchObject({ format: 2, protocol: "raft", ...run });
@@ -99,7 +99,7 @@ test.each([
   ["0.1", "2a/duelling-candidates/1"],
   ["0.2", "2a/initial-election/1"],
   ["0.4", "2a/initial-election/1"],
-  ["0.5", "2a/initial-election/1"],
+  ["0.5-early", "2a/initial-election/1"],
 ])("--expect reads the results of %s", (version, token) => {
   expect(readExpected([at(`${version}/results.json`)], token)).toMatchObject({ node: "20" });
 });
@@ -230,13 +230,13 @@ describe("version 0.4", () => {
   });
 });
 
-describe("version 0.5", () => {
-  const jsonOf = (name: string) => JSON.parse(textOf(`0.5/${name}`)) as Record<string, object>;
+describe("an early build of version 0.5", () => {
+  const jsonOf = (name: string) => JSON.parse(textOf(`0.5-early/${name}`)) as Record<string, object>;
 
   test("a graded folder keeps every field", () => {
-    const out = at("0.5/graded");
+    const out = at("0.5-early/graded");
     const { choices, salt, firstParts } = jsonOf("graded/grading.json");
-    const units = textOf("0.5/graded/journal.jsonl").trimEnd().split("\n");
+    const units = textOf("0.5-early/graded/journal.jsonl").trimEnd().split("\n");
     const { memory, before } = pastOf(out, noListener);
     expect(JSON.parse(memoryText(memory!, out))).toMatchObject({
       salt,
@@ -251,7 +251,7 @@ describe("version 0.5", () => {
   });
 
   test("a course keeps its defaults", () => {
-    const course = folderWith(JSON.parse(textOf("0.5/course.json")) as Record<string, string>);
+    const course = folderWith(JSON.parse(textOf("0.5-early/course.json")) as Record<string, string>);
     const settings = exportsOfSource(folderWith({ [SETTINGS_FILE]: wholeSettings(kitRoot(), course) }), SETTINGS_FILE);
     expect(objectionToShape(settings)).toBeUndefined();
     expect(settings).toMatchObject({ defaults: "0.5" });

@@ -10,6 +10,7 @@ import { addOldOptions } from "../cli/instructor/grade/old-options";
 import { kitRoot } from "../base/kit-root";
 import { labNames, scenariosOf } from "../course/registry";
 import { parseEdits } from "../engine/trace/edit";
+import { checkEdits } from "../stories/library";
 
 type Names = Record<"targets" | "scripts" | "exports" | "tests", string[]> & {
   commands: Record<string, string[]>;
@@ -25,7 +26,7 @@ function usesOf(command: Command, words: string): string[] {
 
 const without = (names: readonly string[], known: readonly string[]) => names.filter((name) => !known.includes(name));
 
-describe.each(["0.1", "0.2", "0.3", "0.4", "0.5"])("version %s", (version) => {
+describe.each(["0.1", "0.2", "0.3", "0.4", "0.5-early", "0.5"])("version %s", (version) => {
   const names = JSON.parse(readFileSync(join(__dirname, "files", version, "names.json"), "utf8")) as Names;
 
   test("its commands and options still exist", () => {
@@ -39,6 +40,7 @@ describe.each(["0.1", "0.2", "0.3", "0.4", "0.5"])("version %s", (version) => {
   for (const name of names.continuations ?? [])
     test(`a token can still name the continuation ${name}`, () => {
       expect(parseEdits(`q412.7.${name}`)).toMatchObject([{ n: 412, draw: 7, names: [expect.any(String)] }]);
+      expect(() => checkEdits(`q412.7.${name}`)).not.toThrow();
     });
 
   test("make targets", () => {

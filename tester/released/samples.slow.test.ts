@@ -1,0 +1,27 @@
+/** Grades a release's class again in its own graded folder, as an instructor does after an upgrade. */
+import { cpSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { parse } from "csv-parse/sync";
+import { folderWith } from "../build/course/course.fixture";
+import { raftlab } from "../cli/command.fixture";
+
+/** Leaves out the column `reason`, because a message may be reworded. */
+function rowsOf(file: string): object[] {
+  const rows = parse<Record<string, string>>(readFileSync(file, "utf8"), { columns: true, bom: true });
+  return rows.map(({ reason: _, ...row }) => row);
+}
+
+test.each(["0.5"])("a graded folder from version %s gives the same grades and the same ledger", async (version) => {
+  const stored = join(__dirname, "files", version);
+  const submissions = folderWith(
+    JSON.parse(readFileSync(join(stored, "class.json"), "utf8")) as Record<string, string>,
+  );
+  const copy = folderWith({});
+  cpSync(stored, copy, { recursive: true });
+  const out = join(copy, "graded");
+  const { code, stdout } = await raftlab(["grade", submissions, "--out", out, "--salt", "a secret", "--jobs", "1"]);
+  expect({ code, stdout }).toEqual({ code: 2, stdout: expect.stringContaining("2 submissions graded") as string });
+  for (const name of ["grades.csv", "ledger.csv"])
+    expect(rowsOf(join(out, name))).toMatchObject(rowsOf(join(stored, "graded", name)));
+  expect(readFileSync(join(out, "earlier/1/grades.json"))).toEqual(readFileSync(join(stored, "graded/grades.json")));
+});

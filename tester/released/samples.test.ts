@@ -1,0 +1,147 @@
+/** Checks that the files from write-samples.fixture.ts open with every field, and give the same totals. */
+import { cpSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { gunzipSync } from "node:zlib";
+import { kitRoot, SETTINGS_FILE } from "../base/kit-root";
+import { parseStored } from "../base/text/stored";
+import { folderWith } from "../build/course/course.fixture";
+import { wholeSettings } from "../build/installed/whole-settings";
+import { chooseRun } from "../cli/choose";
+import { failuresFolder, keptFailure } from "../cli/kept-failure";
+import { LATEST_FILE, latestResults, storedScore } from "../cli/latest-results";
+import { compileOwn } from "../cli/own/compile-own";
+import { HINTS_FILE, takeHint } from "../cli/student/failure/taken-hints";
+import { programOf } from "../engine/realm/lone-server.fixture";
+import type { Program } from "../engine/realm/program";
+import { LoadedProgram } from "../engine/realm/realm";
+import { Trace } from "../engine/trace/trace";
+import { mergeFolders } from "../grade/class/merge-folders";
+import { exportsOfSource } from "../grade/course-code";
+import { GradeJournal } from "../grade/execute/journal";
+import { pastOf } from "../grade/folder/graded-folder";
+import { gradesFileIn } from "../grade/folder/grades-file";
+import { memoryText } from "../grade/folder/memory-file";
+import { noListener } from "../grade/listener";
+import type { GradesFile } from "../grade/result";
+import { objectionToShape } from "../grade/settings";
+import { sheetOf } from "../grade/sheet";
+import { resultsSchema, type Results } from "../report/results-schema";
+import { loadOwnTest } from "../run/own/own-test";
+import { runOnce } from "../run/run";
+
+const FAILURE = "2a/initial-election/1";
+
+/** `totals` are Ada's and Bob's, with the late penalty and the adjustment. `shardTotals` have neither. */
+const VERSIONS = [{ version: "0.5", totals: [1.8, 2], shardTotals: [2, 0] }];
+
+function totalsOf({ grades }: GradesFile): number[] {
+  return grades.filter(({ submission }) => submission !== "cyd").map((grade) => sheetOf(grade).earned);
+}
+
+function play(program: Program, token: string): ReturnType<typeof runOnce> {
+  const { run, scenario } = chooseRun(token);
+  return runOnce(new LoadedProgram(program), scenario, run.seed, run.edits);
+}
+
+describe.each(VERSIONS)("version $version", ({ version, totals, shardTotals }) => {
+  const scratch = mkdtempSync(join(tmpdir(), "released-"));
+  // Work on a copy, because some readers repair the files they read.
+  cpSync(join(__dirname, "files", version), scratch, { recursive: true });
+  afterAll(() => rmSync(scratch, { recursive: true }));
+
+  const at = (name: string): string => join(scratch, name);
+  const textOf = (name: string): string => readFileSync(join(__dirname, "files", version, name), "utf8");
+  const jsonOf = <T extends object = Record<string, object>>(name: string): T => JSON.parse(textOf(name)) as T;
+  const linesOf = (name: string): object[] =>
+    textOf(name)
+      .trimEnd()
+      .split("\n")
+      .map((line) => JSON.parse(line) as object);
+  const toyOf = (student: string): Promise<Program> =>
+    programOf({ "raft.ts": jsonOf<Record<string, string>>("class.json")[`${student}/raft.ts`] });
+
+  test("a graded folder keeps its grades and their totals", () => {
+    const before = gradesFileIn(at("graded"));
+    expect(before).toMatchObject(jsonOf("graded/grades.json"));
+    expect(totalsOf(before)).toEqual(totals);
+    expect(new GradeJournal(at("graded/journal.jsonl")).all()).toMatchObject(linesOf("graded/journal.jsonl"));
+  });
+
+  test("a graded folder keeps its options and its list of outputs", () => {
+    const { memory, written } = pastOf(at("graded"), noListener);
+    const stored = jsonOf("graded/grading.json");
+    const choices = { ...stored.choices, roster: at("roster.csv") };
+    expect(JSON.parse(memoryText(memory!, at("graded")))).toMatchObject({ ...stored, choices });
+    expect(Object.fromEntries(written)).toEqual(jsonOf("graded/outputs.json").files);
+  });
+
+  test("merged shards keep their grades, their totals and their ledger", () => {
+    const shards = ["shard-1", "shard-2"];
+    // Cyd's archive is damaged, so one grade is missing.
+    expect(mergeFolders(shards.map(at), { out: at("merged") }, noListener)).toBe(2);
+    const stored = shards.flatMap((shard) => jsonOf<GradesFile>(`${shard}/grades.json`).grades);
+    const merged = gradesFileIn(at("merged"));
+    expect(merged.grades).toMatchObject(stored.sort((a, b) => (a.submission < b.submission ? -1 : 1)));
+    expect(totalsOf(merged)).toEqual(shardTotals);
+    expect(readFileSync(at("merged/ledger.csv"), "utf8")).toBe(textOf("shard-1/ledger.csv"));
+  });
+
+  test("a course keeps its defaults, and its test still runs", async () => {
+    const course = folderWith(jsonOf<Record<string, string>>("course.json"));
+    const settings = exportsOfSource(folderWith({ [SETTINGS_FILE]: wholeSettings(kitRoot(), course) }), SETTINGS_FILE);
+    expect(objectionToShape(settings)).toBeUndefined();
+    expect(settings).toMatchObject({ defaults: version, scope: "auto", continuations: true });
+    const own = loadOwnTest("2a", "my-old", compileOwn(course, "labs/2a/scenarios/leader-away-twice.ts"));
+    const { outcome } = await runOnce(new LoadedProgram(await toyOf("bob")), own, 3, "");
+    expect(outcome.violation?.expected).toContain("leader");
+  });
+
+  test.each(["results.json", "pairs.json", "stalls.json"])("%s keeps every field", (name) => {
+    expect(parseStored(resultsSchema, jsonOf(name)).data).toMatchObject(jsonOf(name));
+  });
+
+  test.each([
+    ["pairs", { names: ["stale-deposal", "lost-compaction"] }],
+    ["stalls", { names: ["stalls"], only: [5, 8] }],
+  ])("a token with %s still names its test, and its trace opens", async (name, audit) => {
+    const [{ lab, scenario, runs }] = jsonOf<Results>(`${name}.json`).scenarios;
+    const { outcome, edited, trace } = await play(await toyOf("bob"), runs[0].token);
+    expect(outcome.token).toBe(runs[0].token);
+    expect(trace.events[0]).toMatchObject({ lab, scenario });
+    expect(edited.all).toMatchObject([{ kind: "continuation", n: 4, draw: 7, ...audit }]);
+    expect(Trace.parse(textOf(`trace-${name}.jsonl`)).events).toEqual(linesOf(`trace-${name}.jsonl`));
+  });
+
+  test("a saved failure keeps every field, and its program still fails in the same way", async () => {
+    // Other suites save this failure too, so use a seed that none of them runs.
+    const file = join(failuresFolder(), "2a-initial-election-5577.json.gz");
+    cpSync(at("failure.json.gz"), file);
+    const kept = keptFailure("2a/initial-election/5577");
+    rmSync(file);
+    expect(kept).toEqual(JSON.parse(gunzipSync(readFileSync(at("failure.json.gz"))).toString()));
+    expect((await play(kept!.program, FAILURE)).outcome.violation?.law).toBe(jsonOf("fixed.json").law);
+  });
+
+  test.each([
+    ["fixed.json", "shows"],
+    ["search.json", "found"],
+    ["shrink.json", "smaller"],
+  ])("the token in %s still breaks the same law", async (name, field) => {
+    const { token, law } = jsonOf<Record<string, { token: string; law: string }>>(name)[field];
+    expect((await play(await toyOf("ada"), token)).outcome).toMatchObject({ token, violation: { law } });
+  });
+
+  test("the latest results keep every field, and their points", () => {
+    const [[impl, stored]] = Object.entries(jsonOf("latest.json").results);
+    const latest = latestResults(impl, folderWith({ [LATEST_FILE]: textOf("latest.json") }));
+    expect(latest).toEqual(stored);
+    for (const { lab, scenario, points, earned } of jsonOf<Results>("results.json").scenarios)
+      expect(storedScore(latest[`${lab}/${scenario}`], points).earned).toBe(earned);
+  });
+
+  test("the count of hints goes on", () => {
+    expect(takeHint(FAILURE, "higher-term-adopted", 2, scratch)).toBe(1);
+    expect(readFileSync(at(HINTS_FILE), "utf8")).toBe(textOf(HINTS_FILE).replace('"hints": 1', '"hints": 2'));
+  });
+});
