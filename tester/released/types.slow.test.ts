@@ -10,8 +10,13 @@ import course3 from "./files/0.3/course.json";
 import course4 from "./files/0.4/course.json";
 import course5 from "./files/0.5/course.json";
 
-const COMMITS = { "0.1": "dee4477", "0.2": "c199cce4", "0.3": "fb025b1c", "0.4": "7326c468" };
+const COMMITS = { "0.1": "dee4477", "0.2": "c199cce4", "0.3": "fb025b1c", "0.4": "7326c468", "0.5": "22279ba5" };
 const COURSES = { "0.3": course3, "0.4": course4, "0.5": course5 };
+const ENTRIES = {
+  raftlab: "tester/api.ts",
+  "raftlab/settings": "tester/settings.ts",
+  "raftlab/testing": "tester/cli/own/testing.ts",
+};
 const cwd = kitRoot();
 
 /** A shallow clone lacks the released commits. */
@@ -44,21 +49,53 @@ function expectToCompile(config: object) {
 
 const { compilerOptions } = JSON.parse(course3["tsconfig.json"]) as { compilerOptions: object };
 const AS_IN_A_COURSE = { compilerOptions: { ...compilerOptions, typeRoots: undefined } };
+/** Since 0.5, the built-in labs use ES2023. `raftlab/testing` imports them, and needs jest's types too. */
+const AS_IN_THE_KIT = {
+  compilerOptions: { ...AS_IN_A_COURSE.compilerOptions, target: "ES2023", types: ["node", "jest"] },
+};
+const TESTING_PROGRAM = "0.5-testing.ts";
 
 test("the files of released courses, and the programs in programs/", () => {
   for (const [version, files] of Object.entries(COURSES))
     for (const [path, text] of Object.entries(files)) if (path.endsWith(".ts")) write(join(version, path), text);
   cpSync(join(__dirname, "programs"), folder, { recursive: true });
+  rmSync(join(folder, TESTING_PROGRAM));
   expectToCompile(AS_IN_A_COURSE);
 });
 
-withHistory("the released labs, and every name and type that raftlab/kit has exported", () => {
-  for (const commit of [COMMITS["0.3"], COMMITS["0.4"]]) {
+test("the program that uses raftlab/testing", () => {
+  cpSync(join(__dirname, "programs", TESTING_PROGRAM), join(folder, TESTING_PROGRAM));
+  expectToCompile(AS_IN_THE_KIT);
+});
+
+withHistory.each([
+  ["0.3 and 0.4", [COMMITS["0.3"], COMMITS["0.4"]], AS_IN_A_COURSE],
+  ["0.5", [COMMITS["0.5"]], AS_IN_THE_KIT],
+])("the labs of %s, and every name and type that raftlab/kit exported then", (_, commits, config) => {
+  for (const commit of commits) {
     checkOut(commit, "labs", "tester/kit.ts");
     const entry = join(commit, "tester/kit.ts");
     write(entry, readFileSync(join(folder, entry), "utf8").replaceAll(/"\.\/.*"/g, '"raftlab/kit"'));
   }
-  expectToCompile(AS_IN_A_COURSE);
+  expectToCompile(config);
+});
+
+/** Returns the names that an entry file exports, whether it declares them or passes them on. */
+function namesExportedBy(source: string): string[] {
+  const declared = source.match(/(?<=^export (?:async )?(?:interface|type|class|function|const) )\w+/gm) ?? [];
+  const lists = source.match(/(?<=^export (?:type )?\{)[^}]*/gm) ?? [];
+  return [...declared, ...lists.flatMap((list) => list.match(/\w+(?=\s*(?:,|$))/g) ?? [])];
+}
+
+withHistory("every name and type that the other entries exported in version 0.5", () => {
+  const commit = COMMITS["0.5"];
+  checkOut(commit, ...Object.values(ENTRIES));
+  for (const [entry, path] of Object.entries(ENTRIES)) {
+    const names = namesExportedBy(readFileSync(join(folder, commit, path), "utf8"));
+    expect(names).not.toEqual([]);
+    write(join(commit, path), `export { ${names.join(", ")} } from "${entry}";`);
+  }
+  expectToCompile(AS_IN_THE_KIT);
 });
 
 describe.each(["starter", "solutions-private/reference"])("%s", (path) => {
