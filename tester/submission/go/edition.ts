@@ -15,6 +15,15 @@ import { exportedIn, missingNames, unknownSkeleton } from "./unknown-skeleton";
 /** What to build: Raft alone, the key/value store of Lab 3, or a service whose Go packages a lab lists. */
 export type GoTarget = "raft" | "kv" | GoService;
 
+type TargetOrGap = { target: GoTarget } | { gap: string };
+
+/** A submission's files, and the skeleton that they show. */
+interface Edition {
+  files: readonly SubmittedFile[];
+  clues: SkeletonClues;
+  skeleton: Skeleton;
+}
+
 /** Each completes the sentence "The skeleton has no …". */
 const PARTS: Readonly<Record<GoFeature, string>> = {
   persistence: "persister",
@@ -48,8 +57,13 @@ export function cluesIn(files: readonly SubmittedFile[]): SkeletonClues {
   };
 }
 
+function editionOf(files: readonly SubmittedFile[]): Edition {
+  const clues = cluesIn(files);
+  return { files, clues, skeleton: closestSkeleton(clues) };
+}
+
 export function skeletonOf(files: readonly SubmittedFile[]): Skeleton {
-  return closestSkeleton(cluesIn(files));
+  return editionOf(files).skeleton;
 }
 
 /** A Raft that has the interface for snapshots can be tested with them, whatever its skeleton. */
@@ -87,13 +101,11 @@ export function gapInProgram({ go, role, hasOwnMessages }: GoProgram, tests: rea
 }
 
 /** Returns the build target for a role, or a message that explains why the submission can't be graded in that role. */
-export function targetOf(
-  role: RoleInterface,
-  files: readonly SubmittedFile[],
-  tests: readonly TestNeeds[] = [],
-): { target: GoTarget } | { gap: string } {
-  const clues = cluesIn(files);
-  const skeleton = closestSkeleton(clues);
+export function targetOf(role: RoleInterface, files: readonly SubmittedFile[]): TargetOrGap {
+  return targetIn(editionOf(files), role, []);
+}
+
+function targetIn({ files, clues, skeleton }: Edition, role: RoleInterface, tests: readonly TestNeeds[]): TargetOrGap {
   const name = role === "raft" ? role : role.name;
   const table = role === "raft" ? undefined : (role.languages?.go as GoService | undefined);
   if (table !== undefined && skeleton.parts.includes("services")) {
@@ -109,21 +121,21 @@ export function targetOf(
   return name === "raft" ? { target: name } : storeOf(skeleton, clues);
 }
 
-function storeOf({ allows }: Skeleton, clues: SkeletonClues): { target: GoTarget } | { gap: string } {
+function storeOf({ allows }: Skeleton, clues: SkeletonClues): TargetOrGap {
   const gap = "This store has no Raft, which its course allows, so there is no grade. Lend it one with --replica.";
   return allows.includes("store-without-raft") && exportedIn(clues).length === 0 ? { gap } : { target: "kv" };
 }
 
 export function courseEditionOf(files: readonly SubmittedFile[]): CourseEdition {
-  const clues = cluesIn(files);
-  const skeleton = closestSkeleton(clues);
+  const edition = editionOf(files);
+  const { clues, skeleton } = edition;
   const isKnown = missingNames(skeleton, clues).length === 0;
   return {
     title: isKnown ? skeleton.title : "an unknown skeleton",
     numbering: skeleton.numbering,
     untaken: skeleton.untaken,
     gapIn(role, tests) {
-      const found = targetOf(role, files, tests);
+      const found = targetIn(edition, role, tests);
       return "gap" in found ? found.gap : undefined;
     },
   };
