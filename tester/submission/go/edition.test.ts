@@ -56,6 +56,15 @@ test.each([
   expect(all.filter((lab) => gapOfEdition(edition, lab) === undefined).join(" ")).toBe(labs);
 });
 
+test("a Raft without Snapshot is still tested in 2D if the submitted tester calls that method", () => {
+  const raft = { "raft/raft.go": PRINCETON.replace("Index", "CommandIndex") };
+  const tester = {
+    "raft/config.go": 'import "testing"; if m.SnapshotValid {}; rf.Snapshot(m.CommandIndex, w.Bytes())',
+  };
+  expect(gapOfEdition(courseEditionOf(filesOf(raft)), "2d")).toContain("has no Snapshot method");
+  expect(gapOfEdition(courseEditionOf(filesOf({ ...raft, ...tester })), "2d")).toBeUndefined();
+});
+
 test("the message for an unknown skeleton names what was found and what was expected", () => {
   const text = 'import "net/rpc"; func (n *Node) Propose() {}; func NewNode() {}; func (n *Node) GetState() {}';
   expect(targetOf("raft", [{ name: "raft/raft.go", text }])).toEqual({

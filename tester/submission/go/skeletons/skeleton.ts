@@ -57,9 +57,10 @@ export function wordsOfStruct(code: string, name: string): string[] {
   return new RegExp(`\\b${name}\\s+struct\\s*\\{((?:[^{}]|\\{[^{}]*\\})*)`).exec(code)?.[1].match(/\w+/g) ?? [];
 }
 
-/** Whether a Raft has the interface for snapshots that MIT introduced in 2021. */
-export function takesSnapshots({ raft }: SkeletonClues): boolean {
-  return /\)\s*Snapshot\s*\(/.test(raft) && /\bSnapshotValid\b/.test(raft);
+/** Whether a Raft has the interface for snapshots that MIT introduced in 2021, or the submitted tester demands it. */
+export function takesSnapshots({ raft, tester }: SkeletonClues): boolean {
+  const isDeclared = /\)\s*Snapshot\s*\(/.test(raft) && /\bSnapshotValid\b/.test(raft);
+  return isDeclared || (/\.Snapshot\(/.test(tester) && /\.SnapshotValid\b/.test(tester));
 }
 
 /**
