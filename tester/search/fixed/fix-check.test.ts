@@ -79,8 +79,11 @@ test.each(["unknown", "not-started"])("inconclusive if a run of the lab part is 
   expect(await ask(always, inOtherTest(verdict))).toMatchObject({ why: "not judged", run: { verdict } });
 });
 
+test("without the old code, a run that passes may never have failed, so it isn't called fixed", async () => {
+  expect(await ask(undefined, never)).toMatchObject({ why: "no failure seen", run: { seed: 7 } });
+});
+
 test("without the old code, any failure may be the original one", async () => {
-  expect(await ask(undefined, never)).toMatchObject({ answer: "fixed" });
   expect(await ask(undefined, always)).toMatchObject({ answer: "unchanged" });
   expect(await ask(undefined, inOtherTest("a-law"))).toMatchObject({ answer: "masked", isSameCause: false });
 });

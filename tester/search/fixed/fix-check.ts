@@ -17,7 +17,8 @@ import { neighboursOf } from "./neighbours";
 import { likenessOf, type Likeness } from "./same-cause";
 
 /**
- * `fixed`: every run passes. `masked`: the failed run ends differently now, but another run fails in the original way.
+ * `fixed`: the old code fails, and every run of the new code passes.
+ * `masked`: the failed run ends differently now, but another run fails in the original way.
  * `unchanged`: the failed run fails as before. `broken elsewhere`: no run fails in the original way, but one violates
  * another law or has another cause, which may hide the first.
  */
@@ -40,8 +41,8 @@ export interface FixFinding {
 
 export interface NoAnswer {
   answer?: undefined;
-  why: "passed before" | "other stalls" | "not judged" | "stopped";
-  /** The run that passed with the old code, or that has no verdict. */
+  why: "passed before" | "no failure seen" | "other stalls" | "not judged" | "stopped";
+  /** The run that passed with the old code, that was never seen to fail, or that has no verdict. */
   run?: RunOutcome;
 }
 
@@ -131,7 +132,9 @@ function answerFrom(failed: RunOutcome, tried: readonly Tried[]): FixFinding | N
   const other = runs.find(({ verdict }) => verdict === "fail");
   if (other !== undefined) return { ...facts, answer: "broken elsewhere", shows: other };
   const open = runs.find((run) => !isJudged(run));
-  return open === undefined ? { ...facts, answer: "fixed" } : { why: "not judged", run: open };
+  if (open !== undefined) return { why: "not judged", run: open };
+  // Without the old code, nothing shows that the run ever failed. The token may be mistyped.
+  return failed.verdict === "fail" ? { ...facts, answer: "fixed" } : { why: "no failure seen", run: failed };
 }
 
 function isJudged({ verdict }: RunOutcome): boolean {

@@ -64,8 +64,8 @@ export async function fixed(text: string | undefined, options: FixedOptions): Pr
 }
 
 /**
- * Builds the `--json` output. `runsBefore` and `failedBefore` are always 1: the old code is only tried on the failed
- * run.
+ * Builds the `--json` output. `runsBefore` is always 1: the old code is only tried on the failed run. `failedBefore` is
+ * 0 if that run was never seen to fail.
  */
 function jsonOf({ answer, failed, shows, runs }: FixFinding): unknown {
   return {
@@ -76,6 +76,6 @@ function jsonOf({ answer, failed, shows, runs }: FixFinding): unknown {
     shows: shows && { token: shows.token, law: shows.violation?.law },
     runs,
     runsBefore: 1,
-    failedBefore: 1,
+    failedBefore: failed.verdict === "fail" ? 1 : 0,
   };
 }
