@@ -5,7 +5,7 @@
  */
 const { createHash } = require("node:crypto");
 const { existsSync, readdirSync, readFileSync, statSync, writeFileSync } = require("node:fs");
-const { join } = require("node:path");
+const { join, posix } = require("node:path");
 
 const KIT = join(__dirname, "..", "..");
 
@@ -15,8 +15,12 @@ const STAMP = ".raftlab/built";
 const FOLDERS = ["tester", "labs"];
 /** The files that esbuild can bundle, and those of the Go runtime, which are part of the kit's hash. */
 const SOURCE = /(?<!\.test|\.fixture)\.([cm]?[jt]s|css|json|txt|go|mod|s)$/;
+const SETTINGS = "raftlab.config.ts";
+/** Finds the relative paths in a file's imports and calls of `require`. */
+const IMPORT = /(?<=\b(?:from|import|require)[\s(]*["'])\.\.?\/[^"']*/g;
+/** The endings that an import may leave out. */
+const ENDINGS = ["", ".ts", ".js", ".json", "/index.ts", "/index.js"];
 const FILES = [
-  "raftlab.config.ts",
   "tsconfig.json",
   "package.json",
   // The build keeps copies of these three for a package (installed/unpacked.ts).
@@ -41,8 +45,26 @@ function statOf(kit, path) {
   return statSync(`${kit}/${path}`, { throwIfNoEntry: false });
 }
 
+/**
+ * Returns the settings, and the files outside `FOLDERS` that they import, directly or indirectly.
+ *
+ * @param {string} kit @returns {string[]}
+ */
+function settingsIn(kit) {
+  const found = new Set(statOf(kit, SETTINGS) ? [SETTINGS] : []);
+  for (const file of found)
+    for (const imported of readFileSync(`${kit}/${file}`, "utf8").match(IMPORT) ?? []) {
+      // TypeScript lets an import of `x.js` mean `x.ts`.
+      const stem = posix.join(posix.dirname(file), imported.replace(/\.js$/, ""));
+      if (FOLDERS.includes(stem.split("/")[0])) continue;
+      const paths = ENDINGS.map((ending) => stem + ending).filter((path) => existsSync(`${kit}/${path}`));
+      for (const path of paths) if (statOf(kit, path)?.isFile()) found.add(path);
+    }
+  return [...found];
+}
+
 function sourceState(kit) {
-  const paths = [...FILES, ...FOLDERS.flatMap((folder) => sourcesIn(kit, folder))];
+  const paths = [...FILES, ...settingsIn(kit), ...FOLDERS.flatMap((folder) => sourcesIn(kit, folder))];
   const rows = paths.map((path) => {
     const found = statOf(kit, path);
     return `${path} ${found?.size} ${found?.mtimeMs}`;

@@ -27,6 +27,23 @@ test.each<[string, boolean, (kit: string) => unknown]>([
   expect(isStale(kit)).toBe(expected);
 });
 
+test.each(["course/index.ts", "course/points.ts", "course/due.json"])(
+  "the build follows the settings into %s",
+  (file) => {
+    const kit = folderWith({
+      ...FILES,
+      "raftlab.config.ts": 'export { tests } from "./course";\nimport "./missing";',
+      "course/index.ts": 'import due from "./due.json";\nexport * from "./points.js";',
+      "course/points.ts": 'import "../raftlab.config";',
+      "course/due.json": "{}",
+    });
+    markBuilt(kit, sourceState(kit));
+    expect(isStale(kit)).toBe(false);
+    utimesSync(join(kit, file), 1, 1);
+    expect(isStale(kit)).toBe(true);
+  },
+);
+
 test("the smaller installation never replaces a node_modules that is already there", () => {
   expect(installStep(folderWith(FILES))).toBe("first");
   expect(installStep(folderWith({ ...FILES, "node_modules/mine/index.js": "" }))).toBe("rest");
