@@ -85,7 +85,15 @@ export interface StoryLine {
 export interface ServerWait {
   server: NodeId;
   sinceUs: number;
+  /** The state that began at `sinceUs`, such as `leads term 3`. */
   text: string;
+  /** What else is true at the end, such as `applied up to index 7`. */
+  background?: string | undefined;
+}
+
+/** Returns a server's state and its background as one line. */
+export function waitText({ text, background }: Pick<ServerWait, "text" | "background">): string {
+  return background === undefined ? text : `${text}; ${background}`;
 }
 
 /** The cause of a failed run, as far as the trace shows it. It never affects the verdict. */

@@ -23,7 +23,10 @@ export function withOwnNames({ run, diagnosis }: RunTexts): RunTexts {
       broken: diagnosis.broken.map((each) => renamed(each, "words", "what")),
       facts: diagnosis.facts?.map((each) => renamed(each, "text")),
       story: diagnosis.story.map((each) => renamed(each, "text")),
-      waiting: diagnosis.waiting.map((each) => renamed(each, "text")),
+      waiting: diagnosis.waiting.map((each) => ({
+        ...renamed(each, "text"),
+        background: each.background && rename(each.background),
+      })),
     },
   };
 }

@@ -3,7 +3,7 @@
  */
 import { counted } from "../base/text/counted";
 import { joined, line, listed, shown, shownLine, type Shown } from "../base/text/shown";
-import type { Diagnosis, StoryLine } from "./diagnosis";
+import { waitText, type Diagnosis, type StoryLine } from "./diagnosis";
 import { withOwnNames } from "./own-names";
 import { dialects } from "../protocols/protocols";
 import type { RunOutcome } from "../run/outcome";
@@ -145,8 +145,8 @@ function explained(
 ): Explained {
   if (diagnosis === undefined)
     return { rule: line``, facts: [], story: [], waiting: [], hidden: [], readAgain: line`` };
-  const { story, waiting, hidden, readAgain } = displayed(diagnosis);
-  const { facts = [] } = diagnosis;
+  const { story, hidden, readAgain } = displayed(diagnosis);
+  const { facts = [], waiting } = diagnosis;
   const isOwnError = OWN_ERRORS.has(law);
   const isCertain = origin?.isCertain === true;
   const hasStory = story.length > 1 || diagnosis.isStoryWhole === true;
@@ -155,8 +155,8 @@ function explained(
     rule: layerAndRule(origin, diagnosis, isOwnError),
     facts: facts.slice(0, isCertain ? 1 : FACTS_MAX).map(({ text }) => shown(text)),
     story: isStory ? story : [],
-    waiting: (isCertain ? [] : waiting).map(({ server, sinceUs, text }) => {
-      return line`${nameOf(server, servers)}  since ${secondsOf(sinceUs)}  ${text}`;
+    waiting: (isCertain ? [] : waiting).map((wait) => {
+      return line`${nameOf(wait.server, servers)}  since ${secondsOf(wait.sinceUs)}  ${shown(waitText(wait))}`;
     }),
     hidden: isCertain || isOwnError ? [] : hidden,
     readAgain: !isCertain || readAgain.length === 0 ? line`` : line`Read: ${readAgain}`,

@@ -6,7 +6,7 @@ import type { EventOf, NodeId, TraceEvent } from "../engine/trace/event";
 import type { MessageWords } from "../engine/trace/event-describer";
 import type { Violation } from "../laws/violation";
 import { majorityIn } from "../protocols/protocols";
-import type { Explainer, Rule } from "./diagnosis";
+import type { Explainer, Rule, ServerWait } from "./diagnosis";
 import { brokenFrom, type Finding, type Findings } from "./finding";
 import { messageFacts } from "./message-facts";
 import { isAboutProgress, ranked } from "./ranking";
@@ -29,7 +29,7 @@ interface WatchedProtocol<Name extends string, Watch extends Watching<Name>> {
   /** Returns a sentence for each kind of message that the tester can't read. */
   hidden(watch: Watch): string[];
   /** Describes the state of a running server at the end of a run. */
-  standing(life: LastLife): string;
+  standing(life: LastLife): Pick<ServerWait, "text" | "background">;
 }
 
 export function watchExplainer<Name extends string, Watch extends Watching<Name>>(
@@ -48,8 +48,8 @@ export function watchExplainer<Name extends string, Watch extends Watching<Name>
       const broken = ranked(found, run, violation);
       const waiting = [...Array(isAboutProgress(violation) ? run.servers : 0).keys()].map((server) => {
         const life = lastLifeOf(server, events);
-        const text = life.change?.kind === "crash" ? "down" : protocol.standing(life);
-        return { server, sinceUs: life.change?.atUs ?? 0, text };
+        const standing = life.change?.kind === "crash" ? { text: "down" } : protocol.standing(life);
+        return { server, sinceUs: life.change?.atUs ?? 0, ...standing };
       });
       return {
         broken: broken.map(asBroken),

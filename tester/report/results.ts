@@ -1,4 +1,5 @@
 import type { RunOutcome } from "../run/outcome";
+import { waitText } from "../explain/diagnosis";
 import type { KitIdentity } from "../run/result";
 import { thoroughnessOfTests } from "../run/thoroughness";
 import { linesOfFailure } from "./branches/failure-lines";
@@ -30,14 +31,15 @@ function ranOf(result: ExplainedResult): StoredRun["ran"] {
   return events.length === 0 ? undefined : events;
 }
 
-/** Leaves out the fields that only guide the code frame. */
+/** Leaves out the fields that only guide the code frame, and writes each wait as one line. */
 function diagnosisOf({ runReport }: ExplainedResult): StoredRun["diagnosis"] {
   if (runReport?.diagnosis === undefined) return undefined;
-  const { broken, facts } = runReport.diagnosis;
+  const { broken, facts, waiting } = runReport.diagnosis;
   return {
     ...runReport.diagnosis,
     broken: broken.map(({ variant: _, ...rest }) => rest),
     facts: facts?.map(({ kind, text }) => ({ kind, text })),
+    waiting: waiting.map((wait) => ({ server: wait.server, sinceUs: wait.sinceUs, text: waitText(wait) })),
   };
 }
 

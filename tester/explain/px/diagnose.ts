@@ -13,8 +13,8 @@ export const { diagnose, brokenRules } = watchExplainer({
   hidden: ({ unread }) =>
     unread === 0 ? [] : ["The tester can't read some messages, because their fields differ from those in starter/px."],
   standing({ change, applied }) {
-    const progress = `; applied up to slot ${applied}`;
-    if (change?.kind !== "state") return (change ? "has not heard from a leader" : "never booted") + progress;
-    return `${change.isLeader ? "leads with" : "has promised"} ballot ${change.term}${progress}`;
+    const background = `applied up to slot ${applied}`;
+    if (change?.kind !== "state") return { text: change ? "has not heard from a leader" : "never booted", background };
+    return { text: `${change.isLeader ? "leads with" : "has promised"} ballot ${change.term}`, background };
   },
 });

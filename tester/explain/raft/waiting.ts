@@ -8,10 +8,7 @@ import { appliedBy, type Seen } from "./seen";
 import type { World } from "./world";
 import { isVoteCall } from "./detectors/elections/vote-calls";
 
-/**
- * Describes what each server was waiting for at the end of a stuck run. If a line has a semicolon, `sinceUs` tells when
- * the state before the semicolon began; the rest of the line is background.
- */
+/** Describes what each server was waiting for at the end of a stuck run. */
 export function waitingAt(world: World, violation: Violation): ServerWait[] {
   if (!isAboutProgress(violation) || ["traffic", "state-size", "snapshot-size"].includes(violation.law)) {
     return [];
@@ -32,35 +29,36 @@ function clerksIn(world: World): ServerWait[] {
     const last = calls.findLast(({ isReturned }) => isReturned);
     if (last === undefined) return [];
     const to = nameOf(last.send.to, world.servers);
-    const text = `waits for its ${op} of ${args ?? JSON.stringify(key)}; sent ${counted(calls.length, "request")}, and ${to} last replied ${brief(last.answer!.reply)}`;
-    return [{ server, sinceUs: atUs, text }];
+    const text = `waits for its ${op} of ${args ?? JSON.stringify(key)}`;
+    const background = `sent ${counted(calls.length, "request")}, and ${to} last replied ${brief(last.answer!.reply)}`;
+    return [{ server, sinceUs: atUs, text, background }];
   });
 }
 
 function waitingOf(server: Seen, world: World): ServerWait {
   const { id, term, isLeader, isUp } = server;
   if (!isUp) return { server: id, sinceUs: lastAt(world, id, "crash"), text: "is down" };
-  const now = `; now in term ${term}, applied up to index ${appliedBy(server)}`;
+  const now = `now in term ${term}, applied up to index ${appliedBy(server)}`;
   if (isLeader) {
-    const text = `leads term ${term}; applied up to index ${appliedBy(server)}${unanswered(server, world)}`;
-    return { server: id, sinceUs: lastAt(world, id, "state"), text };
+    const background = `applied up to index ${appliedBy(server)}${unanswered(server, world)}`;
+    return { server: id, sinceUs: lastAt(world, id, "state"), text: `leads term ${term}`, background };
   }
   const heard = lastAppend(world, id);
   const asked = lastVote(world, server);
   const led = world.events.findLast((event) => event.kind === "state" && event.server === id && event.isLeader);
   if (led !== undefined && led.atUs > Math.max(asked?.atUs ?? -1, heard?.atUs ?? -1)) {
-    const text = `led term ${(led as EventOf<"state">).term}; has no leader${now}`;
-    return { server: id, sinceUs: led.atUs, text };
+    const text = `led term ${(led as EventOf<"state">).term}`;
+    return { server: id, sinceUs: led.atUs, text, background: `has no leader; ${now}` };
   }
   if (asked !== undefined && asked.atUs > (heard?.atUs ?? -1)) {
-    const stands = `is a candidate in term ${term}`;
-    const stood = `ran for election in term ${asked.term}; has no leader; now in term ${term}`;
-    return { server: id, sinceUs: asked.atUs, text: asked.term === term ? stands : stood };
+    const stands = { text: `is a candidate in term ${term}` };
+    const stood = { text: `ran for election in term ${asked.term}`, background: `has no leader; now in term ${term}` };
+    return { server: id, sinceUs: asked.atUs, ...(asked.term === term ? stands : stood) };
   }
   if (heard === undefined)
-    return { server: id, sinceUs: lastAt(world, id, "boot"), text: `has not heard from a leader${now}` };
+    return { server: id, sinceUs: lastAt(world, id, "boot"), text: "has not heard from a leader", background: now };
   const leader = nameOf(heard.from, world.servers);
-  return { server: id, sinceUs: heard.atUs, text: `waits for the next message from ${leader}${now}` };
+  return { server: id, sinceUs: heard.atUs, text: `waits for the next message from ${leader}`, background: now };
 }
 
 function lastAt(world: World, id: NodeId, kind: "crash" | "state" | "boot"): number {

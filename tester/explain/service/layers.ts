@@ -44,7 +44,12 @@ class Replicas {
       broken: broken.map((each) => brokenInWhole(each, view, this.places)),
       facts: facts.map((fact) => ({ ...fact, text: view.renamed(fact.text) })),
       story: story.map((line) => ({ ...line, n: this.places[line.n], text: renamed(line) })),
-      waiting: waiting.map((each) => ({ ...each, server: view.nodeOf(each.server), text: view.renamed(each.text) })),
+      waiting: waiting.map(({ server, sinceUs, text, background }) => ({
+        server: view.nodeOf(server),
+        sinceUs,
+        text: view.renamed(text),
+        background: background && view.renamed(background),
+      })),
       hidden,
     };
   }

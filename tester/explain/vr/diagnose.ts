@@ -17,6 +17,7 @@ export const { diagnose, brokenRules } = watchExplainer({
   },
   standing({ change, applied }) {
     const { term = 0, isLeader = false } = change?.kind === "state" ? change : {};
-    return `${isLeader ? "primary of" : "in"} view ${term}; executed operations up to ${applied}`;
+    const text = `${isLeader ? "primary of" : "in"} view ${term}`;
+    return { text, background: `executed operations up to ${applied}` };
   },
 });

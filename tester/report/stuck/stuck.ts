@@ -45,7 +45,7 @@ export function stuckIn({ run, diagnosis, failure }: RunReport, recording: Recor
 function firstWaiting({ violation, stats }: RunReport["run"], diagnosis: RunReport["diagnosis"]): Stuck | undefined {
   const waiting = diagnosis?.waiting.find(({ server }) => violation!.servers.includes(server));
   if (waiting === undefined || (diagnosis!.facts ?? []).length > 0) return undefined;
-  const state = `${nameOf(waiting.server, stats.servers)} ${waiting.text.split(";")[0]}`;
+  const state = `${nameOf(waiting.server, stats.servers)} ${waiting.text}`;
   return { hit: undefined, sentences: [violation!.what, `${state} (since ${secondsOf(waiting.sinceUs)}).`] };
 }
 
