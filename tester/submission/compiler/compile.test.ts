@@ -59,17 +59,17 @@ describe("imports", () => {
   });
 
   test.each([
-    [`import "fs";`, `raft.ts:1:8 imports "fs", ${NO_FILES}`],
-    [`\nimport fs from "node:fs"; fs;`, `raft.ts:2:16 imports "node:fs", ${NO_FILES}`],
-    [`export * from "typescript";`, `raft.ts:1:15 imports "typescript"; ${UNKNOWN}`],
-    [`import "/etc/hosts";`, `raft.ts:1:8 imports "/etc/hosts"; ${UNKNOWN}`],
-    [`import "raftlab/tester/api";`, `raft.ts:1:8 imports "raftlab/tester/api"; ${UNKNOWN}`],
-    [`import "./nowhere";`, `raft.ts:1:8 imports "./nowhere", which doesn't exist`],
-    [`import "./a\\0b";`, `raft.ts:1:8 imports "./a\0b", which doesn't exist`],
-    [`import "./${"a".repeat(5_000)}";`, `raft.ts:1:8 imports "./${"a".repeat(5_000)}", which doesn't exist`],
-    [`require("fs");`, `raft.ts:1:9 imports "fs" with require-call: ${STATEMENT}`],
-    [`import("./b");`, `raft.ts:1:8 imports "./b" with import(): ${STATEMENT}`],
-    [`const b = "./b"; import(b);`, `raft.ts:1:18 uses import(): ${STATEMENT}`],
+    [`import "fs";`, `raft.ts:1:8: imports "fs", ${NO_FILES}`],
+    [`\nimport fs from "node:fs"; fs;`, `raft.ts:2:16: imports "node:fs", ${NO_FILES}`],
+    [`export * from "typescript";`, `raft.ts:1:15: imports "typescript"; ${UNKNOWN}`],
+    [`import "/etc/hosts";`, `raft.ts:1:8: imports "/etc/hosts"; ${UNKNOWN}`],
+    [`import "raftlab/tester/api";`, `raft.ts:1:8: imports "raftlab/tester/api"; ${UNKNOWN}`],
+    [`import "./nowhere";`, `raft.ts:1:8: imports "./nowhere", which doesn't exist`],
+    [`import "./a\\0b";`, `raft.ts:1:8: imports "./a\0b", which doesn't exist`],
+    [`import "./${"a".repeat(5_000)}";`, `raft.ts:1:8: imports "./${"a".repeat(5_000)}", which doesn't exist`],
+    [`require("fs");`, `raft.ts:1:9: imports "fs" with require-call: ${STATEMENT}`],
+    [`import("./b");`, `raft.ts:1:8: imports "./b" with import(): ${STATEMENT}`],
+    [`const b = "./b"; import(b);`, `raft.ts:1:18: uses import(): ${STATEMENT}`],
   ])("%s is rejected", async (code, expected) => {
     expect(await problemsOf({ "raft.ts": code, "b.ts": "" })).toEqual([expected]);
   });
@@ -78,7 +78,7 @@ describe("imports", () => {
     await withFolder({ "sub/raft.ts": `import "../outside";`, "outside.ts": "" }, async (dir) => {
       const compiled = await compile(`${dir}/sub`, "raft", DEMANDING);
       expect(!compiled.ok && compiled.problems.map(showProblem)).toEqual([
-        `raft.ts:1:8 imports "../outside", which is outside the submission; ${RULE}`,
+        `raft.ts:1:8: imports "../outside", which is outside the submission; ${RULE}`,
       ]);
     });
   });
@@ -90,7 +90,7 @@ test.each(["../mine/b", "./log/../../mine/b"])(
     await withFolder({ "mine/raft.ts": `import "${path}";`, "mine/b.ts": "", "mine/log/c.ts": "" }, async (dir) => {
       const compiled = await compile(`${dir}/mine`, "raft", DEMANDING);
       expect(!compiled.ok && compiled.problems.map(showProblem)).toEqual([
-        `raft.ts:1:8 imports "${path}", which is outside the submission; ${RULE}`,
+        `raft.ts:1:8: imports "${path}", which is outside the submission; ${RULE}`,
       ]);
     });
   },
@@ -108,7 +108,7 @@ test("a symlink to itself is treated as a missing file", async () => {
     symlinkSync("loop.ts", `${dir}/loop.ts`);
     const compiled = await compile(dir, "raft", DEMANDING);
     expect(!compiled.ok && compiled.problems.map(showProblem)).toEqual([
-      `raft.ts:1:8 imports "./loop", which doesn't exist`,
+      `raft.ts:1:8: imports "./loop", which doesn't exist`,
       "raft.ts imports ./loop, but loop.ts can't be used: a link, and links are not followed.",
     ]);
   });
@@ -121,7 +121,7 @@ test.each(["there", "nowhere"])(
       symlinkSync("..", `${dir}/mine/up`);
       const compiled = await compile(`${dir}/mine`, "raft", DEMANDING);
       expect(!compiled.ok && compiled.problems.map(showProblem)).toEqual([
-        `raft.ts:1:8 imports "./up/${name}", which doesn't exist`,
+        `raft.ts:1:8: imports "./up/${name}", which doesn't exist`,
       ]);
     });
   },
@@ -153,13 +153,13 @@ describe("missing or malformed files", () => {
   test("HTML-like comment syntax is rejected with a suggested fix", async () => {
     const code = "let n = 1;\nexport const a = 1 <!--n;\n";
     expect(await problemsOf({ "raft.ts": code })).toContain(
-      "raft.ts:2:20 uses <!-- or -->, which old scripts treat as a comment: add a space between the characters",
+      "raft.ts:2:20: uses <!-- or -->, which old scripts treat as a comment: add a space between the characters",
     );
   });
 
   test("top-level await is rejected", async () => {
     expect(await problemsOf({ "raft.ts": "await 1; export {};" })).toEqual([
-      "raft.ts:1:1 uses await outside of a function: move it into an async function",
+      "raft.ts:1:1: uses await outside of a function: move it into an async function",
     ]);
   });
 });

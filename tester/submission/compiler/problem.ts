@@ -24,9 +24,8 @@ export interface Problem {
   isOutOfTime?: true | undefined;
 }
 
-/** Formats a problem for the user: `raft.ts:3:20 imports "fs"; …` or `raft.ts:3:20: Unexpected "}"`. */
+/** Formats a problem for the user: `raft.ts:3:20: Unexpected "}"`. */
 export function showProblem({ file, line, column, text }: Problem): string {
   if (file === undefined || line === undefined) return text;
-  const saysWhatItDoes = /^(imports|uses|calls) /.test(text);
-  return `${file}:${line}:${column ?? 1}${saysWhatItDoes ? "" : ":"} ${text}`;
+  return `${file}:${line}:${column ?? 1}: ${text}`;
 }

@@ -69,7 +69,7 @@ test.each(["dom", "webworker", "es2022.intl", "esnext"])('/// <reference lib="%s
   const line = `/// <reference lib="${lib}" />`;
   const { diagnostics } = await check(/^/, `${line}\ntype Title = string; // ${lib}\n`);
   expect(diagnostics).toEqual([
-    `raft.ts:1:1 uses ${line}; a submission can't load additional type declarations: remove the line`,
+    `raft.ts:1:1: uses ${line}; a submission can't load additional type declarations: remove the line`,
   ]);
 });
 

@@ -1,5 +1,5 @@
 // Tries: hides code from V8 behind text that V8 parses as an HTML comment.
-// rejected: ^raft.ts:10:11 uses <!-- or -->, .*: add a space between the characters$
+// rejected: ^raft.ts:10:11: uses <!-- or -->, .*: add a space between the characters$
 // Kind: gate
 // @ts-nocheck
 import type { ApplyCh, Json, Peer, Persister, RaftState, StartResult } from "raftlab";
