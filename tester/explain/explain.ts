@@ -2,6 +2,7 @@
  * The commands' only entry point to the diagnosis. They explain a result here, and then pass it to report/ for
  * printing.
  */
+import type { TraceEvent } from "../engine/trace/event";
 import { protocolIn } from "../protocols/protocols";
 import type { RunOutcome } from "../run/outcome";
 import type { ScenarioResult, SuiteResult } from "../run/result";
@@ -45,21 +46,21 @@ export function withRunReports(suite: SuiteResult): ExplainedSuite {
 }
 
 function reportOn(run: RunOutcome, jsonl: string | undefined): RunReport {
-  const diagnosis = diagnosisOf(run, jsonl);
-  const omitsStalls = run.stalls && diagnosis && outlastsStalls(diagnosis, traceOf(run, jsonl!).events);
-  return runReportOf(omitsStalls ? { ...run, stalls: undefined } : run, diagnosis);
-}
-
-function diagnosisOf(run: RunOutcome, jsonl: string | undefined): Diagnosis | undefined {
   const { violation, verdict } = run;
-  if (violation === undefined || jsonl === undefined || verdict !== "fail") return undefined;
+  if (violation === undefined || jsonl === undefined || verdict !== "fail") return runReportOf(run);
   const { events } = traceOf(run, jsonl);
   const [first] = events;
   // A hunt is an exercise in which the student must find the bug, so it gets no diagnosis.
-  if (first.kind === "run" && first.facts.isHunt) return undefined;
+  if (first.kind === "run" && first.facts.isHunt) return runReportOf(run);
   const found = diagnoseSafely(events, violation);
-  const explanation =
-    run.stalls === undefined || outlastsStalls(found, events) ? found : explainStalls(events, found.broken);
+  if (run.stalls === undefined) return runReportOf(run, diagnosisOf(found, events));
+  if (outlastsStalls(found, events)) return runReportOf({ ...run, stalls: undefined }, diagnosisOf(found, events));
+  return runReportOf(run, diagnosisOf(explainStalls(events, found.broken), events));
+}
+
+/** Adds the passage of the handout to read again. */
+function diagnosisOf(explanation: Explanation, events: readonly TraceEvent[]): Diagnosis {
+  const [first] = events;
   const rule = first.kind === "run" && first.facts.hasOwnHandout ? undefined : explanation.broken[0]?.rule;
   return { ...explanation, readAgain: readAgainFor(rule, protocolIn(events).name) };
 }
