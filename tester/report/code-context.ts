@@ -13,6 +13,7 @@ import { conditionNote } from "./branches/ran-line";
 import { locate } from "./frame/locate";
 import type { Hit, Recording } from "./frame/search";
 import { placeAt, type Site } from "./frame/site";
+import { Outline } from "./stuck/outline";
 import { stuckIn } from "./stuck/stuck";
 import { printsIn, type Print } from "./terminal/server-logs";
 
@@ -36,7 +37,8 @@ export function codeContextOf(result: CodeInputs): CodeContext {
   const isTypeScript = Object.keys(code.texts ?? {}).some((file) => IMPORTABLE.test(file));
   const printed = printedBefore(runReport, isTypeScript ? events : withoutKitWarnings(events));
   try {
-    return { printed, ...findingsIn(runReport, { events, code, lines: new RunLines(events, states, code) }) };
+    const recording = { events, code, lines: new RunLines(events, states, code), outline: new Outline(code) };
+    return { printed, ...findingsIn(runReport, recording) };
   } catch {
     // The search reads the submission's code and data, which can take any form. The failure must still be reported.
     return { printed };

@@ -1,3 +1,4 @@
+import { Outline } from "../stuck/outline";
 import { RunLines } from "../branches/lines-that-ran";
 import { inspected } from "../branches/lines.fixture";
 import { callbackOf, guardOf, predicateOf, saverOf, sourceOfValue } from "./decisions";
@@ -35,7 +36,10 @@ let search: Search;
 beforeAll(async () => {
   const { events, states, code, runReport } = await inspected(MEMBERS);
   const lines = new RunLines(events, states, code);
-  search = new Search({ events, code, lines }, { nodes: [], at: [runReport!.run.violation!.n] });
+  search = new Search(
+    { events, code, lines, outline: new Outline(code) },
+    { nodes: [], at: [runReport!.run.violation!.n] },
+  );
 });
 
 function hitAt(code: string): Hit {

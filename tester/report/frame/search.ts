@@ -2,6 +2,7 @@
 import type { Code } from "../../engine/realm/program";
 import type { NodeId, TraceEvent } from "../../engine/trace/event";
 import type { Variant } from "../../explain/diagnosis";
+import type { Outline } from "../stuck/outline";
 import type { Violation } from "../../laws/violation";
 import { languageOfFile, LANGUAGES } from "../../submission/languages";
 import type { RanLine, RunLines } from "../branches/lines-that-ran";
@@ -38,6 +39,7 @@ export interface Lead {
 export interface Recording {
   events: readonly TraceEvent[];
   lines: RunLines;
+  outline: Outline;
   code: Code;
 }
 

@@ -8,7 +8,7 @@ import type { SourceLine } from "../branches/lines-that-ran";
 import type { LoggedTurn } from "../branches/logged-turns";
 import type { Report } from "../branches/probed";
 import type { Hit, Recording } from "../frame/search";
-import { Outline, type Spot } from "./outline";
+import type { Outline, Spot } from "./outline";
 
 /** A turn, and the event that triggered it. */
 export interface Timed {
@@ -41,7 +41,7 @@ export class Period {
     readonly from: number,
     readonly to: number,
   ) {
-    this.outline = new Outline(run.code);
+    this.outline = run.outline;
     this.name = this.nameOf(node);
     const own = run.events.slice(0, to + 1).filter((event) => "server" in event && event.server === node);
     this.life = own.slice(
