@@ -52,6 +52,7 @@ export class RunLines {
   private readonly tests = new Map<string, Branch[]>();
   /** The `file:line` of every line where a statement starts. */
   private readonly statements: ReadonlySet<string>;
+  private readonly paths = new Map<string, Branch[]>();
   private readonly known = new Map<string, RanLine[]>();
   private parsed: { turn: LoggedTurn; reports: Report[] } | undefined;
 
@@ -62,10 +63,10 @@ export class RunLines {
     this.branches = branches;
     this.texts = new Map(Object.entries(texts).map(([file, text]) => [file, text.split(LINE_BREAK)]));
     this.statements = new Set(branches.flatMap(({ file, lines }) => lines.map((line) => `${file}:${line}`)));
-    const paths = new Map<string, number>();
-    for (const { ran = "" } of states) paths.set(ran, (paths.get(ran) ?? 0) + 1);
-    for (const [ran, turns] of paths)
-      for (const branch of this.branchesIn(ran)) this.counts.set(branch, this.countOf(branch) + turns);
+    const times = new Map<string, number>();
+    for (const { ran = "" } of states) times.set(ran, (times.get(ran) ?? 0) + 1);
+    for (const [ran, turns] of times)
+      for (const branch of this.quotableIn(ran)) this.counts.set(branch, this.countOf(branch) + turns);
     const isOperand = ({ kind }: Branch): number => Number(kind === "operand");
     for (const branch of branches.filter(({ test }) => test).sort((a, b) => isOperand(a) - isOperand(b))) {
       const place = `${branch.file}:${branch.decidedAt}`;
@@ -79,10 +80,22 @@ export class RunLines {
     return this.turns.get(n);
   }
 
+  /** Returns the branches that ran in a turn, in the order of their first execution. */
+  branchesOf({ ran }: Pick<LoggedTurn, "ran">): readonly Branch[] {
+    if (!this.paths.has(ran)) {
+      const numbers = ran.split(",").slice(1);
+      this.paths.set(
+        ran,
+        numbers.flatMap((number) => this.branches[Number(number)] ?? []),
+      );
+    }
+    return this.paths.get(ran)!;
+  }
+
   /** Returns the lines that ran in a turn. Turns that ran the same code share one cached list. */
   linesOf({ ran, frames }: LoggedTurn): RanLine[] {
     const key = `${ran} ${frames.join()}`;
-    if (!this.known.has(key)) this.known.set(key, beforeThrow(this.listed(this.branchesIn(ran)), frames));
+    if (!this.known.has(key)) this.known.set(key, beforeThrow(this.listed(this.quotableIn(ran)), frames));
     return this.known.get(key)!;
   }
 
@@ -134,9 +147,8 @@ export class RunLines {
   }
 
   /** Returns the branches listed in `ran`, except those in files that must not be quoted. */
-  private branchesIn(ran: string): Branch[] {
-    const named = ran.split(",").slice(1);
-    return named.flatMap((number) => this.branches[Number(number)] ?? []).filter(({ file }) => this.texts.has(file));
+  private quotableIn(ran: string): Branch[] {
+    return this.branchesOf({ ran }).filter(({ file }) => this.texts.has(file));
   }
 
   private countOf(branch: Branch | undefined): number {

@@ -15,13 +15,6 @@ import { blockerAt } from "./waits";
 /** A retry takes a few turns: the failure, a timeout, and a pause. */
 const RECENT_TURNS = 4;
 
-function branchesOf({ code }: Recording, { ran }: LoggedTurn): Branch[] {
-  return ran
-    .split(",")
-    .slice(1)
-    .flatMap((number) => code.branches?.[Number(number)] ?? []);
-}
-
 /**
  * Returns the service's branches that ran whenever an applied entry led to the reply that ended an operation, in order.
  */
@@ -36,12 +29,13 @@ function wakingPath(run: Recording): Branch[] {
   const healthy = events.flatMap(
     (each) => (each.kind === "answer" && final.has(each.call) && lines.turnAt(each.n)) || [],
   );
-  const [first = [], ...others] = healthy.filter((turn) => applying.has(turn)).map((turn) => branchesOf(run, turn));
+  const [first = [], ...others] = healthy.filter((turn) => applying.has(turn)).map((turn) => lines.branchesOf(turn));
   // The replica's files are those that run when it changes its term or role.
   const changing = [...turnsWith("state")].filter((turn) => turn?.trigger?.kind === "fire" && !applying.has(turn));
   const replica = new Set(
     changing.flatMap((turn) =>
-      branchesOf(run, turn!)
+      lines
+        .branchesOf(turn!)
         .slice(0, 1)
         .map(({ file }) => file),
     ),
@@ -55,7 +49,7 @@ function wakingPath(run: Recording): Branch[] {
 function unwoken(applied: Search): Hit | undefined {
   const { run, turn, lead } = applied;
   if (turn === undefined) return undefined;
-  const ran = new Set(branchesOf(run, turn));
+  const ran = new Set(run.lines.branchesOf(turn));
   const branch = wakingPath(run).find(
     (each) => !ran.has(each) && each.lines.length + (each.moreLines?.length ?? 0) > 0,
   );

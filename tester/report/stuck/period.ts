@@ -72,8 +72,8 @@ export class Period {
     return new Period(this.run, this.node, from, this.to);
   }
 
-  hasRun({ ran }: LoggedTurn, branch: Branch): boolean {
-    return `${ran},`.includes(`,${this.outline.branches.indexOf(branch)},`);
+  hasRun(turn: LoggedTurn, branch: Branch): boolean {
+    return this.run.lines.branchesOf(turn).includes(branch);
   }
 
   /** Returns the last turn since the boot in which one of the spots ran. */

@@ -23,7 +23,7 @@ export function timerFiredAt({ run, turn, lead }: Search): Blocker | undefined {
   const ended = endings.find((each) => !isInHelper(each)) ?? endings.at(0);
   const wait = ended && before.openWaits().findLast(({ probe }) => probe === ended.probe);
   if (wait !== undefined) return { ...blockerAt(before, wait), says: `It waits at ${placeOf(wait.probe)}.` };
-  const callback = outline.branches.at(Number(turn.ran.split(",").at(1)));
+  const callback = run.lines.branchesOf(turn).at(0);
   const callers = callback?.kind === "function" ? outline.callersOf(callback) : [];
   const set = before.lastRunOf(callers.filter((spot) => SETS_TIMER.test(outline.textAt(spot))));
   return (
