@@ -4,6 +4,7 @@ import { methodName, nameOf, type EventOf, type TraceEvent } from "../engine/tra
 import { isTrigger } from "../engine/trace/turns";
 import type { Violation } from "../laws/violation";
 import type { Fact } from "./diagnosis";
+import { pendingTimers } from "./pending-timers";
 
 /** A server that only has an election timer and a timer for each peer stays below this. */
 const PENDING_MIN = 20;
@@ -15,7 +16,8 @@ export function stopFacts(events: readonly TraceEvent[], { n }: Violation): Fact
   const own = events.slice(0, n).filter((event) => "server" in event && event.server === last.server);
   const name = nameOf(last.server, servers);
   if (last.kind === "throw") return failedCall(own, servers);
-  return ["bytes", "volume"].includes(last.budget) ? sizes(own, name) : pendingTimers(own, name);
+  if (["bytes", "volume"].includes(last.budget)) return sizes(own, name);
+  return manyTimers(pendingTimers(own, last.server), name);
 }
 
 function failedCall(own: readonly TraceEvent[], servers: number): Fact[] {
@@ -39,15 +41,9 @@ function sizes(own: readonly TraceEvent[], name: string): Fact[] {
   return texts.flatMap((text) => (text ? { kind: "sizes", text } : []));
 }
 
-function pendingTimers(own: readonly TraceEvent[], name: string): Fact[] {
-  const pending = new Map<number, number>();
-  for (const event of own) {
-    if (event.kind === "boot") pending.clear();
-    if (event.kind === "arm") pending.set(event.timer, Math.round(event.delayUs / 1_000));
-    if (event.kind === "disarm" || event.kind === "fire") pending.delete(event.timer);
-  }
-  if (pending.size < PENDING_MIN) return [];
-  const delays = [...new Set(pending.values())].sort((a, b) => a - b);
+function manyTimers(pending: readonly EventOf<"arm">[], name: string): Fact[] {
+  if (pending.length < PENDING_MIN) return [];
+  const delays = [...new Set(pending.map(({ delayUs }) => Math.round(delayUs / 1_000)))].sort((a, b) => a - b);
   const range = delays.length === 1 ? `${delays[0]}` : `${delays[0]} to ${delays.at(-1)}`;
-  return [{ kind: "pending-timers", text: `${name} has ${pending.size} pending timers, set for ${range} ms.` }];
+  return [{ kind: "pending-timers", text: `${name} has ${pending.length} pending timers, set for ${range} ms.` }];
 }

@@ -5,7 +5,7 @@ import { isTurn, type Trigger, type Turn } from "../../../engine/trace/turns";
 import type { Fact } from "../../diagnosis";
 import { termOfTrigger, type SeenCall } from "../seen";
 import { REPEATS_MIN, fact, ms, type Ending } from "./ending";
-import { pendingTimers } from "./timers";
+import { pendingTimers } from "../../pending-timers";
 
 /** Leaders typically send a heartbeat every 100 ms, so a shorter silence than this is normal. */
 const GAP_US = 150_000;
@@ -81,7 +81,7 @@ function challenged(end: Ending, won: State, lost: State, { trigger }: Turn): Fa
 
 /** Reports an election timer that was set before the leader's last message arrived. */
 function oldTimer(end: Ending, fire: EventOf<"fire">, { delivery }: SeenCall): string | undefined {
-  const pending = pendingTimers(end, fire.server, fire.n);
+  const pending = pendingTimers(end.world.events, fire.server, fire.n);
   const timer = pending.find((each) => each.timer === fire.timer);
   // A timer shorter than `GAP_US` isn't an election timeout. It only polls to see whether an election is due.
   if (timer === undefined || timer.delayUs < GAP_US || timer.n > delivery!.at.n) return undefined;
