@@ -1,5 +1,5 @@
-/** Maps the Makefile's test variables to command-line options. */
-const VARIABLES = {
+/** Reads the Makefile's test variables, and maps them to command-line options. */
+const VALUES = {
   IMPL: "--impl",
   SEED: "--seed",
   SEEDS: "--seeds",
@@ -7,19 +7,30 @@ const VARIABLES = {
   PROTOCOL: "--protocol",
   JOBS: "--jobs",
   BASE: "--base",
-  VERBOSE: "--verbose",
-  FIRST: "--first",
-  ALL: "--all",
-  BEYOND: "--beyond",
 } as const;
-const SWITCHES: ReadonlySet<string> = new Set(["--verbose", "--first", "--all", "--beyond"]);
+const SWITCHES = { VERBOSE: "--verbose", FIRST: "--first", ALL: "--all", BEYOND: "--beyond" } as const;
+
+type Variables = Partial<Record<keyof typeof VALUES, string> & Record<keyof typeof SWITCHES, true>> & {
+  shrinks: boolean;
+};
+
+/** Returns the variables that are set. An empty variable counts as unset, and so does a switch that is 0. */
+export function variablesIn(environment: NodeJS.ProcessEnv): Variables {
+  const values = Object.keys(VALUES).filter((name) => environment[name]);
+  const switches = Object.keys(SWITCHES).filter((name) => environment[name] && environment[name] !== "0");
+  return {
+    ...Object.fromEntries(values.map((name) => [name, environment[name]])),
+    ...Object.fromEntries(switches.map((name) => [name, true])),
+    shrinks: environment.SHRINK !== "0",
+  };
+}
 
 /** Returns the options set in the environment, as by `make watch-2a SEED=7`. */
 export function optionsIn(environment: NodeJS.ProcessEnv): string[] {
-  const options = Object.entries(VARIABLES).flatMap(([name, option]) => {
-    const value = environment[name];
-    if (value === undefined || value === "") return [];
-    return SWITCHES.has(option) ? (value === "0" ? [] : [option]) : [option, value];
-  });
-  return environment.SHRINK === "0" ? [...options, "--no-shrink"] : options;
+  const { shrinks, ...set } = variablesIn(environment);
+  const optionOf: Record<string, string> = { ...VALUES, ...SWITCHES };
+  const options = Object.entries(set).flatMap(([name, value]) =>
+    value === true ? [optionOf[name]] : [optionOf[name], value],
+  );
+  return shrinks ? options : [...options, "--no-shrink"];
 }
