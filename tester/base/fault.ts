@@ -28,3 +28,11 @@ export class GivenUp extends Error {
     super("the run was canceled");
   }
 }
+
+/** The kit's own suites set this variable, for themselves and for the commands that they start. */
+export const THROW_HIDDEN_ERRORS = "RAFTLAB_THROW_HIDDEN_ERRORS";
+
+/** Whether to throw an error that would only cost a user a detail of a report. A browser has no `process`. */
+export function throwsHiddenErrors(): boolean {
+  return typeof process !== "undefined" && process.env[THROW_HIDDEN_ERRORS] === "1";
+}

@@ -19,10 +19,14 @@ test("if no action is recognized, the frame shows how the turn began, and a give
   expect(codeContextOf({ ...result, code: { ...result.code, texts: {} } }).site).toBeUndefined();
 });
 
-test("if the search for a line throws, only the frame is missing", async () => {
+test("if the search for a line throws, a user only misses the frame, but the kit's own suites fail", async () => {
   const result = await inspected(FORGETFUL);
   const branches = result.code.branches!.map((branch) => ({ ...branch, kind: "block" as const, within: -1 }));
-  expect(codeContextOf({ ...result, code: { ...result.code, branches } })).toEqual({ printed: [] });
+  const broken = { ...result, code: { ...result.code, branches } };
+  expect(() => codeContextOf(broken)).toThrow();
+  const environment = jest.replaceProperty(process, "env", {});
+  expect(codeContextOf(broken)).toEqual({ printed: [] });
+  environment.restore();
 });
 
 test("a line that throws late in a long loop shows no value of an earlier pass", async () => {

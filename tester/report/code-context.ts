@@ -1,6 +1,7 @@
 /**
  * Collects what an inspected run adds to a failure's report: the place in the code, and the output up to the mistake.
  */
+import { throwsHiddenErrors } from "../base/fault";
 import { shownLine, type Shown } from "../base/text/shown";
 import { nameOf, secondsOf, type EventOf, type TraceEvent } from "../engine/trace/event";
 import type { ExplainedResult } from "../explain/explain";
@@ -39,7 +40,8 @@ export function codeContextOf(result: CodeInputs): CodeContext {
   try {
     const recording = { events, code, lines: new RunLines(events, states, code), outline: new Outline(code) };
     return { printed, ...findingsIn(runReport, recording) };
-  } catch {
+  } catch (error) {
+    if (throwsHiddenErrors()) throw error;
     // The search reads the submission's code and data, which can take any form. The failure must still be reported.
     return { printed };
   }
