@@ -2,8 +2,10 @@
  * The commands' only entry point to the diagnosis. They explain a result here, and then pass it to report/ for
  * printing.
  */
+import { line } from "../base/text/shown";
 import type { TraceEvent } from "../engine/trace/event";
 import { protocolIn } from "../protocols/protocols";
+import { isEndedFromOutside } from "../run/child/runaway";
 import type { RunOutcome } from "../run/outcome";
 import type { ScenarioResult, SuiteResult } from "../run/result";
 import { runReportOf, type RunReport } from "./run-report";
@@ -47,7 +49,8 @@ export function withRunReports(suite: SuiteResult): ExplainedSuite {
 
 function reportOn(run: RunOutcome, jsonl: string | undefined): RunReport {
   const { violation, verdict } = run;
-  if (violation === undefined || jsonl === undefined || verdict !== "fail") return runReportOf(run);
+  if (violation === undefined || verdict !== "fail") return runReportOf(run);
+  if (jsonl === undefined) return reportWithoutTrace(run);
   const { events } = traceOf(run, jsonl);
   const [first] = events;
   // A hunt is an exercise in which the student must find the bug, so it gets no diagnosis.
@@ -56,6 +59,14 @@ function reportOn(run: RunOutcome, jsonl: string | undefined): RunReport {
   if (run.stalls === undefined) return runReportOf(run, diagnosisOf(found, events));
   if (outlastsStalls(found, events)) return runReportOf({ ...run, stalls: undefined }, diagnosisOf(found, events));
   return runReportOf(run, diagnosisOf(explainStalls(events, found.broken), events));
+}
+
+/** A failed run returns its trace, unless its process was killed or the trace is over the limit. */
+function reportWithoutTrace(run: RunOutcome): RunReport {
+  const report = runReportOf(run);
+  if (isEndedFromOutside(run)) return report;
+  const rule = line`No diagnosis: this run's trace is too large. A replay has a higher limit.`;
+  return { ...report, failure: { ...report.failure!, rule } };
 }
 
 /** Adds the passage of the handout to read again. */
