@@ -5,7 +5,8 @@
 import { languageOfFile } from "../../submission/languages";
 import type { RanLine } from "../branches/lines-that-ran";
 import { isSameFunction } from "../branches/ran-line";
-import { codeOf, conditionOf, type Hit, type Search } from "./search";
+import { codeOf, conditionOf } from "./line-code";
+import type { Hit, Search } from "./search";
 
 /** Returns undefined if there is no hit, or if several functions are equally likely. */
 type SearchStep = (search: Search, hit: Hit | undefined) => Hit | undefined;

@@ -2,13 +2,14 @@
 import type { Code } from "../../engine/realm/program";
 import type { NodeId, TraceEvent } from "../../engine/trace/event";
 import type { Variant } from "../../explain/diagnosis";
-import type { Outline } from "../stuck/outline";
 import type { Violation } from "../../laws/violation";
-import { languageOfFile, LANGUAGES } from "../../submission/languages";
+import { languageOfFile } from "../../submission/languages";
 import type { RanLine, RunLines } from "../branches/lines-that-ran";
 import type { LoggedTurn } from "../branches/logged-turns";
 import type { Report } from "../branches/probed";
+import type { Outline } from "../stuck/outline";
 import { ACTIONS, type CodeAction, type ActionName } from "./actions";
+import { codeOf, conditionOf } from "./line-code";
 import { placeAt } from "./site";
 
 /** A line, and the turn in which it ran. */
@@ -44,22 +45,6 @@ export interface Recording {
 }
 
 const SERVICE_FILE = /server|client|clerk|kv|service|machine|session/i;
-const PRINTS =
-  /^\s*(if \([\w.]*debug\w*\) )?(console\.\w+|(\w+\.)*(debug\w*|trace|d?print(f|ln)?|logf)|(this\.)?log)\(/i;
-/** Longer lines are cut, which bounds the time that a pattern can take. */
-const LINE_MAX = 240;
-
-/** Returns a line without its comment, spelled as in TypeScript. A line that only prints counts as empty. */
-export function codeOf(text: string): string {
-  if (PRINTS.test(text)) return "";
-  const code = text.slice(0, LINE_MAX).replace(/\/\/.*/, "");
-  return LANGUAGES.reduce((each, { syntax }) => syntax.respelled(each), code).replace(/ ([=!]=) /g, " $1= ");
-}
-
-/** Leaves out the statement that follows a condition on the same line. */
-export function conditionOf(text: string): string {
-  return codeOf(text).replace(/(\bif \(.*?\)) (?=[\w{]).*/, "$1");
-}
 
 function executedPart({ text, outcome }: RanLine): string {
   return outcome === "false" ? conditionOf(text) : codeOf(text);

@@ -4,7 +4,7 @@
 import { groupBy } from "../../base/group-by";
 import type { Branch, Code } from "../../engine/realm/program";
 import { LINE_BREAK, type SourceLine } from "../branches/lines-that-ran";
-import { codeOf } from "../frame/search";
+import { codeOf } from "../frame/line-code";
 
 /** A line, and the innermost branch that must run for the part of interest to run. */
 export interface Spot extends SourceLine {
@@ -20,7 +20,7 @@ function endsNested(code: string): boolean {
 }
 
 export class Outline {
-  readonly branches: readonly Branch[];
+  private readonly branches: readonly Branch[];
   private readonly code: ReadonlyMap<string, string[]>;
   /** The branches that have code on each line, outermost first, keyed by `file:line`. */
   private readonly onLine = new Map<string, Branch[]>();

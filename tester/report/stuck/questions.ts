@@ -1,6 +1,7 @@
 /** The questions that the leads of a stuck run have in common. */
 import { ACTIONS, type ActionName } from "../frame/actions";
-import { codeOf, type Hit, type Search } from "../frame/search";
+import { codeOf } from "../frame/line-code";
+import type { Hit, Search } from "../frame/search";
 import { isSameFunction } from "../branches/ran-line";
 import { blockerOf } from "./blocker";
 import { deepened } from "./deepened";
