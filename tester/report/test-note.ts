@@ -19,7 +19,7 @@ export function fileOfTest({ lab, title, body, script, isHidden }: Scenario): st
         .map((each) => ({ ...each, file })),
     )
     .filter((each) => each.body === body);
-  return (origins.find((each) => title.startsWith(each.title)) ?? origins.at(0))?.file;
+  return (origins.find((each) => each.title === title) ?? origins.at(0))?.file;
 }
 
 /** A course folder holds only its own tests. The built-in ones are in the installed kit. */
