@@ -112,7 +112,6 @@ export const ACTIONS = {
   readsMatches: action(0.3, `(?:${MATCH}).*(?:>=|sort)|(?:map|filter)\\(.*(?:${MATCH})|\\.sort\\(`),
   readsCommit: action(0.3, compares("leaderCommit"), "min\\(.*commit"),
   applies: action(0.6, "apply\\w*(?:\\.send\\(| <- )"),
-  setsApplied: action(0.5, sets("\\w*applied\\w*")),
   encodes: action(0.4, ENCODES, "persister\\.save\\("),
   saves: action(0.7, "persister\\.save\\w*\\("),
   choosesSnapshot: action(0.3, `if .*(?:next|prev)[^&|;]*${ORDER}[^&|;]*(?:${BASE})`),
