@@ -1,5 +1,5 @@
-import type { RunOutcome } from "../run/outcome";
 import { waitText } from "../explain/diagnosis";
+import type { RunOutcome } from "../run/outcome";
 import type { KitIdentity } from "../run/result";
 import { thoroughnessOfTests } from "../run/thoroughness";
 import { linesOfFailure } from "./branches/failure-lines";

@@ -1,6 +1,6 @@
-import { Outline } from "../stuck/outline";
 import { RunLines } from "../branches/lines-that-ran";
 import { inspected } from "../branches/lines.fixture";
+import { Outline } from "../stuck/outline";
 import { callbackOf, guardOf, predicateOf, saverOf, sourceOfValue } from "./decisions";
 import { Search, type Hit } from "./search";
 

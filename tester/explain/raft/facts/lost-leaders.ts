@@ -3,9 +3,9 @@ import { counted } from "../../../base/text/counted";
 import type { EventOf, NodeId } from "../../../engine/trace/event";
 import { isTurn, type Trigger, type Turn } from "../../../engine/trace/turns";
 import type { Fact } from "../../diagnosis";
+import { pendingTimers } from "../../pending-timers";
 import { termOfTrigger, type SeenCall } from "../seen";
 import { REPEATS_MIN, fact, ms, type Ending } from "./ending";
-import { pendingTimers } from "../../pending-timers";
 
 /** Leaders typically send a heartbeat every 100 ms, so a shorter silence than this is normal. */
 const GAP_US = 150_000;
