@@ -69,7 +69,7 @@ test.each(["dom", "webworker", "es2022.intl", "esnext"])('/// <reference lib="%s
   const line = `/// <reference lib="${lib}" />`;
   const { diagnostics } = await check(/^/, `${line}\ntype Title = string; // ${lib}\n`);
   expect(diagnostics).toEqual([
-    `raft.ts:1:1: uses ${line}; a submission can't load additional type declarations: remove the line`,
+    `raft.ts uses ${line}; a submission can't load additional type declarations: remove the line`,
   ]);
 });
 
@@ -83,7 +83,7 @@ test("a lib reference is rejected in every reachable file, and its globals stay 
     findTypeErrors(dir, "raft", DEMANDING.replica, kitRoot()).diagnostics.map(showProblem),
   );
   expect(shown.filter((line) => line.includes("uses /// <reference lib")).map((line) => line.split(" ")[0])).toEqual(
-    expect.arrayContaining(["names.d.ts:1:1"]),
+    expect.arrayContaining(["names.d.ts:1:1:"]),
   );
 });
 
