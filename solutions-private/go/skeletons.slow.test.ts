@@ -46,18 +46,12 @@ async function failures(...how: Parameters<typeof runs>): Promise<string[]> {
 }
 
 const changesOf = (name: string): readonly GoChange[] => WRONG_FORMS.find((form) => form.name === name)!.changes;
-const LOG_TESTS = ["2a/re-election", "2b/any-json-command", "2b/figure-8"];
+const LOG_TESTS = ["2a/re-election", "2b/rpc-bytes", "2b/any-json-command", "2b/figure-8"];
 const INT_FIELD: GoChange = ["raft/raft.go", "\tCommand interface{}\n}", "Command int\n}"];
 
 withGo("Princeton's Raft may do what its tester accepts, and its store may be in another tree", async () => {
   expect(await failures(writePrinceton(newFolder(), LOOSE), [...LOG_TESTS, "2c/servers-restart"])).toEqual([]);
   expect(await failures(writePrinceton(newFolder()), ["3a/lost-answers", "3a/persist-one-client"])).toEqual([]);
-});
-
-withGo("the limit on bytes holds on Princeton's skeleton too, except under older defaults", async () => {
-  const folder = writePrinceton(newFolder(), LOOSE);
-  expect(await failures(folder, ["2b/rpc-bytes"])).toEqual([expect.stringContaining("too many messages")]);
-  expect(await failures(folder, ["2b/rpc-bytes"], false)).toEqual([]);
 });
 
 withGo("CMU's Raft passes under both sets of names, and a bug in it fails", async () => {

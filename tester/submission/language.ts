@@ -165,8 +165,6 @@ export interface CourseEdition {
   numbering: number | undefined;
   /** A message that lists the course's unsupported labs. */
   untaken: string;
-  /** The tests that demand more than the course's own tester does, such as `2b/rpc-bytes`. They still count. */
-  waives: readonly string[];
   /**
    * Returns why a lab part with this role and these tests can't be graded in this edition, if it can't. It needs no
    * build.

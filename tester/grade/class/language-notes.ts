@@ -6,7 +6,6 @@ import { line, shown } from "../../base/text/shown";
 import { currentCourse } from "../../course/course";
 import { hasDefault } from "../../course/defaults";
 import { isInEdition } from "../../course/editions";
-import { scenariosOf } from "../../course/registry";
 import { versionDifference } from "../../submission/course-version";
 import { languageOfFiles, LANGUAGES, type ByLanguage } from "../../submission/languages";
 import { filesIn } from "../../submission/sources";
@@ -28,28 +27,17 @@ export function noteEditions(candidates: readonly Candidate[], labs: readonly st
     const taken = labs.filter((lab) => !left.includes(lab));
     const takes = `raftlab can grade ${listOf(taken) || "none of these lab parts"}.`;
     const note = `in ${language.name} (${edition.title}): ${takes}${left.length === 0 ? "" : ` No grade for ${listOf(left)}.`}`;
-    return { name, note, waives: edition.waives };
+    return { name, note };
   });
   const groups = [...groupBy(notes, ({ note }) => note)].sort(([a], [b]) => (a < b ? -1 : 1));
   for (const [note, same] of groups) {
     listener.note(line`${counted(same.length, "submission")} ${shown(note)}`);
-    // A skeleton decides which lab parts get a grade, so a student might pose as one with fewer.
+    // A skeleton decides what the tests accept, so a student might pose as a more lenient one.
     if (groups.some(([, other]) => other.length > same.length))
       listener.note(
         line`Check that your course allows this skeleton. It is used by ${someNames(same.map(({ name }) => name))}.`,
       );
-    else noteWaivedTests(same[0].waives, labs, listener);
   }
-}
-
-/** Names the tests that count here, although the course that made the class's skeleton doesn't demand them. */
-function noteWaivedTests(waived: readonly string[], labs: readonly string[], listener: Listener): void {
-  if (!hasDefault("skeleton")) return;
-  const counting = labs.flatMap((lab) => scenariosOf(lab).filter(({ points }) => points > 0));
-  for (const test of counting.map(({ lab, name }) => `${lab}/${name}`).filter((each) => waived.includes(each)))
-    listener.note(
-      line`${shown(test)} demands more than this skeleton's own tests. To drop it, give it 0 points in raftlab.config.ts.`,
-    );
 }
 
 /** Reports each compiler that grades here although the course has recorded another version. */

@@ -8,7 +8,7 @@ import type { Candidate } from "../../grade/intake/candidate";
 import { stage } from "../../grade/intake/staging";
 import { noListener } from "../../grade/listener";
 import type { SubmittedFile } from "../taken";
-import { courseEditionOf, libertiesOf, raftFolderIn, skeletonOf, targetOf } from "./edition";
+import { courseEditionOf, raftFolderIn, skeletonOf, targetOf } from "./edition";
 
 const filesOf = (texts: Record<string, string>): SubmittedFile[] =>
   Object.entries(texts).map(([name, text]) => ({ name, text }));
@@ -107,25 +107,18 @@ test.each([
   expect(targetOf(role as RoleInterface, [{ name: `${folder}/raft.go`, text: "package raft" }])).toEqual(found);
 });
 
-test("a skeleton's names don't waive the limit on bytes, except under older defaults", () => {
-  const skeleton = skeletonOf(filesOf({ "raft/raft.go": PRINCETON }));
-  expect(libertiesOf(skeleton, true)).toEqual(["int-commands", "negative-terms", "store-without-raft"]);
-  expect(libertiesOf(skeleton, false)).toContain("resent-commands");
-});
-
-test("grade names the submissions whose skeleton differs from that of the class, and the tests beyond the class's", () => {
+test("grade names the submissions whose skeleton differs from that of the class", () => {
   const folder = mkdtempSync(join(tmpdir(), "raftlab-editions-"));
   const candidates = Object.entries({ ada: CMU, bob: CMU, eve: PRINCETON }).map(([name, text]) => {
     stage([{ name: "raft/raft.go", text: `package raft\n${text}` }], join(folder, name));
     return { name, impl: join(folder, name) } as Candidate;
   });
   const notes: string[] = [];
-  noteEditions(candidates, ["2a", "2b"], { ...noListener, note: (text) => notes.push(text) });
+  noteEditions(candidates, ["2a"], { ...noListener, note: (text) => notes.push(text) });
   rmSync(folder, { recursive: true });
   expect(notes.filter((note) => note.startsWith("Check"))).toEqual([
     "Check that your course allows this skeleton. It is used by eve.",
   ]);
-  expect(notes.filter((note) => note.startsWith("2b/rpc-bytes demands more"))).toHaveLength(1);
 });
 
 test("grade doesn't ask for a scope if the default already leaves out the tests beyond the course", () => {

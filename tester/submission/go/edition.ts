@@ -2,7 +2,6 @@
 import { posix } from "node:path";
 import type { RoleInterface } from "../../engine/realm/entries";
 import type { GoProgram, GoFeature } from "../../engine/realm/go/program";
-import type { Liberty } from "../../engine/realm/program";
 import type { CourseEdition, TestNeeds } from "../language";
 import type { SubmittedFile } from "../taken";
 import { gapOfExtension } from "./gaps";
@@ -75,17 +74,6 @@ function closestSkeleton(clues: SkeletonClues): Skeleton {
   return hasMore ? { ...skeleton, parts: [...skeleton.parts, "snapshots", "store-snapshots"] } : skeleton;
 }
 
-/**
- * The liberties that skip what a test is about, each with that test. A student can make her files look like any
- * skeleton, so only the course may waive these tests. The other liberties accept another form of the same behavior.
- */
-const WAIVED_TESTS: Readonly<Partial<Record<Liberty, string>>> = { "resent-commands": "2b/rpc-bytes" };
-
-/** Returns the liberties that a program on this skeleton gets. See `BuildRequest` for `holdsToSkeleton`. */
-export function libertiesOf({ allows }: Skeleton, holdsToSkeleton = false): readonly Liberty[] {
-  return holdsToSkeleton ? allows.filter((liberty) => !(liberty in WAIVED_TESTS)) : allows;
-}
-
 export function familyOf({ title, family = title }: Skeleton): string {
   return family;
 }
@@ -146,7 +134,6 @@ export function courseEditionOf(files: readonly SubmittedFile[]): CourseEdition 
     title: isKnown ? skeleton.title : "an unknown skeleton",
     numbering: skeleton.numbering,
     untaken: skeleton.untaken,
-    waives: skeleton.allows.flatMap((liberty) => WAIVED_TESTS[liberty] ?? []),
     gapIn(role, tests) {
       const found = targetIn(edition, role, tests);
       return "gap" in found ? found.gap : undefined;

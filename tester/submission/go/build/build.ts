@@ -13,7 +13,7 @@ import { showProblem, type Compiled, type Problem } from "../../compiler/problem
 import { checksumOf } from "../../compiler/checksum";
 import { isIncluded, MINOR_MIN } from "../constraints";
 import { ADDED } from "../course-files";
-import { cluesIn, libertiesOf, targetOf, type GoTarget } from "../edition";
+import { cluesIn, targetOf, type GoTarget } from "../edition";
 import { gapSentence } from "../gaps";
 import { hasCourseFields, type GoOutline } from "../outline";
 import { planOf, type GoPackage, type GoPlan, type GoWorld, type Use } from "../plan";
@@ -105,7 +105,7 @@ async function ifBuilt(building: Promise<Compiled>): Promise<Compiled | undefine
 async function buildPlan(
   plan: GoPlan,
   target: GoTarget,
-  { role: demanded, protocol: { name, replica }, environment, isInstrumented, holdsToSkeleton }: BuildRequest,
+  { role: demanded, protocol: { name, replica }, environment, isInstrumented }: BuildRequest,
   site: BuildSite,
 ): Promise<Compiled> {
   const { go } = site;
@@ -136,7 +136,7 @@ async function buildPlan(
     ...serving,
     protocol: name,
     replica: { ...replica, showsAllFields: own.length === plan.sources.length },
-    liberties: libertiesOf(plan.skeleton, holdsToSkeleton),
+    liberties: plan.skeleton.allows,
     ...code,
     ...identityOf(plan),
   };
