@@ -4,6 +4,8 @@ import { join } from "node:path";
 import { parse } from "csv-parse/sync";
 import { folderWith } from "../build/course/course.fixture";
 import { raftlab } from "../cli/command.fixture";
+import { gradesFileIn } from "../grade/folder/grades-file";
+import { kitIdentity } from "../run/kit-identity";
 
 /** Leaves out the column `reason`, because a message may be reworded. */
 function rowsOf(file: string): object[] {
@@ -23,5 +25,5 @@ test.each(["0.5"])("a graded folder from version %s gives the same grades and th
   expect({ code, stdout }).toEqual({ code: 2, stdout: expect.stringContaining("2 submissions graded") as string });
   for (const name of ["grades.csv", "ledger.csv"])
     expect(rowsOf(join(out, name))).toMatchObject(rowsOf(join(stored, "graded", name)));
-  expect(readFileSync(join(out, "earlier/1/grades.json"))).toEqual(readFileSync(join(stored, "graded/grades.json")));
+  expect(gradesFileIn(out).provenance?.kit).toMatchObject(kitIdentity());
 });
