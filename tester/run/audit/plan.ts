@@ -29,17 +29,35 @@ const stallsPlan = (first: string): PlannedAudit[] => [
   { chain: ["stalls", "loss"], servers: 5 },
 ];
 
+/** The audits of a lab part, by the name of the test that plays them. */
+type Deal = ReadonlyMap<string, Chain[]>;
+
+/** A cache, keyed by a lab part's first test, which differs for each course and scope, and then by the kind of test. */
+const deals = new WeakMap<Scenario, Map<string, Deal>>();
+
 /** Returns the audits that follow a passing run of this test. */
 export function chainsOf(test: Scenario, seed: number): Chain[] {
-  const { subject } = settingOf(test);
-  const { own, earlier } = test.relatives?.() ?? {};
-  const hosts = hostsAmong(own);
-  const alike = hostsAmong(earlier).filter((host) => host.test.role === test.role && host.setting.subject === subject);
-  const plan = STORIES.flatMap((story) => {
+  const { own = [], earlier } = test.relatives?.() ?? {};
+  const [first = test] = own;
+  const [{ subject }, rounds] = [settingOf(test), test.abilities?.continuationRounds ?? 0];
+  const known = deals.get(first) ?? deals.set(first, new Map()).get(first)!;
+  const key = `${test.role} ${subject} ${rounds}`;
+  if (!known.has(key)) {
+    const hosts = hostsAmong(own);
+    const alike = hostsAmong(earlier).filter(
+      ({ test: { role }, setting }) => role === test.role && setting.subject === subject,
+    );
+    known.set(key, deal(Array.from({ length: rounds }, () => planFor(subject, hosts, alike)).flat(), hosts));
+  }
+  return shareOf(test, seed, known.get(key)!, rounds);
+}
+
+/** @param earlier the tests of earlier lab parts that have played audits about the same subject */
+function planFor(subject: Subject, hosts: readonly AuditHost[], earlier: readonly AuditHost[]): PlannedAudit[] {
+  return STORIES.flatMap((story) => {
     const all = plannedFor(story, subject);
-    return suitability(story, alike) < suitability(story, hosts) ? all : all.slice(0, story.isBasic ? 0 : 1);
+    return suitability(story, earlier) < suitability(story, hosts) ? all : all.slice(0, story.isBasic ? 0 : 1);
   });
-  return shareOf(test, seed, plan, test.abilities?.continuationRounds ?? 0);
 }
 
 /** Returns a story's audits. Earlier lab parts test the replica under a service, so those take the cheapest cluster. */
@@ -50,7 +68,8 @@ export function plannedFor({ name, audits, sizes }: Story, subject: Subject): Pl
 
 /** Returns the audits with stalls that follow a passing run of this test, if the program has threads. */
 export function stallsOf(test: Scenario, seed: number): Chain[] {
-  return shareOf(test, seed, stallsPlan(test.abilities?.hasRanges ? "stall-sweep" : "stalls"), 1);
+  const plan = stallsPlan(test.abilities?.hasRanges ? "stall-sweep" : "stalls");
+  return shareOf(test, seed, deal(plan, hostsAmong(test.relatives?.().own)), 1);
 }
 
 /** Returns the test of these that suits an audit best, if any allows it. */
@@ -67,9 +86,8 @@ function suitability(story: Story, hosts: readonly AuditHost[]): number {
   return Math.min(1, fitting.length) + Number(fitting.some(({ setting }) => story.prefers && setting[story.prefers]));
 }
 
-function shareOf(test: Scenario, seed: number, plan: readonly PlannedAudit[], times: number): Chain[] {
-  const hosts = hostsAmong(test.relatives?.().own);
-  const share = deal(Array.from({ length: times }, () => plan).flat(), hosts).get(test.name) ?? [];
+function shareOf(test: Scenario, seed: number, dealt: Deal, times: number): Chain[] {
+  const share = dealt.get(test.name) ?? [];
   if ((test.goals?.length ?? 0) > 0) return share;
   // A test without goals runs many seeds, which take turns.
   const turns = Math.ceil(share.length / times);
@@ -89,7 +107,7 @@ function hostsAmong(tests: readonly Scenario[] = []): AuditHost[] {
 }
 
 /** Gives each audit to the fitting test that has the fewest so far. A tie goes to the earlier test. */
-function deal(plan: readonly PlannedAudit[], hosts: readonly AuditHost[]): Map<string, Chain[]> {
+function deal(plan: readonly PlannedAudit[], hosts: readonly AuditHost[]): Deal {
   const shares = new Map(hosts.map(({ test }) => [test.name, [] as Chain[]]));
   const load = ({ test }: AuditHost): number => shares.get(test.name)!.length;
   for (const audit of plan) {
