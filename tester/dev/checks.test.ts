@@ -4,7 +4,7 @@ import { createRequire } from "node:module";
 import { join } from "node:path";
 import { kitRoot } from "../base/kit-root";
 import { kitManifest } from "../build/runtime-lock";
-import { sourcesUnder } from "./import-rules";
+import { MODULES, sourcesUnder } from "./import-rules";
 
 const { jestOptions } = createRequire(__filename)("./checks.cjs") as { jestOptions: (task: string) => string[] };
 const textOf = (path: string): string => readFileSync(join(kitRoot(), path), "utf8");
@@ -24,6 +24,13 @@ test.each([
 test.each(["check", "test"])("make and npm give %s the same task", (name) => {
   expect(kitManifest(kitRoot()).scripts[name]).toBe(`node tester/dev/checks.cjs ${name}`);
   expect(textOf("tester/kit.mk")).toMatch(new RegExp(`^${name}:.*\\n\\t@\\$\\(CHECKS\\) \\$@$`, "m"));
+});
+
+test("make check-judge takes the suites of every module from the score to the run, except the compiler's", () => {
+  const [, pattern] = /^check-judge:.*\n.*? '(.*?)'/m.exec(textOf("tester/kit.mk"))!;
+  const modules = Object.keys(MODULES);
+  const judging = modules.slice(modules.indexOf("score/"), modules.indexOf("run/") + 1);
+  expect(judging.filter((name) => !new RegExp(pattern).test(`tester/${name}`))).toEqual(["submission/"]);
 });
 
 const sampled = ["tester", "solutions-private"]
