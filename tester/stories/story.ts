@@ -35,7 +35,10 @@ export interface Story {
   sizes?: readonly number[];
   /** Its audits prefer tests with this feature. */
   prefers?: Feature;
-  /** Whether a lab part skips its audits if an earlier part has played them. By default, it repeats the first one. */
+  /**
+   * Whether a lab part skips its audits if a part that it depends on suits the story at least as well. By default, it
+   * then repeats the first one.
+   */
   isBasic?: true;
   /** How often a walk draws it. Such a story must demand nothing, because a walk may have a lossy network. */
   walks?: Partial<Record<Subject, number>>;
