@@ -15,8 +15,8 @@ export const EFFECTS_MAX = 64 * 1024 * 1024;
 export const EFFECT_COUNT_MAX = 100_000;
 
 /**
- * The maximum number of steps (loop iterations and function calls) in one event. The busiest event measured in a
- * correct program took 700 steps. An endless loop reaches the limit in 0.01 to 1 s.
+ * The maximum number of steps (loop iterations and function calls) in one event. An endless loop reaches the limit in
+ * 0.01 to 1 s.
  */
 export const STEPS_MAX = 5_000_000;
 
