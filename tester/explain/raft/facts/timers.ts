@@ -1,3 +1,4 @@
+/** Describes what a server's timers have done since an event. */
 import { counted } from "../../../base/text/counted";
 import type { TraceEvent } from "../../../engine/trace/event";
 import type { Observation } from "../../diagnosis";
