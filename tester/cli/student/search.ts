@@ -37,11 +37,12 @@ export async function search(names: readonly string[], options: SearchOptions): 
   const program = await compiledFor(chosen[0].lab, impl, protocol);
   if (program === undefined) return EXIT.fail;
   const progress = progressOn(process.stderr, "s");
+  const signal = interruptSignal();
   const result = await searchGuided(program, chosen, {
     name: [...new Set(names)].join("+"),
     forMs: minutes * 60_000,
     jobs: chooseJobs(options.jobs),
-    signal: interruptSignal(),
+    signal,
     isFresh: options.fresh ?? false,
     progress: (spentMs) => progress.update(Math.round(spentMs / 1_000), Math.round(minutes * 60)),
   }).finally(() => progress.clear());
@@ -55,7 +56,7 @@ export async function search(names: readonly string[], options: SearchOptions): 
   const found = failed && { token: failed.outcome.token, law: failed.outcome.violation?.law };
   if (options.json !== undefined) writeJson(options.json, { format: "raftlab/search/1", ...figures, found });
   if (failed !== undefined) return EXIT.fail;
-  return result.unknown === 0 ? EXIT.pass : EXIT.unknown;
+  return result.unknown === 0 && !signal.aborted ? EXIT.pass : EXIT.unknown;
 }
 
 function suspicionText({ words, source, what, token }: Suspicion, impl: string): Shown {
