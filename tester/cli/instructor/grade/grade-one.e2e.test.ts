@@ -57,7 +57,7 @@ test.each([
   ],
   [["ada", "--write", "excel=x"], /^raftlab: There is no format "excel"\. The formats are gradescope, .*\n$/],
   [["ada", "--salt-file", "nowhere"], /^raftlab: nowhere can't be read: there is no such file\.\n$/],
-  [["ada", "--timeout", "0"], /^raftlab: --timeout takes a number of seconds for each lab part, not "0"\.\n$/],
+  [["ada", "--timeout", "0"], /^raftlab: --timeout takes a number of seconds, not "0"\.\n$/],
   [["ada", "--write", "gradescope=/dev/null/x"], /^raftlab: \/dev\/null\/x can't be written: .*\n$/m],
 ])("%j is rejected with a one-line error", async ([path, ...more], sentence) => {
   const { code, stdout, stderr } = await gradeOne(path, ...more);

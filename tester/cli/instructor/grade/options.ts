@@ -25,7 +25,7 @@ export function resourcesFrom({ jobs, timeout, sandbox, memory }: ResourceOption
 }
 
 export function secondsFrom(text: string): number {
-  return countFrom(text, "timeout", "a number of seconds for each lab part");
+  return countFrom(text, "timeout", "a number of seconds");
 }
 
 /** Reads `--forget`. @throws UsageError */
