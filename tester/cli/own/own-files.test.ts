@@ -87,6 +87,7 @@ test.each([
   [`demands.agree("x");`, "Put await before this call"],
   [`cluster.crash(demands.leader());`, "cluster.crash got a promise."],
   [`cluster.pause(3);`, "cluster.pause got 3, but the servers are numbered 0 to 2."],
+  [`cluster.crash(3);`, "No server or clerk has the number 3."],
   [`await cluster.sleep("1");`, "cluster.sleep needs a number of milliseconds"],
   [`cluster.disconect(1);`, "cluster.disconect is not a function."],
   [`while (!cluster.server(0).isLeader) {}`, "This loop never ends"],
@@ -99,6 +100,18 @@ test.each([
 ])("%s gives an error message with its line instead of a verdict", async (story, sentence) => {
   const reason: unknown = expect.stringContaining(`my-tests/2b/x.ts:4: ${sentence}`);
   expect(await outcomeOf(fileWith(story))).toMatchObject({ verdict: "unknown", reason });
+});
+
+test("a scenario may crash a clerk", async () => {
+  const story = `await demands.leader(); cluster.crash((await clients.clerk()).id);`;
+  const text = fileWith(story).replace("demands }", "demands, clients }");
+  const { script } = testNamed("3a", "my-x", projectWith({ "3a/x.ts": text }));
+  const compiled = await compile(join(kitRoot(), "solutions-private", "reference"), "kv");
+  if (!compiled.ok) throw new Error("the reference doesn't compile");
+  const request = { lab: "3a", scenario: "my-x", seed: 7, edits: "", trace: "always" } as const;
+  const reply = await performOwn(script!, request, () => perform(new LoadedProgram(compiled.program), request));
+  expect([reply.outcome.verdict, reply.outcome.reason]).toEqual(["pass", undefined]);
+  expect(reply.trace).toContain('"kind":"crash","server":3');
 });
 
 test("a failed assert without a message gets a plain one", async () => {

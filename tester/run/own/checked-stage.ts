@@ -5,10 +5,8 @@
 import type { ScenarioContext } from "../../course/scenario";
 import type { Cluster } from "../../engine/cluster/verbs";
 
-/** For each method, the number of leading arguments that must be servers. The methods in LINKS also accept clerks. */
+/** For each method, the number of leading arguments that must be servers. */
 const SERVERS: Readonly<Record<string, number>> = {
-  crash: 1,
-  crashWithin: 1,
   pause: 1,
   resume: 1,
   server: 1,
@@ -19,7 +17,15 @@ const SERVERS: Readonly<Record<string, number>> = {
   kill: Infinity,
   except: Infinity,
 };
-const LINKS: readonly string[] = ["disconnect", "reconnect", "cut", "mend"];
+/** The same for the methods that also accept clerks. */
+const NODES: Readonly<Record<string, number>> = {
+  crash: 1,
+  crashWithin: 1,
+  disconnect: Infinity,
+  reconnect: Infinity,
+  cut: Infinity,
+  mend: Infinity,
+};
 
 /** The position of each method's duration argument. */
 const DURATIONS: Readonly<Record<string, number>> = {
@@ -45,7 +51,7 @@ function show(value: unknown): string {
 function argumentError(verb: string, args: readonly unknown[], { size }: Cluster): string | undefined {
   if (args.flat().some((each) => each instanceof Promise))
     return "got a promise. Put await before the call that this value came from";
-  const nodes = LINKS.includes(verb) ? args : verb === "partition" ? args.flat() : [];
+  const nodes = verb === "partition" ? args.flat() : args.slice(0, NODES[verb] ?? 0);
   const invalid = [
     ...args.slice(0, SERVERS[verb] ?? 0).filter((id) => !Number.isInteger(id) || !isBelow(id, size)),
     ...nodes.filter((id) => !Number.isInteger(id) || !isBelow(id, Infinity)),
