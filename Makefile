@@ -2,7 +2,7 @@
 #
 #   SEED=7            run only this seed
 #   SEEDS=grade       quick (default), grade, a number (50) or a range (1..1000)
-#   TEST=election     run only tests whose name contains this
+#   TEST=election     run only tests whose name or title contains this
 #   IMPL=dir          test this folder instead of starter
 #   PROTOCOL=plain    the protocol of the submission, if it isn't Raft
 #   FIRST=1           stop at the first test that fails

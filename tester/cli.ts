@@ -503,7 +503,7 @@ function addSubmitCheckCommand(raftlab: Command): void {
   raftlab
     .command("submit-check")
     .description("check that the grader will accept your files")
-    .argument("[labs...]", "the lab parts that you are submitting; all by default")
+    .argument("[labs...]", "the lab parts that you are submitting; the course's by default")
     .option("--impl <dir>", "the submission's folder or zip", DEFAULT_IMPL)
     .option("--protocol <name>", "the submission's protocol, if it differs from the lab's")
     .option("--json <file>", "write the result to a file")

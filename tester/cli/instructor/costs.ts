@@ -17,7 +17,7 @@ export interface Cost {
 
 /**
  * Returns each lab part's median cost (not the mean, since a busy machine causes outliers). Only full scores count,
- * because failing submissions stop early. Reused results cost nothing and are skipped.
+ * because a failing submission's cost depends on its bug. Reused results cost nothing and are skipped.
  */
 export function costsOf(units: readonly Unit[]): Cost[] {
   return labNames().flatMap((lab) => {
