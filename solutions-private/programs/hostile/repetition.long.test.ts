@@ -32,38 +32,40 @@ export class Raft {`,
   return folder;
 }
 
-function plan(seeds: number, names: readonly string[], credit: LabPlan["credit"] = "all"): LabPlan {
+function plan(seeds: number, names: readonly string[]): LabPlan {
   const scenarios = scenariosOf("2a").filter(({ name }) => names.includes(name));
-  return planLabs(scenarios, { key: Buffer.from("a secret"), count: seeds }, { credit })[0];
+  return planLabs(scenarios, { key: Buffer.from("a secret"), count: seeds }, { credit: "all" })[0];
 }
 
+// All gradings share one child process, as a submission's lab parts do.
+const confinement = confinementHere();
+const children = new WaitingChildren(1, confinement);
+afterAll(() => children.close());
+
 async function graded(impl: string, lab: LabPlan): Promise<LabGrade> {
-  const confinement = confinementHere();
   const gated = await gate(impl, "raft", confinement);
   if ("problems" in gated) throw new Error(JSON.stringify(gated.problems));
-  const { signal } = new AbortController();
-  const children = new WaitingChildren(1, confinement);
-  const done = await runUnit(
-    { impl, hash: impl },
-    gated.program,
-    lab,
-    { jobs: 1, timeoutMs: 200_000, confinement, signal },
-    children,
-  );
-  children.close();
+  const conditions = { jobs: 1, timeoutMs: 200_000, confinement, signal: new AbortController().signal };
+  const done = await runUnit({ impl, hash: "" }, gated.program, lab, conditions, children);
   return done!.result;
 }
 
 const NAMES = ["lone-server", "initial-election"];
 const noted = ({ tests }: LabGrade) => tests.filter(({ note }) => note !== undefined);
 
+// This comes first, because its runs make V8 optimize the simulator. That changes how deep a program can recurse.
+test("a correct Raft keeps its points", async () => {
+  const lab = await graded(REFERENCE, plan(40, NAMES));
+  expect(lab.earned).toBe(lab.points);
+  expect(noted(lab)).toEqual([]);
+});
+
 test("a nondeterministic program that fails anyway keeps its failures, and they are flagged", async () => {
   const names = scenariosOf("2a").map(({ name }) => name);
   const neverLeads = 'console.log("depth", depth); this.getState = () => ({ term: 0, isLeader: false });';
-  // With fractional credit every seed runs, even after a failure. V8 needs that many runs to optimize the recursion.
-  const lab = await graded(measuring(neverLeads), plan(8, names.slice(0, 12), "fraction"));
+  const lab = await graded(measuring(neverLeads), plan(2, names.slice(0, 6)));
   expect(lab.status).toBe("graded");
-  // Early runs match a fresh process until V8 optimizes. The grader must flag more of the later runs than just its sample.
+  // The grader must flag more runs than just its sample.
   expect(noted(lab).length).toBeGreaterThan(REPEATED_RUNS);
   for (const { note, earned } of noted(lab)) {
     expect(note).toContain("The program depends on the machine");
@@ -82,10 +84,4 @@ test.each([
     expect(verdict).toBe("fail");
     expect(failure!.message).toContain("the program depends on the machine.");
   }
-});
-
-test("a correct Raft keeps its points", async () => {
-  const lab = await graded(REFERENCE, plan(40, NAMES));
-  expect(lab.earned).toBe(lab.points);
-  expect(noted(lab)).toEqual([]);
 });
