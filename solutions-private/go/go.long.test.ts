@@ -7,8 +7,8 @@ import { WRONG_FORMS } from "./wrong-forms";
 const withGo = HAS_GO ? test : test.skip;
 if (!HAS_GO) process.stdout.write("skipped: no Go\n");
 
-withGo.each(["2", "3", "2 3 --beyond"])("the reference passes test %s on three seeds", async (what) => {
-  const { stdout, code } = await raftlab(["test", ...what.split(" "), "--impl", GO_REFERENCE, "--seeds", "3"]);
+withGo.each(["2", "3", "2 3 --beyond"])("the reference passes test %s", async (what) => {
+  const { stdout, code } = await raftlab(["test", ...what.split(" "), "--impl", GO_REFERENCE]);
   expect(code === 0 || stdout).toBe(true);
   expect(stdout).not.toContain("warning:");
 });

@@ -13,7 +13,7 @@ import { defaultProtocol, labNames, scenariosOf } from "../course/registry";
 import type { Scenario } from "../course/scenario";
 import { labPart } from "../course/registry";
 import { runOnce } from "./run";
-import { seedsFor, type SeedChoice } from "../course/tiers";
+import { seedsFor } from "../course/tiers";
 
 const SOLUTIONS = join(kitRoot(), "solutions-private");
 const REFERENCE = join(SOLUTIONS, "reference");
@@ -23,8 +23,8 @@ const all = labNames().flatMap((lab) => scenariosOf(lab));
 /** A fault in fewer than half of the runs may be chance, so declaring it is optional. */
 const OFTEN = 0.5;
 
-/** A random schedule uses only some kinds of fault, so the quick tier may miss or include a kind by chance. */
-const MORE_SEEDS: SeedChoice = { kind: "count", count: 20 };
+/** A random schedule uses only some kinds of fault, so a few seeds may miss or include a kind by chance. */
+const SEED_COUNTS = [1, 4, 20];
 
 async function loadReference(role: Role, protocol: string, isElective = false): Promise<LoadedProgram> {
   const own = isElective ? "versioned" : protocol;
@@ -35,13 +35,9 @@ async function loadReference(role: Role, protocol: string, isElective = false): 
 }
 
 /** Returns the share of a scenario's runs in which each kind of fault occurred. */
-async function ratesOf(
-  scenario: Scenario,
-  reference: LoadedProgram,
-  choice: SeedChoice = { kind: "tier", tier: "quick" },
-): Promise<Map<FaultKind, number>> {
+async function ratesOf(scenario: Scenario, reference: LoadedProgram, count: number): Promise<Map<FaultKind, number>> {
   const counts = new Map<FaultKind, number>();
-  const seeds = seedsFor(choice, 1, scenario);
+  const seeds = seedsFor({ kind: "count", count }, 1, scenario);
   for (const seed of seeds) {
     const { trace, outcome } = await runOnce(reference, scenario, seed, "");
     expect(outcome.violation).toBeUndefined();
@@ -71,15 +67,15 @@ if (!existsSync(REFERENCE)) {
     "%s injects the faults that it declares, and declares those that it injects",
     async (_, scenario) => {
       const { faults = [], lab } = scenario;
-      const rates = await ratesOf(scenario, await referenceFor(lab));
       // When another protocol reuses a test, there may be no message to hold or repeat.
       const isBorrowed = all.find(({ body }) => body === scenario.body) !== scenario;
-      const missing = isBorrowed ? [] : faults.filter((kind) => !rates.has(kind));
-      const undeclared = [...rates.keys()].filter((kind) => rates.get(kind)! > OFTEN && !faults.includes(kind));
-      const isInDoubt = missing.length + undeclared.length > 0;
-      const later = isInDoubt ? await ratesOf(scenario, await referenceFor(lab), MORE_SEEDS) : rates;
-      const broken = missing.filter((kind) => !later.has(kind));
-      const forgotten = undeclared.filter((kind) => (later.get(kind) ?? 0) > OFTEN);
+      let [broken, forgotten]: FaultKind[][] = [[], []];
+      for (const count of SEED_COUNTS) {
+        const rates = await ratesOf(scenario, await referenceFor(lab), count);
+        broken = isBorrowed ? [] : faults.filter((kind) => !rates.has(kind));
+        forgotten = [...rates.keys()].filter((kind) => rates.get(kind)! > OFTEN && !faults.includes(kind));
+        if (broken.length + forgotten.length === 0) break;
+      }
       expect({ broken, forgotten }).toEqual({ broken: [], forgotten: [] });
     },
   );

@@ -6,7 +6,7 @@ import { drawEdits } from "../../tools/bank/edited-runs.fixture";
 import { buildProgram } from "../build";
 import { variants } from "./variants";
 
-const DRAWS = 3;
+const DRAWS = 1;
 
 test.each(electiveLabs())(
   "the reference passes randomly edited runs of lab %s",

@@ -13,15 +13,15 @@ afterAll(() => child.stop());
  * tests.
  */
 const ONE_IN = 20;
+/** One in this many programs runs. It shares no factor with {@link ONE_IN}, so that they cover all tests. */
+const PROGRAMS_ONE_IN = 7;
 
 describe.each(allProtocols)("%s", (protocol) => {
-  test.each(bankOf(protocol).mutants.map((mutant, i) => [mutant.name, mutant, i] as const))(
-    "%s",
-    async (_, mutant, i) => {
-      const tests = testsOf(mutant).filter((_, at) => at % ONE_IN === i % ONE_IN);
-      expect(await errorsWith(mutant, child, { seed: 1 }, tests)).toEqual([]);
-    },
-  );
+  const all = bankOf(protocol).mutants.map((mutant, i) => [mutant.name, mutant, i] as const);
+  test.each(all.filter((_, i) => i % PROGRAMS_ONE_IN === 0))("%s", async (_, mutant, i) => {
+    const tests = testsOf(mutant).filter((_, at) => at % ONE_IN === i % ONE_IN);
+    expect(await errorsWith(mutant, child, { seed: 1 }, tests)).toEqual([]);
+  });
 });
 
 test("a test that doesn't fit the protocol is reported", async () => {

@@ -8,6 +8,7 @@ import { raftlab, type Printed } from "../../../tester/cli/command.fixture";
 import { kitRoot } from "../../../tester/base/kit-root";
 import { MATRIX_FOLDER } from "./frozen-kit";
 import { matrixSchema, type Matrix } from "./matrix/matrix";
+import { allMutants } from "../../programs/bank";
 
 const folder = mkdtempSync(join(tmpdir(), "mutants-"));
 /** A base seed that only this test uses, so that it gets its own journal. */
@@ -78,7 +79,11 @@ function stopped(args: readonly string[], signal: NodeJS.Signals): Promise<{ cod
 
 test.each(["SIGINT", "SIGKILL"] as const)("after %s it resumes without repeating runs", async (signal) => {
   const seeds = signal === "SIGINT" ? "3" : "4"; // a separate journal for each signal
-  const few = ["--lab", "2a", "--no-variants", "--scenario", "2a/lone-server"];
+  const names = allMutants
+    .filter(({ lab }) => lab === "2a")
+    .slice(0, 12)
+    .map(({ name }) => name);
+  const few = [...names, "--scenario", "2a/lone-server"];
   const args = [...few, "--jobs", "1", "--seeds", seeds, "--base", BASE];
   const { code, stderr } = await stopped(args, signal);
   if (signal === "SIGINT") {

@@ -30,7 +30,7 @@ describe.each(resigning)("$name", (changed) => {
   const labs = changed.isElective ? electiveLabs() : labsAbout(changed.protocol ?? "raft");
   const tests = labs.flatMap(everyTestOf).map(({ lab, name }) => [lab, name]);
 
-  test.each(sampleOf(tests, 25))("%s/%s", async (lab, name) => {
+  test.each(sampleOf(tests, 25, 3))("%s/%s", async (lab, name) => {
     expect(await accusations(changed, lab, name, 1)).toEqual([]);
   });
 });

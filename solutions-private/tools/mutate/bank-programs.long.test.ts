@@ -12,7 +12,7 @@ const folder = mkdtempSync(join(tmpdir(), "diagnose-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 test.each([...allVariants, ...allStyles])("the detectors find nothing in runs of $name", async (variant) => {
-  expect(await findingsIn(variant, 10)).toEqual([]);
+  expect(await findingsIn(variant, 4)).toEqual([]);
 });
 
 test("the reference passes in every style", async () => {

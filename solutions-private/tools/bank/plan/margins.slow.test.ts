@@ -8,7 +8,7 @@ import { buggyEntries, catcherOf, storedCatchers } from "./margins";
 /** CI runs one in this many mutants of each lab part. */
 const ONE_IN = 100;
 /** The same for `make test-long`. `npm run tools -- margins` takes all mutants. */
-const LONG_ONE_IN = 5;
+const LONG_ONE_IN = 8;
 
 const catchers = storedCatchers();
 

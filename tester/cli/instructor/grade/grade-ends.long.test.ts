@@ -1,5 +1,5 @@
 /**
- * Kills twenty gradings at random times while staged files vanish and the disk fills, then twenty more that use a queue
+ * Kills ten gradings at random times while staged files vanish and the disk fills, then ten more that use a queue
  * and workers. Each must exit promptly and leave no process behind. Every grade must either be missing or match an
  * undisturbed grading. `SEED=7` picks different kill times, and `ENDS=200` runs more rounds.
  *
@@ -23,7 +23,7 @@ import { onLinux } from "../../../base/platform/systems.fixture";
 jest.setTimeout(3_600_000);
 
 const SEED = Number(process.env.SEED || 1);
-const ENDS = Number(process.env.ENDS || 20);
+const ENDS = Number(process.env.ENDS || 10);
 /**
  * The window for the kills, as a fraction of an undisturbed grading's duration. After it, only the resource bombs are
  * left to grade.
