@@ -81,7 +81,7 @@ const OF_THE_LAYER: readonly ExplainedForm[] = [
     name: "ids-from-a-counter",
     lab: "4a",
     sin: "IDs come from a counter in memory, so after a restart a Submit returns the result of an old entry.",
-    caughtBy: { token: "4a/restart-replay/1", law: "a-submit-returns-the-result-of-its-own-request" },
+    caughtBy: { token: "4a/restart-submit/1", law: "a-submit-returns-the-result-of-its-own-request" },
     changes: [
       rsm(`"math/rand"`, `"sync/atomic"`),
       rsm("\tmu sync.Mutex\n", "\tsubmits atomic.Int64\n\tmu sync.Mutex\n"),
