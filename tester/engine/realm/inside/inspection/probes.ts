@@ -13,6 +13,9 @@ import { valueText } from "./value-text";
  */
 const REPORTS_MAX = 16;
 
+/** How many waits are followed in one turn. An endless chain of promises has millions, which would take too long. */
+const WAITS_MAX = 50_000;
+
 const PromisePrototype = PromiseBuiltin.prototype;
 
 let reported = "";
@@ -21,6 +24,7 @@ let counts = bare<number>();
 let busy = bare<{ order: number; value: unknown }>();
 let lastOrder = 0;
 let lastWait = 0;
+let lastWaitBeforeTurn = 0;
 
 function report(probe: number, result: string): void {
   if (result !== "") reported += probe + " " + result + "\n";
@@ -75,7 +79,7 @@ export const probe = {
   mark: markEffects,
   /** `mark` is the position in the outbox before the operand was evaluated. */
   wait(number: number, mark: number, value: unknown): unknown {
-    if (!isPromise(value)) return value;
+    if (lastWait - lastWaitBeforeTurn >= WAITS_MAX || !isPromise(value)) return value;
     const id = ++lastWait;
     const end = (): void => report(number, "-" + id);
     report(number, "+" + id + objectOf(mark));
@@ -91,5 +95,6 @@ export function takeProbed(): string {
   counts = bare();
   busy = bare();
   lastOrder = 0;
+  lastWaitBeforeTurn = lastWait;
   return taken;
 }
