@@ -31,7 +31,8 @@ const SCRIPT = "submission.js";
 
 const { memory, heapMb } = workerData as { memory: SharedArrayBuffer; heapMb: number };
 const watch = new Watch(memory);
-let hasSampled = false;
+/** The event at which sampling began. */
+let sampled: Pick<PositionReport, "server" | "atUs"> | undefined;
 let lastLine = "";
 
 function report(location: PositionReport): void {
@@ -42,30 +43,33 @@ function report(location: PositionReport): void {
 }
 
 function tick(): void {
-  if (hasSampled) return;
-  report({ server: watch.server, atUs: watch.atUs });
+  const position = { server: watch.server, atUs: watch.atUs };
+  if (sampled !== undefined) {
+    // On a busy machine, all samples may land in one short event, so this check goes on after the last one.
+    if (hasMovedOn()) report({ ...position, goesOn: true });
+    return;
+  }
+  report(position);
   const usedMs = cpuMs() - watch.cpuBeforeMs;
   const residentMb = process.memoryUsage.rss() / 1_048_576;
   if (usedMs < SAMPLE_AT_CPU_MS && residentMb < heapMb * SAMPLE_AT_HEAP) return;
-  hasSampled = true;
+  sampled = position;
   void sampleStacks();
 }
 
+function hasMovedOn(): boolean {
+  return watch.server !== sampled?.server || watch.atUs !== sampled.atUs;
+}
+
 async function sampleStacks(): Promise<void> {
-  const { server, atUs } = watch;
   const thread = new MainThread(SCRIPT);
   const stacks: PausedPosition[][] = [];
   for (let i = 0; i < SAMPLES_MAX && stacks.length < SAMPLES_WANTED; i++) {
     const places = await thread.look();
     if (places.length > 0) stacks.push(places);
-    const isStuck = watch.server === server && watch.atUs === atUs;
+    if (hasMovedOn()) break;
     // Report after every sample, since the parent may kill the run at any time.
-    report({
-      server: watch.server,
-      atUs: watch.atUs,
-      ...(isStuck ? { frames: commonFrames(stacks) } : { goesOn: true }),
-    });
-    if (!isStuck) break;
+    report({ ...sampled!, frames: commonFrames(stacks) });
     await new Promise((resolve) => setTimeout(resolve, SAMPLE_INTERVAL_MS));
   }
   thread.disconnect();
