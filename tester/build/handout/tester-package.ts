@@ -31,7 +31,9 @@ export async function testerPackageOf(release: Release): Promise<TesterPackage> 
   const exports = { ".": all["."], "./package.json": "./package.json" };
   const manifest = { name: "raftlab", version, description: DESCRIPTION, license, engines, bin, exports, dependencies };
   // Build again, because the kit's own build includes all lab parts and the hidden tests.
-  const built = await bundled(root, outputsOf("package"), { plugins: [release.plugin] }, release.parts);
+  // A bundle names its modules by their paths, so it must not follow a link to the packages elsewhere on this machine.
+  const options = { plugins: [release.plugin], preserveSymlinks: true };
+  const built = await bundled(root, outputsOf("package"), options, release.parts);
   const copied = ["LICENSE", LAUNCHER, ...DECLARATIONS, ...insideFiles(root)];
   const bytes = packageTarball([
     ["package.json", jsonFile(manifest)],
