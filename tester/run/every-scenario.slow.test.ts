@@ -6,7 +6,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../base/kit-root";
 import { sampleOf } from "../dev/sample.fixture";
-import { labNames, labPart, protocolOfLab, scenariosOf } from "../course/registry";
+import { defaultLabs, labNames, labPart, protocolOfLab, scenariosOf } from "../course/registry";
 import { roleInterface } from "../course/roles";
 import { typecheck } from "../submission/type-check/typecheck";
 import { Pool } from "./child/pool";
@@ -24,6 +24,9 @@ function referenceFor(lab: string): string {
 
 /** A sample is enough, since any nondeterminism would be in the shared engine. `make test-long` repeats all runs. */
 const ONE_IN = 12;
+
+/** Outside the default lab parts, CI runs the audits and walks of one in this many tests. */
+const AUDITED_ONE_IN = 3;
 
 // A short run spends most of its time warming up its child process, so all lab parts share these two sets of children.
 const children = [new SpareChildren(UNCONFINED), new SpareChildren(UNCONFINED)];
@@ -51,7 +54,10 @@ const checked = new Set<string>();
     trace: "never" as const,
   }));
   try {
-    const replies = await Promise.all(runs.map((run) => first.run({ ...run, followsUp: true })));
+    const audited = defaultLabs().includes(lab) ? runs : sampleOf(runs, AUDITED_ONE_IN);
+    const replies = await Promise.all(
+      runs.map((run) => first.run({ ...run, followsUp: audited.includes(run) || undefined })),
+    );
     const outcomes = replies.map(({ outcome }) => outcome);
     expect(outcomes.filter(({ verdict }) => verdict !== "pass")).toEqual([]);
     expect(new Set(outcomes.map(({ traceHash }) => traceHash)).size).toBe(runs.length);

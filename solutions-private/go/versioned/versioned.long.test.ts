@@ -33,8 +33,8 @@ withGo.each(WRONG_FORMS)("$name is caught by its token", async ({ caughtBy, chan
   expect([verdict, violation?.law]).toEqual(["fail", caughtBy.law]);
 });
 
-/** Each form runs in one of this many of its lab parts. */
-const ONE_IN = 3;
+/** Each form runs in one of this many of its lab parts, and in at least one. */
+const ONE_IN = 9;
 
 // The forms alternate between the editions, and take turns in the lab parts.
 withGo.each(

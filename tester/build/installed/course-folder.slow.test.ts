@@ -129,10 +129,10 @@ beforeAll(() => siteParts(kitRoot()));
 
 const kitHashes = new Set<string>();
 
-describe.each([
-  ["tarball", tarball],
-  ["git", repository],
-])("with the package from %s", (source, specOf) => {
+/** CI leaves out the first, because the test of an upgrade also installs a tarball. */
+const SOURCES = [["tarball", tarball] as const, ["git", repository] as const].slice(IS_LONG ? 0 : 1);
+
+describe.each(SOURCES)("with the package from %s", (source, specOf) => {
   const course = join(top, `${source}-course`);
 
   test("raftlab init creates a course that depends on the same package source", async () => {
