@@ -71,7 +71,7 @@ export async function acceptanceOf(
   protocol?: string,
 ): Promise<AcceptanceReport> {
   const partOf = (lab: string): CheckedLabPart => ({ ...labPart(lab), ...(protocol !== undefined && { protocol }) });
-  const submission = collectSubmission(realpathSync(path), protocol ?? protocolBuiltIn(labs));
+  const submission = collectSubmission(realpathSync(path), protocol ?? protocolBuiltIn(labs), { looksForRivals: true });
   const { files, problem } = submission;
   const gaps = gapsIn(files);
   const byProgram = problem === undefined ? await problemsByProgram(files, labs.map(partOf)) : undefined;
@@ -86,5 +86,11 @@ export async function acceptanceOf(
     [...(byProgram?.values() ?? [])].flatMap((each) => each.warnings).map((each) => [JSON.stringify(each), each]),
   );
   // The type check repeats the notes about the submission's files, so drop the duplicates.
-  return { submission, parts, warnings: [...warnings.values()].filter(({ text }) => !submission.notes.includes(text)) };
+  const ofCode = [...warnings.values()].filter(({ text }) => !submission.notes.includes(text));
+  return { submission, parts, warnings: [...warningsOfDoubt(submission), ...ofCode] };
+}
+
+function warningsOfDoubt({ doubt }: Submission): Problem[] {
+  if (doubt === undefined) return [];
+  return [{ text: `Submit only one version, or your grade may wait for your instructor, who will read: "${doubt}"` }];
 }
