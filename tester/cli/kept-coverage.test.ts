@@ -89,6 +89,12 @@ test("coverage accumulates across commands, and unused functions are listed once
   ]);
 });
 
+test("a stub isn't listed, even if the tests of all lab parts have run", async () => {
+  const stub = raftWith('later(command) {\n  raftlab.todo("4a", "later");\n}', "");
+  const { printed } = await afterText(stub, { labs: ["2a", "2b", "2c", "2d"], unrun: ["function 13"] });
+  expect(printed ?? "").not.toContain("never ran");
+});
+
 test.each([{ verdict: "fail" }, { isPart: true }] as const)("after %j there is only the lcov file", async (step) => {
   const { printed, lcov } = await after(AT_2A, { labs: ["2a"], ...step });
   expect(printed).toBeUndefined();

@@ -8,7 +8,8 @@ import type { SourceBranch } from "./source-branches";
 
 const LISTED_MAX = 5;
 
-const NOT_MEANT_TO_RUN = /\btodo\(|\bthrow\b|\bconsole\./;
+const STUB = /\btodo\(/;
+const NOT_MEANT_TO_RUN = /\bthrow\b|\bconsole\./;
 
 /** The minimum number of characters to quote from a line, however long the file's path is. */
 const QUOTED_MIN = 30;
@@ -45,7 +46,7 @@ export function unrunText(branches: readonly SourceBranch[], options: UnrunOptio
 }
 
 function isWorthListing(text: string): boolean {
-  return !NOT_MEANT_TO_RUN.test(text) && !isGivenLine(text);
+  return !STUB.test(text) && !NOT_MEANT_TO_RUN.test(text) && !isGivenLine(text);
 }
 
 /** Returns the outermost blocks that never ran, largest first. */
@@ -56,6 +57,8 @@ function worthListing(branches: readonly SourceBranch[], { textAt, isWhole }: Un
     while (outermost.within?.count === 0) outermost = outermost.within;
     const { kind, count } = outermost;
     if (count > 0 || !(kind === "block" || (kind === "function" && isWhole))) continue;
+    // A stub belongs to a lab part that the student may not have yet.
+    if (branch.kind === "function" && branch.lines.some((number) => STUB.test(textAt(branch.file, number)))) continue;
     const meant = branch.lines.filter((number) => isWorthListing(textAt(branch.file, number)));
     if (meant.length > 0) linesIn.set(outermost, [...(linesIn.get(outermost) ?? []), ...meant]);
   }
