@@ -1,14 +1,18 @@
 /** Builds the site's assets before a checkout is packed. npm's `prepare` and `raftlab init` run this. */
 import { kitRoot } from "../../base/kit-root";
 import { UsageError } from "../../base/usage-error";
+import { installRest } from "../install-rest";
 import { siteParts } from "../site-parts";
 
 const isForNpm = process.argv.includes("--if-possible");
 
 // npx runs a checkout's `prepare` before every command. The commands that need the assets build them themselves.
-if (!isForNpm || process.env.npm_command !== "exec")
+if (!isForNpm || process.env.npm_command !== "exec") {
+  // After `make demo`, a checkout lacks the packages for the assets, unless npm is installing them right now.
+  if (process.env.npm_command !== "install" && process.env.npm_command !== "ci") installRest();
   siteParts(kitRoot()).catch((error: Error) => {
     process.stderr.write(`raftlab: ${error.message}\n`);
     // Don't fail an installation that lacks the development packages. It can still grade.
     if (!(error instanceof UsageError && isForNpm)) process.exitCode = 1;
   });
+}
