@@ -70,5 +70,5 @@ function timeInWords(time: string): string {
 }
 
 function hashLine(hash: string): string {
-  return `<p class="faint">The graded files have the hash <code>${escape(shortHash(hash))}</code>. Run <code>raftlab submit-check</code> to see the hash of your files.</p>`;
+  return `<p class="faint">The graded files have the hash <code>${escape(shortHash(hash))}</code>. Run <code>npx raftlab submit-check</code> to see the hash of your files.</p>`;
 }
