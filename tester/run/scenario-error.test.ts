@@ -63,5 +63,5 @@ test("an exception is a scenario bug if the program met all expectations", async
     await demands.leader();
     cluster.crash(7);
   };
-  await expect(lastStep(leading, body)).rejects.toThrow("undefined");
+  await expect(lastStep(leading, body)).rejects.toThrow("No server or clerk has the number 7.");
 });
