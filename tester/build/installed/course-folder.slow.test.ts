@@ -18,7 +18,7 @@ import { pathToFileURL } from "node:url";
 import { gunzipSync } from "node:zlib";
 import { strFromU8, unzipSync } from "fflate";
 import { kitRoot } from "../../base/kit-root";
-import { SITE, SITE_PARTS } from "../../base/outputs";
+import { SITE } from "../../base/outputs";
 import { runNode } from "../../cli/command.fixture";
 import { IS_LONG } from "../../dev/sample.fixture";
 import type { Provenance } from "../../grade/provenance";
@@ -71,33 +71,20 @@ function lock(): string {
   return JSON.stringify(lockFor({ dependencies: { ...dependencies, ...optionalDependencies } }, kitLock(kitRoot())));
 }
 
-/** A source from which `npm install` can install raftlab. */
-interface InstallSource {
-  args: string;
-  env?: NodeJS.ProcessEnv;
-}
-
-function tarball(): InstallSource {
+/** Packs the kit, and returns the arguments for `npm install`. */
+function tarball(): string {
   shell(kitRoot(), `npm pack --ignore-scripts --pack-destination "${top}"`);
-  return { args: `--ignore-scripts ../${readdirSync(top).find((name) => name.endsWith(".tgz"))}` };
+  return `--ignore-scripts ../${readdirSync(top).find((name) => name.endsWith(".tgz"))}`;
 }
 
-/** Creates a git repository with the kit's sources and its solutions. */
-function repository(): InstallSource {
+/** Creates a git repository with the kit's sources and its solutions, and returns its URL. */
+function repository(): string {
   const folder = folderWith({});
   const git = `git --git-dir "${join(folder, ".git")}" -c user.name=t -c user.email=t@example.org`;
   // npm fetches the repository three times, and git would compress it again each time.
   shell(folder, "git init -q && git config core.compression 0 && git config pack.window 0");
-  // Commit the site's assets, so that the clone doesn't have to build them. Only `make test-long` tests that build.
-  const built = IS_LONG ? "" : `${git} add -f ${SITE_PARTS} &&`;
-  shell(kitRoot(), `${git} add -A && ${built} ${git} commit -qm kit`);
-  const spec = `git+${pathToFileURL(folder).href}#${shell(folder, "git rev-parse HEAD").trim()}`;
-  if (IS_LONG) return { args: spec };
-  // npm installs all development packages in its clone, which is slow, so only `make test-long` does that. Otherwise an
-  // npm variable marks them as installed, and the clone finds this checkout's packages in a folder above the cache.
-  const above = folderWith({});
-  symlinkSync(join(kitRoot(), "node_modules"), join(above, "node_modules"), "junction");
-  return { args: `--cache "${join(above, "cache")}" ${spec}`, env: { _PACOTE_NO_PREPARE_: spec } };
+  shell(kitRoot(), `${git} add -A && ${git} commit -qm kit`);
+  return `git+${pathToFileURL(folder).href}#${shell(folder, "git rev-parse HEAD").trim()}`;
 }
 
 let latest: string | undefined;
@@ -129,8 +116,9 @@ beforeAll(() => siteParts(kitRoot()));
 
 const kitHashes = new Set<string>();
 
-/** CI leaves out the first, because the test of an upgrade also installs a tarball. */
-const SOURCES = [["tarball", tarball] as const, ["git", repository] as const].slice(IS_LONG ? 0 : 1);
+/** Only `make test-long` installs from git, because npm then clones and builds the kit. */
+const SOURCES = [["tarball", tarball] as const, ["git", repository] as const].slice(0, IS_LONG ? 2 : 1);
+const [LAST_SOURCE] = SOURCES.at(-1)!;
 
 describe.each(SOURCES)("with the package from %s", (source, specOf) => {
   const course = join(top, `${source}-course`);
@@ -139,8 +127,7 @@ describe.each(SOURCES)("with the package from %s", (source, specOf) => {
     const tools = folderWith({ "package.json": "{}", "package-lock.json": lock() }, join(top, `${source}-tools`));
     takeOver(tools);
     rmSync(join(tools, "node_modules", "raftlab"), { recursive: true, force: true });
-    const { args, env } = specOf();
-    shell(tools, `npm install ${args}`, env);
+    shell(tools, `npm install ${specOf()}`);
     expect(await installed(tools, `init ../${basename(course)}`)).toMatchObject(PASSED);
     const spec = manifestIn(tools).dependencies!.raftlab.replace(/^file:\.\./, "file:vendor");
     expect(manifestIn(course).dependencies).toEqual({ raftlab: spec });
@@ -178,7 +165,7 @@ describe.each(SOURCES)("with the package from %s", (source, specOf) => {
 });
 
 describe("in a course", () => {
-  const course = join(top, "git-course");
+  const course = join(top, `${LAST_SOURCE}-course`);
   const kits = () => readdirSync(join(course, ".raftlab", "kits"));
 
   test("file timestamps have no effect", async () => {
@@ -249,7 +236,7 @@ describe("in a course", () => {
 
   test("the manual's commands upgrade a course, and its handout keeps its lab parts", async () => {
     const [out, { version }] = [join(top, "raft-labs"), manifestIn(kitRoot())];
-    renameSync(join(top, "git-handout"), out);
+    renameSync(join(top, `${LAST_SOURCE}-handout`), out);
     const before = textOf(out, "SHA256SUMS");
     folderWith({ "package-lock.json": lock() }, course);
     rmSync(join(course, "node_modules", "raftlab"), { recursive: true });
