@@ -5,11 +5,13 @@ import { installRest } from "../install-rest";
 import { siteParts } from "../site-parts";
 
 const isForNpm = process.argv.includes("--if-possible");
+const npmCommand = isForNpm ? process.env.npm_command : undefined;
+
+// After `make demo`, a checkout lacks the packages for the assets.
+if (!isForNpm || npmCommand === "pack" || npmCommand === "publish") installRest();
 
 // npx runs a checkout's `prepare` before every command. The commands that need the assets build them themselves.
-if (!isForNpm || process.env.npm_command !== "exec") {
-  // After `make demo`, a checkout lacks the packages for the assets, unless npm is installing them right now.
-  if (process.env.npm_command !== "install" && process.env.npm_command !== "ci") installRest();
+if (npmCommand !== "exec") {
   siteParts(kitRoot()).catch((error: Error) => {
     process.stderr.write(`raftlab: ${error.message}\n`);
     // Don't fail an installation that lacks the development packages. It can still grade.

@@ -1,0 +1,29 @@
+const { argv, env } = process;
+afterEach(() => Object.assign(process, { argv, env }));
+
+/** Runs the script, and returns what it did. */
+function stepsOf(npmCommand: string, ...args: string[]): string[] {
+  const steps: string[] = [];
+  jest.resetModules();
+  jest.doMock("../install-rest", () => ({ installRest: () => steps.push("install") }));
+  jest.doMock("../site-parts", () => ({ siteParts: () => Promise.resolve(steps.push("build")) }));
+  Object.assign(process, { argv: ["node", "prepare-site.js", ...args], env: { ...env, npm_command: npmCommand } });
+  jest.requireActual("./prepare-site");
+  return steps;
+}
+
+test.each([
+  ["pack", ["install", "build"]],
+  ["publish", ["install", "build"]],
+  ["install", ["build"]],
+  ["update", ["build"]],
+  ["exec", []],
+])("for npm %s, the steps are %j", (command, steps) => {
+  expect(stepsOf(command, "--if-possible")).toEqual(steps);
+});
+
+test("npx raftlab init installs the missing packages and builds the assets", () => {
+  expect(stepsOf("exec")).toEqual(["install", "build"]);
+});
+
+export {};
