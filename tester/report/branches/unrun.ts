@@ -46,7 +46,7 @@ export function unrunText(branches: readonly SourceBranch[], options: UnrunOptio
 }
 
 function isWorthListing(text: string): boolean {
-  return !STUB.test(text) && !NOT_MEANT_TO_RUN.test(text) && !isGivenLine(text);
+  return !NOT_MEANT_TO_RUN.test(text) && !isGivenLine(text);
 }
 
 /** Returns the outermost blocks that never ran, largest first. */
@@ -58,7 +58,7 @@ function worthListing(branches: readonly SourceBranch[], { textAt, isWhole }: Un
     const { kind, count } = outermost;
     if (count > 0 || !(kind === "block" || (kind === "function" && isWhole))) continue;
     // A stub belongs to a lab part that the student may not have yet.
-    if (branch.kind === "function" && branch.lines.some((number) => STUB.test(textAt(branch.file, number)))) continue;
+    if (branch.lines.some((number) => STUB.test(textAt(branch.file, number)))) continue;
     const meant = branch.lines.filter((number) => isWorthListing(textAt(branch.file, number)));
     if (meant.length > 0) linesIn.set(outermost, [...(linesIn.get(outermost) ?? []), ...meant]);
   }
