@@ -581,10 +581,8 @@ export class ClusterEngine implements Cluster {
 
   private process(node: NodeId): Process {
     if (node < this.size) return this.host.servers[node];
-    if (!(this.host instanceof Host)) throw new Error("this scenario crashes a clerk, which only the simulator can do");
-    const clerk = this.host.process(node) as Process | undefined;
-    if (clerk === undefined) throw new Error(`No server or clerk has the number ${node}.`);
-    return clerk;
+    if (this.host instanceof Host) return this.host.process(node);
+    throw new Error("this scenario crashes a clerk, which only the simulator can do");
   }
 
   /** Runs a node's code in its own simulator event, so that no other event can start before that code has finished. */

@@ -215,7 +215,9 @@ export class Host implements Nodes {
   }
 
   process(node: NodeId): Process {
-    return this.servers[node] ?? this.clerks[node - this.servers.length];
+    const found = (this.servers[node] ?? this.clerks[node - this.servers.length]) as Process | undefined;
+    if (found === undefined) throw new Error(`No server or clerk has the number ${node}.`);
+    return found;
   }
 
   /**
