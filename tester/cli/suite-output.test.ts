@@ -91,8 +91,6 @@ test("the most basic failure is shown with one command, and one line counts all 
 
   Often: votedFor isn't kept for the whole term.
 
-  No diagnosis: this run's trace is too large. A replay has a higher limit.
-
   Broken law: At most one leader per term (Raft §5.2), at 1.204 s, S0 and S2
   S2 became leader of term 3, which S0 has led since 0.911 s.
     expected  one leader in term 3

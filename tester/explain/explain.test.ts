@@ -1,17 +1,34 @@
+import { programOf, raftWith } from "../engine/realm/lone-server.fixture";
+import { LoadedProgram } from "../engine/realm/realm";
 import { failureText } from "../report/failure";
 import { paintFor } from "../report/terminal/paint";
-import type { RunOutcome } from "../run/outcome";
+import { REPLAY_TRACE_MAX } from "../run/limits";
+import { perform } from "../run/perform";
 import { FAILED } from "../run/result.fixture";
 import { explain } from "./explain";
 
-function textWithoutTrace(shown: RunOutcome): string {
-  return failureText(explain({ shown }), { impl: "starter", paint: paintFor(false) });
+function textOf(run: Parameters<typeof explain>[0]): string {
+  return failureText(explain(run), { impl: "starter", paint: paintFor(false), width: Infinity });
 }
 
-test("a failure whose trace was over the limit says why it has no diagnosis", () => {
-  expect(textWithoutTrace(FAILED)).toContain("No diagnosis: this run's trace is too large.");
+async function textWithLimit(traceMax: number): Promise<string> {
+  const files = { "raft.ts": raftWith("getState() { return { term: 0, isLeader: false }; }") };
+  const run = { lab: "2a", scenario: "initial-election", seed: 1, edits: "" };
+  const program = new LoadedProgram(await programOf(files));
+  const { outcome, ...traced } = await perform(program, { ...run, trace: "unless passed", traceMax });
+  expect(outcome.verdict).toBe("fail");
+  return textOf({ shown: outcome, ...traced });
+}
+
+test("a failure whose trace was over the limit says why it has no diagnosis", async () => {
+  expect(await textWithLimit(100)).toContain("this run's trace is too large. A replay has a higher limit.");
+  expect(await textWithLimit(1_000_000)).not.toContain("too large");
 });
 
-test("a run that was killed never had a trace, so its size isn't blamed", () => {
-  expect(textWithoutTrace({ ...FAILED, traceHash: "" })).not.toContain("too large");
+test("a replay doesn't advise a replay", () => {
+  expect(textOf({ shown: { ...FAILED }, traceExceeds: REPLAY_TRACE_MAX })).toContain("trace is too large.\n");
+});
+
+test("a trace that is missing for another reason isn't called too large", () => {
+  expect(textOf({ shown: { ...FAILED } })).not.toContain("too large");
 });

@@ -5,7 +5,7 @@
 import { line } from "../base/text/shown";
 import type { TraceEvent } from "../engine/trace/event";
 import { protocolIn } from "../protocols/protocols";
-import { isEndedFromOutside } from "../run/child/runaway";
+import { REPLAY_TRACE_MAX } from "../run/limits";
 import type { RunOutcome } from "../run/outcome";
 import type { ScenarioResult, SuiteResult } from "../run/result";
 import { runReportOf, type RunReport } from "./run-report";
@@ -15,9 +15,8 @@ import { readAgainFor } from "./read-again";
 import { explainRun } from "./service/explain-service";
 import { explainStalls, outlastsStalls } from "./stalled-run";
 
-interface TracedRun {
+interface TracedRun extends Pick<ScenarioResult, "trace" | "traceExceeds"> {
   shown: RunOutcome;
-  trace?: string | undefined;
 }
 
 /** A test's result, plus the report on the run chosen for display. There is none if no run finished. */
@@ -30,27 +29,28 @@ export interface ExplainedSuite extends SuiteResult {
 const runReports = new WeakMap<RunOutcome, RunReport>();
 
 /** Returns the report on a run. It has a diagnosis if the run failed and left a trace. Each run is diagnosed once. */
-export function explain({ shown: run, trace }: TracedRun): RunReport {
-  let runReport = runReports.get(run);
-  if (runReport === undefined) runReports.set(run, (runReport = reportOn(run, trace)));
+export function explain(traced: TracedRun): RunReport {
+  let runReport = runReports.get(traced.shown);
+  if (runReport === undefined) runReports.set(traced.shown, (runReport = reportOn(traced)));
   return runReport;
 }
 
-export function withRunReport<Result extends Pick<ScenarioResult, "shown" | "trace">>(
+export function withRunReport<Result extends Pick<ScenarioResult, "shown" | "trace" | "traceExceeds">>(
   result: Result,
 ): Result & Pick<ExplainedResult, "runReport"> {
-  const { shown, trace } = result;
-  return { ...result, runReport: shown && explain({ shown, trace }) };
+  const { shown, trace, traceExceeds } = result;
+  return { ...result, runReport: shown && explain({ shown, trace, traceExceeds }) };
 }
 
 export function withRunReports(suite: SuiteResult): ExplainedSuite {
   return { ...suite, scenarios: suite.scenarios.map(withRunReport) };
 }
 
-function reportOn(run: RunOutcome, jsonl: string | undefined): RunReport {
+function reportOn({ shown: run, trace: jsonl, traceExceeds }: TracedRun): RunReport {
   const { violation, verdict } = run;
   if (violation === undefined || verdict !== "fail") return runReportOf(run);
-  if (jsonl === undefined) return reportWithoutTrace(run);
+  if (traceExceeds !== undefined) return reportOnLongTrace(run, traceExceeds);
+  if (jsonl === undefined) return runReportOf(run);
   const { events } = traceOf(run, jsonl);
   const [first] = events;
   // A hunt is an exercise in which the student must find the bug, so it gets no diagnosis.
@@ -61,11 +61,10 @@ function reportOn(run: RunOutcome, jsonl: string | undefined): RunReport {
   return runReportOf(run, diagnosisOf(explainStalls(events, found.broken), events));
 }
 
-/** A failed run returns its trace, unless its process was killed or the trace is over the limit. */
-function reportWithoutTrace(run: RunOutcome): RunReport {
+function reportOnLongTrace(run: RunOutcome, limit: number): RunReport {
   const report = runReportOf(run);
-  if (isEndedFromOutside(run)) return report;
-  const rule = line`No diagnosis: this run's trace is too large. A replay has a higher limit.`;
+  const advice = limit < REPLAY_TRACE_MAX ? " A replay has a higher limit." : "";
+  const rule = line`No diagnosis: this run's trace is too large.${advice}`;
   return { ...report, failure: { ...report.failure!, rule } };
 }
 

@@ -20,8 +20,10 @@ export const MEMORY_LIMIT_MB = 1_024;
 export const SHRINK_WITHIN_S = 5;
 /** The fraction of that time limit that may be spent on finding a similar run that passes. */
 export const CONTRAST_SHARE = 0.25;
-/** The longest trace of a failed run, in characters, that is diagnosed and drawn. A replay allows twice as much. */
+/** The longest trace of a failed run, in characters, that is diagnosed and drawn. */
 export const TRACE_MAX = 40_000_000;
+/** The same for a replay, which has only one trace. */
+export const REPLAY_TRACE_MAX = 2 * TRACE_MAX;
 /** A trace with more characters than this isn't compared with others, because parsing it would take too long. */
 export const COMPARE_TRACE_MAX = 10_000_000;
 /** How often the parent checks a child's resource usage. */

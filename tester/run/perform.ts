@@ -10,7 +10,7 @@ import { followUp } from "./follow-up";
 import type { RunOptions } from "./playthrough";
 import { runOnce, type Run } from "./run";
 import { situationsIn } from "./situations";
-import { TRACE_MAX } from "./limits";
+import { REPLAY_TRACE_MAX, TRACE_MAX } from "./limits";
 
 /** Tracks the position of a monitored run. */
 type RunMonitor = RunOptions["watch"] & { begin(): void };
@@ -50,8 +50,12 @@ function answerTo(request: RunRequest, { outcome, trace, edited }: Run): RunRepl
   const runSize = request.runSize && runSizeOf(trace, edited);
   const situations = request.situations && situationsIn(trace, outcome.stats.servers, edited.faultsAtUs);
   const forSearch = { situations, faultsAtUs: situations && edited.faultsAtUs };
-  const jsonl = isWanted
-    ? trace.jsonlWithin(request.traceMax ?? (wish === "always" ? 2 * TRACE_MAX : TRACE_MAX))
-    : undefined;
-  return { outcome, trace: jsonl, choices, runSize, ...forSearch };
+  return { outcome, ...(isWanted && textOf(trace, request)), choices, runSize, ...forSearch };
+}
+
+/** Returns the trace as text, or else the limit that it exceeds. */
+function textOf(trace: Run["trace"], request: RunRequest): Pick<RunReply, "trace" | "traceExceeds"> {
+  const limit = request.traceMax ?? (request.trace === "always" ? REPLAY_TRACE_MAX : TRACE_MAX);
+  const jsonl = trace.jsonlWithin(limit);
+  return jsonl === undefined ? { traceExceeds: limit } : { trace: jsonl };
 }

@@ -82,6 +82,8 @@ interface ScenarioFacts extends ScenarioCard, TestScore, Compared {
   shown?: RunOutcome | undefined;
   /** The trace of `shown` as JSONL. Usually absent if it passed. */
   trace?: string | undefined;
+  /** If that trace was too long to keep: the limit that it exceeds, in characters. */
+  traceExceeds?: number | undefined;
   /** Each server's Raft fields during `shown`, if requested and available. */
   states?: Inspected[] | undefined;
   /** The code whose branches `states` refers to. */

@@ -25,7 +25,7 @@ export function failureOf(result: ScenarioResult, sources: string): TestGrade["f
   const { shown: run, verdict } = result;
   const violation = run?.violation;
   if (run === undefined || violation === undefined || verdict === "unknown") return undefined;
-  const runReport = runReportFrom(run, result.trace);
+  const runReport = runReportFrom(run, result);
   // Truncate before wrapping. Otherwise a long text would survive as many short lines.
   const text = failureText(runReport, { impl: DEFAULT_IMPL, sources, paint: paintFor(false), width: Infinity });
   const lines = text.trim().split("\n");
@@ -34,9 +34,10 @@ export function failureOf(result: ScenarioResult, sources: string): TestGrade["f
 }
 
 /** The trace comes from an untrusted child process. A malformed trace must not prevent a grade. */
-function runReportFrom(run: RunOutcome, trace: string | undefined): RunReport {
+function runReportFrom(run: RunOutcome, { trace, traceExceeds }: ScenarioResult): RunReport {
   try {
-    return explain({ shown: run, trace: trace !== undefined && trace.length > TRACE_MAX ? undefined : trace });
+    const isTooLong = trace !== undefined && trace.length > TRACE_MAX;
+    return explain({ shown: run, trace, traceExceeds: isTooLong ? TRACE_MAX : traceExceeds });
   } catch {
     return runReportOf(run);
   }

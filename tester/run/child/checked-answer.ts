@@ -62,6 +62,7 @@ const inspected = z.object({
 const reply = z.object({
   outcome: outcomeSchema,
   trace: z.string().optional(),
+  traceExceeds: count.optional(),
   choices: choices.optional(),
   runSize: runSize.optional(),
   situations: list(situation).optional(),

@@ -41,6 +41,8 @@ export interface RunRequest extends RunName {
 export interface RunReply {
   outcome: RunOutcome;
   trace?: string | undefined;
+  /** If a requested trace is omitted: the limit that it exceeds, in characters. */
+  traceExceeds?: number | undefined;
   choices?: RunChoices | undefined;
   runSize?: RunSize | undefined;
   situations?: Situation[] | undefined;

@@ -234,8 +234,8 @@ export class Tally {
   }
 
   /** Returns a provisional result from a single run. */
-  resultOf({ outcome, trace, states }: RunReply): ScenarioResult {
-    const run = { ...judged([outcome], 1), shown: outcome, trace, states };
+  resultOf({ outcome, trace, traceExceeds, states }: RunReply): ScenarioResult {
+    const run = { ...judged([outcome], 1), shown: outcome, trace, traceExceeds, states };
     return {
       ...cardOf(this.scenario),
       ...run,
@@ -267,6 +267,7 @@ export class Tally {
       }),
       shown: this.shown?.reply.outcome,
       trace: this.shown?.reply.trace,
+      traceExceeds: this.shown?.reply.traceExceeds,
       isComplete,
       wallMs: this.spentMs,
     };
