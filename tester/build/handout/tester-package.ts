@@ -15,6 +15,7 @@ import { LAUNCHER } from "../lab-scripts";
 import { kitLock, kitManifest, versionsOf } from "../runtime-lock";
 import { packageTarball } from "../tarball";
 import { declarationsOf } from "./declarations";
+import { withShortPaths } from "./module-paths";
 import { DESCRIPTION } from "./selection";
 
 export interface TesterPackage {
@@ -31,15 +32,13 @@ export async function testerPackageOf(release: Release): Promise<TesterPackage> 
   const exports = { ".": all["."], "./package.json": "./package.json" };
   const manifest = { name: "raftlab", version, description: DESCRIPTION, license, engines, bin, exports, dependencies };
   // Build again, because the kit's own build includes all lab parts and the hidden tests.
-  // A bundle names its modules by their paths, so it must not follow a link to the packages elsewhere on this machine.
-  const options = { plugins: [release.plugin], preserveSymlinks: true };
-  const built = await bundled(root, outputsOf("package"), options, release.parts);
+  const built = await bundled(root, outputsOf("package"), { plugins: [release.plugin] }, release.parts);
   const copied = ["LICENSE", LAUNCHER, ...DECLARATIONS, ...insideFiles(root)];
   const bytes = packageTarball([
     ["package.json", jsonFile(manifest)],
     ...copied.map((path) => [path, readFileSync(join(root, path))] as const),
     ...declarationsOf(release),
-    ...built.map(({ path, contents }) => [shippedPath(basename(path)), contents] as const),
+    ...built.map(({ path, text }) => [shippedPath(basename(path)), withShortPaths(text)] as const),
   ]);
   const fileName = `raftlab-${version}.tgz`;
   // A later handout may reuse the version number. The checksum still changes the lock file, so `make` installs the new

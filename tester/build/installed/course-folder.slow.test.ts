@@ -259,3 +259,16 @@ describe("in a course", () => {
     expect({ code, isGraded: existsSync(join(course, "none")) }).toEqual({ code: 1, isGraded: false });
   });
 });
+
+test("a course whose raftlab is a link to a checkout writes a handout, which doesn't name that checkout", async () => {
+  const manifest = JSON.stringify({ dependencies: { raftlab: "*" } });
+  const course = folderWith({ "package.json": manifest, "raftlab.config.ts": "export {};" });
+  cpSync(join(kitRoot(), "starter"), join(course, "starter"), { recursive: true });
+  mkdirSync(join(course, "node_modules"));
+  symlinkSync(kitRoot(), join(course, "node_modules", "raftlab"), "junction");
+  const out = join(top, "linked-handout");
+  expect(await installed(course, `handout ${out}`)).toMatchObject(PASSED);
+  const tester = gunzipSync(readFileSync(join(out, `raftlab-${manifestIn(kitRoot()).version}.tgz`))).toString();
+  expect(tester).toContain("\n// node_modules/zod/");
+  expect(tester.match(/\.\.\/[^"\n]*node_modules\/[^"\n]*/g)).toBeNull();
+}, 300_000);

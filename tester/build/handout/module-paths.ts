@@ -1,0 +1,11 @@
+/** esbuild names each module of a bundle by its real path: in a comment, and in the method that wraps the module. */
+const IN_A_COMMENT = /^( *\/\/ ).*node_modules\//gm;
+const IN_A_METHOD = /"[^"\n]*node_modules\/(?=[^"\n]*"\([\w, ]*\) ?\{)/g;
+
+/**
+ * Shortens the paths of a bundle's packages. Otherwise, a handout would reveal where the instructor's packages are, and
+ * its hash would depend on that. esbuild's `preserveSymlinks` won't do: it loses a linked package's dependencies.
+ */
+export function withShortPaths(bundle: string): string {
+  return bundle.replace(IN_A_COMMENT, "$1node_modules/").replace(IN_A_METHOD, '"node_modules/');
+}
