@@ -26,11 +26,11 @@ test.each(["check", "test"])("make and npm give %s the same task", (name) => {
   expect(textOf("tester/kit.mk")).toMatch(new RegExp(`^${name}:.*\\n\\t@\\$\\(CHECKS\\) \\$@$`, "m"));
 });
 
-test("make check-judge takes the suites of every module from the score to the run, except the compiler's", () => {
+test("make check-judge takes the suites of every module from the score to the run", () => {
   const [, pattern] = /^check-judge:.*\n.*? '(.*?)'/m.exec(textOf("tester/kit.mk"))!;
   const modules = Object.keys(MODULES);
   const judging = modules.slice(modules.indexOf("score/"), modules.indexOf("run/") + 1);
-  expect(judging.filter((name) => !new RegExp(pattern).test(`tester/${name}`))).toEqual(["submission/"]);
+  expect(judging.filter((name) => !new RegExp(pattern).test(`tester/${name}`))).toEqual([]);
 });
 
 const sampled = ["tester", "solutions-private"]
