@@ -37,7 +37,7 @@ test("a second version of a file gets a warning, because the grader would hold t
   const folder = folders.add(toyRaft(""));
   writeFileSync(join(folder, "raft (1).ts"), toyRaft("console.log(1);"));
   const { stdout, code } = await raftlab(["submit-check", "2a", "--impl", folder]);
-  expect([code, stdout]).toEqual([0, expect.stringMatching(/Submit only one version.*raft \(1\)\.ts may be/)]);
+  expect([code, stdout]).toEqual([0, expect.stringMatching(/Submit only the files.*raft \(1\)\.ts may be/)]);
 });
 
 test("in a copy of the handout, only starter/ is checked, and only for the submitted labs", async () => {

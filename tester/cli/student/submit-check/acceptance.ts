@@ -92,5 +92,6 @@ export async function acceptanceOf(
 
 function warningsOfDoubt({ doubt }: Submission): Problem[] {
   if (doubt === undefined) return [];
-  return [{ text: `Submit only one version, or your grade may wait for your instructor, who will read: "${doubt}"` }];
+  const advice = "Submit only the files that you want graded, or your grade may be delayed.";
+  return [{ text: `${advice} Your instructor would see: "${doubt}"` }];
 }
