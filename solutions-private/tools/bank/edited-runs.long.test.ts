@@ -53,7 +53,7 @@ test.each(PROGRAMS.map((program, i) => ({ program, i })))(
 
 /** The number of a scenario's faults to remove, one at a time. `raftlab fixed` tries these edits first. */
 const FAULTS = 8;
-/** Each test skips one in this many of them, and the tests take turns. */
+/** Each test tries only one in this many of them, and the tests take turns. */
 const ONE_IN = 3;
 
 test("the reference passes each Raft test with a single fault skipped", async () => {
