@@ -1,6 +1,6 @@
 /** Test helper that follows docs/students/own-tests.md in a handout, as a student would. */
 import { spawnSync } from "node:child_process";
-import { cpSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
 import { follow, recipeIn } from "../../dev/docs/recipe";
@@ -70,4 +70,13 @@ export function expectOwnTests(handout: string, cli: string): void {
   expect(covered.stderr).toMatch(/Test Suites: +1 failed, 1 passed/);
   expect(covered.stderr).not.toContain("WARN");
   expect(covered.stdout).toMatch(/half\.ts .*\| 2 +\n/);
+
+  // A student who installs only a newer tester keeps the configuration of 0.5, which doesn't name starter/.
+  const file = join(handout, "my-tests/jest.config.json");
+  const older = { roots: ["<rootDir>/my-tests"], testMatch: ["<rootDir>/my-tests/**/*.(test|spec).ts"] };
+  writeFileSync(file, JSON.stringify({ ...(JSON.parse(readFileSync(file, "utf8")) as object), ...older }));
+  rmSync(join(handout, "starter/wrong.test.ts"));
+  writeFileSync(join(handout, "starter/half.test.ts"), unitTest("5"));
+  const failing = node(cli, "test", "mine", "--name", "beside");
+  expect([failing.status, failing.stdout]).toEqual([1, expect.stringContaining("Received: 2.5")]);
 }
