@@ -1,6 +1,7 @@
 import { BUILT, builtPath } from "../../base/outputs";
 import { spawnSync } from "node:child_process";
 import {
+  appendFileSync,
   cpSync,
   existsSync,
   mkdirSync,
@@ -75,6 +76,18 @@ longTest("--force keeps a starter that somebody filled in, and says so", async (
   expect(after).toBe("// a week of work\n");
   expect(forced.stdout).toContain("so they were not replaced:\n  starter/raft.ts\nCheck starter/ before you hand");
   expect(forced.code).toBe(0);
+});
+
+test("--force warns about an edited package.json, and about sources that the tester doesn't read", async () => {
+  const folder = join(scratch, "edited");
+  expect((await raftlab(["handout", folder, "--no-packed", "--labs", "2a"])).code).toBe(0);
+  for (const path of ["package.json", "labs/2a/scenarios/initial-election.ts", "labs/2a/scenarios/extra.ts"])
+    appendFileSync(join(folder, path), "\n");
+  const forced = await raftlab(["handout", folder, "--force", "--labs", "2b"]);
+  expect(forced.stdout).toContain("or the handout may not install.");
+  expect(forced.stdout).toContain(
+    "your course:\n  labs/2a/scenarios/initial-election.ts\n  labs/2a/scenarios/extra.ts\nhandout",
+  );
 });
 
 longTest("the handout doesn't depend on the kit's path, and isn't built if starter/ has a solution", async () => {

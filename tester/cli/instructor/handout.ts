@@ -3,6 +3,7 @@ import { kitRoot } from "../../base/kit-root";
 import { counted } from "../../base/text/counted";
 import { joined, line, shownLine, type Shown } from "../../base/text/shown";
 import { updateFolder, type KeptFile } from "../../base/written-folder";
+import { filesAt } from "../../build/course/lab-files";
 import { releaseOf } from "../../build/course/release";
 import { handoutOf } from "../../build/handout/contents";
 import { withEarlier, type HandoutOptions } from "../../build/handout/earlier";
@@ -18,10 +19,22 @@ function keptLines(kept: readonly KeptFile[]): Shown[] {
       ? line`  ${shownLine(path)}`
       : line`  ${shownLine(path)} (the kit's new version is ${shownLine(beside)})`,
   );
-  const mayBeSolution = kept.some(({ path }) => isStudents(path));
-  const warning = line`Check starter/ before you hand this out: it may contain a solution.`;
-  const head = line`These files may have been edited, so they were not replaced:`;
-  return [head, ...files, ...(mayBeSolution ? [warning] : [])];
+  const lines = [line`These files may have been edited, so they were not replaced:`, ...files];
+  if (kept.some(({ path }) => isStudents(path)))
+    lines.push(line`Check starter/ before you hand this out: it may contain a solution.`);
+  if (kept.some(({ path, beside }) => /^package(-lock)?\.json$/.test(path) && beside !== undefined))
+    lines.push(line`Merge each package file with its new version, or the handout may not install.`);
+  return lines;
+}
+
+/** Lists the sources that somebody edited or added in the handout. The packed tester doesn't read them. */
+function unusedLines(out: string, contents: ReadonlyMap<string, unknown>, kept: readonly KeptFile[]): Shown[] {
+  const added = filesAt(out, "labs").filter((path) => !contents.has(path));
+  const paths = new Set([...kept.map(({ path }) => path), ...added]);
+  const unused = [...paths].filter((path) => /^(labs|tester)\/.*(?<!\.test)\.ts$/.test(path));
+  if (unused.length === 0) return [];
+  const head = line`These files don't affect the handout's tests. Move their changes to your course:`;
+  return [head, ...unused.map((path) => line`  ${shownLine(path)}`)];
 }
 
 /** Reports which lab parts the handout includes in addition to the requested ones, and what it leaves out. */
@@ -46,7 +59,8 @@ export async function handout(out: string, options: HandoutOptions): Promise<num
   const { hash, kept } = updateFolder(out, contents, { force: options.force || isNextStep, isGivenOnce: isStudents });
   const size = Math.round([...contents.values()].reduce((sum, { length }) => sum + length, 0) / 1_024);
   say(line`${shownLine(out)}: ${contents.size} files, ${size} KiB. Try it there: make check, make test.`);
-  for (const each of [...releaseLines(release.labs, asked), ...keptLines(kept)]) say(each);
+  for (const each of [...releaseLines(release.labs, asked), ...keptLines(kept), ...unusedLines(out, contents, kept)])
+    say(each);
   say(line`handout     ${shownLine(hash)}`);
   return EXIT.pass;
 }
