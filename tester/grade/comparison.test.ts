@@ -48,6 +48,13 @@ test("reports changed points and removed tests in a new kit", () => {
   ]);
 });
 
+test("a change that moves points comes before one that doesn't", () => {
+  const other = testWith({ scenario: "heartbeats", points: 5, earned: 5 });
+  const before = gradeOf("ada", [labWith([testWith({ verdict: "fail" }), { ...other, earned: 4 }])]);
+  const [{ because }] = compare([before], [gradeOf("ada", [labWith([testWith(), other])])]);
+  expect(because.map((reason) => reason.split(" ")[0])).toEqual(["2a/heartbeats", "2a/initial-election"]);
+});
+
 test("no change is reported if the total is the same", () => {
   const lateForFree = { ...gradeOf("ada"), lateness: { days: 1, percent: 0 } };
   const oneMoreTest = gradeOf("bob", [labWith([testWith(), LOST_TEST])]);

@@ -99,10 +99,15 @@ function labChange(before: LabGrade | undefined, after: LabGrade): string[] {
   const old = new Map(before.tests.map((test) => [test.scenario, test]));
   const now = new Set(after.tests.map(({ scenario }) => scenario));
   const gone = before.tests.filter(({ scenario, earned }) => !now.has(scenario) && earned > 0);
+  const changesOf = (tests: TestGrade[]): string[] =>
+    tests.flatMap((test) => testChange(lab, old.get(test.scenario), test) ?? []);
+  const earnsTheSame = ({ scenario, earned }: TestGrade): boolean => old.get(scenario)?.earned === earned;
+  // A summary quotes only the first reason, so those that move points come first.
   return [
-    ...after.tests.flatMap((test) => testChange(lab, old.get(test.scenario), test) ?? []),
+    ...changesOf(after.tests.filter((test) => !earnsTheSame(test))),
     ...gone.map(({ scenario, earned }) => `${lab}/${scenario} was removed. It had earned ${earned} points.`),
     ...deductionChanges(before, after),
+    ...changesOf(after.tests.filter(earnsTheSame)),
   ];
 }
 
