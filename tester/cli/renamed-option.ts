@@ -9,7 +9,9 @@ export function addRenamed(command: Command, flags: string, successor: string): 
   command.addOption(old).hook("preAction", () => {
     const value: unknown = command.getOptionValue(old.attributeName());
     if (value === undefined) return;
-    sayAside(line`${shown(old.long!)} is the old name of ${shown(successor)}.`);
+    sayAside(
+      line`${shown(old.short === undefined ? old.long! : `${old.long} (${old.short})`)} is the old name of ${shown(successor)}.`,
+    );
     command.setOptionValueWithSource(name, value, "cli");
   });
 }

@@ -197,7 +197,7 @@ export class SavedOptions<T extends MemoryAsked> {
       const change =
         name === "safetyCap" && this.remembered[name] === "none"
           ? line`The folder was graded without a safety cap, but raftlab.config.ts has one.`
-          : line`raftlab.config.ts now has a different value for --${option}.`;
+          : line`The course's settings now give --${option} a different value.`;
       this.listener.note(line`${change} To use it, add --forget ${option}.`);
     }
   }
