@@ -13,17 +13,20 @@ function rowsOf(file: string): object[] {
   return rows.map(({ reason: _, ...row }) => row);
 }
 
-test.each(["0.5"])("a graded folder from version %s gives the same grades and the same ledger", async (version) => {
-  const stored = join(__dirname, "files", version);
-  const submissions = folderWith(
-    JSON.parse(readFileSync(join(stored, "class.json"), "utf8")) as Record<string, string>,
-  );
-  const copy = folderWith({});
-  cpSync(stored, copy, { recursive: true });
-  const out = join(copy, "graded");
-  const { code, stdout } = await raftlab(["grade", submissions, "--out", out, "--salt", "a secret", "--jobs", "1"]);
-  expect({ code, stdout }).toEqual({ code: 2, stdout: expect.stringContaining("2 submissions graded") as string });
-  for (const name of ["grades.csv", "ledger.csv"])
-    expect(rowsOf(join(out, name))).toMatchObject(rowsOf(join(stored, "graded", name)));
-  expect(gradesFileIn(out).provenance?.kit).toMatchObject(kitIdentity());
-});
+test.each(["0.5", "0.6"])(
+  "a graded folder from version %s gives the same grades and the same ledger",
+  async (version) => {
+    const stored = join(__dirname, "files", version);
+    const submissions = folderWith(
+      JSON.parse(readFileSync(join(stored, "class.json"), "utf8")) as Record<string, string>,
+    );
+    const copy = folderWith({});
+    cpSync(stored, copy, { recursive: true });
+    const out = join(copy, "graded");
+    const { code, stdout } = await raftlab(["grade", submissions, "--out", out, "--salt", "a secret", "--jobs", "1"]);
+    expect({ code, stdout }).toEqual({ code: 2, stdout: expect.stringContaining("2 submissions graded") as string });
+    for (const name of ["grades.csv", "ledger.csv"])
+      expect(rowsOf(join(out, name))).toMatchObject(rowsOf(join(stored, "graded", name)));
+    expect(gradesFileIn(out).provenance?.kit).toMatchObject(kitIdentity());
+  },
+);

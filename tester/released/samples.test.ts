@@ -33,7 +33,10 @@ import { runOnce } from "../run/run";
 const FAILURE = "2a/initial-election/1";
 
 /** `totals` are Ada's and Bob's, with the late penalty and the adjustment. `shardTotals` have neither. */
-const VERSIONS = [{ version: "0.5", totals: [1.8, 2], shardTotals: [2, 0] }];
+const VERSIONS = [
+  { version: "0.5", totals: [1.8, 2], shardTotals: [2, 0] },
+  { version: "0.6", totals: [1.8, 2], shardTotals: [2, 0] },
+];
 
 function totalsOf({ grades }: GradesFile): number[] {
   return grades.filter(({ submission }) => submission !== "cyd").map((grade) => sheetOf(grade).earned);

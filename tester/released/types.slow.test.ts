@@ -9,9 +9,10 @@ import { kitRoot } from "../base/kit-root";
 import course3 from "./files/0.3/course.json";
 import course4 from "./files/0.4/course.json";
 import course5 from "./files/0.5/course.json";
+import course6 from "./files/0.6/course.json";
 
 const COMMITS = { "0.1": "dee4477", "0.2": "c199cce4", "0.3": "fb025b1c", "0.4": "7326c468", "0.5": "22279ba5" };
-const COURSES = { "0.3": course3, "0.4": course4, "0.5": course5 };
+const COURSES = { "0.3": course3, "0.4": course4, "0.5": course5, "0.6": course6 };
 const ENTRIES = {
   raftlab: "tester/api.ts",
   "raftlab/settings": "tester/settings.ts",
