@@ -1,6 +1,6 @@
 /** Generates labs/labs.ts from the discovered files, and makes esbuild bundle it in place of the checked-in version. */
-import { realpathSync } from "node:fs";
-import { basename, dirname, relative, resolve } from "node:path";
+import { existsSync, realpathSync } from "node:fs";
+import { basename, dirname, join, relative, resolve } from "node:path";
 import type { Plugin } from "esbuild";
 import { ADDED_KINDS, isSecret, secretImport, type LabFiles } from "./lab-files";
 
@@ -37,12 +37,14 @@ export function withTexts(kit: string, texts: ReadonlyMap<string, string>): Plug
   // esbuild reports paths with symlinks resolved.
   const root = realpathSync(kit);
   const pathOf = (file: string): string => relative(root, file).replaceAll("\\", "/");
-  const names = [...texts.keys()].map((path) => basename(path).replaceAll(".", "\\."));
+  const targetOf = (file: string): string => (existsSync(file) ? realpathSync(file) : file);
+  const byTarget = new Map([...texts].map(([path, text]) => [pathOf(targetOf(join(root, path))), text]));
+  const names = [...byTarget.keys()].map((path) => basename(path).replace(/[^\w-]+/g, ".+"));
   return {
     name: "course",
     setup(build) {
       build.onLoad({ filter: new RegExp(`(${names.join("|")})$`) }, ({ path }) => {
-        const contents = texts.get(pathOf(path));
+        const contents = byTarget.get(pathOf(path));
         return contents === undefined ? undefined : { contents, loader: "default" };
       });
       build.onResolve({ filter: /(^|[\\/])[Hh]idden([\\/]|$)/ }, ({ path, importer }) => {
