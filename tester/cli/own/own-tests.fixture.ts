@@ -76,7 +76,7 @@ export function expectOwnTests(handout: string, cli: string): void {
   const older = { roots: ["<rootDir>/my-tests"], testMatch: ["<rootDir>/my-tests/**/*.(test|spec).ts"] };
   writeFileSync(file, JSON.stringify({ ...(JSON.parse(readFileSync(file, "utf8")) as object), ...older }));
   rmSync(join(handout, "starter/wrong.test.ts"));
-  writeFileSync(join(handout, "starter/half.test.ts"), unitTest("5"));
+  writeFileSync(join(handout, "starter/odd.Test.ts"), unitTest("5"));
   const failing = node(cli, "test", "mine", "--name", "beside");
   expect([failing.status, failing.stdout]).toEqual([1, expect.stringContaining("Received: 2.5")]);
 }

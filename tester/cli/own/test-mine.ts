@@ -63,7 +63,7 @@ function jestArguments(files: readonly string[], { name, first }: OwnTestOptions
     "--config",
     JEST_CONFIG,
     ...roots,
-    "--testMatch=**/*.(test|spec).ts",
+    "--testMatch=**/*",
     "--watchman=false",
     "--runInBand",
     "--verbose",
