@@ -84,7 +84,7 @@ test("--force warns about an edited package.json, and about sources that the tes
   for (const path of ["package.json", "labs/2a/scenarios/initial-election.ts", "labs/2a/scenarios/extra.ts"])
     appendFileSync(join(folder, path), "\n");
   const forced = await raftlab(["handout", folder, "--force", "--labs", "2b"]);
-  expect(forced.stdout).toContain("or the handout may not install.");
+  expect(forced.stdout).toContain("The handout may not install until");
   expect(forced.stdout).toContain(
     "your course:\n  labs/2a/scenarios/initial-election.ts\n  labs/2a/scenarios/extra.ts\nhandout",
   );

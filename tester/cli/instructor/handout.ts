@@ -1,4 +1,6 @@
 /** `raftlab handout`: writes the students' repository, or adds lab parts to it. */
+import { existsSync } from "node:fs";
+import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
 import { counted } from "../../base/text/counted";
 import { joined, line, shownLine, type Shown } from "../../base/text/shown";
@@ -12,7 +14,7 @@ import { labNames, scenariosOf } from "../../course/registry";
 import { EXIT } from "../../run/outcome";
 import { say } from "../say";
 
-function keptLines(kept: readonly KeptFile[]): Shown[] {
+function keptLines(out: string, kept: readonly KeptFile[]): Shown[] {
   if (kept.length === 0) return [];
   const files = kept.map(({ path, beside }) =>
     beside === undefined
@@ -22,8 +24,8 @@ function keptLines(kept: readonly KeptFile[]): Shown[] {
   const lines = [line`These files may have been edited, so they were not replaced:`, ...files];
   if (kept.some(({ path }) => isStudents(path)))
     lines.push(line`Check starter/ before you hand this out: it may contain a solution.`);
-  if (kept.some(({ path, beside }) => /^package(-lock)?\.json$/.test(path) && beside !== undefined))
-    lines.push(line`Merge each package file with its new version, or the handout may not install.`);
+  if (kept.some(({ path }) => /^package(-lock)?\.json$/.test(path) && existsSync(join(out, `${path}.new`))))
+    lines.push(line`The handout may not install until you use the .new versions of its package files.`);
   return lines;
 }
 
@@ -59,7 +61,11 @@ export async function handout(out: string, options: HandoutOptions): Promise<num
   const { hash, kept } = updateFolder(out, contents, { force: options.force || isNextStep, isGivenOnce: isStudents });
   const size = Math.round([...contents.values()].reduce((sum, { length }) => sum + length, 0) / 1_024);
   say(line`${shownLine(out)}: ${contents.size} files, ${size} KiB. Try it there: make check, make test.`);
-  for (const each of [...releaseLines(release.labs, asked), ...keptLines(kept), ...unusedLines(out, contents, kept)])
+  for (const each of [
+    ...releaseLines(release.labs, asked),
+    ...keptLines(out, kept),
+    ...unusedLines(out, contents, kept),
+  ])
     say(each);
   say(line`handout     ${shownLine(hash)}`);
   return EXIT.pass;
