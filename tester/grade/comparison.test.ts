@@ -50,9 +50,14 @@ test("reports changed points and removed tests in a new kit", () => {
 
 test("a change that moves points comes before one that doesn't", () => {
   const other = testWith({ scenario: "heartbeats", points: 5, earned: 5 });
-  const before = gradeOf("ada", [labWith([testWith({ verdict: "fail" }), { ...other, earned: 4 }])]);
-  const [{ because }] = compare([before], [gradeOf("ada", [labWith([testWith(), other])])]);
-  expect(because.map((reason) => reason.split(" ")[0])).toEqual(["2a/heartbeats", "2a/initial-election"]);
+  const lab2b = (earned: number) => labWith([{ ...other, earned }], { lab: "2b" });
+  const before = gradeOf("ada", [labWith([testWith({ verdict: "fail" })]), lab2b(4)]);
+  const [{ because }] = compare([before], [gradeOf("ada", [labWith([testWith(), LOST_TEST]), lab2b(5)])]);
+  expect(because.map((reason) => reason.split(" ")[0])).toEqual([
+    "2b/heartbeats",
+    "2a/initial-election",
+    `2a/${LOST_TEST.scenario}`,
+  ]);
 });
 
 test("no change is reported if the total is the same", () => {

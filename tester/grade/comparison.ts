@@ -65,7 +65,16 @@ function reasonsOf(before: Grade | undefined, after: Grade | undefined): string[
     ...(before.submissionHash === after.submissionHash ? [] : ["Its files have changed."]),
     ...(was === is ? [] : [is ?? "It no longer counts as late."]),
     ...adjustmentChanges(before, after),
+    // A summary quotes only the first reason, so those that move no points come last.
+    ...changesWithoutPoints(before, after),
   ];
+}
+
+function changesWithoutPoints(before: Grade, after: Grade): string[] {
+  return after.labs.flatMap((is) => {
+    const was = before.labs.find(({ lab, status }) => lab === is.lab && status === is.status);
+    return was === undefined ? [] : testChanges(was, is, (old, test) => !movesPoints(old, test));
+  });
 }
 
 function labChanges(before: Grade, after: Grade): string[] {
@@ -96,18 +105,12 @@ function labChange(before: LabGrade | undefined, after: LabGrade): string[] {
   if (isHandGraded(after) && !isHandGraded(before)) return [`Lab ${lab.toUpperCase()} is now graded by hand.`];
   if (before.status !== after.status)
     return [`Lab ${lab.toUpperCase()} was ${wordOf(before)} and is now ${wordOf(after)}.`];
-  const old = new Map(before.tests.map((test) => [test.scenario, test]));
   const now = new Set(after.tests.map(({ scenario }) => scenario));
   const gone = before.tests.filter(({ scenario, earned }) => !now.has(scenario) && earned > 0);
-  const changesOf = (tests: TestGrade[]): string[] =>
-    tests.flatMap((test) => testChange(lab, old.get(test.scenario), test) ?? []);
-  const earnsTheSame = ({ scenario, earned }: TestGrade): boolean => old.get(scenario)?.earned === earned;
-  // A summary quotes only the first reason, so those that move points come first.
   return [
-    ...changesOf(after.tests.filter((test) => !earnsTheSame(test))),
+    ...testChanges(before, after, movesPoints),
     ...gone.map(({ scenario, earned }) => `${lab}/${scenario} was removed. It had earned ${earned} points.`),
     ...deductionChanges(before, after),
-    ...changesOf(after.tests.filter(earnsTheSame)),
   ];
 }
 
@@ -125,6 +128,17 @@ function deductionChanges(before: LabGrade, after: LabGrade): string[] {
 function wordOf({ status, because }: LabGrade): string {
   const word = { graded: "graded", rejected: "rejected", "not-run": "not run", fault: "ungraded" }[status];
   return because === undefined ? word : `${word} (${because.replace(/\.$/, "")})`;
+}
+
+function movesPoints(before: TestGrade | undefined, after: TestGrade): boolean {
+  return (before?.earned ?? 0) !== after.earned;
+}
+
+function testChanges(before: LabGrade, after: LabGrade, isWanted: typeof movesPoints): string[] {
+  return after.tests.flatMap((test) => {
+    const old = before.tests.find(({ scenario }) => scenario === test.scenario);
+    return isWanted(old, test) ? (testChange(after.lab, old, test) ?? []) : [];
+  });
 }
 
 function testChange(lab: string, before: TestGrade | undefined, after: TestGrade): string | undefined {
