@@ -30,6 +30,7 @@ test("make check-judge takes the suites of every module from the score to the ru
   const [, pattern] = /^check-judge:.*\n.*? '(.*?)'/m.exec(textOf("tester/kit.mk"))!;
   const modules = Object.keys(MODULES);
   const judging = modules.slice(modules.indexOf("score/"), modules.indexOf("run/") + 1);
+  expect(judging).toContain("submission/");
   expect(judging.filter((name) => !new RegExp(pattern).test(`tester/${name}`))).toEqual([]);
 });
 

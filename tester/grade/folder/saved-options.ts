@@ -196,7 +196,7 @@ export class SavedOptions<T extends MemoryAsked> {
       if (isSame) continue;
       const change =
         name === "safetyCap" && this.remembered[name] === "none"
-          ? line`The folder was graded without a safety cap, but raftlab.config.ts has one.`
+          ? line`The folder was graded without a safety cap, but the course's settings now have one.`
           : line`The course's settings now give --${option} a different value.`;
       this.listener.note(line`${change} To use it, add --forget ${option}.`);
     }
