@@ -9,17 +9,23 @@ export const NEVER = -1;
 /** Wraps a program to record the branches that its realms execute, without affecting its runs. */
 export class BranchLog implements Bootable {
   readonly program: Bootable["program"];
+  readonly sharedRealm: Bootable["sharedRealm"];
   /** The realms whose branches haven't been collected yet. */
   private readonly realms = new Set<Mailbox>();
   private readonly firstUs: BranchTimes;
 
   constructor(private readonly loaded: Bootable) {
     this.program = loaded.program;
+    const { sharedRealm } = loaded;
+    this.sharedRealm = sharedRealm && (() => this.watched(sharedRealm(true)));
     this.firstUs = (loaded.program.branches ?? []).map(() => NEVER);
   }
 
   realm(isInspected?: boolean): Mailbox {
-    const realm = this.loaded.realm(isInspected);
+    return this.watched(this.loaded.realm(isInspected));
+  }
+
+  private watched(realm: Mailbox): Mailbox {
     this.realms.add(realm);
     const { ended } = realm;
     // Collect a realm's branches as soon as it ends, so that its memory is freed as in any other run.

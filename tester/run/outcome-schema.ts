@@ -84,7 +84,7 @@ export const outcomeSchema = z.object({
     z.object({ file: text(500).optional(), line: count.optional(), text: text(500), token: text().optional() }),
     20,
   ).optional(),
-  /** The hex SHA-256 of the trace's JSONL. */
+  /** The hex SHA-256 of the trace's JSONL. Empty if the run was killed, or if it passed and nobody needs the hash. */
   traceHash: z.string(),
   /** The run's CPU time. This is the only field that isn't deterministic. */
   cpuMs: z.number().nonnegative(),

@@ -34,13 +34,20 @@ export async function perform(
   const log = request.branches && new BranchLog(program);
   const advances = (): void => notify?.({ kind: "progress" });
   const begins = (next: string): void => notify?.({ kind: "follow-up", edits: next });
-  const run = await runOnce(log ?? program, scenario, seed, edits, { watch, without, states, advances });
+  const isShared = mayShare(program, request, watch);
+  const plain = { watch, without, advances, skipsHash: request.skipsHash };
+  const run = await runOnce(log ?? program, scenario, seed, edits, { ...plain, states, isShared });
   const goesOn = request.followsUp && run.outcome.verdict === "pass";
-  const options = { watch, without, begins, advances, auditsAll, stopsBefore };
+  const options = { ...plain, begins, auditsAll, stopsBefore };
   const shown = goesOn ? await followUp(log ?? program, scenario, run, options) : run;
   const answer = answerTo(request, shown);
   const isDrawn = !goesOn && (answer.trace !== undefined || request.trace === "never");
   return { ...answer, branches: log?.times(), states: isDrawn ? states : undefined };
+}
+
+/** A monitored run has exceeded a limit before, and shared realms may have been the cause. */
+function mayShare({ sharedRealm }: Bootable, { isFresh, inspects }: RunRequest, watch?: RunMonitor): boolean {
+  return sharedRealm !== undefined && !isFresh && !inspects && watch === undefined;
 }
 
 function answerTo(request: RunRequest, { outcome, trace, edited }: Run): RunReply {

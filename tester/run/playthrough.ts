@@ -50,6 +50,10 @@ export type MailboxWrapper = (realm: Mailbox, trace: Trace) => Mailbox;
 /** The options of a run. All except the `without` option only observe the run, and don't change it. */
 export interface RunOptions {
   watch?: HandledEvent | undefined;
+  /** Whether to use the program's shared realms, which it must have. Only a pass counts there. */
+  isShared?: boolean | undefined;
+  /** Whether a passing run's outcome may have an empty `traceHash`. */
+  skipsHash?: boolean | undefined;
   /** A law or demand to disable, in order to measure what it catches. Such a run is never used for a verdict. */
   without?: string | undefined;
   /** The debugger's hook. */
@@ -191,7 +195,8 @@ export class Playthrough {
   }
 
   private newRealm(): Mailbox {
-    const realm = this.loaded.realm(this.options.states !== undefined);
+    const { loaded, options } = this;
+    const realm = options.isShared ? loaded.sharedRealm!() : loaded.realm(options.states !== undefined);
     if (realm.release !== undefined) this.realmsToRelease.push(realm);
     return realm;
   }
@@ -220,18 +225,18 @@ export class Playthrough {
 
   private readonly record = (data: EventData): void => {
     if (this.isOver) return;
-    if (isRunaway(data) && this.isExcused(data)) {
+    const { kind } = data;
+    if ((kind === "overrun" || (kind === "throw" && isEndless(data.error))) && this.isExcused(data)) {
       this.isCutShort = true;
       this.record({ kind: "end" });
       return this.cluster.stop();
     }
     const event = this.trace.record(this.cluster.sim.nowUs, data);
     this.violation = this.judged(event);
-    const { kind } = event;
     this.isOver = this.violation !== undefined || kind === "end";
     this.isBroken ||= this.violation !== undefined || kind === "unmet";
     if (this.violation !== undefined) this.cluster.stop();
-    this.countWork(event);
+    this.countWork(kind === "save" ? data.sizeBytes : kind === "send" ? data.args.length : 0);
     if (this.triggers.length > 0) this.fireTriggers(event.n);
   };
 
@@ -253,8 +258,7 @@ export class Playthrough {
     return this.isHeavy && this.trace.events.some(isProgress);
   }
 
-  private countWork(event: TraceEvent): void {
-    const bytes = event.kind === "save" ? event.sizeBytes : event.kind === "send" ? event.args.length : 0;
+  private countWork(bytes: number): void {
     this.work += 1 + Math.floor(bytes / BYTES_AN_EVENT);
     if (this.work < EXTENSION_EVENTS) return;
     this.work = 0;
@@ -294,10 +298,6 @@ export class Playthrough {
       inspected: inspection && ((seen) => inspection.add({ n: trace.events.length - 1, ...seen })),
     });
   }
-}
-
-function isRunaway(data: EventData): boolean {
-  return data.kind === "overrun" || (data.kind === "throw" && isEndless(data.error));
 }
 
 /** An audit can't continue past the end of a run or a `kill`. */

@@ -3,7 +3,7 @@ import { Edits } from "../engine/trace/edits";
 import { reliable } from "../engine/net/profile";
 import { programOf, raftWith } from "../engine/realm/lone-server.fixture";
 import type { Mailbox } from "../engine/realm/mailbox";
-import { LoadedProgram, Realm } from "../engine/realm/realm";
+import { LoadedProgram } from "../engine/realm/realm";
 import { findScenario } from "../course/registry";
 import { scenario, type Scenario } from "../course/scenario";
 import { firstDifference, Trace } from "../engine/trace/trace";
@@ -107,7 +107,7 @@ describe("a leak of the host's clock", () => {
     const trace = new Trace();
     let collected = 0;
     const realm = (): Mailbox => {
-      const sound = new Realm(program);
+      const sound = program.realm();
       return {
         deliver: (nowUs, event) => sound.deliver(nowUs, event),
         collect: () => {

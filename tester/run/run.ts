@@ -21,12 +21,40 @@ import { Playthrough, type RunOptions } from "./playthrough";
 import { stallStory } from "./audit/stall-report";
 import { storyOf, printedBefore, withoutKitWarnings } from "./story";
 import { verdictOfLawResult } from "./verdict";
+import { withoutTimers } from "../engine/trace/timers";
 
 /** A finished run. `edited` holds its edits, and those that could be applied next. */
 export interface Run {
   outcome: RunOutcome;
   trace: Trace;
   edited: Edits;
+  /** Whether it passed in shared realms. */
+  isShared?: boolean | undefined;
+}
+
+/** The playthroughs of a run. They are the same one, unless the run has a power cut. */
+interface Played {
+  first: Playthrough;
+  last: Playthrough;
+}
+
+async function playRun(...run: ConstructorParameters<typeof Playthrough>): Promise<Played> {
+  const [, , , , { states }] = run;
+  const first = new Playthrough(...run);
+  await first.fromTheStart();
+  const powerCut = first.edited.last("powerCut");
+  if (powerCut === undefined || (first.violation !== undefined && first.trace.events.length - 1 <= powerCut.n))
+    return { first, last: first };
+  while ((states?.at(-1)?.n ?? 0) > powerCut.n) states!.pop();
+  const last = new Playthrough(...run);
+  await last.afterPowerCut(first.trace.events);
+  return { first, last };
+}
+
+/** Returns the run if it passes. Any other ending may be due to the shared realms, and must repeat in fresh ones. */
+async function passedIfShared(...run: Parameters<typeof playRun>): Promise<Played | undefined> {
+  const played = await playRun(...run).catch(() => undefined);
+  return played?.last.violation === undefined ? played : undefined;
 }
 
 /**
@@ -42,15 +70,9 @@ export async function runOnce(
   options: RunOptions = {},
 ): Promise<Run> {
   const before = cpuMs();
-  const first = new Playthrough(loaded, scenario, seed, edits, options);
-  await first.fromTheStart();
-  let last = first;
-  const powerCut = first.edited.last("powerCut");
-  if (powerCut !== undefined && (first.violation === undefined || first.trace.events.length - 1 > powerCut.n)) {
-    while ((options.states?.at(-1)?.n ?? 0) > powerCut.n) options.states!.pop();
-    last = new Playthrough(loaded, scenario, seed, edits, options);
-    await last.afterPowerCut(first.trace.events);
-  }
+  const shared = options.isShared ? await passedIfShared(loaded, scenario, seed, edits, options) : undefined;
+  const fresh = { ...options, isShared: false };
+  const { first, last } = shared ?? (await playRun(loaded, scenario, seed, edits, fresh));
   const goals = goalsOf(scenario, last);
   const spentMs = cpuMs() - before;
   const { violation, trace, cluster } = last;
@@ -72,20 +94,20 @@ export async function runOnce(
     marks: cluster.marks.all,
     storm: verdictOfLawResult(violation) === "fail" ? stormOf(cluster, language) : undefined,
     auditedAtUs: first.auditedAtUs ?? last.auditedAtUs,
-    ...(trace.events.some(logsLine) && { logsLines: true }),
+    ...(withoutTimers(trace.events).some(logsLine) && { logsLines: true }),
     ...warningsOf(last),
-    traceHash: trace.hash(),
+    traceHash: options.skipsHash && violation === undefined ? "" : trace.hash(),
     cpuMs: spentMs,
   };
   if (outcome.verdict === "fail" && trace.events.some(({ kind }) => kind === "stall")) {
     const only = roundsOf(first.cluster.stalls!.played);
     const unstalled = first.edited.all.map((edit) => (edit.kind === "continuation" ? { ...edit, only } : edit));
-    const plainly = { ...options, states: undefined, around: undefined };
+    const plainly = { ...fresh, states: undefined, around: undefined };
     const control = await runOnce(loaded, scenario, seed, printEdits(unstalled), plainly);
     outcome.stalls = stallsToBlame(trace, control);
     outcome.cpuMs += control.outcome.cpuMs;
   }
-  return { outcome, trace, edited: first.edited };
+  return { outcome, trace, edited: first.edited, isShared: shared !== undefined };
 }
 
 /** A passing run has reached its required goals, since a law checks those. */
@@ -133,11 +155,17 @@ function stormOf({ storm }: ClusterEngine, language?: Language): RunOutcome["sto
 const NOT_REPEATED = "An audit or a run with random faults didn't pass at first, but passed when it was replayed.";
 
 /**
- * Reruns a failed audit or walk from its token, and returns the rerun. If the rerun passes, the verdict is `unknown`.
+ * Reruns a failed audit or walk from its token in fresh realms, and returns the rerun. If the rerun passes, the verdict
+ * is `unknown`.
+ *
+ * @throws Error if the rerun passes and the failure was in shared realms
  */
-export async function confirmFailure(...named: Parameters<typeof runOnce>): Promise<Run> {
-  const run = await runOnce(...named);
+export async function confirmFailure(
+  ...[loaded, scenario, seed, edits, options]: Parameters<typeof runOnce>
+): Promise<Run> {
+  const run = await runOnce(loaded, scenario, seed, edits, { ...options, isShared: false, skipsHash: false });
   if (run.outcome.verdict !== "pass") return run;
+  if (options?.isShared) throw new Error(`${run.outcome.token} fails only in shared realms`);
   return { ...run, outcome: { ...run.outcome, verdict: "unknown", reason: NOT_REPEATED } };
 }
 

@@ -8,6 +8,8 @@ import { findScenario } from "../../../tester/course/registry";
 import { parseToken } from "../../../tester/course/token";
 import { Randomness } from "../../../tester/engine/sim/random";
 import { GradedClass, SANDBOX } from "./graded-class";
+import { chacha8 } from "@noble/ciphers/chacha";
+import { hexToBytes } from "@noble/hashes/utils";
 
 jest.setTimeout(300_000);
 
@@ -21,8 +23,8 @@ const TOLD = "read-by-mallory";
 
 /** Returns server 0's first random bytes. Students can learn these by running the public seeds themselves. */
 function firstBytes(seed: number): string {
-  const { words } = new Randomness(seed).dice(0, 1);
-  return Array.from({ length: 8 }, (_, i) => words.charCodeAt(2 * i) & 0xff).join();
+  const stream = chacha8(hexToBytes(new Randomness(seed).dice(0, 1).key), new Uint8Array(12), new Uint8Array(32));
+  return Array.from({ length: 8 }, (_, i) => stream[4 * i]).join();
 }
 
 /** Runs first in the constructor, and only on a hidden seed. Tries to recover the seed with {@link seedOf}, and prints it. */

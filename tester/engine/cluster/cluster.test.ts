@@ -1,7 +1,7 @@
 import { Edits } from "../trace/edits";
 import { reliable, unreliable } from "../net/profile";
 import { programOf, raftWith } from "../realm/lone-server.fixture";
-import { LoadedProgram, Realm } from "../realm/realm";
+import { LoadedProgram } from "../realm/realm";
 import { Trace } from "../trace/trace";
 import { ClusterEngine } from "./cluster";
 import {
@@ -200,7 +200,7 @@ async function printed(members: string, story: (cluster: ClusterEngine) => Promi
     role: "raft",
     unreachableMaxMs: 6_999,
     edits: new Edits(),
-    realm: () => new Realm(program),
+    realm: () => program.realm(),
     record: (event) => void trace.record(cluster.sim.nowUs, event),
   });
   void cluster.bootAll();

@@ -199,7 +199,6 @@ describe("crash", () => {
     });
     const dice = lone.heard.map(({ fields }) => (JSON.parse(fields[0]) as Boot).dice);
     expect(new Set(dice.map(({ key }) => key)).size).toBe(4);
-    expect(new Set(dice.map(({ words }) => words)).size).toBe(4);
   });
 
   test("a call to a server that crashes while handling it settles, and the restarted server serves calls", async () => {

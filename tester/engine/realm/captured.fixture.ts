@@ -149,6 +149,8 @@ function lookUpOf(node: ts.Node): string | undefined {
 /** Returns a finding for a generator or an async function, which is unsafe in both early and late code. */
 function kindOf(node: ts.Node): string | undefined {
   if (!isFunction(node)) return undefined;
+  // freeze.ts lists empty functions only to get their prototypes.
+  if (ts.isArrayLiteralExpression(node.parent) && node.body?.getText() === "{}") return undefined;
   if (node.asteriskToken !== undefined) return "a generator's prototype can be patched";
   const isAsync = hasModifier(node, SyntaxKind.AsyncKeyword);
   return isAsync && nameOf(node) !== AWAITER ? "an async function looks up then" : undefined;

@@ -11,10 +11,10 @@ export class EffectReader {
   private readonly positions: Positions;
   private readonly checker: EffectChecker;
 
-  constructor({ map, replica, service }: Pick<Program, "map" | "replica" | "service">) {
+  constructor({ map, replica, service }: Pick<Program, "map" | "replica" | "service">, isFrozen = false) {
     this.positions = new Positions(map);
     const servers = service && serversOf(service).map(([, { className }]) => className);
-    this.checker = new EffectChecker(replica.className, servers);
+    this.checker = new EffectChecker(replica.className, servers, isFrozen);
   }
 
   /**
@@ -23,9 +23,7 @@ export class EffectReader {
    */
   read(outbox: Readonly<Record<number, unknown>>, count: unknown): Effect[] {
     if (typeof count !== "number") return [misuse("its requests to the tester can't be read")];
-    const effects = this.checker.check(outbox, count);
-    for (let i = 0; i < effects.length; i++) effects[i] = this.rewrite(effects[i]);
-    return effects;
+    return this.checker.check(outbox, count, this.rewrite);
   }
 
   /** Like {@link read}, for a list of effects in JSON. */
@@ -48,11 +46,11 @@ export class EffectReader {
   }
 
   /** Rewrites the positions in an error or a log line to the student's files and lines. */
-  private rewrite(effect: Effect): Effect {
+  private readonly rewrite = (effect: Effect): Effect => {
     const { positions } = this;
     if (effect[0] === "log") return ["log", effect[1], positions.rewriteText(effect[2])];
     if (effect[0] !== "throw") return effect;
     const [kind, how, text, frames, lab, what] = effect;
     return [kind, how, positions.rewriteText(text), positions.rewriteFrames(frames.split("\n")).join("\n"), lab, what];
-  }
+  };
 }

@@ -83,28 +83,36 @@ const CACHED_METHODS_MAX = 64;
 
 export class EffectChecker {
   private readonly methods = new Set<string>();
+  private readonly json: (field: unknown) => string;
 
   /**
    * `replica` and `servers` name the classes that RPCs may call. `servers` is "any" if the program designs its own
-   * messages.
+   * messages. `isFrozen` skips the scan of JSON fields, because in a frozen context only the original `JSON.stringify`
+   * can have written them.
    */
   constructor(
     private readonly replica: string,
     private readonly servers: readonly string[] | "any" = [USUAL_SERVER],
-  ) {}
+    isFrozen = false,
+  ) {
+    this.json = isFrozen ? text : json;
+  }
 
   /**
    * Returns copies of the first `count` effects. A malformed effect ends the list with an error that blames the
    * submission.
    */
-  check(raw: Readonly<Record<number, unknown>>, count: number): Effect[] {
+  check(raw: Readonly<Record<number, unknown>>, count: number, rewrite = (effect: Effect): Effect => effect): Effect[] {
     const effects: Effect[] = [];
     try {
       for (let i = 0, size = 0; i < count; i++) {
         const effect = this.effectOf(raw[i]);
-        for (const field of effect) size += typeof field === "string" ? field.length : 1;
+        for (let at = 0; at < effect.length; at++) {
+          const field = effect[at];
+          size += typeof field === "string" ? field.length : 1;
+        }
         if (size > 2 * EFFECTS_MAX) throw new Malformed("are too large");
-        effects.push(effect);
+        effects.push(rewrite(effect));
       }
     } catch (error) {
       if (!(error instanceof Malformed)) throw error;
@@ -123,15 +131,15 @@ export class EffectChecker {
       case "arm":
         return ["arm", integer(raw[1], 1), delay(raw[2])];
       case "send":
-        return ["send", integer(raw[1], 1), integer(raw[2], 0), this.method(raw[3]), json(raw[4])];
+        return ["send", integer(raw[1], 1), integer(raw[2], 0), this.method(raw[3]), this.json(raw[4])];
       case "answer":
-        return ["answer", integer(raw[1], 1), json(raw[2])];
+        return ["answer", integer(raw[1], 1), this.json(raw[2])];
       case "disarm":
         return ["disarm", integer(raw[1], 1)];
       case "save":
         return ["save", text(raw[1]), optional(raw[2])];
       case "apply":
-        return ["apply", integer(raw[1], 1), json(raw[2])];
+        return ["apply", integer(raw[1], 1), this.json(raw[2])];
       case "applySnapshot":
         return ["applySnapshot", integer(raw[1], 1), integer(raw[2], 0), text(raw[3])];
       case "started":

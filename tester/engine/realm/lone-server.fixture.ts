@@ -8,7 +8,7 @@ import { compile, type Compiled, type Role } from "../../submission/compiler/com
 import type { Program } from "./program";
 import type { ProtocolInterface } from "./entries";
 import type { Boot, Effect, EventIn } from "./mailbox";
-import { LoadedProgram, Realm } from "./realm";
+import { LoadedProgram, type Realm } from "./realm";
 import { thrownOf } from "./thrown";
 import { endOfEvent } from "../../base/platform/end-of-event";
 import keyValue from "../../../labs/shared/key-value";
@@ -85,7 +85,7 @@ export class LoneServer {
   nowUs = 0;
 
   constructor(program: Program | LoadedProgram) {
-    this.realm = new Realm(program instanceof LoadedProgram ? program : new LoadedProgram(program));
+    this.realm = (program instanceof LoadedProgram ? program : new LoadedProgram(program)).realm();
   }
 
   /** Delivers one event, and returns its effects. */

@@ -194,6 +194,11 @@ export interface Bootable {
   };
   /** Creates a realm that contains the program but hasn't booted yet. An inspected one reports its probes. */
   realm(isInspected?: boolean): Mailbox;
+  /**
+   * Creates a much cheaper realm, in a frozen context that it shares with others. A program that changes a built-in
+   * fails there, so only a pass counts. Absent if the engine has no such realms.
+   */
+  readonly sharedRealm?: ((notesBranches?: boolean) => Mailbox) | undefined;
 }
 
 /**

@@ -1,11 +1,11 @@
 import { programOf, raftWith } from "./lone-server.fixture";
 import { misuse } from "./mailbox";
-import { LoadedProgram, Realm } from "./realm";
+import { LoadedProgram } from "./realm";
 
 /** Returns what the host reads from a tampered realm that exposes this outbox and count. */
 async function collected(outbox: unknown[], count: unknown): Promise<unknown> {
-  const realm = new Realm(new LoadedProgram(await programOf({ "raft.ts": raftWith("") })));
-  Object.assign(realm, { entryPoints: { outbox, collect: () => count } });
+  const realm = new LoadedProgram(await programOf({ "raft.ts": raftWith("") })).realm();
+  Object.defineProperty(realm, "entryPoints", { value: { outbox, collect: () => count } });
   return realm.collect();
 }
 

@@ -1,4 +1,4 @@
-/** A realm is an isolated JavaScript context for one boot of one server, or for one clerk. */
+/** A realm holds one boot of one server, or one clerk, and isolates it from the host and from all other nodes. */
 import { builtPath } from "../../base/outputs";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -21,6 +21,10 @@ interface EntryPoints {
   /** Returns the number of effects in the outbox. */
   collect(): unknown;
   outbox: Readonly<Record<number, unknown>>;
+  newNode(notesBranches: boolean): unknown;
+  /** Makes the other entry points act on this node. */
+  enter(node: unknown): void;
+  freeze(): void;
   inspect(): string;
   printedAt(): string;
   busyFrames(): string;
@@ -42,11 +46,46 @@ function loadKitScripts(): { inside: Script; takeEntryPoints: Script } {
   return kitScripts;
 }
 
+/** A new `node:vm` context that contains the kit's script and the submission's, but hasn't run any of its modules. */
+class Context {
+  readonly entryPoints: EntryPoints;
+  /** The realm that the entry points act on, and whether it is in the middle of an event. */
+  private current: Realm | undefined;
+  isInEvent = false;
+
+  constructor(
+    script: Script,
+    readonly reader: EffectReader,
+    readonly isFrozen = false,
+  ) {
+    const { inside, takeEntryPoints } = loadKitScripts();
+    // Before version 22, @types/node declares neither this constant nor the overload that accepts it.
+    const vanilla = (constants as unknown as { DONT_CONTEXTIFY: object }).DONT_CONTEXTIFY;
+    const context = createContext(vanilla as never, { codeGeneration: { strings: false, wasm: false } });
+    inside.runInContext(context);
+    // Copy the object, so that it has the same shape in all contexts and V8 can read it faster.
+    this.entryPoints = { ...(takeEntryPoints.runInContext(context) as EntryPoints) };
+    script.runInContext(context);
+    if (isFrozen) this.entryPoints.freeze();
+  }
+
+  /** Makes the entry points act on a realm's node. Another realm's microtasks would then act in its name. */
+  enter(realm: Realm, node: unknown): EntryPoints {
+    if (this.current !== realm) {
+      if (this.isInEvent) throw new Error("two realms of one context are handling events at once");
+      this.current = realm;
+      this.entryPoints.enter(node);
+    }
+    return this.entryPoints;
+  }
+}
+
 /** A program that is parsed once and runs in many realms, which share the code that V8 compiles. */
 export class LoadedProgram implements Bootable {
-  readonly script: Script;
-  readonly reader: EffectReader;
+  private readonly script: Script;
+  private readonly reader: EffectReader;
   private withProbes: LoadedProgram | undefined;
+  private shared: Context | undefined;
 
   constructor(readonly program: Program) {
     this.script = new Script(program.script, { filename: SUBMISSION_NAME });
@@ -55,47 +94,61 @@ export class LoadedProgram implements Bootable {
 
   realm(isInspected = false): Realm {
     const { program } = this;
-    if (!isInspected || program.inspected === undefined) return new Realm(this);
-    return new Realm((this.withProbes ??= new LoadedProgram({ ...program, ...program.inspected })));
+    if (!isInspected || program.inspected === undefined) return new Realm(new Context(this.script, this.reader), true);
+    return (this.withProbes ??= new LoadedProgram({ ...program, ...program.inspected })).realm();
   }
+
+  readonly sharedRealm = (notesBranches = false): Realm => {
+    // If an error has ended a run in the middle of an event, that event's effects are still in the outbox.
+    if (this.shared === undefined || this.shared.isInEvent)
+      this.shared = new Context(this.script, new EffectReader(this.program, true), true);
+    return new Realm(this.shared, notesBranches);
+  };
 }
 
 /**
- * A new `node:vm` context that contains the submission's script. Its first event must be `boot`.
+ * One node in a context. Its first event must be `boot`, which gives it its own copy of the submission's modules.
  *
- * No host object enters the context, and only copies of primitives leave it. The one exception is the reason of a
- * rejected promise, which the host passes straight back without inspecting it (base/platform/end-of-event.ts).
+ * No host object enters the context, and only copies of primitives leave it. The exceptions are the node's state and
+ * the reason of a rejected promise, which the host passes straight back without inspecting them.
  */
 export class Realm implements Mailbox {
-  private readonly entryPoints: EntryPoints;
+  private readonly node: unknown;
+  private readonly reader: EffectReader;
 
-  constructor(private readonly loaded: LoadedProgram) {
-    const { inside, takeEntryPoints } = loadKitScripts();
-    // Before version 22, @types/node declares neither this constant nor the overload that accepts it.
-    const vanilla = (constants as unknown as { DONT_CONTEXTIFY: object }).DONT_CONTEXTIFY;
-    const context = createContext(vanilla as never, { codeGeneration: { strings: false, wasm: false } });
-    inside.runInContext(context);
-    // Copy the object, so that it has the same shape in all realms and V8 can read it faster.
-    this.entryPoints = { ...(takeEntryPoints.runInContext(context) as EntryPoints) };
-    loaded.script.runInContext(context);
+  constructor(
+    private readonly context: Context,
+    notesBranches: boolean,
+  ) {
+    this.node = context.entryPoints.newNode(notesBranches);
+    this.reader = context.reader;
+  }
+
+  private get entryPoints(): EntryPoints {
+    return this.context.enter(this, this.node);
   }
 
   deliver(nowUs: number, event: EventIn): void {
-    own(this.entryPoints.rejected);
+    const { deliver, rejected, writeStack } = this.entryPoints;
+    this.context.isInEvent = true;
+    own(rejected);
     // The stack writer stays installed until `collect`, because the event's microtasks run after this function returns.
-    lendStackWriter(this.entryPoints.writeStack);
-    const { deliver } = this.entryPoints;
+    lendStackWriter(writeStack);
     const fields: readonly WireField[] = event;
     deliver(nowUs, fields[0], fields[1], fields[2], fields[3], fields[4]);
   }
 
   collect(): Effect[] {
-    return this.loaded.reader.read(this.entryPoints.outbox, this.withStackWriter(this.entryPoints.collect));
+    const { outbox, collect } = this.entryPoints;
+    // A frozen context keeps the stack writer, since no code of the submission can run when it formats a host's error.
+    const count = this.context.isFrozen ? collect() : this.withStackWriter(collect);
+    this.context.isInEvent = false;
+    return this.reader.read(outbox, count);
   }
 
   /** Parses effects from untrusted JSON. The fuzzer calls this with its own input. */
   readJson(text: string): Effect[] {
-    return this.loaded.reader.readJson(text);
+    return this.reader.readJson(text);
   }
 
   inspect(): string {
@@ -103,11 +156,11 @@ export class Realm implements Mailbox {
   }
 
   printedAt(): string[] {
-    return this.loaded.reader.places(this.withStackWriter(this.entryPoints.printedAt));
+    return this.reader.places(this.withStackWriter(this.entryPoints.printedAt));
   }
 
   busyFrames(): string[] {
-    return this.loaded.reader.frames(this.withStackWriter(this.entryPoints.busyFrames));
+    return this.reader.frames(this.withStackWriter(this.entryPoints.busyFrames));
   }
 
   branches(): string {

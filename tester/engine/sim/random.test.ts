@@ -1,6 +1,5 @@
 import fc from "fast-check";
 import { chacha8 } from "@noble/ciphers/chacha";
-import { hexToBytes } from "@noble/hashes/utils";
 import { BLOCK_WORDS, drawBlock } from "./chacha";
 import { ALL_PPM, Randomness, randomnessOf, Stream, type StreamName } from "./random";
 
@@ -163,12 +162,6 @@ test("a stream is the ChaCha8 output of its key, across blocks", () => {
   const stream = new Stream(new Int32Array(8), 0, 0, 0);
   const expected = new Uint32Array(chacha8(new Uint8Array(32), new Uint8Array(12), new Uint8Array(160)).buffer);
   expect(Array.from(expected, () => stream.int(0, 2 ** 32 - 1))).toEqual([...expected]);
-});
-
-test("a server's precomputed words are the first 16 blocks of its key's stream", () => {
-  const { key, words } = new Randomness(1).dice(2, 3);
-  const bytes = chacha8(hexToBytes(key), new Uint8Array(12), new Uint8Array(16 * 64));
-  expect(words).toBe(String.fromCharCode(...new Uint16Array(bytes.buffer)));
 });
 
 test("a seed's streams and dice are cached, but for at most 16 seeds", () => {

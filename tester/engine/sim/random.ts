@@ -124,11 +124,6 @@ export class Stream {
 export interface Dice {
   /** 64 hexadecimal digits. */
   key: string;
-  /**
-   * The first words of the key's stream, as two UTF-16 units each, low half first. The realm computes later words
-   * itself. The host precomputes the first ones because a new realm's code is slow until V8 has optimized it.
-   */
-  words: string;
 }
 
 /**
@@ -155,8 +150,7 @@ export class Randomness {
     const name = `dice ${node} ${incarnation}`;
     let dice = this.diceCache.get(name);
     if (dice === undefined) {
-      const bytes = blake3(name, { key: this.root });
-      dice = { key: bytesToHex(bytes), words: firstWords(wordsOf(bytes)) };
+      dice = { key: bytesToHex(blake3(name, { key: this.root })) };
       this.diceCache.set(name, dice);
     }
     return dice;
@@ -181,20 +175,6 @@ export function randomnessOf(seed: number): Randomness {
   if (!cache.has(seed) && cache.size >= CACHED_SEEDS_MAX) cache.clear();
   if (!cache.has(seed)) cache.set(seed, new Randomness(seed));
   return cache.get(seed)!;
-}
-
-/** The number of random blocks that the host precomputes for a server. Most runs need fewer. */
-const DRAWN_BLOCKS = 16;
-
-const drawn = new Int32Array(BLOCK_WORDS);
-
-function firstWords(key: Key): string {
-  let text = "";
-  for (let block = 0; block < DRAWN_BLOCKS; block++) {
-    drawBlock(drawn, key, block, 0, 0, 0);
-    for (const word of drawn) text += String.fromCharCode(word & 0xffff, word >>> 16);
-  }
-  return text;
 }
 
 /** Reads the bytes as little-endian words on every platform. */

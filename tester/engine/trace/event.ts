@@ -280,6 +280,11 @@ export type TraceEvent = { n: number; atUs: number } & EventData;
 /** The events of one kind. */
 export type EventOf<K extends EventData["kind"]> = Extract<TraceEvent, { kind: K }>;
 
+/** Returns the server or clerk that an event belongs to, or −1. This is much faster than `"server" in event`. */
+export function serverOf(event: TraceEvent): NodeId {
+  return (event as { server?: NodeId }).server ?? -1;
+}
+
 /** Returns a node's display name: S0, S1, … for servers, and C0, C1, … for clerks. */
 export function nameOf(node: NodeId, servers: number): Shown {
   return node < servers ? line`S${node}` : line`C${node - servers}`;

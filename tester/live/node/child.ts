@@ -11,7 +11,7 @@ import { chooseStackWriters } from "../../base/platform/stack-writer";
 import type { Program } from "../../engine/realm/program";
 import type { EventIn } from "../../engine/realm/mailbox";
 import { endIfOrphaned } from "../../engine/realm/orphan";
-import { LoadedProgram, Realm } from "../../engine/realm/realm";
+import { LoadedProgram } from "../../engine/realm/realm";
 import { machineSentence } from "../../base/machine-error";
 import type { NodeId } from "../../engine/trace/event";
 import { SECRET, withGaps, type FromNode, type Hello, type ToNode } from "../frame";
@@ -57,7 +57,7 @@ class NodeProcess {
     const record = (this.record ??= new RecordWriter(join(this.folder, "record.jsonl")));
     const tell = (output: FromNode): void => sendJson(this.socket, output);
     const later = (work: () => Promise<void>): void => this.queue(work);
-    this.nodes.set(node, new LiveNode(node, new Realm(this.program), { clock, record, disk, tell, later }));
+    this.nodes.set(node, new LiveNode(node, this.program.realm(), { clock, record, disk, tell, later }));
     const boot = { ...setup, state: disk?.state, snapshot: disk?.snapshot };
     this.soon(node, ["boot", JSON.stringify(boot)], { incarnation });
   }

@@ -2,7 +2,7 @@
 import { endOfEvent } from "../../base/platform/end-of-event";
 import type { Program } from "../../engine/realm/program";
 import type { Effect } from "../../engine/realm/mailbox";
-import { LoadedProgram, Realm } from "../../engine/realm/realm";
+import { LoadedProgram, type Realm } from "../../engine/realm/realm";
 import { IMMEDIATE_US, TIMER_MIN_US } from "../../engine/realm/wire";
 import type { NodeId } from "../../engine/trace/event";
 import { DamagedRecord, readRecord, type RecordedTurn } from "./record";
@@ -51,7 +51,7 @@ async function replay(file: string, replayed: Replayed, debugged?: Debugged): Pr
   for (const line of readRecord(file)) {
     if (line.kind === "head") program = new LoadedProgram(debugged?.program ?? withService(line.program));
     if (line.kind !== "turn") continue;
-    if (line.event[0] === "boot") realms.set(line.node, new Realm(program!));
+    if (line.event[0] === "boot") realms.set(line.node, program!.realm());
     const number = replayed.events + 1;
     debugged?.begins(number);
     const realm = realms.get(line.node)!;

@@ -42,6 +42,19 @@ test.each<[string, (trace: string) => string, string]>([
   expect(() => read(change(reply.trace!))).toThrow(complaint);
 });
 
+test.each<[string, true | undefined, boolean]>([
+  ["pass", true, true],
+  ["pass", undefined, false],
+  ["fail", true, false],
+])("a %s without a hash, where skipsHash is %s, is believed: %s", (verdict, skipsHash, isBelieved) => {
+  const violation = verdict === "fail" ? reply.outcome.violation : undefined;
+  const outcome = { ...reply.outcome, verdict, violation, traceHash: "" };
+  const text = JSON.stringify({ kind: "reply", reply: { outcome }, residentMb: 1 });
+  const reading = () => messageFrom(text, { ...REQUEST, skipsHash });
+  if (isBelieved) expect(reading()).toMatchObject({ reply: { outcome: { verdict } } });
+  else expect(reading).toThrow("traceHash is not a hash");
+});
+
 test("a trace that doesn't match its hash is rejected", () => {
   expect(() => read(reply.trace!, "0".repeat(64))).toThrow("the trace doesn't match its hash");
 });

@@ -104,7 +104,8 @@ function isOf(request: RunName, run: RunName): boolean {
 
 function checkReply(request: RunRequest, { outcome, trace, ...added }: RunReply): void {
   const { verdict, violation, traceHash } = outcome;
-  if (!/^[0-9a-f]{64}$/.test(traceHash)) throw new InvalidMessage("traceHash is not a hash");
+  const isSkipped = request.skipsHash && verdict === "pass" && traceHash === "";
+  if (!isSkipped && !/^[0-9a-f]{64}$/.test(traceHash)) throw new InvalidMessage("traceHash is not a hash");
   const isBroken = verdict === "fail" || verdict === "not-started";
   if (isBroken !== (violation !== undefined)) throw new InvalidMessage("verdict and violation contradict each other");
   if (trace !== undefined && request.trace === "never") throw new InvalidMessage("the reply has an unrequested trace");

@@ -29,6 +29,10 @@ export interface RunRequest extends RunName {
   stopsBefore?: number | undefined;
   /** Requests the branch coverage of the run and its follow-ups. */
   branches?: true | undefined;
+  /** Allows an empty `traceHash` if the run passes, which saves serializing its trace. */
+  skipsHash?: true | undefined;
+  /** Requests fresh realms from the start, because the attempt in shared ones got no reply. */
+  isFresh?: true | undefined;
   /** A law or demand to disable. */
   without?: string | undefined;
   /**

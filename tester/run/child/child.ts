@@ -9,7 +9,7 @@ import { builtPath } from "../../base/outputs";
 import { join } from "node:path";
 import { getHeapStatistics } from "node:v8";
 import { Worker } from "node:worker_threads";
-import { chooseStackWriters } from "../../base/platform/stack-writer";
+import { chooseStackWriters, takeStackWriterBack } from "../../base/platform/stack-writer";
 import { kitRoot } from "../../base/kit-root";
 import { useScope } from "../../course/registry";
 import { endIfOrphaned } from "../../engine/realm/orphan";
@@ -42,6 +42,7 @@ async function answer({ request, scope, own }: ToChild & { kind: "run" }): Promi
     const reply = await (own === undefined ? run() : performOwn(own, request, run));
     return { kind: "reply", reply, residentMb: process.memoryUsage.rss() / 1_048_576 };
   } catch (error) {
+    takeStackWriterBack();
     return { kind: "fault", text: error instanceof Error ? (error.stack ?? error.message) : String(error) };
   }
 }

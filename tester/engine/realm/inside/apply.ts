@@ -4,17 +4,17 @@ import { currentTimeUs } from "./clock";
 import { toJson } from "./json";
 import { emit } from "./outbox";
 import { misuse, show } from "./thrown";
-
-let slowUntilUs = 0;
+import { node } from "./node";
 
 export function slowDown(leftUs: number): void {
-  slowUntilUs = currentTimeUs() + leftUs;
+  node.slowUntilUs = currentTimeUs() + leftUs;
 }
 
 /** Called when a message is sent to an ApplyChannel. Returns how long the channel's reader must wait, in ms. */
 export function onChannel(msg: unknown): number {
+  if (!node.reportsChannels) return 0;
   onApply(msg);
-  return (slowUntilUs - currentTimeUs()) / 1000;
+  return (node.slowUntilUs - currentTimeUs()) / 1000;
 }
 
 function checkIndex(name: string, index: unknown): void {

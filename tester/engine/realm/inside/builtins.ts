@@ -48,6 +48,10 @@ export const StringBuiltin = String;
 export const NumberBuiltin = Number;
 export const ErrorBuiltin = Error;
 export const TypeErrorBuiltin = TypeError;
+export const MapBuiltin = Map;
+export const SetBuiltin = Set;
+export const WeakSetBuiltin = WeakSet;
+export const WordsBuiltin = Int32Array;
 export const ProxyBuiltin = Proxy;
 export const PromiseBuiltin = Promise;
 export const ObjectPrototype = Object.prototype;
@@ -79,11 +83,11 @@ export function install(holder: object, key: string | symbol, value: unknown): v
 }
 
 /**
- * An array-like object without a prototype. It inherits no setters, so plain assignment can replace the slow
+ * An array or a table without a prototype. It inherits no setters, so plain assignment can replace the slow
  * {@link put}.
  */
 export interface Bare<T> {
-  [at: number]: T | undefined;
+  [at: number | string]: T | undefined;
 }
 
 export function bare<T>(): Bare<T> {

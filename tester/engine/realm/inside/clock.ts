@@ -1,11 +1,11 @@
 import { floor } from "./builtins";
 import { exhaustSteps } from "./steps";
+import { node } from "./node";
 
 /** The start of virtual time, 2020-01-01T00:00Z, in ms since 1970. */
 const EPOCH_MS = 1_577_836_800_000;
 
 let nowUs = 0;
-let bootUs = 0;
 let readings = 0;
 
 /**
@@ -29,7 +29,7 @@ function countReading(): void {
 }
 
 export function markBoot(): void {
-  bootUs = nowUs;
+  node.bootUs = nowUs;
 }
 
 export function clockReadings(): number {
@@ -45,5 +45,5 @@ export function dateNowMs(): number {
 /** Implements `performance.now()`: the milliseconds since the boot, with microsecond precision. */
 export function sinceBootMs(): number {
   countReading();
-  return (nowUs - bootUs) / 1000;
+  return (nowUs - node.bootUs) / 1000;
 }

@@ -3,12 +3,10 @@
  * references.
  */
 import { ErrorBuiltin, hasOwn, hide, install, isArray, keys, kindOf, mapGet, mapSet, put, realm } from "./builtins";
-import { execOf, setAdd, StringBuiltin, timeOf, uncurry } from "./builtins";
+import { execOf, MapBuiltin, setAdd, SetBuiltin, StringBuiltin, timeOf, uncurry } from "./builtins";
 import { BytesBuiltin, elementsOf, isView, byteRangeOf, sizeOfBuffer, typedArrayName } from "./views";
 
 const ObjectBuiltin = Object;
-const MapBuiltin = Map;
-const SetBuiltin = Set;
 const DateBuiltin = Date;
 const RegExpBuiltin = RegExp;
 const BufferBuiltin = ArrayBuffer;

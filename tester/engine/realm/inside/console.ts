@@ -4,6 +4,7 @@ import { slice, StringBuiltin, stringify, timeOf, uncurry } from "./builtins";
 import { sinceBootMs } from "./clock";
 import { emit } from "./outbox";
 import { framesOf } from "./thrown";
+import { node } from "./node";
 
 type Inspect = typeof import("object-inspect");
 let inspect: Inspect | undefined;
@@ -24,9 +25,8 @@ const LINE_LIMIT = 10_000;
 
 type Level = "log" | "info" | "warn" | "error" | "debug";
 
-let indent = "";
-
 function indented(text: string): string {
+  const { indent } = node.console;
   if (indent === "") return text;
   let lines = indent;
   let from = 0;
@@ -190,17 +190,14 @@ function framesHere(): string {
   return from < 0 ? "" : slice(stack, from);
 }
 
-const counts = new Map<string, number>();
-const began = new Map<string, number>();
-
 function elapsed(label: string, args: readonly unknown[]): string {
-  const ms = sinceBootMs() - (mapGet(began, label) ?? sinceBootMs());
+  const ms = sinceBootMs() - (mapGet(node.console.began, label) ?? sinceBootMs());
   return `${label}: ${ms} ms` + (args.length === 0 ? "" : " " + format(args));
 }
 
 function group(...args: unknown[]): void {
   if (args.length > 0) log("log", format(args));
-  indent += "  ";
+  node.console.indent += "  ";
 }
 
 const methods = {
@@ -219,21 +216,21 @@ const methods = {
     if (!condition) log("error", "Assertion failed" + (args.length === 0 ? "" : ": " + format(args)));
   },
   count: (label = "default") => {
-    const count = (mapGet(counts, label) ?? 0) + 1;
-    mapSet(counts, label, count);
+    const count = (mapGet(node.console.counts, label) ?? 0) + 1;
+    mapSet(node.console.counts, label, count);
     log("log", `${label}: ${count}`);
   },
-  countReset: (label = "default") => void mapDelete(counts, label),
-  time: (label = "default") => void mapSet(began, label, sinceBootMs()),
+  countReset: (label = "default") => void mapDelete(node.console.counts, label),
+  time: (label = "default") => void mapSet(node.console.began, label, sinceBootMs()),
   timeLog: (label = "default", ...args: unknown[]) => log("log", elapsed(label, args)),
   timeEnd: (label = "default") => {
     log("log", elapsed(label, []));
-    mapDelete(began, label);
+    mapDelete(node.console.began, label);
   },
   group,
   groupCollapsed: group,
   groupEnd: () => {
-    indent = slice(indent, 2);
+    node.console.indent = slice(node.console.indent, 2);
   },
   clear: () => undefined,
 };

@@ -4,6 +4,7 @@
 
 import { REPLICA_METHODS } from "../../trace/replica-methods";
 import type { ReplicaClass } from "../entries";
+import { node } from "./node";
 
 export interface RequiredClass {
   file: string;
@@ -22,15 +23,12 @@ export interface ContractViolation {
   readonly text: string;
 }
 
-/** The most recent violation. Violations are recognized by identity, so that the submission can't forge one. */
-let latest: ContractViolation | undefined;
-
 export function newViolation(text: string): ContractViolation {
-  return (latest = { text });
+  return (node.violation = { text });
 }
 
 export function isViolation(error: unknown): error is ContractViolation {
-  return error !== undefined && error === latest;
+  return error !== undefined && error === node.violation;
 }
 
 export function requireClass(

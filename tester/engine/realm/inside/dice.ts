@@ -6,12 +6,7 @@ import { BLOCK_WORDS, drawBlock, KEY_WORDS } from "../../sim/chacha";
 import type { Dice } from "../../sim/random";
 import { charCodeAt, ErrorBuiltin, install, put, realm, setHas, TypeErrorBuiltin } from "./builtins";
 import { BytesBuiltin, isView, byteRangeOf, typedArrayName } from "./views";
-
-const key = new Int32Array(KEY_WORDS);
-const block = new Int32Array(BLOCK_WORDS);
-/** The random words that the host precomputed (two UTF-16 units per word), and the number of words used so far. */
-let ready = "";
-let drawn = 0;
+import { node } from "./node";
 
 function digitOf(code: number): number {
   return code < 58 ? code - 48 : code - 87;
@@ -22,26 +17,19 @@ function byteAt(hex: string, at: number): number {
 }
 
 export function seedRandom(dice: Dice): void {
-  ready = dice.words;
-  drawn = 0;
   for (let word = 0; word < KEY_WORDS; word++) {
     let value = 0;
     // Little-endian: the first two digits are the word's lowest byte.
     for (let i = 6; i >= 0; i -= 2) value = (value << 8) | byteAt(dice.key, 8 * word + i);
-    key[word] = value;
+    node.diceKey[word] = value;
   }
 }
 
 function uint32(): number {
-  if (2 * drawn < ready.length) {
-    const word = charCodeAt(ready, 2 * drawn) | (charCodeAt(ready, 2 * drawn + 1) << 16);
-    drawn++;
-    return word >>> 0;
-  }
+  const drawn = node.wordsDrawn++;
   const at = drawn % BLOCK_WORDS;
-  if (at === 0) drawBlock(block, key, drawn / BLOCK_WORDS, 0, 0, 0);
-  drawn++;
-  return block[at]! >>> 0;
+  if (at === 0) drawBlock(node.diceBlock, node.diceKey, drawn / BLOCK_WORDS, 0, 0, 0);
+  return node.diceBlock[at]! >>> 0;
 }
 
 /** Returns a number in [0, 1) with 53 random bits, like `Math.random`. */

@@ -1,15 +1,16 @@
 /** Finds the loop that an event is stuck in, after the event has exceeded its step limit. */
 import { charCodeAt, ErrorBuiltin, mapGet, mapSet } from "./builtins";
 import { clockReadings } from "./clock";
-import { areStepsOver, endSteps } from "./steps";
+import { endSteps } from "./steps";
 import { framesOf, reportEndless } from "./thrown";
+import { node } from "./node";
 
 /** The number of steps to observe after the limit is exceeded. */
 const WATCHED_STEPS = 100_000;
 const NEWLINE = 10;
 
 /** A loop or a function that was still running after the step limit was exceeded. */
-interface RunningCode {
+export interface RunningCode {
   /** The number of this loop or function in the script. It is lower than the numbers of those nested inside it. */
   number: number;
   /** The loop's header, such as `while (votes < 2)`, or "" for a function. */
@@ -23,11 +24,6 @@ interface RunningCode {
   before: RunningCode | undefined;
 }
 
-const places = new Map<number, RunningCode>();
-let latest: RunningCode | undefined;
-let watched = 0;
-let readingsBefore = 0;
-
 function depthOf(frames: string): number {
   let depth = 1;
   for (let i = 0; i < frames.length; i++) if (charCodeAt(frames, i) === NEWLINE) depth++;
@@ -35,18 +31,20 @@ function depthOf(frames: string): number {
 }
 
 function newPlace(number: number, header: string): RunningCode {
+  const { overrun } = node;
   const frames = framesOf(new ErrorBuiltin());
-  latest = { number, header, frames, depth: depthOf(frames), last: 0, before: latest };
-  mapSet(places, number, latest);
-  return latest;
+  overrun.latest = { number, header, frames, depth: depthOf(frames), last: 0, before: overrun.latest };
+  mapSet(overrun.places, number, overrun.latest);
+  return overrun.latest;
 }
 
 /**
  * Returns the outermost loop or function, which contains or calls all the others and is the one that never finishes.
  */
 function outermostPlace(): RunningCode {
-  let found = latest!;
-  for (let place = latest; place !== undefined; place = place.before) {
+  const { overrun } = node;
+  let found = overrun.latest!;
+  for (let place = overrun.latest; place !== undefined; place = place.before) {
     const isOver = place.last < WATCHED_STEPS / 2;
     const isFurtherOut = place.depth < found.depth || (place.depth === found.depth && place.number < found.number);
     if (!isOver && isFurtherOut) found = place;
@@ -59,16 +57,17 @@ function outermostPlace(): RunningCode {
  * help.
  */
 export function stepOver(number: number, header: string): void {
-  if (!areStepsOver()) watch(number, header);
-  if (areStepsOver()) throw new ErrorBuiltin("this event has taken too many steps");
+  if (!node.isStopped) watch(number, header);
+  if (node.isStopped) throw new ErrorBuiltin("this event has taken too many steps");
 }
 
 function watch(number: number, header: string): void {
-  if (watched === 0) readingsBefore = clockReadings();
-  const place = mapGet(places, number) ?? newPlace(number, header);
-  place.last = ++watched;
-  if (watched < WATCHED_STEPS) return;
+  const { overrun } = node;
+  if (overrun.steps === 0) overrun.readingsBefore = clockReadings();
+  const place = mapGet(overrun.places, number) ?? newPlace(number, header);
+  place.last = ++overrun.steps;
+  if (overrun.steps < WATCHED_STEPS) return;
   endSteps();
   const { header: loop, frames } = outermostPlace();
-  reportEndless(clockReadings() > readingsBefore ? "busy-wait" : "endless", loop, frames);
+  reportEndless(clockReadings() > overrun.readingsBefore ? "busy-wait" : "endless", loop, frames);
 }

@@ -2,12 +2,22 @@
  * Polyfills for the ES2024 features that a submission may use. They are installed only where they are missing, as in
  * Node 20.
  */
-import { apply, create, get, install, mapGet, mapSet, PromiseBuiltin, put, TypeErrorBuiltin } from "./builtins";
+import {
+  apply,
+  create,
+  get,
+  install,
+  MapBuiltin,
+  mapGet,
+  mapSet,
+  PromiseBuiltin,
+  put,
+  TypeErrorBuiltin,
+} from "./builtins";
 
 type KeyOf = (item: unknown, index: number) => unknown;
 
 const { iterator: ITERATOR } = Symbol;
-const MapBuiltin = Map;
 const ObjectBuiltin = Object;
 
 function withResolvers(this: PromiseConstructor): object {

@@ -2,23 +2,24 @@
  * The kit's code inside a realm, which is the submission's side of the mailbox.
  *
  * It is bundled into one script that runs first in every new context and exposes a few entry points to the host. They
- * take and return only primitives, with two exceptions: a rejection's reason, which the host passes back without
- * inspecting it, and an error whose stack is being formatted, which comes from V8. The host copies the effects' fields
- * out of the outbox.
+ * take and return only primitives, with three exceptions: a node and a rejection's reason, which the host passes back
+ * without inspecting them, and an error whose stack is being formatted, which comes from V8. The host copies the
+ * effects' fields out of the outbox.
  */
 import type { Boot, EventIn } from "../mailbox";
 import type { WireField } from "../wire";
 import { slowDown } from "./apply";
 import { apply, parse } from "./builtins";
-import { busyFrames } from "./busy-line";
 import { setNow } from "./clock";
 import { takePlaces } from "./console";
+import { installFreeze } from "./freeze";
 import { installGlobals } from "./globals";
+import { enter, node, NodeState } from "./node";
 import { effectsAsJson, outbox, takeEffects } from "./outbox";
 import { takeProbed } from "./inspection/probes";
 import { serve, settle } from "./rpc";
 import { writeStack, type CallSite } from "./stack";
-import { notedBranches, resetSteps, takeRan } from "./steps";
+import { resetSteps, takeRan } from "./steps";
 import { ask, askState, boot, callMethod, inspectReplica, installLoader, kill, operate, start } from "./submission";
 import { reportError } from "./thrown";
 import { fire } from "./timers";
@@ -70,13 +71,21 @@ const entryPoints = {
   deliver,
   collect,
   outbox,
+  /** Only a shared context has more than one node. */
+  newNode(notesBranches: boolean): NodeState {
+    const made = new NodeState();
+    made.notesBranches = notesBranches;
+    return made;
+  },
+  enter,
+  freeze: installFreeze,
   /** JSON versions of `deliver` and `collect`, for an engine whose values the host can't read directly. */
   deliverJson: (text: string): void => void apply(deliver, undefined, parse(text) as WireField[]),
   collectJson: (): string => effectsAsJson(collect()),
   inspect: inspectReplica,
   printedAt: takePlaces,
-  busyFrames,
-  branches: notedBranches,
+  busyFrames: (): string => node.busy.frames,
+  branches: (): string => node.branches,
   ran: takeRan,
   probed: takeProbed,
   /** Called for a rejected promise that still has no handler at the end of its turn. */

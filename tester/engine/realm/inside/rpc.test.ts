@@ -137,7 +137,7 @@ test("an argument or a reply that JSON can't carry is reported", async () => {
 });
 
 test("a group's peers start at its first server, and connect reaches any server by name", () => {
-  openCallsTo("Raft", ["Shard"], {});
+  openCallsTo("Raft", ["Shard"]);
   takeEffects();
   for (const peer of [...peersOf(2, 3), ...["S0", "S11"].map(connectAmong(12))]) void peer.call("Shard.get", 1);
   expect(Array.from({ length: takeEffects() }, (_, i) => outbox[i]![2])).toEqual([3, 4, 0, 11]);

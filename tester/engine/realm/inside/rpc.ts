@@ -7,9 +7,6 @@ import {
   hasOwn,
   indexOf,
   isSafeInteger,
-  mapDelete,
-  mapGet,
-  mapSet,
 } from "./builtins";
 import { ObjectPrototype, own, parse, PromiseBuiltin, put, setAdd, setHas, slice } from "./builtins";
 import { didYouMean } from "../near-name";
@@ -18,30 +15,21 @@ import { toJson } from "./json";
 import { sampleBusyStack } from "./busy-line";
 import { emit } from "./outbox";
 import { misuse, show, reportError, reportNoHandler } from "./thrown";
+import { node } from "./node";
 
-type Settle = (reply: unknown) => void;
-
-const waiting = new Map<number, Settle>();
-let lastCall = 0;
-
-/** Methods that have passed {@link checkMethod}. */
-const known = new Set<string>();
+export interface MethodParts {
+  className: string;
+  /** Undefined if the method has no dot. */
+  name: string | undefined;
+}
 
 let className = "";
 let serverNames: readonly string[] = [];
 
-type Targets = Readonly<Record<string, object>>;
-
-/**
- * This node's RPC targets, by class name. Peers use the same classes, so outgoing calls can be checked against them.
- */
-let targets: Targets = {};
-
 /** Sets the classes that RPCs may name. Call it before the submission's modules run. */
-export function openCallsTo(replica: string, servers: readonly string[] | undefined, callable: Targets): void {
+export function openCallsTo(replica: string, servers: readonly string[] | undefined): void {
   serverNames = servers ?? [USUAL_SERVER];
   className = replica;
-  targets = callable;
 }
 
 function checkMethod(method: unknown): void {
@@ -50,12 +38,12 @@ function checkMethod(method: unknown): void {
   }
   const dot = indexOf(method, ".");
   const owner = slice(method, 0, dot);
-  const target = targets[owner];
+  const target = node.targets[owner];
   if (target === undefined) return; // a clerk or a half-built server can't check the name, so the receiver will
   const name = slice(method, dot + 1);
   if (handlerOf(target, name) === undefined)
     throw misuse(`calls "${method}", but ${noMethod(target, owner, name)}`, "no-such-method");
-  setAdd(known, method);
+  setAdd(node.methods, method);
 }
 
 /** Returns the end of an error message: `class Raft has no public method requestVotes. Did you mean requestVote?` */
@@ -71,12 +59,12 @@ function noMethod(target: object, owner: string, name: string): string {
 }
 
 function call(to: number, method: string, args: unknown): Promise<unknown> {
-  if (!setHas(known, method)) checkMethod(method);
+  if (!setHas(node.methods, method)) checkMethod(method);
   const json = toJson(args, 'RPC argument of "' + method + '"', "args");
   sampleBusyStack();
-  const id = ++lastCall;
+  const id = ++node.lastCall;
   emit("send", id, to, method, json);
-  return new PromiseBuiltin((resolve) => mapSet(waiting, id, resolve));
+  return new PromiseBuiltin((resolve) => (node.calls[id] = resolve));
 }
 
 interface PeerHandle {
@@ -105,9 +93,9 @@ export function connectAmong(servers: number): (name: unknown) => PeerHandle {
 
 /** Resolves one of this realm's calls with the parsed reply, or with undefined if there is none. */
 export function settle(id: number, reply: string | undefined): void {
-  const resolve = mapGet(waiting, id);
+  const resolve = node.calls[id];
   if (resolve === undefined) return;
-  mapDelete(waiting, id);
+  node.calls[id] = undefined;
   resolve(reply === undefined ? undefined : parse(reply));
 }
 
@@ -138,9 +126,18 @@ function handlerOf(target: object, name: string): ((args: unknown) => unknown) |
 
 /** Returns the class that has this handler, or else the replica's class. */
 function ownerOf(name: string): string {
-  const owners = getOwnPropertyNames(targets);
-  for (let i = 0; i < owners.length; i++) if (handlerOf(targets[owners[i]]!, name) !== undefined) return owners[i];
+  const owners = getOwnPropertyNames(node.targets);
+  for (let i = 0; i < owners.length; i++) if (handlerOf(node.targets[owners[i]]!, name) !== undefined) return owners[i];
   return className;
+}
+
+/** Splits `Raft.x`. V8 finds a property faster if it has seen the very same string before, so the parts are kept. */
+function partsOf(method: string): MethodParts {
+  const dot = indexOf(method, ".");
+  return (node.methodParts[method] ??= {
+    className: slice(method, 0, dot),
+    name: dot < 0 ? undefined : slice(method, dot + 1),
+  });
 }
 
 /**
@@ -148,14 +145,12 @@ function ownerOf(name: string): string {
  * knows and prepends later.
  */
 export function serve(id: number, method: string, args: string): void {
-  const dot = indexOf(method, ".");
-  if (dot < 0)
+  const { className, name } = partsOf(method);
+  if (name === undefined)
     return reportNoHandler(
       `called "${method}", but the name must start with its class, as in "${ownerOf(method)}.${method}"`,
     );
-  const className = slice(method, 0, dot);
-  const name = slice(method, dot + 1);
-  const target = targets[className];
+  const target = node.targets[className];
   if (target === undefined) return reportNoHandler(`called "${method}", but this server has no ${className}`);
   const handler = handlerOf(target, name);
   if (handler === undefined) {

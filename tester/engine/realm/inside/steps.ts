@@ -1,24 +1,18 @@
 /** The kit's side of the step counter and the branch coverage that instrument.ts adds to the submission's script. */
 
 import { STEPS_MAX } from "../wire";
-import { bare } from "./builtins";
+import { node } from "./node";
 
 type SetSteps = (steps: number) => void;
 
 let set: SetSteps = () => undefined;
-let isOver = false;
-let branches = "";
-/** The branches that have run in this turn, and the last turn in which each branch ran. */
-let ran = "";
-let turn = 0;
-const lastTurns = bare<number>();
 
 export function takeSteps(setSteps: SetSteps): void {
   set = setSteps;
 }
 
 export function resetSteps(): void {
-  if (!isOver) set(0);
+  set(node.isStopped ? Infinity : 0);
 }
 
 /** Moves the step counter to its limit, so that the following steps are checked for an endless loop. */
@@ -28,7 +22,7 @@ export function exhaustSteps(): void {
 
 /** Makes every further step of the submission throw. Anything that it does afterward is ignored. */
 export function endSteps(): void {
-  isOver = true;
+  node.isStopped = true;
   set(Infinity);
 }
 
@@ -37,23 +31,15 @@ export function endSteps(): void {
  * runs.
  */
 export function noteBranch(branch: number, atUs: number): void {
-  if (lastTurns[branch] === turn) return;
-  if (lastTurns[branch] === undefined) branches += "," + branch + "," + atUs;
-  lastTurns[branch] = turn;
-  ran += "," + branch;
+  if (node.lastTurns[branch] === node.turn) return;
+  if (node.lastTurns[branch] === undefined) node.branches += "," + branch + "," + atUs;
+  node.lastTurns[branch] = node.turn;
+  node.ran += "," + branch;
 }
 
 export function takeRan(): string {
-  const taken = ran;
-  ran = "";
-  turn++;
+  const taken = node.ran;
+  node.ran = "";
+  node.turn++;
   return taken;
-}
-
-export function notedBranches(): string {
-  return branches;
-}
-
-export function areStepsOver(): boolean {
-  return isOver;
 }

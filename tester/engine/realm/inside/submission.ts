@@ -5,7 +5,6 @@ import type { Boot } from "../mailbox";
 import type { WireField } from "../wire";
 import {
   apply,
-  create,
   defineProperty,
   deleteProperty,
   follow,
@@ -31,7 +30,8 @@ import { newPersister } from "./persister";
 import { probe } from "./inspection/probes";
 import { connectAmong, openCallsTo, peersOf } from "./rpc";
 import { noteBranch, takeSteps } from "./steps";
-import { reportViolation, hasThrown, show, reportError } from "./thrown";
+import { reportViolation, show, reportError } from "./thrown";
+import { node } from "./node";
 
 type SubmissionExports = Record<string, Record<string, unknown>>;
 /**
@@ -44,8 +44,12 @@ type Load = (
   probes: typeof probe,
 ) => SubmissionExports;
 
-type ReplicaLike = Record<keyof typeof REPLICA_METHODS, (...args: unknown[]) => unknown>;
-type ClerkLike = Record<string, (...args: unknown[]) => unknown>;
+export type Replica = Record<keyof typeof REPLICA_METHODS, (...args: unknown[]) => unknown>;
+type ClerkMethods = Record<string, (...args: unknown[]) => unknown>;
+export interface Clerk {
+  methods: ClerkMethods;
+  client: ClientClass;
+}
 
 let load: Load | undefined;
 /** `demand` lists the methods that the replica must have. `field` is where the service's server stores the replica. */
@@ -53,17 +57,7 @@ let demand: RequiredClass;
 let field: string;
 /** Undefined if the replica runs without a service. */
 let service: ServiceInterface | undefined;
-let replica: ReplicaLike | undefined;
-/** The receiver of `kill`: the service's server if there is one, and otherwise the replica. */
-let server: Pick<ReplicaLike, "kill"> | undefined;
-let clerk: ClerkLike | undefined;
-let client: ClientClass;
-let killed = false;
-let isInspected = false;
 let showsAllFields = false;
-
-/** The objects that can receive RPCs, by class name. */
-const targets: Record<string, object> = create(null) as Record<string, object>;
 
 /** The global key under which the submission's script finds {@link receive}. */
 const LOAD = Symbol.for("raftlab.load");
@@ -82,7 +76,8 @@ export function installLoader(): void {
     takeSteps(setSteps);
     demand = requiredClass(demanded);
     field = demanded.field;
-    openCallsTo(demanded.className, served && serverNamesOf(served), targets);
+    openCallsTo(demanded.className, served && serverNamesOf(served));
+    if (served !== undefined) watchApplyChannels();
     setInspectedFields(demanded);
     showsAllFields = own(demanded, "showsAllFields") === true;
     deleteProperty(realm, LOAD);
@@ -107,9 +102,8 @@ function newReplica(exports: SubmissionExports, boot: Boot): void {
   const applyCh = { send: onApply };
   const made = new ReplicaClass(peersOf(boot.servers), boot.me, persisterOf(boot), applyCh);
   requireMethods(made, demand);
-  replica = made as ReplicaLike;
-  server = replica;
-  put(targets, demand.className, replica);
+  node.server = node.replica = made as Replica;
+  put(node.targets, demand.className, made);
 }
 
 /**
@@ -144,22 +138,22 @@ function newServer(exports: SubmissionExports, boot: Boot): void {
           group.name,
           connectAmong(boot.servers),
         );
-  if (own(demanded, "isPlain") === true) return put(targets, className, made);
+  if (own(demanded, "isPlain") === true) return put(node.targets, className, made);
   requireMethods(made, required);
   const inner = (made as Record<string, unknown>)[field];
   if (typeof inner !== "object" || inner === null) {
     throw newViolation(`class ${className} must store its ${demand.className} in a field named ${field}`);
   }
   requireMethods(inner, demand);
-  replica = inner as ReplicaLike;
-  server = made as Pick<ReplicaLike, "kill">;
-  put(targets, demand.className, replica);
-  put(targets, className, made);
+  node.replica = inner as Replica;
+  node.server = made as Pick<Replica, "kill">;
+  put(node.targets, demand.className, inner);
+  put(node.targets, className, made);
 }
 
 function newClerk(exports: SubmissionExports, boot: Boot): void {
   const runs = own(boot, "runs");
-  client =
+  const client =
     runs === undefined ? { ...service!.clerk, operations: service!.operations } : own(service!, "otherClients")![runs]!;
   const required = { file: client.file, className: client.className, methods: keys(client.operations) };
   const ClerkClass = requireClass(exports[runs === undefined ? "client" : "client_" + runs]!, required);
@@ -169,22 +163,32 @@ function newClerk(exports: SubmissionExports, boot: Boot): void {
       ? new ClerkClass(peersOf(boot.servers))
       : new ClerkClass(peersOf(group.size, group.first), connectAmong(boot.servers));
   requireMethods(made, required);
-  clerk = made as ClerkLike;
+  node.clerk = { methods: made as ClerkMethods, client };
+}
+
+function noteNow(branch: number): void {
+  noteBranch(branch, currentTimeUs());
+}
+
+/** A branch reports whenever its counter is 0 or NaN (compiler/branch-notes.ts): always, once or never. */
+function firstBranchCount(): number {
+  if (node.isInspected) return NaN;
+  return node.notesBranches ? 0 : 1;
 }
 
 /** Loads the submission's modules, and constructs this realm's replica, server or clerk. */
 export function boot(setup: Boot): void {
   markBoot();
   seedRandom(setup.dice);
-  isInspected = own(setup, "isInspected") ?? false;
-  if (isInspected) {
+  node.isInspected = own(setup, "isInspected") ?? false;
+  if (node.isInspected) {
     watchProxies();
     notePlaces();
   }
   const mark = markEffects();
   try {
-    if (setup.role !== "raft" && setup.role !== "clerk") watchApplyChannels();
-    const exports = load!(stepOver, (branch) => noteBranch(branch, currentTimeUs()), isInspected ? NaN : 0, probe);
+    node.reportsChannels = setup.role !== "raft" && setup.role !== "clerk";
+    const exports = load!(stepOver, noteNow, firstBranchCount(), probe);
     if (setup.role === "raft") newReplica(exports, setup);
     else if (setup.role === "clerk") newClerk(exports, setup);
     else newServer(exports, setup);
@@ -210,6 +214,7 @@ function isPromise(method: string, answer: unknown): boolean {
 
 /** Calls `start`, and emits its result. A non-leader's index and term become −1 if they aren't valid. */
 export function start(command: string): void {
+  const { replica } = node;
   if (replica === undefined) return;
   const answer = replica.start(parse(command));
   if (isPromise("start", answer)) return;
@@ -234,6 +239,7 @@ function countOr(value: unknown): number {
 
 /** Calls a replica method whose return value is ignored. */
 export function callMethod(name: CalledMethod, fields: readonly WireField[]): void {
+  const { replica } = node;
   if (replica === undefined) return;
   const method = get(replica, name);
   if (typeof method !== "function") return reportViolation(`class ${demand.className} has no method ${name}`);
@@ -244,13 +250,9 @@ export function callMethod(name: CalledMethod, fields: readonly WireField[]): vo
 }
 
 export function kill(): void {
-  killed = true;
-  server?.kill();
+  node.isKilled = true;
+  node.server?.kill();
 }
-
-/** The latest result of `getState`. The term starts as NaN, so that the first result always counts as a change. */
-let lastTerm = NaN;
-let lastLeader: boolean | undefined;
 
 /**
  * Descriptions of the effects that `getState` must not have. Printing is allowed, so that a student can debug
@@ -271,26 +273,27 @@ function emitState(answer: unknown): void {
   if (isPromise("getState", answer)) return;
   if (!isObject(answer)) return reportViolation(`getState must return {term, isLeader}, but returned ${show(answer)}`);
   const { term, isLeader } = answer;
-  if (term === lastTerm && isLeader === lastLeader) return;
+  if (term === node.lastTerm && isLeader === node.lastLeader) return;
   if (!isSafeInteger(term) || (term as number) < 0) {
     return reportViolation(`getState's term must be an integer from 0 to 2^53 - 1, but is ${show(term)}`);
   }
   if (typeof isLeader !== "boolean") {
     return reportViolation(`getState's isLeader must be true or false, but is ${show(isLeader)}`);
   }
-  lastTerm = term as number;
-  lastLeader = isLeader;
-  emit("state", lastTerm, isLeader);
+  node.lastTerm = term as number;
+  node.lastLeader = isLeader;
+  emit("state", node.lastTerm, isLeader);
 }
 
 /** Calls `getState` after an event, and emits the state if it has changed. */
 export function askState(): void {
-  if (replica === undefined || killed || hasThrown()) return;
+  const { replica } = node;
+  if (replica === undefined || node.isKilled || node.hasThrown) return;
   const mark = markEffects();
   try {
     const answer = replica.getState();
     const impure = markEffects() === mark ? undefined : IMPURE[firstSideEffectAfter(mark)];
-    if (impure !== undefined && !hasThrown()) {
+    if (impure !== undefined && !node.hasThrown) {
       dropEffectsAfter(mark);
       return reportViolation(`getState must have no side effects, but it ${impure}`);
     }
@@ -302,11 +305,12 @@ export function askState(): void {
 
 /** Returns the server's changed fields, or "" if none changed or the realm wasn't booted for inspection. */
 export function inspectReplica(): string {
-  return isInspected ? inspect(replica, showsAllFields ? changedFields(targets) : "") : "";
+  return node.isInspected ? inspect(node.replica, showsAllFields ? changedFields(node.targets) : "") : "";
 }
 
 /** Validates an operation's result, and encodes it for the `done` effect. */
 function resultOf(op: string, value: unknown, isInJson: boolean): string | undefined {
+  const { client } = node.clerk!;
   const { returns } = client.operations[op]!;
   if (returns === "void") return undefined;
   const method = `${client.className}.${op}`;
@@ -319,12 +323,14 @@ function resultOf(op: string, value: unknown, isInJson: boolean): string | undef
 
 /** Starts a clerk's operation whose arguments and result are strings. */
 export function operate(id: number, op: string, key: string, value: string | undefined): void {
+  const clerk = node.clerk?.methods;
   if (clerk !== undefined)
     answerWhenDone(id, op, value === undefined ? clerk[op]!(key) : clerk[op]!(key, value), false);
 }
 
 /** Starts a clerk's operation whose arguments and result are JSON. */
 export function ask(id: number, op: string, args: string): void {
+  const clerk = node.clerk?.methods;
   if (clerk !== undefined) answerWhenDone(id, op, apply(clerk[op]!, clerk, parse(args) as unknown[]), true);
 }
 

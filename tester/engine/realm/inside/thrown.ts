@@ -3,22 +3,8 @@ import { THROWN_TEXT_MAX } from "../wire";
 import type { ThrownHow } from "../mailbox";
 import { indexOf, slice, stringify, TypeErrorBuiltin, weakAdd, weakHas } from "./builtins";
 import { emit } from "./outbox";
-import { areStepsOver } from "./steps";
 import { headOf, SCRIPT_NAME } from "./stack";
-
-/**
- * Prevents duplicate reports: a misuse is reported where it happens, and would be reported again as an uncaught
- * TypeError.
- */
-const reported = new WeakSet<object>();
-let anyThrown = false;
-
-/**
- * Whether this realm has reported an error. If so, the run has failed, and the tester stops querying the submission.
- */
-export function hasThrown(): boolean {
-  return anyThrown;
-}
+import { node } from "./node";
 
 function cut(text: string): string {
   if (text.length <= THROWN_TEXT_MAX) return text;
@@ -26,7 +12,7 @@ function cut(text: string): string {
 }
 
 function emitThrow(how: ThrownHow, text: string, frames: string, todo?: { lab: string; what: string }): void {
-  anyThrown = true;
+  node.hasThrown = true;
   emit("throw", how, cut(text), frames, todo && cut(todo.lab), todo && cut(todo.what));
 }
 
@@ -95,11 +81,11 @@ function textOf(error: unknown): string {
 
 /** Reports an error that escaped from the submission's code, unless it has already been reported. */
 export function reportError(how: "throw" | "rejection", error: unknown): void {
-  if (areStepsOver()) return; // ignore errors thrown while the stopped code unwinds
+  if (node.isStopped) return; // ignore errors thrown while the stopped code unwinds
   const isObject = (typeof error === "object" && error !== null) || typeof error === "function";
   if (!isObject) return emitThrow(how, textOf(error), "");
-  if (weakHas(reported, error)) return;
-  weakAdd(reported, error);
+  if (weakHas(node.errors, error)) return;
+  weakAdd(node.errors, error);
   const todo = todoOf(error);
   emitThrow(todo === undefined ? how : "todo", textOf(error), framesOf(error), todo);
 }
@@ -115,7 +101,7 @@ export function reportViolation(text: string, how: ThrownHow = "contract"): void
  */
 export function misuse(text: string, how: ThrownHow = "misuse"): TypeError {
   const error = new TypeErrorBuiltin(text);
-  weakAdd(reported, error);
+  weakAdd(node.errors, error);
   emitThrow(how, text, framesOf(error));
   return error;
 }

@@ -1,7 +1,6 @@
 /** Implements `setTimeout` and the other global timer functions in virtual time. */
 import {
   apply,
-  bare,
   ErrorBuiltin,
   follow,
   mapDelete,
@@ -15,10 +14,11 @@ import { IMMEDIATE_US, TIMER_MAX_MS } from "../wire";
 import { sampleBusyStack } from "./busy-line";
 import { emit, emitArm } from "./outbox";
 import { framesOf, reportError } from "./thrown";
+import { node } from "./node";
 
 type Callback = (...args: unknown[]) => void;
 
-interface Timer {
+export interface Timer {
   /** The handle returned to the submission, which is the number under which the timer was first armed. */
   handle: number;
   /** The number under which the timer is currently armed, or 0. An interval gets a new number for each repetition. */
@@ -39,11 +39,6 @@ const LEAST_DELAY_MS = 1;
 /** An interval with this delay or less counts as fast. It may fire up to a thousand times per second. */
 const QUICK_US = 5_000;
 
-/** The armed timers, by number. This isn't a Map, because V8 would rehash a Map after every few timers. */
-const armed = bare<Timer>();
-const intervals = new Map<number, Timer>();
-let lastArmed = 0;
-
 function delayUsOf(delayMs: unknown): number {
   const ms = typeof delayMs === "number" ? delayMs : NumberBuiltin(delayMs ?? 0);
   return ms >= LEAST_DELAY_MS && ms <= TIMER_MAX_MS ? trunc(ms * 1000) : LEAST_DELAY_MS * 1000;
@@ -51,8 +46,8 @@ function delayUsOf(delayMs: unknown): number {
 
 function arm(timer: Timer): void {
   sampleBusyStack(timer.frames);
-  timer.armed = ++lastArmed;
-  armed[timer.armed] = timer;
+  timer.armed = ++node.lastTimer;
+  node.timers[timer.armed] = timer;
   emitArm(timer.armed, timer.delayUs);
 }
 
@@ -75,28 +70,28 @@ export function setImmediate(callback: Callback, ...args: unknown[]): number {
 
 export function setInterval(callback: Callback, delayMs?: number, ...args: unknown[]): number {
   const timer = newTimer("setInterval", callback, delayUsOf(delayMs), args, true);
-  mapSet(intervals, timer.handle, timer);
+  mapSet(node.intervals, timer.handle, timer);
   return timer.handle;
 }
 
 /** Clears a timeout, an interval or an immediate. As in Node, an invalid handle is ignored. */
 export function clearTimer(handle?: unknown): void {
   if (typeof handle !== "number") return;
-  const timer = mapGet(intervals, handle) ?? armed[handle];
+  const timer = mapGet(node.intervals, handle) ?? node.timers[handle];
   if (timer === undefined || timer.handle !== handle) return;
-  mapDelete(intervals, handle);
+  mapDelete(node.intervals, handle);
   timer.repeats = false;
   if (timer.armed === 0) return;
-  armed[timer.armed] = undefined;
+  node.timers[timer.armed] = undefined;
   emit("disarm", timer.armed);
   timer.armed = 0;
 }
 
 /** Runs an expired timer. An interval is rearmed after its callback, unless the callback cleared it. */
 export function fire(id: number): void {
-  const timer = armed[id];
+  const timer = node.timers[id];
   if (timer === undefined) return;
-  armed[id] = undefined;
+  node.timers[id] = undefined;
   timer.armed = 0;
   if (timer.args.length === 0) (0, timer.callback)();
   else apply(timer.callback, undefined, timer.args);

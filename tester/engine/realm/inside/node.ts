@@ -1,0 +1,94 @@
+/**
+ * Everything that the kit's code remembers about one boot of one server or clerk.
+ *
+ * Many nodes may take turns in one context (freeze.ts). So no other file here may keep anything between
+ * events that a submission can influence. node.test.ts lists the exceptions, and says why each is safe.
+ */
+import { BLOCK_WORDS, KEY_WORDS } from "../../sim/chacha";
+import { bare, create, MapBuiltin, SetBuiltin, WeakSetBuiltin, WordsBuiltin } from "./builtins";
+import type { ContractViolation } from "./contract";
+import type { RunningCode } from "./endless";
+import type { MethodParts } from "./rpc";
+import type { Clerk, Replica } from "./submission";
+import type { Timer } from "./timers";
+
+export class NodeState {
+  // Used by submission.ts.
+  replica: Replica | undefined;
+  /** The receiver of `kill`: the service's server if there is one, and otherwise the replica. */
+  server: Pick<Replica, "kill"> | undefined;
+  clerk: Clerk | undefined;
+  isKilled = false;
+  isInspected = false;
+  /** The latest result of `getState`. The term starts as NaN, so that the first result counts as a change. */
+  lastTerm = NaN;
+  lastLeader: boolean | undefined;
+  /** The most recent violation. Violations are recognized by identity, so that the submission can't forge one. */
+  violation: ContractViolation | undefined;
+
+  // Used by rpc.ts.
+  /** The objects that receive RPCs, by class name. Peers have the same classes, so calls are checked against them. */
+  readonly targets = create(null) as Record<string, object>;
+  /** The method names that have been checked. */
+  readonly methods = new SetBuiltin<string>();
+  readonly methodParts = bare<MethodParts>();
+  /** The open calls' resolvers, by number. */
+  readonly calls = bare<(reply: unknown) => void>();
+  lastCall = 0;
+
+  // Used by timers.ts.
+  /** The armed timers, by number. This isn't a Map, because V8 would rehash a Map after every few timers. */
+  readonly timers = bare<Timer>();
+  /** The intervals, by handle. */
+  readonly intervals = new MapBuiltin<number, Timer>();
+  lastTimer = 0;
+
+  // Used by clock.ts and apply.ts.
+  bootUs = 0;
+  /** Whether its ApplyChannels report to the tester, as those of a service's server do. */
+  reportsChannels = false;
+  slowUntilUs = 0;
+
+  // Used by dice.ts.
+  readonly diceKey = new WordsBuiltin(KEY_WORDS);
+  readonly diceBlock = new WordsBuiltin(BLOCK_WORDS);
+  wordsDrawn = 0;
+
+  // Used by thrown.ts.
+  /** The errors that have been reported. A misuse would otherwise be reported again as an uncaught TypeError. */
+  readonly errors = new WeakSetBuiltin<object>();
+  /** Whether it has reported an error. If so, the run has failed, and the tester stops querying the submission. */
+  hasThrown = false;
+
+  // Used by steps.ts.
+  /** Whether every further step throws. */
+  isStopped = false;
+  notesBranches = true;
+  /** Each branch that has run, followed by the time of its first run. */
+  branches = "";
+  /** The branches that have run in this turn, and the last turn in which each branch ran. */
+  ran = "";
+  turn = 0;
+  readonly lastTurns = bare<number>();
+
+  /** endless.ts: the loops and functions that have run since the step limit was exceeded. */
+  readonly overrun = {
+    places: new MapBuiltin<number, RunningCode>(),
+    latest: undefined as RunningCode | undefined,
+    steps: 0,
+    readingsBefore: 0,
+  };
+
+  /** busy-line.ts: the timers and RPCs of the current second, and the stack that was sampled last. */
+  readonly busy = { secondEndsUs: 0, count: 0, frames: "", isSampled: false };
+
+  /** console.ts: the indentation of groups, and the labels of `count` and `time`. */
+  readonly console = { indent: "", counts: new MapBuiltin<string, number>(), began: new MapBuiltin<string, number>() };
+}
+
+/** The node whose turn it is. */
+export let node = new NodeState();
+
+export function enter(next: NodeState): void {
+  node = next;
+}

@@ -1,0 +1,34 @@
+/** Two thirds of a polling program's events are about timers. Most readers of a trace have no use for them. */
+import { serverOf, type TraceEvent } from "./event";
+
+/** For each trace, how many of its events have been read, and which of those are kept. */
+const filtered = new WeakMap<readonly TraceEvent[], { read: number; kept: TraceEvent[] }>();
+
+export function isAboutTimers({ kind }: Pick<TraceEvent, "kind">): boolean {
+  return kind === "fire" || kind === "arm" || kind === "disarm";
+}
+
+/** Returns a trace's other events. The trace may grow between calls, and each event is read only once. */
+export function withoutTimers(events: readonly TraceEvent[]): readonly TraceEvent[] {
+  const known = filtered.get(events) ?? { read: 0, kept: [] };
+  filtered.set(events, known);
+  for (; known.read < events.length; known.read++)
+    if (!isAboutTimers(events[known.read])) known.kept.push(events[known.read]);
+  return known.kept;
+}
+
+/** Like {@link withoutTimers}, but keeps each timer whose turn may have done more than set or clear timers. */
+export function withoutIdleTurns(events: readonly TraceEvent[]): TraceEvent[] {
+  const kept: TraceEvent[] = [];
+  /** Whether each node's next event is a timer that fires. It is read backward. */
+  const firesNext: boolean[] = [];
+  for (let n = events.length - 1; n >= 0; n--) {
+    const event = events[n];
+    const { kind } = event;
+    if (kind === "arm" || kind === "disarm") continue;
+    const server = serverOf(event);
+    if (kind !== "fire" || !firesNext[server]) kept.push(event);
+    if (server >= 0) firesNext[server] = kind === "fire";
+  }
+  return kept.reverse();
+}
