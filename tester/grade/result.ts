@@ -75,8 +75,8 @@ const plainTestSchema = z.strictObject({
     .array(z.object({ file: z.string().optional(), line: z.number().optional(), text: z.string(), token: z.string() }))
     .optional(),
   /**
-   * The SHA-256 of the runs' trace hashes, in hex. Two gradings have the same hash if and only if their runs were
-   * identical.
+   * A SHA-256 in hex, which is the same for identical runs. It covers the statistics of each passing run, and the
+   * trace of any other.
    */
   hash: z.string(),
 });

@@ -82,6 +82,7 @@ function howToRun({ jobs, keepGoing = false, first, all, verbose, json, shrink, 
     endsAfter: endOf({ first, all: all || keepGoing }),
     traceAlways: verbose,
     notesSituations: json !== undefined,
+    needsHash: (): boolean => json !== undefined,
     shrinks: shrink !== false,
   };
 }

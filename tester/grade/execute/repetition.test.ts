@@ -4,7 +4,15 @@ import { outcomeWith, resultWith, VIOLATION } from "../../run/result.fixture";
 import type { ScenarioResult } from "../../run/result";
 import type { LabPlan } from "../plan";
 import type { FreshRuns } from "../../run/fresh-runs";
-import { afterRepetition, asUnrepeatable, dependsOnMachine, NOTE, REPEATED_RUNS, repeatSome } from "./repetition";
+import {
+  afterRepetition,
+  asUnrepeatable,
+  dependsOnMachine,
+  NOTE,
+  plannedSample,
+  REPEATED_RUNS,
+  repeatSome,
+} from "./repetition";
 import { FAILED_TEST, testWith } from "../grade.fixture";
 
 const SEEDS = Array.from({ length: 30 }, (_, i) => i + 1);
@@ -58,6 +66,20 @@ test("repeats a fixed sample of runs that a student can't predict", async () => 
   // Different hidden seeds select different runs.
   const salted = { ...PLAN, tests: PLAN.tests.map((test) => ({ ...test, seeds: [...SEEDS, 3_000_000_000] })) };
   expect(await tokensOf("ada", salted)).not.toEqual(first);
+});
+
+test("if only the planned sample is hashed, its runs are the ones that are repeated", async () => {
+  const needsHash = plannedSample(PLAN, "ada");
+  const results = RESULTS.map(({ scenario, runs }) =>
+    resultWith(
+      runs.map((run) => (needsHash(scenario, run.seed) ? run : { ...run, traceHash: "" })),
+      { scenario },
+    ),
+  );
+  const [few, all] = [processes(({ traceHash }) => traceHash), processes(({ traceHash }) => traceHash)];
+  await repeatSome(results, PLAN, "ada", few.fresh);
+  await repeat(all.fresh);
+  expect([few.asked.length, few.asked]).toEqual([REPEATED_RUNS, all.asked]);
 });
 
 test("if a repeated run differs, one run of every test is repeated", async () => {

@@ -13,7 +13,7 @@ import type { RunRequest } from "../../run/child/child-messages";
 import type { RunOutcome } from "../../run/outcome";
 import type { ScenarioResult } from "../../run/result";
 import { line, paragraph, shown } from "../../base/text/shown";
-import { planHash, type LabPlan } from "../plan";
+import { planHash, scheduleOf, type LabPlan } from "../plan";
 import type { TestGrade } from "../result";
 
 /**
@@ -41,7 +41,7 @@ export interface Repetition {
   cpuMs: number;
 }
 
-/** Returns whether a run has a trace to compare. A run that the watchdog killed has none. */
+/** Returns whether a run has a trace to compare. A killed run has none, nor has a passing one outside the sample. */
 function comparable({ traceHash }: RunOutcome): boolean {
   return traceHash !== "";
 }
@@ -69,7 +69,7 @@ export async function repeatSome(
     return chosen.filter(({ traceHash }, i) => comparable(again[i]) && again[i].traceHash !== traceHash);
   };
   const found: RunOutcome[] = [];
-  const sample = sampleOf(runs, `${planHash(plan)} ${key}`);
+  const sample = sampleOf(runs, plan, key);
   // One difference could be the machine's fault, so confirm it in a second fresh process.
   for (const run of await repeat(sample)) found.push(...(await repeat([run])));
   if (found.length > 0) {
@@ -84,12 +84,22 @@ function requestOf({ lab, scenario, seed, edits }: RunOutcome): RunRequest {
   return { lab, scenario, seed, edits, trace: "never" };
 }
 
+type SeedOfTest = Pick<RunOutcome, "scenario" | "seed">;
+
+/** Chooses the runs to repeat before any has run, so that no other passing run has to be hashed. */
+export function plannedSample(plan: LabPlan, key: string): (scenario: string, seed: number) => boolean {
+  const planned = plan.tests.flatMap((test) => scheduleOf(test).seeds.map((seed) => ({ scenario: test.name, seed })));
+  const sample = sampleOf(planned, plan, key);
+  return (scenario, seed) => sample.some((run) => run.scenario === scenario && run.seed === seed);
+}
+
 /**
  * Picks runs by a hash, which students can't predict without the hidden seeds. It picks from the later half of the
  * runs, because the early ones ran in nearly fresh processes anyway.
  */
-function sampleOf(runs: readonly RunOutcome[], key: string): RunOutcome[] {
-  const rank = ({ token }: RunOutcome): string => sha256([`${key} ${token}`]);
+function sampleOf<Run extends SeedOfTest>(runs: readonly Run[], plan: LabPlan, key: string): Run[] {
+  const secret = `${planHash(plan)} ${key}`;
+  const rank = ({ scenario, seed }: Run): string => sha256([`${secret} ${scenario} ${seed}`]);
   const later = runs.slice(runs.length > REPEATED_RUNS ? Math.min(runs.length >> 1, runs.length - REPEATED_RUNS) : 0);
   const ranked = later.map((run) => ({ run, by: rank(run) })).sort((a, b) => (a.by < b.by ? -1 : 1));
   return ranked.slice(0, REPEATED_RUNS).map(({ run }) => run);

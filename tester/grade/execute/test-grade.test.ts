@@ -1,5 +1,5 @@
 /** The expected values come from docs/instructors/how-grades-work.md. */
-import { outcomeWith, resultWith } from "../../run/result.fixture";
+import { outcomeWith, resultWith, VIOLATION } from "../../run/result.fixture";
 import type { LabPlan } from "../plan";
 import { played, type PlayedEnding } from "../played.fixture";
 import { outOfTime, testGrade } from "./test-grade";
@@ -50,11 +50,22 @@ test("public seeds are counted apart from hidden ones", () => {
 });
 
 const hashOf = (...traces: string[]) =>
-  testGrade(resultWith(traces.map((traceHash) => outcomeWith({ traceHash }))), planOf("all"), undefined).hash;
+  testGrade(
+    resultWith(traces.map((traceHash) => outcomeWith({ verdict: "fail", violation: VIOLATION, traceHash }))),
+    planOf("all"),
+    undefined,
+  ).hash;
 
 test("two results have the same hash only if their runs were identical", () => {
   expect(hashOf("a", "b")).toBe(hashOf("a", "b"));
   expect(new Set([hashOf("a", "b"), hashOf("b", "a"), hashOf("ab"), hashOf("a")]).size).toBe(4);
+});
+
+test("a passing run counts by its statistics, whether or not its trace was hashed", () => {
+  const of = (run: object) => testGrade(resultWith([outcomeWith(run)]), planOf("all"), undefined).hash;
+  const { stats } = outcomeWith({});
+  expect(of({ traceHash: "" })).toBe(of({ traceHash: "a" }));
+  expect(of({ stats: { ...stats, bytes: stats.bytes + 1 } })).not.toBe(of({ stats }));
 });
 
 test("a test that never started has no verdict", () => {

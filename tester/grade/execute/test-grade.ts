@@ -60,5 +60,6 @@ function openSeedsIn(runs: readonly RunOutcome[], test: PlannedTest): TestGrade[
 }
 
 function hashOf(runs: readonly RunOutcome[]): string {
-  return sha256([runs.map(({ traceHash }) => traceHash).join("\n")]);
+  const lines = runs.map((run) => (run.verdict === "pass" ? JSON.stringify([run.token, run.stats]) : run.traceHash));
+  return sha256([lines.join("\n")]);
 }

@@ -13,7 +13,7 @@ import { thoroughnessOfTests } from "../../run/thoroughness";
 import { failureOf } from "./failure";
 import { failureInThread } from "./failure-threads";
 import { scheduleOf, type LabPlan, type PlannedTest } from "../plan";
-import { afterRepetition, repeatSome, type Repetition } from "./repetition";
+import { afterRepetition, plannedSample, repeatSome, type Repetition } from "./repetition";
 import type { LabGrade, TestGrade } from "../result";
 import { outOfTime, testGrade } from "./test-grade";
 import type { WaitingChildren } from "./waiting-children";
@@ -61,13 +61,21 @@ export async function runUnit(
 ): Promise<UnitRun | undefined> {
   const beganAtMs = performance.now();
   let cpuMs = 0;
+  let needsHash: SuiteOptions["needsHash"] = plannedSample(lab, compiledHash(gated));
   for (let attempts = 1; ; attempts++) {
-    const suite = await children.use(hash, gated, (runner) => runOnce({ impl, gated, runner }, lab, conditions));
+    const suite = await children.use(hash, gated, (runner) =>
+      runOnce({ impl, gated, runner, needsHash }, lab, conditions),
+    );
     const repetition = await repetitionOf(suite, gated, lab, conditions);
     if (conditions.signal.aborted) return undefined;
     const runs = suite.scenarios.flatMap((scenario) => scenario.runs);
     cpuMs += sumBy(runs, (run) => run.cpuMs) + repetition.cpuMs;
     if (suite.fault !== undefined && attempts < ATTEMPTS_MAX) continue;
+    // After a difference, each test needs a run to compare. So run the lab part again, and hash every trace.
+    if (repetition.otherwise.size > 0 && needsHash !== undefined) {
+      needsHash = undefined;
+      continue;
+    }
     const result = unlessInDoubt(await labGrade(suite, lab, repetition), lab, gated);
     const controlReason =
       controlReasonForTests(suite.scenarios) ?? (repetition.otherwise.size > 0 ? "other" : undefined);
@@ -77,7 +85,7 @@ export async function runUnit(
 }
 
 async function runOnce(
-  submission: Required<Pick<SuiteOptions, "impl" | "gated" | "runner">>,
+  submission: Required<Pick<SuiteOptions, "impl" | "gated" | "runner" | "needsHash">>,
   lab: LabPlan,
   conditions: UnitConditions,
 ): Promise<SuiteResult> {

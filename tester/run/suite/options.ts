@@ -51,6 +51,8 @@ export interface SuiteOptions {
   needsOnlyScore?: (() => boolean) | undefined;
   /** Whether to keep the traces of passing runs too. */
   traceAlways?: boolean | undefined;
+  /** Whether a passing run needs its trace's hash. By default, each does. */
+  needsHash?: ((scenario: string, seed: number) => boolean) | undefined;
   /** Whether to record the situations that each run reaches, for thoroughness.ts. */
   notesSituations?: boolean;
   /** Whether to record branch coverage. */

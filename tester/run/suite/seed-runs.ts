@@ -55,6 +55,11 @@ export class SeedRuns {
     return seeds.kind === "tier" && !takesSpares && needsOnlyScore?.() === true && this.isCapped(lab);
   }
 
+  private skipsHash(scenario: string, seed: number): true | undefined {
+    const { traceAlways, needsHash } = this.options;
+    return (!traceAlways && needsHash?.(scenario, seed) === false) || undefined;
+  }
+
   private requestOf(tally: Tally, seed: number): RunRequest {
     const { edits, traceAlways, notesSituations, notesBranches: branches } = this.options;
     const { lab, name: scenario } = tally.scenario;
@@ -66,6 +71,7 @@ export class SeedRuns {
       edits: edits ?? "",
       followsUp,
       branches,
+      skipsHash: this.skipsHash(scenario, seed),
       auditsAll: this.options.takesSpares || undefined,
     };
     if (tally.isOnlyCounted(seed)) return { ...run, trace: "never" };
