@@ -23,7 +23,9 @@ test("the current Node supports all of the grader's guarantees", () => {
 });
 
 test("unsupported performance options are silently omitted", () => {
-  const has = abilitiesOf(nodeWithout(["--no-maglev", "--single-threaded", "--initial-old-space-size"]));
+  const has = abilitiesOf(
+    nodeWithout(["--invocation-count-for-maglev", "--single-threaded", "--initial-old-space-size"]),
+  );
   expect(engineOptions(RUN, has).join(" ")).not.toMatch(/maglev|single|initial/);
   expect(engineOptions(RUN, has)).toContain("--max-old-space-size=512");
   expect(missingGuarantees(has)).toEqual([]);

@@ -5,11 +5,8 @@ import { neededVariables } from "../../base/platform/system";
 import { MachineFault } from "../../base/fault";
 import type { ChildCommand } from "./child-command";
 
-/**
- * Disables V8's background threads and its mid-tier compiler. Servers live for milliseconds, and code compiled for one
- * is useless to the next. This saves a third of the CPU time on Node 24, a tenth on 22, and nothing on 20.
- */
-const FOR_SHORT_RUNS = ["--single-threaded", "--no-maglev"];
+/** Disables V8's background threads, because there is already one child for each core. */
+const ONE_THREAD = ["--single-threaded"];
 
 /**
  * Optimizes only the hottest WebAssembly functions, mostly the scheduler. With V8's default, short labs take longer.
@@ -29,14 +26,15 @@ const OPTIMIZING_LATE = [
 ];
 
 /**
- * The simulator's functions are used by all runs, so they should be optimized sooner than a server's. Node 20 delays
- * optimizing large functions, such as the simulator's. These options remove that delay, and make each optimization
- * faster.
+ * The simulator and a shared context are used by all runs, so their functions should be optimized sooner than that.
+ * Node 20 delays optimizing large functions. These options remove that delay, and make each optimization faster. The
+ * last one keeps later versions' mid-tier compiler from spending much time on a fresh realm.
  */
 const OPTIMIZING_THE_HOST = [
   "--interrupt-budget=300000",
   "--bytecode-size-allowance-per-tick=100000",
   "--max-inlined-bytecode-size-cumulative=200",
+  "--invocation-count-for-maglev=1000",
 ];
 
 /**
@@ -56,7 +54,7 @@ const HEAP_LIMIT = "--max-old-space-size";
 const HEAP_AT_FIRST = "--initial-old-space-size";
 
 const TRIED = [
-  ...FOR_SHORT_RUNS,
+  ...ONE_THREAD,
   ...FOR_WEBASSEMBLY,
   ...OPTIMIZING_LATE,
   ...OPTIMIZING_THE_HOST,
@@ -146,7 +144,7 @@ export function engineOptions(
 ): string[] {
   const heap = [`${HEAP_LIMIT}=${heapMb}`, `${HEAP_AT_FIRST}=${Math.floor(heapMb * UNCOLLECTED_SHARE)}`];
   const stackWriter = choosesStackWriters ? [EXPOSE_STACK_WRITER] : [];
-  const forSpeed = [...FOR_SHORT_RUNS, ...OPTIMIZING_THE_HOST, ...FOR_WEBASSEMBLY];
+  const forSpeed = [...ONE_THREAD, ...OPTIMIZING_THE_HOST, ...FOR_WEBASSEMBLY];
   const forRuns = isForRuns ? [...forSpeed, ...COMPILED_AHEAD, NO_CODE_FROM_TEXT, ...stackWriter] : [];
   // If an option appears twice, the later value wins.
   return [...heap, ...OPTIMIZING_LATE, ...forRuns].filter((option) => options.has(nameOf(option)));
