@@ -42,8 +42,11 @@ export const appliedInOrder: Law = {
           if (event.snapshot !== undefined) progress.get(event.server)!.saved = event.snapshot;
           return undefined;
         case "apply": {
-          const name = nameOf(event.server, servers);
-          const found = onApply(progress.get(event.server)!, event, name) ?? beyond(event, highest + 1, name);
+          const own = progress.get(event.server)!;
+          const isNext = event.index - 1 === own.applied && event.index - 1 <= highest;
+          // Formatting a name costs more than the check.
+          const name = isNext ? "" : nameOf(event.server, servers);
+          const found = onApply(own, event, name) ?? beyond(event, highest + 1, name);
           highest = Math.max(highest, event.index);
           return found;
         }

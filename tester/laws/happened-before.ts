@@ -107,6 +107,8 @@ export class HappenedBefore {
 
   see(event: TraceEvent): void {
     switch (event.kind) {
+      case "arm":
+        return;
       case "send":
         this.requests[event.call] = this.knower(event.server).stamp();
         this.sent[event.server].push(event.call);

@@ -13,12 +13,13 @@ export const killedIsSilent: Law = {
   fold: ({ servers }) => {
     const killedAt = new Map<NodeId, number>();
     return (event) => {
-      if (event.kind === "kill") killedAt.set(event.server, event.atUs);
-      if (event.kind === "boot") killedAt.delete(event.server);
-      if (event.kind !== "send" && event.kind !== "save" && event.kind !== "apply") return undefined;
+      const { kind } = event;
+      if (kind === "kill") killedAt.set(event.server, event.atUs);
+      if (kind === "boot") killedAt.delete(event.server);
+      if (kind !== "send" && kind !== "save" && kind !== "apply") return undefined;
       const at = killedAt.get(event.server);
       if (at === undefined || event.atUs <= at + GRACE_US) return undefined;
-      const did = { send: "sent a message", save: "saved", apply: "applied an entry" }[event.kind];
+      const did = { send: "sent a message", save: "saved", apply: "applied an entry" }[kind];
       return {
         servers: [event.server],
         what: `${nameOf(event.server, servers)} was killed, but it keeps running.`,

@@ -1,5 +1,5 @@
 import { canonical } from "../engine/trace/canonical";
-import { nameOf, secondsOf, type NodeId } from "../engine/trace/event";
+import { nameOf, secondsOf, type EventOf } from "../engine/trace/event";
 import { contrasted } from "../engine/trace/brief";
 import type { Law } from "./law";
 
@@ -10,16 +10,17 @@ export const sameCommandSameIndex: Law = {
   source: "Raft §5.4.3",
   kinds: ["apply"],
   fold: ({ servers }) => {
-    const first = new Map<number, { server: NodeId; atUs: number; text: string }>();
+    const first = new Map<number, EventOf<"apply">>();
     return (event) => {
       if (event.kind !== "apply") return undefined;
-      const { server, index, atUs } = event;
-      const text = canonical(event.command);
+      const { server, index, command } = event;
       const earlier = first.get(index);
-      if (earlier === undefined) first.set(index, { server, atUs, text });
-      if (earlier === undefined || earlier.text === text) return undefined;
+      if (earlier === undefined) first.set(index, event);
+      if (earlier === undefined || earlier.command === command) return undefined;
+      const [earlierText, text] = [canonical(earlier.command), canonical(command)];
+      if (earlierText === text) return undefined;
       const [a, b] = [earlier.server === server ? "it" : nameOf(earlier.server, servers), nameOf(server, servers)];
-      const [expected, got] = contrasted(earlier.text, text);
+      const [expected, got] = contrasted(earlierText, text);
       return {
         servers: [earlier.server, server],
         what: `At index ${index}, ${b} applies a different command than ${a} did at ${secondsOf(earlier.atUs)}.`,

@@ -37,7 +37,7 @@ export const startKeepsItsPromise: Law = {
   fold: ({ servers }) => {
     const known = new Map<NodeId, ServerRecord>();
     /** The servers whose latest input was a call to `start`. */
-    const starting = new Set<NodeId>();
+    const starting: boolean[] = [];
     const lastCommand = new Map<NodeId, string>();
     // A turn's effects are recorded before its final state, and a leader may step down and then apply another leader's
     // entry. So a violation counts only if the server is still the leader when its turn ends.
@@ -45,7 +45,7 @@ export const startKeepsItsPromise: Law = {
     const checkStarted = (event: EventOf<"started">): ViolationDetails | undefined => {
       const record = known.get(event.server)!;
       // In a language with threads, `start` may block, and the server's role may change before it returns.
-      if (!starting.has(event.server) && !leads(record, event.term)) return undefined;
+      if (!starting[event.server] && !leads(record, event.term)) return undefined;
       const finding = onStarted(record, event, lastCommand.get(event.server)!, servers);
       if (finding === undefined || record.isLeader || record.term !== event.term) return finding;
       // A thread that polls its votes may have won earlier in this turn. Then the turn ends with a new state.
@@ -67,7 +67,7 @@ export const startKeepsItsPromise: Law = {
           known.set(event.server, { term: 0, isLeader: false, lastIndex: 0, promised: new Map() });
           return undefined;
         case "start":
-          starting.add(event.server);
+          starting[event.server] = true;
           lastCommand.set(event.server, canonical(event.command));
           return undefined;
         case "started":
@@ -77,7 +77,8 @@ export const startKeepsItsPromise: Law = {
         case "noreply":
         case "fire":
         case "snapshot":
-          return void starting.delete(event.server);
+          starting[event.server] = false;
+          return undefined;
         case "state":
           return onState(known.get(event.server)!, event);
         case "apply":
@@ -95,9 +96,11 @@ type LawFold = ReturnType<Law["fold"]>;
 function untilStall(afterward: Claims, check: LawFold): LawFold {
   let hasStalls = false;
   return (event) => {
-    const falseClaim = afterward.see(event);
-    hasStalls ||= event.kind === "stall";
-    return hasStalls ? falseClaim : check(event);
+    const { kind } = event;
+    if (kind === "state" && event.isLeader) afterward.noteLeader(event);
+    hasStalls ||= kind === "stall";
+    if (!hasStalls) return check(event);
+    return kind === "started" ? afterward.check(event) : undefined;
   };
 }
 
@@ -107,10 +110,12 @@ class Claims {
 
   constructor(private readonly servers: number) {}
 
-  see(event: TraceEvent): ViolationDetails | undefined {
-    if (event.kind === "state" && event.isLeader) this.leaders.set(event.term, event.server);
-    if (event.kind !== "started" || !event.isLeader) return undefined;
-    const { server, index, term } = event;
+  noteLeader({ term, server }: EventOf<"state">): void {
+    this.leaders.set(term, server);
+  }
+
+  check({ server, index, term, isLeader }: EventOf<"started">): ViolationDetails | undefined {
+    if (!isLeader) return undefined;
     const leader = this.leaders.get(term) ?? server;
     if (leader === server) return undefined;
     return {
@@ -172,8 +177,9 @@ function onState(known: ServerRecord, event: EventOf<"state">): undefined {
 function onApply(known: ServerRecord, event: EventOf<"apply">, servers: number): ViolationDetails | undefined {
   const { server, index } = event;
   const promised = known.promised.get(index);
+  if (promised === undefined) return undefined;
   const got = canonical(event.command);
-  if (promised === undefined || promised === got) return undefined;
+  if (promised === got) return undefined;
   const name = nameOf(server, servers);
   return {
     servers: [server],

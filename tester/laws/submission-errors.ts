@@ -1,5 +1,5 @@
 /** Turns an error in the submission's code into a violation, and recognizes the same error in another run. */
-import { nameOf, type EventOf } from "../engine/trace/event";
+import { nameOf, type NodeId } from "../engine/trace/event";
 import type { Law } from "./law";
 
 const THREW = "threw ";
@@ -20,16 +20,17 @@ export const submissionErrors: Law = {
   source: "",
   kinds: ["send", "deliver", "throw"],
   fold: ({ servers }) => {
-    const sends = new Map<number, EventOf<"send">>();
+    const callers = [] as NodeId[];
     const current = new Map<number, number>();
     return (event) => {
-      if (event.kind === "send") sends.set(event.call, event);
-      if (event.kind === "deliver") current.set(event.server, event.call);
-      if (event.kind !== "throw") return undefined;
+      const { kind } = event;
+      if (kind === "send") callers[event.call] = event.server;
+      if (kind === "deliver") current.set(event.server, event.call);
+      if (kind !== "throw") return undefined;
       const { text, frames, how, code, todo } = event.error;
-      const caller = sends.get(current.get(event.server) ?? -1);
+      const caller = callers[current.get(event.server) ?? -1] as NodeId | undefined;
       const name = nameOf(event.server, servers);
-      const speaker = code === "no-handler" && caller ? nameOf(caller.server, servers) : name;
+      const speaker = code === "no-handler" && caller !== undefined ? nameOf(caller, servers) : name;
       const verb = how === "throw" ? THREW : how === "rejection" ? REJECTED : "";
       const colon = verb === "" && speaker === name && code !== "no-such-method" ? ": " : " ";
       const what = todo === undefined ? `${speaker}${colon}${verb}${text}` : text.replace(/^Todo: /, "");

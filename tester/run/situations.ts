@@ -3,8 +3,9 @@
  * applied entries compare, and which kinds of messages are late. A search continues from rare situations. This module
  * knows nothing about the program.
  */
-import type { NodeId, TraceEvent } from "../engine/trace/event";
+import { serverOf, type NodeId, type TraceEvent } from "../engine/trace/event";
 import type { Trace } from "../engine/trace/trace";
+import { withoutTimers } from "../engine/trace/timers";
 
 /** A situation's hash, and the number of the random fault during which it first occurred (0 before the first fault). */
 export interface Situation {
@@ -35,12 +36,13 @@ class Situations {
 
   /** Processes an event, and returns whether it may have changed the situation. */
   see(event: TraceEvent): boolean {
-    if (event.kind === "send") this.sent.set(event.call, { name: event.method, atUs: event.atUs });
-    else if (event.kind === "answer") this.sent.set(~event.call, { name: "answer", atUs: event.atUs });
-    else if (event.kind === "deliver") this.sent.delete(event.call);
-    else if (event.kind === "return") this.sent.delete(~event.call);
-    else if (event.kind === "lose") this.sent.delete(event.part === "request" ? event.call : ~event.call);
-    const server = "server" in event ? this.servers[event.server] : undefined;
+    const { kind } = event;
+    if (kind === "send") this.sent.set(event.call, { name: event.method, atUs: event.atUs });
+    else if (kind === "answer") this.sent.set(~event.call, { name: "answer", atUs: event.atUs });
+    else if (kind === "deliver") this.sent.delete(event.call);
+    else if (kind === "return") this.sent.delete(~event.call);
+    else if (kind === "lose") this.sent.delete(event.part === "request" ? event.call : ~event.call);
+    const server = this.servers[serverOf(event)] as ServerSituation | undefined;
     return server !== undefined && this.change(server, event);
   }
 
@@ -103,7 +105,7 @@ export function situationsIn({ events }: Trace, servers: NodeId, faultsAtUs: rea
   const situations = new Situations(servers);
   const found = new Map<number, Situation>();
   let fault = 0;
-  for (const event of events) {
+  for (const event of withoutTimers(events)) {
     while (fault < faultsAtUs.length && faultsAtUs[fault] <= event.atUs) fault++;
     if (!situations.see(event)) continue;
     const id = numberOf(situations.words(event.atUs));

@@ -15,6 +15,7 @@ import type { OperationCall, Setting } from "./setting";
 import { OPERATION_MS, ROUND_TRIP_MS } from "./times";
 import { mustProgress, type Workload } from "./workload";
 import type { Json } from "../engine/trace/json-value";
+import { withoutTimers } from "../engine/trace/timers";
 
 /** The number of most recently written keys that a clerk reads. */
 const KEYS_READ = 4;
@@ -154,7 +155,7 @@ export class ClerkWorkload implements Workload {
   private recentKeys(): Json[] {
     if (this.read === undefined) return [];
     const { operations } = this.setting.service!;
-    const invokes = this.events.filter((event) => event.kind === "invoke");
+    const invokes = withoutTimers(this.events).filter((event) => event.kind === "invoke");
     const writes = invokes.filter((event) => isWrite(event) && Object.hasOwn(operations, event.op));
     return [...new Set(writes.flatMap((event) => argumentsOf(event).slice(0, 1)).reverse())].slice(0, KEYS_READ);
   }

@@ -31,10 +31,11 @@ export class Operations {
   private readOn(): void {
     for (; this.read < this.events.length; this.read++) {
       const event = this.events[this.read];
-      if (event.kind === "invoke") this.byClient.set(event.server, event);
-      else if (event.kind === "ok") this.byClient.delete(event.server);
-      else if (event.kind === "boot" && event.runs !== undefined) this.otherClients.add(event.server);
-      else if (event.kind === "send" && this.otherClients.has(event.server))
+      const { kind } = event;
+      if (kind === "invoke") this.byClient.set(event.server, event);
+      else if (kind === "ok") this.byClient.delete(event.server);
+      else if (kind === "boot" && event.runs !== undefined) this.otherClients.add(event.server);
+      else if (kind === "send" && this.otherClients.has(event.server))
         this.requests.add(`${event.server} ${event.method} ${event.args}`);
     }
   }

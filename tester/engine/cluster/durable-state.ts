@@ -5,6 +5,7 @@
 import type { EventOf, EventData, NodeId, TraceEvent } from "../trace/event";
 import { partOf } from "../trace/turns";
 import { Server } from "./server";
+import { withoutTimers } from "../trace/timers";
 
 export interface DurableState {
   atUs: number;
@@ -24,7 +25,7 @@ export function durableStateOf(past: readonly TraceEvent[], size: number): Durab
   const servers = Array.from({ length: size }, (_, id) => new Server(id));
   const atUs = past.at(-1)!.atUs;
   const durable: DurableState = { atUs, servers, clerks: 0, operations: 0, calls: 0, accepted: 0, served: [] };
-  for (const event of past) add(event, durable);
+  for (const event of withoutTimers(past)) add(event, durable);
   return durable;
 }
 

@@ -49,7 +49,7 @@ export class Edits {
   }
 
   private leavesOut(kind: ScenarioPart | "node", number: number): boolean {
-    return ofKind(this.all, kind).some(({ range }) => includes(range, number));
+    return this.all.some((edit) => edit.kind === kind && includes(edit.range, number));
   }
 
   /** Returns the length of the next wait after applying the edits. `ms` is its original length. */

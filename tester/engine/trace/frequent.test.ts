@@ -14,6 +14,17 @@ const EVENTS: EventData[] = [
   { kind: "apply", server: 1, index: 2, command: '"c"' },
 ];
 
+/** These are made quickly, but written in the general way. */
+const ONLY_MADE: EventData[] = [
+  { kind: "lose", call: 1, part: "reply", from: 2, to: 3, why: "cut" },
+  { kind: "noreply", server: 1, to: 2, call: 3 },
+  { kind: "save", server: 1, state: "a", sizeBytes: 2, snapshot: "b", snapshotBytes: 3, wrapped: "c" },
+];
+
+test.each(ONLY_MADE)("$kind is made as any other event would be", (data) => {
+  expect(Object.entries(frequentEvent(7, 8, data)!)).toEqual(Object.entries({ n: 7, atUs: 8, ...data }));
+});
+
 test.each(EVENTS)("$kind is made and written as any other event would be", (data) => {
   const event = { n: 7, atUs: 8, ...data };
   expect(Object.entries(frequentEvent(7, 8, data)!)).toEqual(Object.entries(event));

@@ -23,6 +23,14 @@ export function frequentEvent(n: number, atUs: number, it: EventData): TraceEven
       return { n, atUs, kind: "return", server: it.server, from: it.from, call: it.call };
     case "apply":
       return { n, atUs, kind: "apply", server: it.server, index: it.index, command: it.command };
+    case "lose":
+      return { n, atUs, kind: "lose", call: it.call, part: it.part, from: it.from, to: it.to, why: it.why };
+    case "noreply":
+      return { n, atUs, kind: "noreply", server: it.server, to: it.to, call: it.call };
+    case "save": {
+      const { server, state, sizeBytes, snapshot, snapshotBytes, wrapped } = it;
+      return { n, atUs, kind: "save", server, state, sizeBytes, snapshot, snapshotBytes, wrapped };
+    }
     default:
       return undefined;
   }

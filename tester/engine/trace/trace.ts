@@ -38,7 +38,7 @@ export class Trace {
 
   record(atUs: number, data: EventData): TraceEvent {
     const n = this.events.length;
-    const event = frequentEvent(n, atUs, data) ?? { n, atUs, ...data };
+    const event = frequentEvent(n, atUs, data) ?? Object.assign({ n, atUs }, data);
     this.events.push(event);
     return event;
   }

@@ -1,5 +1,5 @@
 /** Splits a trace into turns. A turn is one input to a node, plus the effects that it caused. */
-import type { EventOf, EventData, NodeId, TraceEvent } from "./event";
+import { serverOf, type EventOf, type EventData, type NodeId, type TraceEvent } from "./event";
 import { perMethod } from "./method-calls";
 
 /**
@@ -79,15 +79,16 @@ export function turnsOf(events: readonly TraceEvent[]): (Turn | TraceEvent)[] {
   const open = new Map<NodeId, Turn>();
   const paused = new Map<NodeId, Trigger[]>();
   for (const event of events) {
-    if (isTrigger(event)) {
-      const begun = begin(event, paused);
+    const part = partOf(event);
+    if (part === "trigger") {
+      const begun = begin(event as Trigger, paused);
       if (begun === undefined) continue;
-      open.set(event.server, begun);
+      open.set(begun.server, begun);
       items.push(begun);
       continue;
     }
-    const turn = "server" in event ? open.get(event.server) : undefined;
-    if (turn !== undefined && PARTS[event.kind] === "effect") {
+    const turn = open.get(serverOf(event));
+    if (turn !== undefined && part === "effect") {
       turn.effects.push(event);
       continue;
     }
@@ -124,7 +125,7 @@ function begin(trigger: Trigger, paused: Map<NodeId, Trigger[]>): Turn | undefin
     waited.push(trigger);
     return undefined;
   }
-  paused.delete(server);
+  if (waited !== undefined) paused.delete(server);
   return { server, trigger, effects: [], waited: waited ?? [], isCut: false };
 }
 

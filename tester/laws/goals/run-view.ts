@@ -1,8 +1,9 @@
 /** Answers questions about a trace without reading any message's contents, so the answers hold for every design. */
 import { groupBy } from "../../base/group-by";
 import type { Mark } from "../../engine/cluster/marks";
-import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
+import { serverOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import { isTurn, turnsOf, type Turn } from "../../engine/trace/turns";
+import { isAboutTimers, withoutIdleTurns, withoutTimers } from "../../engine/trace/timers";
 
 /** What `getState` reported. */
 export interface TermAndRole {
@@ -62,7 +63,7 @@ export class IndexedRun implements RunView {
   }
 
   all<K extends TraceEvent["kind"]>(kind: K): readonly EventOf<K>[] {
-    const found = this.byKind.get(kind) ?? this.events.filter((event) => event.kind === kind);
+    const found = this.byKind.get(kind) ?? this.candidatesFor(kind).filter((event) => event.kind === kind);
     this.byKind.set(kind, found);
     return found as EventOf<K>[];
   }
@@ -81,8 +82,12 @@ export class IndexedRun implements RunView {
     return (this.handled ??= deliveriesIn(this));
   }
 
+  private candidatesFor(kind: TraceEvent["kind"]): readonly TraceEvent[] {
+    return isAboutTimers({ kind }) ? this.events : withoutTimers(this.events);
+  }
+
   private ofNode(kind: TraceEvent["kind"], node: NodeId): TraceEvent[] {
-    const groups = this.byNode.get(kind) ?? groupBy(this.all(kind), (event) => ("server" in event ? event.server : -1));
+    const groups = this.byNode.get(kind) ?? groupBy(this.all(kind), serverOf);
     this.byNode.set(kind, groups);
     return groups.get(node) ?? [];
   }
@@ -112,7 +117,7 @@ function deliveriesIn(run: RunView): Delivery[] {
       deliveries.push({ from: arrived.from, to, request, sent, arrived, n, sender, before: run.stateAt(to, n), after });
     }
   };
-  for (const turn of turnsOf(run.events).filter(isTurn)) {
+  for (const turn of turnsOf(withoutIdleTurns(run.events)).filter(isTurn)) {
     const sender = run.stateAt(turn.server, (turn.effects.at(-1) ?? turn.trigger).n);
     receive(turn, sender);
     for (const sent of turn.effects) {

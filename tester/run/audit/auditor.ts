@@ -2,7 +2,7 @@
 import { tokenIn, type Scenario } from "../../course/scenario";
 import type { ReachedLock } from "../../engine/trace/stalls";
 import type { Bootable } from "../../engine/realm/mailbox";
-import { Randomness, type Stream } from "../../engine/sim/random";
+import { randomnessOf, type Stream } from "../../engine/sim/random";
 import {
   hasStalls,
   printEdits,
@@ -25,6 +25,7 @@ import { confirmFailure, type Run } from "../run";
 import { auditsOf, lengthWithoutPrints, type AuditOptions } from "./choose";
 import { withFewestStalls } from "./fewest-stalls";
 import { auditsOfGroups } from "./group-audit";
+import { withoutTimers } from "../../engine/trace/timers";
 
 /**
  * The fraction of runs that are audited at a random event, in a course without continuations. Otherwise, those end in
@@ -66,7 +67,7 @@ export class Auditor {
     private readonly options: RunOptions,
     private readonly sample?: number,
   ) {
-    this.dice = new Randomness(seed).stream("audits");
+    this.dice = randomnessOf(seed).stream("audits");
   }
 
   /**
@@ -91,7 +92,7 @@ export class Auditor {
 
   /** Plays the test's share of its lab part's continuation audits. Yields those that don't pass. */
   private async *playPlan(events: readonly TraceEvent[], edits: readonly Edit[]): AsyncGenerator<Run> {
-    const dice = new Randomness(this.seed).stream("sequels").restart(lengthWithoutPrints(events));
+    const dice = randomnessOf(this.seed).stream("sequels").restart(lengthWithoutPrints(events));
     for (const chain of chainsOf(this.scenario, this.seed)) {
       const failed = await this.pursue(chain, { events, edits }, dice);
       if (failed !== undefined) yield failed;
@@ -133,7 +134,7 @@ export class Auditor {
     const { scenario, loaded, seed } = this;
     if (!languageOf(loaded.program)?.hasThreads) return undefined;
     if (scenario.abilities?.race !== undefined) return this.makeWithStalls(raceAfter(events), edits);
-    const dice = new Randomness(seed).stream("sequels").restart(lengthWithoutPrints(events), 1);
+    const dice = randomnessOf(seed).stream("sequels").restart(lengthWithoutPrints(events), 1);
     for (const chain of stallsOf(scenario, seed)) {
       const audit = continuationAuditOf(events, scenario, dice, chain);
       const failed = audit && (await this.makeWithStalls(audit, edits));
@@ -171,7 +172,7 @@ export class Auditor {
     // A group's audit crashes that group's servers itself, while the other groups keep running.
     if (groups !== undefined) return "nowhere";
     if (protocolOf(this.loaded.program.protocol).differences?.forgets !== undefined) return "nowhere";
-    if (events.some(({ kind }) => kind === "crash")) return "anywhere";
+    if (withoutTimers(events).some(({ kind }) => kind === "crash")) return "anywhere";
     return abilities?.mayCrash ? "when few servers have saved an entry" : "nowhere";
   }
 

@@ -5,6 +5,7 @@ import type { Audit } from "../../engine/trace/edit";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import { momentsIn, SYMPTOMS, type AuditMoment } from "./moments";
 import { majorityIn } from "../../protocols/protocols";
+import { withoutTimers } from "../../engine/trace/timers";
 
 /** The maximum number of audits per run for each kind of suspicious event. */
 const AUDITS_PER_SYMPTOM = 2;
@@ -22,7 +23,9 @@ export interface AuditOptions {
 export function auditsOf(events: readonly TraceEvent[], options: AuditOptions, dice: Stream): Audit[] {
   const { servers } = events[0] as EventOf<"run">;
   const { size } = majorityIn(events);
-  const moments = momentsIn(events, options.powerFails === "anywhere").filter(({ n }) => n > options.after);
+  const moments = momentsIn(withoutTimers(events), options.powerFails === "anywhere").filter(
+    ({ n }) => n > options.after,
+  );
   const byKind = groupBy(moments, ({ kind }) => kind);
   const suspicious = SYMPTOMS.flatMap((symptom) => dice.sample(byKind.get(symptom) ?? [], AUDITS_PER_SYMPTOM));
   const kinds = [...byKind.values()];
@@ -60,5 +63,5 @@ function membersOf({ kind, wanted, unwanted }: AuditMoment, servers: number, siz
 
 /** Audits seed their random choices with this count, so that adding a print doesn't make a failure go away. */
 export function lengthWithoutPrints(events: readonly TraceEvent[]): number {
-  return events.filter(({ kind }) => kind !== "log").length;
+  return events.length - withoutTimers(events).filter(({ kind }) => kind === "log").length;
 }

@@ -6,7 +6,7 @@
  * `true` in replies. That only selects where to audit, so a wrong guess may miss a bug but never fails a correct
  * program.
  */
-import type { EventOf, JsonText, NodeId, TraceEvent } from "../../engine/trace/event";
+import { serverOf, type EventOf, type JsonText, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import { majorityIn } from "../../protocols/protocols";
 
 /** The ordinary events at which a server commits to something. */
@@ -60,9 +60,8 @@ interface TracedServer {
 export function momentsIn(events: readonly TraceEvent[], mustSave: boolean): AuditMoment[] {
   const reader = new MomentReader(events, mustSave);
   for (const event of events) {
-    const { kind } = event;
-    if (kind === "kill") break;
-    if (kind !== "fire" && kind !== "arm" && kind !== "disarm") reader.read(event);
+    if (event.kind === "kill") break;
+    reader.read(event);
   }
   return reader.moments;
 }
@@ -94,10 +93,11 @@ class MomentReader {
   }
 
   read(event: TraceEvent): void {
-    if (event.kind === "ok") return this.note(event, "answered", [], this.leader());
-    const server = "server" in event ? this.servers[event.server] : undefined;
+    const { kind } = event;
+    if (kind === "ok") return this.note(event, "answered", [], this.leader());
+    const server = this.servers[serverOf(event)] as TracedServer | undefined;
     if (server === undefined) return;
-    switch (event.kind) {
+    switch (kind) {
       case "send":
         return void this.requests.set(event.call, event.args);
       case "deliver":

@@ -6,6 +6,7 @@ import type { EventOf, TraceEvent } from "../../engine/trace/event";
 import { groupsIn } from "../../engine/trace/groups";
 import { SERVERS_MIN } from "../../stories/story";
 import { replicatedGroups } from "./takeover";
+import { withoutTimers } from "../../engine/trace/timers";
 
 /** The largest `draw`, which is the seed of an audit's random choices. The smallest is 1. */
 const DRAW_MAX = 999;
@@ -25,7 +26,9 @@ export function continuationAuditOf(
   const run = events[0] as EventOf<"run">;
   if (run.servers < SERVERS_MIN) return undefined;
   // Nothing can be required of a server that the scenario has killed.
-  const alive = events.slice(0, events.find(({ kind }) => kind === "kill")?.n);
+  const all = withoutTimers(events);
+  const killed = all.findIndex(({ kind }) => kind === "kill");
+  const alive = killed < 0 ? all : all.slice(0, killed);
   const place = scenario.groups === undefined ? placeInCluster(alive, dice) : placeInGroup(alive, dice);
   return place && { kind: "continuation", ...place, names };
 }

@@ -12,6 +12,7 @@ import { Operations } from "../../stories/operations";
 import { Stage } from "../../stories/stage";
 import { playStory, SERVERS_MIN } from "../../stories/story";
 import { lengthWithoutPrints } from "./choose";
+import { withoutTimers } from "../../engine/trace/timers";
 
 /** @param requests returns every request that has been sent to a server */
 export async function playAudit(
@@ -72,7 +73,9 @@ export function begunIn(events: readonly TraceEvent[], audit: ContinuationAudit)
 /** Returns the numbers of the events at which the audit's stories start. */
 export function startsIn(events: readonly TraceEvent[], { names }: ContinuationAudit): number[] {
   const steps = new Set(names.map(stepOf));
-  return events.filter((event) => event.kind === "step" && steps.has(event.text)).map(({ n }) => n);
+  return withoutTimers(events)
+    .filter((event) => event.kind === "step" && steps.has(event.text))
+    .map(({ n }) => n);
 }
 
 function stepOf(name: string): string {

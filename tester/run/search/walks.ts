@@ -4,7 +4,7 @@
  */
 import type { Scenario } from "../../course/scenario";
 import type { Bootable } from "../../engine/realm/mailbox";
-import { Randomness } from "../../engine/sim/random";
+import { randomnessOf } from "../../engine/sim/random";
 import { printEdits, type Edit } from "../../engine/trace/edit";
 import type { TraceEvent } from "../../engine/trace/event";
 import { languageOf } from "../../submission/languages";
@@ -15,6 +15,7 @@ import { SearchBudget } from "./budget";
 import { search, type Strategy } from "./search";
 import { WALK_LENGTH } from "./walked-test";
 import { settingOf } from "../../course/setting";
+import { withoutTimers } from "../../engine/trace/timers";
 
 /**
  * The cluster sizes to pick from. Three servers find the most bugs per event, but some election bugs need more servers.
@@ -25,7 +26,7 @@ const SIZES = { withCommands: [3, 3, 3, 3, 3, 4, 5, 5], without: [3, 4, 5, 5] };
  * An event costs 1 unless it is listed here. Timers and logs are free, so that polling or printing doesn't mean fewer
  * walks.
  */
-const COSTS: Readonly<Partial<Record<TraceEvent["kind"], number>>> = { boot: 60, arm: 0, disarm: 0, fire: 0, log: 0 };
+const COSTS: Readonly<Partial<Record<TraceEvent["kind"], number>>> = { boot: 60, log: 0 };
 
 /** The ends of the range of cluster sizes. They are walked last, outside the budget. */
 const ENDS = [1, 2, 7];
@@ -63,7 +64,7 @@ export async function searchByWalks(
     const audits = auditor.count;
     if (walk.violation !== undefined) failed = await confirmFailure(loaded, test, seed, printEdits([edit]), options);
     else if (test.abilities?.isAudited) failed = await auditor.audit(events, [edit]);
-    const cost = events.reduce((sum, { kind }) => sum + (COSTS[kind] ?? 1), 0) * weight;
+    const cost = withoutTimers(events).reduce((sum, { kind }) => sum + (COSTS[kind] ?? 1), 0) * weight;
     // An audit costs about half a walk.
     return { cost: cost * (1 + (auditor.count - audits) / 2), failed };
   };
@@ -80,7 +81,7 @@ function allowedIn({ abilities }: Scenario, sizes: readonly number[]): number[] 
 
 function* walksOf(test: Scenario, seed: number): Strategy<void, Edit, Walked> {
   const sizes = allowedIn(test, settingOf(test).subject === "elections" ? SIZES.without : SIZES.withCommands);
-  const dice = new Randomness(seed).stream("search");
+  const dice = randomnessOf(seed).stream("search");
   // Each walk starts at the story where the previous walk stopped, so that a few walks cover every story.
   for (let draw = dice.int(1, DRAW_MAX) + WALK_LENGTH; ; draw += WALK_LENGTH) {
     const [walked] = yield [{ kind: "walk", servers: dice.pick(sizes), draw }];

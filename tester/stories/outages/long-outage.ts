@@ -3,6 +3,7 @@ import { ELECTION_GRACE_MS, LEADER_WITHIN_MS } from "../../engine/cluster/bounds
 import type { TraceEvent } from "../../engine/trace/event";
 import { pausesOf } from "./absence";
 import { goal, type Story } from "../kit";
+import { isAboutTimers } from "../../engine/trace/timers";
 
 const OUTAGE_MS = 120_000;
 
@@ -54,7 +55,7 @@ function hasGrown(events: readonly TraceEvent[]): () => boolean {
 }
 
 /** Returns an event's cost against the budget. Printed lines are free, because adding one must not change a run. */
-function costOf({ kind }: TraceEvent): number {
-  if (kind === "log") return 0;
-  return kind === "arm" || kind === "fire" || kind === "disarm" ? 1 : TIMER_EVENTS;
+function costOf(event: TraceEvent): number {
+  if (isAboutTimers(event)) return 1;
+  return event.kind === "log" ? 0 : TIMER_EVENTS;
 }

@@ -24,15 +24,16 @@ export const beginsAsFollower: Law = {
     const reigns = new Map<string, Reign>();
     const current: (Reign | undefined)[] = [];
     return (event) => {
-      if (event.kind === "boot") {
+      const { kind } = event;
+      if (kind === "boot") {
         incarnations.set(event.server, event.incarnation);
         current[event.server] = undefined;
       }
-      if (event.kind === "send" || event.kind === "answer" || event.kind === "apply") {
+      if (kind === "send" || kind === "answer" || kind === "apply") {
         const reign = current[event.server];
         if (reign !== undefined) reign.isRevealed = true;
       }
-      if (event.kind !== "state" || !event.isLeader) return undefined;
+      if (kind !== "state" || !event.isLeader) return undefined;
       const { server, term, atUs } = event;
       const incarnation = incarnations.get(server)!;
       const reign = reigns.get(`${server} ${term}`);

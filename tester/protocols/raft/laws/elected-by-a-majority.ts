@@ -110,14 +110,15 @@ export const electedByAMajority: Law = {
     const elected = new Set<number>();
     const unelected = new Map<number, ViolationDetails>();
     return (event) => {
-      if (event.kind === "send") return void arrivals.ask(event.server);
-      if (event.kind === "end") return missingElection(unelected, elected, arrivals.firstTerm);
-      if (event.kind === "boot" && event.incarnation > 1) arrivals.restart(event.server);
-      if (event.kind === "crash" && event.cut > 0) {
+      const { kind } = event;
+      if (kind === "send") return void arrivals.ask(event.server);
+      if (kind === "end") return missingElection(unelected, elected, arrivals.firstTerm);
+      if (kind === "boot" && event.incarnation > 1) arrivals.restart(event.server);
+      if (kind === "crash" && event.cut > 0) {
         cut.set(event.server, before.epochOf(event.server));
         arrivals.crash(event.server, before.epochOf(event.server));
       }
-      if (event.kind !== "state") return undefined;
+      if (kind !== "state") return undefined;
       const { server, term, isLeader } = event;
       const epoch = cut.get(server) ?? before.epochOf(server);
       cut.delete(server);

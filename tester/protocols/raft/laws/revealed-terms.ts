@@ -29,15 +29,16 @@ export class RevealedTerms {
   constructor(private readonly servers: number) {}
 
   see(event: TraceEvent): void {
-    if (event.kind === "send") this.methods[event.call] = event.method;
-    if (event.kind === "answer") this.answer(event);
-    if (event.kind === "return") this.arrived.add(event.call);
-    if (event.kind === "state") {
+    const { kind } = event;
+    if (kind === "send") this.methods[event.call] = event.method;
+    if (kind === "answer") this.answer(event);
+    if (kind === "return") this.arrived.add(event.call);
+    if (kind === "state") {
       this.shown.set(event.server, event.term);
       for (const answer of this.ofTurn(event)) answer.shown = event.term;
     }
     // The term at the end of the turn is unknown, so use NaN, which matches no number in a reply.
-    if (event.kind === "crash" && event.cut > 0) for (const answer of this.ofTurn(event)) answer.shown = NaN;
+    if (kind === "crash" && event.cut > 0) for (const answer of this.ofTurn(event)) answer.shown = NaN;
   }
 
   /** Returns the highest term that a server has sent in a reply that arrived, or 0. */

@@ -38,20 +38,21 @@ export const termsNeverGoBack: Law = {
     /** The servers on which a stall may have delayed a save. */
     const stalled = new Set<NodeId>();
     return (event) => {
+      const { kind } = event;
       revealed.see(event);
-      if (event.kind === "stall") stalled.add(event.server);
-      if ((event.kind === "send" || event.kind === "answer") && !stalled.has(event.server)) {
+      if (kind === "stall") stalled.add(event.server);
+      if ((kind === "send" || kind === "answer") && !stalled.has(event.server)) {
         const known = shown.get(event.server);
         if (known !== undefined && event.atUs >= known.sinceUs + SAVED_WITHIN_US) known.lasting = known.term;
       }
-      if (event.kind === "boot") {
+      if (kind === "boot") {
         const known = shown.get(event.server);
         if (known !== undefined) {
           known.lost = Math.max(known.lost, known.term);
           known.term = known.lasting;
         }
       }
-      if (event.kind !== "state") return undefined;
+      if (kind !== "state") return undefined;
       const { server, term, atUs } = event;
       const known = shown.get(server) ?? { term: -1, sinceUs: atUs, lasting: 0, lost: 0 };
       const { term: before, lost } = known;
