@@ -1,4 +1,5 @@
 import { utf8Bytes } from "../../base/platform/utf8";
+import { sumBy } from "../../base/sum";
 import type { Randomness } from "../sim/random";
 import type { Clock, Scheduled } from "../sim/simulator";
 import type { JsonText, LossReason, NodeId } from "../trace/event";
@@ -43,10 +44,13 @@ interface Handling {
 /** Remote procedure calls over the network: pairs requests with replies, and settles every call exactly once. */
 export class Calls implements Receiver {
   readonly network: Network;
-  /** The number of requests sent so far, and the total size of all requests and replies. */
+  /** The number of requests sent so far. */
   rpcs = 0;
-  bytes = 0;
-  private readonly calls = new Map<number, PendingCall>();
+  /** The requests and replies that {@link bytes} hasn't counted yet. Most runs never ask. */
+  private readonly uncounted: JsonText[] = [];
+  private countedBytes = 0;
+  /** The open calls, by number. */
+  private readonly calls: (PendingCall | undefined)[] = [];
   private readonly handling = new Map<number, Handling>();
   lastCall = 0;
   private lastRequest = 0;
@@ -61,6 +65,11 @@ export class Calls implements Receiver {
     edits: Edits,
   ) {
     this.network = new Network(sim, record, this, randomness, profile, unreachableMaxUs, edits);
+  }
+
+  /** The total size of all requests and replies so far. */
+  get bytes(): number {
+    return (this.countedBytes += sumBy(this.uncounted.splice(0), utf8Bytes));
   }
 
   /** Sends a request. Returns the call number that {@link Nodes.settle} will receive. */
@@ -78,9 +87,9 @@ export class Calls implements Receiver {
       settled: false,
     };
     call.deadline = this.sim.at(deadlineUs, () => this.expire(call));
-    this.calls.set(number, call);
+    this.calls[number] = call;
     this.rpcs++;
-    this.bytes += utf8Bytes(args);
+    this.uncounted.push(args);
     this.record({ kind: "send", server: from, to, call: number, method, args });
     this.network.send("request", from, to, number, method, args);
     return number;
@@ -95,7 +104,7 @@ export class Calls implements Receiver {
     const handling = this.handling.get(request)!;
     this.handling.delete(request);
     const { from, to, number, method } = handling.call;
-    this.bytes += utf8Bytes(reply);
+    this.uncounted.push(reply);
     this.record({ kind: "answer", server: to, to: from, call: number, reply });
     this.network.send("reply", to, from, number, method, reply);
   }
@@ -117,7 +126,7 @@ export class Calls implements Receiver {
   lose(message: Message, why: LossReason): void {
     const { part, from, to, copy } = message;
     this.record({ kind: "lose", call: message.call, part, from, to, why });
-    const call = this.calls.get(message.call);
+    const call = this.calls[message.call];
     if (call === undefined || copy > 0) return;
     // After a random loss, the RPC fails when the message would have arrived. A dead or disconnected server takes
     // longer to detect.
@@ -133,7 +142,7 @@ export class Calls implements Receiver {
     const { from, to, number, method, text, copy } = message;
     // A duplicate may arrive after its call has settled. The receiver can't know that, so it handles the request
     // anyway.
-    const call = this.calls.get(message.call) ?? {
+    const call = this.calls[message.call] ?? {
       number: message.call,
       from,
       incarnation: -1,
@@ -150,7 +159,7 @@ export class Calls implements Receiver {
   }
 
   private arriveReply(message: Message): void {
-    const call = this.calls.get(message.call);
+    const call = this.calls[message.call];
     if (call === undefined || call.settled) return this.lose(message, "late");
     if (this.nodes.incarnation(call.from) !== call.incarnation) return this.lose(message, "down");
     this.record({ kind: "return", server: call.from, from: call.to, call: call.number });
@@ -180,6 +189,6 @@ export class Calls implements Receiver {
   private close(call: PendingCall): void {
     call.settled = true;
     if (call.deadline !== undefined) this.sim.cancel(call.deadline);
-    this.calls.delete(call.number);
+    this.calls[call.number] = undefined;
   }
 }

@@ -48,6 +48,7 @@ export class Links {
 
   isOpen(from: NodeId, to: NodeId): boolean {
     if (from === to) return true;
+    if (this.disconnected.size + this.sideOf.size + this.cuts.size === 0) return true;
     if (this.disconnected.has(from) || this.disconnected.has(to)) return false;
     const sideFrom = this.sideOf.get(from);
     const sideTo = this.sideOf.get(to);

@@ -225,7 +225,8 @@ export class Network {
   private deliver(message: Message): void | Promise<void> {
     const { holds } = this;
     // Messages from a node to itself are never lost, cut or held.
-    const hold = message.from === message.to ? undefined : holds.find((each) => isCaught(message, each));
+    const hold =
+      holds.length === 0 || message.from === message.to ? undefined : holds.find((each) => isCaught(message, each));
     if (hold !== undefined) {
       hold.caught.push(message);
       const { call, part, from, to } = message;

@@ -14,12 +14,11 @@ export const BLOCK_WORDS = 16;
 
 export type Key = Int32Array;
 
-/** The input block: the constant "expand 32-byte k", followed by the key, counter and nonce of the latest call. */
-const state = new Int32Array(BLOCK_WORDS);
-state[0] = 0x61707865;
-state[1] = 0x3320646e;
-state[2] = 0x79622d32;
-state[3] = 0x6b206574;
+/** The first four words of the input block: "expand 32-byte k". The key, the counter and the nonce follow. */
+const C0 = 0x61707865;
+const C1 = 0x3320646e;
+const C2 = 0x79622d32;
+const C3 = 0x6b206574;
 
 /**
  * Computes one block into `block`. The rounds are unrolled over local variables, because a loop over arrays is four
@@ -29,24 +28,22 @@ state[3] = 0x6b206574;
  * @param a, b, c the nonce, which selects one of the key's streams
  */
 export function drawBlock(block: Int32Array, key: Key, counter: number, a: number, b: number, c: number): void {
-  for (let i = 0; i < KEY_WORDS; i++) state[4 + i] = key[i]!;
-  ((state[12] = counter), (state[13] = a), (state[14] = b), (state[15] = c));
-  let x0 = state[0]!;
-  let x1 = state[1]!;
-  let x2 = state[2]!;
-  let x3 = state[3]!;
-  let x4 = state[4]!;
-  let x5 = state[5]!;
-  let x6 = state[6]!;
-  let x7 = state[7]!;
-  let x8 = state[8]!;
-  let x9 = state[9]!;
-  let x10 = state[10]!;
-  let x11 = state[11]!;
-  let x12 = state[12]!;
-  let x13 = state[13]!;
-  let x14 = state[14]!;
-  let x15 = state[15]!;
+  let x0 = C0;
+  let x1 = C1;
+  let x2 = C2;
+  let x3 = C3;
+  let x4 = key[0]!;
+  let x5 = key[1]!;
+  let x6 = key[2]!;
+  let x7 = key[3]!;
+  let x8 = key[4]!;
+  let x9 = key[5]!;
+  let x10 = key[6]!;
+  let x11 = key[7]!;
+  let x12 = counter | 0;
+  let x13 = a | 0;
+  let x14 = b | 0;
+  let x15 = c | 0;
   for (let round = 0; round < ROUNDS; round += 2) {
     ((x0 = (x0 + x4) | 0), (x12 ^= x0), (x12 = (x12 << 16) | (x12 >>> 16)));
     ((x8 = (x8 + x12) | 0), (x4 ^= x8), (x4 = (x4 << 12) | (x4 >>> 20)));
@@ -81,9 +78,12 @@ export function drawBlock(block: Int32Array, key: Key, counter: number, a: numbe
     ((x3 = (x3 + x4) | 0), (x14 ^= x3), (x14 = (x14 << 8) | (x14 >>> 24)));
     ((x9 = (x9 + x14) | 0), (x4 ^= x9), (x4 = (x4 << 7) | (x4 >>> 25)));
   }
-  ((block[0] = x0), (block[1] = x1), (block[2] = x2), (block[3] = x3));
+  ((block[0] = (x0 + C0) | 0), (block[1] = (x1 + C1) | 0), (block[2] = (x2 + C2) | 0), (block[3] = (x3 + C3) | 0));
   ((block[4] = x4), (block[5] = x5), (block[6] = x6), (block[7] = x7));
   ((block[8] = x8), (block[9] = x9), (block[10] = x10), (block[11] = x11));
-  ((block[12] = x12), (block[13] = x13), (block[14] = x14), (block[15] = x15));
-  for (let i = 0; i < BLOCK_WORDS; i++) block[i] = (block[i]! + state[i]!) | 0;
+  for (let i = 0; i < KEY_WORDS; i++) block[4 + i] = (block[4 + i]! + key[i]!) | 0;
+  ((block[12] = (x12 + counter) | 0),
+    (block[13] = (x13 + a) | 0),
+    (block[14] = (x14 + b) | 0),
+    (block[15] = (x15 + c) | 0));
 }

@@ -11,6 +11,11 @@ function before(a: Due, b: Due): boolean {
   return a.atUs < b.atUs || (a.atUs === b.atUs && a.order < b.order);
 }
 
+/** Whether `a` is due first. A missing item is never due. */
+export function isBefore(a: Due | undefined, b: Due | undefined): boolean {
+  return a !== undefined && (b === undefined || before(a, b));
+}
+
 /** A binary heap of scheduled items, earliest first. Each operation costs O(log n). */
 export class DueQueue<T extends Due> {
   private readonly heap: T[] = [];
@@ -24,7 +29,7 @@ export class DueQueue<T extends Due> {
   }
 
   peek(): T | undefined {
-    return this.heap.at(0);
+    return this.heap.length === 0 ? undefined : this.heap[0];
   }
 
   pop(): T | undefined {

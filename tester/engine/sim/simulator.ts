@@ -1,11 +1,14 @@
 import { outsideMicrotasks } from "../../base/platform/end-of-event";
-import { DueQueue, type Due } from "./queue";
+import { DueQueue, isBefore, type Due } from "./queue";
 
 /** A scheduled callback. It returns a promise if other code must run before the next event. */
 type ScheduledAction = () => void | Promise<void>;
 
 /** The number of events after which the simulator yields, so that the process can handle signals and I/O. */
 const EVENTS_IN_A_ROW = 256;
+
+/** Most actions this far ahead are deadlines. They wait in a heap of their own, which keeps the other one small. */
+const FAR_US = 150_000;
 
 /**
  * A handle to a scheduled action. This is a class because, with object literals, V8 would box every `atUs` as soon as
@@ -35,7 +38,8 @@ export class Simulator {
   nowUs = 0;
   private scheduled = 0;
   private stopped = false;
-  private readonly queue = new DueQueue<Scheduled>();
+  private readonly near = new DueQueue<Scheduled>();
+  private readonly far = new DueQueue<Scheduled>();
 
   /**
    * Schedules `action` at `atUs`, which must not be in the past. Ties run in the order in which they were scheduled.
@@ -45,7 +49,7 @@ export class Simulator {
       throw new Error(`an event can't be scheduled at ${atUs} µs: the current time is ${this.nowUs} µs`);
     }
     const scheduled = new Scheduled(atUs, this.scheduled++, action);
-    this.queue.push(scheduled);
+    (atUs - this.nowUs < FAR_US ? this.near : this.far).push(scheduled);
     return scheduled;
   }
 
@@ -56,7 +60,8 @@ export class Simulator {
   /** Does nothing if the action has already run. */
   cancel(scheduled: Scheduled): void {
     scheduled.action = undefined;
-    this.queue.remove(scheduled);
+    this.near.remove(scheduled);
+    this.far.remove(scheduled);
   }
 
   /** Makes {@link run} return before the next event. */
@@ -66,13 +71,13 @@ export class Simulator {
 
   /** Runs events in order until {@link stop} is called or nothing is left to do. */
   async run(): Promise<void> {
-    while (!this.stopped && this.queue.size > 0) await outsideMicrotasks(() => this.runSome());
+    while (!this.stopped && this.near.size + this.far.size > 0) await outsideMicrotasks(() => this.runSome());
   }
 
   /** Runs a batch of events synchronously. Stops early if an action returns a promise. */
   private runSome(): void | Promise<void> {
     for (let count = 0; count < EVENTS_IN_A_ROW && !this.stopped; count++) {
-      const next = this.queue.pop();
+      const next = (isBefore(this.far.peek(), this.near.peek()) ? this.far : this.near).pop();
       if (next === undefined) return;
       const action = next.action!;
       next.action = undefined;
