@@ -11,7 +11,7 @@ import { inScratchFolder } from "../../tester/base/platform/scratch-folder";
 import { UsageError } from "../../tester/base/usage-error";
 import { writeJson } from "../../tester/cli/output";
 import { chooseScenarios } from "../../tester/course/choose-tests";
-import { defaultProtocol, labPart } from "../../tester/course/registry";
+import { labPart } from "../../tester/course/registry";
 import type { Scenario } from "../../tester/course/scenario";
 import { LoadedProgram } from "../../tester/engine/realm/realm";
 import { medianOf } from "../../tester/grade/pages/distribution";
@@ -21,6 +21,7 @@ import { runOnce } from "../../tester/run/run";
 import { benchJson, type MeasuredTest, type TimedRun } from "./bench-json";
 import { drawingRatio, partsOf } from "./bench-parts";
 import { say } from "./commands";
+import { referenceOf } from "./reference";
 
 const SEEDS = 9;
 
@@ -34,12 +35,6 @@ interface BenchOptions {
 type Run = Pick<RunOutcome, "cpuMs" | "traceHash" | "verdict">;
 
 const medianMs = (runs: readonly Run[]): number | undefined => medianOf(runs.map(({ cpuMs }) => cpuMs));
-
-function referenceOf({ lab }: Scenario): string {
-  const { isElective, protocol } = labPart(lab);
-  const folder = isElective ? "versioned" : protocol === defaultProtocol() ? "." : protocol;
-  return join(kitRoot(), "solutions-private", folder, "reference");
-}
 
 function sayCost({ lab, name }: Scenario, runs: readonly Run[], note: string): void {
   say(`${`${lab}/${name}`.padEnd(44)}${medianMs(runs)!.toFixed(1).padStart(8)} ms  ${note}`.trimEnd());
@@ -101,7 +96,7 @@ export async function bench({ only, impl, against, json }: BenchOptions): Promis
   say(`The CPU time of a run, as the median of ${SEEDS} seeds:`);
   const measured: MeasuredTest[] = [];
   for (const test of chooseScenarios(only)) {
-    const folder = resolve(impl ?? referenceOf(test));
+    const folder = resolve(impl ?? referenceOf(test.lab));
     if (against !== undefined) {
       await compare(test, folder, against);
       continue;
@@ -114,7 +109,7 @@ export async function bench({ only, impl, against, json }: BenchOptions): Promis
   // The microbenchmarks always use a Raft, regardless of which tests were selected.
   const [ofRaft] = chooseScenarios(["2b"]);
   const hasRaft = measured.some(({ test }) => /^[23]/.test(test.lab));
-  const parts = await partsOf(await programFor(ofRaft, resolve((hasRaft && impl) || referenceOf(ofRaft))));
+  const parts = await partsOf(await programFor(ofRaft, resolve((hasRaft && impl) || referenceOf(ofRaft.lab))));
   writeJson(json, benchJson(impl ?? join("solutions-private", "reference"), measured, parts));
   return EXIT.pass;
 }
