@@ -231,11 +231,12 @@ function addTrials(tools: Command): void {
   tools
     .command("waiting")
     .description("compare waiting times with an older kit")
-    .argument("[rows...]", "lab, failure, go, grade, class, go-grade or test (default: all)")
+    .argument("[rows...]", "lab, failure, go, grade, turns, class, go-grade or test (default: all)")
     .option("--old <dir>", "a built checkout of the older kit (default: a new clone)")
     .option("--impl <dir>", "a correct solution to grade in addition to the reference")
     .option("--go <dir>", "a correct solution in Go; without one, its row is skipped")
     .option("--class <dir>", "a folder of submissions; without one, the class's row is skipped")
+    .option("--baseline <file>", "a bare simulator, to compare turns per CPU second with")
     .option("--seeds <n>", "seeds of each test in a grade (default: the grade tier)")
     .option("--rounds <n>", "the number of measurements per median", whole, 3)
     .option("--wrong <n>", "the number of buggy programs", whole, 20)

@@ -14,6 +14,8 @@ export interface Bench {
   go?: string;
   /** A folder with a subfolder for each submission of a class. */
   class?: string;
+  /** A script that simulates a Raft with no isolation, no trace and few laws (turns.ts). */
+  baseline?: string;
   /** The number of seeds per test when grading. Defaults to the number in the `grade` tier. */
   seeds?: string;
 }
@@ -21,10 +23,10 @@ export interface Bench {
 /** One line of the table of results. */
 export interface Figure {
   what: string;
-  unit: "s" | "CPU s";
+  unit: "s" | "CPU s" | "turns";
   values: Pair<number>;
   /** The maximum acceptable ratio of the new time to the old time. */
-  target: number;
+  target?: number;
   /** This kit's wall time in seconds, if `values` are CPU times. */
   wallS?: number;
   /**

@@ -4,6 +4,7 @@ import { mkdtempSync, readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { basename, dirname, join, resolve } from "node:path";
 import { kitRoot } from "../../../tester/base/kit-root";
+import { sumBy } from "../../../tester/base/sum";
 import { GradeJournal } from "../../../tester/grade/execute/journal";
 import type { GradesFile } from "../../../tester/grade/result";
 import { REFERENCE } from "../../programs/bank";
@@ -40,8 +41,12 @@ async function graded(
  * cores.
  */
 function floorIn(out: string): number {
-  const cpuMs = new GradeJournal(join(out, "journal.jsonl")).all().reduce((sum, { cost }) => sum + cost.cpuMs, 0);
-  return cpuMs / 1_000 / availableParallelism();
+  return runsCpuS(out) / availableParallelism();
+}
+
+/** Returns the CPU time of all runs that an output folder records. */
+export function runsCpuS(out: string): number {
+  return sumBy(new GradeJournal(join(out, "journal.jsonl")).all(), ({ cost }) => cost.cpuMs) / 1_000;
 }
 
 /** Grades one test in both kits, to fill the caches that outlast a grading. */
@@ -58,18 +63,21 @@ async function gradeInBoth(
   name: string,
   folder: string,
   target: number,
-): Promise<Figure & { out: string; floorS: number }> {
+): Promise<Figure & { out: string; floorS: number; runs: Figure }> {
   const [before, now] = await inBoth(bench.kits, (kit) => graded(bench, kit, folder));
   const note = `points: ${before.points} and ${now.points}`;
   const times = { values: [before.cpuS, now.cpuS] as const, wallS: now.s, floorS: floorIn(now.out) };
-  return { what: `a grade of ${name}`, unit: "CPU s", target, ...times, note, out: now.out };
+  const values = [runsCpuS(before.out), runsCpuS(now.out)] as const;
+  const runs = { what: "its runs alone", unit: "CPU s", target: 0.55, values } as const;
+  return { what: `a grade of ${name}`, unit: "CPU s", target, ...times, note, out: now.out, runs };
 }
 
 /** Also regrades the submission in this kit after a change to server.ts. */
 async function* gradesOf(bench: Bench, name: string, program: Changed | string): AsyncGenerator<Figure> {
   const impl = written(bench.scratch, program);
-  const now = await gradeInBoth(bench, name, dirname(impl), 0.9);
+  const now = await gradeInBoth(bench, name, dirname(impl), 0.6);
   yield now;
+  yield now.runs;
   edit(impl, "server.ts");
   const again = await graded(bench, bench.kits[1], dirname(impl), now.out);
   yield {
@@ -93,7 +101,7 @@ export async function* oneGrade(bench: Bench): AsyncGenerator<Figure | Skipped> 
 export async function* wholeClass(bench: Bench): AsyncGenerator<Figure | Skipped> {
   if (bench.class === undefined) return yield { what: "a grade of a class", because: 'set ARGS="--class DIR"' };
   await warmUp(bench, dirname(written(bench.scratch, REFERENCE)));
-  yield await gradeInBoth(bench, "a class", resolve(bench.class), 0.7);
+  yield await gradeInBoth(bench, "a class", resolve(bench.class), 1);
 }
 
 /** A warm-up command first compiles Go's standard library for each kit. */
@@ -102,5 +110,5 @@ export async function* gradeInGo(bench: Bench): AsyncGenerator<Figure | Skipped>
   const impl = written(bench.scratch, join(kitRoot(), "solutions-private", "go", "reference"));
   await warmUp(bench, dirname(impl));
   edit(impl, join("raft", "raft.go"));
-  yield await gradeInBoth(bench, "the reference in Go", dirname(impl), 1);
+  yield await gradeInBoth(bench, "the reference in Go", dirname(impl), 0.8);
 }

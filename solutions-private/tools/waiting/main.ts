@@ -11,15 +11,17 @@ import { gradeInGo, oneGrade, wholeClass } from "./grading";
 import { firstFailure, kitTests, labInGo, labParts } from "./rows";
 import { comparedLine, HEAD_LINE, pageTable } from "./tables";
 import { finished } from "./timed";
+import { turnsASecond } from "./turns";
 
 /** The baseline commit for the speed targets. */
-const BEFORE = "22279ba5";
+const BEFORE = "80e2fd33";
 
 const ROWS = {
   lab: labParts,
   failure: firstFailure,
   go: labInGo,
   grade: oneGrade,
+  turns: turnsASecond,
   class: wholeClass,
   "go-grade": gradeInGo,
   test: kitTests,
@@ -58,10 +60,10 @@ function rowNamed(name: string): RowName {
 /** Prints each row when it is done. The exit code is 0 even if a target is missed. */
 export async function measureWaiting(asked: readonly string[], options: WaitingOptions): Promise<number> {
   const names = new Set((asked.length === 0 ? Object.keys(ROWS) : asked).map(rowNamed));
-  const missing = [options.old, options.impl, options.go, options.class].find(
+  const missing = [options.old, options.impl, options.go, options.class, options.baseline].find(
     (folder) => folder !== undefined && !existsSync(folder),
   );
-  if (missing !== undefined) throw new UsageError(`There is no folder ${missing}.`);
+  if (missing !== undefined) throw new UsageError(`There is no file or folder ${missing}.`);
   const scratch = mkdtempSync(join(tmpdir(), "raftlab-bench-"));
   process.once("exit", () => rmSync(scratch, { recursive: true, force: true, maxRetries: 3 }));
   for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => process.exit(EXIT.unknown));
@@ -79,7 +81,7 @@ export async function measureWaiting(asked: readonly string[], options: WaitingO
   for (const name of names)
     for await (const figure of ROWS[name](bench)) {
       say(comparedLine(figure));
-      if ("values" in figure) figures.push(figure);
+      if ("values" in figure && figure.unit !== "turns") figures.push(figure);
     }
   say("", "For docs/internals/speed.md:", "", ...pageTable(figures));
   return EXIT.pass;

@@ -50,7 +50,7 @@ export async function* labParts(bench: Bench): AsyncGenerator<Figure> {
   for (const lab of ["2a", "3a"]) {
     const { impl, ...measured } = await ofReference(bench, lab);
     const floorS = await floorOf(bench.kits[1], bench.scratch, [lab, "--impl", impl]);
-    yield { what: `make test-${lab}`, unit: "s", target: 1, floorS, ...measured };
+    yield { what: `make test-${lab}`, unit: "s", target: lab === "2a" ? 0.85 : 1, floorS, ...measured };
     if (lab === "2a") yield await throughNpm(bench, impl, measured.values[1]);
   }
 }
@@ -77,7 +77,7 @@ export async function* kitTests({ kits }: Bench): AsyncGenerator<Figure> {
     return { s: await command.until(), exitCode: command.exitCode };
   });
   const note = `exit codes: ${before.exitCode} and ${now.exitCode}`;
-  yield { what: "make test", unit: "s", target: 1.1, values: [before.s, now.s], note };
+  yield { what: "make test", unit: "s", target: 1, values: [before.s, now.s], note };
 }
 
 /** Tests a mutant twice, with an edit in between that doesn't fix it, and times the second command. */

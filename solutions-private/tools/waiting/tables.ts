@@ -5,11 +5,13 @@ import type { Figure, Skipped } from "./figure";
 const WHAT_CHARS = 44;
 
 function amount(value: number | undefined, unit: string): string {
-  return value === undefined ? "" : `${value.toFixed(value < 10 ? 2 : value < 100 ? 1 : 0)} ${unit}`;
+  return value === undefined || Number.isNaN(value)
+    ? ""
+    : `${value.toFixed(value < 10 ? 2 : value < 100 ? 1 : 0)} ${unit}`;
 }
 
 function row(what: string, cells: readonly string[], end = ""): string {
-  return `${what.padEnd(WHAT_CHARS)}${cells.map((cell) => cell.padStart(12)).join("")}  ${end}`.trimEnd();
+  return `${what.padEnd(WHAT_CHARS)}${cells.map((cell) => cell.padStart(13)).join("")}  ${end}`.trimEnd();
 }
 
 export const HEAD_LINE = row("", ["before", "now", "ratio", "target"]);
@@ -18,8 +20,8 @@ export function comparedLine(figure: Figure | Skipped): string {
   if ("because" in figure) return row(figure.what, [], `skipped: ${figure.because}`);
   const { what, unit, values, target, note } = figure;
   const ratio = values[1] / values[0];
-  const cells = [...values.map((value) => amount(value, unit)), ratio.toFixed(2), target.toFixed(2)];
-  const verdict = ratio <= target ? "met" : "MISSED";
+  const cells = [...values.map((value) => amount(value, unit)), amount(ratio, "").trimEnd(), target?.toFixed(2) ?? ""];
+  const verdict = target === undefined ? "" : ratio <= target ? "met" : "MISSED";
   return row(what, cells, verdict) + (note === undefined ? "" : `\n  ${note}`);
 }
 
