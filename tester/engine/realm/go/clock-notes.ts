@@ -2,45 +2,14 @@
  * Instruments a WebAssembly module to show which reads of the clock are the program's, and not the runtime's (twin.ts).
  * Each function through which a program gets the time sets a new global. Go's memory, addresses and logic are
  * unchanged, so runs aren't affected.
- *
- * The binary format: https://webassembly.github.io/spec/core/binary/modules.html
  */
+import { ByteReader, HEADER_BYTES, SECTION } from "./module-bytes";
 
-const SECTION = { custom: 0, imports: 2, globals: 6, exports: 7, code: 10 };
 const OP = { localGet: 0x20, globalSet: 0x24, constant: 0x41, isZero: 0x45, end: 0x0b };
-const [HEADER_BYTES, I32, MUTABLE, GLOBAL_EXPORT, FUNCTION_NAMES] = [8, 0x7f, 1, 3, 1];
+const [I32, MUTABLE, GLOBAL_EXPORT, FUNCTION_NAMES] = [0x7f, 1, 3, 1];
 
 const EXPORTED = "isTimeAsked";
 const ASKING: readonly unknown[] = ["time.runtimeNow", "time.runtimeNano", "time.Sleep"];
-
-class ByteReader {
-  at = 0;
-
-  constructor(private readonly bytes: Buffer) {}
-
-  /** Reads an unsigned LEB128 integer. */
-  number(): number {
-    let [value, scale] = [0, 1];
-    for (; this.bytes[this.at] >= 0x80; scale *= 0x80) value += (this.bytes[this.at++] - 0x80) * scale;
-    return value + this.bytes[this.at++] * scale;
-  }
-
-  /** Reads a length-prefixed byte sequence. */
-  sized(): Buffer {
-    const size = this.number();
-    return this.bytes.subarray(this.at, (this.at += size));
-  }
-
-  rest(): Buffer {
-    return this.bytes.subarray(this.at);
-  }
-
-  sections(): { id: number; bytes: Buffer }[] {
-    const all = [];
-    while (this.at < this.bytes.length) all.push({ id: this.number(), bytes: this.sized() });
-    return all;
-  }
-}
 
 function encoded(value: number): number[] {
   return value < 0x80 ? [value] : [0x80 + (value % 0x80), ...encoded(Math.floor(value / 0x80))];
@@ -65,12 +34,10 @@ function namesIn(custom: Buffer): [number, string][] {
 }
 
 function withNote(body: Buffer, global: number): Buffer {
-  const reader = new ByteReader(body);
-  // Each group of local variables has a count and a type.
-  for (let numbers = 2 * reader.number(); numbers > 0; numbers--) reader.number();
+  const code = new ByteReader(body).instructions();
   // A Go function's parameter is 0 when it starts, and not when it resumes.
   const note = [OP.localGet, 0, OP.isZero, OP.globalSet, ...encoded(global)];
-  return Buffer.concat([body.subarray(0, reader.at), Buffer.from(note), reader.rest()]);
+  return Buffer.concat([body.subarray(0, -code.length), Buffer.from(note), code]);
 }
 
 /** @param module the output of Go's linker, which imports only functions */

@@ -8,6 +8,7 @@ import { KitGap, MachineFault } from "../../../base/fault";
 import { kitRoot } from "../../../base/kit-root";
 import { inScratchFolder } from "../../../base/platform/scratch-folder";
 import { withClockNotes } from "../../../engine/realm/go/clock-notes";
+import { withDirectJumps } from "../../../engine/realm/go/direct-jumps";
 import type { GoProgram } from "../../../engine/realm/go/program";
 import { showProblem, type Compiled, type Problem } from "../../compiler/problem";
 import { checksumOf } from "../../compiler/checksum";
@@ -295,7 +296,7 @@ async function linked({ language = Infinity, packages }: GoPlan, site: BuildSite
   const defaults = `-X=runtime.godebugDefault=adaptivestackstart=0,randseednop=1${hasOldTimers ? ",asynctimerchan=1" : ""}`;
   const options = ["-buildmode=c-shared", "-w", "-checklinkname=0", defaults, "-importcfg", list, "-o", module];
   const failure = await runTool(site, join(site.go.tools, "link"), [...options, archiveOf(site, packages.length - 1)]);
-  if (failure === undefined) return readFileSync(module);
+  if (failure === undefined) return withDirectJumps(readFileSync(module));
   // The cause may be a full disk, so another attempt may help.
   const [reason] = failure.trim().split("\n");
   throw new MachineFault(
