@@ -78,12 +78,15 @@ test("a lab part whose runs were aborted doesn't affect the next one", async () 
   expect((await children.use("ada", program, childOf)).isFit).toBe(true);
 });
 
-test("a large child ends with its lab part, so that the repetition has its memory", async () => {
-  const holding = await programThat("Object.assign(this, { held: new Uint8Array(220 << 20).fill(1) });");
+test.each([
+  ["a child as large as one of Lab 3 in Go is kept for the next lab part", 220, true],
+  ["a larger child ends with its lab part, so that the repetition has its memory", 350, false],
+])("%s", async (_, heldMb, isKept) => {
+  const holding = await programThat(`Object.assign(this, { held: new Uint8Array(${heldMb} << 20).fill(1) });`);
   const large = await children.use("ada", holding, async (pool) => {
     const child = await childOf(pool);
     expect(child.isFit).toBe(true);
     return child;
   });
-  expect(large.isFit).toBe(false);
+  expect(large.isFit).toBe(isKept);
 });

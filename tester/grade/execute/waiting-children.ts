@@ -4,11 +4,11 @@ import { SpareChildren } from "../../run/child/spare-children";
 import type { Confinement } from "../../run/sandbox/sandbox";
 
 /**
- * A child process that uses more memory than this is stopped between lab parts. The child, the parent and the fresh
- * process that repeats some runs must all fit in Gradescope's 768 MB. Most submissions need about 200 MB, and Lab 5 up
- * to 500 MB.
+ * A child process that uses more memory than this is stopped between lab parts, to make room for the fresh process that
+ * repeats some runs. Most submissions need about 200 MB, Lab 3 in Go about 350 MB, and Lab 5 up to 500 MB. On
+ * Gradescope, the lower memory limit already ends a child at 256 MB (`retireMb`).
  */
-const WAITING_MAX_MB = 256;
+const WAITING_MAX_MB = 384;
 
 /**
  * Keeps child processes alive for their submission's next lab part, also if that part needs another of its programs.
