@@ -2,14 +2,15 @@ import { sha256 } from "../../base/platform/sha256";
 import type { Program } from "../../engine/realm/program";
 import { languageOf } from "../../submission/languages";
 
+/** A grade asks for a program's hash three times in each lab part, and a Go program has several megabytes. */
+const hashes = new WeakMap<Program, string>();
+
 /**
  * Returns the hex SHA-256 of everything in a program that affects a run. Programs with equal hashes get equal verdicts,
  * though source positions may differ. If a script embeds its own line numbers, moving a line changes the hash.
  */
 export function compiledHash(program: Program): string {
   const { role, protocol, replica, service, isHunt, script } = program;
-  return sha256([
-    JSON.stringify([role, protocol, replica, service, isHunt, languageOf(program)?.identityOf(program)]),
-    script,
-  ]);
+  const identity = [role, protocol, replica, service, isHunt, languageOf(program)?.identityOf(program)];
+  return hashes.get(program) ?? hashes.set(program, sha256([JSON.stringify(identity), script])).get(program)!;
 }
