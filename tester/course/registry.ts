@@ -41,11 +41,16 @@ function withAddition(part: LabPart, { since, service = part.service, scenarios 
   return { ...part, ...(service && { service }), scenarios: { ...listed, ...scenarios, ...own } };
 }
 
+/** The lab parts with their additions, keyed by course and then by name. */
+const completed = new WeakMap<Course, Record<string, LabPart | undefined>>();
+
 /** @throws Error if there is no such lab part */
 export function labPart(name: string): LabPart {
   if (!isLab(name)) throw new Error(`there is no lab part "${name}"`);
-  const { parts } = currentCourse();
-  const part = (parts[name].additions ?? []).reduce(withAddition, parts[name]);
+  const course = currentCourse();
+  const { parts } = course;
+  const own = completed.get(course) ?? completed.set(course, {}).get(course)!;
+  const part = (own[name] ??= (parts[name].additions ?? []).reduce(withAddition, parts[name]));
   if (part.role === "raft" || part.service !== undefined) return part;
   // A version 0.2 lab part has a role but no `service`. Borrow the service named after that role from another lab part.
   const service = Object.values(parts).find((each) => each.service?.interface.name === part.role)?.service;
