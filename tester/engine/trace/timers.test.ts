@@ -1,5 +1,5 @@
 import type { EventData } from "./event";
-import { withoutIdleTurns, withoutTimers } from "./timers";
+import { discard, withoutIdleTurns, withoutTimers } from "./timers";
 import { Trace } from "./trace";
 
 const fire = (server: number): EventData => ({ kind: "fire", server, timer: 1 });
@@ -19,6 +19,8 @@ test("the events without timers follow a trace as it grows", () => {
   expect(numbers(withoutTimers(trace.events))).toEqual([1]);
   trace.record(0, { kind: "end" });
   expect(numbers(withoutTimers(trace.events))).toEqual([1, 4]);
+  discard(trace.events);
+  expect([trace.events, withoutTimers(trace.events)]).toEqual([[], []]);
 });
 
 test("a timer's turn is dropped only if its server does nothing else before its next timer", () => {

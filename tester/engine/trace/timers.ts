@@ -17,6 +17,12 @@ export function withoutTimers(events: readonly TraceEvent[]): readonly TraceEven
   return known.kept;
 }
 
+/** Empties a trace, to free its memory. */
+export function discard(events: TraceEvent[]): void {
+  events.length = 0;
+  filtered.delete(events);
+}
+
 /** Like {@link withoutTimers}, but keeps each timer whose turn may have done more than set or clear timers. */
 export function withoutIdleTurns(events: readonly TraceEvent[]): TraceEvent[] {
   const kept: TraceEvent[] = [];

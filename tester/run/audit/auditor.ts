@@ -25,7 +25,7 @@ import { confirmFailure, type Run } from "../run";
 import { auditsOf, lengthWithoutPrints, type AuditOptions } from "./choose";
 import { withFewestStalls } from "./fewest-stalls";
 import { auditsOfGroups } from "./group-audit";
-import { withoutTimers } from "../../engine/trace/timers";
+import { discard, withoutTimers } from "../../engine/trace/timers";
 
 /**
  * The fraction of runs that are audited at a random event, in a course without continuations. Otherwise, those end in
@@ -202,7 +202,7 @@ export class Auditor {
     if (played.violation !== undefined) {
       const edits = printEdits(editsUpTo(Infinity));
       // Two traces of a heavy load may not fit in memory.
-      played.trace.events.length = 0;
+      discard(played.trace.events);
       return confirmFailure(loaded, scenario, seed, edits, options);
     }
     const powerFails = this.powerFails(base.events);
