@@ -67,7 +67,6 @@ const NONE: FurtherRuns = { failed: [], runs: 0 };
 /**
  * Returns a follow-up that doesn't pass, or else the original run. The outcome includes the count and CPU time of all
  * follow-ups, and the families that failed. The result is a pure function of the passing run's token and the options.
- * If the run passed in shared realms, its follow-ups use them too, and start over in fresh ones if that goes wrong.
  */
 export async function followUp(
   loaded: Bootable,
@@ -76,23 +75,10 @@ export async function followUp(
   asked: FollowUpOptions,
 ): Promise<Run> {
   const options = stopping(asked);
-  const before = cpuMs();
-  const inRealms = (isShared: boolean): Promise<Run> =>
-    playFollowUps(loaded, scenario, passed, { ...options, isShared }, before);
-  return passed.isShared ? inRealms(true).catch(() => inRealms(false)) : inRealms(false);
-}
-
-/** @param before the process's CPU time when the follow-ups began */
-async function playFollowUps(
-  loaded: Bootable,
-  scenario: Scenario,
-  passed: Run,
-  options: FollowUpOptions,
-  before: number,
-): Promise<Run> {
   const isAudited = scenario.abilities?.isAudited === true;
   const hasWalks = passed.edited.all.length === 0 && walkEventsOf(scenario) > 0;
   if (!hasAudits(loaded, scenario) && !hasWalks) return passed;
+  const before = cpuMs();
   const audits = isAudited ? await unlessStopped(audit(loaded, scenario, passed, options), NONE) : NONE;
   const goesOn = audits.failed.length === 0 || options.auditsAll;
   const walks = hasWalks && goesOn ? await unlessStopped(walk(loaded, scenario, passed, options), NONE) : NONE;

@@ -111,11 +111,7 @@ export class Pool implements Runner {
       if (!request.followsUp || first.outcome.verdict !== "pass") return first;
     }
     const ending = await this.attempt(request);
-    if (!isOverLimit(ending)) return this.replyOf(request, ending);
-    const reply = await this.repeatAlone(request, ending);
-    // A monitored child uses fresh realms. If the run stays within the limits there, shared ones may be the cause.
-    const wasShared = !request.isFresh && languageOf(this.program) === undefined;
-    return wasShared && reply.outcome.verdict === "unknown" ? this.judge({ ...request, isFresh: true }) : reply;
+    return isOverLimit(ending) ? this.repeatAlone(request, ending) : this.replyOf(request, ending);
   }
 
   /** Repeats only the run that exceeded a limit: the requested run, or the audit or walk that followed it. */
@@ -202,9 +198,9 @@ export class Pool implements Runner {
     return { outcome: unknownOutcome(before.kind, reply.outcome, language) };
   }
 
-  /** Retries a run that got no reply. There is only one retry, and it uses fresh realms. */
+  /** Retries a run that got no reply. There is only one retry. */
   private async retry(request: RunRequest, before: NoReply): Promise<RunReply> {
-    const ending = await this.once({ ...request, isFresh: true }, "plain");
+    const ending = await this.once(request, "plain");
     if (isOverLimit(ending)) return this.repeatAlone(request, ending, before);
     return isFailed(ending) ? this.blameNoReply(request, before, ending) : this.replyOf(request, ending);
   }
