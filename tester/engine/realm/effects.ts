@@ -52,6 +52,11 @@ function json(field: unknown): string {
   return raw;
 }
 
+/** Reads the output of `JSON.stringify`, which is valid. Only a long one can be nested too deeply. */
+function stringified(field: unknown): string {
+  return text(field).length > 2 * JSON_DEPTH_MAX ? json(field) : text(field);
+}
+
 function oneOf<T extends string>(field: unknown, allowed: readonly T[], what: string): T {
   if (!allowed.includes(field as T)) throw new Malformed("have an unknown " + what);
   return field as T;
@@ -87,15 +92,14 @@ export class EffectChecker {
 
   /**
    * `replica` and `servers` name the classes that RPCs may call. `servers` is "any" if the program designs its own
-   * messages. `isFrozen` skips the scan of JSON fields, because in a frozen context only the original `JSON.stringify`
-   * can have written them.
+   * messages. In a frozen context, only the original `JSON.stringify` can have written a JSON field.
    */
   constructor(
     private readonly replica: string,
     private readonly servers: readonly string[] | "any" = [USUAL_SERVER],
     isFrozen = false,
   ) {
-    this.json = isFrozen ? text : json;
+    this.json = isFrozen ? stringified : json;
   }
 
   /**

@@ -3,7 +3,7 @@ import { builtPath } from "../../base/outputs";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { constants, createContext, Script } from "node:vm";
-import { own } from "../../base/platform/end-of-event";
+import { endEventNow, own } from "../../base/platform/end-of-event";
 import { lendStackWriter, takeStackWriterBack, type StackWriter } from "../../base/platform/stack-writer";
 import type { Program } from "./program";
 import { EffectReader } from "./effect-reader";
@@ -21,6 +21,8 @@ interface EntryPoints {
   /** Returns the number of effects in the outbox. */
   collect(): unknown;
   outbox: Readonly<Record<number, unknown>>;
+  /** Like `collect`, but calls none of the submission's code. */
+  takeEffects(): unknown;
   newNode(notesBranches: boolean): unknown;
   /** Makes the other entry points act on this node. */
   enter(node: unknown): void;
@@ -141,9 +143,18 @@ export class Realm implements Mailbox {
   collect(): Effect[] {
     const { outbox, collect } = this.entryPoints;
     // A frozen context keeps the stack writer, since no code of the submission can run when it formats a host's error.
-    const count = this.context.isFrozen ? collect() : this.withStackWriter(collect);
+    const effects = this.reader.read(outbox, this.context.isFrozen ? collect() : this.withStackWriter(collect));
+    if (this.context.isFrozen) this.finishGetState();
     this.context.isInEvent = false;
-    return this.reader.read(outbox, count);
+    return effects;
+  }
+
+  /**
+   * Runs the microtasks that `getState` has queued, which would otherwise run in the next node's name. In a fresh
+   * realm, their effects wait for this node's next turn, so a program with such effects needs one.
+   */
+  private finishGetState(): void {
+    if (!endEventNow() || this.entryPoints.takeEffects() !== 0) throw new Error("a node may have acted out of turn");
   }
 
   /** Parses effects from untrusted JSON. The fuzzer calls this with its own input. */

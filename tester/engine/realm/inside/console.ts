@@ -16,7 +16,7 @@ declare const require: (name: "object-inspect") => Inspect;
  * Loads object-inspect on first use. Loading it eagerly would double this script's load time, and most realms never
  * print.
  */
-function loadInspect(): Inspect {
+export function loadInspect(): Inspect {
   return (inspect ??= require("object-inspect"));
 }
 

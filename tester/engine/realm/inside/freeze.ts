@@ -4,6 +4,7 @@
  * A write to a built-in then throws. The run fails, and the host repeats it in fresh realms, where the write works.
  */
 import { put, TypeErrorBuiltin } from "./builtins";
+import { loadInspect } from "./console";
 
 /** The properties of `RegExp` that describe the context's latest match. Freezing doesn't stop them from changing. */
 const LAST_MATCH = /^(\$.|input|lastMatch|lastParen|leftContext|rightContext)$/;
@@ -68,6 +69,8 @@ export let isFrozen = false;
 /** Call it after the submission's script, and before any node boots. */
 export function installFreeze(): void {
   isFrozen = true;
+  // A node could otherwise leave the library half loaded, by overflowing the stack.
+  loadInspect();
   for (const name of Object.getOwnPropertyNames(RegExp))
     if (LAST_MATCH.test(name)) Object.defineProperty(RegExp, name, { get: refuseLastMatch, set: refuseLastMatch });
   for (const { prototype } of [Error, RangeError, TypeError]) {

@@ -53,4 +53,5 @@ export function installGlobals(): void {
   installClone();
   installTextEncoding();
   for (const name of ABSENT) Reflect.deleteProperty(globalThis, name);
+  Reflect.deleteProperty(Date.prototype, "toTemporalInstant");
 }

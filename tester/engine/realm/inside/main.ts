@@ -71,6 +71,7 @@ const entryPoints = {
   deliver,
   collect,
   outbox,
+  takeEffects,
   /** Only a shared context has more than one node. */
   newNode(notesBranches: boolean): NodeState {
     const made = new NodeState();

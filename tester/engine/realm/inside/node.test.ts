@@ -6,6 +6,7 @@ import { join } from "node:path";
 const SHARED = {
   "set once, before any node boots": [
     "abort.ts abort",
+    "contract.ts REQUIRED_METHODS",
     "dice.ts INTEGER_ARRAYS",
     "freeze.ts isFrozen",
     "rpc.ts className",
@@ -17,7 +18,7 @@ const SHARED = {
     "submission.ts service",
     "submission.ts showsAllFields",
   ],
-  "a library without state, loaded on first use": ["console.ts inspect"],
+  "a library without state, which a frozen context loads before any node boots": ["console.ts inspect"],
   "reset for each event": [
     "clock.ts nowUs",
     "clock.ts readings",
@@ -29,7 +30,7 @@ const SHARED = {
   "used only in an inspected realm, which is never shared": ["console.ts places"],
 };
 
-const STATE = /^(?:export )?(?:let (\w+)|const (\w+)(?::[^=\n]+)? = (?:new |bare|create\())/gm;
+const STATE = /^(?:export )?(?:let (\w+)|const (\w+)(?::[^=\n]+)? = (?:new |bare|create\(|\{\}|\[\]))/gm;
 
 test("no state outside a node can carry anything from one node to another", () => {
   const files = readdirSync(__dirname, { recursive: true, encoding: "utf8" }).filter(
