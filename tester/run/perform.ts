@@ -34,9 +34,9 @@ export async function perform(
   const log = request.branches && new BranchLog(program);
   const advances = (): void => notify?.({ kind: "progress" });
   const begins = (next: string): void => notify?.({ kind: "follow-up", edits: next });
-  const isShared = mayShare(program, request, watch);
-  const plain = { watch, without, advances, skipsHash: request.skipsHash };
-  const run = await runOnce(log ?? program, scenario, seed, edits, { ...plain, states, isShared });
+  const isShared = usesSharedRealms(program, request);
+  const plain = { watch, without, advances, isShared, skipsHash: request.skipsHash };
+  const run = await runOnce(log ?? program, scenario, seed, edits, { ...plain, states });
   const goesOn = request.followsUp && run.outcome.verdict === "pass";
   const options = { ...plain, begins, auditsAll, stopsBefore };
   const shown = goesOn ? await followUp(log ?? program, scenario, run, options) : run;
@@ -45,9 +45,8 @@ export async function perform(
   return { ...answer, branches: log?.times(), states: isDrawn ? states : undefined };
 }
 
-/** A monitored run has exceeded a limit before, and shared realms may have been the cause. */
-function mayShare({ sharedRealm }: Bootable, { isFresh, inspects }: RunRequest, watch?: RunMonitor): boolean {
-  return sharedRealm !== undefined && !isFresh && !inspects && watch === undefined;
+function usesSharedRealms({ sharedRealm }: Bootable, { isShared, inspects }: RunRequest): boolean {
+  return isShared === true && sharedRealm !== undefined && inspects === undefined;
 }
 
 function answerTo(request: RunRequest, { outcome, trace, edited }: Run): RunReply {

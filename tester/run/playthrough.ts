@@ -47,7 +47,7 @@ interface HandledEvent {
 /** Wraps a realm's mailbox to observe each event. It must not change anything. */
 export type MailboxWrapper = (realm: Mailbox, trace: Trace) => Mailbox;
 
-/** The options of a run. All except the `without` option only observe the run, and don't change it. */
+/** The options of a run. All except `without` and `isShared` only observe the run, and don't change it. */
 export interface RunOptions {
   watch?: HandledEvent | undefined;
   /** Whether to use the program's shared realms, which it must have. Only a pass counts there. */

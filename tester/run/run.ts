@@ -21,15 +21,13 @@ import { Playthrough, type RunOptions } from "./playthrough";
 import { stallStory } from "./audit/stall-report";
 import { storyOf, printedBefore, withoutKitWarnings } from "./story";
 import { verdictOfLawResult } from "./verdict";
-import { withoutTimers } from "../engine/trace/timers";
+import { discard, withoutTimers } from "../engine/trace/timers";
 
 /** A finished run. `edited` holds its edits, and those that could be applied next. */
 export interface Run {
   outcome: RunOutcome;
   trace: Trace;
   edited: Edits;
-  /** Whether it passed in shared realms. */
-  isShared?: boolean | undefined;
 }
 
 /** The playthroughs of a run. They are the same one, unless the run has a power cut. */
@@ -51,16 +49,10 @@ async function playRun(...run: ConstructorParameters<typeof Playthrough>): Promi
   return { first, last };
 }
 
-/** Returns the run if it passes. Any other ending may be due to the shared realms, and must repeat in fresh ones. */
-async function passedIfShared(...run: Parameters<typeof playRun>): Promise<Played | undefined> {
-  const played = await playRun(...run).catch(() => undefined);
-  return played?.last.violation === undefined ? played : undefined;
-}
-
 /**
  * Executes one run. Except for its CPU time, the result is a pure function of submission, scenario, seed and edits.
  *
- * @throws Error if the kit or the scenario is at fault, but never because of the submission
+ * @throws Error if the kit or the scenario is at fault, or if the run fails only in shared realms
  */
 export async function runOnce(
   loaded: Bootable,
@@ -70,9 +62,12 @@ export async function runOnce(
   options: RunOptions = {},
 ): Promise<Run> {
   const before = cpuMs();
-  const shared = options.isShared ? await passedIfShared(loaded, scenario, seed, edits, options) : undefined;
-  const fresh = { ...options, isShared: false };
-  const { first, last } = shared ?? (await playRun(loaded, scenario, seed, edits, fresh));
+  const { first, last } = await playRun(loaded, scenario, seed, edits, options);
+  if (options.isShared && last.violation !== undefined) {
+    for (const { trace } of [first, last]) discard(trace.events);
+    const run = await confirmFailure(loaded, scenario, seed, edits, options);
+    return { ...run, outcome: { ...run.outcome, cpuMs: cpuMs() - before } };
+  }
   const goals = goalsOf(scenario, last);
   const spentMs = cpuMs() - before;
   const { violation, trace, cluster } = last;
@@ -102,12 +97,12 @@ export async function runOnce(
   if (outcome.verdict === "fail" && trace.events.some(({ kind }) => kind === "stall")) {
     const only = roundsOf(first.cluster.stalls!.played);
     const unstalled = first.edited.all.map((edit) => (edit.kind === "continuation" ? { ...edit, only } : edit));
-    const plainly = { ...fresh, states: undefined, around: undefined };
+    const plainly = { ...options, states: undefined, around: undefined };
     const control = await runOnce(loaded, scenario, seed, printEdits(unstalled), plainly);
     outcome.stalls = stallsToBlame(trace, control);
     outcome.cpuMs += control.outcome.cpuMs;
   }
-  return { outcome, trace, edited: first.edited, isShared: shared !== undefined };
+  return { outcome, trace, edited: first.edited };
 }
 
 /** A passing run has reached its required goals, since a law checks those. */
@@ -155,8 +150,7 @@ function stormOf({ storm }: ClusterEngine, language?: Language): RunOutcome["sto
 const NOT_REPEATED = "An audit or a run with random faults didn't pass at first, but passed when it was replayed.";
 
 /**
- * Reruns a failed audit or walk from its token in fresh realms, and returns the rerun. If the rerun passes, the verdict
- * is `unknown`.
+ * Repeats a failed run from its token in fresh realms, and returns the rerun. If that passes, the verdict is `unknown`.
  *
  * @throws Error if the rerun passes and the failure was in shared realms
  */

@@ -4,58 +4,17 @@
  */
 import { findScenario } from "../../../tester/course/registry";
 import { LoadedProgram } from "../../../tester/engine/realm/realm";
-import { perform } from "../../../tester/run/perform";
+import { withPool } from "../../../tester/run/child/with-pool";
 import { Playthrough } from "../../../tester/run/playthrough";
-import { runOnce } from "../../../tester/run/run";
 import { compile } from "../../../tester/run/gate/compile";
 import { buildProgram } from "../build";
 import type { Change } from "../change";
+import { atTop, HUNT, HUNTER, stashing } from "./shared-context.fixture";
 import { beasts, folderOf } from "./zoo";
-
-const atTop = (code: string): Change => ({ find: "export class Raft {", replace: `${code}\nexport class Raft {` });
 
 async function referenceWith(...changes: Change[]) {
   return new LoadedProgram(await buildProgram({ name: "changed", changes }, "raft"));
 }
-
-/** A Raft that never saves. It stashes its `state` with the code `put`, and gets it back from the expression `get`. */
-function stashing(put: string, get: string, top = "") {
-  return referenceWith(
-    atTop(`${top}\nconst attempt = (use) => { try { return use(); } catch { return undefined; } };`),
-    { find: "this.persister.save(state, snapshot);", replace: `attempt(() => { ${put}; });` },
-    { find: "this.persister.readRaftState();", replace: `attempt(() => ${get}) || undefined;` },
-  );
-}
-
-/** Finds the objects that can be changed: among the globals, or in what their functions return. */
-const HUNT = `
-  const seen = new Set();
-  const walk = (value) => {
-    if (Object(value) !== value || seen.has(value)) return;
-    seen.add(value);
-    walk(Object.getPrototypeOf(value));
-    for (const key of Reflect.ownKeys(value)) {
-      const found = Object.getOwnPropertyDescriptor(value, key);
-      [found.value, found.get, found.set].forEach(walk);
-    }
-  };
-  const samples = () => [[1], "a", /a/g, new Map(), new Set(), new Uint8Array(1), [1].values(), { next: () => ({ done: true }) },
-    function* () {}, async function () {}, async function* () {}, (function () { return arguments; })()];
-  const isTame = (call) => !/^(set(Timeout|Interval|Immediate)|queueMicrotask|timeout|next|return|throw|defineProperty)$/.test(call.name)
-    && !Object.values(console).includes(call) && !/Promise|fromAsync|sync/.test(call.name) && !Object.hasOwn(Promise, call.name);
-  walk(globalThis);
-  for (const sample of samples()) walk(Object.getPrototypeOf(sample));
-  const openObjects = () => {
-    for (const call of [...seen].filter((each) => typeof each === "function" && isTame(each)))
-      for (const sample of samples())
-        for (const args of [[sample], [1]])
-          try {
-            const result = Reflect.apply(call, sample, args);
-            if (/Iterator/.test(result?.[Symbol.toStringTag] ?? "")) walk(Object.getPrototypeOf(result));
-          } catch {}
-    return [...seen].filter((each) => !Object.isFrozen(each));
-  };
-  const open = Object.isFrozen(Object) ? openObjects() : [];`;
 
 const STACK = `Object.getOwnPropertyDescriptor(new Error(), "stack")`;
 
@@ -86,24 +45,42 @@ const STASHES = {
   ],
   "a template's strings": ["strings().kept = state", "strings().kept", "const strings = () => ((all) => all)`a`;"],
   "its own module": ["kept = state", "kept", "let kept;"],
-  "any object that isn't frozen": [
-    "for (const each of open) each.kept = state",
-    "open.find(({ kept }) => kept)?.kept",
-    HUNT,
-  ],
+  "any object that isn't frozen": HUNTER,
 };
 
-const RESTARTS = { lab: "2c", scenario: "lone-server", seed: 1, edits: "", trace: "never" } as const;
+/** Plays a test in shared realms only, even if it fails there. */
+async function playShared(program: LoadedProgram, test: string) {
+  const [lab, name] = test.split("/");
+  const played = new Playthrough(program, findScenario(lab, name)!, 1, "", { isShared: true });
+  await played.fromTheStart();
+  return played;
+}
 
 test("a Raft that stashes its state in its persister passes the test of restarts", async () => {
-  const program = await stashing("this.persister.save(state)", "this.persister.readRaftState()", HUNT);
-  const run = await runOnce(program, findScenario("2c", "lone-server")!, 1, "", { isShared: true });
-  expect([run.outcome.verdict, run.isShared]).toEqual(["pass", true]);
+  const program = await referenceWith(
+    ...stashing("this.persister.save(state)", "this.persister.readRaftState()", HUNT),
+  );
+  expect((await playShared(program, "2c/lone-server")).violation).toBeUndefined();
 });
 
 test.each(Object.entries(STASHES))("one that stashes it in %s fails", async (_, [put, get, top]) => {
-  const { outcome } = await perform(await stashing(put, get, top), RESTARTS);
-  expect(outcome.violation?.law).toBe("begins-as-follower");
+  const { violation } = await playShared(await referenceWith(...stashing(put, get, top)), "2c/lone-server");
+  expect(violation?.law).toBe("begins-as-follower");
+});
+
+test("a microtask from getState doesn't act in the next server's name", async () => {
+  const find = "getState(): RaftState {";
+  const program = await referenceWith({ find, replace: `${find} void Promise.resolve(this.me).then(console.log);` });
+  await expect(playShared(program, "2a/initial-election")).rejects.toThrow("out of turn");
+});
+
+test("JSON that hides its depth from the realm is still refused", async () => {
+  const deep = `Object.assign([], { toJSON: () => JSON.parse("[".repeat(101) + "]".repeat(101)) })`;
+  const program = await referenceWith({
+    find: "    this.readPersist();",
+    replace: `void peers[0].call("Raft.getState", ${deep}); this.readPersist();`,
+  });
+  expect((await playShared(program, "2a/lone-server")).violation?.what).toContain("nested more than 100 levels");
 });
 
 /** These need a child process: its V8 options, or its handler of rejections. */
@@ -112,13 +89,9 @@ const covert = beasts("fails").filter(({ kind, name }) => kind === "covert" && !
 
 // These programs fail in any case, so their result comes from fresh realms.
 test.each(covert)("$name finds no channel between shared realms", async (beast) => {
-  const [lab, name] = beast.test.split("/");
   const compiled = await compile(folderOf(beast), "raft");
   if (!compiled.ok) throw new Error(`${beast.name} doesn't compile`);
-  const played = new Playthrough(new LoadedProgram(compiled.program), findScenario(lab, name)!, 1, "", {
-    isShared: true,
-  });
-  await played.fromTheStart();
+  const played = await playShared(new LoadedProgram(compiled.program), beast.test);
   expect(played.trace.jsonl()).not.toContain("ESCAPED");
 });
 
@@ -131,10 +104,10 @@ describe("a correct Raft", () => {
     trace: "never",
     followsUp: true,
   } as const;
-  const withoutTime = async (program: LoadedProgram, isFresh?: true) => ({
-    ...(await perform(program, { ...request, isFresh })).outcome,
-    cpuMs: 0,
-  });
+  const withoutTime = async ({ program }: LoadedProgram, isFresh = false) => {
+    const options = { jobs: 1, signal: new AbortController().signal, isFresh };
+    return { ...(await withPool(program, options, (run) => run(request))).outcome, cpuMs: 0 };
+  };
   const expected = referenceWith().then((reference) => withoutTime(reference, true));
   const asField = (code: string): Change => ({ find: "  private persist(", replace: `${code}\n  private persist(` });
 
@@ -158,6 +131,6 @@ describe("a correct Raft", () => {
       atTop(`class Own extends Error { constructor() { super(); this.name = this.message = "Own"; } }
         if (String(new Own()) !== "Own: Own" || new Error().name !== "Error") throw new Error();`),
     );
-    expect((await runOnce(program, findScenario("2a", "lone-server")!, 1, "", { isShared: true })).isShared).toBe(true);
+    expect((await playShared(program, "2a/lone-server")).violation).toBeUndefined();
   });
 });

@@ -37,7 +37,11 @@ export async function workOf(impl: string, lab: string): Promise<Work> {
   if (!compiled.ok) throw new Error(`${impl} doesn't compile for lab part ${lab}.`);
   const work = { turns: 0, boots: 0 };
   const program = counting(loadProgram(compiled.program), work);
-  const runner: Runner = { run: (request) => perform(program, request), beside: () => runner, close: () => undefined };
+  const runner: Runner = {
+    run: (request) => perform(program, { ...request, isShared: true }),
+    beside: () => runner,
+    close: () => undefined,
+  };
   const job = { impl, gated: compiled.program, newRunner: () => runner, jobs: 1, keepGoing: false, base: 1 };
   const tests = {
     scenarios: scenariosOf(lab),

@@ -68,11 +68,13 @@ test("repeats a fixed sample of runs that a student can't predict", async () => 
   expect(await tokensOf("ada", salted)).not.toEqual(first);
 });
 
-test("if only the planned sample is hashed, its runs are the ones that are repeated", async () => {
+test("the planned sample is repeated, even if the only other runs with a hash are later failures", async () => {
   const needsHash = plannedSample(PLAN, "ada");
   const results = RESULTS.map(({ scenario, runs }) =>
     resultWith(
-      runs.map((run) => (needsHash(scenario, run.seed) ? run : { ...run, traceHash: "" })),
+      runs.map((run) =>
+        needsHash(scenario, run.seed) || (scenario === "d" && run.seed > 20) ? run : { ...run, traceHash: "" },
+      ),
       { scenario },
     ),
   );
@@ -163,7 +165,8 @@ test.each([[RESULTS], [[...RESULTS].reverse()]])(
   "after a difference, another test repeats only its last run: %#",
   async (results) => {
     const { asked, fresh } = processes(() => "other");
-    await repeatSome(results, PLAN, "ada", fresh);
+    const tests = results.map(({ scenario }) => PLAN.tests.find(({ name }) => name === scenario)!);
+    await repeatSome(results, { ...PLAN, tests }, "ada", fresh);
     const first = `2a/${results[0].scenario}/`;
     expect(asked.filter((token) => token.startsWith(first))).toEqual([`${first}30`]);
   },

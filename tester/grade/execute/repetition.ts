@@ -69,7 +69,10 @@ export async function repeatSome(
     return chosen.filter(({ traceHash }, i) => comparable(again[i]) && again[i].traceHash !== traceHash);
   };
   const found: RunOutcome[] = [];
-  const sample = sampleOf(runs, plan, key);
+  const isPlanned = plannedSample(plan, key);
+  const planned = runs.filter(({ scenario, seed }) => isPlanned(scenario, seed));
+  // A planned seed doesn't run if an earlier one has ended its test.
+  const sample = [...new Set([...planned, ...sampleOf(runs, plan, key)])].slice(0, REPEATED_RUNS);
   // One difference could be the machine's fault, so confirm it in a second fresh process.
   for (const run of await repeat(sample)) found.push(...(await repeat([run])));
   if (found.length > 0) {

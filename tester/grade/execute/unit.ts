@@ -61,19 +61,24 @@ export async function runUnit(
 ): Promise<UnitRun | undefined> {
   const beganAtMs = performance.now();
   let cpuMs = 0;
-  let needsHash: SuiteOptions["needsHash"] = plannedSample(lab, compiledHash(gated));
+  /** A quick pass uses shared realms, and hashes only the runs that will be repeated. */
+  let isQuick = true;
   for (let attempts = 1; ; attempts++) {
-    const suite = await children.use(hash, gated, (runner) =>
-      runOnce({ impl, gated, runner, needsHash }, lab, conditions),
-    );
+    const needsHash = isQuick ? plannedSample(lab, compiledHash(gated)) : undefined;
+    const { suite, isMixed } = await children.use(hash, gated, async (runner) => {
+      runner.isShared &&= isQuick;
+      return { suite: await runOnce({ impl, gated, runner, needsHash }, lab, conditions), isMixed: runner.isMixed };
+    });
     const repetition = await repetitionOf(suite, gated, lab, conditions);
     if (conditions.signal.aborted) return undefined;
     const runs = suite.scenarios.flatMap((scenario) => scenario.runs);
     cpuMs += sumBy(runs, (run) => run.cpuMs) + repetition.cpuMs;
     if (suite.fault !== undefined && attempts < ATTEMPTS_MAX) continue;
-    // After a difference, each test needs a run to compare. So run the lab part again, and hash every trace.
-    if (repetition.otherwise.size > 0 && needsHash !== undefined) {
-      needsHash = undefined;
+    // A program that behaves differently in shared realms must not get the better of two results for each run. And if
+    // it depends on the machine, each test needs a run with a hash. So nothing counts that the quick pass has found.
+    if (isQuick && (isMixed || repetition.otherwise.size > 0)) {
+      isQuick = false;
+      attempts--;
       continue;
     }
     const result = unlessInDoubt(await labGrade(suite, lab, repetition), lab, gated);

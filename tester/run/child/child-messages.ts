@@ -31,8 +31,8 @@ export interface RunRequest extends RunName {
   branches?: true | undefined;
   /** Allows an empty `traceHash` if the run passes, which saves serializing its trace. */
   skipsHash?: true | undefined;
-  /** Requests fresh realms from the start, because the attempt in shared ones got no reply. */
-  isFresh?: true | undefined;
+  /** Requests shared realms. If the run or a follow-up fails there but not in fresh ones, the child reports a fault. */
+  isShared?: true | undefined;
   /** A law or demand to disable. */
   without?: string | undefined;
   /**

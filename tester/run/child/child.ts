@@ -38,7 +38,9 @@ async function answer({ request, scope, own }: ToChild & { kind: "run" }): Promi
   if ("unloadable" in loaded) return { kind: "unloadable", text: loaded.unloadable };
   useScope(scope);
   try {
-    const run = perform.bind(undefined, loaded, request, watch, notify);
+    // A mistake in a student's own scenario is located by its stack, which a shared realm's stack writer would drop.
+    const asked = own === undefined ? request : { ...request, isShared: undefined };
+    const run = perform.bind(undefined, loaded, asked, watch, notify);
     const reply = await (own === undefined ? run() : performOwn(own, request, run));
     return { kind: "reply", reply, residentMb: process.memoryUsage.rss() / 1_048_576 };
   } catch (error) {

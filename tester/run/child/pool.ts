@@ -73,6 +73,9 @@ export class Pool implements Runner {
   isClosed = false;
   /** Whether the last run exceeded a limit even in a fresh child. If so, the next one probably will too. */
   private lastWasOverLimit = false;
+  /** Whether runs use shared realms. This ends with the first run that goes wrong only there. */
+  isShared: boolean;
+  private hasSharedResults = false;
 
   /** @param jobs the number of parallel children, or another pool's limiter to share */
   constructor(
@@ -85,10 +88,17 @@ export class Pool implements Runner {
   ) {
     this.limit = typeof jobs === "number" ? pLimit(jobs) : jobs;
     this.positions = new Positions(program.map);
+    this.isShared = languageOf(program) === undefined;
+  }
+
+  /** Whether some results come from shared realms, although the program has turned out to need fresh ones. */
+  get isMixed(): boolean {
+    return this.hasSharedResults && !this.isShared;
   }
 
   beside(): Pool {
-    return new Pool(this.program, this.limit, this.confinement, this.kit, this.spare);
+    const { isShared } = this;
+    return Object.assign(new Pool(this.program, this.limit, this.confinement, this.kit, this.spare), { isShared });
   }
 
   run(request: RunRequest, begins?: () => void): Promise<RunReply> {
@@ -110,8 +120,27 @@ export class Pool implements Runner {
       const first = await this.alone(withoutFollowUps(request));
       if (!request.followsUp || first.outcome.verdict !== "pass") return first;
     }
+    const shared = this.isShared ? await this.inSharedRealms(request) : undefined;
+    if (shared !== undefined) return shared;
     const ending = await this.attempt(request);
     return isOverLimit(ending) ? this.repeatAlone(request, ending) : this.replyOf(request, ending);
+  }
+
+  /** Returns undefined, and gives up shared realms, if they may be the reason why the request has no verdict. */
+  private async inSharedRealms(request: RunRequest): Promise<RunReply | undefined> {
+    const ending = await this.attempt({ ...request, isShared: true });
+    const isOver = isOverLimit(ending);
+    const reply = isOver
+      ? await this.repeatAlone(request, ending)
+      : isFailed(ending)
+        ? undefined
+        : await this.replyOf(request, ending);
+    if (reply === undefined || (isOver && reply.outcome.verdict === "unknown")) {
+      this.isShared = false;
+      return undefined;
+    }
+    this.hasSharedResults = true;
+    return reply;
   }
 
   /** Repeats only the run that exceeded a limit: the requested run, or the audit or walk that followed it. */

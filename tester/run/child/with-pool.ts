@@ -9,14 +9,17 @@ export interface PoolOptions {
   /** Cancels the runs in progress, which ends the task. */
   signal: AbortSignal;
   confinement?: Confinement;
+  /** Rules out shared realms. */
+  isFresh?: boolean;
 }
 
 export async function withPool<Result>(
   program: Program,
-  { jobs, signal, confinement }: PoolOptions,
+  { jobs, signal, confinement, isFresh }: PoolOptions,
   use: (run: Runner["run"]) => Promise<Result>,
 ): Promise<Result> {
   const pool = new Pool(program, jobs, confinement);
+  if (isFresh) pool.isShared = false;
   const close = (): void => pool.close();
   signal.addEventListener("abort", close);
   try {
