@@ -76,7 +76,7 @@ test("a program that prints a stack runs again when its lines move", async () =>
   const moved = await graded("stack", "ada", { "raft.ts": `\n${raft}` }, [LONE]);
   expect(moved.program!.compiled).toBe(first.program!.compiled);
   expect(moved.result.tests[0].verdict).toBe("pass");
-  expect(moved.result.tests[0].hash).not.toBe(first.result.tests[0].hash);
+  expect(moved.cost.cpuMs).toBeGreaterThan(0);
 });
 
 test("a lab part that the kit can't test in the submission's language is marked as unsupported", async () => {

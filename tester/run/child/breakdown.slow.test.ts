@@ -142,6 +142,7 @@ test.each([
     say({ kind: "follow-up", edits: "q9.1.${name}" });
     parent.end(() => process.exit(7));`;
   const pool = new Pool(PROGRAM, 1, CONFINEMENT, kitWith(crashesTwice));
+  pool.isShared = false;
   const { outcome } = await pool.run({ ...REQUEST, followsUp: true }).finally(() => pool.close());
   expect(outcome.verdict).toBe(verdict);
   expect(outcome.warnings?.[0].token ?? outcome.token).toContain(`q9.1.${name}`);
