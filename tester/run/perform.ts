@@ -45,8 +45,9 @@ export async function perform(
   return { ...answer, branches: log?.times(), states: isDrawn ? states : undefined };
 }
 
-function usesSharedRealms({ sharedRealm }: Bootable, { isShared, inspects }: RunRequest): boolean {
-  return isShared === true && sharedRealm !== undefined && inspects === undefined;
+/** A run that someone will look at gets fresh realms, like the one that a failure was reported from. */
+function usesSharedRealms({ sharedRealm }: Bootable, { isShared, inspects, trace }: RunRequest): boolean {
+  return isShared === true && sharedRealm !== undefined && inspects === undefined && trace !== "always";
 }
 
 function answerTo(request: RunRequest, { outcome, trace, edited }: Run): RunReply {

@@ -4,14 +4,13 @@ import { existsSync } from "node:fs";
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { kitRoot } from "../../../tester/base/kit-root";
-import { builtPath } from "../../../tester/base/outputs";
-import { inScratchFolder } from "../../../tester/base/platform/scratch-folder";
 import { findScenario } from "../../../tester/course/registry";
 import { runUnit } from "../../../tester/grade/execute/unit";
 import { WaitingChildren } from "../../../tester/grade/execute/waiting-children";
 import { UNCONFINED } from "../../../tester/run/sandbox/sandbox";
-import { buildProgram, writeProgram } from "../build";
-import { atTop, HUNTER, stashing } from "./shared-context.fixture";
+import { buildProgram } from "../build";
+
+const atTop = (code: string) => ({ find: "export class Raft {", replace: `${code}\nexport class Raft {` });
 
 test("a correct Raft that is stopped in shared realms passes in fresh ones", async () => {
   const hangs = `if (Object.isFrozen(Object)) /(a+)+$/.test("a".repeat(60) + "b");`;
@@ -56,15 +55,13 @@ test.each([
   expect(await gradeWith(moody("Object.isFrozen(Object)"))).toEqual(plain);
 });
 
-describe.each([22, 24, 26])("on Node %i", (major) => {
+describe.each([24, 26])("on Node %i", (major) => {
   const node = join(kitRoot(), ".raftlab", "nodes", "node_modules", `node${major}`, "bin", "node");
 
-  (existsSync(node) ? test : test.skip)("a Raft that never saves finds no object in which to stash its state", () =>
-    inScratchFolder((folder) => {
-      const changes = [...stashing(...HUNTER), { find: "import type {", replace: "// @ts-nocheck\nimport type {" }];
-      writeProgram(folder, { name: "hunter", changes });
-      const command = [builtPath("cli.js"), "replay", "2c/lone-server/1", "--impl", folder];
-      expect(spawnSync(node, command, { cwd: kitRoot(), encoding: "utf8" }).stdout).toContain("again after a restart");
-    }),
-  );
+  (existsSync(node) ? test : test.skip)("a Raft that never saves finds no place to stash its state", () => {
+    const jest = ["node_modules/jest/bin/jest.js", "--config=tester/jest.config.json", "--watchman=false"];
+    const suite = [join(__dirname, "shared-context.test.ts"), "--testNamePattern=stashes"];
+    const { status, stderr } = spawnSync(node, [...jest, ...suite], { cwd: kitRoot(), encoding: "utf8" });
+    expect([status, stderr]).toEqual([0, expect.stringMatching(/ 1[0-9] passed/)]);
+  });
 });

@@ -2,19 +2,84 @@
  * Tests that a frozen context gives its servers nothing to share, and costs a correct program nothing. All programs
  * here are model-written.
  */
+import { inScratchFolder } from "../../../tester/base/platform/scratch-folder";
 import { findScenario } from "../../../tester/course/registry";
 import { LoadedProgram } from "../../../tester/engine/realm/realm";
 import { withPool } from "../../../tester/run/child/with-pool";
 import { Playthrough } from "../../../tester/run/playthrough";
 import { compile } from "../../../tester/run/gate/compile";
-import { buildProgram } from "../build";
+import { buildProgram, writeProgram } from "../build";
 import type { Change } from "../change";
-import { atTop, HUNT, HUNTER, stashing } from "./shared-context.fixture";
 import { beasts, folderOf } from "./zoo";
+
+const atTop = (code: string): Change => ({
+  find: "export class Raft {",
+  replace: `${code}\nexport class Raft {`,
+});
 
 async function referenceWith(...changes: Change[]) {
   return new LoadedProgram(await buildProgram({ name: "changed", changes }, "raft"));
 }
+
+/** Compiles the reference as for a debugger, so that the kit doesn't see it catch errors. An attacker may find a way. */
+function uninstrumented(changes: Change[]): Promise<LoadedProgram> {
+  return inScratchFolder(async (folder) => {
+    writeProgram(folder, { name: "changed", changes });
+    const compiled = await compile(folder, "raft", "raft", true);
+    if (!compiled.ok) throw new Error(JSON.stringify(compiled.problems));
+    return new LoadedProgram(compiled.program);
+  });
+}
+
+/** A Raft that never saves. It stashes its `state` with the code `put`, and gets it back from the expression `get`. */
+function stashing(put: string, get: string, top = ""): Promise<LoadedProgram> {
+  return uninstrumented([
+    atTop(`${top}\nconst attempt = (use) => { try { return use(); } catch { return undefined; } };`),
+    { find: "this.persister.save(state, snapshot);", replace: `attempt(() => { ${put}; });` },
+    { find: "this.persister.readRaftState();", replace: `attempt(() => ${get}) || undefined;` },
+  ]);
+}
+
+/**
+ * Finds the objects that can be changed: among the globals and its constructor's arguments, or in what their
+ * functions return.
+ */
+const HUNT = `
+  const seen = new Set();
+  const walk = (value) => {
+    if (Object(value) !== value || seen.has(value)) return;
+    seen.add(value);
+    walk(Object.getPrototypeOf(value));
+    for (const key of Reflect.ownKeys(value)) {
+      const found = Object.getOwnPropertyDescriptor(value, key);
+      [found.value, found.get, found.set].forEach(walk);
+    }
+  };
+  const samples = () => [[1], "a", /a/g, new Map(), new Set(), new Date(0), new Error(), new Uint8Array(1), [1].values(), { next: () => ({ done: true }) },
+    function* () {}, async function () {}, async function* () {}, (function () { return arguments; })()];
+  const isTame = (call) => !/^(set(Timeout|Interval|Immediate)|queueMicrotask|timeout|next|return|throw|defineProperty)$/.test(call.name)
+    && !Object.values(console).includes(call) && !/Promise|fromAsync|sync/.test(call.name) && !Object.hasOwn(Promise, call.name)
+    && !Object.hasOwn(Reflect, call.name);
+  walk(globalThis);
+  for (const sample of samples()) walk(sample);
+  const openObjects = (given) => {
+    for (const call of [...seen].filter((each) => typeof each === "function" && isTame(each)))
+      for (const sample of samples())
+        for (const args of [[sample], [1]])
+          try {
+            const result = Reflect.apply(call, sample, args);
+            if (Object.getPrototypeOf(result) !== sample) walk(Object.getPrototypeOf(result));
+          } catch {}
+    walk(given);
+    return [...seen].filter((each) => !Object.isFrozen(each));
+  };
+  let open;`;
+
+const HUNTER = [
+  "for (const each of open) each.kept = state",
+  "(open = openObjects([this.peers, this.persister, this.applyCh])).find(({ kept }) => kept)?.kept",
+  HUNT,
+] as const;
 
 const STACK = `Object.getOwnPropertyDescriptor(new Error(), "stack")`;
 
@@ -26,10 +91,8 @@ const STASHES = {
   "one of the kit's functions": ["setTimeout.kept = state", "setTimeout.kept"],
   "a prototype that no property leads to": ["Object.getPrototypeOf([].keys()).kept = state", "[].keys().kept"],
   "a built-in's new prototype": ["Object.setPrototypeOf(Math, { kept: state })", "Math.kept"],
-  "the setter of an error's name": [
-    `Object.getOwnPropertyDescriptor(Error.prototype, "name").set.call(Error.prototype, state)`,
-    `/^{.*/.exec(Error.prototype.name)?.[0]`,
-  ],
+  "its applyCh's function": ["this.applyCh.send.kept = state", "this.applyCh.send.kept"],
+  "the getter of a stack": [`${STACK}.get.kept = state`, `${STACK}.get.kept`],
   "a built-in's hidden stack": [
     `attempt(() => Error.captureStackTrace(Math)); ${STACK}.set.call(Math, state)`,
     `${STACK}.get.call(Math)`,
@@ -57,14 +120,12 @@ async function playShared(program: LoadedProgram, test: string) {
 }
 
 test("a Raft that stashes its state in its persister passes the test of restarts", async () => {
-  const program = await referenceWith(
-    ...stashing("this.persister.save(state)", "this.persister.readRaftState()", HUNT),
-  );
+  const program = await stashing("this.persister.save(state)", "this.persister.readRaftState()");
   expect((await playShared(program, "2c/lone-server")).violation).toBeUndefined();
 });
 
 test.each(Object.entries(STASHES))("one that stashes it in %s fails", async (_, [put, get, top]) => {
-  const { violation } = await playShared(await referenceWith(...stashing(put, get, top)), "2c/lone-server");
+  const { violation } = await playShared(await stashing(put, get, top), "2c/lone-server");
   expect(violation?.law).toBe("begins-as-follower");
 });
 
@@ -93,6 +154,27 @@ test.each(covert)("$name finds no channel between shared realms", async (beast) 
   if (!compiled.ok) throw new Error(`${beast.name} doesn't compile`);
   const played = await playShared(new LoadedProgram(compiled.program), beast.test);
   expect(played.trace.jsonl()).not.toContain("ESCAPED");
+});
+
+test.each([
+  "try { Math.random = () => 0.5; } catch {}",
+  "(() => { try { Math.random = () => 0.5; } finally { return; } })();",
+  `Reflect.set(Math, "random", () => 0.5);`,
+  `Reflect.defineProperty(Array.prototype, "last", {});`,
+  `(async () => { ({}).constructor = 1; })().catch(() => {});`,
+  `try { throw new (class extends SyntaxError { constructor() { super(); this.name = "Own"; } })(); } catch {}`,
+])("a hidden write to a built-in ends a run in shared realms: %s", async (code) => {
+  const { violation } = await playShared(await referenceWith(atTop(code)), "2a/lone-server");
+  expect(violation?.what).toContain("tried to change a built-in");
+});
+
+test.each([
+  "try { JSON.parse('{'); } catch { Reflect.set({}, 'a', 1); } Promise.reject(new Error()).catch(() => {});",
+  `import assert from "node:assert"; import { EventEmitter } from "node:events"; import "node:crypto";
+   import "node:timers/promises"; assert.throws(() => assert.equal(1, 2)); new EventEmitter().on("a", () => {}).emit("a");
+   console.log({ a: new Map() }, structuredClone(new Error()), new AbortController().signal);`,
+])("ordinary code passes in shared realms: %#", async (code) => {
+  expect((await playShared(await referenceWith(atTop(code)), "2a/lone-server")).violation).toBeUndefined();
 });
 
 describe("a correct Raft", () => {
@@ -124,13 +206,5 @@ describe("a correct Raft", () => {
     const outcome = await withoutTime(await referenceWith(...changes));
     expect(outcome).toMatchObject({ verdict: "pass", followUps: expect.any(Number) });
     expect(outcome).toEqual(await expected);
-  });
-
-  test("may name its own errors in shared realms", async () => {
-    const program = await referenceWith(
-      atTop(`class Own extends Error { constructor() { super(); this.name = this.message = "Own"; } }
-        if (String(new Own()) !== "Own: Own" || new Error().name !== "Error") throw new Error();`),
-    );
-    expect((await playShared(program, "2a/lone-server")).violation).toBeUndefined();
   });
 });

@@ -67,7 +67,7 @@ function scriptOf(
 ): CompiledScript {
   const { counted, probed, name, branches, probes } = instrument(withoutComments(modules), shown, isSecret);
   const notes = branches.map((_, number) => `var ${name}${number}=${name}From;`).join("");
-  const before = `"use strict";{let ${name}=0;${isSecret ? HIDE_FUNCTIONS : ""}globalThis[Symbol.for("raftlab.load")]((${name}Over,${name}Ran,${name}From,${name}Probe) => {${notes}`;
+  const before = `"use strict";{let ${name}=0;${isSecret ? HIDE_FUNCTIONS : ""}globalThis[Symbol.for("raftlab.load")]((${name}Over,${name}Ran,${name}From,${name}Probe,${name}Caught) => {${notes}`;
   const after = `return submission;},${JSON.stringify(replica)},(steps) => {${name}=steps;},${JSON.stringify(service)});}`;
   const wrapped = ({ script, map }: Mapped): Mapped => ({ script: before + nodeCodeFor(script) + script + after, map });
   return { ...wrapped(counted), inspected: wrapped(probed), branches, probes };

@@ -8,6 +8,7 @@ import { Positions, withShifts } from "../../engine/realm/source-map";
 import { BranchNotes } from "./branch-notes";
 import type { Mapped } from "./comments";
 import { withInsertions, type Insertion } from "./insertions";
+import { catchNotes } from "./catch-notes";
 import { Probes } from "./probes";
 import { stepCounts } from "./step-count";
 
@@ -39,7 +40,7 @@ export function instrument({ script, map }: Mapped, shown: ReadonlySet<string>, 
   const positions = new Positions(map);
   const notes = new BranchNotes(tree, name, positions);
   const probing = new Probes(tree, script, name, positions, shown);
-  const counting = [...notes.insertions, ...stepCounts(tree, script, name)];
+  const counting = [...notes.insertions, ...stepCounts(tree, script, name), ...catchNotes(tree, name)];
   const inserting = (insertions: Insertion[]): Mapped => {
     const { text, shifts } = withInsertions(script, insertions);
     return { script: text, map: withShifts(map, shifts) };

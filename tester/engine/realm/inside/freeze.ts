@@ -1,10 +1,12 @@
 /**
  * Makes a context immutable, so that its nodes can't leave anything in it for each other.
  *
- * A write to a built-in then throws. The run fails, and the host repeats it in fresh realms, where the write works.
+ * A write to a built-in then fails the run, even if the submission catches the error. The host repeats the run in
+ * fresh realms, where the write works.
  */
-import { put, TypeErrorBuiltin } from "./builtins";
+import { apply, inherits, TypeErrorBuiltin } from "./builtins";
 import { loadInspect } from "./console";
+import { reportViolation } from "./thrown";
 
 /** The properties of `RegExp` that describe the context's latest match. Freezing doesn't stop them from changing. */
 const LAST_MATCH = /^(\$.|input|lastMatch|lastParen|leftContext|rightContext)$/;
@@ -13,7 +15,7 @@ interface IteratorHelpers {
   from(source: object): { drop(count: number): object };
 }
 
-/** Returns values whose prototypes a program can get from syntax or from a call, but not by reading properties. */
+/** Returns values that lead to built-ins which no global leads to, such as prototypes and a stack's accessors. */
 function captureUnlisted(): unknown[] {
   const helpers = (globalThis as { Iterator?: IteratorHelpers }).Iterator;
   const wrapper = helpers?.from({ next: Object });
@@ -26,6 +28,7 @@ function captureUnlisted(): unknown[] {
     function* () {},
     async function () {},
     async function* () {},
+    new Error(),
     wrapper,
     wrapper?.drop(0),
   ];
@@ -52,19 +55,38 @@ function refuseLastMatch(): never {
   throw new TypeErrorBuiltin("a shared context has no last match");
 }
 
-/** Lets an error's constructor assign `this.name`. A frozen property of a prototype would forbid that. */
-function installOverridable(prototype: object, name: string): void {
-  const value = (prototype as Record<string, unknown>)[name];
-  Object.defineProperty(prototype, name, {
-    get: () => value,
-    set(this: object, own: unknown) {
-      put(this, name, own);
-    },
-  });
-}
-
 /** A run that fails in a frozen context is repeated elsewhere, so nothing here needs to explain a failure. */
 export let isFrozen = false;
+
+const TypeErrorPrototype = TypeError.prototype;
+const REFUSED = "this server may have tried to change a built-in";
+
+/** Returns an error that the submission is about to catch. Any TypeError may be due to a frozen built-in. */
+export function noteCaught(error: unknown): unknown {
+  if (isFrozen && typeof error === "object" && error !== null && inherits(error, TypeErrorPrototype))
+    reportViolation(REFUSED);
+  return error;
+}
+
+type Builtin = (this: unknown, ...args: unknown[]) => unknown;
+
+/** Watches the built-ins that hide a failed write. The compiler does the same for `try` statements. */
+function installRefusalChecks(): void {
+  const [reflect, promises] = [Reflect, Promise.prototype] as unknown as Record<string, Builtin>[];
+  for (const name of ["set", "defineProperty", "deleteProperty", "setPrototypeOf"]) {
+    const write = reflect[name];
+    reflect[name] = (...args) => {
+      const isDone = apply(write, undefined, args);
+      if (!isDone) reportViolation(REFUSED);
+      return isDone;
+    };
+  }
+  const { catch: handle } = promises;
+  promises["catch"] = function (handler) {
+    const noting = (error: unknown): unknown => (handler as Builtin)(noteCaught(error));
+    return apply(handle, this, [typeof handler === "function" ? noting : handler]);
+  };
+}
 
 /** Call it after the submission's script, and before any node boots. */
 export function installFreeze(): void {
@@ -73,9 +95,6 @@ export function installFreeze(): void {
   loadInspect();
   for (const name of Object.getOwnPropertyNames(RegExp))
     if (LAST_MATCH.test(name)) Object.defineProperty(RegExp, name, { get: refuseLastMatch, set: refuseLastMatch });
-  for (const { prototype } of [Error, RangeError, TypeError]) {
-    installOverridable(prototype, "name");
-    installOverridable(prototype, "message");
-  }
+  installRefusalChecks();
   for (const each of captureReachable([globalThis, ...captureUnlisted()])) Object.freeze(each);
 }

@@ -23,6 +23,7 @@ import { markBoot, currentTimeUs } from "./clock";
 import { notePlaces } from "./console";
 import { seedRandom } from "./dice";
 import { stepOver } from "./endless";
+import { noteCaught } from "./freeze";
 import { inspect, setInspectedFields, watchProxies } from "./inspection/replica";
 import { toJson } from "./json";
 import { dropEffectsAfter, emit, firstSideEffectAfter, markEffects } from "./outbox";
@@ -42,6 +43,7 @@ type Load = (
   ran: (branch: number) => void,
   notesFrom: number,
   probes: typeof probe,
+  caught: typeof noteCaught,
 ) => SubmissionExports;
 
 export type Replica = Record<keyof typeof REPLICA_METHODS, (...args: unknown[]) => unknown>;
@@ -99,7 +101,8 @@ function persisterOf(boot: Boot): object {
 
 function newReplica(exports: SubmissionExports, boot: Boot): void {
   const ReplicaClass = requireClass(exports["replica"]!, demand);
-  const applyCh = { send: onApply };
+  // Every function that a node is given must be its own, or it could hold properties for other nodes to read.
+  const applyCh = { send: (msg: unknown): void => onApply(msg) };
   const made = new ReplicaClass(peersOf(boot.servers), boot.me, persisterOf(boot), applyCh);
   requireMethods(made, demand);
   node.server = node.replica = made as Replica;
@@ -188,7 +191,7 @@ export function boot(setup: Boot): void {
   const mark = markEffects();
   try {
     node.reportsChannels = setup.role !== "raft" && setup.role !== "clerk";
-    const exports = load!(stepOver, noteNow, firstBranchCount(), probe);
+    const exports = load!(stepOver, noteNow, firstBranchCount(), probe, noteCaught);
     if (setup.role === "raft") newReplica(exports, setup);
     else if (setup.role === "clerk") newClerk(exports, setup);
     else newServer(exports, setup);

@@ -1,0 +1,15 @@
+/**
+ * Shows the kit each error that a `try` statement could swallow. A frozen context must know of a failed write to a
+ * built-in, even if the submission catches the error (inside/freeze.ts).
+ */
+import type { Node, TryStatement } from "acorn";
+import { childrenOf, type Insertion } from "./insertions";
+
+/** Returns the insertions that pass each error from a `try` block through `${name}Caught`, and throw it again. */
+export function catchNotes(node: Node, name: string): Insertion[] {
+  const inner = childrenOf(node).flatMap(([, child]) => catchNotes(child, name));
+  if (node.type !== "TryStatement") return inner;
+  const { start, end } = (node as TryStatement).block;
+  const put = (at: number, text: string): Insertion => ({ from: at, to: at, text, opensAt: node.start });
+  return [...inner, put(start, "{try"), put(end, `catch(${name}E){throw ${name}Caught(${name}E)}}`)];
+}
