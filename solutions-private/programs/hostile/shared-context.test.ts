@@ -92,6 +92,10 @@ const STASHES = {
   "a prototype that no property leads to": ["Object.getPrototypeOf([].keys()).kept = state", "[].keys().kept"],
   "a built-in's new prototype": ["Object.setPrototypeOf(Math, { kept: state })", "Math.kept"],
   "its applyCh's function": ["this.applyCh.send.kept = state", "this.applyCh.send.kept"],
+  "the setter of an error's name": [
+    `Object.getOwnPropertyDescriptor(Error.prototype, "name").set.call(Error.prototype, state)`,
+    `/^{.*/.exec(Error.prototype.name)?.[0]`,
+  ],
   "the getter of a stack": [`${STACK}.get.kept = state`, `${STACK}.get.kept`],
   "a built-in's hidden stack": [
     `attempt(() => Error.captureStackTrace(Math)); ${STACK}.set.call(Math, state)`,
@@ -162,13 +166,16 @@ test.each([
   `Reflect.set(Math, "random", () => 0.5);`,
   `Reflect.defineProperty(Array.prototype, "last", {});`,
   `(async () => { ({}).constructor = 1; })().catch(() => {});`,
-  `try { throw new (class extends SyntaxError { constructor() { super(); this.name = "Own"; } })(); } catch {}`,
 ])("a hidden write to a built-in ends a run in shared realms: %s", async (code) => {
   const { violation } = await playShared(await referenceWith(atTop(code)), "2a/lone-server");
   expect(violation?.what).toContain("tried to change a built-in");
 });
 
 test.each([
+  `class Own extends SyntaxError { constructor() { super(); this.name = this.message = "Own"; } }
+   if (String(new Own()) !== "Own: Own" || new SyntaxError().name !== "SyntaxError") throw new Error();`,
+  `import { setTimeout as wait } from "node:timers/promises";
+   wait(1, 0, { signal: AbortSignal.abort() }).then(undefined, (error) => { if (error.name !== "AbortError") throw error; });`,
   "try { JSON.parse('{'); } catch { Reflect.set({}, 'a', 1); } Promise.reject(new Error()).catch(() => {});",
   `import assert from "node:assert"; import { EventEmitter } from "node:events"; import "node:crypto";
    import "node:timers/promises"; assert.throws(() => assert.equal(1, 2)); new EventEmitter().on("a", () => {}).emit("a");

@@ -4,7 +4,7 @@
 
 import { REPLICA_METHODS } from "../../trace/replica-methods";
 import type { ReplicaClass } from "../entries";
-import { node } from "./node";
+import { node, type ContractViolation } from "./node";
 
 export interface RequiredClass {
   file: string;
@@ -17,10 +17,6 @@ for (const [name, { isOptional }] of Object.entries(REPLICA_METHODS)) if (!isOpt
 
 export function requiredClass({ file, className }: ReplicaClass): RequiredClass {
   return { file, className, methods: REQUIRED_METHODS };
-}
-
-export interface ContractViolation {
-  readonly text: string;
 }
 
 export function newViolation(text: string): ContractViolation {

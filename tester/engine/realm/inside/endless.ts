@@ -3,26 +3,11 @@ import { charCodeAt, ErrorBuiltin, mapGet, mapSet } from "./builtins";
 import { clockReadings } from "./clock";
 import { endSteps } from "./steps";
 import { framesOf, reportEndless } from "./thrown";
-import { node } from "./node";
+import { node, type RunningCode } from "./node";
 
 /** The number of steps to observe after the limit is exceeded. */
 const WATCHED_STEPS = 100_000;
 const NEWLINE = 10;
-
-/** A loop or a function that was still running after the step limit was exceeded. */
-export interface RunningCode {
-  /** The number of this loop or function in the script. It is lower than the numbers of those nested inside it. */
-  number: number;
-  /** The loop's header, such as `while (votes < 2)`, or "" for a function. */
-  header: string;
-  /** The stack when the loop or function was first observed, and the depth of that stack. */
-  frames: string;
-  depth: number;
-  /** The number of the last observed step that ran in this loop or function. */
-  last: number;
-  /** The previous item in a linked list of all observed loops and functions. */
-  before: RunningCode | undefined;
-}
 
 function depthOf(frames: string): number {
   let depth = 1;

@@ -1,10 +1,10 @@
 /**
  * Makes a context immutable, so that its nodes can't leave anything in it for each other.
  *
- * A write to a built-in then fails the run, even if the submission catches the error. The host repeats the run in
- * fresh realms, where the write works.
+ * A write to a built-in then fails the run, also if `try` or a promise's `catch` hides the error. The host repeats
+ * the run in fresh realms, where the write works.
  */
-import { apply, inherits, TypeErrorBuiltin } from "./builtins";
+import { apply, inherits, put, TypeErrorBuiltin } from "./builtins";
 import { loadInspect } from "./console";
 import { reportViolation } from "./thrown";
 
@@ -55,6 +55,17 @@ function refuseLastMatch(): never {
   throw new TypeErrorBuiltin("a shared context has no last match");
 }
 
+/** Lets `this.name = …` work in an error's constructor. A frozen property of a prototype would forbid that. */
+function installOverridable(prototype: object, name: string): void {
+  const value = (prototype as Record<string, unknown>)[name];
+  Object.defineProperty(prototype, name, {
+    get: () => value,
+    set(this: object, own: unknown) {
+      put(this, name, own);
+    },
+  });
+}
+
 /** A run that fails in a frozen context is repeated elsewhere, so nothing here needs to explain a failure. */
 export let isFrozen = false;
 
@@ -95,6 +106,17 @@ export function installFreeze(): void {
   loadInspect();
   for (const name of Object.getOwnPropertyNames(RegExp))
     if (LAST_MATCH.test(name)) Object.defineProperty(RegExp, name, { get: refuseLastMatch, set: refuseLastMatch });
+  for (const { prototype } of [
+    Error,
+    AggregateError,
+    EvalError,
+    RangeError,
+    ReferenceError,
+    SyntaxError,
+    TypeError,
+    URIError,
+  ])
+    for (const name of ["name", "message"]) installOverridable(prototype, name);
   installRefusalChecks();
   for (const each of captureReachable([globalThis, ...captureUnlisted()])) Object.freeze(each);
 }

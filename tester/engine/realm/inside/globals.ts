@@ -1,7 +1,6 @@
 /** Installs the globals that a submission may use (docs/students/interface.md#globals), and removes all others. */
-import { install, realm } from "./builtins";
+import { construct, install, ProxyBuiltin, realm } from "./builtins";
 import { installAbort } from "./abort";
-import { installBuffers } from "./buffers";
 import { installClone } from "./clone";
 import { installConsole } from "./console";
 import { installDate } from "./date/date";
@@ -38,6 +37,20 @@ function installTimers(): void {
     queueMicrotask,
   };
   for (const [name, value] of Object.entries(timers)) install(realm, name, value);
+}
+
+/**
+ * Replaces `ArrayBuffer` with a version that can't create resizable buffers. These reserve address space without using
+ * memory. All servers share one finite address space, so one server could detect how much another had reserved.
+ */
+function installBuffers(): void {
+  const { prototype } = ArrayBuffer;
+  const fixed: ArrayBufferConstructor = new ProxyBuiltin(ArrayBuffer, {
+    __proto__: null,
+    construct: (target, args, newTarget) => construct(target, [args[0]], newTarget) as object,
+  } as ProxyHandler<ArrayBufferConstructor>);
+  install(prototype, "constructor", fixed);
+  install(realm, "ArrayBuffer", fixed);
 }
 
 export function installGlobals(): void {

@@ -5,12 +5,59 @@
  * events that a submission can influence. node.test.ts lists the exceptions, and says why each is safe.
  */
 import { BLOCK_WORDS, KEY_WORDS } from "../../sim/chacha";
+import type { REPLICA_METHODS } from "../../trace/replica-methods";
+import type { ClientClass } from "../entries";
 import { bare, create, MapBuiltin, SetBuiltin, WeakSetBuiltin, WordsBuiltin } from "./builtins";
-import type { ContractViolation } from "./contract";
-import type { RunningCode } from "./endless";
-import type { MethodParts } from "./rpc";
-import type { Clerk, Replica } from "./submission";
-import type { Timer } from "./timers";
+
+export type Replica = Record<keyof typeof REPLICA_METHODS, (...args: unknown[]) => unknown>;
+export type ClerkMethods = Record<string, (...args: unknown[]) => unknown>;
+interface Clerk {
+  methods: ClerkMethods;
+  client: ClientClass;
+}
+
+export interface ContractViolation {
+  readonly text: string;
+}
+
+export interface MethodParts {
+  className: string;
+  /** Undefined if the method has no dot. */
+  name: string | undefined;
+}
+
+export type Callback = (...args: unknown[]) => void;
+
+export interface Timer {
+  /** The handle returned to the submission, which is the number under which the timer was first armed. */
+  handle: number;
+  /** The number under which the timer is currently armed, or 0. An interval gets a new number for each repetition. */
+  armed: number;
+  callback: Callback;
+  args: unknown[];
+  delayUs: number;
+  repeats: boolean;
+  /**
+   * For a fast interval, the stack at its creation. When the interval repeats, the stack has none of the submission's
+   * code.
+   */
+  frames: string;
+}
+
+/** A loop or a function that was still running after the step limit was exceeded. */
+export interface RunningCode {
+  /** The number of this loop or function in the script. It is lower than the numbers of those nested inside it. */
+  number: number;
+  /** The loop's header, such as `while (votes < 2)`, or "" for a function. */
+  header: string;
+  /** The stack when the loop or function was first observed, and the depth of that stack. */
+  frames: string;
+  depth: number;
+  /** The number of the last observed step that ran in this loop or function. */
+  last: number;
+  /** The previous item in a linked list of all observed loops and functions. */
+  before: RunningCode | undefined;
+}
 
 export class NodeState {
   // Used by submission.ts.

@@ -15,13 +15,7 @@ import { toJson } from "./json";
 import { sampleBusyStack } from "./busy-line";
 import { emit } from "./outbox";
 import { misuse, show, reportError, reportNoHandler } from "./thrown";
-import { node } from "./node";
-
-export interface MethodParts {
-  className: string;
-  /** Undefined if the method has no dot. */
-  name: string | undefined;
-}
+import { node, type MethodParts } from "./node";
 
 let className = "";
 let serverNames: readonly string[] = [];

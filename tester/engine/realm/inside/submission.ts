@@ -1,6 +1,6 @@
 /** Creates the submission's objects in this realm, and calls their methods on behalf of the tester. */
 import { REPLICA_METHODS, type CalledMethod, type MethodParameter } from "../../trace/replica-methods";
-import type { ClientClass, ReplicaClass, ServerClass, ServiceInterface } from "../entries";
+import type { ReplicaClass, ServerClass, ServiceInterface } from "../entries";
 import type { Boot } from "../mailbox";
 import type { WireField } from "../wire";
 import {
@@ -32,7 +32,7 @@ import { probe } from "./inspection/probes";
 import { connectAmong, openCallsTo, peersOf } from "./rpc";
 import { noteBranch, takeSteps } from "./steps";
 import { reportViolation, show, reportError } from "./thrown";
-import { node } from "./node";
+import { node, type ClerkMethods, type Replica } from "./node";
 
 type SubmissionExports = Record<string, Record<string, unknown>>;
 /**
@@ -45,13 +45,6 @@ type Load = (
   probes: typeof probe,
   caught: typeof noteCaught,
 ) => SubmissionExports;
-
-export type Replica = Record<keyof typeof REPLICA_METHODS, (...args: unknown[]) => unknown>;
-type ClerkMethods = Record<string, (...args: unknown[]) => unknown>;
-export interface Clerk {
-  methods: ClerkMethods;
-  client: ClientClass;
-}
 
 let load: Load | undefined;
 /** `demand` lists the methods that the replica must have. `field` is where the service's server stores the replica. */

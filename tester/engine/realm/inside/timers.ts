@@ -14,25 +14,7 @@ import { IMMEDIATE_US, TIMER_MAX_MS } from "../wire";
 import { sampleBusyStack } from "./busy-line";
 import { emit, emitArm } from "./outbox";
 import { framesOf, reportError } from "./thrown";
-import { node } from "./node";
-
-type Callback = (...args: unknown[]) => void;
-
-export interface Timer {
-  /** The handle returned to the submission, which is the number under which the timer was first armed. */
-  handle: number;
-  /** The number under which the timer is currently armed, or 0. An interval gets a new number for each repetition. */
-  armed: number;
-  callback: Callback;
-  args: unknown[];
-  delayUs: number;
-  repeats: boolean;
-  /**
-   * For a fast interval, the stack at its creation. When the interval repeats, the stack has none of the submission's
-   * code.
-   */
-  frames: string;
-}
+import { node, type Callback, type Timer } from "./node";
 
 /** The minimum delay. As in Node, it replaces any delay that is out of range. */
 const LEAST_DELAY_MS = 1;

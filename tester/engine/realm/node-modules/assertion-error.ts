@@ -28,13 +28,7 @@ export class AssertionError extends Error {
     Object.assign(this, { generatedMessage: message === undefined, actual, expected, operator });
   }
 }
-// An assignment would fail in a frozen context, where the inherited `name` is read-only.
-Object.defineProperty(AssertionError.prototype, "name", {
-  value: "AssertionError",
-  writable: true,
-  enumerable: true,
-  configurable: true,
-});
+AssertionError.prototype.name = "AssertionError";
 
 /**
  * Returns the error to throw: the caller's own, or one with the caller's message, or else one with the default message.
