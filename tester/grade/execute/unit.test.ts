@@ -19,8 +19,10 @@ const { runUnit } = jest.requireActual<typeof Unit>("./unit");
 const TEST = { lab: "2a", name: "initial-election", title: "initial election", points: 20, seeds: [7] };
 const PLAN: LabPlan = { lab: "2a", credit: "all", tests: [TEST] };
 const RUN = outcomeWith({ seed: 7, cpuMs: 10, logsLines: true });
+let isMixed: boolean;
 const CHILDREN = {
-  use: (_hash: string, _program: Program, work: () => unknown) => work(),
+  use: (_hash: string, _program: Program, work: (pool: object) => unknown) =>
+    work({ isShared: true, isMixed: isMixed && runSuite.mock.calls.length === 0 }),
 } as unknown as WaitingChildren;
 const confinement = {} as Unit.UnitConditions["confinement"];
 
@@ -30,6 +32,7 @@ function grade(plan = PLAN, changes: Partial<Unit.UnitConditions> = {}) {
 }
 
 beforeEach(() => {
+  isMixed = false;
   runSuite.mockReset().mockImplementation(async () => suiteWith([resultWith([RUN])]));
   fresh.mockReset().mockResolvedValue([{ ...RUN, cpuMs: 1 }]);
 });
@@ -93,6 +96,18 @@ test("a run that differs when repeated loses its points, and asks for a control 
   const run = await grade();
   expect(run).toMatchObject({ result: { earned: 0 }, controlReason: "other" });
   expect(run!.result).not.toHaveProperty("thoroughness");
+});
+
+test.each([
+  ["has mixed shared and fresh realms", () => (isMixed = true), 1],
+  ["has a run that doesn't finish when repeated", () => fresh.mockResolvedValueOnce([{ ...RUN, traceHash: "" }]), 2],
+])("a quick pass that %s is followed by one in fresh realms, with every hash", async (_, prepare, repetitions) => {
+  prepare();
+  expect(await grade()).toMatchObject({ result: { earned: 20 }, cost: { attempts: 1 } });
+  const [[quick], [careful]] = runSuite.mock.calls;
+  expect([quick.runner, careful.runner]).toMatchObject([{ isShared: true }, { isShared: false }]);
+  expect([quick.endsAfter!(resultWith([RUN])), careful.endsAfter!(resultWith([RUN]))]).toEqual([isMixed, false]);
+  expect([careful.needsHash, fresh.mock.calls.length]).toEqual([undefined, repetitions]);
 });
 
 test("canceling stops the suite, and gives no result", async () => {

@@ -26,6 +26,8 @@ import type { PartRules } from "../../score/rules";
 const ATTEMPTS_MAX = 3;
 export const NO_COST = { cpuMs: 0, wallMs: 0, attempts: 1 };
 
+const NOT_REPEATED: Repetition = { otherwise: new Map(), unfinished: new Set(), cpuMs: 0 };
+
 export interface UnitConditions {
   /** The number of child processes. */
   jobs: number;
@@ -67,16 +69,20 @@ export async function runUnit(
     const needsHash = isQuick ? plannedSample(lab, compiledHash(gated)) : undefined;
     const { suite, isMixed } = await children.use(hash, gated, async (runner) => {
       runner.isShared &&= isQuick;
-      return { suite: await runOnce({ impl, gated, runner, needsHash }, lab, conditions), isMixed: runner.isMixed };
+      const endsAfter = (): boolean => runner.isMixed;
+      return {
+        suite: await runOnce({ impl, gated, runner, needsHash, endsAfter }, lab, conditions),
+        isMixed: endsAfter(),
+      };
     });
-    const repetition = await repetitionOf(suite, gated, lab, conditions);
+    const repetition = isMixed ? NOT_REPEATED : await repetitionOf(suite, gated, lab, conditions);
     if (conditions.signal.aborted) return undefined;
     const runs = suite.scenarios.flatMap((scenario) => scenario.runs);
     cpuMs += sumBy(runs, (run) => run.cpuMs) + repetition.cpuMs;
     if (suite.fault !== undefined && attempts < ATTEMPTS_MAX) continue;
     // A program that behaves differently in shared realms must not get the better of two results for each run. And if
     // it depends on the machine, each test needs a run with a hash. So nothing counts that the quick pass has found.
-    if (isQuick && (isMixed || repetition.otherwise.size > 0)) {
+    if (isQuick && (isMixed || repetition.otherwise.size + repetition.unfinished.size > 0)) {
       isQuick = false;
       attempts--;
       continue;
@@ -90,7 +96,7 @@ export async function runUnit(
 }
 
 async function runOnce(
-  submission: Required<Pick<SuiteOptions, "impl" | "gated" | "runner" | "needsHash">>,
+  submission: Required<Pick<SuiteOptions, "impl" | "gated" | "runner" | "needsHash" | "endsAfter">>,
   lab: LabPlan,
   conditions: UnitConditions,
 ): Promise<SuiteResult> {
@@ -128,14 +134,13 @@ async function repetitionOf(
   lab: LabPlan,
   { confinement, signal }: UnitConditions,
 ): Promise<Repetition> {
-  const none = { otherwise: new Map<string, never>(), unfinished: new Set<string>(), cpuMs: 0 };
-  if (suite.fault !== undefined || signal.aborted) return none;
+  if (suite.fault !== undefined || signal.aborted) return NOT_REPEATED;
   try {
     return await repeatSome(suite.scenarios, lab, compiledHash(gated), freshRuns(gated, confinement, signal));
   } catch (error) {
     if (error instanceof KitFault) suite.fault = error.message;
     else if (!(error instanceof GivenUp)) throw error;
-    return none;
+    return NOT_REPEATED;
   }
 }
 

@@ -84,6 +84,8 @@ test.each([
 ])("%s", async (_, heldMb, isKept) => {
   const holding = await programThat(`Object.assign(this, { held: new Uint8Array(${heldMb} << 20).fill(1) });`);
   const large = await children.use("ada", holding, async (pool) => {
+    // The run fails, so it would take its memory twice if it began in shared realms.
+    pool.isShared = false;
     const child = await childOf(pool);
     expect(child.isFit).toBe(true);
     return child;

@@ -5,7 +5,7 @@ import type { Confinement } from "../../run/sandbox/sandbox";
 
 /**
  * A child process that uses more memory than this is stopped between lab parts, to make room for the fresh process that
- * repeats some runs. Most submissions need about 200 MB, Lab 3 in Go about 350 MB, and Lab 5 up to 500 MB. On
+ * repeats some runs. Most submissions need about 200 MB, one in WebAssembly 350 MB, and Lab 5 up to 500 MB. On
  * Gradescope, the lower memory limit already ends a child at 256 MB (`retireMb`).
  */
 const WAITING_MAX_MB = 384;

@@ -2,7 +2,7 @@ import { sha256 } from "../../base/platform/sha256";
 import type { Program } from "../../engine/realm/program";
 import { languageOf } from "../../submission/languages";
 
-/** A grade asks for a program's hash three times in each lab part, and a Go program has several megabytes. */
+/** A grade asks for a program's hash three times in each lab part, and a program may have several megabytes. */
 const hashes = new WeakMap<Program, string>();
 
 /**
