@@ -134,8 +134,8 @@ export class Recoveries {
    */
   private helpersOf(id: NodeId): NodeId[] | undefined {
     const { network } = this.cluster;
-    const { losePpm, longPpm, maxUs, links } = network.profile;
-    if (losePpm > 0 || longPpm > 0 || maxUs > reliable.maxUs || links !== undefined || network.isCatching)
+    const { losePpm, longPpm, maxUs, links, answers } = network.profile;
+    if (losePpm > 0 || longPpm > 0 || maxUs > reliable.maxUs || (links ?? answers) !== undefined || network.isCatching)
       return undefined;
     const members = this.cluster.healthy() ?? [];
     const helpers = members.filter((other) => other !== id && this.remembers(other));

@@ -84,10 +84,10 @@ export class Network {
 
   send(part: RpcPart, from: NodeId, to: NodeId, call: number, method: string, text: JsonText): void {
     const number = this.link(from, to).sent++;
-    const fate = this.draw(from, to, number);
     const sentAtUs = this.sim.nowUs;
-    const unreachableAtUs = sentAtUs + fate.unreachableUs;
     const isAnswer = part === "reply" || this.link(to, from).arrivedAtUs === sentAtUs;
+    const fate = this.draw(from, to, number, (isAnswer && this.profile.answers) || this.profile);
+    const unreachableAtUs = sentAtUs + fate.unreachableUs;
     const message: Message = {
       part,
       from,
@@ -199,9 +199,9 @@ export class Network {
     return ((this.used[from] ??= [])[to] ??= { sent: 0, arrivedAtUs: -1 });
   }
 
-  private draw(from: NodeId, to: NodeId, number: number): Fate {
+  private draw(from: NodeId, to: NodeId, number: number, usual: NetworkProfile): Fate {
     const edit = from === to ? "exempt" : this.edits.messageEdit(from, to, number);
-    const own = this.profile.links?.[`${from}>${to}`] ?? this.profile;
+    const own = usual.links?.[`${from}>${to}`] ?? usual;
     const profile = edit === undefined ? own : reliable;
     const fate = fateOf(profile, this.unreachableMaxUs, this.fates.restart(from, to, number));
     if (fate.lost || fate.delayUs > reliable.maxUs || fate.copyDelayUs !== undefined)

@@ -17,6 +17,8 @@ export interface NetworkProfile {
   longUs: number;
   /** Overrides the profile for individual one-way links, with keys such as `0>1`. */
   links?: Readonly<Record<string, NetworkProfile>>;
+  /** @internal Overrides the profile for the messages that answer another one. */
+  answers?: NetworkProfile;
 }
 
 /** A healthy network: messages take 0.5–2 ms, and none is lost (docs/students/interface.md#time). */
