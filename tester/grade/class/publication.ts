@@ -132,7 +132,8 @@ export class Publication {
   writeOutputs(): string[] {
     const { grades, absent, provenance } = this.graded;
     const facts = { gradebook: this.gradebook && GRADEBOOK_FILE, shard: provenance?.shard };
-    const pages = reportFiles(grades, this.wanted.out, { showHidden: this.wanted.showHiddenRuns, absent, facts });
+    const options = { showHidden: this.wanted.showHiddenRuns, absent, facts, version: provenance?.kit.version };
+    const pages = reportFiles(grades, this.wanted.out, options);
     return this.outputs.replace(new Map([...this.files, ...pages]));
   }
 

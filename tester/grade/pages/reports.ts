@@ -20,6 +20,8 @@ export interface ReportOptions {
   /** The students on the roster who submitted nothing. */
   absent?: readonly Absent[] | undefined;
   facts?: Omit<FolderFacts, "waiting">;
+  /** The version of the kit that made the grades, if they record it. */
+  version?: string | undefined;
 }
 
 /** The name of the folder that holds a submission's timelines, next to its page. */
@@ -33,7 +35,7 @@ export const TIMELINES = "timelines";
 export function reportFiles(
   grades: readonly Grade[],
   folder: string,
-  { showHidden, isAnonymous = false, absent = [], facts }: ReportOptions,
+  { showHidden, isAnonymous = false, absent = [], facts, version }: ReportOptions,
 ): Map<string, string> {
   const built = (name: OutputName) => builtFile(name).toString("utf8");
   const implOf = (submission: string) =>
@@ -54,6 +56,7 @@ export function reportFiles(
       const impl = isInstructor ? implOf(grade.submission) : undefined;
       const page = studentPage(isInstructor ? grade : withoutHiddenTests(grade), {
         style,
+        version,
         showHidden: showHidden || isInstructor,
         impl,
         timelineOf,

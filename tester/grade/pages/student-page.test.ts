@@ -26,6 +26,11 @@ test("an instructor's copy has each failure's command, and each cause's message"
   expect(page).toContain("S0 and S2 both lead in term 3.");
 });
 
+test("a page names the version that made the grade, if that is known", () => {
+  expect(studentPage(GRADE, { ...OPTIONS, version: "0.5.0" })).toContain("Graded with raftlab 0.5.0.");
+  expect(studentPage(GRADE, OPTIONS)).not.toContain("Graded with");
+});
+
 test("a student's copy shows all public seeds and no hidden seeds", () => {
   const page = studentPage(GRADE, { ...OPTIONS, showHidden: false, impl: undefined });
   const hidden = failedTests(GRADE).filter(failedOnHiddenSeed);

@@ -17,6 +17,8 @@ import { warningsSection } from "./student/warnings-section";
 
 export interface StudentPageOptions extends FailedTestOptions {
   style: string;
+  /** The version of the kit that made the grade. */
+  version?: string | undefined;
 }
 
 /** The page has no script, mentions no other student, and reveals no hidden seed unless `showHidden` is set. */
@@ -34,6 +36,7 @@ export function studentPage(all: Grade, options: StudentPageOptions): string {
     ...otherNotes(grade, sheet).map((note) => `<p>${isolated(note)}</p>`),
     ...timesLine(grade),
     ...(submissionHash === "" || !hasResults ? [] : [hashLine(submissionHash)]),
+    ...versionLine(options.version),
   ];
   const main = [
     ...lossesSection(grade, sheet, options),
@@ -67,6 +70,11 @@ function timesLine({ times }: Grade): string[] {
 /** Turns `2026-12-07T23:59:59.999-08:00` into `2026-12-07 at 23:59:59 (UTC-08:00)`. */
 function timeInWords(time: string): string {
   return time.replace(/T([\d:]+)(?:\.\d+)?Z?(.*)/, " at $1 (UTC$2)");
+}
+
+function versionLine(version: string | undefined): string[] {
+  if (version === undefined) return [];
+  return [`<p class="faint">Graded with raftlab ${escape(version)}. Use that version to replay a run.</p>`];
 }
 
 function hashLine(hash: string): string {
