@@ -40,7 +40,7 @@ export default lab({
   dependsOn: ["2a"],
   search: { mayStart: true, mayCrash: false },
   isAudited: true,
-  walks: { "random-faults": 10_000 },
+  walks: { "random-faults": 12_000 },
   gaps: ["starter/raft.ts"],
   targetCpuMs: 40,
   teaches: {

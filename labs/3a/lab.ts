@@ -34,7 +34,7 @@ export default lab({
   title: "the key/value service",
   service: keyValue,
   isAudited: true,
-  walks: { "random-faults": 34_000, "random-faults-asked-once": 34_000 },
+  walks: { "random-faults": 10_000, "random-faults-asked-once": 10_000 },
   dependsOn: ["2b"],
   gaps: ["starter/server.ts", "starter/client.ts"],
   targetCpuMs: 150,

@@ -22,7 +22,7 @@ export default lab({
   title: "the key/value service with snapshots",
   service: keyValue,
   isAudited: true,
-  walks: { "crashes-around-saves": 20_000, "crashes-asked-once": 20_000 },
+  walks: { "crashes-around-saves": 10_000, "crashes-asked-once": 10_000 },
   dependsOn: ["3a", "2d"],
   gaps: ["starter/server.ts"],
   targetCpuMs: 150,

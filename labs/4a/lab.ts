@@ -33,6 +33,7 @@ export default lab({
   service: counter,
   isElective: true,
   isAudited: true,
+  walks: { "random-faults": 5_000 },
   laws: [ownResults, allGetResults, allReturn, nonLeadersReplyPromptly(SUBMIT), operationsEnd],
   dependsOn: ["2c"],
   gaps: ["starter/versioned/rsm.ts"],

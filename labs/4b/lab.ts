@@ -27,6 +27,7 @@ import kill from "./scenarios/kill";
 export default lab({
   ...REPLICATED,
   title: "the replicated store",
+  walks: { "random-faults": 15_000, "random-faults-asked-once": 15_000 },
   dependsOn: ["4a"],
   gaps: ["starter/versioned/replicated-store.ts", "starter/versioned/replicated-clerk.ts"],
   scenarios: {

@@ -21,6 +21,7 @@ import crashesAroundSaves from "./scenarios/crashes-around-saves";
 export default lab({
   ...REPLICATED,
   title: "the replicated store with snapshots",
+  walks: { "crashes-around-saves": 8_000 },
   dependsOn: ["4b", "2d"],
   gaps: ["starter/versioned/rsm.ts", "starter/versioned/replicated-store.ts"],
   scenarios: {

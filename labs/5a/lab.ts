@@ -38,6 +38,7 @@ const REPEATS = "in its Lab 5A, a group only has to reject move requests from ol
 export default lab({
   ...SHARDED,
   title: "shards that move",
+  walks: { "random-faults": 8_000 },
   dependsOn: ["1a", "4c"],
   gaps: ["starter/versioned/shard-server.ts", "starter/versioned/shard-clerk.ts", "starter/versioned/controller.ts"],
   scenarios: {

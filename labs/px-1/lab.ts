@@ -41,7 +41,7 @@ export default lab({
   search: { mayStart: true, mayCrash: false },
   isAudited: true,
   continuationRounds: 2,
-  walks: { "random-faults": 12_000 },
+  walks: { "random-faults": 10_000 },
   gaps: ["starter/px/replica.ts"],
   targetCpuMs: 60,
   teaches: {

@@ -12,5 +12,13 @@ export default service({
   },
   model: keyValueLaw,
   // All clerks use the same key, so each read shows all earlier writes.
-  walk: { read: ["get", "x"], write: (unique) => ["append", "x", `(${unique})`] },
+  walk: {
+    read: ["get", "x"],
+    write: (unique) => ["append", "x", `(${unique})`],
+    others: (unique) => [
+      ["put", "x", `(${unique})`],
+      ["put", "y", `(${unique})`],
+      ["append", "y", `(${unique})`],
+    ],
+  },
 });

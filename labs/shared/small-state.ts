@@ -20,6 +20,21 @@ export async function smallStateAtRest({ cluster, demands }: ScenarioContext, sl
   demands.smallState(slack * MAX_RAFT_STATE, why);
 }
 
+/** Plays a walk, and then checks the logs of the servers that have caught up. The check ends as soon as they are short. */
+export async function walkThenSmallState(
+  { cluster, demands }: ScenarioContext,
+  walk: (servers: readonly NodeId[]) => Promise<void>,
+): Promise<void> {
+  await walk(cluster.servers);
+  const states = cluster.servers.map((id) => cluster.server(id));
+  await cluster.waitUpTo(SETTLE_MS, () => states.every(({ applied }) => applied === states[0].applied));
+  if (states.some(({ applied }) => applied !== states[0].applied)) return;
+  await cluster.waitUpTo(QUIET_MS, () =>
+    states.every(({ disk }) => (disk.state?.length ?? 0) <= (SLACK * MAX_RAFT_STATE) / 2),
+  );
+  demands.smallState(SLACK * MAX_RAFT_STATE, `${SLACK} times maxRaftState, after ${QUIET_MS} ms without requests`);
+}
+
 /** Enough appends to make any service save a snapshot. */
 export const APPENDS_AT_MOST = 24;
 

@@ -35,7 +35,7 @@ export default lab({
   search: { mayStart: true, mayCrash: false },
   isAudited: true,
   continuationRounds: 2,
-  walks: { "random-faults": 15_000 },
+  walks: { "random-faults": 10_000 },
   gaps: ["starter/vr/replica.ts"],
   targetCpuMs: 40,
   teaches: {

@@ -32,7 +32,7 @@ export default lab({
   search: { mayStart: true, mayCrash: true },
   isAudited: true,
   continuationRounds: 2,
-  walks: { "random-faults-with-snapshots": 11_000 },
+  walks: { "random-faults-with-snapshots": 8_000 },
   gaps: ["starter/vr/replica.ts"],
   targetCpuMs: 60,
   teaches: {

@@ -70,6 +70,6 @@ withGo("a Raft may rely on the order of Snapshot calls and on SnapshotSize", asy
     [["raft/snapshot.go", head, `var last int\n${head}\n${checks}`]],
     join(scratch, "trusting"),
   );
-  const { stdout, code } = await raftlab(["replay", "2d/random-faults/5+g3.657763", "--impl", trusting]);
+  const { stdout, code } = await raftlab(["test", "2d/random-faults", "--impl", trusting]);
   expect([/panic: \w+/.exec(stdout)?.[0], code]).toEqual([undefined, 0]);
 });

@@ -43,55 +43,14 @@ export const PROOFS: Readonly<Record<string, Proof>> = {
     replace: `    if (reply.term > this.currentTerm) this.currentTerm = args.term = reply.term;
     if (this.role !== "candidate" || this.currentTerm !== args.term || !reply.voteGranted) return;`,
   }),
-  "partial-leaders": mutant("2b", "older-entry-stops-the-count"),
-
-  "absent-follower": changed("2b", {
-    find: "    for (const peer of this.others()) void this.replicate(peer);",
-    replace: `    if (this.lastLogIndex() - Math.min(...this.matchIndex) > 32) return;
-    for (const peer of this.others()) void this.replicate(peer);`,
-  }),
-  "absent-leader": mutant("2b", "unanswered-ballot-leaves-the-peer-busy"),
   "bare-snapshot": mutant("2d", "snapshot-sent-with-the-current-term"),
   "caught-up": mutant("2b", "commits-past-the-checked-batch"),
-  "half-caught-up": changed("2b", {
-    find: ON_SUCCESS,
-    replace: `} else if (args.entries.length === 0) {\n${ON_SUCCESS}`,
-  }),
   "long-outage": mutant("2b", "deposed-leader-has-no-timer"),
-  "random-faults": mutant("2c", "own-vote-not-saved"),
   "slow-service": changed("2d", {
     find: "    if (index <= this.lastIncludedIndex || this.killed) return;",
     replace: "    if (index <= this.lastIncludedIndex || this.killed) return this.persist(snapshot);",
   }),
 
-  "late-answers": changed("vr-2", {
-    find: 'this.status !== "recovering" || this.killed) return;\n    this.answers.set(peer, answer);',
-    replace: "this.killed) return;\n    this.answers.set(peer, answer);",
-  }),
-  "lost-messages": mutant("2b", "probe-waits-for-ever"),
-  "doubled-messages": mutant("2d", "chunks-joined-as-they-arrive"),
-  "stale-growth": changed("vr-1", { find: " || (this.isIn(view) && opNumber <= this.opNumber())", replace: "" }),
-  "stale-compaction": mutant("2d", "late-entries-move-behind-the-snapshot"),
-  "stale-installation": mutant("2d", "stale-snapshot-rewinds"),
-  "stale-overtaking": mutant("2d", "snapshot-reply-moves-match-to-the-log-end"),
-  "stale-restart": changed("vr-2", {
-    find: 'if (this.status === "recovering" || isLate) return;',
-    replace: "if (isLate) return;",
-  }),
-  "stale-campaign": mutant("2a", "stale-vote-replies-counted"),
-  "stale-deposal": mutant("2b", "deposed-leader-sends-its-last-batch"),
-  "stale-reelection": mutant("2b", "reply-counts-for-the-leader-of-now"),
-  "lost-installation": mutant("2d", "lost-snapshot-is-awaited-for-ever"),
-  "lost-restart": mutant("2d", "transfer-over-means-installed"),
-  "lost-campaign": mutant("2b", "first-answer-counts-for-ever"),
-  "lost-deposal": changed("2b", {
-    find: "as AppendEntriesReply | undefined;",
-    replace: `as AppendEntriesReply | undefined;
-    if (reply === undefined && this.currentTerm > args.term)
-      void this.peers[peer].call("Raft.appendEntries", { ...args, term: this.currentTerm });`,
-  }),
-
-  "deposed-reader": mutant("3a", "reads-without-a-majority"),
   "late-replies": changed(
     "3a",
     {
@@ -107,7 +66,6 @@ export const PROOFS: Readonly<Record<string, Proof>> = {
       replace: "  private leader = 0;\n  private hear?: (reply?: OperationReply) => void;",
     },
   ),
-  "lost-requests": mutant("3a", "new-request-for-each-try"),
   "old-requests": mutant("3a", "retry-cache-lives-on-the-leader"),
   "echoed-requests": mutant("3a", "only-the-last-request-is-known"),
 
@@ -121,7 +79,6 @@ export const PROOFS: Readonly<Record<string, Proof>> = {
       "      entries: this.entriesFrom(prevLogIndex + 1).filter((entry) => JSON.stringify(entry).length < 65_536),",
   }),
   flapping: mutant("2b", "lost-batches-use-up-the-window"),
-  "bad-link": mutant("2b", "probe-waits-for-ever"),
   "many-clerks": changed(
     "3a",
     inServer(
@@ -140,4 +97,36 @@ export const PROOFS: Readonly<Record<string, Proof>> = {
     replace: "const majority = Math.floor(this.peers.length / 2) - Number(new Set(this.matchIndex).size > 4);",
   }),
   "slow-reads": mutant("3a", "read-tired-of-waiting-takes-what-is-there"),
+};
+
+/** Wrong programs that need no story, because the walks of a grade catch them. Each is named after its faults. */
+export const WALK_PROOFS: Readonly<Record<string, Proof>> = {
+  "partial-leaders": mutant("2b", "older-entry-stops-the-count"),
+  "absent-follower": changed("2b", {
+    find: "    for (const peer of this.others()) void this.replicate(peer);",
+    replace: `    if (this.lastLogIndex() - Math.min(...this.matchIndex) > 32) return;
+    for (const peer of this.others()) void this.replicate(peer);`,
+  }),
+  "absent-leader": mutant("2b", "unanswered-ballot-leaves-the-peer-busy"),
+  "half-caught-up": changed("2b", {
+    find: ON_SUCCESS,
+    replace: `} else if (args.entries.length === 0) {\n${ON_SUCCESS}`,
+  }),
+  "random-faults": mutant("2c", "own-vote-not-saved"),
+  "lost-messages": mutant("2b", "probe-waits-for-ever"),
+  "doubled-messages": mutant("2d", "chunks-joined-as-they-arrive"),
+  "stale-compaction": mutant("2d", "late-entries-move-behind-the-snapshot"),
+  "stale-installation": mutant("2d", "stale-snapshot-rewinds"),
+  "stale-overtaking": mutant("2d", "snapshot-reply-moves-match-to-the-log-end"),
+  "stale-campaign": mutant("2a", "stale-vote-replies-counted"),
+  "lost-installation": mutant("2d", "lost-snapshot-is-awaited-for-ever"),
+  "lost-campaign": mutant("2b", "first-answer-counts-for-ever"),
+  "lost-deposal": changed("2b", {
+    find: "as AppendEntriesReply | undefined;",
+    replace: `as AppendEntriesReply | undefined;
+    if (reply === undefined && this.currentTerm > args.term)
+      void this.peers[peer].call("Raft.appendEntries", { ...args, term: this.currentTerm });`,
+  }),
+  "deposed-reader": mutant("3a", "reads-without-a-majority"),
+  "lost-requests": mutant("3a", "new-request-for-each-try"),
 };

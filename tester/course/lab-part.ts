@@ -178,12 +178,13 @@ export function dependenciesOf(part: LabDefinition): readonly string[] {
 }
 
 /**
- * Checks that a part with audits or walks says which operations they may issue. Audits of groups only read, so are
- * exempt.
+ * Checks that a part with audits or walks says which operations they may issue. In a service with groups, they
+ * only read.
  */
 function checkFollowUps(owner: string, { service, search, isAudited, searched, walks }: LabDefinition): void {
   if ((service === undefined ? search : service.walk) !== undefined) return;
-  const field = isAudited && !service?.interface.hasGroups ? "isAudited" : walks ? "walks" : searched && "searched";
+  if (service?.interface.hasGroups) return;
+  const field = isAudited ? "isAudited" : walks ? "walks" : searched && "searched";
   if (field !== undefined)
     throw new UsageError(
       `In ${owner}, ${field} needs a service with a walk, or the "search" field if there is no service.`,

@@ -11,7 +11,7 @@ import { ownTest } from "./own-scenario";
 import type { Scenario } from "./scenario";
 import type { LabScope } from "./scope";
 import { AUDITED_QUICK_SEEDS, endsAtGoals } from "./tiers";
-import { walkIn } from "./walks";
+import { OLD_WALKS } from "../stories/editions";
 import { LAB_POINTS, partRulesOf, type PartRules } from "../score/rules";
 
 /** The name of a lab part, such as `2a`. */
@@ -251,7 +251,11 @@ export function findScenario(lab: string, name: string): Scenario | undefined {
   const found = everyTestOf(lab).find((scenario) => scenario.name === name) ?? ownTest(lab, name);
   if (found !== undefined || !isLab(lab)) return found;
   const { search } = labPart(lab);
-  const story = walkIn(labPart(lab), name) ?? byHandIn(labPart(lab), name) ?? (search && explored(name, search));
+  const oldWalk = OLD_WALKS.test(name) ? scenariosOf(lab).at(0) : undefined;
+  const story =
+    (oldWalk && { ...oldWalk, title: "a random walk" }) ??
+    byHandIn(labPart(lab), name) ??
+    (search && explored(name, search));
   return story && { ...story, ...inheritedFields(lab, name) };
 }
 

@@ -8,7 +8,7 @@ import type { Cluster } from "../engine/cluster/verbs";
 import type { Demands } from "../engine/cluster/demands";
 import type { Groups } from "../engine/cluster/groups";
 import type { FaultKind } from "../engine/faults/fault-kind";
-import type { Role } from "../engine/trace/event";
+import type { NodeId, Role } from "../engine/trace/event";
 import {
   checkFields,
   checkValue,
@@ -60,7 +60,15 @@ export interface ScenarioData extends ClusterSetting {
   promises?: readonly FaultKind[];
   /** The test measures the speed of operations, so it doesn't run on real processes. */
   measuresSpeed?: true;
+  /** @internal */
+  aroundWalk?: AroundWalk;
 }
+
+/**
+ * @internal What a test does before and after each of its walks, such as starting a service with groups. `walk` injects
+ * the faults into these servers, and leaves them healthy.
+ */
+export type AroundWalk = (stage: ScenarioContext, walk: (servers: readonly NodeId[]) => Promise<void>) => Promise<void>;
 
 /** The settings of a scenario with goals, which needs no `shows`. */
 export type ScenarioWithGoals = Omit<ScenarioData, "shows"> & Required<Pick<ScenarioData, "goals">>;

@@ -21,6 +21,7 @@ export function settingOf(test: Omit<Scenario, "lab" | "name" | "title" | "body"
     writes: mayStart === true || walk !== undefined,
     hasRanges: hasRanges === true,
     hasLoads: hasLoads === true,
+    hasContinuations: (test.abilities?.continuationRounds ?? 0) > 0,
     snapshotEvery,
     service,
     walk,

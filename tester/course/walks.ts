@@ -1,53 +1,55 @@
 /**
- * Turns a random walk into a scenario. A walk isn't a listed test, and may inject any fault that the lab part's tests
- * may.
+ * Applies the token edit `g`, which replaces a test's steps with a walk: a run from the generator, with the test's
+ * settings.
  */
-import { engineOf, type ClusterSetting } from "../engine/cluster/cluster";
-import { reliable } from "../engine/net/profile";
-import { walk, type Route } from "../stories/walk";
-import { fieldsFromPart, type LabPart } from "./lab-part";
-import { scenario, type ScenarioDefinition, type Walkable } from "./scenario";
-import { settingOf } from "./setting";
 import { counted } from "../base/text/counted";
-
-/**
- * The walks' names, which end in the number of servers. `walk-3` finds the most bugs per run, so it is listed most
- * often.
- */
-export const WALKS: readonly string[] = ["walk-3", "walk-3", "walk-3", "walk-3", "walk-4", "walk-5"];
-
-/** The number of stories in a walk from `WALKS`. A walk with clerks has half as many. */
-const LENGTH = 12;
+import { engineOf } from "../engine/cluster/cluster";
+import { reliable } from "../engine/net/profile";
+import type { EditOf } from "../engine/trace/edit";
+import { generate } from "../stories/generator/generator";
+import { Stage } from "../stories/stage";
+import type { AroundWalk, Scenario } from "./scenario";
+import { settingOf } from "./setting";
 
 /** What a walk with clerks may do. The network itself refuses to repeat a request where the test forbids it. */
-const WITH_CLERKS = { subject: "service", survivesCrashes: true, outlastsFaults: true, repeatsRequests: true } as const;
+const WITH_CLERKS = { survivesCrashes: true, outlastsFaults: true } as const;
 
-/** The settings that a walk copies from a test. */
-type Snapshots = Pick<ClusterSetting, "snapshotEvery" | "snapshotBytes" | "maxRaftState">;
+/** The size of the tester's snapshots in every other walk. Some programs send them in pieces. */
+const LARGE_SNAPSHOT_BYTES = 2_500;
 
-export function walkIn(part: LabPart, name: string): ScenarioDefinition | undefined {
-  if (!WALKS.includes(name)) return undefined;
-  const setting = (field: keyof Snapshots): number | undefined =>
-    Object.values(part.scenarios).find((test) => test[field] !== undefined)?.[field];
-  const snapshots = {
-    maxRaftState: setting("maxRaftState"),
-    snapshotEvery: setting("snapshotEvery"),
-    snapshotBytes: setting("snapshotBytes"),
-  };
-  const length = part.service === undefined ? LENGTH : LENGTH / 2;
-  return walkOf(fieldsFromPart(part).walkable!, snapshots, Number(name.at(-1)), { length });
+const walkAlone: AroundWalk = ({ cluster }, walk) => walk(cluster.servers);
+
+/** Whether a walk can replace this test's steps. Only the lab knows how to start a service with groups. */
+export function isWalkable({ walkable, groups, aroundWalk }: Scenario): boolean {
+  return groups === undefined ? walkable?.hasWalks === true : aroundWalk !== undefined;
 }
 
-/** Returns a walk for a lab part, or undefined if the part doesn't allow walks. */
-export function walkOf(
-  { service, abilities, hasWalks }: Walkable,
-  { maxRaftState, snapshotEvery, snapshotBytes }: Snapshots,
-  servers: number,
-  route: Route,
-): ScenarioDefinition | undefined {
-  if (!hasWalks) return undefined;
-  const data = { points: 0, servers, network: reliable, maxRaftState, snapshotEvery, snapshotBytes, shows: [] };
-  const setting = { ...settingOf({ ...data, service, abilities }), ...(service && WITH_CLERKS) };
-  const title = `a random walk of ${counted(servers, "server")}`;
-  return scenario(title, { ...data, shows: ["election"] }, ({ cluster }) => walk(engineOf(cluster), setting, route));
+/** Returns the test as a walk. It is unchanged if there is no edit, or if it allows no walks. */
+export function walkedTest(test: Scenario, edit: EditOf<"walk"> | undefined): Scenario {
+  if (edit === undefined || !isWalkable(test)) return test;
+  const { aroundWalk = walkAlone } = test;
+  const servers = test.groups === undefined ? edit.servers : test.servers;
+  const setting = {
+    ...settingOf({ ...test, ...test.walkable, servers, faults: [] }),
+    ...(test.service && WITH_CLERKS),
+  };
+  const body: Scenario["body"] = (context) => {
+    const cluster = engineOf(context.cluster);
+    const past = { events: cluster.events!, requests: () => [], label: "set id" };
+    cluster.dice.restart(0, edit.draw);
+    return aroundWalk(context, (group) => generate(new Stage(cluster, group, setting, past)));
+  };
+  // A service whose writes are never duplicated has nothing to fear from other duplicates.
+  const asksOnce = test.asksOnce ?? (test.service?.neverTwice && true);
+  const snapshotBytes = edit.draw % 2 === 0 ? LARGE_SNAPSHOT_BYTES : test.snapshotBytes;
+  return {
+    ...test,
+    asksOnce,
+    snapshotBytes,
+    title: `a random walk of ${counted(servers, "server")}`,
+    servers,
+    network: reliable,
+    shows: ["election"],
+    body,
+  };
 }

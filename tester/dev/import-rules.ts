@@ -20,7 +20,7 @@ export const MODULES: Readonly<Record<string, string>> = {
   "submission/": "selects, compiles and type-checks a submission's files; supports other languages",
   "laws/": "the laws, one per file, and the linearizability checker",
   "protocols/": "the checks that are specific to Raft, VR and Paxos",
-  "stories/": "the stories of faults, which audits, walks and stalls play",
+  "stories/": "the generator of walks, and the stories that audits and stalls play",
   "course/": "the course, its lab parts and scenarios; tokens and tiers",
   "run/": "one run, a suite of runs, child processes and their sandboxes",
   "kit.ts": "`raftlab/kit`: the API for labs",

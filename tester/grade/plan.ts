@@ -27,6 +27,8 @@ export interface LabPlan extends PartRules {
   testsIn?: ByLanguage<readonly PlannedTest[]>;
   /** The submission's protocol, if it differs from the lab part's default. */
   protocol?: string | undefined;
+  /** Set if these are the runs that students make themselves. */
+  isPreview?: true | undefined;
 }
 
 export interface GradingPlan {
@@ -164,7 +166,12 @@ export function planPreview(scenarios: readonly Omit<PlannedTest, "seeds">[]): L
       const { seeds, retries = [] } = schedule;
       return { lab, name, title, points, seeds: [...seeds, ...retries], ...(retries.length > 0 && { schedule }) };
     });
-  return [...groupBy(tests, ({ lab }) => lab)].map(([lab, own]) => ({ lab, tests: own, credit: "all" }));
+  return [...groupBy(tests, ({ lab }) => lab)].map(([lab, own]) => ({
+    lab,
+    tests: own,
+    credit: "all",
+    isPreview: true,
+  }));
 }
 
 /** Calls `plan` under the course's scope, and again for each language whose scope differs. */

@@ -13,7 +13,7 @@ import { withFailedAudit, withUnfinishedAudit } from "./audit/stall-warnings";
 import type { RunOutcome } from "./outcome";
 import type { RunOptions } from "./playthrough";
 import { runOnce, type Run } from "./run";
-import { searchByWalks, walkEventsOf } from "./search/walks";
+import { searchByWalks, walkEventsOf, type WalkOptions } from "./search/walks";
 import { worstOf } from "./worst";
 
 /**
@@ -22,7 +22,7 @@ import { worstOf } from "./worst";
  */
 const AUDITED_AGAIN = 6;
 
-interface FollowUpOptions extends RunOptions {
+interface FollowUpOptions extends WalkOptions {
   /** Whether the other audits and the walks still run after an audit has failed. */
   auditsAll?: true | undefined;
   /** The number of the first follow-up that isn't run, counted from 1. */
@@ -112,7 +112,7 @@ function listOf(run: Run | undefined): Run[] {
   return run === undefined ? [] : [run];
 }
 
-async function walk(loaded: Bootable, scenario: Scenario, passed: Run, options: RunOptions): Promise<FurtherRuns> {
+async function walk(loaded: Bootable, scenario: Scenario, passed: Run, options: WalkOptions): Promise<FurtherRuns> {
   const { failed, runs } = await searchByWalks(loaded, scenario, passed.outcome.seed, options);
   return { failed: listOf(failed), runs };
 }

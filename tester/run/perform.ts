@@ -26,7 +26,7 @@ export async function perform(
   watch?: RunMonitor,
   notify?: (notice: Notice) => void,
 ): Promise<RunReply> {
-  const { lab, scenario: name, seed, edits, without, inspects, auditsAll, stopsBefore } = request;
+  const { lab, scenario: name, seed, edits, without, inspects, auditsAll, walksFurther, stopsBefore } = request;
   const scenario = lab === CONTROL.lab ? CONTROL : findScenario(lab, name);
   if (scenario === undefined) throw new Error(`the requested test ${lab}/${name} doesn't exist`);
   watch?.begin();
@@ -38,7 +38,7 @@ export async function perform(
   const plain = { watch, without, advances, isShared, skipsHash: request.skipsHash };
   const run = await runOnce(log ?? program, scenario, seed, edits, { ...plain, states });
   const goesOn = request.followsUp && run.outcome.verdict === "pass";
-  const options = { ...plain, begins, auditsAll, stopsBefore };
+  const options = { ...plain, begins, auditsAll, walksFurther, stopsBefore };
   const shown = goesOn ? await followUp(log ?? program, scenario, run, options) : run;
   const answer = answerTo(request, shown);
   const isDrawn = !goesOn && (answer.trace !== undefined || request.trace === "never");

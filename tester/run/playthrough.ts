@@ -22,7 +22,8 @@ import { judgeRun } from "../protocols/judge-run";
 import { protocolOf } from "../protocols/protocols";
 import { languageOf } from "../submission/languages";
 import { playAudit } from "./audit/takeover";
-import { walkedTest } from "./search/walked-test";
+import { walkedTest } from "../course/walks";
+import { whyUnrepeatable } from "../stories/editions";
 import { InspectionLog } from "./inspection-log";
 import { play } from "./play";
 import { EXTENSION_EVENTS, BYTES_AN_EVENT, EXTENSIONS_MAX } from "./limits";
@@ -32,6 +33,20 @@ import { storyNamed } from "../stories/library";
 export function unreachableMaxMs(role: Role): number {
   return role === "raft" ? 6_999 : 99;
 }
+
+const NO_VIOLATION = {
+  law: "",
+  title: "",
+  source: "",
+  n: 0,
+  atUs: 0,
+  servers: [],
+  what: "",
+  expected: "",
+  got: "",
+  often: "",
+  frames: [],
+};
 
 /** Under a heavy load, a correct program applies an entry at least this often. */
 const PROGRESS_WITHIN_US = 2_000_000;
@@ -161,6 +176,8 @@ export class Playthrough {
     // These audits replace the rest of the scenario while the servers keep running. A power cut may follow them.
     const takeover = edited.last("isolation", "continuation");
     this.cluster = this.newCluster(edited, undefined);
+    const unknown = whyUnrepeatable(scenario.name, edited.all);
+    if (unknown !== undefined) return void (this.violation = { ...NO_VIOLATION, unknown });
     if (powerCut !== undefined) this.triggers.push({ n: powerCut.n, act: () => this.cluster.sim.stop() });
     if (takeover === undefined) return this.play(scenario.body);
     return this.play((stage) => Promise.race([scenario.body(stage), this.takeOver(takeover)]));

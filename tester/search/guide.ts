@@ -3,11 +3,12 @@
  * of the submission, and may break a diagnosis rule. The search replays a run up to a rare situation, branch or broken
  * rule, and then continues with new faults.
  */
-import { allowsServers, findScenario, scopeIn } from "../course/registry";
+import { scenariosOf, scopeIn } from "../course/registry";
 import type { Situation } from "../run/situations";
 import { thoroughnessOf, type Thoroughness } from "../run/thoroughness";
 import type { RunName } from "../course/run-name";
-import { WALKS } from "../course/walks";
+import { isWalkable } from "../course/walks";
+import { drawWalk, walkEventsOf } from "../run/search/walks";
 import type { Stream } from "../engine/sim/random";
 import { parseEdits, printEdits } from "../engine/trace/edit";
 
@@ -50,14 +51,18 @@ export interface Knowledge {
   rules: Discovery[];
 }
 
-/** A test or a walk. */
-export type GuidedStory = Pick<RunName, "lab" | "scenario">;
+/** A test, or the walks with its settings. */
+export interface GuidedStory extends Pick<RunName, "lab" | "scenario"> {
+  /** Returns the edits of a new run. */
+  edits?: (dice: Stream) => string;
+}
 
-/** Returns the random walks of a lab part. Repeated entries make a walk more likely to be picked. */
+/** Returns the walks of a lab part, with the settings of the test that is followed by walks, or else of its first. */
 export function walksOf(lab: string): GuidedStory[] {
-  if (scopeIn(lab).walksGoBeyond) return [];
-  const walks = WALKS.flatMap((name) => findScenario(lab, name) ?? []);
-  return walks.filter(({ servers }) => allowsServers(lab, servers)).map(({ name }) => ({ lab, scenario: name }));
+  const tests = scenariosOf(lab).filter(isWalkable);
+  const test = tests.find((each) => walkEventsOf(each) > 0) ?? tests.at(0);
+  if (test === undefined || scopeIn(lab).walksGoBeyond) return [];
+  return [{ lab, scenario: test.name, edits: (dice) => printEdits([drawWalk(test, dice)]) }];
 }
 
 export class Guide {
@@ -116,8 +121,8 @@ export class Guide {
   }
 
   private newRun(): RunName {
-    const { lab, scenario } = this.dice.pick(this.dice.pick(this.groups));
-    return { lab, scenario, seed: this.draw(), edits: "" };
+    const { lab, scenario, edits } = this.dice.pick(this.dice.pick(this.groups));
+    return { lab, scenario, seed: this.draw(), edits: edits?.(this.dice) ?? "" };
   }
 
   private rarePlace(): Discovery | undefined {

@@ -13,7 +13,7 @@ import { EVENLY } from "./odds";
 import { Operations, readOf } from "./operations";
 import type { OperationCall, Setting } from "./setting";
 import { OPERATION_MS, ROUND_TRIP_MS } from "./times";
-import { mustProgress, type Workload } from "./workload";
+import { mustProgress, type Load, type Workload } from "./workload";
 import type { Json } from "../engine/trace/json-value";
 import { withoutTimers } from "../engine/trace/timers";
 
@@ -35,6 +35,9 @@ export class ClerkWorkload implements Workload {
   /** The name of the service's operation that reads one key, if it has one, and the keys that the test wrote last. */
   private readonly read: string | undefined;
   private readonly keys: string[];
+  /** The number of operations that the clerks have yet to begin. */
+  private queued = 0;
+  private otherWrites = 0;
 
   constructor(
     private readonly cluster: ClusterEngine,
@@ -55,9 +58,40 @@ export class ClerkWorkload implements Workload {
     return true;
   }
 
-  async work(): Promise<void> {
-    const { dice } = this.cluster;
-    for (let i = dice.int(0, 3); i > 0; i--) await this.begin(dice.chance(EVENLY) ? this.anyRead() : this.write(i));
+  async load(count: number, kind: Load): Promise<void> {
+    const { cluster } = this;
+    // Clerks soon leave a deposed leader alone, so each such server gets an operation directly.
+    for (const id of this.servers.filter((each) => !cluster.network.links.isDisconnected(each)))
+      if (cluster.server(id).isLeader && !cluster.healthy(this.servers)?.includes(id))
+        await this.askAt(id, this.anyCall(kind));
+    this.queued = Math.max(this.queued, count);
+    while (this.clerks.length < kind.clerks) this.clerks.push(await this.cluster.clerk());
+    for (const clerk of this.cluster.dice.shuffle(this.clerks)) this.takeQueued(clerk, kind);
+  }
+
+  async demandLoad(): Promise<void> {
+    for (let left = Infinity; this.queued < left;) {
+      left = this.queued;
+      await this.demandAnswers();
+    }
+  }
+
+  private takeQueued(clerk: Clerk, kind: Load): void {
+    const call = this.queued > 0 && clerk.open === undefined ? this.anyCall(kind) : undefined;
+    if (call === undefined) return;
+    this.queued--;
+    void clerk.ask(...call).then(() => this.takeQueued(clerk, kind));
+  }
+
+  private anyCall({ readPpm }: Load): OperationCall | undefined {
+    const { cluster, setting, label } = this;
+    const { dice } = cluster;
+    if (dice.chance(readPpm)) {
+      const keys = this.recentKeys();
+      return keys.length === 0 ? this.anyRead() : [this.read!, dice.pick([keys[0], dice.pick(keys)])];
+    }
+    const others = dice.chance(EVENLY) ? setting.walk?.others?.(cluster.command(label), this.otherWrites++) : undefined;
+    return others === undefined ? this.write(dice.int(0, 3)) : dice.pick(others);
   }
 
   async fill(leader: NodeId, count: number, isEnough = (): boolean => false): Promise<void> {
@@ -170,7 +204,9 @@ export class ClerkWorkload implements Workload {
    * legitimately.
    */
   private waiting(): EventOf<"invoke">[] {
-    return this.operations.open("clerks").filter(({ op, server }) => this.isPlain(op) && this.cluster.isUp(server));
+    const isPlain = ({ op, server }: EventOf<"invoke">): boolean =>
+      this.isPlain(op) || this.clerks.some(({ id }) => id === server);
+    return this.operations.open("clerks").filter((invoke) => isPlain(invoke) && this.cluster.isUp(invoke.server));
   }
 
   /** Returns the pending operations that a clerk may have to wait for, such as a controller's move of a shard. */

@@ -23,17 +23,15 @@ test.each(["name", "summary"] as const)("each story has its own %s", (field) => 
   expect(new Set(STORIES.map((story) => story[field])).size).toBe(STORIES.length);
 });
 
-test("an audit, a walk or a stall plays each story", () => {
+test("an audit or a stall plays each story", () => {
   const following = STORIES.flatMap(({ audits = {} }) => Object.values(audits).flat(2)).map(storyNamed);
-  const unplayed = STORIES.filter(
-    (story) => !(story.audits ?? story.walks ?? story.stalls) && !following.includes(story),
-  );
+  const unplayed = STORIES.filter((story) => !(story.audits ?? story.stalls) && !following.includes(story));
   expect(unplayed.map(({ name }) => name)).toEqual(["stalls", "stall-sweep"]);
 });
 
 test("the students' page lists each story that an audit names", () => {
   const page = readFileSync(join(kitRoot(), "docs/students/limits.md"), "utf8");
-  const names = STORIES.filter(({ audits }) => audits).map(({ name }) => name.replace(/^stale-.*/, "stale-…"));
+  const names = STORIES.filter(({ audits }) => audits).map(({ name }) => name);
   expect(names.filter((name) => !page.includes(`\`${name}\``))).toEqual([]);
 });
 

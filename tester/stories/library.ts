@@ -1,5 +1,6 @@
 /** Looks up the stories by their names in tokens. */
 import { ofKind, parseEdits } from "../engine/trace/edit";
+import { RETIRED } from "./editions";
 import * as listed from "./list";
 import { stallsIn } from "./stalls/stalls";
 import type { Story } from "./story";
@@ -11,19 +12,12 @@ const LISTED: readonly Story[] = Object.values(listed)
 
 export const STORIES: readonly Story[] = [...LISTED, ...stallsIn(LISTED)];
 
-/** The stories of earlier releases, each with the one that its tokens play now. */
-const SUCCESSORS: Readonly<Record<string, string>> = {
-  "old-messages": "stale-growth",
-  "returning-leader": "caught-up",
-  "lost-growth": "lost-messages",
-  "lost-compaction": "lost-installation",
-  "lost-overtaking": "lost-installation",
-  "lost-reelection": "lost-deposal",
-};
+/** Stands in for a story that is gone, so that old results can still be shown. It is never played. */
+const GONE: Story = { name: "", summary: "injected further faults", play: () => Promise.resolve() };
 
 /** @throws Error if no release has had such a story */
 export function storyNamed(name: string): Story {
-  const story = STORIES.find((each) => each.name === name || each.name === SUCCESSORS[name]);
+  const story = RETIRED.has(name) ? GONE : STORIES.find((each) => each.name === name);
   if (story === undefined) throw new Error(`"${name}" isn't a part of an audit: copy the whole token again`);
   return story;
 }

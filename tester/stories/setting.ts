@@ -11,6 +11,8 @@ export interface Walk {
   read: OperationCall;
   /** Returns a write operation that includes `unique`, so that it differs from all other writes. It may have 100 KB. */
   write(unique: string): OperationCall;
+  /** @internal Returns other operations that a walk may issue as its write number `count`, from 0. */
+  others?(unique: string, count: number): OperationCall[];
 }
 
 /** @internal Returns a read and a write of a new key. Two clerks issue that write at once. */
@@ -43,6 +45,8 @@ interface Features {
    */
   hasRanges: boolean;
   hasLoads: boolean;
+  /** Whether servers must catch up without a new command, and take a snapshot that is out of date. */
+  hasContinuations: boolean;
 }
 
 export type Feature = keyof Features;

@@ -61,6 +61,12 @@ export class Stage {
     return [...all].sort((a, b) => Number(a === unwanted) - Number(b === unwanted)).slice(0, this.majority);
   }
 
+  /** Returns the server with the highest term that claims to be leader, even if it is paused. */
+  latestLeader(among = this.servers): NodeId | undefined {
+    const leaders = among.map((id) => this.cluster.server(id)).filter(({ isLeader }) => isLeader);
+    return leaders.sort((a, b) => b.term - a.term).at(0)?.id;
+  }
+
   /** Partitions the network into these sides, and isolates every other server. */
   split(...sides: readonly (readonly NodeId[])[]): void {
     this.cluster.beginRandomFault();
@@ -226,7 +232,7 @@ export class Stage {
   }
 
   /** Calls `react` whenever `isDue` holds, until the work is done. */
-  async reactDuring(work: Promise<unknown>, isDue: () => boolean, react: () => unknown): Promise<void> {
+  private async reactDuring(work: Promise<unknown>, isDue: () => boolean, react: () => unknown): Promise<void> {
     const state = { isDone: false };
     const watch = async (): Promise<void> => {
       while (!state.isDone) {

@@ -40,8 +40,6 @@ export interface Story {
    * then repeats the first one.
    */
   isBasic?: true;
-  /** How often a walk draws it. Such a story must demand nothing, because a walk may have a lossy network. */
-  walks?: Partial<Record<Subject, number>>;
   /**
    * How many rounds it gets in an audit with random stalls. A sweep plays it for as many rounds as the program needs.
    */

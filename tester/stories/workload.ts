@@ -8,18 +8,30 @@ import type { EventOf, NodeId } from "../engine/trace/event";
 import { RARELY } from "./odds";
 import { HEARTBEAT_MS } from "./times";
 
+/** The kind of work in one generated run. */
+export interface Load {
+  /** The size of some commands. */
+  bytes: number;
+  /** The share of the operations that are reads. */
+  readPpm: number;
+  /** The number of clerks that work at once. */
+  clerks: number;
+}
+
 /** Only the methods that start with `demand` require a result. The others with a `?` exist only under a service. */
 export interface Workload {
   /** Sends `count` commands to this server, padded to `bytes`. Returns false if the lab part has no commands. */
   offer(server: NodeId, count: number, bytes?: number): Promise<boolean>;
-  /** Gives the cluster a little random work. */
-  work(): Promise<void>;
+  /** Gives each leader `count` commands, or lets the clerks issue that many operations while the story goes on. */
+  load(count: number, kind: Load): Promise<void>;
   /** Lets this leader commit up to `count` commands, stopping early if `isEnough` returns true. */
   fill(leader: NodeId, count: number, isEnough?: () => boolean): Promise<void>;
   /**
    * Requires a new command or operation to succeed. By default, a clerk is owed a reply only under `outlastsFaults`.
    */
   demandProgress(isOwed?: true): Promise<void>;
+  /** Requires the clerks to finish their load. */
+  demandLoad?(): Promise<void>;
   /** Requires a reply to every pending operation. */
   demandAnswers?(): Promise<void>;
   /**
@@ -61,12 +73,11 @@ export class CommandWorkload implements Workload {
     return this.mayStart;
   }
 
-  async work(): Promise<void> {
+  async load(count: number, { bytes }: Load): Promise<void> {
     const { cluster } = this;
-    for (const id of cluster.servers) {
-      if (cluster.dice.chance(RARELY)) await cluster.snapshot(id);
-      if (cluster.server(id).isLeader) await this.offer(id, cluster.dice.pick([0, 1, 1, 1, 3]));
-    }
+    for (const id of cluster.servers)
+      if (cluster.server(id).isLeader)
+        await this.offer(id, count, count < 5 && cluster.dice.chance(RARELY) ? bytes : 0);
   }
 
   async fill(leader: NodeId, count: number): Promise<void> {

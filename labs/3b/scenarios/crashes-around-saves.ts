@@ -1,5 +1,5 @@
 import { drawCrash, reliable, scenario } from "raftlab/kit";
-import { MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
+import { MAX_RAFT_STATE, smallStateAtRest, walkThenSmallState } from "../../shared/small-state";
 import { workload } from "../../shared/workload";
 
 /**
@@ -18,6 +18,7 @@ export default scenario(
     network: reliable,
     maxRaftState: MAX_RAFT_STATE,
     faults: ["disconnect", "crash within", "restart", "snapshot"],
+    aroundWalk: walkThenSmallState,
   },
   async (stage) => {
     const { cluster } = stage;

@@ -1,7 +1,7 @@
 import { drawCrash, reliable, scenario } from "raftlab/kit";
 import { crashSplitsEvent } from "../../shared/goals/service-leaders";
 import { snapshotsServe } from "../../shared/replicated/stories";
-import { MAX_RAFT_STATE } from "../../shared/small-state";
+import { MAX_RAFT_STATE, walkThenSmallState } from "../../shared/small-state";
 import { withTraffic } from "../../shared/versioned/traffic";
 
 /** Servers crash right before a save, right after it, or during the work that follows. */
@@ -16,6 +16,7 @@ export default scenario(
     network: reliable,
     maxRaftState: MAX_RAFT_STATE,
     faults: ["crash within", "crash", "restart", "snapshot"],
+    aroundWalk: walkThenSmallState,
   },
   async (stage) => {
     const { cluster } = stage;

@@ -1,4 +1,4 @@
-import { drawCrash, reliable, scenario, unreliable } from "raftlab/kit";
+import { drawCrash, reliable, scenario, unreliable, type NodeId, type ScenarioContext } from "raftlab/kit";
 import { clerkMeetsMove } from "../../shared/goals/shard-moves";
 import { ALL_SHARDS } from "../../shared/sharded/config";
 import { Deployment, withGroups } from "../../shared/sharded/deployment";
@@ -19,6 +19,7 @@ export default scenario(
     network: reliable,
     maxRaftState: 1_000,
     faults: ["partition", "crash within", "restart", "lose", "delay"],
+    aroundWalk: walkDuringAMove,
   },
   async (stage) => {
     const { cluster } = stage;
@@ -53,3 +54,20 @@ export default scenario(
     });
   },
 );
+
+/** Plays a walk in the group that loses or gains a shard, while the shard moves and two clerks use it. */
+async function walkDuringAMove(
+  stage: ScenarioContext,
+  walk: (servers: readonly NodeId[]) => Promise<void>,
+): Promise<void> {
+  const { dice } = stage.cluster;
+  const shards = dice.sample(ALL_SHARDS, 2);
+  const store = await Deployment.start(stage, shards);
+  await withTraffic(store, { clerks: 2, shards, thinkMs: dice.pick([20, 400]) }, async () => {
+    const next = store.shuffling(shards.slice(dice.int(0, 1)));
+    const group = dice.pick([store.config, next]).shards[shards[1]];
+    void store.begin(store.controller, "changeConfigTo", next);
+    await walk(store.servers(group));
+    await store.answered(store.controller);
+  });
+}

@@ -35,7 +35,11 @@ const STORE = {
   tellsLayers: true,
   model: versionsAreLinearizable(),
   // A random workload doesn't track versions, so each of its writes creates a new key.
-  walk: { read: ["get", "k0"], write: (unique) => ["put", unique.slice(0, 40), unique, 0] },
+  walk: {
+    read: ["get", "k0"],
+    write: (unique) => ["put", unique.slice(0, 40), unique, 0],
+    others: (unique, count) => [["put", `k${Math.floor(count / 4)}`, unique, count % 4]],
+  },
   languages: { go: REPLICATED_STORE_IN_GO },
 } satisfies Parameters<typeof service>[0];
 

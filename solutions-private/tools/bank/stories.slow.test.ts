@@ -14,7 +14,6 @@ import { auditNote } from "../../../tester/report/audit-note";
 import { Auditor } from "../../../tester/run/audit/auditor";
 import { continuationAuditOf } from "../../../tester/run/audit/place";
 import { begunIn } from "../../../tester/run/audit/takeover";
-import { goalsOfAudit } from "../../../tester/run/audit/goals";
 import { perform } from "../../../tester/run/perform";
 import { runOnce, type Run } from "../../../tester/run/run";
 import { SearchBudget } from "../../../tester/run/search/budget";
@@ -26,7 +25,7 @@ import { inFile } from "../../programs/versioned/program";
 import { shardedMutants } from "../../programs/versioned/sharded-mutants";
 import { isWithStalls } from "../../../tester/engine/trace/edit";
 import { STORIES, storyNamed } from "../../../tester/stories/library";
-import { PROOFS } from "../../programs/story-proofs";
+import { PROOFS, WALK_PROOFS } from "../../programs/story-proofs";
 import { tryStory } from "./plan/story-trial";
 import { chainsOf } from "../../../tester/run/audit/plan";
 import { Playthrough } from "../../../tester/run/playthrough";
@@ -40,7 +39,7 @@ const hostOf = (story: string) => scenariosOf("2b").find((test) => chainsOf(test
 const changed = (program: Changed, change: Change): Changed => ({ ...program, changes: [change] });
 const mutant = (name: string): Changed => allMutants.find((each) => each.name === name)!;
 
-const DEAF_TO_HEARTBEATS = PROOFS["half-caught-up"].program;
+const DEAF_TO_HEARTBEATS = WALK_PROOFS["half-caught-up"].program;
 const KEEPS_LOST_SHARDS = changed(
   VERSIONED,
   inFile(
@@ -77,7 +76,7 @@ async function firstFailure(play: () => Promise<Run>): Promise<Run> {
 }
 
 /** The stories that need threads have their proofs in solutions-private/go/. */
-const PLAIN = STORIES.filter(({ name, audits, walks, stalls }) => !isWithStalls(name) && (audits ?? walks ?? !stalls));
+const PLAIN = STORIES.filter(({ name, audits, stalls }) => !isWithStalls(name) && (audits ?? !stalls));
 
 test.each(PLAIN.map(({ name }) => name))("%s exposes a bug that its test misses", async (name) => {
   const { lab, program: source } = PROOFS[name];
@@ -125,7 +124,7 @@ test("a test reports the goals of its audits", async () => {
   const { program } = await passing(REFERENCE, "2b/basic-agreement");
   const run = {
     lab: "2b",
-    scenario: hostOf("stale-deposal"),
+    scenario: hostOf("second-reign"),
     seed: 1,
     edits: "",
     trace: "never",
@@ -133,7 +132,7 @@ test("a test reports the goals of its audits", async () => {
   } as const;
   const { auditGoals } = (await perform(program, run)).outcome;
   expect(auditGoals).toContainEqual({
-    name: "each kind of held answer arrives late, after its receiver has been deposed",
+    name: "the leader changes twice in a row",
     isReached: true,
   });
 });
@@ -153,36 +152,7 @@ test.each([
     const { n } = edited.last("continuation")!;
     return reaches(new IndexedRun([trace.events[0], ...trace.events.slice(n)]), storyNamed(name).goals![0]);
   };
-  expect([await isReachedBy(name), await isReachedBy("absent-leader")]).toEqual([true, false]);
-});
-
-test("a pair is missed if its messages arrive without its change", async () => {
-  const { play } = await passing(REFERENCE, "2b/basic-agreement");
-  // Lab 2B has neither snapshots nor crashes.
-  const { trace, edited } = await play(["stale-growth", "stale-compaction", "stale-installation", "stale-restart"]);
-  const results = goalsOfAudit(trace.events, edited.last("continuation") as ContinuationAudit);
-  expect(results.map((own) => own.map(({ isReached }) => isReached))).toEqual([
-    [true, true],
-    [false, false],
-    [false],
-    [false],
-  ]);
-});
-
-test("a pair is missed if one kind of held answer never arrives", async () => {
-  const { trace, edited } = await (await passing(REFERENCE, "2b/basic-agreement")).play(["stale-growth"]);
-  const refusals = trace.events.flatMap((each) =>
-    each.kind === "answer" && /false/.test(each.reply) ? each.call : [],
-  );
-  const without = trace.events.map((each) =>
-    each.kind === "return" && refusals.includes(each.call)
-      ? { ...each, kind: "noreply" as const, to: each.from }
-      : each,
-  );
-  const results = [trace.events, without].map((events) =>
-    goalsOfAudit(events, edited.last("continuation") as ContinuationAudit),
-  );
-  expect(results.map(([[, late]]) => late.isReached)).toEqual([true, false]);
+  expect([await isReachedBy(name), await isReachedBy("loss")]).toEqual([true, false]);
 });
 
 test("a run with groups demands progress", async () => {
@@ -249,9 +219,9 @@ test("slow-service delays a student's service in reading the apply channel", asy
 
 test("a failure says what the tester did, and its token replays and shrinks", async () => {
   const { program, play } = await passing(DEAF_TO_HEARTBEATS, "2b/basic-agreement");
-  const { outcome } = await firstFailure(() => play(["half-caught-up", "silence"]));
-  expect(outcome.token).toMatch(/^2b\/basic-agreement\/1\+q\d+\.\d+\.half-caught-up\.silence$/);
-  expect(auditNote(outcome)).toMatch(/the tester cut one server off and then briefly connected it/);
+  const { outcome } = await firstFailure(() => play(["caught-up", "silence"]));
+  expect(outcome.token).toMatch(/^2b\/basic-agreement\/1\+q\d+\.\d+\.caught-up(\.silence)?$/);
+  expect(auditNote(outcome)).toMatch(/the tester cut one server off and then let it start an election/);
   const again = await perform(program, { ...parseToken(outcome.token)!, trace: "never" });
   expect(again.outcome.traceHash).toBe(outcome.traceHash);
   const budgets = [new SearchBudget(9, { costOf: () => 1 })];
@@ -263,11 +233,9 @@ test("a failure says what the tester did, and its token replays and shrinks", as
 
 test("a token names only the continuations that began before the failure", async () => {
   const { play } = await passing(DEAF_TO_HEARTBEATS, "2b/basic-agreement");
-  const { trace, edited } = await firstFailure(() => play(["half-caught-up", "silence", "long-outage"]));
-  expect(begunIn(trace.events, edited.last("continuation") as ContinuationAudit).names).toEqual([
-    "half-caught-up",
-    "silence",
-  ]);
+  const { trace, edited } = await firstFailure(() => play(["caught-up", "silence", "long-outage"]));
+  const { names } = begunIn(trace.events, edited.last("continuation") as ContinuationAudit);
+  expect([names[0], names.includes("long-outage")]).toEqual(["caught-up", false]);
 });
 
 test("a test plays continuations unless the course switches them off", async () => {

@@ -1,38 +1,53 @@
-/**
- * Tests the random walks of `raftlab search`: correct programs pass them, and they find some bugs sooner than swarm
- * testing.
- */
+/** Tests the generator with whole programs: its walks catch wrong ones, and correct ones pass them. */
 import { Pool } from "../../../tester/run/child/pool";
-import { labPart, findScenario } from "../../../tester/course/registry";
+import { findScenario, labPart, scenariosOf } from "../../../tester/course/registry";
 import { NEVER } from "../../../tester/run/branch-log";
 import { SearchBudget } from "../../../tester/run/search/budget";
 import { shrinkRun } from "../../../tester/search/shrink/shrinker";
-import { allMutants, REFERENCE } from "../../programs/bank";
+import { bankOf, REFERENCE } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";
 import type { Changed } from "../../programs/change";
+import { WALK_PROOFS } from "../../programs/story-proofs";
 import { LoadedProgram } from "../../../tester/engine/realm/realm";
-import { searchByWalks } from "../../../tester/run/search/walks";
+import { searchByWalks, walkEventsOf } from "../../../tester/run/search/walks";
 
-async function firstLawBroken(changed: Changed, lab: string, seeds: number): Promise<string | undefined> {
-  const pool = new Pool(await buildProgram(changed, labPart(lab).role), 1);
-  try {
-    for (let seed = 1; seed <= seeds; seed++) {
-      const { outcome } = await pool.run({ lab, scenario: "walk-3", seed, edits: "", trace: "never" });
-      if (outcome.verdict !== "pass") return outcome.violation?.law ?? outcome.verdict;
-    }
-    return undefined;
-  } finally {
-    pool.close();
-  }
+/** Plays the walks of a lab part, with a student's budget or with the grader's. */
+async function walk(source: Changed, lab: string, walksFurther?: true) {
+  const program = new LoadedProgram(await buildProgram(source, labPart(lab).role));
+  const test = scenariosOf(lab).find((each) => walkEventsOf(each) > 0)!;
+  return searchByWalks(program, test, 1, { walksFurther, isShared: true });
 }
 
-test.each(["2d", "3b"])("the reference passes the walks of %s", async (lab) => {
-  expect(await firstLawBroken(REFERENCE, lab, 2)).toBeUndefined();
+const VERSIONED: Changed = { name: "versioned", isElective: true, changes: [] };
+
+test.each([
+  ["2d", REFERENCE],
+  ["3b", REFERENCE],
+  ["4c", VERSIONED],
+  ["5a", VERSIONED],
+  ["vr-2", bankOf("vr").variants[0]],
+  ["px-2", bankOf("px").variants[0]],
+])("the reference passes the walks of %s", async (lab, source) => {
+  expect((await walk(source, lab)).failed).toBeUndefined();
 });
 
-test("a walk finds the bug of Figure 8", async () => {
-  const mutant = allMutants.find(({ name }) => name === "older-term-committed-by-counting")!;
-  expect(await firstLawBroken(mutant, "2b", 100)).toBe("same-command-same-index");
+test.each(Object.keys(WALK_PROOFS))("the grader's walks catch a bug that needs faults like %s", async (name) => {
+  const { lab, program } = WALK_PROOFS[name];
+  expect((await walk(program, lab, true)).failed?.outcome.verdict).toBe("fail");
+});
+
+test("the grader plays several times as many walks as a student", async () => {
+  const [student, grader] = [await walk(REFERENCE, "2a"), await walk(REFERENCE, "2a", true)];
+  expect(grader.runs).toBeGreaterThan(4 * student.runs);
+});
+
+test("a walk demands a short log from a service that only gets reads", async () => {
+  const change = {
+    find: "if (this.maxRaftState !== -1 &&",
+    replace: 'if (operation.op !== "get" && this.maxRaftState !== -1 &&',
+  };
+  const { failed } = await walk({ name: "reads-pile-up", changes: [{ file: "server.ts", ...change }] }, "3b", true);
+  expect(failed?.outcome.violation?.law).toBe("state-size");
 });
 
 /**
@@ -62,7 +77,7 @@ test("a search catches a service that trusts regained leadership, and the token 
     const plain = await pool.run({ ...name, trace: "never", branches: true });
     expect(plain.outcome.verdict).toBe("pass");
     expect(plain.branches).toEqual(expect.arrayContaining([NEVER, expect.any(Number)]));
-    const { outcome } = await pool.run({ ...name, trace: "never", followsUp: true });
+    const { outcome } = await pool.run({ ...name, trace: "never", followsUp: true, walksFurther: true });
     expect(outcome).toMatchObject({ edits: expect.stringMatching(/^g/), violation: { law: "linearizable" } });
     const found = { ...name, edits: outcome.edits };
     expect((await pool.run({ ...found, trace: "never" })).outcome.traceHash).toBe(outcome.traceHash);

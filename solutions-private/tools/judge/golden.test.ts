@@ -1,6 +1,7 @@
 /**
  * Pins the traces of short runs of the reference solutions, so that no change to the simulated world goes unnoticed. If
  * you meant to change these runs, `make golden` rewrites golden.json. To pin another run, add its token there first.
+ * If a walk of a released version changes, raise `EDITION` instead, so that its old tokens say so.
  */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";

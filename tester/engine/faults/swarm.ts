@@ -97,7 +97,7 @@ function drawKinds({ dice }: ClusterEngine, { crashes = false }: SwarmOptions): 
 }
 
 /** Returns a random network profile, which may delay, lose, duplicate and reorder messages. */
-export function drawProfile({ dice }: ClusterEngine): NetworkProfile {
+function drawProfile({ dice }: ClusterEngine): NetworkProfile {
   const maybe = (ppm: number): number => (dice.chance(500_000) ? dice.int(0, ppm) : 0);
   return {
     name: "randomized",
@@ -126,7 +126,7 @@ async function restartSome(cluster: ClusterEngine): Promise<void> {
   if (back.length > 0) await cluster.restart(...back);
 }
 
-export async function endCrashes(cluster: ClusterEngine): Promise<void> {
+async function endCrashes(cluster: ClusterEngine): Promise<void> {
   cluster.callOffCrashes();
   if (cluster.differences.forgets !== undefined) {
     // Heal the network first, because a server that has lost its log needs the other servers in order to recover.
@@ -221,7 +221,7 @@ function away(cluster: ClusterEngine, id: NodeId): void {
 }
 
 /** Connects a random majority over a reliable network, and disconnects all other servers. */
-export function healMajority(cluster: ClusterEngine): void {
+function healMajority(cluster: ClusterEngine): void {
   const count = cluster.dice.int(cluster.majority, cluster.size);
   const members = cluster.dice.sample(cluster.servers, count);
   const outside = cluster.except(...members);

@@ -6,6 +6,7 @@ import { movesIn, textOfMoves, type Move } from "./moves";
 
 const EDITS_FORM = [
   "f3, c3, w3   skip the third fault, command or wait (f3-9: a range)",
+  "t3           skip the third step of a walk",
   "w3.120       end the third wait after 120 ms",
   "s3           run with three servers",
   "k2           never boot node 2 (clerks are numbered after servers)",
@@ -16,7 +17,7 @@ const EDITS_FORM = [
   "e0.5         fire the fifth timer of S0 immediately",
   "p7.3.60      use priority schedule 7, with depth 3 over 60 messages",
   "r5.7         switch to sequence 7 at the fifth random fault",
-  "g3.7         run random fault schedule 7 on three servers instead",
+  "g3.17v7      run walk 17 of version 0.7 on three servers instead",
   "a412.2-0     crash all servers after event 412, and restart S2, S0",
   "i412.2-0     let only S2 and S0 continue after event 412",
   "q412.7.loss  run version 7 of the named stories after event 412",
@@ -38,7 +39,7 @@ const DEPTH_MAX = 9;
 export type Range = readonly [first: number, last?: number];
 
 /** A kind of step that shrinking can leave out of a scenario. */
-export type ScenarioPart = "fault" | "command" | "wait";
+export type ScenarioPart = "fault" | "command" | "wait" | "step";
 
 /** An alternative way to continue a run from one of its events (docs/internals/audits.md). */
 export interface Audit {
@@ -95,8 +96,8 @@ export type Edit =
   | { kind: "priorities"; draw: number; depth: number; within: number }
   /** Replaces random fault number `fault` and all later ones with new ones, using `draw` as the seed. */
   | { kind: "redraw"; fault: number; draw: number }
-  /** Replaces the test's fault schedule with random faults (a walk). */
-  | { kind: "walk"; servers: number; draw: number }
+  /** Replaces the test's fault schedule with random faults (a walk). `edition` names the generator. */
+  | { kind: "walk"; servers: number; draw: number; edition?: number | undefined }
   /** Manual moves from the playground. Only the scenario in course/by-hand.ts performs them. */
   | { kind: "moves"; moves: readonly Move[] }
   | Audit
@@ -109,6 +110,7 @@ const FORMS: Readonly<Record<Edit["kind"], string>> = {
   fault: "f{range}",
   command: "c{range}",
   wait: "w{range}",
+  step: "t{range}",
   node: "k{range}",
   shorten: "w{wait}.{ms}",
   size: "s{servers}",
@@ -121,7 +123,7 @@ const FORMS: Readonly<Record<Edit["kind"], string>> = {
   expire: "e{server}.{number}",
   priorities: "p{draw}.{depth}.{within}",
   redraw: "r{fault}.{draw}",
-  walk: "g{servers}.{draw}",
+  walk: "g{servers}.{draw}{edition}",
   moves: "u{moves}",
   powerCut: "a{n}.{members}",
   isolation: "i{n}.{members}",
@@ -151,6 +153,11 @@ const FIELDS: Readonly<Record<string, EditField | undefined>> = {
     pattern: /(?:\.\d+(?:-\d+)*)?/,
     read: (text) => (text === "" ? undefined : NUMBERS.read(text.slice(1)).filter((stall) => stall > 0)),
     write: (only: number[] | undefined) => (only === undefined ? "" : `.${NUMBERS.write(only) || 0}`),
+  },
+  edition: {
+    pattern: /(?:v\d+)?/,
+    read: (text) => (text === "" ? undefined : Number(text.slice(1))),
+    write: (edition: number | undefined) => (edition === undefined ? "" : `v${edition}`),
   },
   moves: { pattern: /[^]*/, read: readMoves, write: textOfMoves },
 };

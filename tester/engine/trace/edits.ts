@@ -14,7 +14,7 @@ export class Edits {
   readonly dispensable: Edit[] = [];
   /** Candidate edits that would each halve one wait of the run so far, in order. */
   readonly halvable: Edit[] = [];
-  private readonly counts = { fault: 0, command: 0, wait: 0 };
+  private readonly counts = { fault: 0, command: 0, wait: 0, step: 0 };
   private readonly taken = new Set<ScenarioPart>();
   private readonly ofMessages: readonly MessageEdit[];
   private readonly exemptsAll: boolean;

@@ -107,7 +107,7 @@ async function runOnce(
       ...submission,
       scenarios: lab.tests,
       jobs: conditions.jobs,
-      seeds: { kind: "tier", tier: "grade" },
+      seeds: { kind: "tier", tier: lab.isPreview ? "quick" : "grade" },
       base: 1,
       scheduleOf: (test) => scheduleOf(test as PlannedTest),
       keepGoing: lab.credit === "fraction",

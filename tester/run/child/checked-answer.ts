@@ -26,7 +26,7 @@ export class InvalidMessage extends Error {}
 
 /** An edit that a search or the shrinker could apply to a run. */
 const edit = z.discriminatedUnion("kind", [
-  z.object({ kind: z.enum(["fault", "command", "wait", "node"]), range: z.tuple([count]) }),
+  z.object({ kind: z.enum(["fault", "command", "wait", "step", "node"]), range: z.tuple([count]) }),
   z.object({ kind: z.literal("shorten"), wait: count, ms: count }),
   z.object({ kind: z.literal("exempt"), from: count, to: count, range: z.tuple([count]) }),
   z.object({ kind: z.enum(["lose", "delay", "double"]), from: count, to: count, number: count }),

@@ -25,6 +25,8 @@ export interface RunRequest extends RunName {
   followsUp?: true | undefined;
   /** Requests that the follow-ups continue after a failed audit, so that the reply lists each family that fails. */
   auditsAll?: true | undefined;
+  /** Requests the grader's budget for the walks. */
+  walksFurther?: true | undefined;
   /** Requests only the follow-ups before the one with this number. */
   stopsBefore?: number | undefined;
   /** Requests the branch coverage of the run and its follow-ups. */

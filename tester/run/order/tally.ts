@@ -165,6 +165,11 @@ export class Tally {
     return !this.isUnaudited && (this.seedsMin === 0 || this.last < SEEDS_AFTER_FAILURE);
   }
 
+  /** Whether a grade spends its larger budget of walks on this seed. With a salt, that seed is hidden. */
+  walksFurther(seed: number): boolean {
+    return seed === this.schedule.seeds.at(-1);
+  }
+
   /** Only a lab part without failures reports its situations, so spare seeds record none. */
   get needsSituations(): boolean {
     return this.seedsMin === 0;

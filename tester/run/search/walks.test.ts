@@ -3,11 +3,11 @@ import { everyTestOf, findScenario, labNames, labPart } from "../../course/regis
 import { parseEdits } from "../../engine/trace/edit";
 import { Edits } from "../../engine/trace/edits";
 import { walkEventsOf } from "./walks";
-import { walkedTest } from "./walked-test";
+import { walkedTest } from "../../course/walks";
 
 test("a walk keeps the name and the snapshots of its test", () => {
   const test = findScenario("2d", "random-faults")!;
-  const walked = walkedTest(test, new Edits(parseEdits("g5.1")).last("walk"));
+  const walked = walkedTest(test, new Edits(parseEdits("g5.1v7")).last("walk"));
   expect(walked).toMatchObject({ lab: "2d", name: test.name, servers: 5, snapshotEvery: test.snapshotEvery });
   expect(walked.body).not.toBe(test.body);
   expect(walkedTest(test, new Edits(parseEdits("r1.1")).last("walk"))).toBe(test);

@@ -3,44 +3,62 @@
  * budget is counted in events, so it is a pure function of submission, test, seed and scope.
  */
 import type { Scenario } from "../../course/scenario";
+import { settingOf } from "../../course/setting";
 import type { Bootable } from "../../engine/realm/mailbox";
-import { randomnessOf } from "../../engine/sim/random";
-import { printEdits, type Edit } from "../../engine/trace/edit";
+import { randomnessOf, type Stream } from "../../engine/sim/random";
+import { printEdits, type EditOf } from "../../engine/trace/edit";
 import type { TraceEvent } from "../../engine/trace/event";
+import { withoutTimers } from "../../engine/trace/timers";
+import { EDITION } from "../../stories/editions";
 import { languageOf } from "../../submission/languages";
 import { Auditor } from "../audit/auditor";
 import { Playthrough, type RunOptions } from "../playthrough";
 import { confirmFailure, type Run } from "../run";
-import { SearchBudget } from "./budget";
-import { search, type Strategy } from "./search";
-import { WALK_LENGTH } from "./walked-test";
-import { settingOf } from "../../course/setting";
-import { withoutTimers } from "../../engine/trace/timers";
 
 /**
  * The cluster sizes to pick from. Three servers find the most bugs per event, but some election bugs need more servers.
  */
 const SIZES = { withCommands: [3, 3, 3, 3, 3, 4, 5, 5], without: [3, 4, 5, 5] };
 
+/** The ends of the range of cluster sizes. They are walked last, outside the budget. */
+const ENDS = [1, 2, 7];
+
 /**
  * An event costs 1 unless it is listed here. Timers and logs are free, so that polling or printing doesn't mean fewer
  * walks.
  */
-const COSTS: Readonly<Partial<Record<TraceEvent["kind"], number>>> = { boot: 60, log: 0 };
+const COSTS: Readonly<Partial<Record<TraceEvent["kind"], number>>> = { boot: 30, log: 0 };
 
-/** The ends of the range of cluster sizes. They are walked last, outside the budget. */
-const ENDS = [1, 2, 7];
+/** Saving or sending this many bytes costs as much as an event. */
+const BYTES_A_UNIT = 2_000;
+
+/** The grader multiplies a test's budget by this number. */
+export const GRADED_TIMES = 10;
 
 const DRAW_MAX = 999_999;
+
+export interface WalkOptions extends RunOptions {
+  /** Whether the walks get the grader's budget. They then start with the same walks as otherwise. */
+  walksFurther?: true | undefined;
+}
 
 export function walkEventsOf({ abilities }: Pick<Scenario, "abilities">): number {
   return abilities?.walkEvents ?? 0;
 }
 
-/** The result of a walk and its audits: their cost, and the first run that didn't pass. */
-interface Walked {
-  cost: number;
-  failed: Run | undefined;
+/** Returns a random walk of a size that the test's scope allows. */
+export function drawWalk(test: Scenario, dice: Stream, sizes = usualSizes(test)): EditOf<"walk"> {
+  return { kind: "walk", servers: dice.pick(sizes), draw: dice.int(1, DRAW_MAX), edition: EDITION };
+}
+
+function usualSizes(test: Scenario): number[] {
+  const { subject, servers } = settingOf(test);
+  if (subject === "groups") return [servers];
+  return allowedIn(test, subject === "elections" ? SIZES.without : SIZES.withCommands);
+}
+
+function allowedIn({ abilities }: Scenario, sizes: readonly number[]): number[] {
+  return sizes.filter((size) => abilities?.servers?.includes(size) ?? true);
 }
 
 /**
@@ -51,40 +69,29 @@ export async function searchByWalks(
   loaded: Bootable,
   test: Scenario,
   seed: number,
-  options: RunOptions,
+  options: WalkOptions,
 ): Promise<{ failed: Run | undefined; runs: number }> {
   const auditor = new Auditor(loaded, test, seed, options, 0);
   const weight = languageOf(loaded.program)?.eventWeight ?? 1;
+  let [runs, left] = [0, walkEventsOf(test) * (options.walksFurther ? GRADED_TIMES : 1)];
   let failed: Run | undefined;
-  const run = async (edit: Edit): Promise<Walked> => {
+  const run = async (edit: EditOf<"walk">): Promise<void> => {
     // Bypass `runOnce`, since a passing walk needs no outcome or trace hash.
     const walk = new Playthrough(loaded, test, seed, printEdits([edit]), options);
     await walk.fromTheStart();
-    const { events } = walk.trace;
-    const audits = auditor.count;
+    const [{ events }, audits] = [walk.trace, auditor.count];
     if (walk.violation !== undefined) failed = await confirmFailure(loaded, test, seed, printEdits([edit]), options);
     else if (test.abilities?.isAudited) failed = await auditor.audit(events, [edit]);
-    const cost = withoutTimers(events).reduce((sum, { kind }) => sum + (COSTS[kind] ?? 1), 0) * weight;
+    const cost =
+      withoutTimers(events).reduce((sum, { kind }) => sum + (COSTS[kind] ?? 1), walk.cluster.volume / BYTES_A_UNIT) *
+      weight;
     // An audit costs about half a walk.
-    return { cost: cost * (1 + (auditor.count - audits) / 2), failed };
+    left -= cost * (1 + (auditor.count - audits) / 2);
+    runs++;
   };
-  const budget = new SearchBudget<Walked>(walkEventsOf(test), { costOf: ({ cost }) => cost });
-  let { runs } = await search(walksOf(test, seed), { run, budgets: [budget] });
-  for (const servers of allowedIn(test, test.abilities?.hasRanges ? ENDS : []))
-    if (failed === undefined) await run({ kind: "walk", servers, draw: (seed % DRAW_MAX) + ++runs });
-  return { failed, runs: runs + auditor.count };
-}
-
-function allowedIn({ abilities }: Scenario, sizes: readonly number[]): number[] {
-  return sizes.filter((size) => abilities?.servers?.includes(size) ?? true);
-}
-
-function* walksOf(test: Scenario, seed: number): Strategy<void, Edit, Walked> {
-  const sizes = allowedIn(test, settingOf(test).subject === "elections" ? SIZES.without : SIZES.withCommands);
   const dice = randomnessOf(seed).stream("search");
-  // Each walk starts at the story where the previous walk stopped, so that a few walks cover every story.
-  for (let draw = dice.int(1, DRAW_MAX) + WALK_LENGTH; ; draw += WALK_LENGTH) {
-    const [walked] = yield [{ kind: "walk", servers: dice.pick(sizes), draw }];
-    if (walked?.failed !== undefined) return;
-  }
+  while (left > 0 && failed === undefined) await run(drawWalk(test, dice));
+  for (const size of allowedIn(test, test.abilities?.hasRanges && test.groups === undefined ? ENDS : []))
+    if (failed === undefined) await run(drawWalk(test, dice.restart(size), [size]));
+  return { failed, runs: runs + auditor.count };
 }

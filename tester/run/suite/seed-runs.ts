@@ -61,7 +61,7 @@ export class SeedRuns {
   }
 
   private requestOf(tally: Tally, seed: number): RunRequest {
-    const { edits, traceAlways, notesSituations, notesBranches: branches } = this.options;
+    const { edits, seeds, traceAlways, notesSituations, notesBranches: branches } = this.options;
     const { lab, name: scenario } = tally.scenario;
     const followsUp = (edits === undefined && tally.followsUp) || undefined;
     const run = {
@@ -73,6 +73,7 @@ export class SeedRuns {
       branches,
       skipsHash: this.skipsHash(scenario, seed),
       auditsAll: this.options.takesSpares || undefined,
+      walksFurther: (seeds.kind === "tier" && seeds.tier === "grade" && tally.walksFurther(seed)) || undefined,
     };
     if (tally.isOnlyCounted(seed)) return { ...run, trace: "never" };
     const situations = (notesSituations && tally.needsSituations) || undefined;

@@ -15,13 +15,27 @@ export function describeRunSize({ faults, commands, delivered }: RunSize): strin
 
 /** Lists the faults and commands that remain in a run, one per line with its time. */
 export function remainingSteps(events: readonly TraceEvent[], servers: number): string[] {
-  const steps = events.flatMap((event) => {
+  const steps = withoutIdleFaults(events).flatMap((event) => {
     const text = actionText(event, servers);
     return text === undefined ? [] : { n: event.n, atUs: event.atUs, text };
   });
   const lines = folded(steps).map(({ atUs, text }) => `${secondsOf(atUs)}  ${text}`);
   const more = lines.length - LINES_MAX;
   return more <= 0 ? lines : [...lines.slice(0, LINES_MAX), `and ${counted(more, "more line")}`];
+}
+
+/** Leaves out the faults that change nothing: holds that catch no message, and repairs of what is whole. */
+function withoutIdleFaults(events: readonly TraceEvent[]): TraceEvent[] {
+  const lastHeld = events.filter(({ kind }) => kind === "held").at(-1)?.n ?? 0;
+  let isWhole = true;
+  return events.filter((event) => {
+    if (event.kind !== "fault") return true;
+    const wasWhole = isWhole;
+    if (["heal", "disconnect", "partition", "cut"].includes(event.verb)) isWhole = event.verb === "heal";
+    if (event.verb === "heal") return !wasWhole;
+    if (event.verb === "hold") return event.n < lastHeld;
+    return event.verb !== "release" || event.count > 0;
+  });
 }
 
 function actionText(event: TraceEvent, servers: number): string | undefined {

@@ -5,7 +5,7 @@ import { rangesOf } from "../../engine/trace/ranges";
  * Formats edits, merging consecutive numbers into ranges. Edits of one kind are grouped together, and audits come last.
  */
 export function shortText(edits: readonly Edit[]): string {
-  const alike = new Map<string, EditOf<"fault" | "command" | "wait" | "node" | "exempt">[]>();
+  const alike = new Map<string, EditOf<"fault" | "command" | "wait" | "step" | "node" | "exempt">[]>();
   const others: Edit[] = [];
   for (const edit of edits) {
     if ("range" in edit && edit.range.length === 1) {

@@ -175,6 +175,8 @@ class Shrinker {
     for (let before: FailingSchedule | undefined; before !== this.best;) {
       before = this.best;
       yield* this.takeBack();
+      // Leaving out a step of a walk renumbers the faults and commands after it, so those come later.
+      yield* this.halving(() => ofKind(this.best.runSize.dispensable, "step"));
       yield* this.coarse();
       for (const kinds of REMOVED_IN_CHUNKS) yield* this.halving(() => ofKind(this.best.runSize.dispensable, ...kinds));
       yield* this.halving(() => this.best.runSize.halvable);
@@ -183,7 +185,7 @@ class Shrinker {
 
   /** Tries to undo each edit in turn, except for those that remove or shorten a step. */
   private *takeBack(): Strategy {
-    for (const edit of this.bestEditsBut("shorten", ...REMOVED_WHOLE[0]))
+    for (const edit of this.bestEditsBut("shorten", "step", ...REMOVED_WHOLE[0]))
       yield* this.tryFirst([this.best.edits.filter((each) => !isSameEdit(each, edit))]);
   }
 

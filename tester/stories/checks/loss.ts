@@ -13,8 +13,7 @@ export const loss: Story = {
   async play(stage) {
     const { cluster, dice } = stage;
     const states = dice.shuffle(stage.servers).map((id) => cluster.server(id));
-    // Check `isLeader` directly, so that a paused leader counts too.
-    const leader = states.filter(({ isLeader }) => isLeader).sort((a, b) => b.term - a.term)[0]?.id;
+    const leader = stage.latestLeader(states.map(({ id }) => id));
     const laggards = states.sort((a, b) => a.applied - b.applied).map(({ id }) => id);
     cluster.heal();
     await playLoss(stage, { kind: "isolation", members: dice.shuffle(stage.majorityWith(laggards, leader)) });

@@ -1,5 +1,5 @@
 /** Holds a leader's replies for so long that a client may retry, and delivers them during a later operation. */
-import { lateIn } from "../pairs/goals";
+import { lateIn } from "../deliveries";
 import { ELECTION_MS, goal, ROUND_TRIP_MS, type Story } from "../kit";
 
 export const lateReplies: Story = {

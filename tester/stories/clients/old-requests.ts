@@ -1,7 +1,7 @@
 /** Checks that the requests of clerks and controllers may arrive again, long after their first copy. */
 import { groupBy } from "../../base/group-by";
 import type { Message } from "../../engine/net/message";
-import { isCopy } from "../pairs/goals";
+import { isCopy } from "../deliveries";
 import { goal, ROUND_TRIP_MS, type Stage, type Story } from "../kit";
 
 /** The maximum number of steps at which old requests arrive again. */
@@ -23,7 +23,6 @@ export const oldRequests: Story = {
   family: "old messages",
   needs: ["repeatsRequests"],
   goals: [repeated],
-  walks: { service: 2 },
   keepsFaults: true,
   async play(stage) {
     await stage.leaderOf(stage.cluster.healthy(stage.servers));

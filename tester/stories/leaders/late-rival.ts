@@ -3,7 +3,7 @@
  */
 import type { Hold } from "../../engine/cluster/verbs";
 import type { Delivery, RunView } from "../../laws/goals/run-view";
-import { lateIn } from "../pairs/goals";
+import { lateIn } from "../deliveries";
 import { SAVED_MS } from "../../engine/faults/steering";
 import { ELECTION_MS, goal, HEARTBEAT_MS, ROUND_TRIP_MS, type NodeId, type Stage, type Story } from "../kit";
 
@@ -20,7 +20,6 @@ export const lateRival: Story = {
   audits: { elections: [["silence"]], log: [["loss"]] },
   sizes: [5],
   isBasic: true,
-  walks: { elections: 1, log: 1 },
   async play(stage, leader) {
     const { cluster, dice, majority } = stage;
     const [rival, winner, ...others] = dice.shuffle(stage.except(leader));

@@ -2,7 +2,6 @@
  * Checks for state left over from an earlier term. A server is leader or candidate twice, with another leader in
  * between.
  */
-import type { Hold } from "../../engine/cluster/verbs";
 import { EVENLY, goal, USUALLY, type Goal, type NodeId, type Stage, type Story } from "../kit";
 import { HEARTBEAT_MS, ROUND_TRIP_MS } from "../times";
 
@@ -20,9 +19,8 @@ export const secondReign: Story = {
     groups: [["old-requests", "silence"]],
   },
   sizes: [5, 3],
-  walks: { log: 2, service: 3 },
   stalls: { log: 1 },
-  play: (stage, leader) => reelect(stage, leader, "on time"),
+  play: reelect,
 };
 
 export const secondCandidacy: Story = {
@@ -32,7 +30,6 @@ export const secondCandidacy: Story = {
   goals: [twoElections("two more elections follow a lost one")],
   audits: { elections: [["second-candidacy", "loss"]], log: [["second-candidacy", "silence"], ["loss"]] },
   sizes: [5, 5],
-  walks: { elections: 1, log: 1 },
   async play(stage, leader) {
     const { cluster, dice, servers, majority } = stage;
     await stage.commit(leader, 1);
@@ -48,23 +45,18 @@ export const secondCandidacy: Story = {
   },
 };
 
-/**
- * A leader accepts commands in a minority, loses them to the next leader, and leads again. Returns the replies of its
- * first term, if they are late.
- */
-export async function reelect(stage: Stage, first: NodeId, replies: "on time" | "late"): Promise<Hold[]> {
+/** A leader accepts commands in a minority, loses them to the next leader, and leads again. */
+async function reelect(stage: Stage, first: NodeId): Promise<void> {
   const { cluster, dice, servers, majority, workload, traps } = stage;
   const minority = [first, ...dice.sample(stage.except(first), servers.length - majority - 1)];
   const rest = dice.shuffle(stage.except(...minority));
   // Clerks that ask as late as possible are still waiting when the leader applies other commands at their indexes.
   const asksLate = cluster.hasService && dice.chance(EVENLY);
   stage.split(minority, rest);
-  const late = replies === "late" ? [cluster.hold({ from: servers, to: first, part: "answer" })] : [];
   traps.set(first, "elected", "end");
   if (!asksLate) await workload.offer(first, dice.pick([1, 2, 4, 4]));
   await cluster.sleep(dice.pick([2 * ROUND_TRIP_MS, HEARTBEAT_MS]));
-  for (const hold of late) hold.close();
-  if (!traps.remove()) return late;
+  if (!traps.remove()) return;
   const { next, audience } = await replace(stage, minority, rest);
   // Then the next leader commits nothing, so the first one applies nothing before it leads again.
   if (asksLate) for (const id of stage.except(next)) cluster.cut(id, next);
@@ -76,7 +68,6 @@ export async function reelect(stage: Stage, first: NodeId, replies: "on time" | 
   // One server short of a majority, the leader can commit only by using stale state about a former follower.
   if (minority.length > 1) stage.split([last, ...dice.sample(stage.except(last, ...minority), majority - 2)]);
   await stage.commit(last, dice.int(Number(minority.length > 1), 2));
-  return late;
 }
 
 /** Elects a leader among the rest, and connects it to a different majority, which includes the minority's followers. */

@@ -1,7 +1,7 @@
 /** Checks recovery from a long outage: one server and the clerks get no replies for up to two minutes. */
 import { ELECTION_GRACE_MS, LEADER_WITHIN_MS } from "../../engine/cluster/bounds";
-import type { TraceEvent } from "../../engine/trace/event";
-import { pausesOf } from "./absence";
+import type { EventOf, TraceEvent } from "../../engine/trace/event";
+import type { RunView } from "../../laws/goals/run-view";
 import { goal, type Story } from "../kit";
 import { isAboutTimers } from "../../engine/trace/timers";
 
@@ -58,4 +58,12 @@ function hasGrown(events: readonly TraceEvent[]): () => boolean {
 function costOf(event: TraceEvent): number {
   if (isAboutTimers(event)) return 1;
   return event.kind === "log" ? 0 : TIMER_EVENTS;
+}
+
+/** Returns the pauses that last at least this long. */
+function pausesOf(run: RunView, minMs: number): EventOf<"pause">[] {
+  return run.all("pause").filter(({ server, n, atUs }) => {
+    const end = run.between("resume", server, n)[0] ?? run.events.at(-1)!;
+    return end.atUs - atUs >= minMs * 1_000;
+  });
 }

@@ -21,18 +21,6 @@ export const flapping: Story = {
   },
 };
 
-export const badLink: Story = {
-  name: "bad-link",
-  summary: "let a link fail briefly",
-  family: "lost messages",
-  serversMin: 2,
-  walks: { elections: 1, log: 1, service: 1 },
-  async play(stage, leader) {
-    for (let i = stage.dice.int(1, 3); i > 0; i--)
-      await interrupt(stage, leader, stage.dice.pick(stage.except(leader)));
-  },
-};
-
 /** Loses the messages in one direction, too briefly to cause an election. Then the follower gets through again. */
 async function interrupt(stage: Stage, leader: NodeId, follower: NodeId): Promise<void> {
   const { cluster, dice } = stage;

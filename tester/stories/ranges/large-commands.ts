@@ -1,6 +1,5 @@
 /** Checks that the largest commands get through among small ones, and so do the snapshots that hold them. */
 import { compact } from "../log-steps";
-import { bounce } from "../outages/random-faults";
 import { ELECTION_MS, goal, type NodeId, type Stage, type Story } from "../kit";
 
 const LARGE_BYTES = 100_000;
@@ -32,5 +31,7 @@ async function interruptTransfer(stage: Stage, leader: NodeId, absent: NodeId): 
   await stage.endFaults();
   await cluster.untilOver(() => answers.seen.length > 0, ELECTION_MS);
   for (const capture of [large, answers]) capture.close();
-  await bounce(stage, [absent]);
+  if (!stage.setting.survivesCrashes) return;
+  cluster.crash(absent);
+  await cluster.restart(absent);
 }

@@ -2,7 +2,7 @@
  * Checks how the leader of a large cluster counts: its followers get the same entries at different times, in a random
  * order.
  */
-import { lateIn } from "../pairs/goals";
+import { lateIn } from "../deliveries";
 import { goal, ROUND_TRIP_MS, type Story } from "../kit";
 
 const STEPS = 24;

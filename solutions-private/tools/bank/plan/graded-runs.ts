@@ -103,7 +103,8 @@ function testRunner(entry: Entry, child: WarmChild): RunTest {
     );
     for (let next = tally.take(); next !== undefined; next = tally.take()) {
       const run = { lab, scenario, seed: next.seed, edits: "", branches: taken && (true as const) };
-      const ending = await child.run(program, { ...run, trace: "never", followsUp: followsUp || undefined });
+      const more = { followsUp: followsUp || undefined, walksFurther: tally.walksFurther(next.seed) || undefined };
+      const ending = await child.run(program, { ...run, ...more, trace: "never" });
       if (ending.kind !== "reply") {
         const problem = `${nameOfTest(test)}/${next.seed}: ${JSON.stringify(ending)}`;
         return { runs: [], problem, isFailed: ending.kind === "cpu" || ending.kind === "memory" };

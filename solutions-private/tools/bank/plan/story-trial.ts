@@ -18,12 +18,11 @@ export interface StoryTrial {
   timesMs: number[];
 }
 
-/** Returns the audits of a story in a lab part. A story that only walks draw gets the two usual endings. */
+/** Returns the audits of a story in a lab part. A story that only follows others gets the two usual endings. */
 function auditsOf(story: Story, lab: string): PlannedAudit[] {
   const { subject } = settingOf(scenariosOf(lab)[0]);
-  const isDrawn = story.walks?.[subject] !== undefined || story.keepsFaults === true;
   return plannedFor(
-    { ...story, audits: { ...(isDrawn && { [subject]: [["loss"], ["silence"]] }), ...story.audits } },
+    { ...story, audits: { ...(story.keepsFaults && { [subject]: [["loss"], ["silence"]] }), ...story.audits } },
     subject,
   );
 }

@@ -1,3 +1,4 @@
+import { ofKind, parseEdits } from "../../../engine/trace/edit";
 import { traceOf } from "../../../explain/parsed-trace";
 import { logText } from "../../../report/log";
 import { runWarnings } from "../../../report/run-warnings";
@@ -61,6 +62,11 @@ export async function replay(token: string, options: ReplayOptions): Promise<num
   return exitCode;
 }
 
+/** Unlike a walk's token, that of an audit doesn't say which version made it. */
+const OLD_AUDITS = shown(
+  "If this token comes from raftlab 0.5 or earlier, this was another run. Replay it with the version that made it.",
+);
+
 /** Returns the exit code. */
 function printResult(suite: SuiteResult, { verbose }: ReplayOptions): number {
   const { shown: run, trace } = suite.scenarios[0] ?? {};
@@ -69,6 +75,8 @@ function printResult(suite: SuiteResult, { verbose }: ReplayOptions): number {
     return EXIT.unknown;
   }
   printRuns(suite, verbose);
+  if (run?.verdict === "pass" && ofKind(parseEdits(run.edits), "continuation").length > 0)
+    say(fitted(OLD_AUDITS, widthOfOutput()));
   return exitCodeOf(suite);
 }
 

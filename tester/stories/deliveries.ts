@@ -1,0 +1,12 @@
+/** Reads from a trace which messages arrived late or again, for the goals of stories. */
+import type { Delivery, RunView } from "../laws/goals/run-view";
+
+export function isCopy({ arrived }: Delivery): boolean {
+  return arrived.kind === "deliver" && arrived.copy > 0;
+}
+
+/** Returns the deliveries of messages that the tester had held. */
+export function lateIn(run: RunView): Delivery[] {
+  const held = new Set(run.all("held").map(({ call, to }) => `${call} ${to}`));
+  return run.deliveries.filter((each) => !isCopy(each) && held.has(`${each.request.call} ${each.to}`));
+}

@@ -1,0 +1,31 @@
+import { findScenario } from "../course/registry";
+import { parseToken } from "../course/token";
+import { runOnce } from "../run/run";
+import { toy } from "../run/toy.fixture";
+import { EDITION, RETIRED } from "./editions";
+import { STORIES } from "./library";
+
+async function replay(token: string) {
+  const { lab, scenario, seed, edits } = parseToken(token)!;
+  return (await runOnce(await toy(), findScenario(lab, scenario)!, seed, edits)).outcome;
+}
+
+test.each([
+  ["2b/random-faults/1+g3.998109", "0.6 or earlier"],
+  ["2c/random-faults/1+g3.17,a90.0-1", "0.6 or earlier"],
+  ["2b/random-faults/1+g3.17v9", "0.9"],
+  ["2b/walk-3/1+r5.7", "0.6 or earlier"],
+  ["2b/backup/1+q96.7.second-reign.stale-deposal", "0.6 or earlier"],
+  ["2b/backup/1+q96.7.old-messages.lost-messages", "0.5 or earlier"],
+])("%s has no verdict, and names version %s", async (token, version) => {
+  const reason = expect.stringContaining(`comes from version ${version}.`);
+  expect(await replay(token)).toMatchObject({ token, verdict: "unknown", reason });
+});
+
+test("a walk of this edition is played", async () => {
+  expect((await replay(`2a/random-faults/1+g3.17v${EDITION}`)).verdict).not.toBe("unknown");
+});
+
+test("no story takes the name of one that is gone", () => {
+  expect(STORIES.filter(({ name }) => RETIRED.has(name))).toEqual([]);
+});

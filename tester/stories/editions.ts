@@ -1,0 +1,35 @@
+/**
+ * Which runs are generated belongs to the kit's version. This file tells which version can repeat a token that this one
+ * can't (docs/reference/stability.md).
+ */
+import { ofKind, type Edit } from "../engine/trace/edit";
+
+/** The minor version that last changed what a walk does. Every walk's token ends in it: `g3.17v7`. */
+export const EDITION = 7;
+
+/** The names under which `raftlab search` played its walks until 0.6. */
+export const OLD_WALKS = /^walk-[345]$/;
+
+/** The stories that are gone, and the last version that played each. */
+export const RETIRED: ReadonlyMap<string, string> = new Map(
+  Object.entries({
+    "0.5": "old-messages returning-leader lost-growth lost-compaction lost-overtaking lost-reelection",
+    "0.6": `absent-follower absent-leader bad-link deposed-reader doubled-messages half-caught-up late-answers
+      lost-campaign lost-deposal lost-installation lost-messages lost-requests lost-restart partial-leaders random-faults
+      stale-campaign stale-compaction stale-deposal stale-growth stale-installation stale-overtaking stale-reelection
+      stale-restart`,
+  }).flatMap(([version, names]) => names.split(/\s+/).map((name) => [name, version])),
+);
+
+/** Says which version can repeat this run, or returns undefined if this one can. */
+export function whyUnrepeatable(test: string, edits: readonly Edit[]): string | undefined {
+  const walks = ofKind(edits, "walk").filter(({ edition }) => edition !== EDITION);
+  const stories = ofKind(edits, "continuation").flatMap(({ names }) =>
+    names.flatMap((name) => RETIRED.get(name) ?? []),
+  );
+  const edition = walks.at(0)?.edition;
+  const last = stories.sort().at(0) ?? (walks.length > 0 || OLD_WALKS.test(test) ? "0.6" : undefined);
+  if (last === undefined) return undefined;
+  const version = edition === undefined ? `${last} or earlier` : `0.${edition}`;
+  return `This version of raftlab can't repeat this run, because its token comes from version ${version}. Replay it with the version that made the token, which the student's page names.`;
+}

@@ -1,0 +1,104 @@
+/** Makes some servers healthy, and requires progress from them. Each requirement ends as soon as it is met. */
+import { Demands } from "../../engine/cluster/demands";
+import { reliable } from "../../engine/net/profile";
+import { ALL_PPM } from "../../engine/sim/random";
+import type { NodeId } from "../../engine/trace/event";
+import { demandCatchingUp } from "../checks/silence";
+import { EVENLY, OFTEN, RARELY, USUALLY } from "../odds";
+import type { Stage } from "../stage";
+import { ELECTION_MS, HEARTBEAT_MS, ROUND_TRIP_MS } from "../times";
+import { mustProgress } from "../workload";
+import type { Schedule } from "./schedule";
+
+/**
+ * Checks a bare majority. It often consists of the leader and the server that lags most, because an election would free
+ * a server that is stuck. Otherwise, it lacks the leader, which shows whether the others have what is committed.
+ */
+export function checkMajority(schedule: Schedule): Promise<void> {
+  const { stage } = schedule;
+  const { cluster, dice } = stage;
+  const leader = stage.latestLeader();
+  if (leader === undefined || !dice.chance(OFTEN)) return check(schedule, stage.majorityWith([], leader));
+  const others = dice.shuffle(stage.except(leader));
+  if (dice.chance(OFTEN)) others.sort((a, b) => cluster.server(a).applied - cluster.server(b).applied);
+  return check(schedule, stage.majorityWith([leader, ...others]));
+}
+
+/** Checks these servers, and usually again after old messages or after one more fault, which finds them at rest. */
+export async function check(schedule: Schedule, members: readonly NodeId[]): Promise<void> {
+  const { stage, late, mix, moves } = schedule;
+  const { cluster, dice } = stage;
+  await reunite(schedule, members);
+  await demandProgress(schedule);
+  if (dice.chance(USUALLY)) {
+    late.release("all");
+    if (dice.chance(EVENLY)) await late.repeat(dice.pick(members));
+    await cluster.sleep(ROUND_TRIP_MS);
+    if (dice.chance(USUALLY)) await demandProgress(schedule);
+  }
+  if (dice.chance(cluster.hasService ? EVENLY : RARELY)) {
+    await dice.pick(moves)(schedule, dice.pick(members));
+    return checkMajority(schedule);
+  }
+  cluster.become(mix.network);
+}
+
+/** Lets only the members run, and ends their faults. Messages usually stay at risk while the members catch up. */
+async function reunite({ stage, late, mix }: Schedule, members: readonly NodeId[]): Promise<void> {
+  const { cluster, dice } = stage;
+  const states = members.map((id) => cluster.server(id));
+  const [first] = states;
+  const hasSettled = (): boolean =>
+    states.some(({ isLeader }) => isLeader) &&
+    states.every(({ applied, term }) => applied === first.applied && term === first.term);
+  const isRough = dice.chance(USUALLY);
+  cluster.callOffCrashes();
+  late.close(ALL_PPM);
+  if (isRough) late.sift(mix.holdPpm);
+  stage.keepOnly(members);
+  // A clerk may wait seconds for a request that lies at a paused server.
+  if (cluster.hasService) for (const id of stage.except(...members)) cluster.resume(id);
+  await resume(stage, members);
+  if (isRough) await cluster.untilOver(hasSettled, ELECTION_MS);
+  late.close(ALL_PPM);
+  cluster.become(reliable);
+  await cluster.restart(...members);
+}
+
+/** A paused follower resumes once the leader has sent it something, since its overdue timer would start an election. */
+async function resume(stage: Stage, [first, ...rest]: readonly NodeId[]): Promise<void> {
+  const { cluster } = stage;
+  const paused = rest.filter((id) => cluster.server(id).paused);
+  cluster.resume(first);
+  if (cluster.server(first).isLeader) await Promise.all(paused.map((id) => stage.wakeBy(id, first)));
+  for (const id of paused) cluster.resume(id);
+  await cluster.boot(first, ...rest);
+}
+
+async function demandProgress({ stage, mix }: Schedule): Promise<void> {
+  const { cluster, dice, servers, workload } = stage;
+  if (mustProgress(cluster, servers) === undefined) return;
+  // New work would also finish the old work, and hide that the cluster made no progress on it.
+  if (dice.chance(EVENLY)) await demandOldWork(stage);
+  if (workload.demandLoad === undefined) return workload.demandProgress();
+  await workload.demandLoad();
+  // A server may treat a request differently once it has been idle.
+  if (dice.chance(OFTEN)) {
+    await stage.leaderOf(cluster.healthy(servers));
+    await cluster.sleep(dice.int(1, 4) * HEARTBEAT_MS);
+  }
+  for (const readPpm of mix.readPpm === ALL_PPM ? [ALL_PPM] : [ALL_PPM, 0]) {
+    await workload.load(1, { ...mix, readPpm });
+    await workload.demandLoad();
+  }
+}
+
+async function demandOldWork(stage: Stage): Promise<void> {
+  const { cluster, setting } = stage;
+  if (setting.subject === "log") {
+    const demands = new Demands(cluster);
+    const leader = await demands.leader();
+    await demands.appliedWhileLeading(leader, cluster.taken.filter(({ server }) => server === leader).at(-1));
+  }
+  if (setting.hasContinuations) await demandCatchingUp(stage);
+}

@@ -1,0 +1,114 @@
+/**
+ * Generates a walk for any protocol, service and language: a short series of random faults and work, with checks of
+ * progress among them (docs/internals/search.md#walks). A change to what a walk does needs a new `EDITION`.
+ */
+import type { Server } from "../../engine/cluster/server";
+import { reliable } from "../../engine/net/profile";
+import { ALL_PPM } from "../../engine/sim/random";
+import type { NodeId } from "../../engine/trace/event";
+import { EVENLY, RARELY, SOMETIMES, USUALLY } from "../odds";
+import type { Stage } from "../stage";
+import { ELECTION_MS, HEARTBEAT_MS } from "../times";
+import { check, checkMajority } from "./check";
+import { LateMessages } from "./late-messages";
+import { drawMix } from "./mix";
+import { drawMoves } from "./moves";
+import type { Schedule } from "./schedule";
+
+const DRAW_MAX = 1_000_000_000;
+
+/** The chance that work is a burst. It is higher while a server is missing, which then has much to catch up on. */
+const BURST_PPM = { whole: RARELY / 2, divided: 2 * RARELY };
+
+export async function generate(stage: Stage): Promise<void> {
+  const { cluster, dice, servers, setting } = stage;
+  // A lab with groups has its own rules about late requests from clients, so only the replicas' messages are late.
+  const nodes = setting.subject === "groups" ? servers : undefined;
+  const mix = drawMix(dice, nodes === undefined);
+  const moves = drawMoves(stage);
+  // An operation costs several times as much as a command.
+  const schedule = { stage, mix, moves, late: new LateMessages(stage, nodes), burstsLeft: cluster.hasService ? 1 : 2 };
+  if (dice.chance(USUALLY)) await stage.leaderOf();
+  cluster.become(mix.network);
+  for (let round = 0; round < mix.rounds; round++) await playRound(schedule);
+  await step(stage, ALL_PPM, () => nextMessages(schedule));
+  await step(stage, 2 * RARELY, () => checkMajority(schedule));
+  const leader = stage.latestLeader() ?? servers[0];
+  await check(schedule, [leader, ...stage.except(leader)]);
+  cluster.become(reliable);
+  schedule.late.release("all");
+  await stage.endFaults();
+  await stage.workload.readRecentKeys?.("amidOthers");
+}
+
+/**
+ * Plays a step with this chance, unless an edit omits it. Each has its own number and its own random choices, so
+ * omitting one leaves the others as they are.
+ */
+async function step({ cluster, dice }: Stage, ppm: number, play: () => unknown): Promise<void> {
+  const next = dice.int(1, DRAW_MAX);
+  if (dice.chance(ppm) && cluster.edits.next("step") !== undefined) await play();
+  dice.restart(0, next);
+}
+
+async function playRound(schedule: Schedule): Promise<void> {
+  const { stage, mix, moves, late } = schedule;
+  const { cluster, dice, servers } = stage;
+  const { stepPpm } = mix;
+  let [target] = servers;
+  cluster.beginRandomFault();
+  await step(stage, ALL_PPM, async () => {
+    const active = await (dice.chance(SOMETIMES) ? nextChange(stage) : nextMessages(schedule));
+    target = dice.pick([active, cluster.claimant(servers) ?? active, dice.pick(servers)]);
+  });
+  await step(stage, ALL_PPM, () => {
+    late.close(EVENLY);
+    late.sift(mix.holdPpm);
+  });
+  for (const id of stage.setting.snapshotEvery === undefined ? [] : servers)
+    await step(stage, stepPpm.snapshot, () => giveSnapshot(stage, id));
+  await step(stage, ALL_PPM, () => dice.pick(moves)(schedule, target));
+  await step(stage, stepPpm.work, () => giveWork(schedule));
+  await step(stage, stepPpm.release, () => late.release("some"));
+  await step(stage, stepPpm.repeat, () => late.repeat(target));
+  await step(stage, stepPpm.check, () => checkMajority(schedule));
+}
+
+function giveSnapshot({ cluster, dice, setting }: Stage, id: NodeId): Promise<void> {
+  return cluster.snapshot(id, cluster.server(id).applied - dice.pick(setting.hasContinuations ? [0, 0, 1, 3] : [0]));
+}
+
+function giveWork(schedule: Schedule): Promise<void> {
+  const { stage, mix } = schedule;
+  const { cluster, dice, servers, workload } = stage;
+  const isWhole = cluster.healthy(servers)?.length === servers.length;
+  const isTaken = cluster.hasService || cluster.claimant(servers) !== undefined;
+  const isBurst = isTaken && dice.chance(BURST_PPM[isWhole ? "whole" : "divided"]) && schedule.burstsLeft-- > 0;
+  return workload.load(isBurst ? mix.burst : dice.int(1, 2), mix);
+}
+
+/** Waits until a few more messages have been sent, and returns a server that the last one concerns. */
+async function nextMessages({ stage, mix, late: { sent } }: Schedule): Promise<NodeId> {
+  const { cluster, dice, servers } = stage;
+  const count = sent.length + dice.int(0, dice.int(0, mix.gap));
+  await cluster.untilOver(() => sent.length >= count, HEARTBEAT_MS);
+  const { from = -1, to = -1 } = sent.at(-1) ?? {};
+  return dice.shuffle([from, to]).find((id) => servers.includes(id)) ?? servers[0];
+}
+
+/** The properties of a server that a step can watch for a change, with and without a leader. */
+const WATCHED: Record<"led" | "unled", readonly ((server: Readonly<Server>) => unknown)[]> = {
+  led: [({ disk }) => disk.state, ({ applied }) => applied],
+  unled: [({ term }) => term, ({ isLeader }) => isLeader],
+};
+
+/** Waits until a server's state changes. Returns that server, or a random one if nothing changed. */
+async function nextChange({ cluster, dice, servers }: Stage): Promise<NodeId> {
+  const leader = cluster.claimant(servers);
+  const isLed = leader !== undefined && cluster.healthy(servers)?.includes(leader);
+  const watched = dice.pick(isLed ? WATCHED.led : WATCHED.unled);
+  const before = servers.map((id) => watched(cluster.server(id)));
+  const changed = (): NodeId | undefined => servers.find((id, i) => watched(cluster.server(id)) !== before[i]);
+  await cluster.untilOver(() => changed() !== undefined, isLed ? HEARTBEAT_MS : ELECTION_MS);
+  return changed() ?? dice.pick(servers);
+}

@@ -1,0 +1,79 @@
+/** Holds messages, and delivers them later or again. It compares whole texts and their lengths, but reads no field. */
+import type { Hold } from "../../engine/cluster/verbs";
+import { repeatSome } from "../../engine/faults/swarm";
+import type { Message, Selector } from "../../engine/net/message";
+import type { NodeId } from "../../engine/trace/event";
+import { EVENLY, OFTEN } from "../odds";
+import type { Stage } from "../stage";
+import type { Mix } from "./mix";
+
+/** Half of the time, only this many of the latest requests may arrive again. */
+const RECENT = 20;
+
+export class LateMessages {
+  /** The requests and replies so far. */
+  readonly sent: readonly Message[];
+  private readonly holds: Hold[] = [];
+  private readonly open = new Set<Hold>();
+  /** The lengths of the messages that each link has carried in each term. */
+  private readonly lengths = new Set<string>();
+
+  /** The nodes whose messages may be held, or undefined for all. */
+  private readonly nodes: readonly NodeId[] | undefined;
+
+  /** @param among the nodes whose messages may be late, or undefined for all */
+  constructor(
+    private readonly stage: Stage,
+    among: readonly NodeId[] | undefined,
+  ) {
+    this.sent = stage.cluster.capture({ from: among, to: among }).seen;
+    // A clerk may wait seconds for a held message, and the servers' heartbeats make that expensive.
+    this.nodes = stage.cluster.hasService && stage.dice.chance(OFTEN) ? stage.servers : among;
+  }
+
+  hold({ from = this.nodes, to = this.nodes, ...rest }: Selector): void {
+    const hold = this.stage.cluster.hold({ from, to, ...rest });
+    this.holds.push(hold);
+    this.open.add(hold);
+  }
+
+  /**
+   * Unless a hold is open, holds single requests, answers or both. Most messages are heartbeats, so it prefers those of
+   * a new length.
+   */
+  sift({ usual, novel }: Mix["holdPpm"]): void {
+    const { cluster, dice } = this.stage;
+    const spared = dice.pick(["requests", "requests", "answers", "none"]);
+    const where = ({ from, to, method, text, isAnswer }: Message): boolean => {
+      if (spared === (isAnswer ? "answers" : "requests")) return false;
+      const key = `${from} ${to} ${from < cluster.size && cluster.server(from).term} ${method} ${text.length}`;
+      return dice.chance(this.lengths.size < this.lengths.add(key).size ? novel : usual);
+    };
+    if (this.open.size === 0 && usual + novel > 0) this.hold({ where });
+  }
+
+  /** Lets new messages pass each open hold, with this chance. */
+  close(ppm: number): void {
+    for (const hold of this.open) if (this.stage.dice.chance(ppm) && this.open.delete(hold)) hold.close();
+  }
+
+  /** Ends all holds or the latest ones. Each delivers its messages in any order, and may lose some. */
+  release(which: "all" | "some"): void {
+    const { cluster, dice } = this.stage;
+    const reorder = (all: Message[]): Message[] =>
+      dice.pick([all, all, [...all].reverse(), dice.shuffle(all), all.filter(() => dice.chance(EVENLY)), []]);
+    for (const hold of this.holds.splice(which === "all" ? 0 : dice.int(0, Math.max(0, this.holds.length - 1)))) {
+      this.open.delete(hold);
+      cluster.release(hold, reorder);
+    }
+  }
+
+  /** Delivers old requests again, to this server or to all. Identical ones count once. */
+  repeat(target: NodeId): Promise<void> {
+    const { cluster, dice } = this.stage;
+    const isAimed = dice.chance(EVENLY);
+    const requests = this.sent.filter(({ part, to }) => part === "request" && (to === target || !isAimed));
+    const distinct = [...new Map(requests.map((each) => [`${each.to} ${each.text}`, each])).values()];
+    return repeatSome(cluster, distinct.slice(dice.pick([0, -RECENT])));
+  }
+}

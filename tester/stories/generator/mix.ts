@@ -1,0 +1,66 @@
+/**
+ * The mix of one walk: how often each fault strikes, and what work the cluster gets. Each walk leaves out many kinds of
+ * fault, so the others meet more often (Groce et al., Swarm Testing, ISSTA 2012).
+ */
+import { reliable, unreliable, type NetworkProfile } from "../../engine/net/profile";
+import { ALL_PPM, type Stream } from "../../engine/sim/random";
+import { EVENLY, OFTEN, RARELY, SOMETIMES, USUALLY } from "../odds";
+import type { Load } from "../workload";
+
+export interface Mix extends Load {
+  /** Each round has one move, and perhaps further steps. */
+  rounds: number;
+  /** The network between the checks. */
+  network: NetworkProfile;
+  /** The most messages between two rounds. */
+  gap: number;
+  /** The number of commands or operations in a burst. */
+  burst: number;
+  /** The chance that a message is held, if it is like an earlier one on its link, and if it isn't. */
+  holdPpm: Record<"usual" | "novel", number>;
+  /** The chance that a round ends in a check, gives work, releases or repeats messages, or gives a snapshot. */
+  stepPpm: Record<"check" | "work" | "release" | "repeat" | "snapshot", number>;
+  /** The chance that servers are paused while they are cut off. They then start no election, and cost no time. */
+  pausePpm: number;
+  /** The chance that a new leader at once loses some of its followers. */
+  confinePpm: number;
+}
+
+/** The rates of a fault that hits single messages. */
+const RATES_PPM = [0, 0, 0, 0, 0, 30_000, 100_000, 300_000];
+
+/** @param mayBeLate whether the network itself may deliver any message late or twice */
+export function drawMix(dice: Stream, mayBeLate: boolean): Mix {
+  const maxUs = dice.pick([reliable.maxUs, reliable.maxUs, reliable.maxUs, 8_000, unreliable.maxUs]);
+  const drawDirection = (): NetworkProfile => ({
+    name: "randomized",
+    minUs: reliable.minUs,
+    maxUs,
+    losePpm: dice.pick(RATES_PPM),
+    duplicatePpm: mayBeLate ? dice.pick(RATES_PPM) : 0,
+    duplicateWithinUs: dice.pick([5_000, 500_000]),
+    longPpm: mayBeLate ? dice.pick(RATES_PPM) : 0,
+    longUs: dice.pick([30_000, 300_000, 1_500_000]),
+  });
+  const readPpm = dice.pick([0, SOMETIMES, EVENLY, EVENLY, ALL_PPM]);
+  return {
+    rounds: dice.int(4, 20),
+    network: { ...drawDirection(), answers: drawDirection() },
+    gap: dice.pick([3, 6, 12, 30]),
+    // Reads change nothing, so they matter only in bulk.
+    burst: readPpm === ALL_PPM ? 120 : dice.pick([3, 5, 10, 40, 100]),
+    holdPpm: { usual: dice.pick(RATES_PPM.slice(2, -1)), novel: dice.pick([0, EVENLY, USUALLY, ALL_PPM]) },
+    stepPpm: {
+      check: dice.pick([0, RARELY / 2, SOMETIMES]),
+      work: dice.pick([RARELY, EVENLY, USUALLY]),
+      release: dice.pick([0, RARELY / 2, SOMETIMES]),
+      repeat: dice.pick([0, 0, RARELY, OFTEN]),
+      snapshot: dice.pick([0, RARELY / 4, SOMETIMES, ALL_PPM]),
+    },
+    pausePpm: dice.pick([0, EVENLY, ALL_PPM, ALL_PPM]),
+    confinePpm: dice.pick([0, EVENLY, USUALLY, ALL_PPM]),
+    bytes: dice.pick([0, 0, 0, 0, 3_000]),
+    readPpm,
+    clerks: dice.pick([1, 2, 4]),
+  };
+}

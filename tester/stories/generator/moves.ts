@@ -1,0 +1,98 @@
+/** The faults from which a walk draws its moves. */
+import { drawCrash } from "../../engine/faults/crash-plans";
+import { isUnsolicited } from "../../engine/faults/steering";
+import type { NodeId } from "../../engine/trace/event";
+import { EVENLY, OFTEN, USUALLY } from "../odds";
+import type { Stage } from "../stage";
+import { ELECTION_MS, HEARTBEAT_MS } from "../times";
+import type { Move, Schedule } from "./schedule";
+
+/** Connects these servers, and resumes or restarts them. The others are cut off from them, and may be paused. */
+function connect({ stage, mix }: Schedule, members: readonly NodeId[]): Promise<void> {
+  const { cluster, dice } = stage;
+  const others = stage.except(...members);
+  cluster.heal();
+  if (others.length > 0 && members.length > 0) cluster.partition(members, others);
+  if (dice.chance(mix.pausePpm)) for (const id of others) cluster.pause(id);
+  for (const id of members) cluster.resume(id);
+  return cluster.boot(...members);
+}
+
+/** Lets a server reach too few of the others, or just enough. */
+const confine: Move = (schedule, target) => {
+  const { stage } = schedule;
+  return connect(schedule, [target, ...stage.dice.sample(stage.except(target), stage.dice.int(0, stage.majority - 1))]);
+};
+
+/** Lets a majority without the leader hold an election. One server has a head start, often a former leader. */
+const elect: Move = async (schedule) => {
+  const { stage } = schedule;
+  const { cluster, dice, servers } = stage;
+  const formers = dice.chance(EVENLY) ? servers.filter((id) => cluster.server(id).termsLed.size > 0) : [];
+  const members = stage.majorityWith(dice.shuffle(formers), cluster.claimant(servers));
+  await connect(schedule, members);
+  await stage.triggerElection(members);
+  if (dice.chance(USUALLY)) await cluster.untilOver(() => cluster.claimant(members) !== undefined, 2 * HEARTBEAT_MS);
+  const leader = cluster.claimant(members);
+  if (leader !== undefined && dice.chance(schedule.mix.confinePpm)) await confine(schedule, leader);
+};
+
+/** Lets a server start an election, and then pauses it and holds its requests. Another one may win that term. */
+const interrupt: Move = async ({ stage, late }, target) => {
+  const { cluster } = stage;
+  late.hold({ from: target, where: isUnsolicited });
+  await stage.triggerElection([target, ...stage.except(target).filter((id) => cluster.server(id).isRunning)]);
+  cluster.pause(target);
+};
+
+const isolate: Move = (schedule, target) => connect(schedule, schedule.stage.except(target));
+
+const heal: Move = (schedule) => connect(schedule, schedule.stage.servers);
+
+/** Cuts one or all of a server's links in one direction. */
+const cut: Move = ({ stage }, target) => {
+  const { cluster, dice, servers } = stage;
+  const isInward = dice.chance(EVENLY);
+  for (const other of dice.sample(stage.except(target), dice.pick([1, servers.length])))
+    cluster.cut(isInward ? other : target, isInward ? target : other);
+};
+
+/** Holds some or all of a server's messages. */
+const hold: Move = ({ stage: { dice, servers }, late }, target) => {
+  const other = dice.pick([undefined, dice.pick(servers)]);
+  const inward = { from: other, to: target };
+  const link = dice.pick([{ from: target, to: other }, inward, { ...inward, part: "answer" as const }]);
+  const every = dice.pick([1, 1, 2, 3]);
+  late.hold({ ...link, where: ({ number }) => number % every === 0 });
+};
+
+const pause: Move = ({ stage }, target) => stage.cluster.pause(target);
+
+/** Pauses the running servers until their timers are overdue, so that several start an election in the same term. */
+const pauseAll: Move = async ({ stage: { cluster, servers } }) => {
+  const running = servers.filter((id) => cluster.server(id).isRunning);
+  for (const id of running) cluster.pause(id);
+  await cluster.sleep(ELECTION_MS);
+  for (const id of running) cluster.resume(id);
+};
+
+const crash: Move = async ({ stage: { cluster, dice, servers } }, target) => {
+  const victims = dice.chance(OFTEN)
+    ? [target]
+    : dice.pick([servers, dice.sample(servers, dice.int(1, servers.length))]);
+  for (const id of victims) cluster.crash(id);
+  if (dice.chance(OFTEN)) await cluster.boot(...victims);
+};
+
+const crashWithin: Move = ({ stage }, target) => stage.cluster.crashWithin(target, drawCrash(stage.dice));
+
+/** The possible weights of a move. Most walks never use it, and some use it heavily. */
+const WEIGHTS = [0, 0, 0, 1, 3];
+
+/** Returns the moves of one walk, each as often as its weight says. Every walk changes leaders, and crashes if it may. */
+export function drawMoves({ dice, setting }: Stage): Move[] {
+  const crashes = setting.survivesCrashes ? [crash, crashWithin] : [];
+  const all = [elect, confine, isolate, heal, cut, hold, pause, pauseAll, interrupt, ...crashes];
+  const weighted = all.flatMap((move) => Array<Move>(dice.pick(WEIGHTS)).fill(move));
+  return [elect, elect, confine, confine, ...crashes.slice(0, 1), ...weighted];
+}
