@@ -7,6 +7,7 @@ import type { Clerk } from "../engine/cluster/clerk";
 import { operationWithinMs } from "../engine/cluster/clients";
 import type { ClusterEngine } from "../engine/cluster/cluster";
 import { Demands } from "../engine/cluster/demands";
+import { ALL_PPM } from "../engine/sim/random";
 import type { EventOf, NodeId, TraceEvent } from "../engine/trace/event";
 import { argumentsOf, formatCall, isWrite } from "../engine/trace/operations";
 import { EVENLY } from "./odds";
@@ -65,8 +66,10 @@ export class ClerkWorkload implements Workload {
       if (cluster.server(id).isLeader && !cluster.healthy(this.servers)?.includes(id))
         await this.askAt(id, this.anyCall(kind));
     this.queued = Math.max(this.queued, count);
-    while (this.clerks.length < kind.clerks) this.clerks.push(await this.cluster.clerk());
-    for (const clerk of this.cluster.dice.shuffle(this.clerks)) this.takeQueued(clerk, kind);
+    while (this.clerks.length < kind.clerks) this.clerks.push(await cluster.clerk());
+    // In a burst, only one clerk writes, because the time to check a history grows quickly with its concurrent writes.
+    for (const [i, clerk] of cluster.dice.shuffle(this.clerks).entries())
+      this.takeQueued(clerk, i > 0 && this.queued > 2 ? { ...kind, readPpm: ALL_PPM } : kind);
   }
 
   async demandLoad(): Promise<void> {
@@ -156,9 +159,10 @@ export class ClerkWorkload implements Workload {
   /** Requires these operations to finish. The deadline resets whenever one finishes or `steps` increases. */
   private async demandEnd(open: () => EventOf<"invoke">[], limitMs: number, steps = (): number => 0): Promise<void> {
     const { cluster } = this;
-    for (let count; (count = open().length) > 0;) {
+    for (let before: EventOf<"invoke">[]; (before = open()).length > 0;) {
       const taken = steps();
-      if (await cluster.until(() => open().length < count || steps() > taken, limitMs)) continue;
+      const hasMoved = (): boolean => before.some((each) => !open().includes(each)) || steps() > taken;
+      if (await cluster.until(hasMoved, limitMs)) continue;
       const [late] = open();
       const expected = `an answer to ${cluster.name(late.server)}'s ${formatCall(late)} within ${limitMs} ms`;
       const standing = new Demands(cluster).standing(this.servers);
