@@ -77,7 +77,8 @@ export class Demands {
   owing(): NodeId[] {
     const { cluster } = this;
     // An edited scenario may require progress while it still holds messages that the original would have released.
-    if (cluster.edits.changesScenario && cluster.hasPlans)
+    // A walk never relies on that.
+    if (cluster.edits.changesScenario && cluster.hasPlans && cluster.edits.last("walk") === undefined)
       throw new Error("this scenario demands progress while messages are held back or a planned crash is pending");
     const members = cluster.healthy(this.servers);
     if (members === undefined) throw new Error("this scenario demands progress while no majority is healthy");
