@@ -7,8 +7,7 @@ import type { ScenarioDefinition } from "raftlab/kit";
 export const GO_LABS_SERVERS = [3, 5, 7];
 
 /**
- * The shared settings for a lab part with a service. Random walks count as going beyond MIT's course, because they
- * duplicate clients' requests, which MIT's network never does.
+ * The shared settings for a lab part with a service. MIT's network never duplicates a client's request.
  */
 export const GO_LABS_SERVICE = { servers: GO_LABS_SERVERS, walksGoBeyond: true };
 

@@ -20,7 +20,7 @@ export async function smallStateAtRest({ cluster, demands }: ScenarioContext, sl
   demands.smallState(slack * MAX_RAFT_STATE, why);
 }
 
-/** Plays a walk, and then checks the logs of the servers that have caught up. The check ends as soon as they are short. */
+/** Plays a walk. If all servers have caught up, it then checks their logs, and ends as soon as they are short. */
 export async function walkThenSmallState(
   { cluster, demands }: ScenarioContext,
   walk: (servers: readonly NodeId[]) => Promise<void>,

@@ -87,11 +87,6 @@ export const PROOFS: Readonly<Record<string, Proof>> = {
       if (this.lastRequest.size > 64) this.lastRequest.delete([...this.lastRequest.keys()][0]);`,
     ),
   ),
-  "snapshot-boundary": changed("2d", {
-    find: "      const before = this.nextIndex[peer];",
-    replace: `      if (reply.retryFrom === this.lastIncludedIndex && this.lastIncludedIndex % 10 !== 0) return;
-      const before = this.nextIndex[peer];`,
-  }),
   "staggered-followers": changed("2b", {
     find: "const majority = Math.floor(this.peers.length / 2);",
     replace: "const majority = Math.floor(this.peers.length / 2) - Number(new Set(this.matchIndex).size > 4);",
@@ -101,6 +96,11 @@ export const PROOFS: Readonly<Record<string, Proof>> = {
 
 /** Wrong programs that need no story, because the walks of a grade catch them. Each is named after its faults. */
 export const WALK_PROOFS: Readonly<Record<string, Proof>> = {
+  "commands-for-followers": changed("2b", {
+    find: "  start(command: Json): StartResult {",
+    replace: `  start(command: Json): StartResult {
+    if (this.role === "follower") this.resetElectionTimer();`,
+  }),
   "partial-leaders": mutant("2b", "older-entry-stops-the-count"),
   "absent-follower": changed("2b", {
     find: "    for (const peer of this.others()) void this.replicate(peer);",
@@ -129,4 +129,9 @@ export const WALK_PROOFS: Readonly<Record<string, Proof>> = {
   }),
   "deposed-reader": mutant("3a", "reads-without-a-majority"),
   "lost-requests": mutant("3a", "new-request-for-each-try"),
+  "snapshot-boundary": changed("2d", {
+    find: "      const before = this.nextIndex[peer];",
+    replace: `      if (reply.retryFrom === this.lastIncludedIndex && this.lastIncludedIndex % 10 !== 0) return;
+      const before = this.nextIndex[peer];`,
+  }),
 };

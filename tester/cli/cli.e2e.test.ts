@@ -63,7 +63,10 @@ test("--in-process still runs with --sandbox, and warns that there is none", asy
 });
 
 test("--version and --help", async () => {
-  expect(await raftlab(["--version"])).toMatchObject({ stdout: expect.stringMatching(/^\d+\.\d+\.\d+\n$/), code: 0 });
+  expect(await raftlab(["--version"])).toMatchObject({
+    stdout: expect.stringMatching(/^\d+\.\d+\.\d+(-dev)?\n$/),
+    code: 0,
+  });
   const { stdout, code } = await raftlab(["test", "--help"]);
   expect(code).toBe(0);
   expect(stdout).toContain("Exit codes: 0 passed");

@@ -181,10 +181,14 @@ export function dependenciesOf(part: LabDefinition): readonly string[] {
  * Checks that a part with audits or walks says which operations they may issue. In a service with groups, they
  * only read.
  */
-function checkFollowUps(owner: string, { service, search, isAudited, searched, walks }: LabDefinition): void {
+function checkFollowUps(
+  owner: string,
+  { service, search, isAudited, searched, walks, scenarios }: LabDefinition,
+): void {
   if ((service === undefined ? search : service.walk) !== undefined) return;
-  if (service?.interface.hasGroups) return;
-  const field = isAudited ? "isAudited" : walks ? "walks" : searched && "searched";
+  const hasGroups = service?.interface.hasGroups;
+  if (hasGroups && Object.keys({ ...searched, ...walks }).every((name) => scenarios?.[name]?.aroundWalk)) return;
+  const field = isAudited && !hasGroups ? "isAudited" : walks ? "walks" : searched && "searched";
   if (field !== undefined)
     throw new UsageError(
       `In ${owner}, ${field} needs a service with a walk, or the "search" field if there is no service.`,

@@ -110,7 +110,7 @@ export interface Abilities {
   stallsCount?: boolean | undefined;
   /** @internal Set if the test's lone server gets an audit with stalls. */
   race?: Race | undefined;
-  /** The budget of the test's walks on each seed, in events. It is 0 if the test has no walks. */
+  /** The budget of the test's walks on each seed, in events, which a grade multiplies on one seed. It may be 0. */
   walkEvents: number;
   /** The cluster sizes that the scope allows in a walk. Undefined allows any size. */
   servers: readonly number[] | undefined;

@@ -12,8 +12,8 @@ export interface LabScope {
   /** The cluster sizes that random walks and shrunk runs may use. By default any size is allowed. */
   servers?: readonly number[];
   /**
-   * Whether the walks of `raftlab search` require more than the course does, and so are skipped. The walks that follow
-   * a test use that test's settings, and still count toward its result.
+   * Whether a client's repeated request requires more than the course does. Audits then repeat none, and `raftlab
+   * search` plays walks only with the settings of a test that has them.
    */
   walksGoBeyond?: boolean;
   /**

@@ -63,9 +63,10 @@ describe.each(readdirSync(design).filter((name) => name !== "README.md"))("the d
   });
 });
 
-test("package.json, CITATION.cff and the changelog name the same version", () => {
+test("CITATION.cff and the changelog name the latest release, and so does package.json unless there are changes", () => {
   const { version } = JSON.parse(readFileSync(join(root, "package.json"), "utf8")) as { version: string };
-  expect(readFileSync(join(root, "CITATION.cff"), "utf8")).toContain(`\nversion: ${version}\n`);
-  const [, latest] = /^## \[(\d.*?)\]/m.exec(readFileSync(join(root, "CHANGELOG.md"), "utf8"))!;
-  expect(latest).toBe(version);
+  const changelog = readFileSync(join(root, "CHANGELOG.md"), "utf8");
+  const [, latest] = /^## \[(\d.*?)\]/m.exec(changelog)!;
+  expect(readFileSync(join(root, "CITATION.cff"), "utf8")).toContain(`\nversion: ${latest}\n`);
+  expect(version).toEqual(changelog.includes("## [Unreleased]") ? expect.stringMatching(/-dev$/) : latest);
 });

@@ -213,8 +213,9 @@ function plannedSeeds(test: PlannedScenario, plan: SeedPlan, { credit, safetyCap
 }
 
 /** Returns the SHA-256, in hex, of everything in the plan that affects the result. It doesn't reveal the salt. */
-export function planHash({ credit, safetyCap, lab, tests, protocol }: LabPlan): string {
+export function planHash({ credit, safetyCap, lab, tests, protocol, isPreview }: LabPlan): string {
   const hash = createHash("sha256").update(`${credit}${protocol === undefined ? "" : ` ${protocol}`}\n`);
+  if (isPreview) hash.update("preview\n");
   if (safetyCap !== undefined) hash.update(`cap ${safetyCap}\n`);
   for (const { name, points, seeds, schedule, isHidden } of tests) {
     hash.update(`${lab}/${name} ${points} ${seeds.join(",")}${isHidden ? " hidden" : ""}\n`);

@@ -60,8 +60,8 @@ export interface GuidedStory extends Pick<RunName, "lab" | "scenario"> {
 /** Returns the walks of a lab part, with the settings of the test that is followed by walks, or else of its first. */
 export function walksOf(lab: string): GuidedStory[] {
   const tests = scenariosOf(lab).filter(isWalkable);
-  const test = tests.find((each) => walkEventsOf(each) > 0) ?? tests.at(0);
-  if (test === undefined || scopeIn(lab).walksGoBeyond) return [];
+  const test = tests.find((each) => walkEventsOf(each) > 0) ?? (scopeIn(lab).walksGoBeyond ? undefined : tests.at(0));
+  if (test === undefined) return [];
   return [{ lab, scenario: test.name, edits: (dice) => printEdits([drawWalk(test, dice)]) }];
 }
 

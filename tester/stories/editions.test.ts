@@ -1,13 +1,16 @@
 import { findScenario } from "../course/registry";
 import { parseToken } from "../course/token";
 import { runOnce } from "../run/run";
-import { toy } from "../run/toy.fixture";
+import { toyRaft } from "../run/toy.fixture";
+import { LoadedProgram } from "../engine/realm/realm";
+import { programOf } from "../engine/realm/lone-server.fixture";
 import { EDITION, RETIRED } from "./editions";
 import { STORIES } from "./library";
 
 async function replay(token: string) {
   const { lab, scenario, seed, edits } = parseToken(token)!;
-  return (await runOnce(await toy(), findScenario(lab, scenario)!, seed, edits)).outcome;
+  const program = new LoadedProgram(await programOf({ "raft.ts": toyRaft("") }));
+  return (await runOnce(program, findScenario(lab, scenario)!, seed, edits)).outcome;
 }
 
 test.each([

@@ -17,7 +17,7 @@ export const RETIRED: ReadonlyMap<string, string> = new Map(
     "0.6": `absent-follower absent-leader bad-link deposed-reader doubled-messages half-caught-up late-answers
       lost-campaign lost-deposal lost-installation lost-messages lost-requests lost-restart partial-leaders random-faults
       stale-campaign stale-compaction stale-deposal stale-growth stale-installation stale-overtaking stale-reelection
-      stale-restart`,
+      stale-restart snapshot-boundary`,
   }).flatMap(([version, names]) => names.split(/\s+/).map((name) => [name, version])),
 );
 

@@ -15,7 +15,6 @@ export { flapping } from "./ranges/flapping";
 export { largeCommands } from "./ranges/large-commands";
 export { manyClerks } from "./ranges/many-clerks";
 export { slowReads } from "./ranges/slow-reads";
-export { snapshotBoundary } from "./ranges/snapshot-boundary";
 export { staggeredFollowers } from "./ranges/staggered-followers";
 export { candidateAgain, rivals, twoRequests } from "./stalls/elections";
 export { lateCommit, newLeader, oldRequest, traffic } from "./stalls/log";

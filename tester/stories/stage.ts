@@ -214,32 +214,4 @@ export class Stage {
     const open = (): { server: NodeId }[] => [...operations.open("clerks"), ...operations.open("other clients")];
     return this.cluster.waitUpTo(withinMs, () => !open().some(({ server }) => this.cluster.isUp(server)));
   }
-
-  /** Passes the newly captured messages to `react`, at most `timesMax` times, until the work is done. */
-  reactToNew(
-    work: Promise<unknown>,
-    seen: readonly Message[],
-    timesMax: number,
-    react: (fresh: Message[]) => unknown,
-  ): Promise<void> {
-    let [times, read] = [0, 0];
-    const reactOnce = (): unknown => {
-      const fresh = seen.slice(read);
-      [times, read] = [times + 1, seen.length];
-      return react(fresh);
-    };
-    return this.reactDuring(work, () => seen.length > read && times < timesMax, reactOnce);
-  }
-
-  /** Calls `react` whenever `isDue` holds, until the work is done. */
-  private async reactDuring(work: Promise<unknown>, isDue: () => boolean, react: () => unknown): Promise<void> {
-    const state = { isDone: false };
-    const watch = async (): Promise<void> => {
-      while (!state.isDone) {
-        await this.cluster.waitUpTo(HEARTBEAT_MS, () => state.isDone || isDue());
-        if (isDue()) await react();
-      }
-    };
-    await Promise.all([work.finally(() => (state.isDone = true)), watch()]);
-  }
 }

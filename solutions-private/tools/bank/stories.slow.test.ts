@@ -142,7 +142,6 @@ test.each([
   ["large-commands", "2b/basic-agreement"],
   ["late-refusal", "2b/basic-agreement"],
   ["staggered-followers", "2b/no-majority"],
-  ["snapshot-boundary", "2d/snapshot-basic"],
   ["many-clerks", "3a/any-key-and-value"],
   ["slow-reads", "3a/any-key-and-value"],
 ])("the goal of %s is reached by its story, and not by an election", async (name, test) => {

@@ -2,6 +2,7 @@
 import { Pool } from "../../../tester/run/child/pool";
 import { findScenario, labPart, scenariosOf } from "../../../tester/course/registry";
 import { NEVER } from "../../../tester/run/branch-log";
+import { runOnce } from "../../../tester/run/run";
 import { SearchBudget } from "../../../tester/run/search/budget";
 import { shrinkRun } from "../../../tester/search/shrink/shrinker";
 import { bankOf, REFERENCE } from "../../programs/bank";
@@ -48,6 +49,25 @@ test("a walk demands a short log from a service that only gets reads", async () 
   };
   const { failed } = await walk({ name: "reads-pile-up", changes: [{ file: "server.ts", ...change }] }, "3b", true);
   expect(failed?.outcome.violation?.law).toBe("state-size");
+});
+
+test("each operation of a burst has its own deadline", async () => {
+  const change = { find: "tries = 1; ; tries++", replace: "tries = 1; tries > 1 || (await sleep(400), true); tries++" };
+  const program = new LoadedProgram(
+    await buildProgram({ name: "slow", changes: [{ file: "client.ts", ...change }] }, "kv"),
+  );
+  const { failed } = await searchByWalks(program, findScenario("3a", "random-faults")!, 1, {
+    walksFurther: true,
+    isShared: true,
+  });
+  expect(failed?.outcome.violation).toBeUndefined();
+});
+
+test("a walk still demands progress if an edit omits a fault", async () => {
+  const program = new LoadedProgram(await buildProgram(REFERENCE, "raft"));
+  const endOf = async (edits: string) =>
+    (await runOnce(program, findScenario("2b", "random-faults")!, 1, edits)).outcome.stats;
+  for (const draw of [1, 2, 3]) expect(await endOf(`g3.${draw}v7,f9999`)).toEqual(await endOf(`g3.${draw}v7`));
 });
 
 /**

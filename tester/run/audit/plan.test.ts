@@ -11,11 +11,11 @@ afterEach(() => {
   useCourse(() => course);
 });
 
-test.each(["all", "go-labs"])("under the scope %s, a part gets the pairs that its tests allow", (scope) => {
+test.each(["all", "go-labs"])("under the scope %s, a part gets the stories that its tests allow", (scope) => {
   useScope(scope);
-  const pairs = ["stale-deposal", "stale-growth", "stale-restart", "stale-installation"] as const;
-  const dealt = ["2a", "2b", "2c", "2d"].map((lab) => pairs.filter((name) => namesIn(lab).includes(name)));
-  expect(dealt).toEqual([1, 2, 3, 4].map((count) => pairs.slice(0, count)));
+  const stories = ["second-reign", "caught-up", "bare-snapshot"];
+  const dealt = ["2a", "2b", "2d"].map((lab) => stories.filter((name) => namesIn(lab).includes(name)));
+  expect(dealt).toEqual([1, 2, 3].map((count) => stories.slice(0, count)));
 });
 
 test("under a service, only a test that restarts servers gets a reboot", () => {

@@ -60,8 +60,13 @@ export class SeedRuns {
     return (!traceAlways && needsHash?.(scenario, seed) === false) || undefined;
   }
 
+  private walksFurther(tally: Tally, seed: number): true | undefined {
+    const { seeds } = this.options;
+    return (seeds.kind === "tier" && seeds.tier === "grade" && tally.walksFurther(seed)) || undefined;
+  }
+
   private requestOf(tally: Tally, seed: number): RunRequest {
-    const { edits, seeds, traceAlways, notesSituations, notesBranches: branches } = this.options;
+    const { edits, traceAlways, notesSituations, notesBranches: branches } = this.options;
     const { lab, name: scenario } = tally.scenario;
     const followsUp = (edits === undefined && tally.followsUp) || undefined;
     const run = {
@@ -73,7 +78,7 @@ export class SeedRuns {
       branches,
       skipsHash: this.skipsHash(scenario, seed),
       auditsAll: this.options.takesSpares || undefined,
-      walksFurther: (seeds.kind === "tier" && seeds.tier === "grade" && tally.walksFurther(seed)) || undefined,
+      walksFurther: this.walksFurther(tally, seed),
     };
     if (tally.isOnlyCounted(seed)) return { ...run, trace: "never" };
     const situations = (notesSituations && tally.needsSituations) || undefined;

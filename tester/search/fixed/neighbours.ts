@@ -28,7 +28,7 @@ export function neighboursOf(name: RunName, runSize: RunSize | undefined, smalle
   return mixed([edited, onSeeds(plain, ALL - edited.length - shrunk.length), shrunk]);
 }
 
-/** Returns the unedited run. A walk keeps its `walk` edit, which selects its stories. */
+/** Returns the unedited run. A walk keeps its `walk` edit, which selects its faults. */
 function plainOf(name: RunName): RunName {
   return { ...name, edits: printEdits(ofKind(parseEdits(name.edits), "walk")) };
 }

@@ -2,7 +2,7 @@
 import { groupBy } from "../../base/group-by";
 import type { Message } from "../../engine/net/message";
 import { isCopy } from "../deliveries";
-import { goal, ROUND_TRIP_MS, type Stage, type Story } from "../kit";
+import { goal, HEARTBEAT_MS, ROUND_TRIP_MS, type Stage, type Story } from "../kit";
 
 /** The maximum number of steps at which old requests arrive again. */
 const STEPS_MAX = 8;
@@ -41,13 +41,24 @@ export const echoedRequests: Story = {
   audits: { service: [["loss"]], groups: [["silence"]] },
   async play(stage, leader) {
     const sent = stage.cluster.capture({ part: "request", where: (request) => isForLeader(stage, request) });
+    const state = { isDone: false };
     const work = async (): Promise<void> => {
       await stage.untilIdle();
       await stage.workload.fill(leader, 2);
       await stage.workload.offer(await stage.leaderOf(), 1);
       await stage.untilIdle();
     };
-    await stage.reactToNew(work(), sent.seen, STEPS_MAX, () => echo(stage, ECHOED.atStep));
+    const watch = async (): Promise<void> => {
+      let [times, read] = [0, 0];
+      const isDue = (): boolean => sent.seen.length > read && times < STEPS_MAX;
+      while (!state.isDone) {
+        await stage.cluster.waitUpTo(HEARTBEAT_MS, () => state.isDone || isDue());
+        if (!isDue()) continue;
+        [times, read] = [times + 1, sent.seen.length];
+        await echo(stage, ECHOED.atStep);
+      }
+    };
+    await Promise.all([work().finally(() => (state.isDone = true)), watch()]);
     sent.close();
     await oldRequests.play(stage, leader);
     await stage.workload.readRecentKeys?.();

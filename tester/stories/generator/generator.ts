@@ -30,6 +30,7 @@ export async function generate(stage: Stage): Promise<void> {
   const schedule = { stage, mix, moves, late: new LateMessages(stage, nodes), burstsLeft: cluster.hasService ? 1 : 2 };
   if (dice.chance(USUALLY)) await stage.leaderOf();
   cluster.become(mix.network);
+  if (setting.subject === "log" && dice.chance(RARELY)) void pollFollowers(stage);
   for (let round = 0; round < mix.rounds; round++) await playRound(schedule);
   await step(stage, ALL_PPM, () => nextMessages(schedule));
   await step(stage, 2 * RARELY, () => checkMajority(schedule));
@@ -72,6 +73,14 @@ async function playRound(schedule: Schedule): Promise<void> {
   await step(stage, stepPpm.release, () => late.release("some"));
   await step(stage, stepPpm.repeat, () => late.repeat(target));
   await step(stage, stepPpm.check, () => checkMajority(schedule));
+}
+
+/** Offers commands to the servers that don't lead, like a service that looks for the leader, until the run ends. */
+async function pollFollowers({ cluster, servers, workload }: Stage): Promise<void> {
+  for (;;) {
+    await cluster.waitUpTo(HEARTBEAT_MS, () => false);
+    for (const id of servers) if (!cluster.server(id).isLeader) await workload.offer(id, 1);
+  }
 }
 
 function giveSnapshot({ cluster, dice, setting }: Stage, id: NodeId): Promise<void> {

@@ -89,7 +89,7 @@ const crashWithin: Move = ({ stage }, target) => stage.cluster.crashWithin(targe
 /** The possible weights of a move. Most walks never use it, and some use it heavily. */
 const WEIGHTS = [0, 0, 0, 1, 3];
 
-/** Returns the moves of one walk, each as often as its weight says. Every walk changes leaders, and crashes if it may. */
+/** Returns the moves of one walk, repeated by weight. Every walk changes leaders, and crashes servers if it may. */
 export function drawMoves({ dice, setting }: Stage): Move[] {
   const crashes = setting.survivesCrashes ? [crash, crashWithin] : [];
   const all = [elect, confine, isolate, heal, cut, hold, pause, pauseAll, interrupt, ...crashes];
