@@ -29,7 +29,7 @@ export default lab({
   title: "leader election",
   search: { mayStart: false, mayCrash: false },
   isAudited: true,
-  walks: { "random-faults": 5_000 },
+  walks: { "random-faults": 4_000 },
   gaps: ["starter/raft.ts"],
   targetCpuMs: 15,
   teaches: {

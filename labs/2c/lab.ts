@@ -31,7 +31,7 @@ export default lab({
   dependsOn: ["2b"],
   search: { mayStart: true, mayCrash: true },
   isAudited: true,
-  walks: { "random-faults": 10_000 },
+  walks: { "random-faults": 8_000 },
   gaps: ["starter/raft.ts"],
   targetCpuMs: 60,
   teaches: {

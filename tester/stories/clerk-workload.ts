@@ -9,14 +9,13 @@ import type { ClusterEngine } from "../engine/cluster/cluster";
 import { Demands } from "../engine/cluster/demands";
 import { ALL_PPM } from "../engine/sim/random";
 import type { EventOf, NodeId, TraceEvent } from "../engine/trace/event";
-import { argumentsOf, formatCall, isWrite } from "../engine/trace/operations";
+import { argumentsOf, formatCall } from "../engine/trace/operations";
 import { EVENLY } from "./odds";
 import { Operations, readOf } from "./operations";
 import type { OperationCall, Setting } from "./setting";
 import { OPERATION_MS, ROUND_TRIP_MS } from "./times";
 import { mustProgress, type Load, type Workload } from "./workload";
 import type { Json } from "../engine/trace/json-value";
-import { withoutTimers } from "../engine/trace/timers";
 
 /** The number of most recently written keys that a clerk reads. */
 const KEYS_READ = 4;
@@ -44,7 +43,7 @@ export class ClerkWorkload implements Workload {
     private readonly cluster: ClusterEngine,
     private readonly servers: readonly NodeId[],
     private readonly setting: Setting,
-    private readonly events: readonly TraceEvent[],
+    events: readonly TraceEvent[],
     private readonly label: string,
   ) {
     const { walk, service } = setting;
@@ -161,7 +160,8 @@ export class ClerkWorkload implements Workload {
     const { cluster } = this;
     for (let before: EventOf<"invoke">[]; (before = open()).length > 0;) {
       const taken = steps();
-      const hasMoved = (): boolean => before.some((each) => !open().includes(each)) || steps() > taken;
+      const hasMoved = (): boolean =>
+        before.some((each) => this.operations.hasEnded(each) || !cluster.isUp(each.server)) || steps() > taken;
       if (await cluster.until(hasMoved, limitMs)) continue;
       const [late] = open();
       const expected = `an answer to ${cluster.name(late.server)}'s ${formatCall(late)} within ${limitMs} ms`;
@@ -193,8 +193,7 @@ export class ClerkWorkload implements Workload {
   private recentKeys(): Json[] {
     if (this.read === undefined) return [];
     const { operations } = this.setting.service!;
-    const invokes = withoutTimers(this.events).filter((event) => event.kind === "invoke");
-    const writes = invokes.filter((event) => isWrite(event) && Object.hasOwn(operations, event.op));
+    const writes = this.operations.allWrites().filter(({ op }) => Object.hasOwn(operations, op));
     return [...new Set(writes.flatMap((event) => argumentsOf(event).slice(0, 1)).reverse())].slice(0, KEYS_READ);
   }
 

@@ -4,11 +4,13 @@
  */
 import type { ServiceInterface } from "../engine/realm/entries";
 import type { EventOf, NodeId, TraceEvent } from "../engine/trace/event";
+import { isWrite } from "../engine/trace/operations";
 
 export class Operations {
   private readonly byClient = new Map<NodeId, EventOf<"invoke">>();
   private readonly otherClients = new Set<NodeId>();
   private readonly requests = new Set<string>();
+  private readonly writes: EventOf<"invoke">[] = [];
   private read = 0;
 
   constructor(private readonly events: readonly TraceEvent[]) {}
@@ -22,6 +24,18 @@ export class Operations {
     return [...this.byClient.values()].filter(({ server }) => this.otherClients.has(server) === (of !== "clerks"));
   }
 
+  /** Returns the writes so far, in the order in which they began. */
+  allWrites(): readonly EventOf<"invoke">[] {
+    this.readOn();
+    return this.writes;
+  }
+
+  /** Whether this operation has returned. */
+  hasEnded(invoke: EventOf<"invoke">): boolean {
+    this.readOn();
+    return this.byClient.get(invoke.server) !== invoke;
+  }
+
   /** Counts the distinct requests from non-clerk clients. Retries don't count. */
   steps(): number {
     this.readOn();
@@ -32,6 +46,7 @@ export class Operations {
     for (; this.read < this.events.length; this.read++) {
       const event = this.events[this.read];
       const { kind } = event;
+      if (kind === "invoke" && isWrite(event)) this.writes.push(event);
       if (kind === "invoke") this.byClient.set(event.server, event);
       else if (kind === "ok") this.byClient.delete(event.server);
       else if (kind === "boot" && event.runs !== undefined) this.otherClients.add(event.server);
