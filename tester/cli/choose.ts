@@ -13,6 +13,8 @@ import { typedText } from "../base/typed-path";
 import { UsageError } from "../base/usage-error";
 import type { ListedScenario } from "../course/choose-tests";
 import { testNamed } from "./own/own-files";
+import { parseEdits } from "../engine/trace/edit";
+import { whyUnrepeatable } from "../stories/editions";
 import { checkEdits } from "../stories/library";
 
 const TOKEN_BYTES_MOST = 16 * 1024 * 1024;
@@ -40,6 +42,14 @@ export function chooseRun(text: string): ChosenRun {
   checkTypedEdits(run.edits);
   const scenario = testNamed(run.lab, run.scenario);
   return { run: { ...run, protocol: chooseProtocol(run.protocol) ?? protocolOfLab(run.lab) }, scenario };
+}
+
+/** Like {@link chooseRun}, for a command that has nothing to show unless this version can repeat the run. */
+export function chooseRepeatableRun(text: string): ChosenRun {
+  const chosen = chooseRun(text);
+  const why = whyUnrepeatable(chosen.run.scenario, parseEdits(chosen.run.edits));
+  if (why !== undefined) throw new UsageError(why);
+  return chosen;
 }
 
 export function chooseProtocol(name: string | undefined): string | undefined {

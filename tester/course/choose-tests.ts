@@ -50,7 +50,10 @@ function scenariosNamed(what: string): readonly ListedScenario[] {
       `"${what}" is neither a lab (2a) nor a test (2a/initial-election). To run a token, use raftlab replay.`,
     );
   }
-  return name === undefined ? partsNamed(lab).flatMap((each) => scenariosOf(each)) : [scenarioNamed(lab, name)];
+  if (name === undefined) return partsNamed(lab).flatMap((each) => scenariosOf(each));
+  const scenario = scenarioNamed(lab, name);
+  if (everyTestOf(lab).includes(scenario)) return [scenario];
+  throw new UsageError(`"${what}" isn't one of the lab part's tests. To run a token, use raftlab replay.`);
 }
 
 /**

@@ -9,7 +9,7 @@ import { runOnce } from "../../run/run";
 import { cutShown, line, paragraph, shownLine, type Shown } from "../../base/text/shown";
 import { firstDifference, type Trace } from "../../engine/trace/trace";
 import { runAgain } from "../rerun";
-import { chooseRun } from "../choose";
+import { chooseRepeatableRun } from "../choose";
 import { say } from "../say";
 import { submissionFolder, type SubmissionAsked } from "../submission";
 
@@ -21,7 +21,7 @@ const SHOWN_MAX = 300;
  * @returns the exit code: 0 if the traces match, 2 if they differ or the run left no trace
  */
 export async function replayInQuickJS(token: string, options: SubmissionAsked): Promise<number> {
-  const chosen = chooseRun(token);
+  const chosen = chooseRepeatableRun(token);
   const impl = submissionFolder(options, chosen.run.protocol);
   const [result] = (await runAgain(chosen, impl)).scenarios;
   const compared = result?.shown?.traceHash ? await traceInQuickJS(impl, chosen) : undefined;
@@ -42,7 +42,7 @@ export async function replayInQuickJS(token: string, options: SubmissionAsked): 
 
 async function traceInQuickJS(
   impl: string,
-  { run, scenario }: ReturnType<typeof chooseRun>,
+  { run, scenario }: ReturnType<typeof chooseRepeatableRun>,
 ): Promise<Trace | undefined> {
   const compiled = await compile(impl, scenario.role ?? "raft", run.protocol);
   if (!compiled.ok) return undefined;

@@ -23,7 +23,7 @@ const EDITS_FORM = [
   "q412.7.loss  run version 7 of the named stories after event 412",
   "q9.7.stalls.10005  play only that stall, and its round",
   "u…           repeat the moves that the playground recorded",
-  "Numbers can be at most 1000000000, and depths at most 9",
+  "Numbers can be at most 1000000000, depths 9, and servers 7",
 ].join("\n");
 
 /**

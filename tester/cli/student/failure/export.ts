@@ -12,7 +12,7 @@ import { explain } from "../../../explain/explain";
 import type { DrawnRun } from "../../../report/timeline/page-content";
 import { svgOfRun, type Between } from "../../../report/timeline/run-svg";
 import { runAgain } from "../../rerun";
-import { chooseRun } from "../../choose";
+import { chooseRepeatableRun } from "../../choose";
 import { printRuns, writeAsked } from "../../output";
 import { isLiveRecord, suiteOfRecord } from "../../live/replay";
 import { printData, say, sayAside } from "../../say";
@@ -127,7 +127,7 @@ export async function exportRun(token: string, options: ExportOptions): Promise<
 }
 
 function simulatedRun(token: string, options: ExportOptions): Promise<SuiteResult> {
-  const chosen = chooseRun(token);
+  const chosen = chooseRepeatableRun(token);
   const impl = submissionFolder(options, chosen.run.protocol);
   return runAgain(chosen, impl, options.to === "svg" ? "all" : undefined);
 }

@@ -8,7 +8,7 @@ import { EXIT } from "../../../run/outcome";
 import { tokenOf } from "../../../course/token";
 import { line, paragraph, shownLine } from "../../../base/text/shown";
 import { runAgain } from "../../rerun";
-import { chooseRun } from "../../choose";
+import { chooseRepeatableRun } from "../../choose";
 import { hintsFor, type Hints } from "./hints";
 import { chooseFailure, type FailureAsked } from "./last-shown";
 import { followingPrints } from "./moved-audits";
@@ -46,7 +46,7 @@ export async function hint(text: string | undefined, options: FailureAsked): Pro
   if (!areHintsAllowed())
     throw new UsageError("Your course doesn't allow hints. The pages in docs/students/ explain how to find a bug.");
   const failure = chooseFailure(text, options.impl);
-  const named = chooseRun(failure.token);
+  const named = chooseRepeatableRun(failure.token);
   const impl = submissionFolder(failure, named.run.protocol);
   if (existsSync(join(impl, HUNT_FILE)))
     throw new UsageError(`${impl} is a bug hunt (it contains ${HUNT_FILE}), and bug hunts have no hints.`);

@@ -4,7 +4,7 @@ import { collectSubmission } from "../../../grade/intake/submission";
 import { fragmentOf } from "../../../playground/link";
 import { EXIT } from "../../../run/outcome";
 import { tokenOf } from "../../../course/token";
-import { chooseRun } from "../../choose";
+import { chooseRepeatableRun } from "../../choose";
 import { printData } from "../../say";
 import { submissionFolder, type SubmissionAsked } from "../../submission";
 import { UsageError } from "../../../base/usage-error";
@@ -20,7 +20,7 @@ export interface LinkOptions extends SubmissionAsked {
 
 /** Prints only the URL, so that a script can capture it. */
 export function link(token: string, options: LinkOptions): number {
-  const { run, scenario } = chooseRun(token);
+  const { run, scenario } = chooseRepeatableRun(token);
   if (scenario.script !== undefined)
     throw new UsageError(
       `The playground doesn't have your own tests. Send ${scenario.script.file} and the token instead.`,

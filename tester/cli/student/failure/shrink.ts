@@ -7,7 +7,7 @@ import type { RunReply } from "../../../run/child/child-messages";
 import { EXIT } from "../../../run/outcome";
 import { fixed, line, paragraph, shown, shownLine, type Shown } from "../../../base/text/shown";
 import { Trace } from "../../../engine/trace/trace";
-import { chooseRun } from "../../choose";
+import { chooseRepeatableRun } from "../../choose";
 import { chooseJobs } from "../../../run/jobs";
 import { compiledFor } from "../../compiled-program";
 import { interruptSignal } from "../../interrupt";
@@ -36,7 +36,7 @@ function budgetSecondsOf(text: string): number {
 
 /** Runs `raftlab shrink TOKEN`, which looks for a smaller run that fails in the same way. Returns the exit code. */
 export async function shrink(token: string, options: ShrinkOptions): Promise<number> {
-  const { run: name } = chooseRun(token);
+  const { run: name } = chooseRepeatableRun(token);
   const impl = submissionFolder(options, name.protocol);
   const seconds = budgetSecondsOf(options.budget);
   const jobs = chooseJobs(options.jobs);
