@@ -13,7 +13,7 @@ export function describeRunSize({ faults, commands, delivered }: RunSize): strin
   return `${counted(faults + commands, "fault or command", "faults and commands")}, ${counted(delivered, "message")}`;
 }
 
-/** Lists the faults and commands that remain in a run, one per line with its time. */
+/** Lists the faults and commands that remain in a run, one per line with its time. The last ones matter most. */
 export function remainingSteps(events: readonly TraceEvent[], servers: number): string[] {
   const steps = withoutIdleFaults(events).flatMap((event) => {
     const text = actionText(event, servers);
@@ -21,7 +21,7 @@ export function remainingSteps(events: readonly TraceEvent[], servers: number): 
   });
   const lines = folded(steps).map(({ atUs, text }) => `${secondsOf(atUs)}  ${text}`);
   const more = lines.length - LINES_MAX;
-  return more <= 0 ? lines : [...lines.slice(0, LINES_MAX), `and ${counted(more, "more line")}`];
+  return more <= 0 ? lines : [`(${counted(more, "earlier line")})`, ...lines.slice(more)];
 }
 
 /** Leaves out the faults that change nothing: holds that catch no message, and repairs of what is whole. */
