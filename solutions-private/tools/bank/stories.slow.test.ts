@@ -144,14 +144,14 @@ test.each([
   ["staggered-followers", "2b/no-majority"],
   ["many-clerks", "3a/any-key-and-value"],
   ["slow-reads", "3a/any-key-and-value"],
-])("the goal of %s is reached by its story, and not by an election", async (name, test) => {
+])("the goal of %s is reached by its story, and not by a quiet cluster", async (name, test) => {
   const { play } = await passing(REFERENCE, test);
   const isReachedBy = async (story: string): Promise<boolean> => {
     const { trace, edited } = await play([story]);
     const { n } = edited.last("continuation")!;
     return reaches(new IndexedRun([trace.events[0], ...trace.events.slice(n)]), storyNamed(name).goals![0]);
   };
-  expect([await isReachedBy(name), await isReachedBy("loss")]).toEqual([true, false]);
+  expect([await isReachedBy(name), await isReachedBy("silence")]).toEqual([true, false]);
 });
 
 test("a run with groups demands progress", async () => {

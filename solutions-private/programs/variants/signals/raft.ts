@@ -355,6 +355,8 @@ export class Raft {
     const reply = await link.peer.call<PieceReply>("Raft.installSnapshot", args);
     if (!this.counts(link, reply)) return;
     const isAwaited = link.flights.delete(flight);
+    // The transfer may have ended meanwhile, and the next one waits until nothing is in flight.
+    if (link.transfer !== transfer) link.wake.raise();
     if (reply.installed) return this.acknowledge(link, snapshot.index);
     if (link.transfer === transfer && (isAwaited || reply.received > transfer.offset)) {
       transfer.offset = reply.received;
