@@ -45,6 +45,10 @@ export const PROOFS: Readonly<Record<string, Proof>> = {
   }),
   "bare-snapshot": mutant("2d", "snapshot-sent-with-the-current-term"),
   "caught-up": mutant("2b", "commits-past-the-checked-batch"),
+  "half-caught-up": changed("2b", {
+    find: ON_SUCCESS,
+    replace: `} else if (args.entries.length === 0) {\n${ON_SUCCESS}`,
+  }),
   "long-outage": mutant("2b", "deposed-leader-has-no-timer"),
   "slow-service": changed("2d", {
     find: "    if (index <= this.lastIncludedIndex || this.killed) return;",
@@ -108,10 +112,6 @@ export const WALK_PROOFS: Readonly<Record<string, Proof>> = {
     for (const peer of this.others()) void this.replicate(peer);`,
   }),
   "absent-leader": mutant("2b", "unanswered-ballot-leaves-the-peer-busy"),
-  "half-caught-up": changed("2b", {
-    find: ON_SUCCESS,
-    replace: `} else if (args.entries.length === 0) {\n${ON_SUCCESS}`,
-  }),
   "random-faults": mutant("2c", "own-vote-not-saved"),
   "lost-messages": mutant("2b", "probe-waits-for-ever"),
   "doubled-messages": mutant("2d", "chunks-joined-as-they-arrive"),

@@ -14,7 +14,7 @@ export const OLD_WALKS = /^walk-[345]$/;
 export const RETIRED: ReadonlyMap<string, string> = new Map(
   Object.entries({
     "0.5": "old-messages returning-leader lost-growth lost-compaction lost-overtaking lost-reelection",
-    "0.6": `absent-follower absent-leader bad-link deposed-reader doubled-messages half-caught-up late-answers
+    "0.6": `absent-follower absent-leader bad-link deposed-reader doubled-messages late-answers
       lost-campaign lost-deposal lost-installation lost-messages lost-requests lost-restart partial-leaders random-faults
       stale-campaign stale-compaction stale-deposal stale-growth stale-installation stale-overtaking stale-reelection
       stale-restart snapshot-boundary`,

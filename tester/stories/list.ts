@@ -7,7 +7,7 @@ export { echoedRequests, oldRequests } from "./clients/old-requests";
 export { lateRefusal, lateRival } from "./leaders/late-rival";
 export { secondCandidacy, secondReign } from "./leaders/second-reign";
 export { bareSnapshot } from "./outages/bare-snapshot";
-export { caughtUp } from "./outages/caught-up";
+export { caughtUp, halfCaughtUp } from "./outages/caught-up";
 export { longOutage } from "./outages/long-outage";
 export { slowService } from "./outages/slow-service";
 export { backlog } from "./ranges/backlog";

@@ -25,7 +25,7 @@ import { inFile } from "../../programs/versioned/program";
 import { shardedMutants } from "../../programs/versioned/sharded-mutants";
 import { isWithStalls } from "../../../tester/engine/trace/edit";
 import { STORIES, storyNamed } from "../../../tester/stories/library";
-import { PROOFS, WALK_PROOFS } from "../../programs/story-proofs";
+import { PROOFS } from "../../programs/story-proofs";
 import { tryStory } from "./plan/story-trial";
 import { chainsOf } from "../../../tester/run/audit/plan";
 import { Playthrough } from "../../../tester/run/playthrough";
@@ -39,7 +39,7 @@ const hostOf = (story: string) => scenariosOf("2b").find((test) => chainsOf(test
 const changed = (program: Changed, change: Change): Changed => ({ ...program, changes: [change] });
 const mutant = (name: string): Changed => allMutants.find((each) => each.name === name)!;
 
-const DEAF_TO_HEARTBEATS = WALK_PROOFS["half-caught-up"].program;
+const DEAF_TO_HEARTBEATS = PROOFS["half-caught-up"].program;
 const KEEPS_LOST_SHARDS = changed(
   VERSIONED,
   inFile(

@@ -70,34 +70,13 @@ test("a walk still demands progress if an edit omits a fault", async () => {
   for (const draw of [1, 2, 3]) expect(await endOf(`g3.${draw}v7,f9999`)).toEqual(await endOf(`g3.${draw}v7`));
 });
 
-/**
- * A server that replies "ok" no matter which command is applied at the request's index, as long as it is the leader at
- * that time.
- */
-const TRUSTS_ITS_LEAD: Changed = {
-  name: "waiter-trusts-the-lead",
-  changes: [
-    {
-      file: "server.ts",
-      find: "waiter.clerk === clerk && waiter.request === request",
-      replace: "this.raft.getState().isLeader",
-    },
-    {
-      file: "server.ts",
-      find: "if (this.waiters.size === 1) void this.watchLeadership();",
-      replace: `setTimeout(() => answer({ status: "not leader" }), 1_000);`,
-    },
-  ],
-};
-
-test("a search catches a service that trusts regained leadership, and the token replays and shrinks", async () => {
-  const pool = new Pool(await buildProgram(TRUSTS_ITS_LEAD, "kv"), 1);
+test("the token of a walk that catches a stale read replays and shrinks", async () => {
+  const pool = new Pool(await buildProgram(WALK_PROOFS["deposed-reader"].program, "kv"), 1);
   try {
     const name = { lab: "3a", scenario: "random-faults", seed: 1, edits: "" };
     const plain = await pool.run({ ...name, trace: "never", branches: true });
-    expect(plain.outcome.verdict).toBe("pass");
     expect(plain.branches).toEqual(expect.arrayContaining([NEVER, expect.any(Number)]));
-    const { outcome } = await pool.run({ ...name, trace: "never", followsUp: true, walksFurther: true });
+    const { outcome } = (await walk(WALK_PROOFS["deposed-reader"].program, "3a", true)).failed!;
     expect(outcome).toMatchObject({ edits: expect.stringMatching(/^g/), violation: { law: "linearizable" } });
     const found = { ...name, edits: outcome.edits };
     expect((await pool.run({ ...found, trace: "never" })).outcome.traceHash).toBe(outcome.traceHash);

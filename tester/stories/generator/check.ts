@@ -2,13 +2,20 @@
 import { Demands } from "../../engine/cluster/demands";
 import { reliable } from "../../engine/net/profile";
 import { ALL_PPM } from "../../engine/sim/random";
-import type { NodeId } from "../../engine/trace/event";
 import { demandCatchingUp } from "../checks/silence";
-import { EVENLY, OFTEN, RARELY, USUALLY } from "../odds";
-import type { Stage } from "../stage";
-import { ELECTION_MS, HEARTBEAT_MS, ROUND_TRIP_MS } from "../times";
+import {
+  ELECTION_MS,
+  EVENLY,
+  HEARTBEAT_MS,
+  OFTEN,
+  RARELY,
+  ROUND_TRIP_MS,
+  USUALLY,
+  type NodeId,
+  type Stage,
+} from "../kit";
 import { mustProgress } from "../workload";
-import type { Schedule } from "./schedule";
+import type { Schedule } from "./moves";
 
 /**
  * Checks a bare majority. It often consists of the leader and the server that lags most, because an election would free

@@ -5,15 +5,11 @@
 import type { Server } from "../../engine/cluster/server";
 import { reliable } from "../../engine/net/profile";
 import { ALL_PPM } from "../../engine/sim/random";
-import type { NodeId } from "../../engine/trace/event";
-import { EVENLY, RARELY, SOMETIMES, USUALLY } from "../odds";
-import type { Stage } from "../stage";
-import { ELECTION_MS, HEARTBEAT_MS } from "../times";
+import { ELECTION_MS, EVENLY, HEARTBEAT_MS, RARELY, SOMETIMES, USUALLY, type NodeId, type Stage } from "../kit";
 import { check, checkMajority } from "./check";
 import { LateMessages } from "./late-messages";
 import { drawMix } from "./mix";
-import { drawMoves } from "./moves";
-import type { Schedule } from "./schedule";
+import { drawMoves, type Schedule } from "./moves";
 
 const DRAW_MAX = 1_000_000_000;
 

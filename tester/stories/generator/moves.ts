@@ -1,11 +1,21 @@
 /** The faults from which a walk draws its moves. */
 import { drawCrash } from "../../engine/faults/crash-plans";
 import { isUnsolicited } from "../../engine/faults/steering";
-import type { NodeId } from "../../engine/trace/event";
-import { EVENLY, OFTEN, USUALLY } from "../odds";
-import type { Stage } from "../stage";
-import { ELECTION_MS, HEARTBEAT_MS } from "../times";
-import type { Move, Schedule } from "./schedule";
+import { ELECTION_MS, EVENLY, HEARTBEAT_MS, OFTEN, USUALLY, type NodeId, type Stage } from "../kit";
+import type { LateMessages } from "./late-messages";
+import type { Mix } from "./mix";
+
+/** The state of one walk, which its moves share. */
+export interface Schedule {
+  stage: Stage;
+  mix: Mix;
+  moves: readonly Move[];
+  late: LateMessages;
+  burstsLeft: number;
+}
+
+/** One fault. `target` is the leader, a server that has just been active, or any server. */
+type Move = (schedule: Schedule, target: NodeId) => unknown;
 
 /** Connects these servers, and resumes or restarts them. The others are cut off from them, and may be paused. */
 function connect({ stage, mix }: Schedule, members: readonly NodeId[]): Promise<void> {

@@ -20,12 +20,13 @@ export const caughtUp: Story = {
   ],
   audits: {
     log: [["silence"], ["slow-service", "silence"]],
-    service: [OLD_REQUESTS, ["silence"]],
+    // In a second round, the clerks already have their sessions and know the leader.
+    service: [OLD_REQUESTS, ["caught-up", "caught-up", "silence"]],
     groups: [OLD_REQUESTS, OLD_REQUESTS, OLD_REQUESTS],
   },
   prefers: "compacts",
   async play(stage, first) {
-    const absent = await absence(stage, first);
+    const { absent } = await absence(stage, first);
     await stage.endFaults();
     await demandCatchingUp(stage);
     const last = await stage.leaderOf();
@@ -34,8 +35,27 @@ export const caughtUp: Story = {
   },
 };
 
-/** Disconnects a server while the others continue. Returns that server. */
-async function absence(stage: Stage, first: NodeId): Promise<NodeId> {
+/** The absent server hears from a leader again, but too briefly to catch up. */
+export const halfCaughtUp: Story = {
+  name: "half-caught-up",
+  summary: "cut one server off and then briefly connected it to a leader",
+  family: "outages",
+  goals: [
+    goal("a server hears from a leader after it was cut off", (run) =>
+      run.deliveries.some(({ to, sent, sender }) => sender.isLeader && wasCutOff(run, to, sent.n)),
+    ),
+  ],
+  audits: { log: [["silence"], ["loss"]] },
+  async play(stage, first) {
+    const { absent, leader } = await absence(stage, first);
+    stage.split();
+    await stage.cluster.sleep(ROUND_TRIP_MS);
+    await stage.hear(absent, leader);
+  },
+};
+
+/** Disconnects a server while the others continue. Returns that server, and the leader of the others. */
+async function absence(stage: Stage, first: NodeId): Promise<{ absent: NodeId; leader: NodeId }> {
   const { cluster, dice, workload } = stage;
   await workload.readRecentKeys?.();
   const wasBusy = !cluster.hasService && dice.chance(EVENLY);
@@ -50,8 +70,7 @@ async function absence(stage: Stage, first: NodeId): Promise<NodeId> {
   const leader = await stage.leaderOf(rest);
   await stretch(stage, leader);
   // Often change the leader, because a new leader doesn't know how far behind the absent server is.
-  if (dice.chance(wasBusy ? USUALLY : EVENLY)) await successor(stage, leader, absent);
-  return absent;
+  return { absent, leader: dice.chance(wasBusy ? USUALLY : EVENLY) ? await successor(stage, leader, absent) : leader };
 }
 
 /**
