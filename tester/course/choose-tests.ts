@@ -52,7 +52,7 @@ function scenariosNamed(what: string): readonly ListedScenario[] {
   }
   if (name === undefined) return partsNamed(lab).flatMap((each) => scenariosOf(each));
   const scenario = scenarioNamed(lab, name);
-  if (everyTestOf(lab).includes(scenario)) return [scenario];
+  if (scenario.script !== undefined || everyTestOf(lab).includes(scenario)) return [scenario];
   throw new UsageError(`"${what}" isn't one of the lab part's tests. To run a token, use raftlab replay.`);
 }
 
