@@ -48,6 +48,9 @@ const NO_VIOLATION = {
   frames: [],
 };
 
+/** A walk in which the leaders have accepted this many commands has had a burst. */
+const BURST_MIN = 40;
+
 /** Under a heavy load, a correct program applies an entry at least this often. */
 const PROGRESS_WITHIN_US = 2_000_000;
 
@@ -257,6 +260,10 @@ export class Playthrough {
     if (this.triggers.length > 0) this.fireTriggers(event.n);
   };
 
+  private get isWalk(): boolean {
+    return this.edited.last("walk") !== undefined;
+  }
+
   get isHeavy(): boolean {
     return this.edited.last("continuation")?.names.some((name) => storyNamed(name).family === "heavy loads") ?? false;
   }
@@ -268,6 +275,8 @@ export class Playthrough {
     if (stalls!.servers.length > 0) return true;
     if (runaway.kind !== "overrun") return false;
     if (stalls!.isOn && runaway.budget === "events") return true;
+    // A walk's bursts are no heavy load, but a leader that repairs a log once for each command may exceed a budget.
+    if (this.isWalk && this.cluster.accepted >= BURST_MIN) return true;
     // Under a heavy load, a wasteful program may exceed any budget. One that has stopped applying entries is stuck
     // instead.
     const isProgress = ({ kind, atUs }: TraceEvent): boolean =>
@@ -308,7 +317,7 @@ export class Playthrough {
       hasOwnMessages: loaded.program.hasOwnMessages,
       liberties: loaded.program.liberties,
       hasRanges: (scenario.walkable ?? scenario).abilities?.hasRanges,
-      dropsExcessPrints: this.isHeavy,
+      dropsExcessPrints: this.isHeavy || this.isWalk,
       unreachableMaxMs: unreachableMaxMs(role),
       differences: protocolOf(loaded.program.protocol).differences,
       voting: protocolOf(loaded.program.protocol).voting,
