@@ -123,7 +123,7 @@ export interface Abilities {
 }
 
 /** @internal The fields of a lab part that are needed to generate a walk. */
-export interface Walkable extends Pick<Scenario, "service" | "abilities"> {
+interface Walkable extends Pick<Scenario, "service" | "abilities"> {
   hasWalks: boolean;
 }
 

@@ -33,7 +33,7 @@ const COSTS: Readonly<Partial<Record<TraceEvent["kind"], number>>> = { boot: 30,
 const BYTES_A_UNIT = 2_000;
 
 /** The grader multiplies a test's budget by this number. */
-export const GRADED_TIMES = 10;
+const GRADED_TIMES = 10;
 
 const DRAW_MAX = 999_999;
 
