@@ -11,7 +11,7 @@ export default service({
     append: { takes: { key: "string", value: "string" }, isWrite: true },
   },
   model: keyValueLaw,
-  // All clerks use the same key, so each read shows all earlier writes.
+  // Audits append to one key, so each read shows all earlier writes. Walks also overwrite it, and use a second key.
   walk: {
     read: ["get", "x"],
     write: (unique) => ["append", "x", `(${unique})`],

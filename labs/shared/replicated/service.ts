@@ -34,7 +34,7 @@ const STORE = {
   neverTwice: [`${SERVER}.put`],
   tellsLayers: true,
   model: versionsAreLinearizable(),
-  // A random workload doesn't track versions, so each of its writes creates a new key.
+  // A random workload doesn't track versions, so `write` creates a new key, and `others` guesses the version.
   walk: {
     read: ["get", "k0"],
     write: (unique) => ["put", unique.slice(0, 40), unique, 0],
