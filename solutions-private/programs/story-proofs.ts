@@ -54,6 +54,14 @@ export const PROOFS: Readonly<Record<string, Proof>> = {
     find: "    if (index <= this.lastIncludedIndex || this.killed) return;",
     replace: "    if (index <= this.lastIncludedIndex || this.killed) return this.persist(snapshot);",
   }),
+  "answers-after-restart": changed("vr-2", {
+    find: 'this.status !== "recovering" || this.killed) return;\n    this.answers.set(peer, answer);',
+    replace: "this.killed) return;\n    this.answers.set(peer, answer);",
+  }),
+  "requests-after-restart": changed("vr-2", {
+    find: 'if (this.status === "recovering" || isLate) return;',
+    replace: "if (isLate) return;",
+  }),
 
   "late-replies": changed(
     "3a",

@@ -9,6 +9,7 @@ export { secondCandidacy, secondReign } from "./leaders/second-reign";
 export { bareSnapshot } from "./outages/bare-snapshot";
 export { caughtUp, halfCaughtUp } from "./outages/caught-up";
 export { longOutage } from "./outages/long-outage";
+export { answersAfterRestart, requestsAfterRestart } from "./outages/restarted-witness";
 export { slowService } from "./outages/slow-service";
 export { backlog } from "./ranges/backlog";
 export { flapping } from "./ranges/flapping";

@@ -1,0 +1,62 @@
+/**
+ * Checks that old messages don't make a restarted server forget a commit. It shares that commit only with the leader,
+ * which is paused before it can repair anything.
+ */
+import { reboot } from "../checks/reboot";
+import { HEARTBEAT_MS, ROUND_TRIP_MS, type NodeId, type Stage, type Story } from "../kit";
+
+const common = {
+  family: "old messages",
+  needs: reboot.needs,
+  goals: reboot.goals,
+  audits: { log: [["loss"]] },
+  isBasic: true,
+} as const;
+
+export const answersAfterRestart: Story = {
+  ...common,
+  name: "answers-after-restart",
+  summary: "delayed the first replies to a restarted server",
+  async play(stage, leader) {
+    const { cluster } = stage;
+    const witness = stage.dice.pick(stage.except(leader));
+    const late = stage.hold({ to: witness, part: "answer" });
+    await restart(stage, witness);
+    await cluster.sleep(ROUND_TRIP_MS);
+    late.close();
+    await cluster.sleep(2 * HEARTBEAT_MS);
+    await commitWith(stage, leader, witness);
+    cluster.heal();
+    cluster.release(late);
+    await cluster.sleep(ROUND_TRIP_MS);
+  },
+};
+
+export const requestsAfterRestart: Story = {
+  ...common,
+  name: "requests-after-restart",
+  summary: "delivered old requests to a restarted server",
+  audits: { log: [["loss"], ["loss"]] },
+  async play(stage, first) {
+    const members = stage.majorityWith([], first);
+    const leader = await stage.elect(members);
+    const witness = members.find((id) => id !== leader)!;
+    await commitWith(stage, leader, witness);
+    await restart(stage, witness);
+    const requests = stage.past.requests().filter(({ to }) => to === witness);
+    const latest = new Map(requests.map((each) => [each.method, each]));
+    await stage.cluster.deliverAgain([...latest.values()], { thenWaitMs: 1 });
+  },
+};
+
+function restart({ cluster }: Stage, id: NodeId): Promise<void> {
+  cluster.crash(id);
+  return cluster.boot(id);
+}
+
+/** Commits on a bare majority that includes the witness, and then pauses the leader. */
+async function commitWith(stage: Stage, leader: NodeId, witness: NodeId): Promise<void> {
+  stage.split(stage.majorityWith([leader, witness]));
+  await stage.commit(leader, 2);
+  stage.cluster.pause(leader);
+}
