@@ -7,6 +7,7 @@ import { scenariosOf, scopeIn } from "../course/registry";
 import type { Situation } from "../run/situations";
 import { thoroughnessOf, type Thoroughness } from "../run/thoroughness";
 import type { RunName } from "../course/run-name";
+import { settingOf } from "../course/setting";
 import { isWalkable } from "../course/walks";
 import { drawWalk, walkEventsOf } from "../run/search/walks";
 import type { Stream } from "../engine/sim/random";
@@ -57,10 +58,14 @@ export interface GuidedStory extends Pick<RunName, "lab" | "scenario"> {
   edits?: (dice: Stream) => string;
 }
 
-/** Returns the walks of a lab part, with the settings of the test that is followed by walks, or else of its first. */
+/**
+ * Returns the walks of a lab part, with the settings of the test that is followed by walks, or else of a test with
+ * snapshots, or else of its first.
+ */
 export function walksOf(lab: string): GuidedStory[] {
   const tests = scenariosOf(lab).filter(isWalkable);
-  const test = tests.find((each) => walkEventsOf(each) > 0) ?? (scopeIn(lab).walksGoBeyond ? undefined : tests.at(0));
+  const others = scopeIn(lab).walksGoBeyond ? [] : [...tests.filter((each) => settingOf(each).compacts), ...tests];
+  const test = tests.find((each) => walkEventsOf(each) > 0) ?? others.at(0);
   if (test === undefined) return [];
   return [{ lab, scenario: test.name, edits: (dice) => printEdits([drawWalk(test, dice)]) }];
 }
