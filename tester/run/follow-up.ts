@@ -57,7 +57,7 @@ interface FurtherRuns {
   /** The runs that didn't pass. */
   failed: Run[];
   runs: number;
-  /** The token of an audit that ended early. */
+  /** The token of a run that ended early. */
   unfinished?: string | undefined;
   reported?: Pick<RunOutcome, "auditGoals" | "locks">;
 }
@@ -86,7 +86,8 @@ export async function followUp(
   // Stalls come last. They may cost no points, and must then hide no failure that does.
   const stalls = failed.length === 0 ? await unlessStopped(stall(loaded, scenario, passed, options), NONE) : NONE;
   if (scenario.abilities?.stallsCount) failed.push(...stalls.failed);
-  const shown = worstOf(failed) ?? noting(passed, { ...stalls, unfinished: stalls.unfinished ?? audits.unfinished });
+  const unfinished = stalls.unfinished ?? audits.unfinished ?? walks.unfinished;
+  const shown = worstOf(failed) ?? noting(passed, { ...stalls, unfinished });
   const spentMs = passed.outcome.cpuMs + cpuMs() - before;
   const { goals } = passed.outcome;
   return {
@@ -113,8 +114,8 @@ function listOf(run: Run | undefined): Run[] {
 }
 
 async function walk(loaded: Bootable, scenario: Scenario, passed: Run, options: WalkOptions): Promise<FurtherRuns> {
-  const { failed, runs } = await searchByWalks(loaded, scenario, passed.outcome.seed, options);
-  return { failed: listOf(failed), runs };
+  const walked = await searchByWalks(loaded, scenario, passed.outcome.seed, options);
+  return { ...walked, failed: listOf(walked.failed) };
 }
 
 /** A test with a race has only the audit with stalls. */

@@ -133,7 +133,7 @@ export class Playthrough {
   auditedAtUs: number | undefined;
   /** Only a passing run without edits is reviewed, because any other may end in the middle of its work. */
   warnings: RunWarning[] = [];
-  /** Whether the run ended early, because the program exceeded a budget during a stall or under a heavy load. */
+  /** Whether the run ended early, because the program exceeded a budget during a stall, a heavy load or a burst. */
   isCutShort = false;
   /** Set when the run starts. */
   cluster!: ClusterEngine;
@@ -275,8 +275,8 @@ export class Playthrough {
     if (stalls!.servers.length > 0) return true;
     if (runaway.kind !== "overrun") return false;
     if (stalls!.isOn && runaway.budget === "events") return true;
-    // A walk's bursts are no heavy load, but a leader that repairs a log once for each command may exceed a budget.
-    if (this.isWalk && this.cluster.accepted >= BURST_MIN) return true;
+    // A leader that repairs a log once for each command of a walk's burst may exceed a budget, but holds no elections.
+    if (this.isWalk) return this.cluster.accepted >= BURST_MIN && runaway.budget !== "terms";
     // Under a heavy load, a wasteful program may exceed any budget. One that has stopped applying entries is stuck
     // instead.
     const isProgress = ({ kind, atUs }: TraceEvent): boolean =>

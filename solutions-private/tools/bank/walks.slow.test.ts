@@ -2,6 +2,7 @@
 import { Pool } from "../../../tester/run/child/pool";
 import { findScenario, labPart, scenariosOf } from "../../../tester/course/registry";
 import { NEVER } from "../../../tester/run/branch-log";
+import { Auditor } from "../../../tester/run/audit/auditor";
 import { Playthrough } from "../../../tester/run/playthrough";
 import { runOnce } from "../../../tester/run/run";
 import { SearchBudget } from "../../../tester/run/search/budget";
@@ -70,6 +71,9 @@ test("a correct leader that backs up once for each command of a burst may exceed
   const played = new Playthrough(program, findScenario("2b", "random-faults")!, 108, "g3.199620v7", {});
   await played.fromTheStart();
   expect([played.violation, played.isCutShort]).toEqual([undefined, true]);
+  const auditor = new Auditor(program, findScenario("2b", "random-faults")!, 108, {});
+  auditor.noteEnd(played, "g3.199620v7");
+  expect(auditor.unfinished).toBe("2b/random-faults/108+g3.199620v7");
 });
 
 test("a walk still demands progress if an edit omits a fault", async () => {

@@ -51,7 +51,7 @@ interface Base {
 /** The audits of one seed of one test. They are a pure function of the submission, the test and the seed. */
 export class Auditor {
   count = 0;
-  /** The token of an audit that ended early. */
+  /** The token of an audit or a walk that ended early. */
   unfinished: string | undefined;
   /** The goals of the planned continuation audits that have passed. */
   readonly goals: GoalResult[] = [];
@@ -187,8 +187,14 @@ export class Auditor {
     const played = new Playthrough(loaded, scenario, seed, edits, options);
     this.count++;
     await (audit.kind === "powerCut" ? played.afterPowerCut(events) : played.fromTheStart());
-    if (played.isCutShort) this.unfinished = tokenIn(scenario, { protocol: loaded.program.protocol, seed, edits });
+    this.noteEnd(played, edits);
     return played;
+  }
+
+  /** Remembers the token of a run that was cut short. */
+  noteEnd({ isCutShort }: Playthrough, edits: string): void {
+    const { loaded, scenario, seed } = this;
+    if (isCutShort) this.unfinished = tokenIn(scenario, { protocol: loaded.program.protocol, seed, edits });
   }
 
   /** Returns the audit's run if it has failed, or else a power cut within it that fails. */

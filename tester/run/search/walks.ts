@@ -62,25 +62,27 @@ function allowedIn({ abilities }: Scenario, sizes: readonly number[]): number[] 
 }
 
 /**
- * Runs walks and audits their suspicious events. Returns the first run that doesn't pass, if any, and the number of
- * runs.
+ * Runs walks and audits their suspicious events. Returns the first run that doesn't pass, if any, the number of runs,
+ * and the token of a walk that ended early.
  */
 export async function searchByWalks(
   loaded: Bootable,
   test: Scenario,
   seed: number,
   options: WalkOptions,
-): Promise<{ failed: Run | undefined; runs: number }> {
+): Promise<{ failed: Run | undefined; runs: number; unfinished: string | undefined }> {
   const auditor = new Auditor(loaded, test, seed, options, 0);
   const weight = languageOf(loaded.program)?.eventWeight ?? 1;
   let [runs, left] = [0, walkEventsOf(test) * (options.walksFurther ? GRADED_TIMES : 1)];
   let failed: Run | undefined;
   const run = async (edit: EditOf<"walk">): Promise<void> => {
     // Bypass `runOnce`, since a passing walk needs no outcome or trace hash.
-    const walk = new Playthrough(loaded, test, seed, printEdits([edit]), options);
+    const edits = printEdits([edit]);
+    const walk = new Playthrough(loaded, test, seed, edits, options);
     await walk.fromTheStart();
     const [{ events }, audits] = [walk.trace, auditor.count];
-    if (walk.violation !== undefined) failed = await confirmFailure(loaded, test, seed, printEdits([edit]), options);
+    auditor.noteEnd(walk, edits);
+    if (walk.violation !== undefined) failed = await confirmFailure(loaded, test, seed, edits, options);
     else if (test.abilities?.isAudited) failed = await auditor.audit(events, [edit]);
     const cost =
       withoutTimers(events).reduce((sum, { kind }) => sum + (COSTS[kind] ?? 1), walk.cluster.volume / BYTES_A_UNIT) *
@@ -93,5 +95,5 @@ export async function searchByWalks(
   while (left > 0 && failed === undefined) await run(drawWalk(test, dice));
   for (const size of allowedIn(test, test.abilities?.hasRanges && test.groups === undefined ? ENDS : []))
     if (failed === undefined) await run(drawWalk(test, dice.restart(size), [size]));
-  return { failed, runs: runs + auditor.count };
+  return { failed, runs: runs + auditor.count, unfinished: auditor.unfinished };
 }
