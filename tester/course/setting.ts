@@ -1,5 +1,6 @@
 /** Derives from a test's settings what a story may do in it. */
 import { familyOf } from "../protocols/family";
+import { protocolOf } from "../protocols/protocols";
 import type { Setting } from "../stories/setting";
 import { faultsOf, type Scenario } from "./scenario";
 
@@ -14,6 +15,7 @@ export function settingOf(test: Omit<Scenario, "lab" | "name" | "title" | "body"
     servers: groups === undefined ? test.servers : Math.max(...groups.map(({ size }) => size)),
     compacts,
     sendsBareSnapshots: compacts && familyOf(test.labProtocol ?? "raft") === "raft",
+    forgets: protocolOf(test.labProtocol ?? "raft").differences?.forgets !== undefined,
     restarts,
     survivesCrashes: restarts || mayCrash === true,
     repeatsRequests: repeatsRequests === true && !test.asksOnce,

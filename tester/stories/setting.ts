@@ -29,6 +29,8 @@ interface Features {
   compacts: boolean;
   /** Whether a snapshot travels alone, as in Raft. Other protocols may send the rest of the log with it. */
   sendsBareSnapshots: boolean;
+  /** Whether a crash erases a server's log, as in Viewstamped Replication. */
+  forgets: boolean;
   /** Whether the test itself restarts servers. */
   restarts: boolean;
   /** Whether the test or its lab part requires a program to survive crashes. */

@@ -7,10 +7,9 @@ import { HEARTBEAT_MS, ROUND_TRIP_MS, type NodeId, type Stage, type Story } from
 
 const common = {
   family: "old messages",
-  needs: reboot.needs,
+  needs: ["survivesCrashes", "forgets"],
   goals: reboot.goals,
   audits: { log: [["loss"]] },
-  isBasic: true,
 } as const;
 
 export const answersAfterRestart: Story = {
@@ -20,7 +19,7 @@ export const answersAfterRestart: Story = {
   async play(stage, leader) {
     const { cluster } = stage;
     const witness = stage.dice.pick(stage.except(leader));
-    const late = stage.hold({ to: witness, part: "answer" });
+    const late = cluster.hold({ to: witness, part: "answer" });
     await restart(stage, witness);
     await cluster.sleep(ROUND_TRIP_MS);
     late.close();
