@@ -18,6 +18,7 @@ import type { Language } from "../submission/language";
 import { languageOf } from "../submission/languages";
 import type { RunOutcome, RunStats } from "./outcome";
 import { Playthrough, type RunOptions } from "./playthrough";
+import { withUnfinishedAudit } from "./audit/stall-warnings";
 import { stallStory } from "./audit/stall-report";
 import { storyOf, printedBefore, withoutKitWarnings } from "./story";
 import { verdictOfLawResult } from "./verdict";
@@ -94,6 +95,8 @@ export async function runOnce(
     traceHash: options.skipsHash && violation === undefined ? "" : trace.hash(),
     cpuMs: spentMs,
   };
+  if (last.isCutShort && violation === undefined)
+    return { outcome: withUnfinishedAudit(outcome, outcome.token), trace, edited: first.edited };
   if (outcome.verdict === "fail" && trace.events.some(({ kind }) => kind === "stall")) {
     const only = roundsOf(first.cluster.stalls!.played);
     const unstalled = first.edited.all.map((edit) => (edit.kind === "continuation" ? { ...edit, only } : edit));

@@ -284,7 +284,7 @@ test("a correct program that exceeds the budget for calls under a heavy load onl
   const { program } = await passing(wasteful, "2b/basic-agreement");
   const run = { lab: "2b", scenario: hostOf("backlog"), seed: 1, edits: "", trace: "never", followsUp: true } as const;
   const { verdict, warnings } = (await perform(program, run)).outcome;
-  expect([verdict, warnings?.[0].text]).toEqual(["pass", expect.stringContaining("a heavy load exceeded a limit")]);
+  expect([verdict, warnings?.[0].text]).toEqual(["pass", expect.stringContaining("many commands exceeded a limit")]);
 });
 
 test("a backlog stops growing for a program that sends its whole log", async () => {

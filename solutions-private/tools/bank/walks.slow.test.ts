@@ -2,8 +2,6 @@
 import { Pool } from "../../../tester/run/child/pool";
 import { findScenario, labPart, scenariosOf } from "../../../tester/course/registry";
 import { NEVER } from "../../../tester/run/branch-log";
-import { Auditor } from "../../../tester/run/audit/auditor";
-import { Playthrough } from "../../../tester/run/playthrough";
 import { runOnce } from "../../../tester/run/run";
 import { SearchBudget } from "../../../tester/run/search/budget";
 import { shrinkRun } from "../../../tester/search/shrink/shrinker";
@@ -68,12 +66,11 @@ test("each operation of a burst has its own deadline", async () => {
 test("a correct leader that backs up once for each command of a burst may exceed the budget for calls", async () => {
   const source = bankOf("raft").variants.find(({ name }) => name === "one-step-back")!;
   const program = new LoadedProgram(await buildProgram(source, "raft"));
-  const played = new Playthrough(program, findScenario("2b", "random-faults")!, 108, "g3.199620v7", {});
-  await played.fromTheStart();
-  expect([played.violation, played.isCutShort]).toEqual([undefined, true]);
-  const auditor = new Auditor(program, findScenario("2b", "random-faults")!, 108, {});
-  auditor.noteEnd(played, "g3.199620v7");
-  expect(auditor.unfinished).toBe("2b/random-faults/108+g3.199620v7");
+  const { outcome } = await runOnce(program, findScenario("2b", "random-faults")!, 108, "g3.199620v7");
+  expect(outcome).toMatchObject({
+    verdict: "pass",
+    warnings: [{ text: expect.stringContaining("exceeded a limit"), token: outcome.token }],
+  });
 });
 
 test("a walk still demands progress if an edit omits a fault", async () => {

@@ -12,13 +12,13 @@ const UNFINISHED =
   `a check with delayed ${THREAD}s exceeded a limit or crashed, so it has no result. ` +
   `Look for a loop that waits for another ${THREAD} without sleeping.`;
 
-const OVERLOADED = "a check with a heavy load exceeded a limit, so it has no result. Look for retries that pile up.";
+const OVERLOADED = "a check with many commands exceeded a limit, so it has no result. Look for retries that pile up.";
 
 function withWarning(passed: RunOutcome, warning: NonNullable<RunOutcome["warnings"]>[number]): RunOutcome {
   return { ...passed, warnings: [warning, ...(passed.warnings ?? [])] };
 }
 
-/** @param token the audit that couldn't finish */
+/** @param token the audit or walk that couldn't finish */
 export function withUnfinishedAudit(passed: RunOutcome, token: string): RunOutcome {
   return withWarning(passed, {
     text: parseEdits(token.split("+")[1]).some(hasStalls) ? UNFINISHED : OVERLOADED,
