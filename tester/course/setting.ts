@@ -4,9 +4,14 @@ import { protocolOf } from "../protocols/protocols";
 import type { Setting } from "../stories/setting";
 import { faultsOf, type Scenario } from "./scenario";
 
+function forgetsLog(protocol: string): boolean {
+  return protocolOf(protocol).differences?.forgets !== undefined;
+}
+
 export function settingOf(test: Omit<Scenario, "lab" | "name" | "title" | "body">): Setting {
   const { service, groups, snapshotEvery, maxRaftState = -1 } = test;
   const { mayStart, mayCrash, repeatsRequests, outlastsFaults, hasRanges, hasLoads, walk, race } = test.abilities ?? {};
+  const { labProtocol = "raft" } = test;
   const compacts = snapshotEvery !== undefined || maxRaftState >= 0;
   const restarts = faultsOf(test).includes("restart");
   const withoutService = mayStart ? "log" : "elections";
@@ -14,8 +19,8 @@ export function settingOf(test: Omit<Scenario, "lab" | "name" | "title" | "body"
     subject: service === undefined ? withoutService : service.hasGroups ? "groups" : "service",
     servers: groups === undefined ? test.servers : Math.max(...groups.map(({ size }) => size)),
     compacts,
-    sendsBareSnapshots: compacts && familyOf(test.labProtocol ?? "raft") === "raft",
-    forgets: protocolOf(test.labProtocol ?? "raft").differences?.forgets !== undefined,
+    sendsBareSnapshots: compacts && familyOf(labProtocol) === "raft",
+    forgets: forgetsLog(labProtocol),
     restarts,
     survivesCrashes: restarts || mayCrash === true,
     repeatsRequests: repeatsRequests === true && !test.asksOnce,

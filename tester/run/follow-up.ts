@@ -86,7 +86,7 @@ export async function followUp(
   // Stalls come last. They may cost no points, and must then hide no failure that does.
   const stalls = failed.length === 0 ? await unlessStopped(stall(loaded, scenario, passed, options), NONE) : NONE;
   if (scenario.abilities?.stallsCount) failed.push(...stalls.failed);
-  const unfinished = stalls.unfinished ?? audits.unfinished ?? walks.unfinished;
+  const [unfinished] = [stalls, audits, walks].flatMap((each) => each.unfinished ?? []);
   const shown = worstOf(failed) ?? noting(passed, { ...stalls, unfinished });
   const spentMs = passed.outcome.cpuMs + cpuMs() - before;
   const { goals } = passed.outcome;
@@ -136,7 +136,8 @@ async function stall(loaded: Bootable, scenario: Scenario, passed: Run, options:
 }
 
 function noting(passed: Run, { failed, unfinished }: FurtherRuns): Run {
-  if (failed.length > 0) return { ...passed, outcome: withFailedAudit(passed.outcome, failed[0]) };
+  if (failed.length > 0)
+    return { ...passed, outcome: withFailedAudit(passed.outcome, failed[0].outcome, failed[0].trace) };
   return unfinished === undefined ? passed : { ...passed, outcome: withUnfinishedAudit(passed.outcome, unfinished) };
 }
 

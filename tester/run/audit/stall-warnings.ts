@@ -2,7 +2,7 @@
 import { brief } from "../../engine/trace/brief";
 import { stallsIn, THREAD } from "../../engine/trace/stalls";
 import type { RunOutcome } from "../outcome";
-import type { Run } from "../run";
+import type { Trace } from "../../engine/trace/trace";
 import { hasStalls, parseEdits } from "../../engine/trace/edit";
 
 /** The maximum number of characters that a warning quotes from a failure. */
@@ -27,7 +27,7 @@ export function withUnfinishedAudit(passed: RunOutcome, token: string): RunOutco
 }
 
 /** The warning names the line of the last stall, if the failure needs one. */
-export function withFailedAudit(passed: RunOutcome, { outcome: { token, violation }, trace }: Run): RunOutcome {
+export function withFailedAudit(passed: RunOutcome, { token, violation }: RunOutcome, trace: Trace): RunOutcome {
   if (violation === undefined) return withUnfinishedAudit(passed, token);
   const [what, last] = [brief(violation.what, WHAT_MAX), stallsIn(trace.events).at(-1)];
   if (last === undefined) return withWarning(passed, { text: `a run with extra faults fails. ${what}`, token });

@@ -8,7 +8,7 @@ import { HEARTBEAT_MS, ROUND_TRIP_MS, type NodeId, type Stage, type Story } from
 const common = {
   family: "old messages",
   needs: ["survivesCrashes", "forgets"],
-  goals: reboot.goals,
+  goals: reboot.goals!,
   audits: { log: [["loss"]] },
 } as const;
 
