@@ -68,7 +68,7 @@ export type MailboxWrapper = (realm: Mailbox, trace: Trace) => Mailbox;
 /** The options of a run. All except `without` and `isShared` only observe the run, and don't change it. */
 export interface RunOptions {
   watch?: HandledEvent | undefined;
-  /** Whether to use the program's shared realms, which it must have. Only a pass counts there. */
+  /** Whether to use the program's shared realms, which it must have. run.ts says when a failure counts there. */
   isShared?: boolean | undefined;
   /** Whether a passing run's outcome may have an empty `traceHash`. */
   skipsHash?: boolean | undefined;

@@ -9,9 +9,11 @@ import type { Edits } from "../engine/trace/edits";
 import type { TraceEvent } from "../engine/trace/event";
 import { roundsOf } from "../engine/trace/stalls";
 import type { Trace } from "../engine/trace/trace";
+import { budgets } from "../laws/budgets";
 import { resultsOfGoals } from "../laws/goals/goal";
 import { IndexedRun } from "../laws/goals/run-view";
 import { breaksSafety } from "../laws/safety";
+import { submissionErrors } from "../laws/submission-errors";
 import type { LawResult } from "../laws/violation";
 import { lawsOf, protocolOf } from "../protocols/protocols";
 import type { Language } from "../submission/language";
@@ -50,6 +52,37 @@ async function playRun(...run: ConstructorParameters<typeof Playthrough>): Promi
   return { first, last };
 }
 
+const confirmedLaws = new WeakMap<Bootable, Set<string>>();
+
+/** Returns the laws that a program has broken with the same trace in shared and in fresh realms. */
+function confirmedLawsOf(loaded: Bootable): Set<string> {
+  return confirmedLaws.get(loaded) ?? confirmedLaws.set(loaded, new Set()).get(loaded)!;
+}
+
+/** An error may come from a frozen built-in, and only fresh realms name the lines that exceed a budget. */
+const NEVER_CONFIRMED: readonly string[] = [submissionErrors.name, budgets.name];
+
+/** Whether a run in shared realms must be repeated, which costs three times as much as the run. */
+function needsFreshRealms(loaded: Bootable, { violation, cluster }: Playthrough): boolean {
+  if (violation === undefined) return false;
+  const { law } = violation;
+  return !confirmedLawsOf(loaded).has(law) || NEVER_CONFIRMED.includes(law) || cluster.storm !== undefined;
+}
+
+/** Repeats a run that failed in shared realms. @throws Error if it passes */
+async function inFreshRealms(
+  { first, last }: Played,
+  [loaded, scenario, seed, edits, options]: Parameters<typeof runOnce>,
+): Promise<Run> {
+  const sharedHash = last.trace.hash();
+  for (const { trace } of [first, last]) discard(trace.events);
+  const run = await runOnce(loaded, scenario, seed, edits, { ...options, isShared: false });
+  const { verdict, violation, traceHash, token } = run.outcome;
+  if (verdict === "pass") throw new Error(`${token} fails only in shared realms`);
+  if (traceHash === sharedHash && violation !== undefined) confirmedLawsOf(loaded).add(violation.law);
+  return run;
+}
+
 /**
  * Executes one run. Except for its CPU time, the result is a pure function of submission, scenario, seed and edits.
  *
@@ -64,9 +97,8 @@ export async function runOnce(
 ): Promise<Run> {
   const before = cpuMs();
   const { first, last } = await playRun(loaded, scenario, seed, edits, options);
-  if (options.isShared && last.violation !== undefined) {
-    for (const { trace } of [first, last]) discard(trace.events);
-    const run = await confirmFailure(loaded, scenario, seed, edits, options);
+  if (options.isShared && needsFreshRealms(loaded, last)) {
+    const run = await inFreshRealms({ first, last }, [loaded, scenario, seed, edits, options]);
     return { ...run, outcome: { ...run.outcome, cpuMs: cpuMs() - before } };
   }
   const goals = goalsOf(scenario, last);
@@ -153,14 +185,14 @@ function stormOf({ storm }: ClusterEngine, language?: Language): RunOutcome["sto
 const NOT_REPEATED = "An audit or a run with random faults didn't pass at first, but passed when it was replayed.";
 
 /**
- * Repeats a failed run from its token in fresh realms, and returns the rerun. If that passes, the verdict is `unknown`.
+ * Repeats a failed run from its token, and returns the rerun. If that passes, the verdict is `unknown`.
  *
  * @throws Error if the rerun passes and the failure was in shared realms
  */
 export async function confirmFailure(
   ...[loaded, scenario, seed, edits, options]: Parameters<typeof runOnce>
 ): Promise<Run> {
-  const run = await runOnce(loaded, scenario, seed, edits, { ...options, isShared: false, skipsHash: false });
+  const run = await runOnce(loaded, scenario, seed, edits, { ...options, skipsHash: false });
   if (run.outcome.verdict !== "pass") return run;
   if (options?.isShared) throw new Error(`${run.outcome.token} fails only in shared realms`);
   return { ...run, outcome: { ...run.outcome, verdict: "unknown", reason: NOT_REPEATED } };
