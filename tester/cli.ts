@@ -518,6 +518,7 @@ function addDoctorCommand(raftlab: Command): void {
   raftlab
     .command("doctor")
     .description("check this machine's setup, and print details for a bug report")
+    .option(...MEMORY)
     .addHelpText(
       "after",
       "\nExit codes: 0 the self-test passes in every sandbox; 2 interrupted; 3 it fails\nin at least one.",

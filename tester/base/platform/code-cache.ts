@@ -43,9 +43,9 @@ function entriesIn(file: string): Map<string, CachedModule> {
   return new Map();
 }
 
-/** Returns the path of the cache that a program reads in a sandbox. */
-export function sandboxCacheOf(program: string): string {
-  return `${program}-${process.version}.code`;
+/** Returns the path of the cache that a program reads in a sandbox. V8 rejects code from another heap limit. */
+export function sandboxCacheOf(program: string, heapMb: number | string): string {
+  return `${program}-${process.version}-${heapMb}.code`;
 }
 
 export class CodeCache {

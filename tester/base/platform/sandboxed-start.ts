@@ -7,8 +7,9 @@
 import { basename } from "node:path";
 import { CodeCache, requireThrough, sandboxCacheOf } from "./code-cache";
 
+const heapMb = /--max-old-space-size=(\d+)/.exec(process.execArgv.join())?.[1] ?? "";
 // Modules go by their base names, because a sandbox changes their paths, and must not reveal the real ones.
-const cache = new CodeCache(sandboxCacheOf(process.argv[1]), basename);
+const cache = new CodeCache(sandboxCacheOf(process.argv[1], heapMb), basename);
 requireThrough(cache, () => true);
 
 const isSandboxed = "permission" in process;

@@ -48,5 +48,5 @@ if [ -d go ]; then
   CGO_ENABLED=0 go list -export -trimpath encoding/json go/importer regexp > /dev/null
 fi
 
-# An image that can't grade fails here, before any student submits.
-"$node" .raftlab/cli.js doctor
+# An image that can't grade fails here, before any student submits. This also fills the code caches.
+"$node" .raftlab/cli.js doctor --memory "$(sed -n '/^--memory$/{n;p;}' options)"

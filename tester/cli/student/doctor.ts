@@ -6,7 +6,9 @@ import { kitRoot } from "../../base/kit-root";
 import { kitIdentity } from "../../run/kit-identity";
 import { EXIT } from "../../run/outcome";
 import { abilities, missingGuarantees } from "../../run/sandbox/node-abilities";
-import { UNCONFINED, type Sandbox } from "../../run/sandbox/sandbox";
+import { limitsOf } from "../../run/limits";
+import { memoryFrom } from "../../run/sandbox/choose-confinement";
+import type { Confinement, Sandbox } from "../../run/sandbox/sandbox";
 import { findStrict } from "../../run/sandbox/self-test";
 import { line, shown, shownLine } from "../../base/text/shown";
 import { versionDifference } from "../../submission/course-version";
@@ -45,17 +47,20 @@ function printMachine(): void {
 }
 
 /** Runs the control program in a sandbox, prints the result, and returns whether it passed. */
-async function checkSandbox(sandbox: Sandbox, signal: AbortSignal): Promise<boolean> {
+async function checkSandbox(confinement: Confinement, signal: AbortSignal): Promise<boolean> {
   const beganAtMs = performance.now();
-  const failure = await runControl({ confinement: { ...UNCONFINED, sandbox }, signal, staging: tmpdir() });
+  const failure = await runControl({ confinement, signal, staging: tmpdir() });
   if (signal.aborted) return false;
   const seconds = ((performance.now() - beganAtMs) / 1_000).toFixed(1);
-  printRow(sandbox.kind, failure === undefined ? `passed, in ${seconds} s` : `FAILED: the control program ${failure}`);
+  printRow(
+    confinement.sandbox.kind,
+    failure === undefined ? `passed, in ${seconds} s` : `FAILED: the control program ${failure}`,
+  );
   return failure === undefined;
 }
 
 /** Checks an optional language. Returns false only if it is installed and its control program fails. */
-async function checkLanguage(language: Language, sandbox: Sandbox, signal: AbortSignal): Promise<boolean> {
+async function checkLanguage(language: Language, confinement: Confinement, signal: AbortSignal): Promise<boolean> {
   const { name } = language;
   const recorded = language.recordedVersion();
   const version = await language.version().catch(() => undefined);
@@ -64,14 +69,16 @@ async function checkLanguage(language: Language, sandbox: Sandbox, signal: Abort
     if (recorded !== undefined) printRow("", `The course uses ${name} ${recorded}.`);
     return true;
   }
-  const failure = await runControl({ confinement: { ...UNCONFINED, sandbox }, signal, staging: tmpdir(), language });
+  const failure = await runControl({ confinement, signal, staging: tmpdir(), language });
   printRow(name, failure === undefined ? `passed, with ${version}` : `FAILED: the control program ${failure}`);
   const difference = versionDifference(language, version);
   if (difference !== undefined) printRow("", difference);
   return failure === undefined;
 }
 
-export async function doctor(): Promise<number> {
+/** The control runs also fill the code caches, which hold only for the same `--memory`. */
+export async function doctor({ memory }: { memory?: string }): Promise<number> {
+  const limits = limitsOf(memoryFrom(memory));
   const signal = interruptSignal();
   printMachine();
   say(line`\nRunning a known program in each sandbox:`);
@@ -82,10 +89,11 @@ export async function doctor(): Promise<number> {
     ...("sandbox" in strict ? [strict.sandbox] : []),
   ];
   const working: string[] = [];
-  for (const sandbox of sandboxes) if (await checkSandbox(sandbox, signal)) working.push(sandbox.kind);
+  for (const sandbox of sandboxes) if (await checkSandbox({ sandbox, limits }, signal)) working.push(sandbox.kind);
   if (signal.aborted) return EXIT.unknown;
   let isHealthy = working.length === sandboxes.length;
-  for (const language of LANGUAGES) if (!(await checkLanguage(language, sandboxes.at(-1)!, signal))) isHealthy = false;
+  for (const language of LANGUAGES)
+    if (!(await checkLanguage(language, { sandbox: sandboxes.at(-1)!, limits }, signal))) isHealthy = false;
   if ("missing" in strict) printRow("strict", `not available: ${strict.missing}`);
   say(
     isHealthy ? line`\nThis machine can test and grade.` : line`\nPlease include all of this output in a bug report.`,

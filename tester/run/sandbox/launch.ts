@@ -79,7 +79,7 @@ const SANDBOXED_START = builtPath("sandboxed-start.js");
  * Lets a sandboxed command read its code cache, if it has one and the permission model will keep it from writing there.
  */
 function withSandboxCache(command: ChildCommand): ChildCommand {
-  const files = [SANDBOXED_START, sandboxCacheOf(builtPath(command.script))];
+  const files = [SANDBOXED_START, sandboxCacheOf(builtPath(command.script), command.heapMb)];
   const isThere = files.every((path) => existsSync(join(command.kit, path)));
   if (!isThere || permissionOption(abilities()) === undefined) return command;
   return { ...command, reads: [...command.reads, ...files] };

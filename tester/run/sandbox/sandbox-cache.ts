@@ -15,7 +15,7 @@ const FILL_LIMIT_MS = 60_000;
 /** Runs a command outside any sandbox, unless its cache is current. The command must not touch a submission. */
 export function fillSandboxCache(command: ChildCommand): void {
   const program = join(command.kit, builtPath(command.script));
-  const cache = sandboxCacheOf(program);
+  const cache = sandboxCacheOf(program, command.heapMb);
   try {
     if (existsSync(cache) && statSync(cache).mtimeMs >= statSync(program).mtimeMs) return;
     accessSync(dirname(cache), constants.W_OK);

@@ -108,11 +108,12 @@ test("the process sandbox blocks files, subprocesses, threads and the host's env
 
 function fillCache(kit: string): void {
   copyFileSync(join(kitRoot(), builtPath("sandboxed-start.js")), join(kit, builtPath("sandboxed-start.js")));
+  fillSandboxCache(runCommand(kit, ["self-test"], { heapMb: 2 * LIMITS.heapMb }));
   fillSandboxCache(runCommand(kit, ["self-test"], LIMITS));
 }
 
 const CACHE = `
-  const cache = __filename + "-" + process.version + ".code";
+  const cache = __filename + "-" + process.version + "-${LIMITS.heapMb}.code";
   const cachedData = require("v8").deserialize(fs.readFileSync(cache).subarray(20)).get("child.js").code;
   const text = require("module").wrap(fs.readFileSync(__filename, "utf8"));
   r.isUsed = new Error().stack.includes(" child.js:");
