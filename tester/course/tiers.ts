@@ -12,7 +12,7 @@ export const AUDITED_QUICK_SEEDS = 3;
 /** The number of seeds on which a test tries to reach its goals. */
 export const ATTEMPTS = 4;
 
-/** The number of seeds that a test runs under the scale if they disagree (run/order/spare-seeds.ts). */
+/** The most seeds that a test runs under the scale (run/order/spare-seeds.ts). */
 export const SEEDS_MAX = 24;
 
 /**

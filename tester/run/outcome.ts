@@ -1,6 +1,7 @@
 /** A run's outcome and its warnings. outcome-schema.ts documents the fields. */
-// Import only types, so that a child process doesn't load zod.
+// Import only the schemas' types, so that a child process doesn't load zod.
 import type * as z from "zod";
+import { BYTES_AN_EVENT } from "./limits";
 import type { outcomeSchema, statsSchema, verdictSchema } from "./outcome-schema";
 
 export type Verdict = z.infer<typeof verdictSchema>;
@@ -14,6 +15,14 @@ export type RunOutcome = z.infer<typeof outcomeSchema>;
  * The exit codes (docs/internals/determinism.md#verdicts). With several outcomes, the worst wins: 3, then 1, 2 and 0.
  */
 export const EXIT = { pass: 0, fail: 1, "not-started": 1, unknown: 2, testerError: 3 } as const;
+
+/** Setting up a run costs about as much as this many events. */
+const EVENTS_A_RUN = 500;
+
+/** Returns what a run cost, in events. Unlike its CPU time, that is the same on every machine. */
+export function workOf({ stats: { events, bytes } }: Pick<RunOutcome, "stats">): number {
+  return EVENTS_A_RUN + events + bytes / BYTES_AN_EVENT;
+}
 
 /** A warning with the run that shows it. */
 type SeenWarning = NonNullable<RunOutcome["warnings"]>[number] & { token: string };

@@ -2,7 +2,7 @@ import "../../load-course";
 import type { Program } from "../../engine/realm/program";
 import type { RunRequest } from "../child/child-messages";
 import type { RunOutcome } from "../outcome";
-import { outcomeWith, VIOLATION } from "../result.fixture";
+import { FAILED, outcomeWith, VIOLATION } from "../result.fixture";
 import type { Runner } from "../runner";
 import { COMES_TO_ITS_END } from "../scenario-error";
 import { runSuiteWith } from "../suite/suite";
@@ -65,6 +65,17 @@ test.each([
   },
 );
 
+test.each([1, 8])(
+  "with %i workers, a suite that shows one failure stops once the failed runs take long",
+  async (jobs) => {
+    const stuck = { verdict: "fail", followUps: undefined, stats: { ...FAILED.stats, events: 40_000 } } as const;
+    const counts = [];
+    for (const isOnly of [true, false])
+      counts.push((await suiteOf(() => stuck, { jobs, needsOnlyScore: () => isOnly })).length);
+    expect(counts).toEqual([3, 5]);
+  },
+);
+
 describe.each([1, 2, 8])("under the scale, with %i workers", (jobs) => {
   const grading = {
     jobs,
@@ -77,22 +88,55 @@ describe.each([1, 2, 8])("under the scale, with %i workers", (jobs) => {
   const secondTest = (ending: Partial<RunOutcome>, fails: (seed: number) => boolean) => (test: number, seed: number) =>
     test === 2 && fails(seed) ? ending : {};
 
+  const seedsOf = (results: readonly { runs: unknown[] }[]) => results.map(({ runs }) => runs.length);
+
   test.each([
     ["a correct program runs one seed", () => ({}), [1, 1, 1, 1, 1], 10],
-    ["a failure gives every test three seeds", secondTest(FAILS, () => true), [3, 3, 3, 3, 3], 0],
-    ["so does a failed audit", secondTest(AUDIT_FAILS, (seed) => seed === 1), [3, 3, 3, 3, 3], 10],
-    ["seeds that disagree call for more", secondTest(FAILS, (seed) => seed % 4 === 1), [8, 24, 8, 8, 8], 7.5],
-    ["an endless loop ends its test", secondTest(LOOPS, () => true), [3, 1, 3, 3, 3], 0],
-    ["so does unwritten code", secondTest({ ...FAILS, verdict: "not-started" }, () => true), [3, 1, 3, 3, 3], 0],
+    ["a failure gives the tests spare seeds", secondTest(FAILS, () => true), [8, 8, 8, 8, 8], 0],
+    ["a failed audit calls for fewer", secondTest(AUDIT_FAILS, (seed) => seed === 1), [4, 4, 4, 4, 4], 10],
+    ["seeds that disagree call for more", secondTest(FAILS, (seed) => seed % 4 === 1), [6, 16, 6, 6, 6], 7.5],
+    ["an endless loop ends its test", secondTest(LOOPS, () => true), [8, 1, 7, 7, 7], 0],
+    ["so does unwritten code", secondTest({ ...FAILS, verdict: "not-started" }, () => true), [8, 1, 7, 7, 7], 0],
   ])("%s", async (_, outcomeOf, seeds, earned) => {
     const results = await suiteOf(outcomeOf, grading);
-    expect(results.map(({ runs }) => runs.length)).toEqual(seeds);
-    expect(results.map((each) => [each.earned, each.lacks])).toEqual(
-      [10, earned, 10, 10, 10].map((each) => [each, undefined]),
+    expect([seedsOf(results), results[1].earned]).toEqual([seeds, earned]);
+    expect(results.filter((each, i) => each.lacks !== undefined || (i !== 1 && each.earned !== 10))).toEqual([]);
+  });
+
+  test("a spare seed gets audits only if no run of its test has had them", async () => {
+    await suiteOf(
+      secondTest(FAILS, (seed) => seed < 3),
+      grading,
     );
-    expect(requests.filter(({ seed, followsUp, auditsAll }) => seed <= 3 !== Boolean(followsUp && auditsAll))).toEqual(
-      [],
+    const audited = requests.filter(({ seed, followsUp }) => seed > 1 && followsUp);
+    expect(audited.map(({ scenario, seed }) => `${scenario}/${seed}`)).toEqual(["2/2", "2/3"]);
+  });
+
+  test("of two tests that are equally uncertain, the cheaper one gets more seeds, and the work is bounded", async () => {
+    const results = await suiteOf(
+      (test, seed) => ({
+        ...(test <= 2 && seed % 2 === 1 && FAILS),
+        stats: { ...FAILED.stats, events: test === 2 ? 100_000 : 1_000 },
+      }),
+      grading,
     );
+    expect(seedsOf(results).slice(0, 2)).toEqual([20, 3]);
+  });
+
+  test("failed tests try the public seed only while the limit on work lasts", async () => {
+    const salted = { ...grading, scheduleOf: () => ({ seeds: [91], afterFailure: 1, spares: [1, 91, 92, 93] }) };
+    const results = await suiteOf(() => ({ ...FAILS, stats: { ...FAILED.stats, events: 200_000 } }), salted);
+    expect(seedsOf(results)).toEqual([2, 2, 1, 1, 1]);
+  });
+
+  test("a program that passes only the public seed gains nothing by making the others expensive", async () => {
+    const salted = { ...grading, scheduleOf: () => ({ seeds: [91], afterFailure: 1, spares: [1, 91, 92, 93] }) };
+    const slow = { ...FAILS, stats: { ...FAILED.stats, events: 2_000_000 } };
+    const [, result] = await suiteOf(
+      secondTest(slow, (seed) => seed !== 1),
+      salted,
+    );
+    expect([result.runs.length, result.earned, result.lacks]).toEqual([2, 0.42, undefined]);
   });
 
   test("a program that passes only the public seed gains nothing by giving up on the others", async () => {
@@ -109,12 +153,11 @@ describe.each([1, 2, 8])("under the scale, with %i workers", (jobs) => {
     });
   });
 
-  test("a test whose seeds disagree only among the eight also runs 24", async () => {
-    const fails = (test: number, seed: number): boolean => (test === 5 && seed === 1) || (test === 1 && seed === 8);
-    const results = await suiteOf((test, seed) => (fails(test, seed) ? FAILS : {}), grading);
-    expect(results.map(({ runs }) => runs.length)).toEqual([24, 8, 8, 8, 24]);
-    // The run to show needs its trace. Later runs of that test don't.
-    expect(requests.filter(({ scenario, trace }) => scenario === "1" && trace !== "never")).toHaveLength(8);
+  test("the run to show needs its trace, and later runs of that test don't", async () => {
+    const fails = (test: number, seed: number): boolean => (test === 5 && seed === 1) || (test === 1 && seed === 2);
+    const [first] = await suiteOf((test, seed) => (fails(test, seed) ? FAILS : {}), grading);
+    expect(first.runs.length).toBeGreaterThan(2);
+    expect(requests.filter(({ scenario, trace }) => scenario === "1" && trace !== "never")).toHaveLength(2);
   });
 
   test("a test without points changes no other test's runs", async () => {

@@ -1,26 +1,31 @@
 /**
- * Decides how many seeds a test runs under the scale, once its lab part has failed somewhere. A single seed would let
- * the salt move the score. More runs never lower these numbers, so the order in which runs finish doesn't matter.
+ * Decides how many seeds each test runs under the scale, once its lab part has failed somewhere. A single seed would
+ * let the salt move the score, so each further one goes where it steadies the score most for its cost. Costs are
+ * counts, and each decision waits for all earlier runs, so neither the machine nor the number of jobs matters.
  */
+import { sumBy } from "../../base/sum";
 import { SEEDS_MAX, type SeedSchedule } from "../../course/tiers";
 import { isFailedFollowUp, isFailure } from "../../score/run";
-import type { RunOutcome } from "../outcome";
+import { workOf, type RunOutcome } from "../outcome";
 import { isOutOfControl } from "./early-stop";
 
-/** The seeds of each test after any failure. Only this many are followed by audits and walks. */
-export const SEEDS_AFTER_FAILURE = 3;
+/** A lab part needs no more seeds once the standard error of its tests' points is this small. */
+const ERROR_MAX = 1.5;
 
-/**
- * The seeds of each test once some test's seeds disagree. That program fails by chance, so three passes prove little.
- */
-const SEEDS_AFTER_DISAGREEMENT = 8;
+/** The most work that a lab part's spare seeds are expected to take, in events. */
+const SPARE_WORK_MAX = 300_000;
 
-function failsItself(run: RunOutcome): boolean {
-  return isFailure(run) && !isFailedFollowUp(run);
+/** A test's runs so far. */
+export interface SampledTest {
+  points: number;
+  runs: readonly RunOutcome[];
+  /** How many of them were planned. The others are spares. */
+  planned: number;
+  schedule: SeedSchedule;
 }
 
-function disagree(runs: readonly RunOutcome[]): boolean {
-  return runs.some(failsItself) && !runs.every(failsItself);
+export function failsItself(run: RunOutcome): boolean {
+  return isFailure(run) && !isFailedFollowUp(run);
 }
 
 /** Whether a test runs no more seeds after this one: the code isn't written yet, or each run would cost seconds. */
@@ -28,32 +33,85 @@ export function endsTest(run: RunOutcome): boolean {
   return failsItself(run) && (run.verdict === "not-started" || run.traceHash === "" || isOutOfControl(run));
 }
 
+/** Whether a test has failed, but hasn't yet tried the public seed, whose failure the student could replay. */
+function lacksPublicRun({ afterFailure }: SeedSchedule, runs: readonly RunOutcome[]): boolean {
+  return afterFailure !== undefined && runs.some(isFailure) && runs.every(({ seed }) => seed !== afterFailure);
+}
+
+/** Returns the next spare seed of a test, or undefined if it can have no more. */
+export function spareSeed(schedule: SeedSchedule, runs: readonly RunOutcome[]): number | undefined {
+  if (runs.length >= SEEDS_MAX || runs.some(({ verdict }) => verdict === "unknown")) return undefined;
+  if (lacksPublicRun(schedule, runs)) return schedule.afterFailure;
+  return runs.some(endsTest) ? undefined : schedule.spares?.find((seed) => runs.every((run) => run.seed !== seed));
+}
+
+function passesIn(runs: readonly RunOutcome[]): number {
+  return runs.length - runs.filter(failsItself).length;
+}
+
 /**
- * Returns the fewest seeds that each test of a lab part must run.
+ * Returns the variance of the points that one seed gives a test, as expected under a beta distribution.
  *
- * @param tests the runs of each test that has points
+ * @param usual the share of seeds that pass in the whole lab part. It counts as one more run, because a program that
+ *   fails in many tests may also fail in one that it has passed so far.
  */
-export function seedsMinAfter(tests: readonly (readonly RunOutcome[])[]): number {
-  if (tests.some(disagree)) return SEEDS_AFTER_DISAGREEMENT;
-  return tests.flat().some(isFailure) ? SEEDS_AFTER_FAILURE : 0;
+function varianceOf({ points, runs }: SampledTest, usual: number): number {
+  const [passes, all] = [passesIn(runs) + usual, runs.length + 1];
+  return (points * points * passes * (all - passes)) / (all * (all + 1));
+}
+
+/** The seeds that a test is expected to need. `work` is that of one seed. */
+interface SeedPlan {
+  seeds: number;
+  variance: number;
+  work: number;
+}
+
+/** Returns how much one more seed lowers the variance of the score, for each event of work. */
+function gainOf({ variance, seeds, work }: SeedPlan): number {
+  return variance / (seeds * (seeds + 1) * work);
+}
+
+/** Adds seeds to the plans until the score is steady enough. It ignores the error that no further seed can lower. */
+function spend(plans: readonly SeedPlan[], budget: number): void {
+  for (let left = budget; ;) {
+    const open = plans.filter(({ seeds, variance, work }) => variance > 0 && seeds < SEEDS_MAX && work <= left);
+    if (sumBy(open, ({ variance, seeds }) => variance / seeds) <= ERROR_MAX * ERROR_MAX) return;
+    const best = open.reduce((a, b) => (gainOf(b) > gainOf(a) ? b : a));
+    best.seeds++;
+    left -= best.work;
+  }
 }
 
 /**
- * Returns the number of seeds that a test's share is out of, if a run ended it although other seeds passed. The seeds
- * that it didn't run count as failed. Otherwise, a program that passes only the public seed could give up early and
- * keep half the points.
+ * Returns the number of seeds that each test of a lab part should have after the next round. A round at most doubles
+ * a test's seeds, so that its results can guide the next one. The public seeds of failed tests come first.
  */
-export function seedsOfEndedTest({ spares }: SeedSchedule, runs: readonly RunOutcome[]): number | undefined {
-  return spares !== undefined && runs.some(endsTest) && disagree(runs) ? SEEDS_MAX : undefined;
+export function seedsWanted(tests: readonly SampledTest[]): number[] {
+  const usual = (sumBy(tests, ({ runs }) => passesIn(runs) / runs.length) + 1 / 2) / (tests.length + 1);
+  const plans = tests.map((test) => ({
+    seeds: test.runs.length,
+    variance:
+      test.runs.some(endsTest) || spareSeed(test.schedule, test.runs) === undefined ? 0 : varianceOf(test, usual),
+    work: sumBy(test.runs, workOf) / test.runs.length,
+  }));
+  let left = SPARE_WORK_MAX - sumBy(tests, ({ runs, planned }) => sumBy(runs.slice(planned), workOf));
+  for (const [i, { schedule, runs }] of tests.entries()) {
+    if (left <= 0 || !lacksPublicRun(schedule, runs)) continue;
+    plans[i].seeds++;
+    left -= plans[i].work;
+  }
+  if (tests.some(({ runs }) => runs.some(isFailure))) spend(plans, left);
+  return plans.map(({ seeds }, i) => Math.min(seeds, 2 * tests[i].runs.length));
 }
 
-/** Returns the next spare seed of a test, or undefined if it has enough. */
-export function spareSeed(
-  { spares = [] }: SeedSchedule,
-  runs: readonly RunOutcome[],
-  seedsMin: number,
-): number | undefined {
-  if (runs.some((run) => run.verdict === "unknown" || endsTest(run))) return undefined;
-  if (runs.length >= (disagree(runs) ? SEEDS_MAX : seedsMin)) return undefined;
-  return spares.find((seed) => runs.every((run) => run.seed !== seed));
+/**
+ * Whether a test's share is out of all its seeds, of which those that didn't run count as failed. That is so if it
+ * passed only seed 1, or if a run ended it. Otherwise, a program that is tuned to the public seed could keep half the
+ * points by making its other runs expensive.
+ */
+export function countsAllSeeds({ spares }: SeedSchedule, runs: readonly RunOutcome[]): boolean {
+  const passed = runs.filter((run) => !failsItself(run));
+  const isMixed = spares !== undefined && passed.length > 0 && passed.length < runs.length;
+  return isMixed && (runs.some(endsTest) || passed.every(({ seed }) => seed === 1));
 }

@@ -1,14 +1,14 @@
 /** Tracks the runs of one scenario in a suite. */
 import { deferred } from "../../base/deferred";
 import { groupBy } from "../../base/group-by";
-import type { SeedSchedule, SeedCounts } from "../../course/tiers";
+import { SEEDS_MAX, type SeedSchedule, type SeedCounts } from "../../course/tiers";
 import type { RunReply } from "../child/child-messages";
 import type { RunOutcome } from "../outcome";
 import type { ScenarioCard, ScenarioResult } from "../result";
 import { judged, worstVerdict } from "../verdict";
 import { nextSeed } from "./schedule";
 import { bySimplicity } from "./simplicity";
-import { endsTest, SEEDS_AFTER_FAILURE, seedsMinAfter, spareSeed, seedsOfEndedTest } from "./spare-seeds";
+import { countsAllSeeds, endsTest, failsItself, seedsWanted, spareSeed, type SampledTest } from "./spare-seeds";
 import { isFailedFollowUp, isFailure, costsTest } from "../../score/run";
 import { scoreTest, type TestScore } from "../../score/test-score";
 import type { PartRules } from "../../score/rules";
@@ -37,10 +37,10 @@ interface TallyOptions {
  * run.
  */
 export function addSpareSeeds(tallies: readonly Tally[]): boolean {
-  const counting = tallies.filter(({ scenario }) => scenario.points > 0);
+  const counting = tallies.filter((tally) => tally.scenario.points > 0 && tally.sample.runs.length > 0);
   const added = [...groupBy(counting, ({ scenario }) => scenario.lab).values()].flatMap((part) => {
-    const seedsMin = seedsMinAfter(part.map((tally) => tally.countedRuns()));
-    return part.map((tally) => tally.widen(seedsMin));
+    const wanted = seedsWanted(part.map(({ sample }) => sample));
+    return part.map((tally, i) => tally.widen(wanted[i]));
   });
   return added.includes(true);
 }
@@ -53,11 +53,8 @@ export class Tally {
   end = this.ending.resolve;
   isUnaudited: true | undefined;
   private takesSpares: boolean;
-  /**
-   * The fewest seeds that the test must run because its lab part has failed. Once it is above 0, each new seed is a
-   * spare.
-   */
-  private seedsMin = 0;
+  /** The number of seeds that the test should run because its lab part has failed, and how many it had before. */
+  private spares: { wanted: number; planned: number } | undefined;
   /** The seeds that are known to be needed. The list grows when a run misses a goal, and with spare seeds. */
   private readonly seeds: number[];
   /** Indexed by the seed's position. */
@@ -147,11 +144,16 @@ export class Tally {
     return this.goOn();
   }
 
-  /** Raises the fewest seeds that the test must run. Returns true if it now needs one more seed. */
-  widen(seedsMin: number): boolean {
-    if (!this.takesSpares || seedsMin <= this.seedsMin) return false;
-    this.seedsMin = seedsMin;
+  /** Raises the number of seeds that the test should run. Returns true if it now needs one more seed. */
+  widen(wanted: number): boolean {
+    if (!this.takesSpares || wanted <= this.total) return false;
+    this.spares = { wanted, planned: this.spares?.planned ?? this.total };
     return this.goOn();
+  }
+
+  get sample(): SampledTest {
+    const { scenario, schedule, spares } = this;
+    return { points: scenario.points, runs: this.countedRuns(), planned: spares?.planned ?? this.total, schedule };
   }
 
   /** Lets the test end without further spare seeds. Its points are then only an estimate. */
@@ -160,9 +162,14 @@ export class Tally {
     if (this.isIdle) this.end();
   }
 
-  /** Whether the run that has just been handed out gets audits and walks. */
-  get followsUp(): boolean {
-    return !this.isUnaudited && (this.seedsMin === 0 || this.last < SEEDS_AFTER_FAILURE);
+  /**
+   * Whether the run that has just been handed out gets audits and walks. A spare seed gets them only if no run has had
+   * them, or if it may give the student a failed one to replay.
+   */
+  followsUp(seed: number): boolean {
+    if (this.spares === undefined) return !this.isUnaudited;
+    const runs = this.countedRuns();
+    return runs.every(failsItself) || (seed === this.schedule.afterFailure && runs.some(isFailedFollowUp));
   }
 
   /** Whether a grade spends its larger budget of walks on this seed. With a salt, that seed is hidden. */
@@ -172,15 +179,14 @@ export class Tally {
 
   /** Only a lab part without failures reports its situations, so spare seeds record none. */
   get needsSituations(): boolean {
-    return this.seedsMin === 0;
+    return this.spares === undefined;
   }
 
   /** Whether the run that has just been handed out is a spare one that can't become the run to show. */
   isOnlyCounted(seed: number): boolean {
     const shown = this.shown?.reply.outcome;
-    return (
-      this.seedsMin > 0 && shown?.verdict === "fail" && this.isDecisive(shown) && seed !== this.schedule.afterFailure
-    );
+    const isShown = shown?.verdict === "fail" && this.isDecisive(shown);
+    return this.spares !== undefined && isShown && seed !== this.schedule.afterFailure;
   }
 
   /** Whether all the runs that are known to be needed have finished. */
@@ -199,12 +205,14 @@ export class Tally {
   private furtherSeed(): number | undefined {
     const runs = this.countedRuns();
     if (runs.length < this.seeds.length) return undefined;
-    if (this.seedsMin > 0) return this.takesSpares ? spareSeed(this.schedule, runs, this.seedsMin) : undefined;
+    if (this.spares !== undefined)
+      return this.takesSpares && runs.length < this.spares.wanted ? spareSeed(this.schedule, runs) : undefined;
     const isLost = runs.some((run) => this.isDecisive(run));
-    return nextSeed(this.schedule, runs, isLost);
+    // Under the scale, the public seed is a spare one, and so counts toward their limit.
+    return nextSeed(this.takesSpares ? { ...this.schedule, afterFailure: undefined } : this.schedule, runs, isLost);
   }
 
-  countedRuns(): RunOutcome[] {
+  private countedRuns(): RunOutcome[] {
     return this.outcomes.filter((_, position) => position <= this.last);
   }
 
@@ -255,7 +263,7 @@ export class Tally {
     const runs = this.countedRuns();
     const isComplete = runs.length === this.last + 1;
     const { rules, takesSpares } = this.options;
-    const seedsPlanned = (takesSpares ? seedsOfEndedTest(this.schedule, runs) : undefined) ?? this.seeds.length;
+    const seedsPlanned = takesSpares && countsAllSeeds(this.schedule, runs) ? SEEDS_MAX : this.seeds.length;
     // A test that stopped at a failed audit has passed all the seeds that it needs. An estimate counts only the seeds
     // that ran.
     const isEstimate = rules.safetyCap === "scale" && !takesSpares;
@@ -282,8 +290,9 @@ export class Tally {
     const missing = lacks ?? (this.isUnaudited && "audits");
     if (this.options.rules.safetyCap !== "scale") return missing;
     const runs = this.countedRuns();
-    // The seeds after a run that ends the test count as failed.
-    if (isComplete && runs.some(endsTest) && runs.every(({ verdict }) => verdict !== "unknown")) return undefined;
+    // The seeds that didn't run then count as failed.
+    const isEnded = runs.some(endsTest) || (this.takesSpares && countsAllSeeds(this.schedule, runs));
+    if (isComplete && isEnded && runs.every(({ verdict }) => verdict !== "unknown")) return undefined;
     return missing ?? (this.takesSpares ? undefined : "spare seeds");
   }
 }

@@ -6,7 +6,7 @@ import type { LabSheet } from "../../sheet";
 import { MARKS } from "../class-data";
 import { markOf } from "../test-column";
 import { isAwaited } from "./losses";
-import { seedsInWords } from "./seeds";
+import { seedsInWords, whySeedsDiffer } from "./seeds";
 import { sumTable, type SumRow } from "./sum-table";
 import { amountWith } from "./total-table";
 import { labAnchor, labsInWords, NO_GRADE_ANCHOR, testAnchor } from "./words";
@@ -15,10 +15,11 @@ import { labAnchor, labsInWords, NO_GRADE_ANCHOR, testAnchor } from "./words";
 export function labSection(lab: LabGrade, part: LabSheet): string[] {
   if (lab.status !== "graded") return [];
   const rows = [...part.tests.map((test) => testRow(lab, test)), ...closingRows(part)];
+  const why = whySeedsDiffer(part.tests);
   return [
     `<section id="${escape(labAnchor(lab.lab))}">
 <h2>${escape(labsInWords([lab]))}</h2>
-${sumTable("tests", ["test", "seeds"], rows)}
+${sumTable("tests", ["test", "seeds"], rows)}${why === undefined ? "" : `\n<p>${why}</p>`}
 </section>`,
   ];
 }

@@ -1,7 +1,14 @@
 /** Describes how a test's seeds fared. */
+import { SEEDS_MAX } from "../../../course/tiers";
 import { isMasked } from "../../hidden-test";
 import type { TestGrade } from "../../result";
 import { keepsPoints } from "../../sheet";
+
+/** Says why the tests have different numbers of seeds, if the scale gave them spare ones. */
+export function whySeedsDiffer(tests: readonly TestGrade[]): string | undefined {
+  if (!tests.some(({ verdict, seedsMax }) => verdict === "fail" && seedsMax === SEEDS_MAX)) return undefined;
+  return "Each test earns the share of its seeds that pass, and after a failure the grader tries more seeds where the points are least certain.";
+}
 
 /** A test stops at the first failing seed, unless each seed earns a share of the points. */
 export function seedsInWords(test: TestGrade): string {
@@ -14,5 +21,6 @@ export function seedsInWords(test: TestGrade): string {
   if (seedsPassed === seedsRun) return `${seedsRun} of ${seedsPlanned} run`;
   if (earned === 0 && seedsPassed === seedsRun - 1 && test.seedsMax === undefined)
     return `stopped at seed ${seedsRun} of ${seedsPlanned}`;
-  return `${seedsPassed} of ${seedsPlanned} passed`;
+  const rest = seedsRun < seedsPlanned ? `; the ${seedsPlanned - seedsRun} that didn't run count as failed` : "";
+  return `${seedsPassed} of ${seedsPlanned} passed${rest}`;
 }
