@@ -96,7 +96,7 @@ test("the most basic failure is shown with one command, and one line counts all 
     expected  one leader in term 3
     got       S0 and S2
 
-2 tests fail in this way (40 points). See all with ALL=1 or --all.
+2 tests fail (40 points). See all with ALL=1 or --all.
 Lab 2A: 40 of 100 points so far
 `);
 });

@@ -1,7 +1,7 @@
 import { FAILED, PASSED_RESULT, resultWith, VIOLATION } from "../run/result.fixture";
 import { runReportOf } from "./run-report";
 import { withRunReport, type ExplainedResult } from "./explain";
-import { firstToFix, hasSameCause } from "./first-to-fix";
+import { firstToFix } from "./first-to-fix";
 
 interface FailureKind {
   certain?: string;
@@ -10,10 +10,9 @@ interface FailureKind {
   safety?: string;
   throws?: true;
   isAudit?: true;
-  variant?: "unsaved-vote";
 }
 
-function failure({ certain, perhaps, fact, safety, variant, throws, isAudit }: FailureKind): ExplainedResult {
+function failure({ certain, perhaps, fact, safety, throws, isAudit }: FailureKind): ExplainedResult {
   const violation = { ...VIOLATION, law: throws ? "submission" : (safety ?? "elects-in-time") };
   const shown = {
     ...FAILED,
@@ -24,7 +23,7 @@ function failure({ certain, perhaps, fact, safety, variant, throws, isAudit }: F
   const rule = certain ?? perhaps;
   const event = { source: "", servers: [0], n: 1, atUs: 0, what: "S0 errs" };
   const isHint = certain === undefined || undefined;
-  const broken = rule === undefined ? [] : [{ ...event, rule, words: rule, isHint, variant }];
+  const broken = rule === undefined ? [] : [{ ...event, rule, words: rule, isHint }];
   const facts = fact === undefined ? [] : [{ kind: "count", text: fact }];
   const runReport = runReportOf(shown, { broken, facts, story: [], waiting: [], hidden: [], readAgain: "" });
   return { ...resultWith([shown], { verdict: "fail" }), runReport };
@@ -63,10 +62,4 @@ test.each<[string, FailureKind, number]>([
 test("a todo in a more basic test takes priority over any failure", () => {
   const gap = withRunReport(resultWith([{ ...FAILED, verdict: "not-started" }], { verdict: "not-started" }));
   expect(firstToFix([gap, failure({ certain: "a" })], false)).toBe(gap);
-});
-
-test("an unsaved vote and an unsaved entry don't count as one mistake", () => {
-  const certain = "saved-before-answered";
-  const [vote, entry] = [failure({ certain, variant: "unsaved-vote" }), failure({ certain })];
-  expect([hasSameCause(vote, vote), hasSameCause(vote, entry)]).toEqual([true, false]);
 });

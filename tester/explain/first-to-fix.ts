@@ -79,32 +79,7 @@ function isInDoubt({ runReport, shown }: ExplainedResult): boolean {
   return origin !== undefined || shown?.breaksSafety === true;
 }
 
-/**
- * Whether the proven cause of the first argument also explains the second. The second failure must be suspected of
- * breaking the same rule, or must violate the same safety law. Liveness laws don't count, because a lack of progress
- * has many causes.
- */
-function explains({ runReport }: ExplainedResult, { runReport: doubtful, shown }: ExplainedResult): boolean {
-  if (runReport?.failure?.origin?.isCertain !== true) return false;
-  const isSameLaw = shown?.breaksSafety === true && shown.violation?.law === runReport.run.violation?.law;
-  return isSameLaw || runReport.diagnosis?.broken[0].rule === doubtful?.diagnosis?.broken[0]?.rule;
-}
-
 /** Whether the kit knows what caused a failure: a broken rule that the trace proves, or a line that threw. */
-export function hasKnownCause({ runReport }: ExplainedResult): boolean {
+function hasKnownCause({ runReport }: ExplainedResult): boolean {
   return runReport?.failure?.origin?.isCertain === true || (runReport?.failure?.violation.frames.length ?? 0) > 0;
-}
-
-/** One rule covers every missing save, but a missing save of a vote and one of an entry are usually two mistakes. */
-function unsavedIn({ runReport }: ExplainedResult): string | undefined {
-  const broken = runReport?.diagnosis?.broken[0];
-  return broken?.rule === "saved-before-answered" ? broken.variant : undefined;
-}
-
-/** Whether two failures break the same rule or law at the same line, or the cause of the first explains the second. */
-export function hasSameCause(first: ExplainedResult, other: ExplainedResult): boolean {
-  const [a, b] = [first, other].map(({ runReport }) => runReport?.failure);
-  if (a?.cause === b?.cause)
-    return a?.violation.frames[0] === b?.violation.frames[0] && unsavedIn(first) === unsavedIn(other);
-  return !hasKnownCause(other) && explains(first, other);
 }

@@ -108,6 +108,8 @@ export interface SuiteResult {
   coverage?: Coverage[];
   /** The number of scenarios skipped because of an earlier result (`endsAfter` in suite.ts). */
   leftOut?: number;
+  /** Set if they were skipped because the failed runs had taken long. */
+  hasTakenLong?: true;
   isInterrupted: boolean;
   /** An internal error in the kit, as a message or a stack trace. */
   fault?: string;

@@ -61,23 +61,13 @@ function scaled(tests: readonly NamedTestScore[]): Charged {
   const isFinal = !lack(tests, "runs") && !lack(tests, "audits") && !(hasFailed && lack(tests, "spare seeds"));
   if (isFinal) return { deductions: scaleDeductions(tests) };
   const sure = earnedBy(tests.filter(({ lacks }) => lacks === undefined));
-  // Timing decides which audits a quick command skips, so its estimate counts none of them.
-  const counted = failsPlainly(tests) ? tests.map(withoutAudits) : tests;
+  // Timing decides which audits a quick command skips, so its estimate counts none once a test has failed.
+  const counted = tests.some(losesPoints) ? tests.map(withoutAudits) : tests;
   return { deductions: scaleDeductions(counted), atLeast: Math.floor((sure * PERCENT_LEFT_MIN) / 100) };
 }
 
-/** The points that the tests' own runs must lose for a quick command to skip audits under the scale. */
-const PLAIN_LOSS = 20;
-
 function losesPoints({ points, earned, lacks }: TestScore): boolean {
   return earned < points && lacks !== "runs";
-}
-
-/** Whether the tests' own runs break safety or lose so much that audits would add little to an estimate. */
-function failsPlainly(tests: readonly TestScore[]): boolean {
-  const failed = tests.filter(losesPoints);
-  const lost = sumBy(failed, ({ points, earned }) => points - earned);
-  return lost >= PLAIN_LOSS || failed.some(({ cappedBy }) => cappedBy?.because === "safety");
 }
 
 function withoutAudits(test: NamedTestScore): NamedTestScore {
@@ -89,7 +79,7 @@ function withoutAudits(test: NamedTestScore): NamedTestScore {
  * prints.
  */
 export function areAuditsMoot(tests: readonly TestScore[], rules: PartRules, pointsElsewhere = 0): boolean {
-  if (rules.safetyCap === "scale") return failsPlainly(tests);
+  if (rules.safetyCap === "scale") return tests.some(losesPoints);
   const atBest = tests.map(({ points, earned, cappedBy, lacks }): TestScore => ({
     points,
     earned: lacks === "runs" ? points : earned,

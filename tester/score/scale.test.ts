@@ -61,8 +61,8 @@ test("a score without spare seeds is final only if nothing failed", () => {
   expect(scorePart([earning(50), { ...earning(0, 50), lacks: "runs" }], SCALE).atLeast).toBe(37);
 });
 
-test("a quick command skips audits after an unsafe run, or once a fifth of the points is lost", () => {
-  const known = [[earning(0, 19)], [earning(0, 20)], [unsafe(1)]];
+test("a quick command skips audits once a test has lost points", () => {
+  const known = [[audited(19, "crashes")], [earning(0, 2)], [unsafe(1)]];
   expect(known.map((tests) => areAuditsMoot(tests, SCALE, 100 - tests[0].points))).toEqual([false, true, true]);
 });
 
@@ -72,7 +72,7 @@ test("an estimate is the same whether or not the skippable audits ran", () => {
     { ...earning(96), lacks: "audits" },
   ];
   expect(lasts.map((last) => scorePart([unsafe(4), last], SCALE).earned)).toEqual([86, 86]);
-  expect(scorePart([earning(0, 4), lasts[0]], SCALE).earned).toBe(94);
+  expect(scorePart([earning(0, 4), lasts[0]], SCALE).earned).toBe(96);
 });
 
 const RUNS = {

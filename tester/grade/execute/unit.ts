@@ -11,6 +11,8 @@ import { compiledHash } from "../../run/gate/compiled-hash";
 import { freshRuns } from "../../run/fresh-runs";
 import { thoroughnessOfTests } from "../../run/thoroughness";
 import { failureOf } from "./failure";
+import { withFirstTraces } from "./first-traces";
+import { FURTHER_TRACE_MAX } from "../../run/limits";
 import { failureInThread } from "./failure-threads";
 import { scheduleOf, type LabPlan, type PlannedTest } from "../plan";
 import { afterRepetition, plannedSample, repeatSome, type Repetition } from "./repetition";
@@ -70,10 +72,8 @@ export async function runUnit(
     const { suite, isMixed } = await children.use(hash, gated, async (runner) => {
       runner.isShared &&= isQuick;
       const endsAfter = (): boolean => runner.isMixed;
-      return {
-        suite: await runOnce({ impl, gated, runner, needsHash, endsAfter }, lab, conditions),
-        isMixed: endsAfter(),
-      };
+      const ran = await runOnce({ impl, gated, runner, needsHash, endsAfter }, lab, conditions);
+      return { suite: await withFirstTraces(ran, { program: gated, runner }), isMixed: endsAfter() };
     });
     const repetition = isMixed ? NOT_REPEATED : await repetitionOf(suite, gated, lab, conditions);
     if (conditions.signal.aborted) return undefined;
@@ -113,6 +113,7 @@ async function runOnce(
       keepGoing: lab.credit === "fraction",
       rules: lab,
       notesSituations: true,
+      traceMax: FURTHER_TRACE_MAX,
       confinement: conditions.confinement,
       signal: AbortSignal.any([conditions.signal, timeout.signal]),
     };

@@ -12,12 +12,9 @@ function failed(scenario: string, frames: string[], earned = 0) {
   });
 }
 
-test("tests that throw at one line count as one mistake, and those that throw elsewhere don't", () => {
+test("failed tests are counted with their points, whatever their causes", () => {
   const all = [failed("a", ["at raft.ts:1"]), failed("b", ["at raft.ts:1"]), failed("c", ["at raft.ts:9"])];
-  expect(mistakeSentences(all[0], all, 80)).toEqual([
-    "This one mistake fails 2 tests (10 points).",
-    "1 test fails differently (5 points).",
-  ]);
+  expect(mistakeSentences(all[0], all, 80)).toEqual(["3 tests fail (15 points)."]);
 });
 
 test("failed audits aren't counted as lost tests", () => {
@@ -30,6 +27,6 @@ test("under the scale, a failed audit costs its percentage, and a test counts wi
   const audit = { ...failed("a", ["at raft.ts:1"], 5), cappedBy, failedFamilies: ["crashes" as const] };
   expect(mistakeSentences(audit, [audit, failed("b", ["at raft.ts:9"], 3.75)], undefined)).toEqual([
     "This failure costs 12% of your points.",
-    "1 test fails differently (1.25 points).",
+    "1 test fails (1.25 points).",
   ]);
 });

@@ -42,13 +42,16 @@ export interface SummaryOptions {
 export const HOW_TO_BE_EXACT = line`exact with SEEDS=grade or --seeds grade`;
 
 /** Formats `Lab 2A: 70 of 100 points`. If missing runs could change the score, it says so. */
-function pointsLine(score: LabScore, tests: readonly ScenarioResult[], { paint }: SummaryOptions): Shown {
+function pointsLine(score: LabScore, suite: SuiteResult, options: SummaryOptions): Shown {
+  const { paint } = options;
   const { lab, pointsRun, earned } = score;
-  const own = tests.filter((each) => each.lab === lab);
+  const own = countedOf(suite, options).filter((each) => each.lab === lab);
   const painter = earned === pointsRun && own.every((each) => !each.cappedBy) ? paint.good : paint.bad;
   const undecided = own.filter(({ verdict }) => verdict === "unknown").length;
   const open = undecided === 0 ? "" : line`, with ${counted(undecided, "test")} undecided`;
-  const sum = score.isEstimate ? estimateOf(score, undecided) : line`${amountOf(score)}${deductedIn(score, own)}`;
+  const sum = score.isEstimate
+    ? estimateOf(score, undecided, suite.hasTakenLong ?? false)
+    : line`${amountOf(score)}${deductedIn(score, own)}`;
   return painter(line`Lab ${labName(lab)}: ${sum}${open}`);
 }
 
@@ -56,8 +59,10 @@ function amountOf({ points, earned, atLeast }: LabScore): Shown {
   return line`${atLeast === undefined ? earned : line`at least ${atLeast}`} of ${points} points`;
 }
 
-function estimateOf(score: LabScore, undecided: number): Shown {
+function estimateOf(score: LabScore, undecided: number, hasTakenLong: boolean): Shown {
   const amount = line`${score.earned} of ${score.points}`;
+  if (hasTakenLong && !isWhole(score))
+    return line`about ${score.earned} to ${score.earned + score.points - score.pointsRun} of ${score.points} (${HOW_TO_BE_EXACT})`;
   if (!isWhole(score) || undecided > 0) return line`${amount} points so far`;
   return line`about ${amount} ${score.isBeforeAudits ? "before audits" : "points"} (${HOW_TO_BE_EXACT})`;
 }
@@ -143,10 +148,10 @@ function notRun(suite: SuiteResult, options: SummaryOptions): Shown[] {
   ];
 }
 
-function whyLeftOut({ scenarios, problems }: SuiteResult): Shown {
+function whyLeftOut({ scenarios, problems, hasTakenLong }: SuiteResult): Shown {
   if (problems.length > 0) return line`the code doesn't compile`;
   if (isStuck(scenarios.at(-1)!)) return line`a server got stuck or used too many resources`;
-  return line`you asked to stop at a failure`;
+  return hasTakenLong ? line`the failed runs took long` : line`you asked to stop at a failure`;
 }
 
 function isUnfinished({ verdict, isComplete }: ScenarioResult): boolean {
@@ -158,7 +163,7 @@ export function summaryText(suite: SuiteResult, options: SummaryOptions): Shown 
   const { paint, width = WIDTH } = options;
   const counting = countedOf(suite, options);
   const scores = labScores(counting, options.hiddenPoints);
-  const lines = scores.flatMap((score) => [pointsLine(score, counting, options), ...deductionLines(score, width)]);
+  const lines = scores.flatMap((score) => [pointsLine(score, suite, options), ...deductionLines(score, width)]);
   lines.push(...scores.flatMap(({ lab }) => hiddenLines(lab, options.hiddenPoints?.(lab))));
   lines.push(...beyondLines(suite, scores, options), ...notExercisedLines(scenarios, width));
   lines.push(...countLines(line`Your scenarios`, scenarios.filter(isOwnResult), paint));
@@ -217,7 +222,7 @@ export function briefSummary(
   const { scenarios } = suite;
   const { first, paint, width = WIDTH } = options;
   const counting = countedOf(suite, options);
-  const points = labScores(counting, options.hiddenPoints).map((score) => pointsLine(score, counting, options));
+  const points = labScores(counting, options.hiddenPoints).map((score) => pointsLine(score, suite, options));
   const what = scenarios.some(isOwnResult) ? line`Your scenarios` : line`Beyond your course`;
   const scores = points.length > 0 ? points : countLines(what, scenarios, paint);
   // If the printed failure came from an earlier suite of the same command, this suite's summary gets only one row.

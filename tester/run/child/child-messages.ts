@@ -14,13 +14,13 @@ type TracePolicy = "never" | "unless passed" | "always";
 export interface RunRequest extends RunName {
   trace: TracePolicy;
   /** The maximum length of the trace, in characters. A longer trace is omitted. */
-  traceMax?: number;
+  traceMax?: number | undefined;
   /** Requests the points in the run's first `within` events at which it could have gone differently. */
   choices?: { within: number; mayCrash: boolean };
   /** Requests the run's size, for the shrinker. */
   runSize?: true;
   /** Requests the situations (summarized cluster states) that the run reached. */
-  situations?: true;
+  situations?: true | undefined;
   /** Requests audits and walks if this run passes. If one of them fails, the reply describes that run instead. */
   followsUp?: true | undefined;
   /** Requests that the follow-ups continue after a failed audit, so that the reply lists each family that fails. */

@@ -30,13 +30,9 @@ export class Inspector {
     private readonly instrument: () => Promise<Runnable | undefined>,
   ) {}
 
-  has({ token }: RunOutcome): boolean {
-    return this.known.has(token);
-  }
-
   /** Returns undefined if the run can't be repeated. Its verdict stands, and the reports omit what is missing. */
   of(run: RunOutcome, trace: string): Promise<StatesAndCode | undefined> {
-    if (!this.has(run)) this.known.set(run.token, this.inspect(run, trace));
+    if (!this.known.has(run.token)) this.known.set(run.token, this.inspect(run, trace));
     return this.known.get(run.token)!;
   }
 

@@ -45,12 +45,14 @@ export interface SuiteOptions {
   /** Called with each result. Returning true stops the suite and skips the remaining scenarios. */
   endsAfter?: ((result: ScenarioResult) => boolean) | undefined;
   /**
-   * Once this returns true, only the score matters. Failures aren't inspected, and audits that can't change it are
-   * skipped.
+   * Once this returns true, only an estimate of the score matters. Failures have no trace, audits may be skipped, and
+   * the suite stops if its failed runs take long.
    */
   needsOnlyScore?: (() => boolean) | undefined;
   /** Whether to keep the traces of passing runs too. */
   traceAlways?: boolean | undefined;
+  /** The longest trace that a failed run keeps, in characters. The default depends on the language. */
+  traceMax?: number | undefined;
   /** Whether a passing run needs its trace's hash. By default, each does. */
   needsHash?: ((scenario: string, seed: number) => boolean) | undefined;
   /** Whether to record the situations that each run reaches, for thoroughness.ts. */

@@ -5,12 +5,17 @@ import { KitGap } from "../../base/fault";
 import { sumBy } from "../../base/sum";
 import { areAuditsMoot } from "../../score/part-score";
 import { LAB_POINTS } from "../../score/rules";
+import { isFailedFollowUp, isFailure } from "../../score/run";
 import { languageOf } from "../../submission/languages";
 import { gapInLab } from "../gate/gate";
 import type { Inspector, Runnable } from "./inspector";
 import type { Tally } from "../order/tally";
+import { workOf } from "../outcome";
 import type { ScenarioResult } from "../result";
 import type { RoleJob, SuiteListener } from "./options";
+
+/** The work of failed runs after which a student's command stops, in events. */
+const FAILED_WORK_MAX = 100_000;
 
 export class Reports {
   readonly results: ScenarioResult[] = [];
@@ -34,7 +39,7 @@ export class Reports {
       const result = await this.inspected(tally.result());
       this.results.push(result);
       this.listener.scenario?.(result, program);
-      const isLast = this.options.endsAfter?.(result) ?? false;
+      const isLast = this.options.endsAfter?.(result) || this.hasTakenLong();
       if (isLast) runner.close();
       if (isLast || tallies[i + 1]?.scenario.lab !== lab) await this.compare(lab);
       if (isLast) return;
@@ -50,22 +55,40 @@ export class Reports {
     this.listener.early?.(failure, this.runnable.program);
   }
 
-  /** Whether the results so far have capped a lab part's score, so that no audit can change it. */
+  /** Whether the results so far have capped a lab part's score, or its estimate, so that no audit can change it. */
   isCapped(lab: string): boolean {
-    const known = [...this.results, ...(this.earlyFailure?.cappedBy ? [this.earlyFailure] : [])];
+    const { earlyFailure: early, options } = this;
+    // Under the scale, it only matters that the early failure's test will lose some points.
+    if (
+      options.rules.safetyCap === "scale" &&
+      early?.lab === lab &&
+      early.points > 0 &&
+      !isFailedFollowUp(early.shown!)
+    )
+      return true;
+    const known = [...this.results, ...(early?.cappedBy ? [early] : [])];
     const own = known.filter((each) => each.lab === lab);
-    return areAuditsMoot(own, this.options.rules, Math.max(0, LAB_POINTS - sumBy(own, (test) => test.points)));
+    return areAuditsMoot(own, options.rules, Math.max(0, LAB_POINTS - sumBy(own, (test) => test.points)));
+  }
+
+  /** Whether a failure is on the screen, and the failed runs have taken about as long as a lab part that passes. */
+  hasTakenLong(): boolean {
+    const { needsOnlyScore, seeds, takesSpares } = this.options;
+    const failed = this.results.flatMap(({ runs }) => runs.filter(isFailure));
+    return (
+      seeds.kind === "tier" && !takesSpares && needsOnlyScore?.() === true && sumBy(failed, workOf) > FAILED_WORK_MAX
+    );
   }
 
   /** Adds the servers' states and the code for the shown run, by repeating it. */
   private async inspected(result: ScenarioResult): Promise<ScenarioResult> {
-    const { shown, trace, verdict } = result;
+    const { shown, verdict } = result;
     const { inspects, needsOnlyScore } = this.options;
+    const isEarly = shown !== undefined && shown.token === this.earlyFailure?.shown?.token;
+    // Without its trace, a run that nobody will see isn't diagnosed either.
+    const trace = isEarly ? this.earlyFailure!.trace : needsOnlyScore?.() ? undefined : result.trace;
     const isWanted = inspects === "all" || (inspects === "failed" && verdict === "fail");
-    if (!isWanted || trace === undefined || shown === undefined) return result;
-    return needsOnlyScore?.() && !this.inspector.has(shown)
-      ? result
-      : { ...result, ...(await this.inspector.of(shown, trace)) };
+    return { ...result, trace, ...(isWanted && trace && shown && (await this.inspector.of(shown, trace))) };
   }
 
   /** Explains one of a lab part's failures by comparing it with other runs. */

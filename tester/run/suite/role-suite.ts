@@ -69,6 +69,10 @@ export class RoleSuite {
     return this.started?.reports.results ?? [];
   }
 
+  get hasTakenLong(): boolean {
+    return this.started?.reports.hasTakenLong() ?? false;
+  }
+
   get coverage(): Coverage | undefined {
     return this.started?.runs.coverage;
   }

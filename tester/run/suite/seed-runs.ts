@@ -65,10 +65,14 @@ export class SeedRuns {
     return (seeds.kind === "tier" && seeds.tier === "grade" && tally.walksFurther(seed)) || undefined;
   }
 
+  private isOnlyCounted(tally: Tally, seed: number): boolean {
+    return tally.isOnlyCounted(seed) || this.options.needsOnlyScore?.() === true;
+  }
+
   private requestOf(tally: Tally, seed: number): RunRequest {
     const { edits, traceAlways, notesSituations, notesBranches: branches } = this.options;
     const { lab, name: scenario } = tally.scenario;
-    const followsUp = (edits === undefined && tally.followsUp) || undefined;
+    const followsUp = (edits === undefined && tally.followsUp(seed)) || undefined;
     const run = {
       lab,
       scenario,
@@ -80,14 +84,9 @@ export class SeedRuns {
       auditsAll: this.options.takesSpares || undefined,
       walksFurther: this.walksFurther(tally, seed),
     };
-    if (tally.isOnlyCounted(seed)) return { ...run, trace: "never" };
+    if (this.isOnlyCounted(tally, seed)) return { ...run, trace: "never" };
     const situations = (notesSituations && tally.needsSituations) || undefined;
-    const traceMax = traceAlways ? undefined : languageOf(this.runnable.program)?.traceMax;
-    return {
-      ...run,
-      trace: traceAlways ? "always" : "unless passed",
-      ...(situations && { situations }),
-      ...(traceMax !== undefined && { traceMax }),
-    };
+    const traceMax = this.options.traceMax ?? languageOf(this.runnable.program)?.traceMax;
+    return { ...run, situations, ...(traceAlways ? { trace: "always" } : { trace: "unless passed", traceMax }) };
   }
 }

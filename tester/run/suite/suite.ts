@@ -57,7 +57,7 @@ async function runGroup(
   options: SuiteJob,
   listener: SuiteListener,
 ): Promise<void> {
-  if (suite.problems.length > 0 || options.signal?.aborted) return;
+  if (suite.problems.length > 0 || suite.hasTakenLong || options.signal?.aborted) return;
   if (options.endsAfter !== undefined && suite.scenarios.some(options.endsAfter)) return;
   const part = new RoleSuite(role, scenarios, { ...options, protocol }, listener);
   try {
@@ -65,6 +65,7 @@ async function runGroup(
   } finally {
     suite.submissionHash ??= part.hash;
     suite.scenarios.push(...part.results);
+    if (part.hasTakenLong) suite.hasTakenLong = true;
     if (part.coverage !== undefined && part.results.length > 0) (suite.coverage ??= []).push(part.coverage);
   }
   if (suite.problems.length > 0) listener.problems?.(suite.problems);

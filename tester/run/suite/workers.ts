@@ -39,7 +39,7 @@ export class Workers {
 
   constructor(
     private readonly work: Work,
-    private readonly options: Pick<RoleJob, "jobs" | "endsAfter" | "takesSpares">,
+    private readonly options: Pick<RoleJob, "jobs" | "endsAfter" | "takesSpares" | "needsOnlyScore">,
   ) {}
 
   /** Executes all runs. Seeds are handed out one at a time, so even a million seeds need no memory up front. */
@@ -84,7 +84,7 @@ export class Workers {
 
   private *earlySteps(): Generator<NextRun> {
     for (const early of this.work.early) {
-      const next = this.isEarlyCut ? undefined : early.tally.take(early.position);
+      const next = this.isEarlyCut || this.options.needsOnlyScore?.() ? undefined : early.tally.take(early.position);
       if (next === undefined) early.isDone = true;
       else yield { tally: early.tally, ...next, early };
     }

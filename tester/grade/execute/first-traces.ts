@@ -1,0 +1,30 @@
+/** Fetches the long traces that a grade needs for its diagnoses: one for each law that a lab part has broken. */
+import { GivenUp, KitFault } from "../../base/fault";
+import type { ScenarioResult, SuiteResult } from "../../run/result";
+import type { Runnable } from "../../run/suite/inspector";
+import { languageOf } from "../../submission/languages";
+
+/** Repeats the first failure of each law, if its trace was too long to keep. */
+export async function withFirstTraces(suite: SuiteResult, runnable: Runnable): Promise<SuiteResult> {
+  const laws = suite.scenarios.map(({ shown }) => shown?.violation?.law);
+  const scenarios: ScenarioResult[] = [];
+  for (const [i, result] of suite.scenarios.entries()) {
+    const isWanted = result.traceExceeds !== undefined && laws.indexOf(laws[i]) === i;
+    scenarios.push(isWanted ? await withTrace(result, runnable) : result);
+  }
+  return { ...suite, scenarios };
+}
+
+/** The verdict stands if the run can't be repeated. */
+async function withTrace(result: ScenarioResult, { program, runner }: Runnable): Promise<ScenarioResult> {
+  const { lab, scenario, seed, edits, traceHash } = result.shown!;
+  const run = { lab, scenario, seed, edits, traceMax: languageOf(program)?.traceMax };
+  try {
+    const { outcome, trace, traceExceeds } = await runner.run({ ...run, trace: "unless passed" });
+    // A diagnosis is cached for its outcome, and the earlier one was made without the trace.
+    return outcome.traceHash === traceHash ? { ...result, shown: { ...result.shown! }, trace, traceExceeds } : result;
+  } catch (error) {
+    if (error instanceof GivenUp || error instanceof KitFault) return result;
+    throw error;
+  }
+}
