@@ -9,7 +9,6 @@ import type { Edits } from "../engine/trace/edits";
 import type { TraceEvent } from "../engine/trace/event";
 import { roundsOf } from "../engine/trace/stalls";
 import type { Trace } from "../engine/trace/trace";
-import { budgets } from "../laws/budgets";
 import { resultsOfGoals } from "../laws/goals/goal";
 import { IndexedRun } from "../laws/goals/run-view";
 import { breaksSafety } from "../laws/safety";
@@ -59,14 +58,13 @@ function confirmedLawsOf(loaded: Bootable): Set<string> {
   return confirmedLaws.get(loaded) ?? confirmedLaws.set(loaded, new Set()).get(loaded)!;
 }
 
-/** An error may come from a frozen built-in, and only fresh realms name the lines that exceed a budget. */
-const NEVER_CONFIRMED: readonly string[] = [submissionErrors.name, budgets.name];
-
-/** Whether a run in shared realms must be repeated, which costs three times as much as the run. */
-function needsFreshRealms(loaded: Bootable, { violation, cluster }: Playthrough): boolean {
+/**
+ * Whether a run in shared realms must be repeated, which costs three times as much as the run. An error may come from a
+ * frozen built-in, whatever caused the earlier ones.
+ */
+function needsFreshRealms(loaded: Bootable, { violation }: Playthrough): boolean {
   if (violation === undefined) return false;
-  const { law } = violation;
-  return !confirmedLawsOf(loaded).has(law) || NEVER_CONFIRMED.includes(law) || cluster.storm !== undefined;
+  return violation.law === submissionErrors.name || !confirmedLawsOf(loaded).has(violation.law);
 }
 
 /** Repeats a run that failed in shared realms. @throws Error if it passes */

@@ -1,8 +1,8 @@
 import { serverWith } from "../lone-server.fixture";
 
 test.each([
-  ["timeouts", "for (let i = 0; i < 150; i++) setTimeout(() => {}, 0);"],
-  ["calls", 'for (let i = 0; i < 150; i++) this.peers[1].call("Raft.requestVote", null);'],
+  ["timeouts", "for (let i = 0; i < 300; i++) setTimeout(() => {}, 0);"],
+  ["calls", 'for (let i = 0; i < 300; i++) this.peers[1].call("Raft.requestVote", null);'],
 ])("records the source line that keeps a server busy: %s", async (_, code) => {
   const server = await serverWith(`requestVote() {
     ${code}
@@ -14,7 +14,7 @@ test.each([
 
 test("for a repeating interval, the busy line is the one that started it", async () => {
   const server = await serverWith("begin() { setInterval(() => {}, 1); }");
-  for (let timer = 1; timer < 150; timer++) await server.event("fire", timer);
+  for (let timer = 1; timer < 300; timer++) await server.event("fire", timer);
   expect(server.busyFrames()[0]).toMatch(/^at Raft\.begin/);
 });
 

@@ -4,13 +4,12 @@
 import { ErrorBuiltin, floor } from "./builtins";
 import { currentTimeUs } from "./clock";
 import { framesOf } from "./thrown";
-import { isFrozen } from "./freeze";
 import { node } from "./node";
 
 /**
  * Sampling starts after this many timers and RPCs in one second of virtual time. Quieter seconds don't need a sample.
  */
-const SAMPLE_AT = 100;
+const SAMPLE_AT = 250;
 /** How many more timers and RPCs to try if a sample has no stack, as happens when an interval rearms itself. */
 const TRIED = 20;
 
@@ -18,7 +17,6 @@ const TRIED = 20;
  * Counts a timer or RPC, and samples the submission's stack. Sampling is slow, so we take only one stack per second.
  */
 export function sampleBusyStack(known = ""): void {
-  if (isFrozen) return;
   const { busy } = node;
   if (currentTimeUs() >= busy.secondEndsUs) {
     busy.secondEndsUs = (floor(currentTimeUs() / 1_000_000) + 1) * 1_000_000;

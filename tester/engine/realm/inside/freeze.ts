@@ -67,7 +67,7 @@ function installOverridable(prototype: object, name: string): void {
 }
 
 /** A run that fails in a frozen context is repeated elsewhere, so nothing here needs to explain a failure. */
-export let isFrozen = false;
+let isFrozen = false;
 
 const TypeErrorPrototype = TypeError.prototype;
 const REFUSED = "this server may have tried to change a built-in";
