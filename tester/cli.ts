@@ -19,10 +19,11 @@ import type { SearchOptions } from "./cli/student/search";
 import type { TestOptions } from "./cli/student/test";
 import { end, explain, watchOutput } from "./cli/ending";
 import { collect, exitsWith, jobsOf, MEMORY, SANDBOX } from "./cli/shared-options";
+import { jestCall, runJest } from "./cli/jest/hand-over";
 import { addRenamed } from "./cli/renamed-option";
 import { printAside } from "./cli/say";
 import { UsageError } from "./base/usage-error";
-import { optionsIn } from "./cli/make-variables";
+import { optionsIn, VARIABLES } from "./cli/make-variables";
 import { shownLines } from "./base/text/shown";
 import { LANGUAGE_NAMES } from "./submission/languages";
 
@@ -167,8 +168,6 @@ function see(page: string): string {
   return existsSync(join(kitRoot(), page)) ? ` (${page})` : "";
 }
 
-/** A placeholder that `withVariables` replaces with the options set in the environment. */
-const VARIABLES = "--variables";
 const IMPL = "the submission: a folder, a copy of the handout, or a zip";
 
 interface TestModes {
@@ -552,6 +551,15 @@ function addStudents(raftlab: Command): void {
   raftlab.helpCommand("help [command]", "show the options of a command");
 }
 
+/** Commander takes any word as an option's value, so `--json --verbose` would write a file named `--verbose`. */
+function checkPaths(command: Command): void {
+  for (const option of command.options.filter(({ flags }) => /<(file|dir|path)>/.test(flags))) {
+    const value: unknown = command.getOptionValue(option.attributeName());
+    if (typeof value === "string" && value.startsWith("--"))
+      throw new UsageError(`${option.long} needs a path, but ${value} looks like an option.`);
+  }
+}
+
 export function program(): Command {
   const raftlab = new Command("raftlab")
     .description("Tests the Raft labs in virtual time. Every run can be replayed.")
@@ -561,6 +569,7 @@ export function program(): Command {
     .configureOutput({ writeErr: (text) => printAside(shownLines(text)) })
     .exitOverride();
 
+  raftlab.hook("preAction", (_, command) => checkPaths(command));
   // A submission's language may select the scope, which must be set before any test is looked up.
   raftlab.hook("preAction", (_, command) => {
     const asked = command.opts<Partial<SubmissionAsked>>();
@@ -586,6 +595,14 @@ function withVariables(argv: readonly string[]): string[] {
   return words.flatMap((word) => (word === VARIABLES ? optionsIn(process.env) : [word]));
 }
 
+async function run(raftlab: Command): Promise<void> {
+  const [name, ...words] = process.argv.slice(2);
+  const test = raftlab.commands.find((each) => each.name() === "test")!;
+  const call = name === "test" ? jestCall(test, words) : undefined;
+  if (call === undefined) await raftlab.parseAsync(expandTildes(withVariables(process.argv)));
+  else process.exitCode = runJest(call);
+}
+
 export function main(): void {
   watchOutput(() => WRITERS.has(process.argv[2]));
   // Make sure that we can read the files that we write, regardless of the shell's umask.
@@ -595,8 +612,7 @@ export function main(): void {
   // Report uncaught errors like any other. Node would print their text unescaped.
   process.on("uncaughtException", (error) => process.exit(explain(error)));
 
-  program()
-    .parseAsync(expandTildes(withVariables(process.argv)))
+  run(program())
     .catch((error: unknown) => (process.exitCode = explain(error)))
     .finally(end);
 }

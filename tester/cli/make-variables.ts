@@ -1,4 +1,8 @@
 /** Reads the Makefile's test variables, and maps them to command-line options. */
+
+/** A placeholder on the command line for the options that are set in the environment. */
+export const VARIABLES = "--variables";
+
 const VALUES = {
   IMPL: "--impl",
   SEED: "--seed",

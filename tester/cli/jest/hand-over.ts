@@ -1,0 +1,66 @@
+/** Up to version 0.5, `npm run test-2a` passed its arguments to jest. Calls with jest's options still go there. */
+import { spawnSync } from "node:child_process";
+import { createRequire } from "node:module";
+import { join } from "node:path";
+import type { Command } from "commander";
+import { projectRoot } from "../../base/kit-root";
+import { packageFolder } from "../../base/packages";
+import { UsageError } from "../../base/usage-error";
+import { EXIT } from "../../run/outcome";
+import { VARIABLES } from "../make-variables";
+
+/** No test's name has one of these characters, so a name with one is a regular expression. */
+const PATTERN = /[|^$*\\[]/;
+
+interface JestCli {
+  yargsOptions: Record<string, { alias?: string | string[] }>;
+}
+
+/** Returns the words without `=`, so that a value always follows its option. */
+function separated(words: readonly string[]): string[] {
+  return words.flatMap((word) => /^(--[^=]+)=(.*)$/.exec(word)?.slice(1) ?? word);
+}
+
+/** Whether `raftlab test` understands an option, given the word that follows it. */
+function isOwn(test: Command, flag: string, next: string | undefined): boolean {
+  if (flag === "--json") return next !== undefined && !next.startsWith("-");
+  if (flag === "-t" || flag === "--testNamePattern") return !PATTERN.test(next ?? "");
+  return test.options.some(({ long }) => long === flag) || flag === "-h" || flag === "--help";
+}
+
+/** Returns a test of whether jest has an option. Like jest, it also accepts `--no-cache` and `--output-file`. */
+function optionsOfJest(folder: string): (flag: string) => boolean {
+  const { yargsOptions } = createRequire(join(folder, "package.json"))("jest-cli") as JestCli;
+  const plain = (name: string): string => name.replace(/^--no-|-/g, "");
+  const names = Object.entries(yargsOptions).flatMap(([name, { alias = [] }]) => [name, alias].flat());
+  return (flag) => names.some((name) => name.toLowerCase() === plain(flag).toLowerCase());
+}
+
+/**
+ * Returns Node's arguments that start jest, if the call is meant for jest.
+ *
+ * @param words the arguments of `raftlab test`. An npm script puts the user's after `--variables`.
+ * @throws UsageError if the call has an option of jest, but jest can't take the whole call
+ */
+export function jestCall(test: Command, words: readonly string[]): string[] | undefined {
+  const all = separated(words).filter((word) => word !== VARIABLES);
+  const flags = all.filter((word) => word.startsWith("-"));
+  const foreign = all.filter((word, i) => word.startsWith("-") && !isOwn(test, word, all[i + 1]));
+  const folder = foreign.length === 0 ? undefined : packageFolder("jest", projectRoot());
+  if (folder === undefined) return undefined;
+  const isJests = optionsOfJest(folder);
+  const option = foreign.find(isJests);
+  if (option === undefined) return undefined;
+  const [lab, marker, ...rest] = words;
+  const isMixed = flags.some((flag) => !foreign.includes(flag) && !isJests(flag));
+  if (marker !== VARIABLES || lab === "mine" || lab.startsWith("-") || isMixed)
+    throw new UsageError(
+      `This use of ${option} is meant for jest. Run jest itself, as in npx jest labs/2a, and set raftlab's options as variables, such as IMPL=folder.`,
+    );
+  return [join(folder, "bin", "jest.js"), "--selectProjects", "labs", "--testPathPatterns", `./labs/${lab}`, ...rest];
+}
+
+/** Runs jest, and returns its exit code. */
+export function runJest(call: readonly string[]): number {
+  return spawnSync(process.execPath, call, { cwd: projectRoot(), stdio: "inherit" }).status ?? EXIT.unknown;
+}
