@@ -81,6 +81,18 @@ test("a store without a Raft gets no grade only in a course that supplies one", 
   expect(targetFor("type KVServer struct{}")).toEqual({ target: "kv" });
 });
 
+test("the helpers beside a stub aren't taken for a Raft", () => {
+  const files = filesOf({
+    "raft/raft.go": "package raft",
+    "raft/util.go": "func DPrintf() {}; func Min() {}; func (t topic) String() string {}",
+    "kvraft/server.go": "type RaftKV struct{}",
+  });
+  expect(targetOf({ name: "kv" } as RoleInterface, files)).toEqual({
+    gap: expect.stringContaining("--replica") as string,
+  });
+  expect(courseEditionOf(files).title).toBe("Princeton COS 418");
+});
+
 test.each([
   ["raft", ["draft/raft.go", "raft/raft.go"]],
   ["mine", ["mine/raft.go"]],

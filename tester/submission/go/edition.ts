@@ -10,7 +10,7 @@ import { isCourseFile, KV_FOLDER, RAFT_FOLDERS, SERVICE_FOLDERS } from "./packag
 import type { GoService } from "./service-table";
 import { asksToInstall, takesSnapshots, type SkeletonClues, type Skeleton } from "./skeletons/skeleton";
 import { SKELETONS } from "./skeletons/skeletons";
-import { exportedIn, missingNames, unknownSkeleton } from "./unknown-skeleton";
+import { hasRaft, missingNames, unknownSkeleton } from "./unknown-skeleton";
 
 /** What to build: Raft alone, the key/value store of Lab 3, or a service whose Go packages a lab lists. */
 export type GoTarget = "raft" | "kv" | GoService;
@@ -123,7 +123,7 @@ function targetIn({ files, clues, skeleton }: Edition, role: RoleInterface, test
 
 function storeOf({ allows }: Skeleton, clues: SkeletonClues): TargetOrGap {
   const gap = "This store has no Raft, which its course allows, so there is no grade. Lend it one with --replica.";
-  return allows.includes("store-without-raft") && exportedIn(clues).length === 0 ? { gap } : { target: "kv" };
+  return allows.includes("store-without-raft") && !hasRaft(clues) ? { gap } : { target: "kv" };
 }
 
 export function courseEditionOf(files: readonly SubmittedFile[]): CourseEdition {

@@ -8,19 +8,26 @@ import { wordsOfStruct, type SkeletonClues, type Skeleton } from "./skeletons/sk
 /** The maximum number of functions that a message names. */
 const NAMED_MAX = 10;
 
+/** These match the Raft package's exported functions and methods, except those of the persister. */
+const FUNCTION = /\bfunc\s+(?!MakePersister)([A-Z]\w*)/g;
+const METHOD = /\bfunc\s*\((?![^()]*Persister\))[^()]*\)\s*([A-Z]\w*)\s*\(/g;
+
+function named({ raft }: SkeletonClues, ...patterns: RegExp[]): string[] {
+  return [...new Set(patterns.flatMap((pattern) => [...raft.matchAll(pattern)].map(([, name]) => name)))];
+}
+
 /**
- * Returns the Raft package's exported functions, and then its exported methods. A package without any has no skeleton
- * at all.
+ * Whether the package has a constructor or a method that a tester could call. A package with only helpers, such as
+ * `DPrintf`, has no skeleton at all.
  */
-export function exportedIn({ raft }: SkeletonClues): string[] {
-  const named = (pattern: RegExp): string[] => [...raft.matchAll(pattern)].map(([, name]) => name);
-  const withoutPersister = /\bfunc\s*\((?![^()]*Persister\))[^()]*\)\s*([A-Z]\w*)\s*\(/g;
-  return [...new Set([...named(/\bfunc\s+(?!MakePersister)([A-Z]\w*)/g), ...named(withoutPersister)])];
+export function hasRaft(clues: SkeletonClues): boolean {
+  const hasConstructor = named(clues, FUNCTION).some((name) => /^(Make|New)/.test(name));
+  return hasConstructor || named(clues, METHOD).some((name) => name !== "String");
 }
 
 /** Returns the skeleton's names that the submission lacks. */
 export function missingNames({ names, rpc = "labrpc" }: Skeleton, clues: SkeletonClues): string[] {
-  if (exportedIn(clues).length === 0) return [];
+  if (!hasRaft(clues)) return [];
   const { make, start, message, index } = names;
   const has = (pattern: string): boolean => new RegExp(pattern).test(clues.all);
   const hasFields = wordsOfStruct(clues.all, message).length > 0;
@@ -41,7 +48,7 @@ export function missingNames({ names, rpc = "labrpc" }: Skeleton, clues: Skeleto
 /** @param difference how the submission differs from the closest skeleton, as a clause */
 export function unknownSkeleton({ title, names }: Skeleton, clues: SkeletonClues, difference: string): string {
   return (
-    `raftlab doesn't know this code's skeleton, so there is no grade. Its Raft has ${few(exportedIn(clues), NAMED_MAX, "more").join(", ")}. ` +
+    `raftlab doesn't know this code's skeleton, so there is no grade. Its Raft has ${few(named(clues, FUNCTION, METHOD), NAMED_MAX, "more").join(", ")}. ` +
     `The closest skeleton is that of ${title}, with ${names.make}, ${names.start}, GetState and ${names.message}, but ${difference}. ` +
     "An instructor can add a skeleton: see docs/extending/a-go-skeleton.md in raftlab's manual."
   );

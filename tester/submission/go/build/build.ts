@@ -20,7 +20,7 @@ import { hasCourseFields, type GoOutline } from "../outline";
 import { planOf, type GoPackage, type GoPlan, type GoWorld, type Use } from "../plan";
 import { recordedVersion } from "../recorded-version";
 import { optionalClassesOf, withoutClasses } from "../service-table";
-import { exportedIn, unknownSkeleton } from "../unknown-skeleton";
+import { hasRaft, unknownSkeleton } from "../unknown-skeleton";
 import type { BuildRequest, ToolRunner } from "../../language";
 import { isLent } from "../../lent";
 import type { SubmittedFile } from "../../taken";
@@ -221,7 +221,7 @@ async function built(
 /** @throws KitGap if a Raft or its store compiles, but the kit can't call it */
 function blameSkeleton(errors: readonly Problem[], { skeleton, sources }: GoPlan): void {
   const clues = cluesIn(sources);
-  if (errors.some(({ file }) => file !== ADDED) || exportedIn(clues).length === 0) return;
+  if (errors.some(({ file }) => file !== ADDED) || !hasRaft(clues)) return;
   throw new KitGap(unknownSkeleton(skeleton, clues, `the types differ (${plainText(errors[0])})`));
 }
 
