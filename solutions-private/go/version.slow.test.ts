@@ -15,7 +15,7 @@ const impl = writeForm([], join(scratch, "class", "ada"));
 /** Returns an environment in which the installed Go reports this version. */
 function claiming(version: string): NodeJS.ProcessEnv {
   const real = execFileSync("sh", ["-c", "command -v go"], { encoding: "utf8" }).trim();
-  const script = `#!/bin/sh\n[ "$1" = env ] || exec "${real}" "$@"\n"${real}" "$@" | sed '1s/.*/go${version}/'\n`;
+  const script = `#!/bin/sh\n[ "$2" = GOVERSION ] || exec "${real}" "$@"\n"${real}" "$@" | sed '1s/.*/go${version}/'\n`;
   writeFileSync(join(scratch, "go"), script, { mode: 0o755 });
   return { PATH: `${scratch}${delimiter}${process.env.PATH}` };
 }

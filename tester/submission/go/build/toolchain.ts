@@ -30,14 +30,18 @@ const SETTINGS = {
   GOFLAGS: "",
   GOWASM: "",
   GOPROXY: "off",
-  GOTOOLCHAIN: "local",
   GOWORK: "off",
 };
+
+/** The value of `GOTOOLCHAIN` that selects the Go on the PATH. */
+const LOCAL = "local";
 
 export interface Toolchain {
   /** The Go version, such as `go1.26.3`. */
   version: string;
   minor: number;
+  /** The value of `GOTOOLCHAIN` that selects this Go. */
+  pin: string;
   root: string;
   /** The folder of the compiler and the linker. */
   tools: string;
@@ -45,15 +49,42 @@ export interface Toolchain {
   cache: string;
 }
 
-async function go(args: readonly string[], more: NodeJS.ProcessEnv = {}): Promise<string> {
-  const options = { cwd: join(kitRoot(), GO_INSIDE), env: { ...process.env, ...SETTINGS, ...more }, windowsHide: true };
+/** Runs `go` in the course's folder, because a version manager such as goenv obeys the nearest `.go-version`. */
+async function go(args: readonly string[], settings: NodeJS.ProcessEnv): Promise<string> {
+  const options = { cwd: projectRoot(), env: { ...process.env, ...settings }, windowsHide: true };
   try {
     return (await promisify(execFile)("go", args, options)).stdout;
   } catch (error) {
     const { code, stderr, message } = error as NodeJS.ErrnoException & { stderr?: string };
     if (code === "ENOENT") throw new MachineFault(`This submission is written in Go: ${advice()}.`);
-    throw new MachineFault(`Go doesn't work here (${(stderr || message).trim().split("\n")[0]}): ${advice()}.`);
+    const { GOTOOLCHAIN: pin = LOCAL } = settings;
+    const reason = (stderr || message)
+      .trim()
+      .split("\n")
+      .at(pin === LOCAL ? 0 : -1);
+    if (pin === LOCAL) throw new MachineFault(`Go doesn't work here (${reason}): ${advice()}.`);
+    throw new MachineFault(
+      `GOTOOLCHAIN selects ${pin}, which doesn't work here (${reason}). raftlab never downloads Go. Run go version to download it, or set GOTOOLCHAIN=local.`,
+    );
   }
+}
+
+function minorOf(version: string): number {
+  return Number(/go1\.(\d+)/.exec(version)?.[1] ?? 0);
+}
+
+/**
+ * Returns the release that the user has pinned with `GOTOOLCHAIN`, without a suffix that would let a go.mod choose
+ * another. A release that is too old for the kit serves other projects, so it is ignored.
+ */
+async function pinned(): Promise<string> {
+  // Go answers exactly this command itself, without switching to another release.
+  const [release] = (await go(["env", "GOTOOLCHAIN"], {})).trim().split("+");
+  return minorOf(release) >= MINOR_MIN ? release : LOCAL;
+}
+
+function settingsOf({ pin, cache }: Toolchain): NodeJS.ProcessEnv {
+  return { ...SETTINGS, GOTOOLCHAIN: pin, GOCACHE: cache };
 }
 
 let found: Toolchain | undefined;
@@ -61,14 +92,14 @@ let found: Toolchain | undefined;
 /** @throws MachineFault if Go is missing or too old */
 export async function toolchain(): Promise<Toolchain> {
   if (found !== undefined) return found;
-  const [version, root, tools, cache] = (await go(["env", "GOVERSION", "GOROOT", "GOTOOLDIR", "GOCACHE"])).split(
-    /\r?\n/,
-  );
-  const minor = Number(/go1\.(\d+)/.exec(version)?.[1] ?? 0);
+  const pin = await pinned();
+  const printed = await go(["env", "GOVERSION", "GOROOT", "GOTOOLDIR", "GOCACHE"], { ...SETTINGS, GOTOOLCHAIN: pin });
+  const [version, root, tools, cache] = printed.split(/\r?\n/);
+  const minor = minorOf(version);
   if (minor < MINOR_MIN) throw new MachineFault(`This machine's version of Go is too old: ${advice()}.`);
   // Go has no cache for a user without a home directory.
   const own = cache === "off" ? join(projectRoot(), BUILT, "go", "cache") : cache;
-  return (found = { version, minor, root, tools: realpathSync(tools), cache: own });
+  return (found = { version, minor, pin, root, tools: realpathSync(tools), cache: own });
 }
 
 export function isPublicPath(path: string): boolean {
@@ -97,10 +128,10 @@ export function isOnLinux({ root }: Toolchain, name: string): boolean {
  *
  * @returns the import configuration that tells the compiler and the linker where each package is
  */
-export function compiledPackages({ cache }: Toolchain, standard: readonly string[]): Promise<string> {
+export function compiledPackages(tools: Toolchain, standard: readonly string[]): Promise<string> {
   const line = "{{if .Export}}packagefile {{.ImportPath}}={{.Export}}{{end}}";
   const options = ["-e", "-deps", "-export", "-trimpath", "-buildvcs=false", "-p=2", "-f", line];
-  return go(["list", ...options, "./...", ...standard], { GOCACHE: cache });
+  return go(["list", "-C", join(kitRoot(), GO_INSIDE), ...options, "./...", ...standard], settingsOf(tools));
 }
 
 /** The build in progress, which concurrent callers share. */
@@ -113,7 +144,8 @@ export function builtAdapter(tools: Toolchain): Promise<string> {
   return (adapter ??= buildAdapter(tools).finally(() => (adapter = undefined)));
 }
 
-async function buildAdapter({ version, tools, cache }: Toolchain): Promise<string> {
+async function buildAdapter(chain: Toolchain): Promise<string> {
+  const { version, tools, cache } = chain;
   const folder = join(kitRoot(), GO_INSIDE, "adapter");
   const names = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter((name) => name.endsWith(".go"));
   const sources = names.sort().map((name) => ({ name, contents: readFileSync(join(folder, name), "utf8") }));
@@ -123,7 +155,7 @@ async function buildAdapter({ version, tools, cache }: Toolchain): Promise<strin
   if (existsSync(program)) return program;
   const draft = `${program}.${randomUUID()}`;
   const options = ["-trimpath", "-buildvcs=false", "-ldflags=-s", "-p=2", "-o", draft];
-  await go(["build", "-C", folder, ...options], { GOOS: "", GOARCH: "", GOCACHE: cache });
+  await go(["build", "-C", folder, ...options], { ...settingsOf(chain), GOOS: "", GOARCH: "" });
   // Another process may have finished first, and Windows can't replace a running program.
   if (existsSync(program)) rmSync(draft);
   else renameSync(draft, program);
