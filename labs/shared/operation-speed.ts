@@ -1,5 +1,5 @@
 /** Checks the latency of a client's sequential operations. */
-import type { ScenarioContext } from "raftlab/kit";
+import { reliable, type ScenarioContext } from "raftlab/kit";
 import { anotherServes } from "./change-of-leader";
 
 /**
@@ -7,6 +7,18 @@ import { anotherServes } from "./change-of-leader";
  * limit is a third of the shortest heartbeat interval that MIT's tests allow.
  */
 const EACH_MS = 33.3;
+
+/** The longest time that an operation's messages take: one round trip to the leader, and one to a majority. */
+const NETWORK_MS = (4 * reliable.maxUs) / 1_000;
+
+/** Checks the average latency of the operations that one client has sent in a row since `beganAtMs`. */
+export function wereFast({ cluster, clients }: ScenarioContext, operations: number, beganAtMs: number): void {
+  const [moreMs, why] = cluster.allows("instant-network")
+    ? [NETWORK_MS, `plus ${NETWORK_MS} ms for this network's delays`]
+    : [0, "and long enough for several round trips"];
+  const reason = `that is a third of a 100 ms heartbeat interval, ${why}`;
+  clients.inSpeed(operations, cluster.nowMs - beganAtMs, EACH_MS + moreMs, reason);
+}
 
 /** One client sends each append as soon as the previous one returns. */
 export async function sequentialAppends(stage: ScenarioContext, operations: number): Promise<void> {
@@ -16,8 +28,7 @@ export async function sequentialAppends(stage: ScenarioContext, operations: numb
   await demands.leader();
   const beganAtMs = cluster.nowMs;
   for (let i = 0; i < operations; i++) await clients.append(clerk, "x", ` ${i}`);
-  const why = "that is a third of a 100 ms heartbeat interval, and long enough for several round trips";
-  clients.inSpeed(operations, cluster.nowMs - beganAtMs, EACH_MS, why);
+  wereFast(stage, operations, beganAtMs);
   await anotherServes(stage, clerk);
   await clients.get(clerk, "x");
 }

@@ -1,6 +1,6 @@
 import { reliable, scenario } from "raftlab/kit";
 import { waitsForGroup } from "../../shared/goals/shard-moves";
-import { groupAwayAt } from "../../shared/sharded/absences";
+import { awayMs, groupAwayAt } from "../../shared/sharded/absences";
 import { Deployment, withGroups } from "../../shared/sharded/deployment";
 import { VERBS } from "../../shared/sharded/moves";
 import { hangingChange, SOME_SHARDS } from "../../shared/sharded/stories";
@@ -30,7 +30,7 @@ export default scenario(
     const store = await Deployment.start(stage, SOME_SHARDS);
     for (const members of [["G1", "G2"], ["G1"]]) {
       await hangingChange(store, store.among(...members), "G1");
-      await cluster.sleep(DOWN_MS);
+      await cluster.sleep(Math.min(DOWN_MS, awayMs(cluster)));
       await store.switchOn("G1");
       await store.answered(store.controller);
       await store.readAll();

@@ -1,13 +1,11 @@
 /** Steps for the tests of the replicated store. */
 import { blackouts, reliable, repartition, type Clerk, type Cluster, type ScenarioContext } from "raftlab/kit";
+import { wereFast } from "../operation-speed";
 import { smallStateAtRest } from "../small-state";
 import { STEER_MS } from "../versioned/held-put";
 import { beforeRetry } from "../versioned/lost-reply";
 import { restartAll } from "../versioned/restart";
 import { put, read, readBack, write } from "../versioned/traffic";
-
-/** The limit on the average latency. An operation should wait for a round trip to a majority, not for a heartbeat. */
-const EACH_MS = 33.3;
 
 /** Together, these puts are more than twice as large as `maxRaftState`. */
 const FILLER = { key: "filler", puts: 24, sizeBytes: 100 };
@@ -50,12 +48,10 @@ export async function untilSnapshots(stage: ScenarioContext, clerk: Clerk): Prom
 
 /** Checks the latency of one clerk's sequential puts to a new key. */
 export async function putsInARow(stage: ScenarioContext, clerk: Clerk, key: string, count: number): Promise<void> {
-  const { cluster, clients } = stage;
   await put(stage, clerk, key, 0);
-  const beganAtMs = cluster.nowMs;
+  const beganAtMs = stage.cluster.nowMs;
   for (let version = 1; version <= count; version++) await put(stage, clerk, key, version);
-  const why = "that is a third of a 100 ms heartbeat interval, and long enough for several round trips";
-  clients.inSpeed(count, cluster.nowMs - beganAtMs, EACH_MS, why);
+  wereFast(stage, count, beganAtMs);
 }
 
 const PARTITIONS = { rounds: 3, lastMs: [400, 1_000] } as const;

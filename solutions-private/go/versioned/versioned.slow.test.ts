@@ -1,6 +1,6 @@
 /** Runs each Go service once. versioned.long.test.ts has the remaining tests. */
 import { HAS_GO } from "../forms.fixture";
-import { replica, rsm } from "./form-files";
+import { controller, importing, replica, rsm } from "./form-files";
 import { outcomeOf } from "./runs.fixture";
 import { WRONG_FORMS } from "./wrong-forms";
 
@@ -31,4 +31,19 @@ withGo.each([
 withGo("a layer that the tester's counter doesn't compile with still runs the store and the lock", async () => {
   const renamed = [rsm("func MakeRSM(", "func New("), replica("rsm.MakeRSM(", "rsm.New(")];
   expect((await outcomeOf(2025, "4b/lock/1", renamed)).verdict).toBe("pass");
+});
+
+withGo("a controller may give up on a group after 6 s, because MIT's tests keep one down for 2 s", async () => {
+  const patient = [
+    importing(controller, "time"),
+    controller("\tfor {\n", "\tfor began := time.Now(); time.Since(began) < 6*time.Second; {\n"),
+    controller("\t\t\treturn false\n\t\t}\n\t}\n", "\t\t\treturn false\n\t\t}\n\t}\n\treturn false\n"),
+  ];
+  expect((await outcomeOf(2025, "5b/groups-down/1", patient)).verdict).toBe("pass");
+});
+
+withGo("a put may take 32 ms of its own, because MIT's network adds nothing to that", async () => {
+  const put = "*reply = submit(kv, *args, rpc.PutReply";
+  const slow = [importing(replica, "time"), replica(put, `time.Sleep(32 * time.Millisecond)\n${put}`)];
+  expect((await outcomeOf(2025, "4b/speed/1", slow)).verdict).toBe("pass");
 });

@@ -89,10 +89,12 @@ export interface Program extends Code {
  * - `int-commands`: a Raft may assume that a command is an int.
  * - `negative-terms`: a server may start in a term below 0.
  * - `store-without-raft`: a store may be submitted without a Raft, because the course supplies one.
+ * - `instant-network`: a limit on speed leaves out the network's delays, because the course's network has none.
  */
 export type Liberty =
   | "resent-commands"
   | "wrapped-snapshots"
   | "int-commands"
   | "negative-terms"
-  | "store-without-raft";
+  | "store-without-raft"
+  | "instant-network";

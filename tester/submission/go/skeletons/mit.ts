@@ -14,7 +14,7 @@ const mit2020: Skeleton = {
   names: { make: "Make", start: "Start", message: "ApplyMsg", index: "CommandIndex" },
   persister: { saves: OLDER_SAVES, copies: false },
   parts: ["persistence", "store", "store-snapshots"],
-  allows: [],
+  allows: ["instant-network"],
   untaken: "raftlab doesn't support MapReduce, the single key/value server of 2024, or the shard labs before 2025.",
 };
 
@@ -30,14 +30,14 @@ const mit2021: Skeleton = {
     !/\bingestSnap\b/.test(clues.tester) && (/\bCondInstallSnapshot\b/.test(clues.raft) || !hasNewNumber(clues)),
   persister: { saves: OLDER_SAVES, copies: true },
   parts: [...mit2020.parts, "snapshots"],
-  allows: ["wrapped-snapshots"],
+  allows: ["instant-network", "wrapped-snapshots"],
 };
 
 const mit2022: Skeleton = {
   ...mit2021,
   title: "MIT 6.824 of 2022",
   fits: (clues) => !hasNewNumber(clues) && asksToInstall(clues),
-  allows: [],
+  allows: ["instant-network"],
 };
 
 const mit2023: Skeleton = {
@@ -64,7 +64,7 @@ const mit2025: Skeleton = {
   names: mit2020.names,
   persister: { folder: "tester1", saves: ["Save"], copies: true },
   parts: ["persistence", "snapshots", "services"],
-  allows: [],
+  allows: ["instant-network"],
   installsAtOnce: true,
   numbering: 2025,
   untaken: "raftlab doesn't support MapReduce, your Lab 1.",

@@ -14,6 +14,6 @@ export const princeton: Skeleton = {
   names: { make: "Make", start: "Start", message: "ApplyMsg", index: "Index" },
   persister: { saves: ["SaveRaftState", "SaveSnapshot"], copies: false },
   parts: ["persistence", "store"],
-  allows: ["resent-commands", "int-commands", "negative-terms", "store-without-raft"],
+  allows: ["resent-commands", "int-commands", "negative-terms", "store-without-raft", "instant-network"],
   untaken: "raftlab doesn't support your assignments 1 and 2.",
 };
