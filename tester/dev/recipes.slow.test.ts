@@ -327,6 +327,7 @@ describe("on platforms that grade one submission", () => {
     const result = JSON.parse(readFileSync(join(repository, "result.json"), "utf8"));
     expect(result).toMatchObject({ schema: "classroom50/result/v1", owner: "ada", submission: "submit/1" });
     expect(result.score).toBe(result["max-score"]);
+    expect(readFileSync(join(repository, "release-body.md"), "utf8")).toContain("| passed |");
   });
 
   test.each(sampleOf(platforms, 3))("%s", (_title, check) => check());
@@ -354,6 +355,18 @@ describe("on platforms that grade one submission", () => {
     const env = { KIT: join(echoing, "..") };
     const { stdout } = await runIn(repository, "python3", ["-c", script("classroom50-autograder.py")], env);
     expect(stdout).toContain("--submitted 2026-12-08T10:00:00+01:00");
+  });
+
+  test("Classroom 50: the release has the failures' messages, as far as GitHub allows", async () => {
+    const wordy = place("wordy-kit", ".raftlab");
+    const writes = `const [, file] = process.argv.find((word) => word.startsWith("github-summary=")).split("=");
+      require("fs").writeFileSync(file, "\\n### a test\\nits message → its token\\n".repeat(5000));`;
+    writeFileSync(join(wordy, "cli.js"), writes);
+    const repository = place("classroom50-wordy");
+    await runIn(repository, "python3", ["-c", script("classroom50-autograder.py")], { KIT: join(wordy, "..") });
+    const body = readFileSync(join(repository, "release-body.md"), "utf8");
+    expect(body.length).toBeLessThan(125_000);
+    expect(body.slice(-100)).toContain("its token\n\nThe other failures don't fit here.");
   });
 
   test("Classroom 50: a grader that fails leaves an error, and no score", async () => {
