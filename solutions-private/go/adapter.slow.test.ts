@@ -319,3 +319,43 @@ withGo(
     expect(built).toHaveProperty("program.go.points", expect.arrayContaining([wake]));
   },
 );
+
+const TESTER = {
+  "raft/config.go": `package raft\nimport "testing"\ntype config struct{ t *testing.T }\nfunc check(t *testing.T) {}`,
+  "raft/own_test.go": `package raft\nimport "testing"\nfunc least() int { return limit }\nfunc TestOwn(t *testing.T) {}`,
+  "raft/test_test.go": "package raft\nconst limit = 1",
+};
+
+const withDump = (code: string) => build({ ...GO_CONTROL_FILES, ...TESTER, "raft/dump.go": `package raft\n${code}` });
+
+withGo("code that needs the course's tester is dropped if no server can reach it", async () => {
+  const built = await withDump(`import ("fmt"; "log"; "6.5840/labrpc"; "6.5840/porcupine")
+    var current, other *config; type wrapper struct{ *config }; func (w wrapper) Show() {}
+    type watcher struct { cfg *config; n int }
+    func (w *watcher) Show() { log.Print(w.cfg.rafts) }
+    func show(cfg *config) {
+      for _, peer := range cfg.rafts { fmt.Println(peer.me) }
+    }
+    func showAll() { show(current); check(nil); TestOwn(nil) }
+    func (cfg *config) Dump() {}
+    func (rf *Raft) Dump(cfg *config) {}
+    func (rf *Raft) dump() { showAll() }
+    func network() (*labrpc.Network, porcupine.Model) { return labrpc.MakeNetwork(), porcupine.Model{} }
+    type state struct { cfg *config; log int }
+    func (rf *Raft) Wait(config int) { log := state{log: least()}; for log.log < config {} }`);
+  expect(built).toHaveProperty(["program", "go", "loops", "raft/dump.go:15"], expect.stringContaining("Wait"));
+});
+
+withGo.each([
+  ["func (rf *Raft) Ping(a, b *int) { show() }; func show() { make_config() }", "raft.make_config"],
+  ["func init() { check(nil) }", "raft.check"],
+  ['import "6.5840/porcupine"; func init() { porcupine.Check() }', "the course's package 6.5840/porcupine"],
+])("%j needs the tester while a server runs, so it gives no grade", async (code, name) => {
+  await expect(withDump(code)).rejects.toThrow(`raftlab lacks ${name}, which raft/dump.go:2 `);
+});
+
+withGo("a mistake beside code for the tester is still the student's error", async () => {
+  expect(await withDump("func show(cfg *config) {}\nfunc unused() { shwo() }")).toMatchObject({
+    problems: [{ line: 3, text: "undefined: shwo" }],
+  });
+});

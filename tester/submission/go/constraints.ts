@@ -24,6 +24,11 @@ export function isSourceName(name: string): boolean {
   return name.endsWith(".go") && !/^[._]|_test\.go$/.test(name) && tags.every((tag) => isSet(tag, MINOR_MIN));
 }
 
+/** Whether a name is that of a file that only `go test` builds. */
+export function isTestName(name: string): boolean {
+  return name.endsWith("_test.go") && isSourceName(name.replace(/_test\.go$/, ".go"));
+}
+
 /** Whether Go 1.`minor` includes a file with this source. A `//go:build` line overrides the older `// +build` lines. */
 export function isIncluded(source: string, minor: number): boolean {
   const comments = commentsBeforeCode(source);

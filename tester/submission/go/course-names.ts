@@ -92,3 +92,8 @@ export function isCourseName(pkg: string, name: string): boolean {
   const { provided, missing } = courseNamesIn(pkg);
   return provided.includes(name) || missing.includes(name);
 }
+
+/** The missing names of all packages. A member is written without its type. */
+export const MISSING_NAMES: readonly string[] = Object.values(NAMES).flatMap(
+  ({ missing }) => missing.match(/\w+(?!\S)/g) ?? [],
+);

@@ -1,5 +1,5 @@
 /**
- * Reads the package clause and the imports at the top of a Go file. Selecting a submission's files needs them, and must
+ * Reads the package clause, the imports and the names of a Go file. Selecting a submission's files needs them, and must
  * work on a machine without Go. The build reads those files with Go's own parser (outline.ts).
  */
 import { posix } from "node:path";
@@ -33,4 +33,21 @@ const LITERAL_OR_COMMENT = /(`[^`]*`?|"(?:[^"\\\n]|\\.)*"?|'(?:[^'\\\n]|\\.)*'?)
 /** Returns a file without its comments, so that a search for one of the course's names finds only code. */
 export function codeOf(source: string): string {
   return source.replace(LITERAL_OR_COMMENT, (_, literal?: string) => literal ?? " ");
+}
+
+/** Returns the words in a file's code, without those in comments and literals. */
+export function wordsIn(source: string): string[] {
+  return source.replace(LITERAL_OR_COMMENT, " ").match(/[\p{L}\p{N}_]+/gu) ?? [];
+}
+
+const NAMES = String.raw`[\p{L}\p{N}_]+(?:\s*,\s*[\p{L}\p{N}_]+)*`;
+const DECLARATION = new RegExp(String.raw`^(?:func\s*\([^()]*\)\s*|(?:func|type|var|const)\s+)(${NAMES})`, "gmu");
+const GROUP = /^(?:type|var|const)\s*\(([^]*?)(?:^\)|(?![^]))/gm;
+const IN_GROUP = new RegExp(String.raw`^[ \t]*(${NAMES})`, "gmu");
+
+/** Returns a file's top-level names and methods. It finds only declarations that start a line, as gofmt writes them. */
+export function declaredIn(source: string): string[] {
+  const code = source.replace(LITERAL_OR_COMMENT, " ");
+  const grouped = [...code.matchAll(GROUP)].flatMap(([, group]) => [...group.matchAll(IN_GROUP)]);
+  return [...code.matchAll(DECLARATION), ...grouped].flatMap(([, names]) => names.split(/\s*,\s*/));
 }

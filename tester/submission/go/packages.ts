@@ -1,6 +1,7 @@
 /** Classifies an import in a Go submission as its own package, one of the kit's stand-ins, or a standard package. */
 import { posix } from "node:path";
 import type { SubmittedFile } from "../taken";
+import { isTestName } from "./constraints";
 import { codeOf } from "./header";
 import { SKELETONS } from "./skeletons/skeletons";
 
@@ -83,10 +84,12 @@ export function importedBy(path: string, from: string, module: string | undefine
 }
 
 /**
- * Whether a file in a student's package is the course's tester. The build keeps only what the student has added to it.
+ * Whether a file in a student's package is the course's tester or a test file. The build keeps only what the student
+ * has added to it and uses elsewhere.
  */
 export function isCourseFile({ name: path, text: source }: SubmittedFile): boolean {
   const name = posix.basename(path);
+  if (isTestName(name)) return true;
   if (name === "config.go" || name === "test.go") return /"testing"/.test(codeOf(source));
   if (name !== "server.go" && name !== "proxy.go") return false;
   return /\btype (rfsrv|Rfproxy|TesterProxy|rsmSrv|RSMproxy) struct\b/.test(codeOf(source));

@@ -7,7 +7,7 @@ import { raftFolderIn, skeletonOf, type GoTarget } from "./edition";
 import { embedPatternsIn, isEmbedded } from "./embeds";
 import { isCoursePackage } from "./gaps";
 import { glueOf } from "./glue";
-import { headerOf } from "./header";
+import { declaredIn, headerOf } from "./header";
 import { COURSE_PREFIX, raftFile, serviceFiles, storeFile } from "./main-package";
 import { foldersFor, GO_MOD, languageIn } from "./module";
 import { declares, hasCourseFields, type Mention, type GoOutline } from "./outline";
@@ -15,6 +15,7 @@ import {
   API_FOLDER,
   GIVEN_FILES,
   importedBy,
+  isCourseFile,
   KV_FOLDER,
   moduleIn,
   NAMES_FOLDERS,
@@ -58,6 +59,8 @@ export interface GoPlan {
   problems: Problem[];
   /** The imports that this Go's standard library lacks, but that a newer one may have. */
   unknown: Use[];
+  /** The names in the submitted tester and test files, and the imported packages of the course that are missing. */
+  testerNames: string[];
   /** Why the kit can't build this submission. It completes the sentence "raftlab …". */
   gap?: string;
   skeleton: Skeleton;
@@ -113,6 +116,7 @@ class Planner {
       data: goMod ? [goMod] : [],
       problems: [],
       unknown: [],
+      testerNames: files.filter(isCourseFile).flatMap(({ text }) => declaredIn(text)),
       skeleton: skeletonOf(files),
     };
   }
@@ -304,8 +308,7 @@ class Planner {
   /** Records an import that the build can't resolve, as the fault of the kit, the machine or the student. */
   private noteMissing(file: string, { text: path, line }: Mention, imported: Imported): void {
     const why = imported.kind === "own" ? ", which doesn't exist" : `; ${RULE}`;
-    if (imported.kind === "own" && isCoursePackage(imported.folder))
-      this.plan.gap ??= `lacks the course's package ${imported.folder}, which ${file}:${line} imports`;
+    if (imported.kind === "own" && isCoursePackage(imported.folder)) this.plan.testerNames.push(path);
     else if (imported.kind === "standard" && this.world.mayBecomeStandard(path))
       this.plan.unknown.push({ file, line, name: `the package ${path}` });
     else this.plan.problems.push({ file, line, text: `imports ${JSON.stringify(path)}${why}` });

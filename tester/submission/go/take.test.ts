@@ -100,3 +100,22 @@ test("the course's tester doesn't count toward the limit on bytes", () => {
   const files = Object.fromEntries(["a", "b", "c", "config", "raft"].map((name) => [`raft/${name}.go`, large]));
   expect(handedIn(files).files).toHaveLength(5);
 });
+
+test.each([
+  ["func f() { least(1, 2) }", true],
+  ["var _ = second", true],
+  ["func (rf *Raft) f() { rf.dump() }", true],
+  ['var _ = "least" // dump', false],
+  ["func least() {}", false],
+  ["var _ = RaftElectionTimeout", false],
+  ["var _ = outside", false],
+])("with %j, the test files are taken: %s", (code, isTaken) => {
+  const helpers = "func least() {}\nconst (\n\tfirst, second = 1, 2\n)\nfunc (rf *Raft) dump() {}";
+  const names = namesOf({
+    "raft/raft.go": RAFT + code,
+    "raft/own_test.go": `package raft\n${helpers}`,
+    "raft/test_test.go": "package raft\nconst RaftElectionTimeout = 1",
+    "raft/outer_test.go": "package raft_test\nvar outside int",
+  });
+  expect(names).toEqual(isTaken ? ["raft/own_test.go", "raft/raft.go", "raft/test_test.go"] : ["raft/raft.go"]);
+});

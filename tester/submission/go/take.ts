@@ -3,14 +3,15 @@
  */
 import { posix } from "node:path";
 import { isPortable, showName } from "../file-name";
-import { bytesIn, FILE_BYTES_MAX, sourceText } from "../source-text";
+import { bytesIn, FILE_BYTES_MAX, sourceText, textAt } from "../source-text";
 import { FILES_MAX, TOTAL_BYTES_MAX, type SubmittedFile, type Taken } from "../taken";
 import { byName, Refusal, Unreadable, type TreeItem, type Path, type Tree } from "../tree";
-import { isSourceName, mayBeIncluded } from "./constraints";
+import { isSourceName, isTestName, mayBeIncluded } from "./constraints";
+import { isCourseName } from "./course-names";
 import { embedPatternsIn, isEmbedded } from "./embeds";
 import { FolderListings, RAFT_FILE, type GoPlace } from "./find";
 import { isCoursePackage } from "./gaps";
-import { headerOf } from "./header";
+import { declaredIn, headerOf, wordsIn } from "./header";
 import { foldersFor, GO_MOD } from "./module";
 import {
   HELPERS_FOLDER,
@@ -34,6 +35,13 @@ const NO_MODULE = `The submission has no ${GO_MOD}, so the newest Go semantics a
 /** Whether a package comes with the course. An import in the course's tester is no reason to take such a package. */
 function belongsToCourse(folder: string): boolean {
   return isCoursePackage(folder) || SERVICE_FOLDERS.some((name) => `/${folder}`.endsWith(`/${name}`));
+}
+
+/** Whether a package's files mention one of these names, although neither they nor the course declare it. */
+function usesAny(sources: readonly string[], names: readonly string[], pkg: string): boolean {
+  if (names.length === 0) return false;
+  const [words, own] = [wordsIn, declaredIn].map((find) => new Set(sources.flatMap(find)));
+  return names.some((name) => name !== "_" && words.has(name) && !own.has(name) && !isCourseName(pkg, name));
 }
 
 class GoFileSelector {
@@ -115,13 +123,29 @@ class GoFileSelector {
     const steps = folder === "" ? [] : folder.split("/");
     if (this.seen.has(folder) || !this.isFolder(steps)) return;
     this.seen.add(folder);
+    const own: string[] = [];
     for (const { name, kind } of this.items(steps)) {
       const text = kind !== "folder" && isSourceName(name) ? this.read([...steps, name], kind) : undefined;
       if (text === undefined) continue;
       const shown = showName(posix.join(folder, name));
       if (!mayBeIncluded(text)) this.ignored.push(`${shown} (excluded by its build constraint)`);
       else this.takeFile(steps, name, text);
+      if (mayBeIncluded(text) && !isCourseFile({ name, text })) own.push(text);
     }
+    this.takeTests(steps, own);
+  }
+
+  /** Adds a package's test files if its `own` files may use one of their names, as `go test` allows. */
+  private takeTests(steps: Path, own: readonly string[]): void {
+    if (own.length === 0) return;
+    const pkg = headerOf(own[0]).package;
+    const tests = this.items(steps)
+      .filter(({ name, kind }) => kind === "file" && isTestName(name) && isPortable(name))
+      .slice(0, TESTER_FILES_MAX)
+      .map(({ name }) => ({ name, text: textAt(this.folders.tree, [...this.place.root, ...steps, name]) }))
+      .filter(({ text }) => mayBeIncluded(text) && headerOf(text).package === pkg);
+    const declared = tests.flatMap(({ text }) => declaredIn(text));
+    if (usesAny(own, declared, pkg)) for (const { name, text } of tests) this.takeFile(steps, name, text);
   }
 
   /**

@@ -10,7 +10,7 @@ import type { GoProbe } from "../../../engine/realm/go/program";
 import type { Branch } from "../../../engine/realm/program";
 import { asLent, isLent } from "../../lent";
 import type { SubmittedFile } from "../../taken";
-import { courseNamesIn } from "../course-names";
+import { courseNamesIn, MISSING_NAMES } from "../course-names";
 import { headerOf } from "../header";
 import type { GoOutline } from "../outline";
 import { isCourseFile } from "../packages";
@@ -53,8 +53,8 @@ export async function outlinesOf(files: readonly SubmittedFile[], site: BuildSit
 
 /**
  * @param compiled the import configuration of the packages that are already compiled
- * @param how a `plain` rewrite changes only the imports. If it compiles and the `full` one doesn't, the kit is at
- *   fault. An `instrumented` one is a full one in which the student's own files report what they do.
+ * @param how a `plain` rewrite only redirects imports and drops test code. If it compiles and the `full` one doesn't,
+ *   the kit is at fault. An `instrumented` one is a full one in which the student's own files report what they do.
  */
 export function rewrite(
   plan: GoPlan,
@@ -69,7 +69,8 @@ export function rewrite(
   const lent = lendable.filter(({ text }) => isLent(text)).map(({ name }) => name);
   const own = how === "instrumented" ? plan.sources.filter((file) => !isLent(file.text) && !isCourseFile(file)) : [];
   const noted = own.map(({ name }) => name);
-  return ask("rewrite", { packages, lent, noted, compiled, isService, isPlain: how === "plain" }, site);
+  const testerNames = [...MISSING_NAMES, ...plan.testerNames];
+  return ask("rewrite", { packages, lent, noted, testerNames, compiled, isService, isPlain: how === "plain" }, site);
 }
 
 /** @throws MachineFault if the adapter fails. It tolerates errors in the code, so the cause may be a full disk. */

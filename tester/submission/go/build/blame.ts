@@ -2,6 +2,7 @@
 import { ADDED } from "../course-files";
 import { isCourseName } from "../course-names";
 import { gapSentence, missingIn } from "../gaps";
+import { headerOf } from "../header";
 import { RAFT_FOLDERS } from "../packages";
 import type { Problem } from "../../compiler/problem";
 import { isLent } from "../../lent";
@@ -10,6 +11,8 @@ import type { SubmittedFile } from "../../taken";
 export interface FailedBuild {
   files: readonly SubmittedFile[];
   hasOwnPersister?: boolean;
+  /** See `GoPlan`. */
+  testerNames?: readonly string[];
   /** Whether Go's package syscall has this name on Linux. */
   isOnLinux(name: string): boolean;
 }
@@ -55,8 +58,10 @@ function misfitOf({ file, line, text }: Problem, { files }: FailedBuild): string
 }
 
 function gapOf(error: Problem, build: FailedBuild): string | undefined {
-  const { text } = error;
+  const { file, line, text } = error;
   const unbuilt = /^could not import (\S+)/.exec(text)?.[1];
+  if (unbuilt !== undefined && build.testerNames?.includes(unbuilt))
+    return `lacks the course's package ${unbuilt}, which ${file}:${line} imports`;
   if (unbuilt !== undefined) return `can't build the package ${unbuilt} here`;
   const twice = /^(?:method )?(\S+) (?:redeclared|already declared)/.exec(text)?.[1];
   if (twice !== undefined && (isAdded(error) || text.includes(ADDED)))
@@ -66,7 +71,7 @@ function gapOf(error: Problem, build: FailedBuild): string | undefined {
 
 function lackingName(
   { file, line, text }: Problem,
-  { files, hasOwnPersister, isOnLinux }: FailedBuild,
+  { files, hasOwnPersister, testerNames, isOnLinux }: FailedBuild,
 ): string | undefined {
   const source = files.find(({ name }) => name === file)?.text;
   const { pkg, name } = (source === undefined ? undefined : missingIn(text, source)) ?? {};
@@ -76,6 +81,7 @@ function lackingName(
   const missing = `lacks ${pkg}.${name}, which ${file}:${line} uses`;
   if (pkg === "uuid") return `${missing}, although the real module may have it`;
   if (isCourseName(pkg, name)) return `${missing} and the course provides`;
+  if (pkg === headerOf(source!).package && testerNames?.includes(name)) return `${missing} and the tests declare`;
   return pkg === "syscall" && isOnLinux(name) ? `${missing} and Linux provides` : undefined;
 }
 

@@ -226,9 +226,10 @@ function blameSkeleton(errors: readonly Problem[], { skeleton, sources }: GoPlan
 }
 
 /** @throws KitGap if the kit may have caused one of the errors */
-function blameKit(errors: readonly Problem[], { sources }: GoPlan, go: Toolchain): void {
+function blameKit(errors: readonly Problem[], { sources, testerNames }: GoPlan, go: Toolchain): void {
   const gap = gapAmong(errors, {
     files: sources,
+    testerNames,
     hasOwnPersister: sources.some(hasCourseFields),
     isOnLinux: (name) => isOnLinux(go, name),
   });

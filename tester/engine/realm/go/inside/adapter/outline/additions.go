@@ -14,10 +14,14 @@ import (
 // CourseNames lists the names that the course declares in a package. The kit declares the provided ones too.
 type CourseNames struct{ Provided, Missing []string }
 
-// additions returns a file with only what a student added to one of the course's tester files and uses elsewhere, such as a
+// additions returns a file with only what a student added to a tester file or a test file and uses elsewhere, such as a
 // logger in config.go. The declarations keep their line numbers. It returns "" if the package's other files need none.
-func additions(source Source, tree *ast.File, others []*ast.File) string {
-	needed := neededBy(others, added(tree, others, *source.Course))
+func additions(source Source, tree *ast.File, testers, others []*ast.File) string {
+	var decls []ast.Decl
+	for _, tester := range testers {
+		decls = append(decls, added(tester, others, *source.Course)...)
+	}
+	needed := slices.DeleteFunc(neededBy(others, decls), func(decl ast.Decl) bool { return !slices.Contains(tree.Decls, decl) })
 	if len(needed) == 0 {
 		return ""
 	}

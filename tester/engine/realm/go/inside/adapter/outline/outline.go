@@ -13,7 +13,7 @@ import (
 // Source is one file of a submission.
 type Source struct {
 	Name, Text string
-	// Set if the file is part of the course's tester.
+	// Set if the file is part of the course's tester, or a test file.
 	Course *CourseNames
 }
 
@@ -44,18 +44,20 @@ type Function struct {
 
 // Files outlines each file. It reduces a file of the course's tester to the student's additions, or omits it if there are none.
 func Files(sources []Source) []Outline {
-	trees, own := map[string]*ast.File{}, map[string][]*ast.File{}
+	trees, own, testers := map[string]*ast.File{}, map[string][]*ast.File{}, map[string][]*ast.File{}
 	for _, source := range sources {
 		trees[source.Name], _ = syntax.Parse(source.Name, source.Text)
 		if folder := path.Dir(source.Name); source.Course == nil {
 			own[folder] = append(own[folder], trees[source.Name])
+		} else {
+			testers[folder] = append(testers[folder], trees[source.Name])
 		}
 	}
 	outlines := []Outline{}
 	for _, source := range sources {
 		tree := trees[source.Name]
-		if source.Course != nil {
-			if source.Text = additions(source, tree, own[path.Dir(source.Name)]); source.Text == "" {
+		if folder := path.Dir(source.Name); source.Course != nil {
+			if source.Text = additions(source, tree, testers[folder], own[folder]); source.Text == "" {
 				continue
 			}
 			tree, _ = syntax.Parse(source.Name, source.Text)

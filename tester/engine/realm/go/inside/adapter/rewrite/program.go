@@ -23,8 +23,8 @@ type program struct {
 	functions map[string][]*ast.FuncDecl
 }
 
-func check(request Request) *program {
-	p := &program{packages: request.Packages, library: library(request.Compiled), functions: map[string][]*ast.FuncDecl{}}
+func check(packages []*Package, compiled string) *program {
+	p := &program{packages: packages, library: library(compiled), functions: map[string][]*ast.FuncDecl{}}
 	p.Types = map[ast.Expr]types.TypeAndValue{}
 	p.Defs, p.Uses = map[*ast.Ident]types.Object{}, map[*ast.Ident]types.Object{}
 	p.Implicits = map[ast.Node]types.Object{}

@@ -3,6 +3,7 @@
 package rewrite
 
 import (
+	"cmp"
 	"go/ast"
 	"go/types"
 )
@@ -13,12 +14,14 @@ type Request struct {
 	// The compiler's import configuration for the standard library and the kit's packages.
 	Compiled  string
 	IsService bool
-	// If true, the submission's files change only in their imports.
+	// If true, the submission's files change only in their imports, and lose their test code.
 	IsPlain bool
 	// The names of the files that the course has lent to the submission.
 	Lent []string
 	// The names of the files that report their branches, values and waits.
 	Noted []string
+	// The names and the import paths that `go test` would find, but that the build may lack.
+	TesterNames []string
 }
 
 // Package is one package of a build.
@@ -62,9 +65,11 @@ type Place struct {
 // Program rewrites all files. It tolerates errors in them, which the compiler reports afterward.
 func Program(request Request) Answer {
 	answer := Answer{map[string]string{}, []Place{}, []Unknown{}, []Point{}, Notes{}}
-	parse(request.Packages)
+	p := load(request, nil)
+	if texts := p.withoutTestCode(request.TesterNames); len(texts) > 0 {
+		p = load(request, texts)
+	}
 	if !request.IsPlain {
-		p := check(request)
 		answer.Points = p.markPoints(request.Lent)
 		p.watchArguments()
 		answer.Loops = p.countLoops()
@@ -84,10 +89,27 @@ func Program(request Request) Answer {
 			answer.Notes = p.addNotes(request.Noted)
 		}
 	}
-	for _, pkg := range request.Packages {
+	for _, pkg := range p.packages {
 		for _, file := range pkg.Files {
 			answer.Texts[file.Name] = file.edited()
 		}
 	}
 	return answer
+}
+
+// load parses and checks a copy of the packages, in which some files may have new texts.
+func load(request Request, texts map[string]string) *program {
+	var packages []*Package
+	for _, pkg := range request.Packages {
+		copied := *pkg
+		copied.Files = nil
+		for _, original := range pkg.Files {
+			file := *original
+			file.Text = cmp.Or(texts[file.Name], file.Text)
+			copied.Files = append(copied.Files, &file)
+		}
+		packages = append(packages, &copied)
+	}
+	parse(packages)
+	return check(packages, request.Compiled)
 }
