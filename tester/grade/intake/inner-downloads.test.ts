@@ -13,14 +13,14 @@ const ZIP = zipOf({ "raft.ts": CODE });
 const ROSTER = new Roster("name,id,login\nKim Lee,5014,kim\nAda Byron,5015,ada");
 const CLASS = { "leekim_5014_90001_raft.ts": CODE, "byronada_5015_90002_raft.ts": CODE };
 
-function ledgerFor(files: DownloadFiles, roster: Roster | undefined): Ledger {
+function ledgerFor(files: DownloadFiles, roster: Roster | undefined, listener = noListener): Ledger {
   const folder = folderWith();
   write(folder, files);
   const matches = { all: undefined, typed: undefined, typedForGradebook: undefined };
   return ledgerOf(
     listDownload(folder),
     { roster, matches, gradebook: { file: undefined }, protocol: "raft" },
-    noListener,
+    listener,
   );
 }
 
@@ -103,6 +103,27 @@ describe.each([
     { "raft-labs-bo/starter/raft.ts": CODE, "raft-labs-bo/kim/notes.ts": "" },
   ])("the folders inside one submission withhold nothing (%#)", (files) => {
     expect(openIn({ ...REPOSITORIES, ...(files as DownloadFiles) }, roster)).toEqual([]);
+  });
+
+  test.each([
+    ["late", { "late/ivo/raft.ts": CODE }],
+    ["late", { "late/ivo/raft.ts": CODE, "late/eva/raft.ts": CODE }],
+    ["late", { "late/ivo_lab2.zip": ZIP }],
+    ["late", { "late/lab2/7001/raft.ts": CODE }],
+    ["late", { "late/brandtivo_LATE_5016_90009_raft.ts": CODE }],
+    ["Lab 2A resubmissions", { "Lab 2A resubmissions.zip": zipOf({ "ivo/raft.ts": CODE }) }],
+    ["section-b", { "section-b/ivo/raft.ts": CODE }],
+  ])("%s is no student, even if nothing else knows its students (%#)", (name, files) => {
+    expect(openIn({ ...REPOSITORIES, ...files }, roster)).toEqual([name]);
+  });
+
+  test("any other folder that may be a student's is listed", () => {
+    const note = jest.fn();
+    const paths = ["monday/ivo", "bo/bo-final", "cy/my-raft-lab2", "di/src", "di/figures", "ed-late/6.824"];
+    const files = Object.fromEntries(paths.map((path) => [`${path}/raft.ts`, CODE]));
+    const { rows } = ledgerFor(files, roster, { ...noListener, note });
+    expect(rows.filter(({ state }) => state !== "graded")).toEqual([]);
+    expect(note.mock.calls).toEqual([[expect.stringContaining("around them: monday/ivo. ")]]);
   });
 
   test("a student's folder may hold that student's upload", () => {

@@ -1,6 +1,8 @@
 /** Finds a download inside the class folder, such as `late/` or `submissions.zip`, which may hold newer attempts. */
 import { basename } from "node:path";
+import { joined, line } from "../../base/text/shown";
 import { showName } from "../../submission/file-name";
+import type { Listener } from "../listener";
 import { isAssignmentName, matchOf } from "../roster/match/owners";
 import type { Enrolled, Roster } from "../roster/roster";
 import { studentKey } from "../roster/student";
@@ -9,10 +11,37 @@ import type { Submitter } from "./author-info";
 import { METADATA_FILE } from "./gradescope-export";
 import type { HandedIn } from "./handed-in";
 import { uploadsIn, type Upload } from "./inner-uploads";
+import { someNames } from "./open-submissions";
 import type { Unclaimed } from "./unclaimed";
 
 /** Matches the names that anyone may give to a folder of code. */
 const COMMON_NAME = /^(src|source|code|solutions?|submissions?|reference|tests?|docs?|old|new|final|backup|\d{1,2})$/i;
+
+const ASSIGNMENT_WORD = /^(my|raft|paxos|labs?|assignment|homework|hw|project|pset|work|main|master)$/;
+const COLLECTION_WORD =
+  /^(late|extensions?|extended|resub(missions?|mits?|mitted)?|regrades?|makeups?|submissions|students|downloads?|section|batch)$/;
+
+/** Returns the words of a name, without numbers such as `2` or `2b`. */
+function wordsIn(name: string): string[] {
+  return (
+    name
+      .toLowerCase()
+      .replace(/\d[a-z]?(?!\p{L})/gu, " ")
+      .match(/\p{L}+/gu) ?? []
+  );
+}
+
+/** Whether a folder's name says something other than that it holds code. A plain number may be a student's id. */
+function mayNameStudent(name: string): boolean {
+  if (COMMON_NAME.test(name) || isCollection(name)) return false;
+  return /^\d+$/.test(name) || !wordsIn(name).every((word) => ASSIGNMENT_WORD.test(word));
+}
+
+/** Whether a name is that of a folder for several students' work, such as `late` or `Lab 2 section B`. */
+function isCollection(name: string): boolean {
+  const words = wordsIn(name).filter((word) => word.length > 1 && !ASSIGNMENT_WORD.test(word));
+  return words.length > 0 && words.every((word) => COLLECTION_WORD.test(word));
+}
 
 /**
  * Returns a folder's name without the assignment, as `ada` for `raft-labs-ada` or for GitHub's `raft-labs-ada-main`.
@@ -40,9 +69,9 @@ function mayShareAuthor({ name, author, submitters, start = "" }: HandedIn, uplo
 
 function reasonFor(entry: string, [{ source, owner }, ...more]: readonly Upload[]): string {
   if (source === "folders" && more.length === 0)
-    return `${entry} holds ${showName(owner)}, which is named after another student. If it is that student's work, move it directly into the class folder, keep one attempt, and remove ${entry}. Otherwise, rename that folder.`;
+    return `${entry} holds ${showName(owner)}, which seems to be named after a student. If it is that student's work, move it directly into the class folder, keep one attempt, and remove ${entry}. Otherwise, rename ${showName(owner)} to src.`;
   if (source === "folders")
-    return `${entry} holds folders of students. To settle this, move them directly into the class folder, keep one for each student, and remove ${entry}.`;
+    return `${entry} holds folders of students: ${someNames([owner, ...more.map((each) => each.owner)])}. To settle this, move them directly into the class folder, keep one for each student, and remove ${entry}.`;
   const renaming = source === "Gradescope" ? `rename its ${METADATA_FILE} to submission_metadata-2.yml, ` : "";
   return `${entry} holds a download from ${source}. To settle this, ${renaming}put its contents directly into the class folder, and remove it.`;
 }
@@ -57,14 +86,12 @@ class InnerDownloads {
     this.teams = new Teams(roster, all);
   }
 
-  /** Returns the doubts that an entry raises if it is a download. An entry with a known author never is. */
+  /** Returns the doubts that an entry raises if it is a download. */
   at(entry: HandedIn): { reason: string; rivals: HandedIn[]; students: Enrolled[] } | undefined {
-    const { path, platform, submitters, confirmed, inGradebook, start } = entry;
-    const author = platform ?? submitters ?? confirmed ?? inGradebook ?? this.ownersOf(entry).at(0);
-    if (typeof path !== "string" || author !== undefined) return undefined;
-    const isStudentFolder = (name: string): boolean => this.isStudentFolder(name, entry);
-    const uploads = uploadsIn(path, { roster: this.roster?.directory, isStudentFolder });
-    if (uploads.length === 0) return undefined;
+    const { name, path, start } = entry;
+    const known = this.uploadsOf(entry, (folder) => this.isStudentFolder(folder, entry));
+    const uploads = known.length === 0 && isCollection(name) ? this.uploadsOf(entry, mayNameStudent) : known;
+    if (typeof path !== "string" || uploads.length === 0) return undefined;
     const students = uploads.flatMap((upload) => this.teams.withTeammates(this.authorsOf({ start, ...upload })));
     const rivals = this.all.filter(
       (other) =>
@@ -74,8 +101,24 @@ class InnerDownloads {
     );
     // An instructor may sort one student's uploads into a folder.
     const isOneStudent = uploads.every(({ owner, source }) => owner === uploads[0].owner && source !== "folders");
-    if (rivals.length === 0 && students.length === 0 && isOneStudent) return undefined;
+    if (rivals.length === 0 && students.length === 0 && isOneStudent && !isCollection(name)) return undefined;
     return { reason: reasonFor(showName(basename(path)), uploads), rivals, students };
+  }
+
+  /** Returns the paths in an entry that may be other students' work, although nothing but their names suggests it. */
+  strangersIn(entry: HandedIn): string[] {
+    const isStrange = (folder: string): boolean =>
+      mayNameStudent(folder) && !folder.toLowerCase().includes(loginIn(entry.name, entry.start ?? ""));
+    const owners = this.uploadsOf(entry, isStrange).map(({ owner }) => owner);
+    return owners.every(isStrange) ? owners.map((owner) => `${entry.name}/${owner}`) : [];
+  }
+
+  /** An entry with a known author is never a download. */
+  private uploadsOf(entry: HandedIn, isStudentFolder: (name: string) => boolean): Upload[] {
+    const { path, platform, submitters, confirmed, inGradebook } = entry;
+    const author = platform ?? submitters ?? confirmed ?? inGradebook ?? this.ownersOf(entry).at(0);
+    if (typeof path !== "string" || author !== undefined) return [];
+    return uploadsIn(path, { roster: this.roster?.directory, isStudentFolder });
   }
 
   /** Whether a folder inside an entry is named after a student, and not after the entry or the lab. */
@@ -100,8 +143,8 @@ class InnerDownloads {
   }
 }
 
-/** Opens each inner download, and withholds the grades of its students. */
-export function innerDownloadsIn(all: readonly HandedIn[], roster: Roster | undefined): Unclaimed {
+/** Opens each inner download, and withholds the grades of its students. It only reports what may be one. */
+export function innerDownloadsIn(all: readonly HandedIn[], roster: Roster | undefined, listener: Listener): Unclaimed {
   const found: Unclaimed = { submissions: new Map(), students: new Map() };
   const downloads = new InnerDownloads(all, roster);
   for (const each of all) {
@@ -110,5 +153,11 @@ export function innerDownloadsIn(all: readonly HandedIn[], roster: Roster | unde
     for (const { name } of [each, ...download.rivals]) found.submissions.set(name, download.reason);
     for (const student of download.students) found.students.set(studentKey(student), download.reason);
   }
+  const graded = all.filter(({ name }) => !found.submissions.has(name));
+  const strangers = graded.flatMap((each) => downloads.strangersIn(each));
+  if (strangers.length > 0)
+    listener.note(
+      line`These count as part of the submission around them: ${joined(strangers.map(showName), ", ")}. If one is another student's work, move it directly into the class folder.`,
+    );
   return found;
 }

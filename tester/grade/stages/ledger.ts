@@ -48,7 +48,7 @@ export function ledgerOf(
     roster,
     ({ name, inGradebook }) => (inGradebook ?? settled.of(name)) !== undefined,
   );
-  const inner = innerDownloadsIn(submissions, roster);
+  const inner = innerDownloadsIn(submissions, roster, listener);
   // Unpacking a download may settle the other doubts, so its reason comes first.
   const rows = held.rows.map((row) =>
     row.state === "open" ? { ...row, reason: inner.submissions.get(row.submission) ?? row.reason } : row,
