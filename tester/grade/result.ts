@@ -209,10 +209,7 @@ const gradeSchema = z.strictObject({
   students: z.array(studentSchema).optional(),
   /** Absent if the submission was on time. */
   lateness: latenessSchema.optional(),
-  /**
-   * When a late submission was made and when it was due, after any extension. Both are in ISO 8601, in the class's
-   * zone.
-   */
+  /** When the submission was made and when it was due, after any extension, in ISO 8601 and the class's zone. */
   times: z.object({ submitted: z.string(), due: z.string() }).optional(),
   adjustments: z.array(adjustmentSchema).optional(),
   /** The weight of each lab part in the total, where it differs from 100. */

@@ -55,7 +55,9 @@ export function blackboardNames(names: readonly string[]): [string, PlatformName
   const shared = `${sharedStart(distinct(all, "owner"))}_`;
   return all.map(({ name, attempt, owner, time, file, isReceipt }) => {
     const author = owner.startsWith(shared) ? owner.slice(shared.length) : owner.replace(/^[^_]*(_\d[a-z]?)?_/i, "");
-    const order = Number(time.replaceAll("-", ""));
-    return [name, { platform: "Blackboard", owner, author, attempt, file, order, isLate: false, isText: isReceipt }];
+    const [year, month, ...rest] = time.split("-").map(Number);
+    const order = Date.UTC(year, month - 1, ...rest);
+    const said = { owner, author, attempt, file, order, datesMs: [order] };
+    return [name, { platform: "Blackboard", ...said, isLate: false, isText: isReceipt }];
   });
 }

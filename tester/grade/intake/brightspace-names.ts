@@ -4,7 +4,7 @@
  */
 import { groupBy } from "../../base/group-by";
 import { withoutArchiveEnding } from "../../submission/file-name";
-import { dateOrdersOf, ordersOf, withPlainDigits, writtenTimeIn, type WrittenTime } from "./brightspace-time";
+import { dateOrdersOf, datesOf, ordersOf, withPlainDigits, writtenTimeIn, type WrittenTime } from "./brightspace-time";
 import type { PlatformName } from "./platform-name";
 
 interface BrightspaceName {
@@ -41,9 +41,9 @@ export function brightspaceNames(names: readonly string[]): [string, PlatformNam
   const dateOrders = dateOrdersOf(timesOf(all));
   return [...groupBy(all, ({ owner }) => owner).values()].flatMap((own) => {
     const orders = ordersOf(timesOf(own), dateOrders);
-    return own.map(({ name, owner, author, attempt, file }, i): [string, PlatformName] => [
-      name,
-      { platform: "Brightspace", owner, author, attempt, file, order: orders[i], isLate: false, isText: false },
-    ]);
+    return own.map(({ name, owner, author, attempt, file, time }, i): [string, PlatformName] => {
+      const said = { owner, author, attempt, file, order: orders[i], datesMs: datesOf(time, dateOrders) };
+      return [name, { platform: "Brightspace", ...said, isLate: false, isText: false }];
+    });
   });
 }

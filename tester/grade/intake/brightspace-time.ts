@@ -59,7 +59,14 @@ function dayStartOf(time: WrittenTime | undefined, dateOrder: DateOrder): number
   const found = time?.days.find(({ order = dateOrder }) => order === dateOrder);
   if (found === undefined) return NaN;
   const year = found.year - (found.year >= BUDDHIST_ERA.fromYear ? BUDDHIST_ERA.offsetYears : 0);
-  return ((12 * year + found.month) * 31 + found.day) * DAY_SECONDS;
+  return Date.UTC(year, found.month - 1, found.day) / 1_000;
+}
+
+/** Returns each way to read a time, as if it were in UTC. Without a time of day, these are the ends of the day. */
+export function datesOf(time: WrittenTime | undefined, dateOrders: readonly DateOrder[]): number[] {
+  const seconds = time?.seconds === undefined ? [0, DAY_SECONDS - 1] : [time.seconds];
+  const all = dateOrders.flatMap((order) => seconds.map((each) => 1_000 * (dayStartOf(time, order) + each)));
+  return all.filter(Number.isFinite);
 }
 
 /** Returns the orders of day and month in which all of a download's dates are valid, or both if there is none. */

@@ -7,12 +7,12 @@ import { byName } from "../../submission/tree";
 import type { Directory, KnownStudent } from "../roster/match/directory";
 import { isLooseDocument, type Attempt } from "./attempts";
 import { sharedStart, type AuthorInfo } from "./author-info";
-import { entriesOf, type Download } from "./download";
+import { entriesOf, type Download, type DownloadEntry } from "./download";
 import { isExportedName } from "./gradescope-export";
 import { byEntry, type LedgerRow, type OpenKind } from "./ledger";
 import { chooseAttempt, type ChosenAttempt } from "./newest-attempt";
 
-export interface HandedIn extends AuthorInfo {
+export interface HandedIn extends AuthorInfo, Pick<DownloadEntry, "datesMs"> {
   /** The submission's name, without an archive's extension. */
   name: string;
   path: Attempt["path"];
@@ -66,9 +66,9 @@ export function isUnlisted({ name }: HandedIn): boolean {
 }
 
 function submissionOf({ attempt: { entries, path }, open, openKind }: ChosenAttempt, start: string): HandedIn {
-  const [{ name: entry, owner, attempt, isWhole, submittedAtMs, submitters, platform, author }] = entries;
+  const [{ name: entry, owner, attempt, isWhole, submittedAtMs, datesMs, submitters, platform, author }] = entries;
   // A dated folder or archive keeps its own name, which saved matches and adjustments may use.
   const name = attempt !== undefined && isWhole ? withoutArchiveEnding(entry) : (attempt ?? owner);
   const isLate = entries.some((each) => each.isLate && !isLooseDocument(each));
-  return { name, path, open, openKind, isLate, submittedAtMs, submitters, platform, author, start };
+  return { name, path, open, openKind, isLate, submittedAtMs, datesMs, submitters, platform, author, start };
 }

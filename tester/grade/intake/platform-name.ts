@@ -13,6 +13,8 @@ export interface PlatformName {
   isLate: boolean;
   /** Increases with each upload. It is 0 or NaN if the platform gives no order. */
   order: number;
+  /** Each way to read the date in the name. It has no time zone, so these are milliseconds as if it were in UTC. */
+  datesMs?: readonly number[] | undefined;
   /** True if the entry is text or a link that was typed into the platform, rather than an uploaded file. */
   isText: boolean;
 }

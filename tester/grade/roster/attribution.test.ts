@@ -145,12 +145,20 @@ test.each(["2026-12-08 12:00", "2026-12-12 12:00"])("the roster's time replaces 
   expect(grades[0].lateness?.days).toBe(3);
 });
 
-test("a late grade records the submission's time and the student's own deadline, in the class's zone", () => {
+test("a grade records the submission's time and the student's own deadline, in the class's zone", () => {
   const late = { dueMs: Date.parse("2026-12-08T07:59:00Z"), percentADay: 10, zone: FixedOffsetZone.instance(-480) };
   const handedIn = [held("at3", "2026-12-11 12:00 Z"), held("al1", "2026-12-01 12:00 Z")];
   const grades = handedIn.map(({ name }) => gradeOf(name));
   expect(attribute(grades, handedIn, { late, roster: ROSTER }).grades.map(({ times }) => times)).toEqual([
     { submitted: "2026-12-11T04:00:00-08:00", due: "2026-12-10T23:59:00-08:00" },
-    undefined,
+    { submitted: "2026-12-01T04:00:00-08:00", due: "2026-12-07T23:59:00-08:00" },
   ]);
+});
+
+test.each([
+  ["2026-12-07 12:00", ["al1: on time by the roster, late by the download."]],
+  ["2026-12-09 12:00", []],
+])("Canvas's LATE flag is compared with the class's deadline, not with an extension (%s)", (time, disputes) => {
+  const roster = new Roster(`login,extension,submitted\nal1,5,${time}\n`, RULE);
+  expect(attribute([], [{ ...held("al1"), isLate: true }], { late: RULE, roster }).disputes).toEqual(disputes);
 });

@@ -1,4 +1,5 @@
 /** Adds each grade's students and lateness, from the roster and the platform. */
+import { showName } from "../../submission/file-name";
 import type { HandedIn } from "../intake/handed-in";
 import type { LateRule } from "./lateness";
 import { type Grade } from "../result";
@@ -8,7 +9,7 @@ import type { Enrolled, Roster } from "./roster";
 import { type Student, severalSubmissionsInWords } from "./student";
 import { NEAR_MS } from "./table/time-column";
 import { Teams, type Ownership } from "./teams";
-import { lateTimesOf, longestExtension, timingOf } from "./timing";
+import { longestExtension, timesOf, timingOf } from "./timing";
 import { unusedCells } from "./unused-cells";
 import { latenessInWords, type Lateness } from "../../score/corrections";
 import { LAB_POINTS } from "../../score/rules";
@@ -36,8 +37,8 @@ export interface Attributed {
   untimed: string[];
   /** Submissions whose time is so far from the deadline that the deadline's year may be wrong. */
   remote: string[];
-  /** Submissions whose late days follow the roster's time instead of the platform's. */
-  corrected: string[];
+  /** A sentence for each submission whose time on the roster contradicts the download. */
+  disputes: string[];
   /** Submissions that also count for teammates of their authors. */
   shared: string[];
   /** Sentences about the roster's cells that reach no grade. */
@@ -82,7 +83,7 @@ export function attribute(
   return {
     grades: grades.map((grade) => {
       const { students, timing } = byName.get(grade.submission)!;
-      const counted = { ...withCircumstances(grade, timing.lateness, worth), ...lateTimesOf(timing, late) };
+      const counted = { ...withCircumstances(grade, timing.lateness, worth), ...timesOf(timing, late) };
       return withStudents(counted, students.map(studentOf));
     }),
     absent: roster?.students.filter((student) => !byStudent.has(student)).map(studentOf),
@@ -96,7 +97,7 @@ export function attribute(
     doubles: doublesIn(byStudent, studentOf),
     untimed: late.dueMs === undefined ? [] : namesOf(({ timing }) => timing.submittedAtMs === undefined),
     remote: held.filter((each) => isRemote(each, late)).map(({ name }) => name),
-    corrected: namesOf(({ timing }) => timing.isCorrected),
+    disputes: all.flatMap(({ name, timing }) => (timing.dispute ? `${showName(name)}: ${timing.dispute}.` : [])),
     shared: namesOf(({ students, authors }) => students.length > authors.length),
     unused: roster === undefined ? [] : unusedCells(roster, { late, teams, submissionsOf }),
   };

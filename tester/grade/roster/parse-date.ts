@@ -35,6 +35,13 @@ export function deadlineFrom(text: string, locale: DateLocale = {}): number | un
   return reading && deadlineOf(reading).toMillis();
 }
 
+/** Returns the moment at which a zone's clocks show what those in UTC show at `ms`. */
+export function inZone(ms: number, zone?: Zone): number {
+  return DateTime.fromMillis(ms, { zone: "utc" })
+    .setZone(zone ?? "system", { keepLocalTime: true })
+    .toMillis();
+}
+
 /** Returns the same time of day `days` days later. A day may have 23 or 25 hours. */
 export function daysAfter(ms: number, days: number, zone?: Zone): number {
   return DateTime.fromMillis(ms, { zone: zone ?? "system" })

@@ -112,11 +112,10 @@ function tellDoubles({ doubles }: Attributed, listener: Listener): void {
     listener.result(line`A team shares one submission. If its members worked alone, clear their team on the roster.`);
 }
 
-function tellTimes({ corrected, remote, untimed }: Attributed, listener: Listener): void {
-  if (corrected.length > 0)
-    listener.result(
-      line`The roster's submission time replaces the platform's for: ${listOf(corrected.map(showName))}.`,
-    );
+function tellTimes({ disputes, remote, untimed }: Attributed, listener: Listener): void {
+  if (disputes.length > 0)
+    listener.result(line`The roster's "submitted" time counts, but it may belong to another attempt:`);
+  for (const sentence of disputes) listener.result(line`  ${shownLine(sentence)}`);
   if (remote.length > 0)
     listener.result(
       line`Check the deadline's year. These submissions are dated many months from the deadline: ${listOf(remote.map(showName))}.`,

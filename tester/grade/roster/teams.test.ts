@@ -30,7 +30,7 @@ const ownersIn = ({ grades }: Attributed) =>
 test("a team shares a member's submission and another member's extension, in the gradebook too", () => {
   const found = graded(`login,team,extension,submitted\na,Owls,3,\nb,owls,,${on(9)}\nc,,,`, ["b", "c"]);
   expect(ownersIn(found)).toEqual(["ba", "c"]);
-  expect(found).toMatchObject({ absent: [], shared: ["b"], corrected: [], unused: [], untimed: ["c"] });
+  expect(found).toMatchObject({ absent: [], shared: ["b"], disputes: [], unused: [], untimed: ["c"] });
   expect(fillGradebook("login,grade\na,\nb,\n", found.grades).csv).toBe("login,grade\na,20\nb,20\n");
 });
 
@@ -103,9 +103,9 @@ test.each([
   ["", "", 9, 2, []],
 ])(
   "the roster's times %j and %j, with the platform's on day %d, give %s late days",
-  (a, b, platformDay, days, corrected) => {
+  (a, b, platformDay, days, disputed) => {
     const found = graded(`login,team,submitted\na,x,${a}\nb,x,${b}`, ["a"], { platformDay });
-    expect([found.grades[0].lateness?.days, found.corrected]).toEqual([days, corrected]);
+    expect([found.grades[0].lateness?.days, found.disputes.map((each) => each[0])]).toEqual([days, disputed]);
   },
 );
 

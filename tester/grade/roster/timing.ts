@@ -1,26 +1,30 @@
 /** Chooses the submission time and the extension that count, among those of the platform and of a team's members. */
+import { counted } from "../../base/text/counted";
 import type { HandedIn } from "../intake/handed-in";
 import type { Grade } from "../result";
 import { instantOf } from "../rules";
 import { deadlineWith, extendedTo, latenessOf } from "./deadline";
 import type { LateRule } from "./lateness";
+import { inZone } from "./parse-date";
 import type { Times } from "./table/times";
 import type { Lateness } from "../../score/corrections";
 
+type Dated = Pick<HandedIn, "isLate" | "submittedAtMs" | "datesMs">;
+
 export interface Timing extends Times {
   lateness: Lateness | undefined;
-  /** A time on the roster has replaced the platform's. */
-  isCorrected: boolean;
+  /** Set if the download contradicts the roster's time, which counts. It says how late each of them makes it. */
+  dispute: string | undefined;
 }
 
 export function daysLate({ submittedAtMs, extension }: Times, rule: LateRule): number | undefined {
   return latenessOf({ submittedAtMs, extension }, rule)?.days;
 }
 
-/** Returns the two times that the late days were counted from, so that a late student can check them. */
-export function lateTimesOf(timing: Timing, { dueMs, zone }: LateRule): Pick<Grade, "times"> {
-  const { lateness, submittedAtMs, extension } = timing;
-  if (lateness === undefined || submittedAtMs === undefined || dueMs === undefined) return {};
+/** Returns the two times that the late days were counted from, so that a student can check them. */
+export function timesOf(timing: Timing, { dueMs, zone }: LateRule): Pick<Grade, "times"> {
+  const { submittedAtMs, extension } = timing;
+  if (submittedAtMs === undefined || dueMs === undefined) return {};
   const due = instantOf(deadlineWith(extension, dueMs, zone), zone);
   return { times: { submitted: instantOf(submittedAtMs, zone), due } };
 }
@@ -34,17 +38,28 @@ export function longestExtension(team: readonly Times[], { dueMs = 0, zone }: La
  * The latest time on the roster counts, or else the platform's. A roster may be the platform's own export, so a time
  * that agrees with the platform's doesn't undo the correction in a teammate's row.
  */
-export function timingOf(
-  { isLate, submittedAtMs: platformMs }: Pick<HandedIn, "isLate" | "submittedAtMs">,
-  students: readonly Times[],
-  extension: string,
-  rule: LateRule,
-): Timing {
+export function timingOf(download: Dated, students: readonly Times[], extension: string, rule: LateRule): Timing {
+  const { isLate, submittedAtMs: platformMs } = download;
   const daysAt = (submittedAtMs: number): number | undefined => daysLate({ submittedAtMs, extension }, rule);
   const written = students
     .flatMap(({ submittedAtMs }) => submittedAtMs ?? [])
     .filter((ms) => platformMs === undefined || daysAt(ms) !== daysAt(platformMs));
   const submittedAtMs = written.length === 0 ? platformMs : written.reduce((a, b) => Math.max(a, b));
-  const isCorrected = platformMs !== undefined && submittedAtMs !== platformMs;
-  return { submittedAtMs, extension, isCorrected, lateness: latenessOf({ isLate, submittedAtMs, extension }, rule) };
+  const times = { submittedAtMs, extension };
+  return { ...times, dispute: disputeOf(download, times, rule), lateness: latenessOf({ isLate, ...times }, rule) };
+}
+
+/** Compares the time that counts with the download's own time, with the date in its names, and with its `LATE` flag. */
+function disputeOf(download: Dated, { submittedAtMs, extension }: Times, rule: LateRule): string | undefined {
+  if (submittedAtMs === undefined || rule.dueMs === undefined) return undefined;
+  const wordsAt = (ms: number): string => {
+    const days = daysLate({ submittedAtMs: ms, extension }, rule);
+    return days === undefined ? "on time" : `${counted(days, "day")} late`;
+  };
+  const { isLate, submittedAtMs: platformMs, datesMs = [] } = download;
+  const dated = (platformMs === undefined ? datesMs.map((ms) => inZone(ms, rule.zone)) : [platformMs]).map(wordsAt);
+  // The platform may not know of an extension or a grace period, so its flag is compared with the class's deadline.
+  const said = isLate && submittedAtMs <= rule.dueMs ? ["late"] : dated;
+  const own = wordsAt(submittedAtMs);
+  return said.length === 0 || said.includes(own) ? undefined : `${own} by the roster, ${said[0]} by the download`;
 }
