@@ -13,7 +13,7 @@ test.each([
   ["a higher total", [total(95)], 95],
   ["a total of 0", [total(0)], 0],
 ])("90 points, adjusted by %s", (_, adjustments, expected) => {
-  const { earned, corrections } = corrected(90, { adjustments });
+  const { total: earned, corrections } = corrected(90, { adjustments });
   expect([earned, corrections.reduce((sum, { points }) => sum + points, 90)]).toEqual([expected, expected]);
 });
 
@@ -29,7 +29,7 @@ test.each([
 
 test("lateness comes before the adjustments, and each has its own line", () => {
   expect(corrected(69.6, { lateness: { days: 1, percent: 10 }, adjustments: [add(5, "bonus")] })).toEqual({
-    earned: 67.64,
+    total: expect.closeTo(67.64),
     corrections: [
       { kind: "lateness", points: -6.96, reason: "The submission was 1 day late, which costs 10% of its points." },
       { kind: "adjustment", points: 5, reason: "The instructor added 5 points: bonus." },

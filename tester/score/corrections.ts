@@ -14,6 +14,8 @@ export interface Adjustment {
   points: number;
   /** The student sees this text. It is empty in an anonymous report. */
   reason: string;
+  /** A hash of the files that it was made for. A grade has it only if those aren't the graded files. */
+  madeFor?: string | undefined;
 }
 
 export interface Correction {
@@ -30,13 +32,13 @@ export interface Circumstances {
 }
 
 /**
- * Applies the late penalty, and then the adjustments. The total may exceed the maximum, but is never negative. Only the
- * running totals are rounded, so the corrections add up to the change exactly.
+ * Applies the late penalty, and then the adjustments. The total may exceed the maximum, but is never negative. It isn't
+ * rounded, but the corrections are, so that they add up to the change of the rounded total.
  */
 export function corrected(
   subtotal: number,
   { lateness, adjustments = [] }: Circumstances,
-): { earned: number; corrections: Correction[] } {
+): { total: number; corrections: Correction[] } {
   const corrections: Correction[] = [];
   let total = subtotal;
   const change = (kind: Correction["kind"], to: number, reason: string): void => {
@@ -47,7 +49,7 @@ export function corrected(
   for (const each of adjustments)
     change("adjustment", each.points + (each.kind === "add" ? total : 0), adjustmentInWords(each));
   if (total < 0) change("adjustment", 0, "A total can't be less than 0.");
-  return { earned: rounded(total), corrections };
+  return { total, corrections };
 }
 
 export function latenessInWords({ days, percent }: Lateness): string {

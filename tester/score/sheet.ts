@@ -49,6 +49,8 @@ export interface Sheet<Test = NamedTestScore> {
   corrections: Correction[];
   earned: number;
   points: number;
+  /** `earned` divided by `points`, before either was rounded. Use it to scale the total. */
+  share: number;
   certainty: Certainty;
 }
 
@@ -60,12 +62,17 @@ export function scoreSheet<Test extends NamedTestScore>(
   const parts = results.parts.map((part) => partSheetOf(part, (weights[part.lab] ?? LAB_POINTS) / LAB_POINTS));
   const [earned, points] = (["earned", "points"] as const).map((of) => parts.map((part) => part[of] * part.weight));
   const [shownEarned, shownPoints] = [roundedTogether(earned), roundedTogether(points)];
-  const subtotal = sumBy(earned, Number);
+  const [subtotal, most] = [sumBy(earned, Number), sumBy(points, Number)];
+  const { total, corrections } = corrected(subtotal, results);
+  // An instructor who sets a total sees only the rounded maximum.
+  const outOf = results.adjustments?.some(({ kind }) => kind === "total") ? rounded(most) : most;
   return {
     parts: parts.map((part, i) => ({ ...part, weighted: { points: shownPoints[i], earned: shownEarned[i] } })),
     subtotal: rounded(subtotal),
-    ...corrected(subtotal, results),
-    points: rounded(sumBy(points, Number)),
+    corrections,
+    earned: rounded(total),
+    points: rounded(most),
+    share: outOf === 0 ? 0 : withoutNoise(total) / withoutNoise(outOf),
     certainty: results.isMissing ? "missing" : leastCertain(parts),
   };
 }
@@ -86,6 +93,11 @@ function partSheetOf<Test extends NamedTestScore>(
     certainty: isMissing ? "missing" : atLeast === undefined ? "final" : "bound",
     weight,
   };
+}
+
+/** Twelve digits hide the noise of floating point. */
+function withoutNoise(points: number): number {
+  return Number(points.toPrecision(12));
 }
 
 function leastCertain(parts: readonly { certainty: Certainty }[]): Certainty {

@@ -41,7 +41,7 @@ export function classroom50(grade: Grade, context: Classroom50Context, sheet: Gr
   const remarks = isWeighted ? sheetLines(grade, sheet) : sheet.corrections.map(({ reason }) => reason);
   const tests = [...items.map(testOf), ...remarks.map((sentence) => remarkOf(sentence.trim(), passed))];
   const most = isWeighted && (sheet.points < PERCENT || !Number.isInteger(sheet.points)) ? PERCENT : sheet.points;
-  const score = Math.min(most, Math.floor(rounded((sheet.earned * most) / sheet.points || 0)));
+  const score = Math.min(most, Math.floor(most === sheet.points ? sheet.earned : rounded(sheet.share * most)));
   return jsonFile({ schema: "classroom50/result/v1", ...context, score, "max-score": most, tests });
 }
 

@@ -84,6 +84,40 @@ test.each([
   expect(filled([header, ["Raft lab 2", "kim", "0", "50"], ["Raft lab 2", "7001", "0", own]]).row[2]).toBe(cell);
 });
 
+describe("a maximum in the header", () => {
+  const fill = (header: string): string[] =>
+    filled(
+      [
+        ["Username", header],
+        ["7001", ""],
+      ],
+      GRADE,
+      { gradebookColumn: header },
+    ).row;
+
+  test.each([
+    ["Lab 2 [Total Pts: 50 Score] |123456", "31.32"],
+    ["Lab [2] [Total Pts: 1,000.00] |123456", "626.4"],
+    ["Lab 2 [Gesamtpunktzahl: 12,5 Punktzahl] |123456", "7,83"],
+    ["Lab 2 Points Grade <Numeric MaxPoints:50>", "31.32"],
+    ["Lab 2 Points Grade <Numeric MaxPoints:12.5 Weight:10 Category:Labs>", "7.83"],
+  ])("%s gets %s", (header, cell) => expect(fill(header)[1]).toBe(cell));
+
+  test.each([
+    "Lab 2 [Total Pts: 50 Percentage] |123456",
+    "Lab 2 [Total Pts: 50 Letter] |123456",
+    "Lab 2 [Total Pts: 0 Score] |123456",
+    "Lab 2 Weighted Grade <Numeric MaxPoints:50 Weight:10>",
+    "Lab 2 Points Grade <PassFail MaxPoints:50>",
+  ])("%s is refused", (header) => expect(() => fill(header)).toThrow("export"));
+});
+
+test("rows with one login but different names get no grade, and the advice says why", () => {
+  const { csv, guesses } = fillGradebook("name,login,grade\nKim Lee,7001,\nK. Lee,7001,\nK. Lee,kl,\n", [GRADE]);
+  expect(csv).not.toContain("62");
+  expect(guesses.join()).toContain("rows that have the same login");
+});
+
 const HEADERS = {
   English: `Identifier,Grade,Maximum grade,Grade can be changed,Last modified (submission),Last modified (grade),Feedback comments,Scale,Yes,No`,
   German: `ID,Bewertung,Bestwertung,Bewertung kann geändert werden,Zuletzt geändert (Abgabe),Zuletzt geändert (Bewertung),Feedback als Kommentar,Skala,Ja,Nein`,
@@ -124,6 +158,17 @@ describe.each(Object.entries(HEADERS))("Moodle in %s", (_language, words) => {
   test("a locked row gets no feedback either, because Moodle would import it beside the old grade", () => {
     const notes = [expect.stringContaining("locked")];
     expect(fill({ cell: "1.00", isLocked: true })).toEqual({ cell: "1.00", comment: "", notes });
+  });
+
+  test.each([
+    ["", ["Enter it by hand."]],
+    ["40.00", ["or the grade stays 40.00."]],
+    ["0.00", []],
+  ])("a grade of 0 is listed if the cell had %j", (cell, notes) => {
+    expect(fill({ grade: totalOf(0), cell })).toMatchObject({
+      cell: "0",
+      notes: notes.map((each) => expect.stringContaining(each)),
+    });
   });
 
   test("a grade above the maximum is listed", () => {

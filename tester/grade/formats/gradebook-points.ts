@@ -5,7 +5,7 @@ import { inQuotes, TableError, type Row } from "../roster/table/sheet";
 import type { Column, Table } from "../roster/table/table";
 import type { GradeSheet } from "../sheet";
 
-type Total = Pick<GradeSheet, "earned" | "points">;
+type Total = Pick<GradeSheet, "earned" | "points" | "share">;
 
 /**
  * Parses a number as Canvas and Moodle do: the last comma or point starts the decimals. Returns NaN for any other text.
@@ -17,6 +17,14 @@ function numberIn(text: string): number {
     : NaN;
 }
 
+/** Matches the maximum in Blackboard's `Lab 2 [Total Pts: 50 Score] |123456`, whose words are translated. */
+const BLACKBOARD = /\[[^[\]:：]*[:：][^[\]\d]*(\d(?:[\d.,\s]*\d)?)[^[\]]*\] ?\|\d+$/;
+/** Matches the maximum in Brightspace's `Lab 2 Points Grade <Numeric MaxPoints:50 Weight:10>`. */
+const BRIGHTSPACE = /<[^<>]*MaxPoints: ?([\d.,]+)[^<>]*>$/i;
+/** Matches the headers with which these two platforms expect something other than points. */
+const NOT_POINTS =
+  /\[Total Pts:(?![^\]]*(Score|\d)\])|\d (Prozent|Po(u?)rcent|Percent)[^[]*\] ?\|\d+$|(Weighted Grade|Scheme Symbol) <|<(PassFail|SelectBox|Text)\b/i;
+
 export class ColumnPoints {
   /** Canvas has a row with each column's maximum. */
   private readonly canvasRow: Row | undefined;
@@ -25,7 +33,7 @@ export class ColumnPoints {
   private readonly hasComma: boolean;
 
   /**
-   * @param maxima the column in which the other platforms repeat the maximum for each row
+   * @param maxima the column in which Moodle and GitHub Classroom repeat the maximum for each row
    * @throws TableError if grades can't be scaled to the maximum
    */
   constructor(
@@ -34,6 +42,8 @@ export class ColumnPoints {
     private readonly maxima: Column | undefined,
     private readonly isScaled: boolean,
   ) {
+    if (isScaled && NOT_POINTS.test(column.name))
+      throw new TableError(`its column ${inQuotes(column.name)} doesn't hold points: export the grades as points`);
     this.canvasRow = table.rows.find(({ cells }) => cells.some(({ text }) => keyOf(text) === "pointspossible"));
     const texts = [...new Set(table.rows.map((row) => this.maximumText(row)))].filter(Boolean);
     this.greatest = texts.sort((a, b) => numberIn(b) - numberIn(a)).at(0) ?? "";
@@ -41,9 +51,7 @@ export class ColumnPoints {
       /\d,\d+$/.test(text),
     );
     // GitHub Classroom writes 0 if it has run no tests of its own.
-    const unusable = texts.find(
-      (text) => !(numberIn(text) > 0) && (numberIn(text) !== 0 || this.canvasRow !== undefined),
-    );
+    const unusable = texts.find((text) => !(numberIn(text) > 0) && (numberIn(text) !== 0 || this.maxima === undefined));
     if (isScaled && unusable !== undefined)
       throw new TableError(
         `grades can't be scaled to ${inQuotes(unusable)}, the maximum of its column ${inQuotes(column.name)}: give the assignment a maximum above 0, and export it again`,
@@ -56,12 +64,12 @@ export class ColumnPoints {
   }
 
   /** Returns the number for a row's cell, to two decimals. */
-  valueAt(row: Row, { earned, points }: Total): number {
+  valueAt(row: Row, { earned, points, share }: Total): number {
     const maximum = this.maximumAt(row);
-    if (!this.isScaled || maximum === undefined || points === 0) return earned;
-    const value = rounded((earned * maximum) / points);
+    if (!this.isScaled || maximum === undefined || maximum === points || points === 0) return earned;
+    const value = rounded(share * maximum);
     // Rounding must not turn full points into a bonus, which Moodle would skip.
-    return earned <= points ? Math.min(value, maximum) : value;
+    return share <= 1 ? Math.min(value, maximum) : value;
   }
 
   /** Returns the points that a row's cell has now. It is NaN for an empty cell or a letter grade. */
@@ -90,6 +98,7 @@ export class ColumnPoints {
 
   private maximumText(row: Row): string {
     if (this.canvasRow !== undefined) return this.table.peek(this.canvasRow, this.column);
-    return this.maxima === undefined ? "" : this.table.peek(row, this.maxima);
+    if (this.maxima !== undefined) return this.table.peek(row, this.maxima);
+    return (BLACKBOARD.exec(this.column.name) ?? BRIGHTSPACE.exec(this.column.name))?.[1] ?? "";
   }
 }

@@ -1,4 +1,5 @@
 /** Finds the students in a gradebook, and gives each the grades that belong to them. */
+import { groupBy } from "../../base/group-by";
 import { sharedStart, type AuthorInfo, type InGradebook } from "../intake/author-info";
 import { TOGETHER } from "../intake/gradescope-export";
 import { Confirmed } from "../roster/match/confirmed";
@@ -39,9 +40,10 @@ export interface MatchOptions {
   undecided?: readonly string[] | undefined;
 }
 
-/** A student's row, and the grades that were matched to it. */
+/** A student's rows, and the grades that were matched to them. */
 export interface GradebookEntry extends Person {
-  row: Row;
+  /** A student may be listed once for each section. */
+  rows: Row[];
   label: string;
   grades: Grade[];
   /** The submissions that may belong to this student, but that the instructor must confirm. */
@@ -83,7 +85,15 @@ export function studentsIn(exported: TableSource, options: MatchOptions): Map<st
 export function opened(exported: TableSource, { gradebookStudent: name }: MatchOptions): Gradebook {
   const table = new Table(exported, name === undefined ? [] : [name]);
   const student = name === undefined ? undefined : columnNamed(table, name);
-  return { table, student, entries: table.rows.flatMap((row) => entryIn(table, row, student)) };
+  const entries = table.rows.flatMap((row) => entryIn(table, row, student));
+  const repeats = groupBy(entries, (entry) => identityOf(entry, personIn(table, entry.rows[0])));
+  const merged = [...repeats.values()].map((all) => ({ ...all[0], rows: all.flatMap(({ rows }) => rows) }));
+  return { table, student, entries: merged };
+}
+
+/** Returns what the rows of one student share. A name isn't enough, because two students may have the same. */
+function identityOf({ rows, handles }: GradebookEntry, person: Person | undefined): string | Row {
+  return person?.handles.length ? JSON.stringify([handles, { ...person, section: "" }]) : rows[0];
 }
 
 /**
@@ -95,7 +105,7 @@ function entryIn(table: Table, row: Row, student: Column | undefined): Gradebook
   if (person === undefined && hasIdentity) return [];
   const found = student === undefined ? person! : knownBy(student, table.text(row, student), person);
   const label = person?.name || person?.handles[0] || found.handles[0];
-  return label === "" ? [] : [{ ...found, row, label, grades: [], unconfirmed: [] }];
+  return label === "" ? [] : [{ ...found, rows: [row], label, grades: [], unconfirmed: [] }];
 }
 
 /** Returns a student who is identified only by the chosen column, so that values in other columns can't match. */

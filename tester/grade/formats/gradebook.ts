@@ -42,6 +42,7 @@ interface TargetColumn {
 
 interface FilledRow {
   entry: GradebookEntry;
+  row: Row;
   /** The new texts, by the index of their column. Empty if the row is unchanged. */
   texts: ReadonlyMap<number, string>;
   notes: string[];
@@ -63,8 +64,9 @@ export function fillGradebook(
   const column = columnToFill(table, gradebookColumn, student);
   const worksheet = Worksheet.in(table, column, student);
   const points = new ColumnPoints(table, column, worksheet?.maximum ?? table.columnsOf("most").at(0), isScaled);
+  const target = { table, column, points, worksheet };
   const { strays, guesses } = assign(grades, entries, options);
-  const rows = entries.map((entry) => filledRow(entry, { table, column, points, worksheet }));
+  const rows = entries.flatMap((entry) => entry.rows.map((row) => ({ entry, row, ...filledRow(entry, row, target) })));
   const written = rows.filter(({ texts }) => texts.size > 0);
   const identity = student
     ? [student]
@@ -75,7 +77,7 @@ export function fillGradebook(
     notes: [
       ...grades.slice(0, 1).flatMap((grade) => points.notesFor(sheetOf(grade))),
       ...rows.flatMap(({ notes }) => notes),
-      ...outdatedNotes(written.map(({ entry }) => entry).filter(({ row }) => worksheet?.seemsOutdated(row))),
+      ...outdatedNotes(written.filter(({ row }) => worksheet?.seemsOutdated(row)).map(({ entry }) => entry)),
       ...strays.map(({ submission }) => `The submission ${submission} matches no student in the gradebook.`),
     ],
     guesses,
@@ -83,33 +85,45 @@ export function fillGradebook(
   };
 }
 
-function filledRow(entry: GradebookEntry, target: TargetColumn): FilledRow {
-  const { table, column, points, worksheet } = target;
-  const { label, row, grades } = entry;
-  const left = whyLeft(entry, target);
-  if (left !== undefined) return { entry, texts: new Map(), notes: [left] };
+function filledRow(entry: GradebookEntry, row: Row, target: TargetColumn): Pick<FilledRow, "texts" | "notes"> {
+  const { column, points, worksheet } = target;
+  const { label, grades } = entry;
+  const left = whyLeft(entry, row, target);
+  if (left !== undefined) return { texts: new Map(), notes: [left] };
   const sheet = sheetOf(grades[0]);
   const [value, maximum = sheet.points] = [points.valueAt(row, sheet), points.maximumAt(row)];
   const texts = new Map([[column.index, points.textOf(value)]]);
   // Moodle would still import the feedback, which would then contradict the grade.
   if (worksheet?.maximum !== undefined && value > maximum) {
     const note = `Moodle will skip ${label}, because ${value} is above the maximum of ${maximum}. Lower the total in adjustments.csv, or enter the grade by hand.`;
-    return { entry, texts, notes: [note] };
+    return { texts, notes: [note] };
   }
   if (worksheet?.feedback !== undefined) {
     const { index } = worksheet.feedback;
     const scaled = value === sheet.earned ? [] : [`In this gradebook: ${value} of ${maximum} points`];
     texts.set(index, withSheet(row.cells.at(index)?.text ?? "", [...sheetLines(grades[0], sheet), ...scaled]));
   }
-  const [earlier, earlierText] = [points.earlierAt(row), table.peek(row, column)];
-  const change = `${label} had ${earlierText}, which is ${value < earlier ? "lowered to" : "replaced by"} ${points.textOf(value)}.`;
-  const isReplaced = !["", "-"].includes(earlierText) && earlier !== value;
-  return { entry, texts, notes: [...(isReplaced ? [change] : []), ...teamNotes(entry)] };
+  return { texts, notes: [...changeNotes(label, row, value, target), ...teamNotes(entry)] };
+}
+
+/** Returns a sentence if a new value replaces an earlier grade, or if it may fail to. */
+function changeNotes(label: string, row: Row, value: number, target: TargetColumn): string[] {
+  const { table, column, points, worksheet } = target;
+  const [earlier, text] = [points.earlierAt(row), table.peek(row, column)];
+  const isEmpty = ["", "-"].includes(text);
+  if (earlier === value) return [];
+  // Newer versions of mod/assign/feedback/offline take a 0 for an empty cell.
+  if (worksheet !== undefined && value === 0)
+    return [
+      `Moodle may skip ${label}, because the grade is 0. Enter it by hand${isEmpty ? "" : `, or the grade stays ${text}`}.`,
+    ];
+  const change = value < earlier ? "lowered to" : "replaced by";
+  return isEmpty ? [] : [`${label} had ${text}, which is ${change} ${points.textOf(value)}.`];
 }
 
 /** Returns why a student's cell stays unchanged, or undefined if it gets a grade. */
-function whyLeft(entry: GradebookEntry, target: TargetColumn): string | undefined {
-  const why = whyNoGrade(entry) ?? whyRefused(entry, target);
+function whyLeft(entry: GradebookEntry, row: Row, target: TargetColumn): string | undefined {
+  const why = whyNoGrade(entry) ?? whyRefused(entry.grades[0], row, target);
   if (why !== undefined) return `${entry.label} ${why}, so the cell is unchanged.`;
   if (!entry.isUntimed) return undefined;
   const advice = `Match ${inQuotes(entry.grades[0].submission)} to a student on the roster.`;
@@ -117,10 +131,7 @@ function whyLeft(entry: GradebookEntry, target: TargetColumn): string | undefine
 }
 
 /** Returns why the platform takes no grade for a student, as a clause that follows the name. */
-function whyRefused(
-  { row, grades: [grade] }: GradebookEntry,
-  { table, column, worksheet }: TargetColumn,
-): string | undefined {
+function whyRefused(grade: Grade, row: Row, { table, column, worksheet }: TargetColumn): string | undefined {
   const text = table.peek(row, column).toUpperCase();
   if (text === "EX") return "is excused";
   if (text === "N/A" && worksheet === undefined)
@@ -141,7 +152,7 @@ function outdatedNotes(entries: readonly GradebookEntry[]): string[] {
 }
 
 function csvWith(table: Table, written: readonly FilledRow[]): string {
-  const texts = new Map(written.map((each) => [each.entry.row, each.texts]));
+  const texts = new Map(written.map((each) => [each.row, each.texts]));
   const rows = table.sheet.rows.filter(({ number }) => number >= table.header.number);
   return csvText(
     rows.map((row) => cellsWith(table, row, texts.get(row))),

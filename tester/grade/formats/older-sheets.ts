@@ -27,5 +27,6 @@ export function sheetWithoutWeights(grade: Grade): GradeSheet {
     ...weighted.corrections.map((each) => each.reason),
     "This is the effect on the unweighted total.",
   ].join(" ");
-  return { ...plain, earned, corrections: [{ kind: "adjustment", points: rounded(earned - plain.subtotal), reason }] };
+  const change = { kind: "adjustment" as const, points: rounded(earned - plain.subtotal), reason };
+  return { ...plain, earned, share: earned / plain.points || 0, corrections: [change] };
 }

@@ -28,7 +28,7 @@ export function prairielearn(grade: Grade): string {
 
 function resultsOf(grade: Grade, items: readonly ScoreItem[], max: number) {
   const sheet = sheetOf(grade);
-  const { earned, points } = sheet;
+  const { earned, points, share } = sheet;
   const errors = formatErrors(grade, sheet, max);
   if (errors.length > 0) {
     const output = paragraph(displayed(grade.notes));
@@ -36,7 +36,7 @@ function resultsOf(grade: Grade, items: readonly ScoreItem[], max: number) {
   }
   return {
     gradable: true,
-    score: points === 0 ? 0 : Math.min(1, earned / points),
+    score: Math.min(1, share),
     message: `${earned} of ${points} points`,
     output: paragraph([...notesOf(grade, sheet), ...displayed(sheetLines(grade, sheet))]),
     tests: items.map((item) => testOf(item, max)),

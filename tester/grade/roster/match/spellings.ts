@@ -2,11 +2,15 @@
 import { keyOf } from "../table/columns";
 import { cleaned } from "../table/sheet";
 
-/** Normalizes an id or a login. It ignores case, leading zeros (which spreadsheets drop) and a trailing `.0`. */
+/**
+ * Normalizes an id or a login. It ignores case, Brightspace's leading `#`, leading zeros (which spreadsheets drop) and
+ * a trailing `.0`.
+ */
 export function handleOf(text: string): string {
   return cleaned(text)
     .normalize("NFC")
     .toLowerCase()
+    .replace(/^#(?=.)/, "")
     .replace(/^0*([1-9]\d*|0)(\.0+)?$/, "$1");
 }
 
