@@ -6,4 +6,5 @@ export const adjustmentSchema = z.object({
   kind: z.enum(["add", "total"]),
   points: z.number(),
   reason: z.string(),
+  madeFor: z.string().optional(),
 }) satisfies z.ZodType<Adjustment>;

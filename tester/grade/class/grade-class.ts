@@ -8,6 +8,7 @@ import type { ExecutorContext, ExecutorOptions } from "../execute/executor";
 import { adjustmentsIn, tellUnusedAdjustments } from "../folder/folder-adjustments";
 import { HeldFolder, makeOut, saveFirstOptions } from "../folder/graded-folder";
 import { gradesFileIn } from "../folder/grades-file";
+import { tellOutdated } from "../folder/resubmissions";
 import { noListener, type Listener } from "../listener";
 import { OptionError } from "../option-error";
 import type { GradesFile } from "../result";
@@ -73,10 +74,12 @@ export async function gradeClass(
     const testing = { staging: held.copies.path, lent, before: past.before, late, hunt: assignment.hunt, onStart };
     const results = await resultsOf(plan, testing, context);
     if (results === undefined) return { graded: undefined, exitCode: EXIT.unknown };
-    const grades = gradesOf(results, { judged: assignment.judged, worth, late, adjustments });
+    const earlier = [past.before, compared];
+    const grades = gradesOf(results, { judged: assignment.judged, worth, late, adjustments, earlier });
     const codes = await writeOutputs(grades, { wanted, timelines, past, copies: held.copies }, context);
     tellUnusedAdjustments(adjustments, grades.graded.grades, listener);
     if (compared !== undefined) tellComparison(compared, grades.graded, listener);
+    tellOutdated(grades.graded.grades, past.before ?? compared, listener);
     const isVerified = sample === undefined || (await verified(results, tests, sample, context));
     return { graded: grades.graded, exitCode: worstOf([...codes, isVerified ? EXIT.pass : EXIT.unknown]) };
   } finally {

@@ -13,6 +13,7 @@ import { wantedTimelines } from "../pages/timelines";
 import { line, shown, shownLine } from "../../base/text/shown";
 import { contextFor } from "./format-options";
 import { adjustmentsIn, tellUnusedAdjustments } from "../folder/folder-adjustments";
+import { markOutdated, tellOutdated } from "../folder/resubmissions";
 import { AssignmentCheck, partsIn } from "../folder/one-assignment";
 import { adjustmentsOfShards, type Shard } from "../folder/shard-adjustments";
 import { HeldFolder, makeOut, pastOf } from "../folder/graded-folder";
@@ -40,15 +41,11 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
   const shards = folders.filter(hasGrades).map((folder) => ({ folder, ...pastOf(folder, listener) }));
   const list = classListOf(found);
   const fromShards = adjustmentsOfShards(shards, list, listener);
-  const check = new AssignmentCheck(out, pastOf(out, noListener), partsIn(found));
+  const past = pastOf(out, noListener);
+  const check = new AssignmentCheck(out, past, partsIn(found));
   const { adjustments, memory } = adjustmentsIn({ out, memory: memoryOf(shards), fromShards }, list, check, listener);
-  const graded = withHandGrades({
-    format: "raftlab/grades/1",
-    provenance,
-    grades: adjusted(found.grades, adjustments),
-    absent,
-    ledger,
-  });
+  const file = { provenance, grades: adjusted(found.grades, adjustments), absent, ledger };
+  const graded = markOutdated(withHandGrades({ format: "raftlab/grades/1", ...file }), [past.before, found]);
   const { grades } = graded;
   // Identify the timelines by the kit that graded the shards, because `merge` may be running a different version.
   const timelines = wantedTimelines(grades, provenance?.kit ?? graderKit(), { choice: "all", showHidden });
@@ -65,6 +62,7 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
     publication.write(held.copies);
     const code = tellGrades(grades, out, listener);
     tellUnusedAdjustments(adjustments, grades, listener);
+    tellOutdated(grades, past.before, listener);
     gatherTimelines(folders, found, timelines, out);
     publication.writeOutputs();
     publication.tell();

@@ -120,6 +120,10 @@ export class AdjustmentsTable {
   }
 }
 
+export function areSame(one: readonly Adjustment[] = [], other: readonly Adjustment[] = []): boolean {
+  return one.map(adjustmentInWords).join("\n") === other.map(adjustmentInWords).join("\n");
+}
+
 /** Returns the adjustments that these grades have. */
 export function adjustmentsOf(grades: readonly Grade[]): Adjustments {
   return new Map(grades.flatMap(({ submission, adjustments }) => (adjustments ? [[submission, adjustments]] : [])));

@@ -7,12 +7,11 @@ import { line, shownLine } from "../../base/text/shown";
 import type { Listener } from "../listener";
 import { hasTotal, type Grade } from "../result";
 import { listOf } from "../roster/table/table";
-import type { Adjustments } from "./adjustments-file";
+import { areSame, type Adjustments } from "./adjustments-file";
 import type { RememberedOptions } from "./choices";
 import type { ClassList } from "./class-list";
 import type { AssignmentCheck } from "./one-assignment";
 import { adjustmentsFileIn, adjustmentsFrom } from "./tables";
-import { adjustmentInWords, type Adjustment } from "../../score/corrections";
 
 interface Folder {
   out: string;
@@ -47,10 +46,6 @@ export function adjustmentsIn(
   if (replaced.length > 0)
     listener.note(line`The table replaces another folder's adjustments for ${shownLine(listOf(replaced))}.`);
   return { adjustments: new Map([...carried, ...own]), memory: { ...memory, carried } };
-}
-
-export function areSame(one: readonly Adjustment[] = [], other: readonly Adjustment[] = []): boolean {
-  return one.map(adjustmentInWords).join("\n") === other.map(adjustmentInWords).join("\n");
 }
 
 /** Reports the adjustments that reach no total. */

@@ -11,6 +11,7 @@ import { inheritedFrom } from "./inheritance";
 import type { MemoryAsked } from "./saved-options";
 
 const adjustments = [{ kind: "add" as const, points: 5, reason: "Bonus" }];
+const CARRIED = new Map([["ada", [{ ...adjustments[0], madeFor: "c0ffee" }]]]);
 const LATE = { due: "07/12/2026", latePenalty: 10, timeZone: "Asia/Tokyo", dateOrder: "day-first" } as const;
 
 /** Returns a folder with grades for Lab 2A. */
@@ -31,7 +32,7 @@ test("the rules, the roster and the adjustments are inherited, but the outputs a
   const rules = { ...LATE, labs: ["2a"], seeds: 3, credit: "fraction", safetyCap: 50, runAll: true } as const;
   const choices = { ...rules, roster: "class.csv", match: ["x=ada"] };
   const memory = inherited(pastWith({ ...choices, anonymous: true, gradebook: "canvas.csv" }));
-  expect(memory).toEqual({ choices, fromSettings: ["due"], unnamed: [], carried: new Map([["ada", adjustments]]) });
+  expect(memory).toEqual({ choices, fromSettings: ["due"], unnamed: [], carried: CARRIED });
 });
 
 test("an old folder's unrecorded roster is needed only with a deadline", () => {
@@ -70,7 +71,7 @@ describe("with files", () => {
     const hear = jest.fn();
     const past = { ...pastWith({}), memory: { choices: {}, fromSettings: [], carried } };
     const saved = inheritedFrom(folder, past, { out: "new" }, { ...noListener, note: hear, result: hear });
-    expect(saved?.memory?.carried).toEqual(new Map([["ada", adjustments]]));
+    expect(saved?.memory?.carried).toEqual(CARRIED);
     expect(hear.mock.calls).toEqual(Array(notes).fill([expect.stringContaining("may have changed")]));
   });
 

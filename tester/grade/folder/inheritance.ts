@@ -5,13 +5,13 @@ import { chooseScenarios } from "../../course/choose-tests";
 import { assignmentFrom } from "../hunt/assignment";
 import { noListener, type Listener } from "../listener";
 import type { GradesFile } from "../result";
-import { adjustmentsOf } from "./adjustments-file";
+import { adjustmentsOf, areSame } from "./adjustments-file";
 import { choicesAmong } from "./choice-texts";
 import type { ChoiceName, RememberedOptions } from "./choices";
 import { ClassList } from "./class-list";
-import { areSame } from "./folder-adjustments";
 import type { EarlierGrading } from "./graded-folder";
 import { partsIn, partsInWords, partsOf } from "./one-assignment";
+import { withOrigins } from "./resubmissions";
 import type { MemoryAsked, FolderOptions } from "./saved-options";
 import { adjustmentsFileIn, adjustmentsFrom } from "./tables";
 import { RULES } from "../rules";
@@ -48,7 +48,7 @@ export function inheritedFrom(
       fromSettings: memory.fromSettings,
       salt: memory.salt,
       unnamed,
-      carried: adjustmentsOf(before.grades),
+      carried: adjustmentsOf(withOrigins(before)),
     },
   };
 }

@@ -1,8 +1,7 @@
 /** A graded folder is one assignment. These checks keep its options and adjustments from passing to another one. */
-import { isDeepStrictEqual } from "node:util";
 import { UsageError } from "../../base/usage-error";
 import type { GradesFile } from "../result";
-import type { Adjustments } from "./adjustments-file";
+import { areSame, type Adjustments } from "./adjustments-file";
 import { optionOf, type ChoiceName, type Choices } from "./choices";
 import type { EarlierGrading } from "./graded-folder";
 
@@ -95,8 +94,7 @@ export class AssignmentCheck {
     if (!this.isSame && adjustments.size > 0) throw this.refusal("adjustments", `or ${remedy}`);
     if (this.old.join() === this.parts.join()) return;
     const fixed = this.past.before?.grades.find(
-      ({ submission, adjustments: old }) =>
-        old?.at(0)?.kind === "total" && isDeepStrictEqual({ ...old[0] }, { ...adjustments.get(submission)?.[0] }),
+      ({ submission, adjustments: old }) => old?.at(0)?.kind === "total" && areSame(old, adjustments.get(submission)),
     );
     if (fixed !== undefined)
       throw this.refusal(

@@ -3,9 +3,8 @@ import { line, shownLine } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
 import { noListener, type Listener } from "../listener";
 import { listOf } from "../roster/table/table";
-import { adjustmentsOf, type Adjustments } from "./adjustments-file";
+import { adjustmentsOf, areSame, type Adjustments } from "./adjustments-file";
 import type { ClassList } from "./class-list";
-import { areSame } from "./folder-adjustments";
 import type { EarlierGrading } from "./graded-folder";
 import { adjustmentsFileIn, adjustmentsFrom } from "./tables";
 

@@ -1,5 +1,6 @@
 /** The fifth stage of grading a class: gives the results their students, weights, late penalties and adjustments. */
 import { adjusted, type Adjustments } from "../folder/adjustments-file";
+import { markOutdated } from "../folder/resubmissions";
 import { withHandGrades } from "../hand-graded";
 import type { Assignment } from "../hunt/assignment";
 import type { GradesFile } from "../result";
@@ -21,19 +22,18 @@ interface GradesOptions {
   worth: Readonly<Record<string, number>>;
   late: LateRule;
   adjustments: Adjustments;
+  /** The gradings that show which files the adjustments were made for. */
+  earlier?: readonly (GradesFile | undefined)[];
 }
 
 export function gradesOf(
   { ledger, candidates, tested, provenance }: ClassResults,
-  { judged, worth, late, adjustments }: GradesOptions,
+  { judged, worth, late, adjustments, earlier = [] }: GradesOptions,
 ): ClassGrades {
   const { submissions, roster } = ledger;
   const hashes = new Map(provenance.submissions.map(({ name, hash }) => [name, hash]));
   const attributed = attribute(judged(tested, candidates, submissions), submissions, { late, roster, worth, hashes });
   const grades = adjusted(attributed.grades, adjustments);
-  return {
-    ledger,
-    attributed,
-    graded: withHandGrades({ format: "raftlab/grades/1", provenance, grades, ...recordOf(ledger, attributed) }),
-  };
+  const file = withHandGrades({ format: "raftlab/grades/1", provenance, grades, ...recordOf(ledger, attributed) });
+  return { ledger, attributed, graded: markOutdated(file, earlier) };
 }

@@ -3,6 +3,7 @@ import { groupBy } from "../../../base/group-by";
 import { isolated, table } from "../../../report/markup";
 import { isRounding } from "../../../score/scale";
 import { dependsOnMachine } from "../../execute/repetition";
+import { hasOutdatedAdjustment } from "../../folder/resubmissions";
 import { hasTotal, isGraded, unsupportedLabs, whyOpen, type Grade } from "../../result";
 import type { Student } from "../../roster/student";
 import { nameLink } from "../markup";
@@ -38,6 +39,11 @@ const CONCERNS: readonly Concern[] = [
     title: "Several submissions",
     advice: "Remove the ones that don’t count, and grade again.",
     applies: ({ students = [] }) => students.some(({ submissions }) => submissions !== undefined),
+  },
+  {
+    title: "Adjusted for earlier files",
+    advice: 'The adjustment still counts. <a href="#adjustments">Details</a>',
+    applies: hasOutdatedAdjustment,
   },
   {
     title: "Rejected",

@@ -2,6 +2,7 @@
 import { counted } from "../../../base/text/counted";
 import { listed } from "../../../base/text/shown";
 import { escape } from "../../../report/markup";
+import { hasOutdatedAdjustment, OUTDATED_ADVICE } from "../../folder/resubmissions";
 import { UNSUPPORTED_ADVICE } from "../../hand-graded";
 import { LEDGER_FILE } from "../../intake/ledger";
 import { isGraded, unsupportedLabs, whyOpen, type Grade } from "../../result";
@@ -30,6 +31,8 @@ function stepsToFinish(grades: readonly Grade[], { shard, waiting = 0 }: FolderF
   if (grades.length === 0 && shard === undefined)
     return ["<b>Check the class folder.</b> The grader found no submission in it."];
   const decisions = [...settleOpen(grades, waiting), ...chooseAmongSeveral(grades), ...settleUnsupported(grades)];
+  if (grades.some(hasOutdatedAdjustment))
+    decisions.push(`<b>Review the adjustments that were made for earlier files.</b> ${OUTDATED_ADVICE}`);
   const retried = grades.filter(needsRetry).length;
   if (decisions.length === 0 && retried === 0) return [];
   const why =
