@@ -31,6 +31,13 @@ test("a page names the version that made the grade, if that is known", () => {
   expect(studentPage(GRADE, OPTIONS)).not.toContain("Graded with");
 });
 
+test("a test that keeps its points isn't marked as failed, and the page says where the rules are", () => {
+  const audited = { ...FAILED_TEST, earned: FAILED_TEST.points, seedsPassed: 100, seedsRun: 100 };
+  const page = studentPage(gradeWith([labWith([audited])]), OPTIONS);
+  expect(page.match(/(>|, )(failed|full points)</g)).toEqual([", full points<", ">full points<"]);
+  expect(page).toContain("docs/students/running-tests.md");
+});
+
 test("a student's copy shows all public seeds and no hidden seeds", () => {
   const page = studentPage(GRADE, { ...OPTIONS, showHidden: false, impl: undefined });
   const hidden = failedTests(GRADE).filter(failedOnHiddenSeed);

@@ -21,6 +21,8 @@ export interface StudentPageOptions extends FailedTestOptions {
   version?: string | undefined;
 }
 
+const RULES_LINE = `<p class="faint">In your handout, <code>docs/students/running-tests.md</code> explains the points under “How you earn points”, and <code>glossary.md</code> beside it explains words such as seed and safety law.</p>`;
+
 /** The page has no script, mentions no other student, and reveals no hidden seed unless `showHidden` is set. */
 export function studentPage(all: Grade, options: StudentPageOptions): string {
   const grade = options.showHidden ? all : forStudents(all);
@@ -37,6 +39,7 @@ export function studentPage(all: Grade, options: StudentPageOptions): string {
     ...timesLine(grade),
     ...(submissionHash === "" || !hasResults ? [] : [hashLine(submissionHash)]),
     ...versionLine(options.version),
+    ...(hasResults ? [RULES_LINE] : []),
   ];
   const main = [
     ...lossesSection(grade, sheet, options),

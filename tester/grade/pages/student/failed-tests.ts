@@ -5,11 +5,10 @@ import { DEFAULT_IMPL, linkCommand } from "../../../report/run-commands";
 import { failedOnHiddenSeed, HIDDEN_TOKEN } from "../../hidden-run";
 import { HIDDEN_TEST_WORDS, isMasked } from "../../hidden-test";
 import type { LabGrade, TestGrade } from "../../result";
-import { MARKS } from "../class-data";
+import { keepsPoints } from "../../sheet";
 import { commandMarkup, replayMarkup } from "../markup";
-import { markOf } from "../test-column";
 import type { FailedTests } from "./losses";
-import { labsInWords, testAnchor } from "./words";
+import { labsInWords, markFor, testAnchor } from "./words";
 
 export interface FailedTestOptions {
   /** The submission's folder for use in commands. Only the instructor's page has it. */
@@ -38,7 +37,7 @@ export function explained(
     `<details><summary>The ${others.length === 1 ? "other test" : `other ${others.length} tests`}</summary>`,
     `<ul>\n${others.map((test) => otherTest(lab, test, options)).join("\n")}\n</ul>\n</details>`,
   ];
-  return { anchor, heading: causeHeading(lab, shown, tests.length), body };
+  return { anchor, heading: causeHeading(lab, shown, tests), body };
 }
 
 /** Prefers a test with points, then a failure with a public seed, and then one with a timeline. */
@@ -51,7 +50,7 @@ function easiestToStudy(all: readonly TestGrade[], { timelineOf }: FailedTestOpt
 }
 
 function testHeading(lab: LabGrade, test: TestGrade): string {
-  const { sign, word } = MARKS[markOf(lab, test.scenario)];
+  const { sign, word } = markFor(lab, test);
   const where = isMasked(test) ? labsInWords([lab]) : `${lab.lab}/${test.scenario}`;
   return `${sign} ${escape(test.title)} <span class="faint">${escape(where)}, ${word}</span>`;
 }
@@ -60,10 +59,10 @@ function testHeading(lab: LabGrade, test: TestGrade): string {
  * Returns a group's heading. Without a diagnosis, it says only that the tests break the same law, as their causes may
  * differ.
  */
-function causeHeading(lab: LabGrade, { scenario, failure }: TestGrade, tests: number): string {
-  const { sign, word } = MARKS[markOf(lab, scenario)];
+function causeHeading(lab: LabGrade, { failure }: TestGrade, tests: readonly TestGrade[]): string {
+  const { sign, word } = markFor(lab, tests.find((test) => !keepsPoints(test)) ?? tests[0]);
   const shared = failure!.cause === failure!.violation.title ? "law" : "requirement";
-  return `${sign} ${tests} tests break the same ${shared}: ${escape(failure!.cause)} <span class="faint">${escape(labsInWords([lab]))}, ${word}</span>`;
+  return `${sign} ${tests.length} tests break the same ${shared}: ${escape(failure!.cause)} <span class="faint">${escape(labsInWords([lab]))}, ${word}</span>`;
 }
 
 function testParts(lab: LabGrade, test: TestGrade, options: FailedTestOptions): string[] {

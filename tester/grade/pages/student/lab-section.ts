@@ -3,13 +3,11 @@ import { escape, isolated } from "../../../report/markup";
 import { hiddenTitle, isMasked } from "../../hidden-test";
 import type { LabGrade, TestGrade } from "../../result";
 import type { LabSheet } from "../../sheet";
-import { MARKS } from "../class-data";
-import { markOf } from "../test-column";
 import { isAwaited } from "./losses";
 import { seedsInWords, whySeedsDiffer } from "./seeds";
 import { sumTable, type SumRow } from "./sum-table";
 import { amountWith } from "./total-table";
-import { labAnchor, labsInWords, NO_GRADE_ANCHOR, testAnchor } from "./words";
+import { labAnchor, labsInWords, markFor, NO_GRADE_ANCHOR, testAnchor } from "./words";
 
 /** Returns nothing for a lab part in which no test ran. */
 export function labSection(lab: LabGrade, part: LabSheet): string[] {
@@ -28,8 +26,7 @@ function testRow(lab: LabGrade, test: TestGrade): SumRow {
   const title = escape(test.hidden && !isMasked(test) ? `${test.title} (${hiddenTitle(lab, test)})` : test.title);
   const anchor = isAwaited(test) ? NO_GRADE_ANCHOR : testAnchor(lab.lab, test);
   const name = test.verdict === "pass" ? title : `<a href="#${escape(anchor)}">${title}</a>`;
-  const mark = markOf(lab, test.scenario);
-  const { sign, word } = MARKS[mark];
+  const { mark, sign, word } = markFor(lab, test);
   return {
     kind: "term",
     label: `<span class="verdict"><span class="swatch mark-${mark}">${sign}</span><span>${word}</span></span> <span>${name}</span>`,

@@ -1,11 +1,21 @@
-/** The names, anchors and amounts that the sections of a student's page share. */
+/** The names, marks, anchors and amounts that the sections of a student's page share. */
 import { counted } from "../../../base/text/counted";
 import { listed } from "../../../base/text/shown";
 import { rounded } from "../../../score/rounded";
+import type { LabGrade, TestGrade } from "../../result";
+import { keepsPoints } from "../../sheet";
+import { MARKS, type GradeMark } from "../class-data";
+import { markOf } from "../test-column";
 
 /** Returns a phrase such as `Lab 2A` or `Labs 2B and 2C`. */
 export function labsInWords(labs: readonly { lab: string }[]): string {
   return `${labs.length === 1 ? "Lab" : "Labs"} ${listed(labs.map(({ lab }) => lab.toUpperCase()))}`;
+}
+
+/** Returns how a page marks a test. One that keeps all its points isn't marked as failed. */
+export function markFor(lab: LabGrade, test: TestGrade): { mark: GradeMark; sign: string; word: string } {
+  const mark = markOf(lab, test.scenario);
+  return keepsPoints(test) ? { mark: "u", sign: "!", word: "full points" } : { mark, ...MARKS[mark] };
 }
 
 export function labAnchor(lab: string): string {
