@@ -1,0 +1,187 @@
+/**
+ * Plays generated sequences of uploads and adjustments, grades into one folder after each step, and checks the
+ * gradebook and the warnings against the known truth. A program's text says what it earns, so no child process starts.
+ */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { parse } from "csv-parse/sync";
+import fc from "fast-check";
+import { shareOf } from "../../dev/sample.fixture";
+import { UNCONFINED } from "../../run/sandbox/sandbox";
+import { LocalExecutor } from "../execute/local";
+import { folderWith, put } from "../folder/files.fixture";
+import { labWith, LOST_TEST, testWith } from "../grade.fixture";
+import { noListener } from "../listener";
+import { courseSettings } from "../settings";
+import { gradeClass, type GradeOptions } from "./grade-class";
+import { mergeFolders } from "./merge-folders";
+
+/** The two tests have 3 and 2 points. With their weight, they count so little that a rounded total can't be scaled. */
+const [POINTS, WEIGHT, WORTH] = [5, 5, 0.25];
+const DUE_DAY = 11;
+const OPTIONS = {
+  labs: ["2a/lone-server", "2a/initial-election"],
+  seeds: 1,
+  due: `2026-12-${DUE_DAY} 23:59`,
+  timeZone: "Asia/Tokyo",
+  latePenalty: 10,
+  timelines: "none",
+  jobs: 1,
+  timeoutMs: 600_000,
+  confined: { confinement: UNCONFINED },
+  env: {},
+} satisfies Partial<GradeOptions>;
+
+/** Each gives the path of Noor's upload on a day in December. */
+const PLATFORMS = {
+  folders: () => "noor/raft.ts",
+  canvas: (day) => `haddadnoor_${day > DUE_DAY ? "LATE_" : ""}7001_900${day}_raft.ts`,
+  blackboard: (day) => `Lab 2_noor_attempt_2026-12-${day}-20-00-00_raft.ts`,
+  brightspace: (day) => `47001-88 - Noor Haddad - Dec ${day}, 2026 800 PM/raft.ts`,
+} satisfies Record<string, (day: number) => string>;
+
+/** The grade's column is the last one, and is out of 50. */
+const GRADEBOOKS = {
+  canvas: "Student,SIS Login ID,Section,Raft (41)\nPoints Possible,,,50\nNoor Haddad,noor,A,\nNoor Haddad,noor,B,",
+  blackboard: "First Name,Last Name,Username,Raft [Total Pts: 50 Score] |12\nNoor,Haddad,noor,",
+  brightspace: "First Name,Last Name,Username,Raft Points Grade <Numeric MaxPoints:50 Weight:10>\nNoor,Haddad,#noor,",
+  moodle: "Identifier,Full name,Username,Maximum grade,Grade\nParticipant 47001,Noor Haddad,noor,50.00,",
+};
+
+const anyUpload = fc.record({ earned: fc.constantFrom<number>(3, 0, 5), isRecorded: fc.boolean() });
+const anyStep = fc.oneof(
+  anyUpload,
+  fc.constantFrom("add", "total", "regrade", "compare", "merge", "remove", "latecomer"),
+);
+const anyTerm = fc.record({
+  platform: fc.constantFrom(...(Object.keys(PLATFORMS) as (keyof typeof PLATFORMS)[])),
+  gradebook: fc.constantFrom(...(Object.keys(GRADEBOOKS) as (keyof typeof GRADEBOOKS)[])),
+  steps: fc.array(anyStep, { minLength: 4, maxLength: 6 }),
+});
+
+type Term = typeof anyTerm extends fc.Arbitrary<infer T> ? T : never;
+
+/** A course folder, and the truth about it. Noor uploads at most once a day, so a day identifies her files. */
+class Course {
+  private readonly root = folderWith();
+  private out = join(this.root, "out");
+  private day = DUE_DAY - 1;
+  private rosterDay = this.day;
+  private earned = 0;
+  private adjustment: { kind: "add" | "total"; day: number; out: string } | undefined;
+  private hasLatecomer = false;
+  private steps = 0;
+  private forget: NonNullable<GradeOptions["forget"]> = [];
+  private said = "";
+  private readonly hear = (sentence: string): void => void (this.said += `${sentence}\n`);
+  private readonly listener = { ...noListener, note: this.hear, result: this.hear };
+
+  constructor(private readonly term: Term) {}
+
+  async play(step: Term["steps"][number]): Promise<void> {
+    const old = this.out;
+    this.steps++;
+    if (typeof step === "object") this.upload(step.earned, step.isRecorded);
+    if (step === "add" || step === "total") this.adjustment = { kind: step, day: this.day, out: this.out };
+    if (step === "add" || step === "total" || step === "remove") this.writeAdjustments(step);
+    if (step === "latecomer") put(this.root, { "class/late/ivo/raft.ts": "// 5" });
+    this.hasLatecomer ||= step === "latecomer";
+    if (step === "compare" || step === "merge") this.out = join(this.root, `out-${this.steps}`);
+    this.said = "";
+    if (step === "merge") mergeFolders([old], { out: this.out }, this.listener);
+    else await this.grade(step === "compare" ? old : undefined);
+    if (typeof step === "object") this.checkRenaming();
+    this.checkGradebook();
+    expect(this.said.includes("made for earlier files")).toBe((this.adjustment?.day ?? this.day) < this.day);
+    expect(this.said.includes("late holds ivo")).toBe(this.hasLatecomer);
+    if (step !== "merge") this.checkTime(typeof step === "object" && !step.isRecorded);
+  }
+
+  private upload(earned: number, isRecorded: boolean): void {
+    this.earned = earned;
+    this.day++;
+    if (isRecorded) this.rosterDay = this.day;
+    put(this.root, {
+      [`class/${PLATFORMS[this.term.platform](this.day)}`]: `export class Raft { day = ${this.day}; } // ${earned}`,
+      "roster.csv": `name,login,submitted\nNoor Haddad,noor,2026-12-${this.rosterDay} 20:00`,
+    });
+  }
+
+  /** Each new row has a new reason, so it also confirms an old one. */
+  private writeAdjustments(step: "add" | "total" | "remove"): void {
+    if (step === "remove") this.adjustment = undefined;
+    put(this.out, { "adjustments.csv": step === "remove" ? "" : `student,${step},reason\nnoor,0.1,${this.steps}` });
+    this.forget = ["adjustments"];
+  }
+
+  private async grade(compare: string | undefined): Promise<void> {
+    const book = GRADEBOOKS[this.term.gradebook];
+    put(this.root, { "book.csv": book });
+    const [folder, roster, gradebook] = ["class", "roster.csv", "book.csv"].map((name) => join(this.root, name));
+    const files = { out: this.out, roster, gradebook, gradebookColumn: parse(book)[0].at(-1)! };
+    await gradeClass(
+      folder,
+      { ...OPTIONS, ...files, ...(compare ? { compare } : { forget: this.forget }) },
+      this.listener,
+    );
+    this.forget = [];
+  }
+
+  /** An adjustment from another folder is known by its submission's name, which a dated upload changes. */
+  private checkRenaming(): void {
+    if ((this.adjustment?.out ?? this.out) === this.out || ["folders", "canvas"].includes(this.term.platform)) return;
+    expect(this.said).toContain("These adjustments have no effect");
+    this.adjustment = undefined;
+  }
+
+  private checkGradebook(): void {
+    const tested = (this.earned / POINTS) * WORTH * (1 - (this.rosterDay - DUE_DAY) / 10);
+    const total = { none: tested, add: tested + 0.1, total: 0.1 }[this.adjustment?.kind ?? "none"];
+    const rows = parse(readFileSync(join(this.out, "gradebook.csv")), { bom: true }).filter((row) =>
+      /noor/.test(row.join()),
+    );
+    for (const row of rows) expect(Math.abs(parseFloat(row.at(-1)!) - (50 * total) / WORTH)).toBeLessThan(0.006);
+    const isSkipped = this.term.gradebook === "moodle" && (total === 0 || total > WORTH + 1e-9);
+    expect(/Moodle \w+ skip Noor/.test(this.said)).toBe(isSkipped);
+  }
+
+  private checkTime(hasOldTime: boolean): void {
+    const { platform } = this.term;
+    const isShown = platform === "canvas" ? this.rosterDay === DUE_DAY : platform !== "folders";
+    expect(this.said.includes("by the download")).toBe(isShown && this.rosterDay < this.day);
+    expect(this.said.includes('their old "submitted" time')).toBe(hasOldTime);
+  }
+}
+
+async function checkTerm(term: Term): Promise<void> {
+  const course = new Course(term);
+  for (const step of [{ earned: 3, isRecorded: true }, ...term.steps]) await course.play(step);
+}
+
+beforeEach(() => {
+  jest.replaceProperty(courseSettings().grading, "labs", { "2a": WEIGHT });
+  jest.spyOn(LocalExecutor.prototype, "execute").mockImplementation(async ({ impl }, lab) => {
+    const earned = Number(readFileSync(join(impl, "raft.ts"), "utf8").split("// ")[1]);
+    const tests = lab.tests.map(({ name: scenario, title, points }) => {
+      const run = { scenario, title, points, seedsPlanned: 1, seedsRun: 1 };
+      return [points, POINTS].includes(earned)
+        ? testWith({ ...run, earned: points, seedsPassed: 1 })
+        : { ...LOST_TEST, ...run, seedsPassed: 0 };
+    });
+    return { result: labWith(tests), cost: { cpuMs: 0, wallMs: 0, attempts: 1 } };
+  });
+});
+afterEach(() => jest.restoreAllMocks());
+
+const [FIXED, BROKEN] = [5, 0].map((earned) => ({ earned, isRecorded: false }));
+const EXAMPLES: [Term][] = [
+  [{ platform: "folders", gradebook: "canvas", steps: ["total", FIXED, "compare", "merge", "total"] }],
+  [{ platform: "blackboard", gradebook: "blackboard", steps: ["add", FIXED, "regrade", "remove"] }],
+  [{ platform: "canvas", gradebook: "moodle", steps: [BROKEN, "latecomer"] }],
+  [{ platform: "brightspace", gradebook: "brightspace", steps: [{ earned: 3, isRecorded: true }, FIXED] }],
+];
+
+test("after each step, the gradebook is right, and the instructor hears of exactly what is in doubt", async () => {
+  const numRuns = EXAMPLES.length + shareOf(60, 60);
+  await fc.assert(fc.asyncProperty(anyTerm, checkTerm), { seed: 1, numRuns, examples: EXAMPLES, endOnFailure: true });
+}, 600_000);
