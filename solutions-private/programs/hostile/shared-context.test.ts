@@ -7,6 +7,7 @@ import { findScenario } from "../../../tester/course/registry";
 import { LoadedProgram } from "../../../tester/engine/realm/realm";
 import { withPool } from "../../../tester/run/child/with-pool";
 import { Playthrough } from "../../../tester/run/playthrough";
+import { runOnce } from "../../../tester/run/run";
 import { compile } from "../../../tester/run/gate/compile";
 import { buildProgram, writeProgram } from "../build";
 import type { Change } from "../change";
@@ -214,4 +215,23 @@ describe("a correct Raft", () => {
     expect(outcome).toMatchObject({ verdict: "pass", followUps: expect.any(Number) });
     expect(outcome).toEqual(await expected);
   });
+});
+
+test.each([
+  ["a law's first failure", "return { term: this.currentTerm, isLeader: false };", [3, 0]],
+  ["every error", "throw new Error();", [1, 1]],
+])("%s is repeated in fresh realms", async (_, getState, counts) => {
+  const program = await referenceWith({
+    find: "getState(): RaftState {",
+    replace: `getState(): RaftState {\n${getState}`,
+  });
+  const fresh = jest.spyOn(program, "realm");
+  const made = [];
+  for (const seed of [1, 2]) {
+    fresh.mockClear();
+    const { outcome } = await runOnce(program, findScenario("2a", "initial-election")!, seed, "", { isShared: true });
+    expect(outcome.verdict).toBe("fail");
+    made.push(fresh.mock.calls.length);
+  }
+  expect(made).toEqual(counts);
 });

@@ -101,7 +101,7 @@ export async function* oneGrade(bench: Bench): AsyncGenerator<Figure | Skipped> 
 export async function* wholeClass(bench: Bench): AsyncGenerator<Figure | Skipped> {
   if (bench.class === undefined) return yield { what: "a grade of a class", because: 'set ARGS="--class DIR"' };
   await warmUp(bench, dirname(written(bench.scratch, REFERENCE)));
-  yield await gradeInBoth(bench, "a class", resolve(bench.class), 1);
+  yield await gradeInBoth(bench, "a class", resolve(bench.class), 0.4);
 }
 
 /** A warm-up command first compiles Go's standard library for each kit. */

@@ -50,7 +50,7 @@ export async function* labParts(bench: Bench): AsyncGenerator<Figure> {
   for (const lab of ["2a", "3a"]) {
     const { impl, ...measured } = await ofReference(bench, lab);
     const floorS = await floorOf(bench.kits[1], bench.scratch, [lab, "--impl", impl]);
-    yield { what: `make test-${lab}`, unit: "s", target: lab === "2a" ? 0.85 : 1, floorS, ...measured };
+    yield { what: `make test-${lab}`, unit: "s", target: lab === "2a" ? 0.85 : 0.7, floorS, ...measured };
     if (lab === "2a") yield await throughNpm(bench, impl, measured.values[1]);
   }
 }
@@ -103,12 +103,15 @@ export async function* firstFailure(bench: Bench): AsyncGenerator<Figure> {
   for (const program of sampleOf(WRONG, bench.wrong))
     all.push(await inBoth(bench.kits, (kit) => testedAgain(bench, kit, program)));
   const caught = [0, 1].map((side) => all.filter((each) => each[side].isCaught).length);
-  const figure = (what: string, field: "shownS" | "endedS"): Figure => {
+  const figure = (what: string, field: "shownS" | "endedS", target: number): Figure => {
     const [before, now] = [0, 1].map((side) => median(all.map((each) => each[side][field])));
-    return { what, unit: "s", target: 1, values: [before, now] };
+    return { what, unit: "s", target, values: [before, now] };
   };
-  yield figure("until the failure, after an edit", "shownS");
-  yield { ...figure("until that command ends", "endedS"), note: `caught: ${caught.join(" and ")} of ${all.length}` };
+  yield figure("until the failure, after an edit", "shownS", 0.7);
+  yield {
+    ...figure("until that command ends", "endedS", 0.5),
+    note: `caught: ${caught.join(" and ")} of ${all.length}`,
+  };
 }
 
 /** Times Lab 2 in Go, including the build. A warm-up command first compiles Go's standard library for each kit. */

@@ -46,6 +46,17 @@ test("fixed: the run, a hundred runs near it and the whole lab part pass, howeve
   expect(await ask(once, never)).toMatchObject({ answer: "fixed", runs: 1 + 100 + 40 });
 });
 
+test("fixed: fewer runs near it if they are long", async () => {
+  const long = (run: RunName, behaviour: FakeOutcome) =>
+    Promise.resolve({ outcome: { ...outcomeOf(run, behaviour), stats: { ...outcomeWith({}).stats, events: 20_000 } } });
+  const found = await checkFix(NAME, undefined, {
+    before: (run) => long(run, always),
+    after: (run) => long(run, never),
+    labPart: () => Promise.resolve(suiteWith([resultWith([outcomeOf(NAME, never)])])),
+  });
+  expect(found).toMatchObject({ answer: "fixed", runs: 1 + 8 + 1 });
+});
+
 test("masked: the run passes, and another audit of it fails", async () => {
   const fail = (edits: string) => Promise.resolve({ outcome: outcomeOf({ ...NAME, edits }, always) } as RunReply);
   const programs = { before: () => fail("a112.1-2"), after: () => fail("a29.2-1"), labPart: jest.fn() };

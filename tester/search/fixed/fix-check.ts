@@ -3,12 +3,13 @@
  * grading.
  */
 import { KitFault, MachineFault } from "../../base/fault";
+import { sumBy } from "../../base/sum";
 import type { RunName } from "../../course/run-name";
 import { isAudit, parseEdits } from "../../engine/trace/edit";
 import { explain } from "../../explain/explain";
 import type { RunReport } from "../../explain/run-report";
 import type { RunReply, RunRequest } from "../../run/child/child-messages";
-import type { RunOutcome } from "../../run/outcome";
+import { workOf, type RunOutcome } from "../../run/outcome";
 import type { ScenarioResult, SuiteResult } from "../../run/result";
 import { isStuck } from "../../run/order/early-stop";
 import { batchesOf, search, type Strategy } from "../../run/search/search";
@@ -63,6 +64,9 @@ interface Tried {
 /** The number of concurrent runs. It is constant, so that the answer doesn't depend on the machine. */
 const CONCURRENT_RUNS = 4;
 
+/** The work after which no further similar run begins, in events. Long runs would take longer than the lab part. */
+const SIMILAR_WORK_MAX = 150_000;
+
 /** @param smaller a shrunk version of the failed run @throws GivenUp if the runs were canceled */
 export async function checkFix(
   name: RunName,
@@ -87,8 +91,9 @@ export async function checkFix(
   const runs = [judge(reportOn(edited))];
   function* near(): Strategy {
     for (const some of batchesOf(neighboursOf(name, old.runSize, smaller), CONCURRENT_RUNS)) {
-      if (runs.some(ends)) return;
-      const replies = yield some.map((each) => ({ ...request, ...each }));
+      const work = sumBy(runs, ({ run }) => workOf(run) * (1 + (run.followUps ?? 0)));
+      if (runs.some(ends) || work > SIMILAR_WORK_MAX) return;
+      const replies = yield some.map((each) => ({ ...request, ...each, skipsHash: true }));
       runs.push(
         ...replies.flatMap((reply) => (reply && reply.outcome.verdict !== "unknown" ? judge(reportOn(reply)) : [])),
       );

@@ -37,7 +37,10 @@ export async function checkEdit(
       before: old && ((request) => old.run(request)),
       after: (request) => edited.run(request),
       labPart: (endsAfter) =>
-        runSuiteWith({ ...suite, newRunner: () => edited, jobs, signal, endsAfter }, { progress }),
+        runSuiteWith(
+          { ...suite, newRunner: () => edited, needsHash: () => false, jobs, signal, endsAfter },
+          { progress },
+        ),
     });
   } catch (error) {
     if (error instanceof GivenUp) return { why: "stopped" };
