@@ -52,3 +52,9 @@ test.each<[string, Partial<UnitRun>]>([
   expect(program).toBeUndefined();
   expect(withRest(LAB, EARLIER, { result: run.result, program }).program).toBeUndefined();
 });
+
+test("under the scale, a failed lab part is kept whole or not at all", () => {
+  const lab = { ...LAB, safetyCap: "scale" } as const;
+  const rests = ["sources", "other"].map((hash) => reuseFor({ ...PROGRAM, hash }, lab, [EARLIER])?.rest.tests);
+  expect(rests).toEqual([[], undefined]);
+});

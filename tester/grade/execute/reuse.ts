@@ -45,6 +45,10 @@ export function reuseFor(
   const found = whole ?? fitting.at(0);
   if (found === undefined) return undefined;
   const { result } = found;
+  // Spare seeds depend on all tests of a lab part, so the failed ones can't run again by themselves.
+  const hasSpares =
+    lab.safetyCap === "scale" && result.tests.some(({ verdict, points }) => verdict !== "pass" && points > 0);
+  if (hasSpares && found !== whole) return undefined;
   const known = new Set(
     result.tests
       .filter(({ verdict, warnings }) => found === whole || (verdict === "pass" && warnings === undefined))
