@@ -129,28 +129,43 @@ describe.each([1, 2, 8])("under the scale, with %i workers", (jobs) => {
     expect(seedsOf(results)).toEqual([2, 2, 1, 1, 1]);
   });
 
-  test("a program that passes only the public seed gains nothing by making the others expensive", async () => {
+  test("among hidden seeds, the public one counts only if it fails", async () => {
     const salted = { ...grading, scheduleOf: () => ({ seeds: [91], afterFailure: 1, spares: [1, 91, 92, 93] }) };
-    const slow = { ...FAILS, stats: { ...FAILED.stats, events: 2_000_000 } };
-    const [, result] = await suiteOf(
-      secondTest(slow, (seed) => seed !== 1),
+    const [passing, tuned] = await suiteOf(
+      secondTest(FAILS, (seed) => seed === 91 || seed === 92),
       salted,
     );
-    expect([result.runs.length, result.earned, result.lacks]).toEqual([2, 0.42, undefined]);
+    const [, untuned] = await suiteOf(
+      secondTest(FAILS, (seed) => seed !== 93),
+      salted,
+    );
+    expect(
+      [passing, tuned, untuned].map(({ runs, earned, lacks }) => [runs.map(({ seed }) => seed).join(), earned, lacks]),
+    ).toEqual([
+      ["91,92,93", 10, undefined],
+      ["91,92,93", 3.33, undefined],
+      ["91,1,92,93", 2.5, undefined],
+    ]);
   });
 
-  test("a program that passes only the public seed gains nothing by giving up on the others", async () => {
-    const salted = { ...grading, scheduleOf: () => ({ seeds: [91], afterFailure: 1, spares: [1, 91, 92, 93] }) };
+  test("a program gains nothing by giving up after a seed has passed", async () => {
     const [, result] = await suiteOf(
-      secondTest(LOOPS, (seed) => seed !== 1),
-      salted,
+      (test, seed) => (test === 1 ? FAILS : test === 2 && seed > 1 ? LOOPS : {}),
+      grading,
     );
-    expect(result).toMatchObject({
-      earned: 0.42,
-      seedsPlanned: 24,
-      lacks: undefined,
-      runs: [{ seed: 91 }, { seed: 1 }],
+    expect(result).toMatchObject({ earned: 0.42, seedsPlanned: 24, lacks: undefined });
+  });
+
+  test("spare seeds that cost far more than the first ones stop at the limit, and prints cost nothing", async () => {
+    const costly = (more: Partial<RunOutcome>) => (test: number, seed: number) => ({
+      ...(test === 2 && seed % 2 === 0 && FAILS),
+      ...(test === 1 && FAILS),
+      ...(test === 2 && seed > 4 && { stats: { ...FAILED.stats, events: 400_000 }, ...more }),
     });
+    const counts = [];
+    for (const more of [{}, { prints: 399_000 }]) counts.push(seedsOf(await suiteOf(costly(more), grading))[1]);
+    expect(counts).toEqual([5, expect.any(Number)]);
+    expect(counts[1]).toBeGreaterThan(8);
   });
 
   test("the run to show needs its trace, and later runs of that test don't", async () => {

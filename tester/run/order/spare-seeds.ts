@@ -42,7 +42,8 @@ function lacksPublicRun({ afterFailure }: SeedSchedule, runs: readonly RunOutcom
 export function spareSeed(schedule: SeedSchedule, runs: readonly RunOutcome[]): number | undefined {
   if (runs.length >= SEEDS_MAX || runs.some(({ verdict }) => verdict === "unknown")) return undefined;
   if (lacksPublicRun(schedule, runs)) return schedule.afterFailure;
-  return runs.some(endsTest) ? undefined : schedule.spares?.find((seed) => runs.every((run) => run.seed !== seed));
+  const isNew = (seed: number): boolean => seed !== schedule.afterFailure && runs.every((run) => run.seed !== seed);
+  return runs.some(endsTest) ? undefined : schedule.spares?.find(isNew);
 }
 
 function passesIn(runs: readonly RunOutcome[]): number {
@@ -106,12 +107,18 @@ export function seedsWanted(tests: readonly SampledTest[]): number[] {
 }
 
 /**
- * Whether a test's share is out of all its seeds, of which those that didn't run count as failed. That is so if it
- * passed only seed 1, or if a run ended it. Otherwise, a program that is tuned to the public seed could keep half the
- * points by making its other runs expensive.
+ * Returns the runs that a test's share is made of, and the number of seeds that it is out of.
+ *
+ * Among hidden seeds, the public one counts only if it fails, because students tune their code to it. If a run has
+ * ended a test whose other seeds passed, those that it didn't run count as failed. Otherwise, giving up early could
+ * pay.
  */
-export function countsAllSeeds({ spares }: SeedSchedule, runs: readonly RunOutcome[]): boolean {
-  const passed = runs.filter((run) => !failsItself(run));
-  const isMixed = spares !== undefined && passed.length > 0 && passed.length < runs.length;
-  return isMixed && (runs.some(endsTest) || passed.every(({ seed }) => seed === 1));
+export function shareOf(
+  { spares, afterFailure }: SeedSchedule,
+  all: readonly RunOutcome[],
+): { runs: RunOutcome[]; seeds?: number } {
+  const runs = all.filter(({ seed, verdict }) => spares === undefined || seed !== afterFailure || verdict !== "pass");
+  return spares !== undefined && runs.some(endsTest) && !runs.every(failsItself)
+    ? { runs, seeds: SEEDS_MAX }
+    : { runs };
 }

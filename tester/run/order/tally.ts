@@ -1,14 +1,15 @@
 /** Tracks the runs of one scenario in a suite. */
 import { deferred } from "../../base/deferred";
 import { groupBy } from "../../base/group-by";
-import { SEEDS_MAX, type SeedSchedule, type SeedCounts } from "../../course/tiers";
+import { sumBy } from "../../base/sum";
+import type { SeedSchedule, SeedCounts } from "../../course/tiers";
 import type { RunReply } from "../child/child-messages";
-import type { RunOutcome } from "../outcome";
+import { workOf, type RunOutcome } from "../outcome";
 import type { ScenarioCard, ScenarioResult } from "../result";
 import { judged, worstVerdict } from "../verdict";
 import { nextSeed } from "./schedule";
 import { bySimplicity } from "./simplicity";
-import { countsAllSeeds, endsTest, failsItself, seedsWanted, spareSeed, type SampledTest } from "./spare-seeds";
+import { endsTest, failsItself, seedsWanted, shareOf, spareSeed, type SampledTest } from "./spare-seeds";
 import { isFailedFollowUp, isFailure, costsTest } from "../../score/run";
 import { scoreTest, type TestScore } from "../../score/test-score";
 import type { PartRules } from "../../score/rules";
@@ -53,8 +54,11 @@ export class Tally {
   end = this.ending.resolve;
   isUnaudited: true | undefined;
   private takesSpares: boolean;
-  /** The number of seeds that the test should run because its lab part has failed, and how many it had before. */
-  private spares: { wanted: number; planned: number } | undefined;
+  /**
+   * Set once the test gets spare seeds: how many seeds it had before, and the number of seeds and the work at which the
+   * current round ends.
+   */
+  private spares: { planned: number; seeds: number; work: number } | undefined;
   /** The seeds that are known to be needed. The list grows when a run misses a goal, and with spare seeds. */
   private readonly seeds: number[];
   /** Indexed by the seed's position. */
@@ -147,8 +151,13 @@ export class Tally {
   /** Raises the number of seeds that the test should run. Returns true if it now needs one more seed. */
   widen(wanted: number): boolean {
     if (!this.takesSpares || wanted <= this.total) return false;
-    this.spares = { wanted, planned: this.spares?.planned ?? this.total };
+    const work = (this.work * wanted) / this.total;
+    this.spares = { planned: this.spares?.planned ?? this.total, seeds: wanted, work };
     return this.goOn();
+  }
+
+  private get work(): number {
+    return sumBy(this.countedRuns(), workOf);
   }
 
   get sample(): SampledTest {
@@ -169,7 +178,9 @@ export class Tally {
   followsUp(seed: number): boolean {
     if (this.spares === undefined) return !this.isUnaudited;
     const runs = this.countedRuns();
-    return runs.every(failsItself) || (seed === this.schedule.afterFailure && runs.some(isFailedFollowUp));
+    const { afterFailure } = this.schedule;
+    if (seed === afterFailure) return runs.some(isFailedFollowUp);
+    return runs.every((run) => failsItself(run) || run.seed === afterFailure);
   }
 
   /** Whether a grade spends its larger budget of walks on this seed. With a salt, that seed is hidden. */
@@ -205,8 +216,10 @@ export class Tally {
   private furtherSeed(): number | undefined {
     const runs = this.countedRuns();
     if (runs.length < this.seeds.length) return undefined;
-    if (this.spares !== undefined)
-      return this.takesSpares && runs.length < this.spares.wanted ? spareSeed(this.schedule, runs) : undefined;
+    if (this.spares !== undefined) {
+      const isWanted = this.takesSpares && runs.length < this.spares.seeds && this.work < this.spares.work;
+      return isWanted ? spareSeed(this.schedule, runs) : undefined;
+    }
     const isLost = runs.some((run) => this.isDecisive(run));
     // Under the scale, the public seed is a spare one, and so counts toward their limit.
     return nextSeed(this.takesSpares ? { ...this.schedule, afterFailure: undefined } : this.schedule, runs, isLost);
@@ -260,18 +273,20 @@ export class Tally {
   }
 
   result(): ScenarioResult {
-    const runs = this.countedRuns();
-    const isComplete = runs.length === this.last + 1;
+    const all = this.countedRuns();
+    const isComplete = all.length === this.total;
     const { rules, takesSpares } = this.options;
-    const seedsPlanned = takesSpares && countsAllSeeds(this.schedule, runs) ? SEEDS_MAX : this.seeds.length;
+    const { runs, seeds } = takesSpares ? shareOf(this.schedule, all) : { runs: all };
+    const uncounted = all.length - runs.length;
+    const [seedsPlanned, total] = [seeds ?? this.seeds.length - uncounted, this.total - uncounted];
     // A test that stopped at a failed audit has passed all the seeds that it needs. An estimate counts only the seeds
     // that ran.
     const isEstimate = rules.safetyCap === "scale" && !takesSpares;
-    const needed = !isEstimate && runs.some((run) => costsTest(run, rules)) ? seedsPlanned : this.last + 1;
+    const needed = !isEstimate && runs.some((run) => costsTest(run, rules)) ? seedsPlanned : total;
     const score = scoreTest({ points: this.scenario.points, runs, seedsPlanned: needed }, rules);
     return {
       ...cardOf(this.scenario),
-      ...judged(runs, this.last + 1),
+      ...judged(runs, total),
       ...score,
       lacks: this.lacks(score, isComplete),
       seedsPlanned,
@@ -290,9 +305,8 @@ export class Tally {
     const missing = lacks ?? (this.isUnaudited && "audits");
     if (this.options.rules.safetyCap !== "scale") return missing;
     const runs = this.countedRuns();
-    // The seeds that didn't run then count as failed.
-    const isEnded = runs.some(endsTest) || (this.takesSpares && countsAllSeeds(this.schedule, runs));
-    if (isComplete && isEnded && runs.every(({ verdict }) => verdict !== "unknown")) return undefined;
+    // The seeds after a run that ends the test count as failed.
+    if (isComplete && runs.some(endsTest) && runs.every(({ verdict }) => verdict !== "unknown")) return undefined;
     return missing ?? (this.takesSpares ? undefined : "spare seeds");
   }
 }
