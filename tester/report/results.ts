@@ -18,7 +18,7 @@ export interface ResultsContext {
 type StoredRun = Results["scenarios"][number]["runs"][number];
 
 /** Drops the fields that the run's position in the file implies, and those that only the grader needs. */
-function runOf({ lab, scenario, logsLines, ...run }: RunOutcome): StoredRun {
+function runOf({ lab, scenario, logsLines, prints, ...run }: RunOutcome): StoredRun {
   // Drop a passing run's output: it is rarely read, and thousands of runs would fill a disk.
   return run.verdict === "pass" ? { ...run, story: [], logs: [] } : run;
 }

@@ -76,6 +76,8 @@ export const outcomeSchema = z.object({
   failedFamilies: list(z.enum(FAMILIES), FAMILIES.length).optional(),
   /** Set if a server printed a source position, as in a stack trace. The trace then changes when that line moves. */
   logsLines: z.literal(true).optional(),
+  /** How many of the events are prints, if any. */
+  prints: count.optional(),
   /**
    * Likely mistakes that a passing run showed, such as leaked threads. They cost no points. `token` names an audit that
    * showed it.

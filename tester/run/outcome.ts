@@ -19,9 +19,9 @@ export const EXIT = { pass: 0, fail: 1, "not-started": 1, unknown: 2, testerErro
 /** Setting up a run costs about as much as this many events. */
 const EVENTS_A_RUN = 500;
 
-/** Returns what a run cost, in events. Unlike its CPU time, that is the same on every machine. */
-export function workOf({ stats: { events, bytes } }: Pick<RunOutcome, "stats">): number {
-  return EVENTS_A_RUN + events + bytes / BYTES_AN_EVENT;
+/** Returns what a run cost, in events. That is the same on every machine, and with or without debugging output. */
+export function workOf({ stats: { events, bytes }, prints = 0 }: RunOutcome): number {
+  return EVENTS_A_RUN + events - prints + bytes / BYTES_AN_EVENT;
 }
 
 /** A warning with the run that shows it. */

@@ -6,7 +6,6 @@ import type { ClusterEngine } from "../engine/cluster/cluster";
 import type { Bootable } from "../engine/realm/mailbox";
 import { printEdits } from "../engine/trace/edit";
 import type { Edits } from "../engine/trace/edits";
-import type { TraceEvent } from "../engine/trace/event";
 import { roundsOf } from "../engine/trace/stalls";
 import type { Trace } from "../engine/trace/trace";
 import { resultsOfGoals } from "../laws/goals/goal";
@@ -51,11 +50,11 @@ async function playRun(...run: ConstructorParameters<typeof Playthrough>): Promi
   return { first, last };
 }
 
-const confirmedLaws = new WeakMap<Bootable, Set<string>>();
+const confirmedLaws = new WeakMap<Bootable["program"], Set<string>>();
 
 /** Returns the laws that a program has broken with the same trace in shared and in fresh realms. */
-function confirmedLawsOf(loaded: Bootable): Set<string> {
-  return confirmedLaws.get(loaded) ?? confirmedLaws.set(loaded, new Set()).get(loaded)!;
+function confirmedLawsOf({ program }: Bootable): Set<string> {
+  return confirmedLaws.get(program) ?? confirmedLaws.set(program, new Set()).get(program)!;
 }
 
 /**
@@ -120,7 +119,7 @@ export async function runOnce(
     marks: cluster.marks.all,
     storm: verdictOfLawResult(violation) === "fail" ? stormOf(cluster, language) : undefined,
     auditedAtUs: first.auditedAtUs ?? last.auditedAtUs,
-    ...(withoutTimers(trace.events).some(logsLine) && { logsLines: true }),
+    ...printsIn(trace),
     ...warningsOf(last),
     traceHash: options.skipsHash && violation === undefined ? "" : trace.hash(),
     cpuMs: spentMs,
@@ -161,8 +160,10 @@ function warningsOf({ warnings }: Playthrough): Pick<RunOutcome, "warnings"> {
 /** Matches a position such as `raft.ts:12:3`. */
 const SOURCE_POSITION = /\.(m?[jt]s|json):\d+:\d+/i;
 
-function logsLine(event: TraceEvent): boolean {
-  return event.kind === "log" && SOURCE_POSITION.test(event.text);
+function printsIn({ events }: Trace): Pick<RunOutcome, "prints" | "logsLines"> {
+  const logs = withoutTimers(events).filter((event) => event.kind === "log");
+  const logsLines = logs.some(({ text }) => SOURCE_POSITION.test(text));
+  return { ...(logs.length > 0 && { prints: logs.length }), ...(logsLines && { logsLines }) };
 }
 
 function isUnsafe(violation: LawResult | undefined, { laws }: Scenario, protocol: string): boolean {

@@ -1,15 +1,27 @@
 /** Fetches the long traces that a grade needs for its diagnoses: one for each law that a lab part has broken. */
 import { GivenUp, KitFault } from "../../base/fault";
+import { groupBy } from "../../base/group-by";
 import type { ScenarioResult, SuiteResult } from "../../run/result";
 import type { Runnable } from "../../run/suite/inspector";
 import { languageOf } from "../../submission/languages";
+import { isHiddenSeed, type LabPlan } from "../plan";
 
-/** Repeats the first failure of each law, if its trace was too long to keep. */
-export async function withFirstTraces(suite: SuiteResult, runnable: Runnable): Promise<SuiteResult> {
-  const laws = suite.scenarios.map(({ shown }) => shown?.violation?.law);
+/** Repeats the first failure of each law, if its trace was too long to keep. It prefers one that the student can see. */
+export async function withFirstTraces(
+  suite: SuiteResult,
+  { tests }: LabPlan,
+  runnable: Runnable,
+): Promise<SuiteResult> {
+  const isOpen = ({ scenario, shown }: ScenarioResult): boolean =>
+    tests.some(
+      (test) => test.name === scenario && test.points > 0 && !test.isHidden && !isHiddenSeed(test, shown!.seed),
+    );
+  const failed = suite.scenarios.filter(({ shown }) => shown?.violation !== undefined);
+  const laws = groupBy(failed, ({ shown }) => shown!.violation!.law);
+  const firsts = [...laws.values()].map((alike) => alike.find(isOpen) ?? alike[0]);
   const scenarios: ScenarioResult[] = [];
-  for (const [i, result] of suite.scenarios.entries()) {
-    const isWanted = result.traceExceeds !== undefined && laws.indexOf(laws[i]) === i;
+  for (const result of suite.scenarios) {
+    const isWanted = result.traceExceeds !== undefined && firsts.includes(result);
     scenarios.push(isWanted ? await withTrace(result, runnable) : result);
   }
   return { ...suite, scenarios };

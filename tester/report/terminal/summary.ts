@@ -60,10 +60,10 @@ function amountOf({ points, earned, atLeast }: LabScore): Shown {
 }
 
 function estimateOf(score: LabScore, undecided: number, hasTakenLong: boolean): Shown {
-  const amount = line`${score.earned} of ${score.points}`;
-  if (hasTakenLong && !isWhole(score))
-    return line`about ${score.earned} to ${score.earned + score.points - score.pointsRun} of ${score.points} (${HOW_TO_BE_EXACT})`;
-  if (!isWhole(score) || undecided > 0) return line`${amount} points so far`;
+  const { earned, points, pointsRun } = score;
+  const isRange = hasTakenLong && !isWhole(score);
+  const amount = isRange ? line`${earned} to ${earned + points - pointsRun}` : line`${earned} of ${points}`;
+  if (!isRange && (!isWhole(score) || undecided > 0)) return line`${amount} points so far`;
   return line`about ${amount} ${score.isBeforeAudits ? "before audits" : "points"} (${HOW_TO_BE_EXACT})`;
 }
 

@@ -5,10 +5,11 @@ import { KitGap } from "../../base/fault";
 import { sumBy } from "../../base/sum";
 import { areAuditsMoot } from "../../score/part-score";
 import { LAB_POINTS } from "../../score/rules";
-import { isFailedFollowUp, isFailure } from "../../score/run";
+import { isFailedFollowUp } from "../../score/run";
 import { languageOf } from "../../submission/languages";
 import { gapInLab } from "../gate/gate";
 import type { Inspector, Runnable } from "./inspector";
+import { failsItself } from "../order/spare-seeds";
 import type { Tally } from "../order/tally";
 import { workOf } from "../outcome";
 import type { ScenarioResult } from "../result";
@@ -19,6 +20,8 @@ const FAILED_WORK_MAX = 100_000;
 
 export class Reports {
   readonly results: ScenarioResult[] = [];
+  /** Whether tests were left out because the failed runs had taken long. */
+  hasTakenLong = false;
   private earlyFailure: ScenarioResult | undefined;
 
   constructor(
@@ -39,7 +42,9 @@ export class Reports {
       const result = await this.inspected(tally.result());
       this.results.push(result);
       this.listener.scenario?.(result, program);
-      const isLast = this.options.endsAfter?.(result) || this.hasTakenLong();
+      const isEnd = this.options.endsAfter?.(result) ?? false;
+      this.hasTakenLong = !isEnd && i + 1 < tallies.length && this.isOutOfWork();
+      const isLast = isEnd || this.hasTakenLong;
       if (isLast) runner.close();
       if (isLast || tallies[i + 1]?.scenario.lab !== lab) await this.compare(lab);
       if (isLast) return;
@@ -72,9 +77,9 @@ export class Reports {
   }
 
   /** Whether a failure is on the screen, and the failed runs have taken about as long as a lab part that passes. */
-  hasTakenLong(): boolean {
+  private isOutOfWork(): boolean {
     const { needsOnlyScore, seeds, takesSpares } = this.options;
-    const failed = this.results.flatMap(({ runs }) => runs.filter(isFailure));
+    const failed = this.results.flatMap(({ runs }) => runs.filter(failsItself));
     return (
       seeds.kind === "tier" && !takesSpares && needsOnlyScore?.() === true && sumBy(failed, workOf) > FAILED_WORK_MAX
     );

@@ -70,7 +70,7 @@ export class RoleSuite {
   }
 
   get hasTakenLong(): boolean {
-    return this.started?.reports.hasTakenLong() ?? false;
+    return this.started?.reports.hasTakenLong ?? false;
   }
 
   get coverage(): Coverage | undefined {

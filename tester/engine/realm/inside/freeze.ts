@@ -66,7 +66,6 @@ function installOverridable(prototype: object, name: string): void {
   });
 }
 
-/** A run that fails in a frozen context is repeated elsewhere, so nothing here needs to explain a failure. */
 let isFrozen = false;
 
 const TypeErrorPrototype = TypeError.prototype;

@@ -157,7 +157,7 @@ test("each reply carries the id of its own request, and may be falsy", async () 
 });
 
 test("a flood of calls is traced to its method", async () => {
-  const server = await serverWith(`flood() { for (let i = 0; i < 100; i++) this.peers[1].call("Raft.start", 1); }`);
+  const server = await serverWith(`flood() { for (let i = 0; i < 250; i++) this.peers[1].call("Raft.start", 1); }`);
   await server.request("Raft.flood");
   expect(server.busyFrames()[0]).toContain("Raft.flood");
 });

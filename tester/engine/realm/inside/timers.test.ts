@@ -102,7 +102,7 @@ test("a callback must be a function", async () => {
 
 test("an interval that has repeated is traced to the method that set it", async () => {
   const server = await serverWith("begin() { setInterval(() => {}, 5); }");
-  for (let timer = 1; timer <= 100; timer++) await server.event("fire", timer);
+  for (let timer = 1; timer <= 250; timer++) await server.event("fire", timer);
   expect(server.busyFrames()[0]).toContain("Raft.begin");
 });
 
