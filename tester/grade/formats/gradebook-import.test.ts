@@ -98,6 +98,10 @@ describe("a maximum in the header", () => {
   test.each([
     ["Lab 2 [Total Pts: 50 Score] |123456", "31.32"],
     ["Lab [2] [Total Pts: 1,000.00] |123456", "626.4"],
+    ["Lab 2 [Total Pts: 1,000 Score] |123456", "626.4"],
+    ["Lab 2 [Gesamtpunktzahl: 1.000 Punktzahl] |123456", "626.4"],
+    ["Lab 2 [Total Pts: 33.333 Score] |123456", "20.88"],
+    ["Lab 2 [Total Pts: 100 Percentage] |123456", "62.64"],
     ["Lab 2 [Gesamtpunktzahl: 12,5 Punktzahl] |123456", "7,83"],
     ["Lab 2 Points Grade <Numeric MaxPoints:50>", "31.32"],
     ["Lab 2 Points Grade <Numeric MaxPoints:12.5 Weight:10 Category:Labs>", "7.83"],

@@ -25,6 +25,15 @@ const BRIGHTSPACE = /<[^<>]*MaxPoints: ?([\d.,]+)[^<>]*>$/i;
 const NOT_POINTS =
   /\[Total Pts:(?![^\]]*(Score|\d)\])|\d (Prozent|Po(u?)rcent|Percent)[^[]*\] ?\|\d+$|(Weighted Grade|Scheme Symbol) <|<(PassFail|SelectBox|Text)\b/i;
 
+/** In a column out of 100, a percentage is the same number as the points. */
+const PERCENT_OF_100 = /: 100([.,]0+)? (Prozent|Po(u?)rcent|Percent)/i;
+
+/** Returns the maximum in a header, or "". Blackboard groups digits, as in `1,000` or, in German, `1.000`. */
+function maximumIn(header: string): string {
+  const separator = header.includes("[Total Pts:") ? /,/g : /[.,](?=\d\d0$)/;
+  return BLACKBOARD.exec(header)?.[1].replace(separator, "") ?? BRIGHTSPACE.exec(header)?.[1] ?? "";
+}
+
 export class ColumnPoints {
   /** Canvas has a row with each column's maximum. */
   private readonly canvasRow: Row | undefined;
@@ -42,7 +51,7 @@ export class ColumnPoints {
     private readonly maxima: Column | undefined,
     private readonly isScaled: boolean,
   ) {
-    if (isScaled && NOT_POINTS.test(column.name))
+    if (isScaled && NOT_POINTS.test(column.name) && !PERCENT_OF_100.test(column.name))
       throw new TableError(`its column ${inQuotes(column.name)} doesn't hold points: export the grades as points`);
     this.canvasRow = table.rows.find(({ cells }) => cells.some(({ text }) => keyOf(text) === "pointspossible"));
     const texts = [...new Set(table.rows.map((row) => this.maximumText(row)))].filter(Boolean);
@@ -99,6 +108,6 @@ export class ColumnPoints {
   private maximumText(row: Row): string {
     if (this.canvasRow !== undefined) return this.table.peek(this.canvasRow, this.column);
     if (this.maxima !== undefined) return this.table.peek(row, this.maxima);
-    return (BLACKBOARD.exec(this.column.name) ?? BRIGHTSPACE.exec(this.column.name))?.[1] ?? "";
+    return maximumIn(this.column.name);
   }
 }
