@@ -42,6 +42,7 @@ test("adjustment rows add up, a total overrides the score, and each reason appea
 
 test.each([
   ["aq2,1,,x", 'cell A2 ("student"): "aq2" matches no submission and no student on the roster'],
+  ["#aq1,1,,x", '"#aq1" starts with #'],
   ["x-aq1,1,,x", '"x-aq1" matches no submission'],
   [",1,,x", 'cell A2 ("student") is empty: enter the student'],
   ["Dov Tal,1,,x", '"Dov Tal" submitted nothing'],

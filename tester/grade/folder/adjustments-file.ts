@@ -98,6 +98,9 @@ export class AdjustmentsTable {
 
   private submissionAt(row: Row, column: Column, meant: NameLookup): string {
     const refused = (clause: string): RowError => this.table.errorAt(row, column, clause);
+    // Matching ignores Brightspace's leading `#`, but here that would apply a row that was commented out.
+    if (this.table.text(row, column).startsWith("#") && !this.list.names.some((name) => name.startsWith("#")))
+      throw refused("starts with #, but this table can't have comments: remove the row, or the #");
     if ("objection" in meant) throw refused(meant.objection);
     const names = meant.entries.map(({ submission }) => submission);
     if (names.length > 1) throw refused(`has several submissions: name one of ${listOf(names)}`);
