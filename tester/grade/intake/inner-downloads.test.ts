@@ -126,6 +126,16 @@ describe.each([
     expect(note.mock.calls).toEqual([[expect.stringContaining("around them: monday/ivo. ")]]);
   });
 
+  test.each([[["late/raft.ts"]], [["late/ivo.ts", "late/eva.ts"]], [["late/ivo/raft.ts", "late/eva.ts"]]])(
+    "a folder of late work with the loose files %j is named",
+    (paths) => {
+      const note = jest.fn();
+      const files = Object.fromEntries(paths.map((path) => [path, CODE]));
+      ledgerFor({ ...REPOSITORIES, ...files }, roster, { ...noListener, note });
+      expect(note.mock.calls).toEqual([[expect.stringMatching(/^late is graded as one submission/)]]);
+    },
+  );
+
   test("a student's folder may hold that student's upload", () => {
     expect(openIn({ "kim/leekim_5014_90009_lab.zip": ZIP }, roster)).toEqual([]);
   });

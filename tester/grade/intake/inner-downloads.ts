@@ -113,11 +113,15 @@ class InnerDownloads {
     return owners.every(isStrange) ? owners.map((owner) => `${entry.name}/${owner}`) : [];
   }
 
+  hasAuthor(entry: HandedIn): boolean {
+    const { platform, submitters, confirmed, inGradebook } = entry;
+    return (platform ?? submitters ?? confirmed ?? inGradebook ?? this.ownersOf(entry).at(0)) !== undefined;
+  }
+
   /** An entry with a known author is never a download. */
   private uploadsOf(entry: HandedIn, isStudentFolder: (name: string) => boolean): Upload[] {
-    const { path, platform, submitters, confirmed, inGradebook } = entry;
-    const author = platform ?? submitters ?? confirmed ?? inGradebook ?? this.ownersOf(entry).at(0);
-    if (typeof path !== "string" || author !== undefined) return [];
+    const { path } = entry;
+    if (typeof path !== "string" || this.hasAuthor(entry)) return [];
     return uploadsIn(path, { roster: this.roster?.directory, isStudentFolder });
   }
 
@@ -158,6 +162,10 @@ export function innerDownloadsIn(all: readonly HandedIn[], roster: Roster | unde
   if (strangers.length > 0)
     listener.note(
       line`These count as part of the submission around them: ${joined(strangers.map(showName), ", ")}. If one is another student's work, move it directly into the class folder.`,
+    );
+  for (const { name } of graded.filter((each) => isCollection(each.name) && !downloads.hasAuthor(each)))
+    listener.note(
+      line`${showName(name)} is graded as one submission, but its name isn't a student's. Give each student whose work it holds a folder in the class folder.`,
     );
   return found;
 }
