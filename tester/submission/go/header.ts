@@ -45,6 +45,14 @@ const DECLARATION = new RegExp(String.raw`^(?:func\s*\([^()]*\)\s*|(?:func|type|
 const GROUP = /^(?:type|var|const)\s*\(([^]*?)(?:^\)|(?![^]))/gm;
 const IN_GROUP = new RegExp(String.raw`^[ \t]*(${NAMES})`, "gmu");
 
+const BEFORE_TYPE = new RegExp(String.raw`(${NAMES})(\s*:=|[ \t]+(?=[\p{L}[]|\*\S))?`, "gu");
+
+/** Returns a file's variables, parameters and fields, which precede `:=` or a type. It also returns some keywords. */
+export function localsIn(source: string): string[] {
+  const found = [...source.replace(LITERAL_OR_COMMENT, " ").matchAll(BEFORE_TYPE)];
+  return found.flatMap(([, names, after]) => (after ? names.split(/\s*,\s*/) : []));
+}
+
 /** Returns a file's top-level names and methods. It finds only declarations that start a line, as gofmt writes them. */
 export function declaredIn(source: string): string[] {
   const code = source.replace(LITERAL_OR_COMMENT, " ");

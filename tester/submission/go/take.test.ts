@@ -107,6 +107,9 @@ test.each([
   ["func (rf *Raft) f() { rf.dump() }", true],
   ['var _ = "least" // dump', false],
   ["func least() {}", false],
+  ["func f(second *int) { least, err := g(); h(least) }", false],
+  ["type log struct { first []int }", false],
+  ["func f(n int) int { return n * second * first }", true],
   ["var _ = RaftElectionTimeout", false],
   ["var _ = outside", false],
 ])("with %j, the test files are taken: %s", (code, isTaken) => {

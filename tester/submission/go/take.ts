@@ -11,7 +11,7 @@ import { isCourseName } from "./course-names";
 import { embedPatternsIn, isEmbedded } from "./embeds";
 import { FolderListings, RAFT_FILE, type GoPlace } from "./find";
 import { isCoursePackage } from "./gaps";
-import { declaredIn, headerOf, wordsIn } from "./header";
+import { declaredIn, headerOf, localsIn, wordsIn } from "./header";
 import { foldersFor, GO_MOD } from "./module";
 import {
   HELPERS_FOLDER,
@@ -40,7 +40,8 @@ function belongsToCourse(folder: string): boolean {
 /** Whether a package's files mention one of these names, although neither they nor the course declare it. */
 function usesAny(sources: readonly string[], names: readonly string[], pkg: string): boolean {
   if (names.length === 0) return false;
-  const [words, own] = [wordsIn, declaredIn].map((find) => new Set(sources.flatMap(find)));
+  const words = new Set(sources.flatMap(wordsIn));
+  const own = new Set([...sources.flatMap(declaredIn), ...sources.flatMap(localsIn)]);
   return names.some((name) => name !== "_" && words.has(name) && !own.has(name) && !isCourseName(pkg, name));
 }
 
