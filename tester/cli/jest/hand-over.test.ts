@@ -29,6 +29,11 @@ test.each([
   "--part-by-part --variables --bail",
 ])("raftlab test %s points to jest", (typed) => expect(() => callFor(typed)).toThrow("npx jest labs/2a"));
 
+test.each(["2a --json", "2a --json --first", "2a --variables --impl one --json"])(
+  "raftlab test %s only lacks a file, so it doesn't point to jest",
+  (typed) => expect(callFor(typed)).toBeUndefined(),
+);
+
 test.each(["test 2a --json --first", "replay 2a/lone-server/1 --html --verbose"])(
   "raftlab %s doesn't take an option for a file's name",
   async (typed) => {

@@ -49,15 +49,17 @@ export function jestCall(test: Command, words: readonly string[]): string[] | un
   const folder = foreign.length === 0 ? undefined : packageFolder("jest", projectRoot());
   if (folder === undefined) return undefined;
   const isJests = optionsOfJest(folder);
-  const option = foreign.find(isJests);
-  if (option === undefined) return undefined;
+  if (!foreign.some(isJests)) return undefined;
   const [lab, marker, ...rest] = words;
   const isMixed = flags.some((flag) => !foreign.includes(flag) && !isJests(flag));
-  if (marker !== VARIABLES || lab === "mine" || lab.startsWith("-") || isMixed)
-    throw new UsageError(
-      `This use of ${option} is meant for jest. Run jest itself, as in npx jest labs/2a, and set raftlab's options as variables, such as IMPL=folder.`,
-    );
-  return [join(folder, "bin", "jest.js"), "--selectProjects", "labs", "--testPathPatterns", `./labs/${lab}`, ...rest];
+  if (marker === VARIABLES && lab !== "mine" && !lab.startsWith("-") && !isMixed)
+    return [join(folder, "bin", "jest.js"), "--selectProjects", "labs", "--testPathPatterns", `./labs/${lab}`, ...rest];
+  // A bare `--json` has more likely lost its file, which the command reports itself.
+  const option = foreign.find((flag) => flag !== "--json" && isJests(flag));
+  if (option === undefined) return undefined;
+  throw new UsageError(
+    `This use of ${option} is meant for jest. Run jest itself, as in npx jest labs/2a, and set raftlab's options as variables, such as IMPL=folder.`,
+  );
 }
 
 /** Runs jest, and returns its exit code. */
