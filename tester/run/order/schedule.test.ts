@@ -116,7 +116,7 @@ describe.each([1, 2, 8])("under the scale, with %i workers", (jobs) => {
     const results = await suiteOf(
       (test, seed) => ({
         ...(test <= 2 && seed % 2 === 1 && FAILS),
-        stats: { ...FAILED.stats, events: test === 2 ? 100_000 : 1_000 },
+        stats: { ...FAILED.stats, events: test === 2 ? 200_000 : 1_000 },
       }),
       grading,
     );
@@ -125,7 +125,7 @@ describe.each([1, 2, 8])("under the scale, with %i workers", (jobs) => {
 
   test("failed tests try the public seed only while the limit on work lasts", async () => {
     const salted = { ...grading, scheduleOf: () => ({ seeds: [91], afterFailure: 1, spares: [1, 91, 92, 93] }) };
-    const results = await suiteOf(() => ({ ...FAILS, stats: { ...FAILED.stats, events: 200_000 } }), salted);
+    const results = await suiteOf(() => ({ ...FAILS, stats: { ...FAILED.stats, events: 400_000 } }), salted);
     expect(seedsOf(results)).toEqual([2, 2, 1, 1, 1]);
   });
 
@@ -160,10 +160,10 @@ describe.each([1, 2, 8])("under the scale, with %i workers", (jobs) => {
     const costly = (more: Partial<RunOutcome>) => (test: number, seed: number) => ({
       ...(test === 2 && seed % 2 === 0 && FAILS),
       ...(test === 1 && FAILS),
-      ...(test === 2 && seed > 4 && { stats: { ...FAILED.stats, events: 400_000 }, ...more }),
+      ...(test === 2 && seed > 4 && { stats: { ...FAILED.stats, events: 800_000 }, ...more }),
     });
     const counts = [];
-    for (const more of [{}, { prints: 399_000 }]) counts.push(seedsOf(await suiteOf(costly(more), grading))[1]);
+    for (const more of [{}, { prints: 799_000 }]) counts.push(seedsOf(await suiteOf(costly(more), grading))[1]);
     expect(counts).toEqual([5, expect.any(Number)]);
     expect(counts[1]).toBeGreaterThan(8);
   });

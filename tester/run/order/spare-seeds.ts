@@ -10,10 +10,10 @@ import { workOf, type RunOutcome } from "../outcome";
 import { isOutOfControl } from "./early-stop";
 
 /** A lab part needs no more seeds once the standard error of its tests' points is this small. */
-const ERROR_MAX = 1.5;
+const ERROR_MAX = 1.2;
 
 /** The most work that a lab part's spare seeds are expected to take, in events. */
-const SPARE_WORK_MAX = 300_000;
+const SPARE_WORK_MAX = 600_000;
 
 /** A test's runs so far. */
 export interface SampledTest {
