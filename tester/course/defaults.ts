@@ -7,7 +7,7 @@ import type { DefaultsRelease, Scope } from "../settings";
 import { currentCourse } from "./course";
 
 /** The releases that a course can name, oldest first. Course folders exist since 0.3. */
-export const RELEASES = ["0.3", "0.4", "0.5", "0.6"] as const satisfies readonly DefaultsRelease[];
+export const RELEASES = ["0.3", "0.4", "0.5", "0.6", "0.7"] as const satisfies readonly DefaultsRelease[];
 
 /**
  * The last release without the setting `defaults`. Settings that name no release keep the meaning that they had in it.
@@ -31,6 +31,7 @@ export const NEW_DEFAULTS = {
   ranges: "0.6",
   skeleton: "0.6",
   "same-tests": "0.6",
+  "unchecked-laws": "0.7",
 } as const satisfies Record<string, DefaultsRelease>;
 
 export type NewDefault = keyof typeof NEW_DEFAULTS;

@@ -70,10 +70,13 @@ function onApply(
   name: string,
 ): ViolationDetails | undefined {
   const expected = progress.applied === undefined ? index : progress.applied + 1;
-  progress.applied = index;
+  progress.applied = Math.max(index, expected - 1);
   if (index === expected) return undefined;
-  const what = index < expected ? `${name} applies index ${index} a second time.` : `${name} skips an entry.`;
-  return { servers: [server], what, expected: `index ${expected}`, got: `index ${index}` };
+  const details = { servers: [server], expected: `index ${expected}`, got: `index ${index}` };
+  if (index > expected) return { ...details, what: `${name} skips an entry.` };
+  const what = `${name} applies index ${index} a second time.`;
+  // No entry has an index below 1, so such an index repeats none.
+  return { ...details, what, ...(index > 0 && { clause: "repeated-entry" }) };
 }
 
 function onSnapshot(
@@ -84,7 +87,9 @@ function onSnapshot(
   const { applied = 0, booted } = progress;
   progress.applied = Math.max(applied, index);
   if (index > applied || snapshot === booted) return undefined;
+  progress.applied = index;
   return {
+    clause: "old-snapshot",
     servers: [server],
     what: `${name} delivers a snapshot of entries that it has already applied, which would roll the service back.`,
     expected: `a snapshotIndex above ${applied}`,

@@ -109,6 +109,8 @@ class Agreements {
   private readonly commands = new Map<NodeId, string>();
   /** The latest term in which a leader accepted each command at each index. */
   private readonly terms = new Map<string, number>();
+  /** The term of each server that leads. A course may let a run go on after `start` has returned another. */
+  private readonly led = new Map<NodeId, number | undefined>();
   private readonly appliers = new Map<string, Set<NodeId>>();
 
   constructor(private readonly majority: Majority) {}
@@ -119,8 +121,9 @@ class Agreements {
    */
   see(event: TraceEvent): number | "of any term" | "no" {
     if (event.kind === "start") this.commands.set(event.server, canonical(event.command));
+    if (event.kind === "state") this.led.set(event.server, event.isLeader ? event.term : undefined);
     if (event.kind === "started" && event.isLeader) {
-      this.terms.set(`${event.index} ${this.commands.get(event.server)}`, event.term);
+      this.terms.set(`${event.index} ${this.commands.get(event.server)}`, this.led.get(event.server) ?? event.term);
     }
     if (event.kind !== "apply") return "no";
     const entry = `${event.index} ${canonical(event.command)}`;

@@ -4,7 +4,14 @@ import { HappenedBefore } from "./happened-before";
 import type { LawResult } from "./violation";
 
 /** The details that a law reports about an event that violates it. */
-export type ViolationDetails = Pick<LawResult, "servers" | "what" | "expected" | "got"> & Partial<LawResult>;
+export type ViolationDetails = Pick<LawResult, "servers" | "what" | "expected" | "got"> &
+  Partial<LawResult> & {
+    /** @internal The part of the law that is broken, if a course's tester may check the others without it. */
+    clause?: string;
+  };
+
+/** A violation. If `isUnchecked` is set, the event broke only laws that the program's course doesn't check. */
+export type Judgment = LawResult & { isUnchecked?: true };
 
 /** A property that holds at every event of every run of a correct program. */
 export interface Law {
@@ -46,13 +53,15 @@ export interface Law {
  *
  * @param without the name of a law or demand to turn off
  * @param voting the protocol's definition of a majority
+ * @param unchecked the laws and clauses after whose violation the function can be given further events
  */
 export function judge(
   laws: readonly Law[],
   run: EventOf<"run">,
   without?: string,
   voting?: Voting,
-): (event: TraceEvent) => LawResult | undefined {
+  unchecked: readonly string[] = [],
+): (event: TraceEvent) => Judgment | undefined {
   const before = new HappenedBefore(run);
   const majority = new Majority(run.servers, voting);
   let folds = laws
@@ -74,12 +83,19 @@ export function judge(
       ofKind.clear();
     }
     if (kind === "unmet" && event.demand === without) return undefined;
+    let lesser: Judgment | undefined;
     for (const { law, fold } of ofKind.get(kind) ?? foldsOf(kind)) {
       const finding = fold(event);
       if (finding === undefined) continue;
-      const { name, title, source, often = "" } = law;
-      return { law: name, title, source, often, n: event.n, atUs: event.atUs, frames: [], ...finding };
+      const violation = violationOf(law, event, finding);
+      if (!unchecked.some((name) => name === law.name || name === finding.clause)) return violation;
+      lesser ??= { ...violation, isUnchecked: true };
     }
-    return undefined;
+    return lesser;
   };
+}
+
+function violationOf(law: Law, { n, atUs }: TraceEvent, { clause, ...details }: ViolationDetails): LawResult {
+  const { name, title, source, often = "" } = law;
+  return { law: name, title, source, often, n, atUs, frames: [], ...details };
 }

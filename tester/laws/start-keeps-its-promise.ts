@@ -140,28 +140,25 @@ function onStarted(
   if (!event.isLeader) return undefined;
   const { server, index, term } = event;
   const name = nameOf(server, servers);
-  if (!leads(known, term)) {
-    return {
-      servers: [server],
-      what: `${name}'s start() reports that it leads term ${term}, but getState disagrees.`,
-      expected: known.isLeader
-        ? `term ${known.term}`
-        : `isLeader: false (${name} isn't the leader in term ${known.term})`,
-      got: `isLeader: true, index ${index}, term ${term}`,
-    };
-  }
+  const disagreeing = (expected: string): ViolationDetails => ({
+    servers: [server],
+    what: `${name}'s start() reports that it leads term ${term}, but getState disagrees.`,
+    expected,
+    got: `isLeader: true, index ${index}, term ${term}`,
+  });
+  if (!known.isLeader) return disagreeing(`isLeader: false (${name} isn't the leader in term ${known.term})`);
   const expected = known.lastIndex + 1;
   if (known.lastIndex > 0 && index !== expected) {
     return {
       servers: [server],
-      what: `In term ${term}, ${name} assigns index ${index} to a command, right after index ${known.lastIndex}.`,
+      what: `In term ${known.term}, ${name} assigns index ${index} to a command, right after index ${known.lastIndex}.`,
       expected: `index ${expected}`,
       got: `index ${index}`,
     };
   }
   known.lastIndex = index;
   known.promised.set(index, command);
-  return undefined;
+  return term === known.term ? undefined : { ...disagreeing(`term ${known.term}`), clause: "term-of-start" };
 }
 
 function onState(known: ServerRecord, event: EventOf<"state">): undefined {

@@ -5,7 +5,7 @@
 import type { EventOf, TraceEvent } from "../engine/trace/event";
 import { groupsIn, GroupView } from "../engine/trace/groups";
 import { answeredByTheService } from "../laws/answered-by-the-service";
-import { judge, type Law } from "../laws/law";
+import { judge, type Judgment, type Law } from "../laws/law";
 import { LAWS_OF_ANY_CODE } from "../laws/laws";
 import { showsItsPoint } from "../laws/shows-its-point";
 import type { LawResult } from "../laws/violation";
@@ -13,7 +13,7 @@ import type { Protocol } from "./protocol";
 import { lawsOf } from "./protocols";
 
 /** Receives each event of a run in order, and returns a violation if the event shows one. */
-type Judge = (event: TraceEvent) => LawResult | undefined;
+type Judge = (event: TraceEvent) => Judgment | undefined;
 
 /** Whether a law is about agreement among replicas, rather than about a service, a scenario or code in general. */
 export function isLawOfReplicas(protocol: Protocol, name: string): boolean {
@@ -21,10 +21,19 @@ export function isLawOfReplicas(protocol: Protocol, name: string): boolean {
   return lawsOf(protocol).some((law) => law.name === name) && !others.some((law) => law.name === name);
 }
 
-/** @param without the name of a law or demand to turn off */
-export function judgeRun(protocol: Protocol, ofLab: readonly Law[], run: EventOf<"run">, without?: string): Judge {
+/**
+ * @param without the name of a law or demand to turn off
+ * @param unchecked the laws and clauses that the program's course doesn't check
+ */
+export function judgeRun(
+  protocol: Protocol,
+  ofLab: readonly Law[],
+  run: EventOf<"run">,
+  without?: string,
+  unchecked?: readonly string[],
+): Judge {
   const all = lawsOf(protocol, ofLab);
-  const judged = (laws: readonly Law[], of = run): Judge => judge(laws, of, without, protocol.voting);
+  const judged = (laws: readonly Law[], of = run): Judge => judge(laws, of, without, protocol.voting, unchecked);
   if (groupsIn(run).length === 0) return judged(all);
   const ofReplicas = lawsOf(protocol).filter(({ name }) => isLawOfReplicas(protocol, name));
   const ofAll = [...LAWS_OF_ANY_CODE, ...ofLab].map(({ name }) => name);
@@ -78,7 +87,7 @@ function atTheEnd(violations: readonly (LawResult | undefined)[]): LawResult | u
   return other ?? (violations.includes(undefined) ? undefined : violations[0]);
 }
 
-function inWhole(violation: LawResult | undefined, view: GroupView): LawResult | undefined {
+function inWhole(violation: Judgment | undefined, view: GroupView): Judgment | undefined {
   if (violation === undefined || violation.law === showsItsPoint.name) return violation;
   const [what, expected, got] = [violation.what, violation.expected, violation.got].map((text) => view.renamed(text));
   const servers = violation.servers.map((id) => view.nodeOf(id));

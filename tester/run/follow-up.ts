@@ -68,16 +68,12 @@ const NONE: FurtherRuns = { failed: [], runs: 0 };
  * Returns a follow-up that doesn't pass, or else the original run. The outcome includes the count and CPU time of all
  * follow-ups, and the families that failed. The result is a pure function of the passing run's token and the options.
  */
-export async function followUp(
-  loaded: Bootable,
-  scenario: Scenario,
-  passed: Run,
-  asked: FollowUpOptions,
-): Promise<Run> {
-  const options = stopping(asked);
+export async function followUp(loaded: Bootable, scenario: Scenario, own: Run, asked: FollowUpOptions): Promise<Run> {
+  const { passed, unchecked } = withoutUnchecked(own);
+  const options = stopping({ ...asked, ignoresUnchecked: unchecked.length > 0 });
   const isAudited = scenario.abilities?.isAudited === true;
   const hasWalks = passed.edited.all.length === 0 && walkEventsOf(scenario) > 0;
-  if (!hasAudits(loaded, scenario) && !hasWalks) return passed;
+  if (!hasAudits(loaded, scenario) && !hasWalks) return own;
   const before = cpuMs();
   const audits = isAudited ? await unlessStopped(audit(loaded, scenario, passed, options), NONE) : NONE;
   const goesOn = audits.failed.length === 0 || options.auditsAll;
@@ -86,6 +82,7 @@ export async function followUp(
   // Stalls come last. They may cost no points, and must then hide no failure that does.
   const stalls = failed.length === 0 ? await unlessStopped(stall(loaded, scenario, passed, options), NONE) : NONE;
   if (scenario.abilities?.stallsCount) failed.push(...stalls.failed);
+  failed.push(...unchecked);
   const [unfinished] = [stalls, audits, walks].flatMap((each) => each.unfinished ?? []);
   const shown = worstOf(failed) ?? noting(passed, { ...stalls, unfinished });
   const spentMs = passed.outcome.cpuMs + cpuMs() - before;
@@ -104,8 +101,16 @@ export async function followUp(
   };
 }
 
+/** A run that broke only unchecked laws gets all its follow-ups too, or else one bug would hide the others. */
+function withoutUnchecked(own: Run): { passed: Run; unchecked: Run[] } {
+  if (own.whole === undefined) return { passed: own, unchecked: [] };
+  return { passed: { ...own, trace: own.whole, outcome: { ...own.outcome, verdict: "pass" } }, unchecked: [own] };
+}
+
 function familiesOf(failed: readonly Run[]): Pick<RunOutcome, "failedFamilies"> {
-  const families = failed.flatMap(({ outcome }) => (isFailure(outcome) ? [familyOf(outcome.edits)] : []));
+  const families = failed.flatMap(({ outcome }) =>
+    isFailure(outcome) ? (outcome.failedFamilies ?? [familyOf(outcome.edits)]) : [],
+  );
   return families.length === 0 ? {} : { failedFamilies: [...new Set(families)] };
 }
 

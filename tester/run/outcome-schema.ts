@@ -72,7 +72,7 @@ export const outcomeSchema = z.object({
    * follow-up.
    */
   followUps: count.optional(),
-  /** The families of the follow-up runs that failed. Older files lack this field. */
+  /** The families of the follow-up runs that failed, and that of unchecked laws. Older files lack this field. */
   failedFamilies: list(z.enum(FAMILIES), FAMILIES.length).optional(),
   /** Set if a server printed a source position, as in a stack trace. The trace then changes when that line moves. */
   logsLines: z.literal(true).optional(),

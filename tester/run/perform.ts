@@ -9,6 +9,7 @@ import { findScenario } from "../course/registry";
 import { followUp } from "./follow-up";
 import type { RunOptions } from "./playthrough";
 import { runOnce, type Run } from "./run";
+import { passesChecked } from "../score/run";
 import { situationsIn } from "./situations";
 import { REPLAY_TRACE_MAX, TRACE_MAX } from "./limits";
 
@@ -37,7 +38,7 @@ export async function perform(
   const isShared = usesSharedRealms(program, request);
   const plain = { watch, without, advances, isShared, skipsHash: request.skipsHash };
   const run = await runOnce(log ?? program, scenario, seed, edits, { ...plain, states });
-  const goesOn = request.followsUp && run.outcome.verdict === "pass";
+  const goesOn = request.followsUp && (edits === "" ? passesChecked(run.outcome) : run.outcome.verdict === "pass");
   const options = { ...plain, begins, auditsAll, walksFurther, stopsBefore };
   const shown = goesOn ? await followUp(log ?? program, scenario, run, options) : run;
   const answer = answerTo(request, shown);

@@ -17,6 +17,7 @@ import {
 } from "../engine/trace/event";
 import type { Inspected } from "../engine/trace/inspected";
 import { Trace } from "../engine/trace/trace";
+import type { Judgment } from "../laws/law";
 import type { LawResult } from "../laws/violation";
 import { judgeRun } from "../protocols/judge-run";
 import { protocolOf } from "../protocols/protocols";
@@ -65,7 +66,10 @@ interface HandledEvent {
 /** Wraps a realm's mailbox to observe each event. It must not change anything. */
 export type MailboxWrapper = (realm: Mailbox, trace: Trace) => Mailbox;
 
-/** The options of a run. All except `without` and `isShared` only observe the run, and don't change it. */
+/**
+ * The options of a run. All except `without`, `ignoresUnchecked` and `isShared` only observe the run, and don't change
+ * it.
+ */
 export interface RunOptions {
   watch?: HandledEvent | undefined;
   /** Whether to use the program's shared realms, which it must have. run.ts says when a failure counts there. */
@@ -74,6 +78,8 @@ export interface RunOptions {
   skipsHash?: boolean | undefined;
   /** A law or demand to disable, in order to measure what it catches. Such a run is never used for a verdict. */
   without?: string | undefined;
+  /** Whether a run passes if it breaks only laws that the program's course doesn't check. */
+  ignoresUnchecked?: boolean | undefined;
   /** The debugger's hook. */
   around?: MailboxWrapper | undefined;
   /** Collects each server's Raft fields after every event. */
@@ -124,11 +130,22 @@ export function firstEvent(
   };
 }
 
+/** Returns the laws and clauses that the program's own course doesn't check in a test. */
+function uncheckedIn(
+  { role = "raft", snapshotEvery }: Scenario,
+  { unchecked }: Bootable["program"],
+): readonly string[] {
+  return unchecked?.[role !== "raft" ? "service" : snapshotEvery === undefined ? "log" : "snapshots"] ?? [];
+}
+
 /** Each instance plays once, through either {@link fromTheStart} or {@link afterPowerCut}. */
 export class Playthrough {
   readonly trace = new Trace();
   readonly edited: Edits;
+  /** The violation that ended the run. */
   violation: LawResult | undefined;
+  /** The first violation of a law that the program's course doesn't check. The run goes on after it. */
+  unchecked: LawResult | undefined;
   /** The virtual time at which an audit took over, if one did. */
   auditedAtUs: number | undefined;
   /** Only a passing run without edits is reviewed, because any other may end in the middle of its work. */
@@ -139,7 +156,7 @@ export class Playthrough {
   cluster!: ClusterEngine;
   private readonly scenario: Scenario;
   private readonly servers: number;
-  private readonly judged: (event: TraceEvent) => LawResult | undefined;
+  private readonly judged: (event: TraceEvent) => Judgment | undefined;
   /** The realms whose resources must be released when the run ends. */
   private readonly realmsToRelease: Mailbox[] = [];
   private isBroken = false;
@@ -166,7 +183,13 @@ export class Playthrough {
       layoutOf(scenario) === undefined ? (this.edited.last("size")?.servers ?? scenario.servers) : scenario.servers;
     const first = firstEvent(scenario, { seed, edits, servers: this.servers }, loaded.program);
     const run = this.trace.record(0, first) as EventOf<"run">;
-    this.judged = judgeRun(protocolOf(loaded.program.protocol), scenario.laws ?? [], run, options.without);
+    const unchecked = uncheckedIn(scenario, loaded.program);
+    this.judged = judgeRun(protocolOf(loaded.program.protocol), scenario.laws ?? [], run, options.without, unchecked);
+  }
+
+  /** The violation to report. One that ended the run comes first, because only that can cost the test its points. */
+  get failure(): LawResult | undefined {
+    return this.violation ?? this.unchecked;
   }
 
   /**
@@ -196,7 +219,7 @@ export class Playthrough {
     const audit = this.edited.last("powerCut")!;
     for (let n = 1; n <= audit.n && n < events.length && !isLast(events[n]); n++) {
       trace.events.push(events[n]);
-      this.judged(events[n]);
+      this.check(events[n]);
     }
     // Edits that refer to faults, commands or messages by number apply only to the scenario, so keep only those that
     // select nodes.
@@ -252,13 +275,22 @@ export class Playthrough {
       return this.cluster.stop();
     }
     const event = this.trace.record(this.cluster.sim.nowUs, data);
-    this.violation = this.judged(event);
+    this.violation = this.check(event);
     this.isOver = this.violation !== undefined || kind === "end";
     this.isBroken ||= this.violation !== undefined || kind === "unmet";
     if (this.violation !== undefined) this.cluster.stop();
     this.countWork(kind === "save" ? data.sizeBytes : kind === "send" ? data.args.length : 0);
     if (this.triggers.length > 0) this.fireTriggers(event.n);
   };
+
+  /** Returns the violation that ends the run at this event, if any. */
+  private check(event: TraceEvent): LawResult | undefined {
+    const judgment = this.judged(event);
+    if (!judgment?.isUnchecked) return judgment;
+    const { isUnchecked, ...violation } = judgment;
+    if (!this.options.ignoresUnchecked) this.unchecked ??= violation;
+    return undefined;
+  }
 
   private get isWalk(): boolean {
     return this.edited.last("walk") !== undefined;
@@ -316,6 +348,7 @@ export class Playthrough {
       role,
       hasOwnMessages: loaded.program.hasOwnMessages,
       liberties: loaded.program.liberties,
+      correctsTerms: uncheckedIn(scenario, loaded.program).includes("term-of-start"),
       hasRanges: (scenario.walkable ?? scenario).abilities?.hasRanges,
       dropsExcessPrints: this.isHeavy || this.isWalk,
       unreachableMaxMs: unreachableMaxMs(role),

@@ -14,6 +14,7 @@ import { breaksSafety } from "../laws/safety";
 import { submissionErrors } from "../laws/submission-errors";
 import type { LawResult } from "../laws/violation";
 import { lawsOf, protocolOf } from "../protocols/protocols";
+import { UNCHECKED } from "../score/families";
 import type { Language } from "../submission/language";
 import { languageOf } from "../submission/languages";
 import type { RunOutcome, RunStats } from "./outcome";
@@ -29,6 +30,8 @@ export interface Run {
   outcome: RunOutcome;
   trace: Trace;
   edited: Edits;
+  /** Set if the run broke only unchecked laws. `trace` then ends at the first violation, and this is all of it. */
+  whole?: Trace | undefined;
 }
 
 /** The playthroughs of a run. They are the same one, unless the run has a power cut. */
@@ -100,7 +103,8 @@ export async function runOnce(
   }
   const goals = goalsOf(scenario, last);
   const spentMs = cpuMs() - before;
-  const { violation, trace, cluster } = last;
+  const { failure: violation, cluster } = last;
+  const { trace, whole } = cutAtFailure(last, options);
   const { lab, name } = scenario;
   const { protocol, isHunt } = loaded.program;
   const language = languageOf(loaded.program);
@@ -114,7 +118,8 @@ export async function runOnce(
     logs: outputBefore(violation, trace, cluster, language),
     ...languageOfFailure(violation, language),
     ...(isUnsafe(violation, scenario, protocol) && { breaksSafety: true }),
-    stats: statsOf(cluster, trace),
+    ...(whole && { failedFamilies: [UNCHECKED] }),
+    stats: statsOf(cluster, last.trace),
     ...goals,
     marks: cluster.marks.all,
     storm: verdictOfLawResult(violation) === "fail" ? stormOf(cluster, language) : undefined,
@@ -129,12 +134,23 @@ export async function runOnce(
   if (outcome.verdict === "fail" && trace.events.some(({ kind }) => kind === "stall")) {
     const only = roundsOf(first.cluster.stalls!.played);
     const unstalled = first.edited.all.map((edit) => (edit.kind === "continuation" ? { ...edit, only } : edit));
-    const plainly = { ...options, states: undefined, around: undefined };
+    const plainly = { ...options, states: undefined, around: undefined, ignoresUnchecked: whole === undefined };
     const control = await runOnce(loaded, scenario, seed, printEdits(unstalled), plainly);
     outcome.stalls = stallsToBlame(trace, control);
     outcome.cpuMs += control.outcome.cpuMs;
   }
-  return { outcome, trace, edited: first.edited };
+  return { outcome, trace, whole, edited: first.edited };
+}
+
+/** Reports expect a failed run's trace and states to end at the violation, even if the run went on. */
+function cutAtFailure(
+  { violation, unchecked, trace }: Playthrough,
+  { states = [] }: RunOptions,
+): Pick<Run, "trace" | "whole"> {
+  if (violation !== undefined || unchecked === undefined) return { trace };
+  const last = states.findIndex(({ n }) => n >= unchecked.n);
+  if (last >= 0) states.splice(last, Infinity, { ...states[last], n: unchecked.n });
+  return { trace: trace.upTo(unchecked.n), whole: trace };
 }
 
 /** A passing run has reached its required goals, since a law checks those. */

@@ -3,7 +3,10 @@
  * points.
  */
 
-/** Each name completes "an extra run with". Grades store these names. */
+/** The family of all runs that break only laws that the program's own course doesn't check, even a test's own runs. */
+export const UNCHECKED = "unchecked laws";
+
+/** Each name but the last completes "an extra run with". Grades store these names. */
 export const FAMILIES = [
   "old messages",
   "lost messages",
@@ -13,6 +16,7 @@ export const FAMILIES = [
   "delays",
   "heavy loads",
   "random faults",
+  UNCHECKED,
 ] as const;
 
 export type Family = (typeof FAMILIES)[number];

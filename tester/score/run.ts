@@ -1,5 +1,5 @@
 /** Classifies a run for scoring. */
-import type { Family } from "./families";
+import { UNCHECKED, type Family } from "./families";
 import type { PartRules } from "./rules";
 
 /** The fields of a run's outcome that its score depends on. */
@@ -18,9 +18,22 @@ export function isFailure({ verdict }: Pick<ScoredRun, "verdict">): boolean {
   return verdict === "fail" || verdict === "not-started";
 }
 
-/** Whether this is an audit or a walk that failed after the seed's own run passed. */
+/** Whether a run broke a law that its course doesn't check. For a run without follow-ups, it then broke no other. */
+export function breaksUnchecked({ failedFamilies }: Pick<ScoredRun, "failedFamilies">): boolean {
+  return failedFamilies?.includes(UNCHECKED) ?? false;
+}
+
+/** Whether a run without follow-ups passed all that its course checks, so that audits and walks can follow it. */
+export function passesChecked(run: ScoredRun): boolean {
+  return run.verdict === "pass" || breaksUnchecked(run);
+}
+
+/**
+ * Whether this is an audit or a walk that failed after the seed's own run passed. An own run that breaks only unchecked
+ * laws counts as one.
+ */
 export function isFailedFollowUp(run: ScoredRun): boolean {
-  return isFailure(run) && run.followUps !== undefined;
+  return isFailure(run) && (run.followUps !== undefined || breaksUnchecked(run));
 }
 
 /**

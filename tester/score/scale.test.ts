@@ -24,7 +24,7 @@ test.each([
   ["a low score is scaled too", [earning(50), unsafe(50)], 45],
   ["a family costs 2%, however many tests show it", [audited(50, "crashes"), audited(50, "crashes")], 98],
   ["each family costs 2%", [audited(50, "crashes", "outages"), audited(50, "delays")], 94],
-  ["families and safety add up", [audited(80, ...FAMILIES), unsafe(20)], 59],
+  ["families and safety add up", [audited(80, ...FAMILIES), unsafe(20)], 57],
   ["a program that does nothing earns nothing", [unsafe(100)], 0],
 ])("%s", (_, tests, earned) => {
   const score = scorePart(tests, SCALE);

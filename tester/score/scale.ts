@@ -4,7 +4,7 @@
  */
 import { sumBy } from "../base/sum";
 import type { Deduction, NamedTestScore } from "./deduction";
-import { FAMILIES } from "./families";
+import { FAMILIES, UNCHECKED } from "./families";
 import { rounded } from "./rounded";
 import type { TestScore } from "./test-score";
 
@@ -37,13 +37,16 @@ const CHARGES: readonly Charge[] = [
   ...FAMILIES.map((family): Charge => ({
     name: family,
     percent: FAMILY_PERCENT,
-    what: `An extra run with ${family} failed`,
+    what:
+      family === UNCHECKED
+        ? "A run broke a law that the course's own tests don't check"
+        : `An extra run with ${family} failed`,
     isCausedBy: ({ failedFamilies = [] }) => failedFamilies.includes(family),
   })),
 ];
 
-/** The percentage of the tests' points that is left after all deductions. */
-export const PERCENT_LEFT_MIN = 100 - sumBy(CHARGES, ({ percent }) => percent);
+/** The percentage of the tests' points that is left after all deductions. Only stored grades have "lost messages". */
+export const PERCENT_LEFT_MIN = 100 - sumBy(CHARGES, ({ name, percent }) => (name === "lost messages" ? 0 : percent));
 
 /** Returns the percentage that a test's failures cost, if no other test fails in the same ways. */
 export function percentCausedBy(test: TestScore): number {

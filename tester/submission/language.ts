@@ -31,6 +31,8 @@ export interface BuildRequest {
   protocol: ProtocolInterface;
   /** Whether the build undoes changes to the course's files that would make tests easier to pass. */
   holdsToSkeleton?: boolean | undefined;
+  /** Whether the program lists the laws that its course's tester doesn't check. */
+  listsUnchecked?: boolean | undefined;
   /** Extra environment variables for the program, in addition to those of every run. */
   environment?: Readonly<Record<string, string>> | undefined;
   /** Whether the program reports its branches and probes. Such a program only repeats a run, and is never graded. */

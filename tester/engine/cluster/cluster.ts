@@ -82,6 +82,7 @@ export interface ClusterOptions extends ClusterSetting {
    */
   hasRanges?: boolean | undefined;
   dropsExcessPrints?: boolean | undefined;
+  correctsTerms?: boolean | undefined;
   unreachableMaxMs: number;
   differences?: Differences | undefined;
   voting?: Voting | undefined;
@@ -171,6 +172,7 @@ export class ClusterEngine implements Cluster {
       isPunctual,
       hasRanges: options.hasRanges,
       dropsExcessPrints: options.dropsExcessPrints,
+      correctsTerms: options.correctsTerms,
       realm,
       role,
       maxRaftState,

@@ -50,6 +50,8 @@ export interface HostOptions {
   hasRanges?: boolean | undefined;
   /** Whether prints beyond the budget are dropped. Under a heavy load, ordinary debug output would exceed it. */
   dropsExcessPrints?: boolean | undefined;
+  /** Whether a run goes on after `start` has returned a wrong term. The scenario then gets the term of `getState`. */
+  correctsTerms?: boolean | undefined;
   durable?: DurableState | undefined;
   realm: () => Mailbox;
   role: Role;
@@ -259,6 +261,9 @@ export class Host implements Nodes {
   /** Calls `start` in a separate event. Returns undefined if the server crashed during the call. */
   async start(id: NodeId, command: JsonText): Promise<Started | undefined> {
     const starting: Process["starting"] = (this.servers[id].starting = {});
+    const { term, isLeader } = this.servers[id];
+    // A wrong term would look like a lost election, which excuses a leader from committing the command.
+    if (this.options.correctsTerms && isLeader) starting.term = term;
     this.commanded.add(Math.floor(this.options.sim.nowUs / 1_000_000));
     // Awaiting `call` here would delay the scenario by a microtask, which could change the order of its concurrent
     // steps.
@@ -470,7 +475,8 @@ export class Host implements Nodes {
 
   private started(id: NodeId, started: Started): void {
     const server = this.servers[id];
-    if (server.starting !== undefined) server.starting.answer = started;
+    const { starting } = server;
+    if (starting !== undefined) starting.answer = { ...started, term: starting.term ?? started.term };
     server.starting = undefined;
     this.options.record({ kind: "started", server: id, ...started });
   }
@@ -551,7 +557,7 @@ export class Host implements Nodes {
   }
 
   private apply(server: Server, index: number, command: JsonText): void {
-    server.applied = index;
+    server.applied = Math.max(server.applied, index);
     server.uncommitted = 0;
     server.commands.set(index, command);
     this.options.record({ kind: "apply", server: server.id, index, command });

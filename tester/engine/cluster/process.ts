@@ -43,9 +43,9 @@ export class Process {
 
   /**
    * The call to `start` that hasn't returned yet. Only in a language with threads can the call still be open after its
-   * event.
+   * event. `term` replaces the term that the call returns.
    */
-  starting: { answer?: Started } | undefined;
+  starting: { answer?: Started; term?: number } | undefined;
 
   /** Decides, for each event, whether the process crashes during it. */
   crashPlan: CrashPlan | undefined;

@@ -5,7 +5,7 @@
  * effects. All fields are numbers, strings or booleans. No object crosses the boundary.
  */
 
-import type { Liberty } from "./program";
+import type { Liberty, UncheckedLaws } from "./program";
 import type { Dice } from "../sim/random";
 import type { EventOf, Group, JsonText, Thrown } from "../trace/event";
 import type { MethodCall } from "../trace/replica-methods";
@@ -190,6 +190,7 @@ export interface Bootable {
     readonly isHunt?: true | undefined;
     readonly hasOwnMessages?: true | undefined;
     readonly liberties?: readonly Liberty[] | undefined;
+    readonly unchecked?: UncheckedLaws | undefined;
     readonly branches?: readonly unknown[] | undefined;
   };
   /** Creates a realm that contains the program but hasn't booted yet. An inspected one reports its probes. */

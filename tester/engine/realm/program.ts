@@ -77,8 +77,23 @@ export interface Program extends Code {
   hasOwnMessages?: true | undefined;
   /** What the program's own course accepts, although raftlab's labs don't. */
   liberties?: readonly Liberty[] | undefined;
+  /** The laws that the program's own course doesn't check. */
+  unchecked?: UncheckedLaws | undefined;
   /** True if the program is the target of a student's bug hunt. */
   isHunt?: true | undefined;
+}
+
+/**
+ * The laws that a course's tester doesn't check, for each kind of lab part. Each item names a law, or a clause of one.
+ * A run that breaks such a law goes on, so no demand can be listed: an unmet one ends its test.
+ */
+export interface UncheckedLaws {
+  /** Raft alone, without snapshots. */
+  log: readonly string[];
+  /** Raft alone, with the tester's snapshots. */
+  snapshots: readonly string[];
+  /** Raft under a service. */
+  service: readonly string[];
 }
 
 /**

@@ -43,6 +43,11 @@ export class Trace {
     return event;
   }
 
+  /** Returns a new trace that ends with event number `n`. */
+  upTo(n: number): Trace {
+    return Object.assign(new Trace(), { events: this.events.slice(0, n + 1) });
+  }
+
   /** Returns the whole trace as JSON Lines, with a newline after each event. */
   jsonl(): string {
     let text = "";

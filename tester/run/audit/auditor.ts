@@ -149,7 +149,7 @@ export class Auditor {
     const failing = await withFewestStalls(audit, async (tried) => {
       const played = await this.play(tried, { events: [], edits: before });
       this.locks.push(...played.cluster.stalls!.locks.values());
-      return played.violation && { ...begunIn(played.trace.events, tried), only: played.cluster.stalls!.played };
+      return played.failure && { ...begunIn(played.trace.events, tried), only: played.cluster.stalls!.played };
     });
     return failing && confirmFailure(loaded, scenario, seed, printEdits([...before, failing]), options);
   }
@@ -205,7 +205,7 @@ export class Auditor {
       ...base.edits,
       audit.kind === "continuation" ? begunIn(played.trace.events.slice(0, n + 1), audit) : audit,
     ];
-    if (played.violation !== undefined) {
+    if (played.failure !== undefined) {
       const edits = printEdits(editsUpTo(Infinity));
       // Two traces of a heavy load may not fit in memory.
       discard(played.trace.events);

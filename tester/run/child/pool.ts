@@ -7,7 +7,7 @@ import { Positions } from "../../engine/realm/source-map";
 import { languageOf } from "../../submission/languages";
 import { tokenOf } from "../../course/token";
 import { familyOf } from "../audit/family";
-import { isFailure } from "../../score/run";
+import { isFailure, passesChecked } from "../../score/run";
 import { withUnfinishedAudit } from "../audit/stall-warnings";
 import { CONTROL_REQUEST } from "../control/scenario";
 import { GivenUp, KitFault } from "../../base/fault";
@@ -118,7 +118,7 @@ export class Pool implements Runner {
   private async judge(request: RunRequest): Promise<RunReply> {
     if (this.lastWasOverLimit) {
       const first = await this.alone(withoutFollowUps(request));
-      if (!request.followsUp || first.outcome.verdict !== "pass") return first;
+      if (!request.followsUp || !passesChecked(first.outcome)) return first;
     }
     const shared = this.isShared ? await this.inSharedRealms(request) : undefined;
     if (shared !== undefined) return shared;

@@ -56,6 +56,7 @@ export async function buildInOtherLanguage(
     environment: options.environment,
     isInstrumented: options.isInstrumented,
     holdsToSkeleton: hasDefault("skeleton"),
+    listsUnchecked: hasDefault("unchecked-laws"),
   };
   return language?.build(files, order, new SandboxedToolRunner(`${language.name}'s build`, sandbox, options));
 }

@@ -82,7 +82,7 @@ export async function searchByWalks(
     await walk.fromTheStart();
     const [{ events }, audits] = [walk.trace, auditor.count];
     auditor.noteEnd(walk, edits);
-    if (walk.violation !== undefined) failed = await confirmFailure(loaded, test, seed, edits, options);
+    if (walk.failure !== undefined) failed = await confirmFailure(loaded, test, seed, edits, options);
     else if (test.abilities?.isAudited) failed = await auditor.audit(events, [edit]);
     const cost =
       withoutTimers(events).reduce((sum, { kind }) => sum + (COSTS[kind] ?? 1), walk.cluster.volume / BYTES_A_UNIT) *

@@ -1,5 +1,6 @@
 /** Describes how a test's seeds fared. */
 import { SEEDS_MAX } from "../../../course/tiers";
+import { breaksUnchecked } from "../../../score/run";
 import { isMasked } from "../../hidden-test";
 import type { TestGrade } from "../../result";
 import { keepsPoints } from "../../sheet";
@@ -10,14 +11,19 @@ export function whySeedsDiffer(tests: readonly TestGrade[]): string | undefined 
   return "Each test earns the share of its seeds that pass, and after a failure the grader tries more seeds where the points are least certain.";
 }
 
+function whyPointsStay(test: TestGrade): string {
+  return breaksUnchecked(test)
+    ? "it passes without the laws that the course's own tests don't check"
+    : "only an audit or a run with random faults failed";
+}
+
 /** A test stops at the first failing seed, unless each seed earns a share of the points. */
 export function seedsInWords(test: TestGrade): string {
   const { verdict, earned, seedsRun, seedsPassed, seedsPlanned } = test;
   if (isMasked(test)) return "not shown";
   if (test.notExercised !== undefined) return `${seedsPassed} passed; not exercised: ${test.notExercised.join("; ")}`;
   if (verdict === "pass") return seedsPlanned === 1 ? "1 passed" : `all ${seedsPlanned} passed`;
-  if (keepsPoints(test))
-    return `${seedsRun} run; the test keeps its points, because only an audit or a run with random faults failed`;
+  if (keepsPoints(test)) return `${seedsRun} run; the test keeps its points, because ${whyPointsStay(test)}`;
   if (seedsPassed === seedsRun) return `${seedsRun} of ${seedsPlanned} run`;
   if (earned === 0 && seedsPassed === seedsRun - 1 && test.seedsMax === undefined)
     return `stopped at seed ${seedsRun} of ${seedsPlanned}`;

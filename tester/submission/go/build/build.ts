@@ -106,7 +106,7 @@ async function ifBuilt(building: Promise<Compiled>): Promise<Compiled | undefine
 async function buildPlan(
   plan: GoPlan,
   target: GoTarget,
-  { role: demanded, protocol: { name, replica }, environment, isInstrumented }: BuildRequest,
+  { role: demanded, protocol: { name, replica }, environment, isInstrumented, listsUnchecked }: BuildRequest,
   site: BuildSite,
 ): Promise<Compiled> {
   const { go } = site;
@@ -137,11 +137,15 @@ async function buildPlan(
     ...serving,
     protocol: name,
     replica: { ...replica, showsAllFields: own.length === plan.sources.length },
-    liberties: plan.skeleton.allows,
+    ...leniencyOf(plan, listsUnchecked),
     ...code,
     ...identityOf(plan),
   };
   return { ok: true, program };
+}
+
+function leniencyOf({ skeleton }: GoPlan, listsUnchecked = false): Pick<GoProgram, "liberties" | "unchecked"> {
+  return { liberties: skeleton.allows, unchecked: listsUnchecked ? skeleton.unchecked : undefined };
 }
 
 /** Builds the module, unless it is in the cache. */

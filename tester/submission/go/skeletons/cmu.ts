@@ -1,5 +1,5 @@
 /** The Raft project of CMU's 15-440: elections and the log, without a persister. */
-import type { Skeleton } from "./skeleton";
+import { UNCHECKED_AT_MIT, type Skeleton } from "./skeleton";
 
 const RPC = "github.com/cmu440/rpc";
 
@@ -23,6 +23,7 @@ func (p peer) Kill()                              { p.rf.${kill}() }
 func (p peer) RaftlabAdapts() any                 { return p.rf }`,
     parts: [],
     allows: ["resent-commands", "int-commands", "negative-terms"],
+    unchecked: UNCHECKED_AT_MIT,
     untaken: "raftlab tests only your Raft project, as Labs 2A and 2B.",
   };
 }

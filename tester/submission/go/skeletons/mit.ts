@@ -1,5 +1,5 @@
 /** The editions of MIT's 6.824 and 6.5840 from 2020 to 2026. */
-import { asksToInstall, takesSnapshots, type SkeletonClues, type Skeleton } from "./skeleton";
+import { asksToInstall, takesSnapshots, UNCHECKED_AT_MIT, type SkeletonClues, type Skeleton } from "./skeleton";
 
 const OLDER_SAVES = ["SaveRaftState", "SaveStateAndSnapshot"];
 
@@ -15,6 +15,7 @@ const mit2020: Skeleton = {
   persister: { saves: OLDER_SAVES, copies: false },
   parts: ["persistence", "store", "store-snapshots"],
   allows: ["instant-network"],
+  unchecked: UNCHECKED_AT_MIT,
   untaken: "raftlab doesn't support MapReduce, the single key/value server of 2024, or the shard labs before 2025.",
 };
 
@@ -65,6 +66,7 @@ const mit2025: Skeleton = {
   persister: { folder: "tester1", saves: ["Save"], copies: true },
   parts: ["persistence", "snapshots", "services"],
   allows: ["instant-network"],
+  unchecked: UNCHECKED_AT_MIT,
   installsAtOnce: true,
   numbering: 2025,
   untaken: "raftlab doesn't support MapReduce, your Lab 1.",

@@ -1,7 +1,7 @@
 /**
  * Princeton's COS 418: assignments 3 and 4 are Raft, and assignment 5 is the store. MIT used the same names until 2017.
  */
-import { wordsOfStruct, type Skeleton } from "./skeleton";
+import { UNCHECKED_AT_MIT, wordsOfStruct, type Skeleton } from "./skeleton";
 
 export const princeton: Skeleton = {
   title: "Princeton COS 418",
@@ -15,5 +15,6 @@ export const princeton: Skeleton = {
   persister: { saves: ["SaveRaftState", "SaveSnapshot"], copies: false },
   parts: ["persistence", "store"],
   allows: ["resent-commands", "int-commands", "negative-terms", "store-without-raft", "instant-network"],
+  unchecked: UNCHECKED_AT_MIT,
   untaken: "raftlab doesn't support your assignments 1 and 2.",
 };

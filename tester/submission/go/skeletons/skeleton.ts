@@ -1,6 +1,6 @@
 /** Describes the code that a course hands out, and what its own tester requires (docs/extending/a-go-skeleton.md). */
 import type { GoFeature } from "../../../engine/realm/go/program";
-import type { Liberty } from "../../../engine/realm/program";
+import type { Liberty, UncheckedLaws } from "../../../engine/realm/program";
 
 /** What a submission's files show of their skeleton. */
 export interface SkeletonClues {
@@ -44,6 +44,8 @@ export interface Skeleton {
   parts: readonly GoFeature[];
   /** What the course's tester accepts, although raftlab's own labs don't. */
   allows: readonly Liberty[];
+  /** The laws that the course's tester doesn't check. By default it checks all. */
+  unchecked?: UncheckedLaws;
   /** True if the course's tester never calls `CondInstallSnapshot`, even if a Raft has that method. */
   installsAtOnce?: boolean;
   /** The key of the course's lab numbers in each lab part's scope, if they differ from raftlab's. */
@@ -51,6 +53,19 @@ export interface Skeleton {
   /** A message about the course's labs that raftlab doesn't test. */
   untaken: string;
 }
+
+/**
+ * What MIT's tester doesn't check, nor those that derive from it. They read `applyCh` only in the Raft labs, and look
+ * for repeats only if they take snapshots. They try again if `Start` returns another term than `GetState`.
+ *
+ * Students choose their skeleton with their files, so all that share a lab part must list the same laws for it. That is
+ * why repeats count in 2D even for the edition of 2021, whose tester skips them.
+ */
+export const UNCHECKED_AT_MIT: UncheckedLaws = {
+  log: ["repeated-entry", "term-of-start"],
+  snapshots: ["old-snapshot", "term-of-start"],
+  service: ["applied-in-order"],
+};
 
 /** Returns the words in the declaration of a struct, which include the names of its fields. */
 export function wordsOfStruct(code: string, name: string): string[] {

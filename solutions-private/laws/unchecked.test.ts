@@ -1,0 +1,109 @@
+/**
+ * Tests that a law which a course doesn't check costs once, and hides no other bug. The programs are model-written
+ * forms of the TypeScript reference, which is cheap to build, with the list of the Go skeletons.
+ */
+import { findScenario } from "../../tester/course/registry";
+import type { Program } from "../../tester/engine/realm/program";
+import { LoadedProgram } from "../../tester/engine/realm/realm";
+import type { RunOutcome } from "../../tester/run/outcome";
+import { perform } from "../../tester/run/perform";
+import { runOnce } from "../../tester/run/run";
+import { scorePart } from "../../tester/score/part-score";
+import { partRulesOf } from "../../tester/score/rules";
+import { scoreTest } from "../../tester/score/test-score";
+import { UNCHECKED_AT_MIT } from "../../tester/submission/go/skeletons/skeleton";
+import { SKELETONS } from "../../tester/submission/go/skeletons/skeletons";
+import { buildProgram } from "../programs/build";
+import type { Change } from "../programs/change";
+
+const SEND = "      this.applyCh.send(msg);\n";
+const TWICE: Change = { find: SEND, replace: SEND + SEND };
+const FIRST_AGAIN: Change = {
+  find: SEND,
+  replace: `${SEND}this.applyCh.send({ index: 1, command: this.entryAt(1).command });`,
+};
+const TWICE_THEN_GAP: Change = {
+  find: SEND,
+  replace: `${SEND}${SEND}this.applyCh.send({ ...msg, index: index + 2 });`,
+};
+const TWICE_THEN_STUCK: Change = { find: SEND, replace: `if (index < 2) { ${SEND}${SEND} }` };
+const WRONG_TERM: Change = { find: "term, isLeader: true }", replace: "term: 0, isLeader: true }" };
+const WRONG_INDEX: Change = { find: "{ index: this.lastLogIndex(),", replace: "{ index: 1," };
+const GOES_BACK: Change = {
+  find: SEND,
+  replace: `${SEND}if (index === 15 && this.lastIncludedIndex === 10 && !again.has(this)) {
+    again.add(this);
+    this.lastApplied = 10;
+    this.applyCh.send({ snapshot: this.persister.readSnapshot()!, snapshotIndex: 10, snapshotTerm: this.lastIncludedTerm });
+  }`,
+};
+const AGAIN: Change = { find: "export class Raft {", replace: "const again = new Set();\nexport class Raft {" };
+
+async function programWith(changes: Change[], role = "raft"): Promise<Program> {
+  return { ...(await buildProgram({ name: "unchecked", changes }, role)), unchecked: UNCHECKED_AT_MIT };
+}
+
+async function outcomeOf(program: Program, test: string, followsUp?: true): Promise<RunOutcome> {
+  const [lab, scenario] = test.split("/");
+  const request = { lab, scenario, seed: 1, edits: "", trace: "never", followsUp } as const;
+  return (await perform(new LoadedProgram(program), request)).outcome;
+}
+
+/** Returns the score of a lab part whose only test has this run. */
+function scoreOf(run: RunOutcome): number {
+  const rules = partRulesOf({ safetyCap: "scale" });
+  return scorePart([scoreTest({ points: 100, runs: [run], seedsPlanned: 1 }, rules)], rules).earned;
+}
+
+test.each([
+  ["each entry twice", [TWICE], "2b/basic-agreement", "applied-in-order", 88],
+  ["the first entry again and again", [FIRST_AGAIN], "2b/basic-agreement", "applied-in-order", 88],
+  ["a wrong term from start", [WRONG_TERM], "2b/basic-agreement", "start-keeps-its-promise", 88],
+  ["two unchecked bugs", [TWICE, WRONG_TERM], "2b/basic-agreement", "start-keeps-its-promise", 88],
+  ["an old snapshot", [AGAIN, GOES_BACK], "2d/snapshot-basic", "applied-in-order", 88],
+  ["each entry twice, with snapshots", [TWICE], "2d/snapshot-basic", "applied-in-order", 0],
+  ["a repeat, and then a gap", [TWICE_THEN_GAP], "2b/basic-agreement", "applied-in-order", 0],
+  ["two unchecked bugs, and then no progress", [TWICE_THEN_STUCK, WRONG_TERM], "2b/basic-agreement", "agreement", 0],
+  ["a wrong term and a wrong index", [WRONG_TERM, WRONG_INDEX], "2b/basic-agreement", "start-keeps-its-promise", 0],
+])("%s", async (_, changes, test, law, score) => {
+  const run = await outcomeOf(await programWith(changes), test);
+  expect([run.verdict, run.violation?.law, scoreOf(run)]).toEqual(["fail", law, score]);
+});
+
+test("a store that drops repeats keeps its points", async () => {
+  expect(scoreOf(await outcomeOf(await programWith([TWICE], "kv"), "3a/basic"))).toBe(88);
+});
+
+test("the failure is the one that a course without the list gets, where it costs the test", async () => {
+  const program = await programWith([TWICE]);
+  const lenient = await outcomeOf(program, "2b/basic-agreement");
+  const strict = await outcomeOf({ ...program, unchecked: undefined }, "2b/basic-agreement");
+  expect([lenient.violation, lenient.traceHash, scoreOf(strict)]).toEqual([strict.violation, strict.traceHash, 0]);
+});
+
+test("a run that breaks an unchecked law gets the same audits as a correct program's", async () => {
+  const right = await outcomeOf(await programWith([]), "2b/follower-failure", true);
+  const wrong = await outcomeOf(await programWith([WRONG_TERM]), "2b/follower-failure", true);
+  expect(right.followUps).toBeGreaterThan(0);
+  expect(wrong).toMatchObject({ edits: "", followUps: right.followUps, failedFamilies: ["unchecked laws"] });
+});
+
+test("a wrong term doesn't excuse a leader from committing", async () => {
+  const base = findScenario("2b", "basic-agreement")!;
+  const stuck: Change = { find: SEND, replace: "" };
+  const body: typeof base.body = async ({ cluster, demands }) => {
+    const leader = await demands.leader();
+    await demands.appliedWhileLeading(leader, await demands.tryAt(leader, cluster.command("set a")));
+  };
+  const { outcome } = await runOnce(
+    new LoadedProgram(await programWith([WRONG_TERM, stuck])),
+    { ...base, body },
+    1,
+    "",
+  );
+  expect(outcome.violation?.law).toBe("agreement");
+});
+
+test("no skeleton is more lenient than another", () => {
+  for (const { unchecked } of SKELETONS) expect(unchecked).toEqual(UNCHECKED_AT_MIT);
+});
