@@ -25,10 +25,10 @@ export async function drawTimelines(
   const missed = await makeTimelines(missing, { ...context, folder: out, parts, done });
   progress.clear();
   const drawn = wanted.length - missingTimelines(wanted, out).length;
-  if (wanted.length > 0) listener.result(summary(drawn, wanted, out));
+  if (wanted.some(({ isCodeOnly }) => !isCodeOnly)) listener.result(summary(drawn, wanted, out));
   for (const { wanted, fault } of missed) {
     const what = line`${shownLine(wanted.token)} of ${showName(wanted.submission)}`;
-    if (fault === undefined)
+    if (fault === undefined && !wanted.isCodeOnly)
       listener.note(line`There is no timeline for ${what}, because the run didn't fail in the same way again.`);
   }
   const faults = new Set(missed.flatMap(({ fault }) => fault ?? []));

@@ -48,7 +48,9 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
   const graded = markOutdated(withHandGrades({ format: "raftlab/grades/1", ...file }), [past.before, found]);
   const { grades } = graded;
   // Identify the timelines by the kit that graded the shards, because `merge` may be running a different version.
-  const timelines = wantedTimelines(grades, provenance?.kit ?? graderKit(), { choice: "all", showHidden });
+  const timelines = (["all", "none"] as const).flatMap((choice) =>
+    wantedTimelines(grades, provenance?.kit ?? graderKit(), { choice, showHidden }),
+  );
   const wanted = wantedBy(memory, grades, options, listener);
   const names = [...grades.map(({ submission }) => submission), ...found.missing];
   const named = new Confirmed("--match", wanted.memory.choices.match).addedTo(names.map((name) => ({ name })));

@@ -1,9 +1,10 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { FULL_GRADE, gradeWith, labWith, THREW_TEST } from "../grade.fixture";
+import { FAILED_TEST, FULL_GRADE, gradeWith, labWith, THREW_TEST } from "../grade.fixture";
 import { reportFiles } from "./reports";
 import { writeReports } from "./reports.fixture";
+import { codeLine } from "./timeline-code";
 
 const folder = mkdtempSync(join(tmpdir(), "reports-"));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -31,6 +32,19 @@ test("the class page lists students with no submission, and the anonymous page c
   expect(pageOf(false)).toContain("<td><bdi>Dov &#60;b&#62;Tal</bdi></td><td><bdi>4</bdi></td></tr>");
   expect(pageOf(true)).toContain("1 student submitted nothing.");
   expect(pageOf(true)).not.toContain("Dov");
+});
+
+test.each(["html", "code"])("a page shows the code from a run's .%s file, but not for a hidden seed", (ending) => {
+  const out = join(folder, ending);
+  const timelines = join(out, "students", "ada", "timelines");
+  mkdirSync(timelines, { recursive: true });
+  const codes = { "2a-re-election-7": "raft.ts:12 --> <b>", [`2a-lone-server-${HIDDEN}`]: "raft.ts:34" };
+  for (const [run, code] of Object.entries(codes))
+    writeFileSync(join(timelines, `${run}.${ending}`), `${codeLine(code)}<!-- the key -->\n`);
+  const pages = reportFiles([gradeWith([labWith([FAILED_TEST, THREW_TEST])])], out, { showHidden: false });
+  expect(pages.get("students/ada/index.html")).toContain("raft.ts:12 --&#62; &#60;b&#62;");
+  expect(pages.get("students/ada/index.html")).not.toContain("raft.ts:34");
+  expect(pages.get("instructor/ada/index.html")).toContain("raft.ts:34");
 });
 
 test("the same grades give the same bytes", () => {

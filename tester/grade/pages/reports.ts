@@ -10,6 +10,7 @@ import type { Absent, Grade, TestGrade } from "../result";
 import { classPage } from "./class-page";
 import { PAGE_FOLDERS, pageFolder } from "./student-folder";
 import { studentPage } from "./student-page";
+import { codeIn } from "./timeline-code";
 import type { FolderFacts } from "./sections/next-section";
 
 export interface ReportOptions {
@@ -60,6 +61,7 @@ export function reportFiles(
         showHidden: showHidden || isInstructor,
         impl,
         timelineOf,
+        codeOf: (test) => codeOfTest(own, test) ?? codeOfTest(join(own, open), test),
       });
       pages.set(`${path}/index.html`, page);
     }
@@ -71,6 +73,11 @@ export function reportFiles(
 export function timelineFile(token: string): string | undefined {
   const name = parseToken(token);
   return name && `${TIMELINES}/${name.lab}-${name.scenario}-${name.seed}.html`;
+}
+
+function codeOfTest(folder: string, { failure }: TestGrade): string | undefined {
+  const file = failure && timelineFile(failure.token);
+  return file && codeIn(join(folder, file));
 }
 
 /**

@@ -18,10 +18,10 @@ const filesOf = (wanted: readonly WantedTimeline[]): string[] => wanted.map(({ f
 const FIRST = "students/ada/timelines/2a-re-election-7.html";
 const HIDDEN = "students/ada/timelines/2a-lone-server-3000000000.html";
 
-test("timelines cover the first failed test of each lab part, all failed tests, or none", () => {
+test("timelines cover the first failed test of each lab part, all failed tests, or only the first one's code", () => {
   expect(filesOf(wantedOf("first"))).toEqual([FIRST]);
   expect(filesOf(wantedOf("all"))).toEqual([FIRST, HIDDEN]);
-  expect(wantedOf("none")).toEqual([]);
+  expect(filesOf(wantedOf("none"))).toEqual([FIRST.replace(".html", ".code")]);
 });
 
 test("only the instructor gets hidden-seed timelines; the student gets the first public failure", () => {
@@ -29,6 +29,7 @@ test("only the instructor gets hidden-seed timelines; the student gets the first
   expect(filesOf(wantedOf("all", false))).toEqual([FIRST, instructors]);
   const turned = gradeWith([labWith([THREW_TEST, FAILED_TEST])]);
   expect(filesOf(wantedOf("first", true, turned))).toEqual([HIDDEN]);
+  expect(filesOf(wantedOf("none", false, turned))).toEqual([FIRST.replace(".html", ".code")]);
   expect(filesOf(wantedOf("first", false, turned))).toEqual([instructors, FIRST]);
 });
 

@@ -19,6 +19,7 @@ import { removeIfEmpty } from "../folder/outputs";
 import { folderName } from "../intake/folder-name";
 import { failedOnHiddenSeed } from "../hidden-run";
 import { TIMELINES, timelineFile } from "./reports";
+import { codeFileFor, codeLine, codeTextOf } from "./timeline-code";
 import { BANNER, PAGE_FOLDERS, pageFolder, type PageAudience } from "./student-folder";
 import type { Grade, TestGrade } from "../result";
 import { writeWholeFile } from "../../base/whole-file";
@@ -42,6 +43,8 @@ export interface WantedTimeline {
   file: string;
   /** A hash of everything that the timeline depends on. A file that ends with this key is complete and up to date. */
   key: string;
+  /** Set if the file holds only the code for the student's page. */
+  isCodeOnly?: true;
 }
 
 export interface TimelineContext {
@@ -56,18 +59,18 @@ export interface TimelineContext {
 
 /**
  * Returns the timelines that a class should have. Those of hidden tests go to the instructor's folder, and so do those
- * of hidden seeds, unless `showHidden` is set.
+ * of hidden seeds, unless `showHidden` is set. With `none`, a student's first failure still gets its code.
  */
 export function wantedTimelines(
   grades: readonly Grade[],
   kit: GraderKit,
   { choice, showHidden }: { choice: TimelineChoice; showHidden: boolean },
 ): WantedTimeline[] {
-  if (choice === "none") return [];
   return grades.flatMap((grade) =>
     grade.labs.flatMap(({ lab, tests }) => {
       const drawn = tests.filter(hasTrace);
       const open = drawn.filter((test) => !test.hidden && (showHidden || !failedOnHiddenSeed(test)));
+      if (choice === "none") return open.slice(0, 1).map((test) => codeOnly(wanted(grade, lab, test, kit, "students")));
       // Choose the first failure overall, and the first that the student may see.
       const chosen = choice === "first" ? drawn.filter((test) => test === drawn[0] || test === open[0]) : drawn;
       return chosen.map((test) => wanted(grade, lab, test, kit, open.includes(test) ? "students" : "instructor"));
@@ -93,6 +96,10 @@ function wanted(
   return { submission, hash: submissionHash, lab, test, token, reader, file, key: sha256([ground]) };
 }
 
+function codeOnly(timeline: WantedTimeline): WantedTimeline {
+  return { ...timeline, file: codeFileFor(timeline.file), isCodeOnly: true };
+}
+
 /** Returns a timeline's last line, which shows that the file was written completely. */
 function lastLine(key: string): string {
   return `<!-- raftlab timeline ${key} -->\n`;
@@ -105,8 +112,8 @@ function keyIn(path: string): string | undefined {
   return /^<!-- raftlab timeline ([0-9a-f]{64}) -->\n$/.exec(end)?.[1];
 }
 
-/** Matches the file names from {@link timelineFile}, and their temporary `.new` files. */
-const TIMELINE_NAME = /^[a-z0-9-]+-\d+\.html(\.new)?$/;
+/** Matches the file names from {@link timelineFile} and {@link codeFileFor}, and their temporary `.new` files. */
+const TIMELINE_NAME = /^[a-z0-9-]+-\d+\.(html|code)(\.new)?$/;
 
 /** Removes timelines that are outdated, incomplete or no longer wanted. Files that raftlab didn't write stay. */
 export function removeOtherTimelines(all: readonly WantedTimeline[], folder: string): void {
@@ -200,9 +207,14 @@ async function pageOf(wanted: WantedTimeline, context: TimelineContext): Promise
   if (result?.shown?.violation?.what !== failure!.violation.what) return undefined;
   if (result.trace !== undefined && result.trace.length > TRACE_MAX) return undefined;
   try {
+    const explained = withRunReport(result);
+    const code = codeLine(codeTextOf(explained));
+    if (wanted.isCodeOnly) return code;
     // Timelines in a grades folder show no source code, because the run may be hidden.
-    const page = pageOfRun(withRunReport({ ...result, code: undefined }), DEFAULT_IMPL, parts);
-    return wanted.reader === "students" ? page : page?.replace("<body>", () => `<body>\n${BANNER}`);
+    const page = pageOfRun({ ...explained, code: undefined }, DEFAULT_IMPL, parts);
+    if (page === undefined) return undefined;
+    const shown = wanted.reader === "students" ? page : page.replace("<body>", () => `<body>\n${BANNER}`);
+    return shown + code;
   } catch {
     // The trace is malformed, which can happen because it comes from an untrusted child process.
     return undefined;

@@ -139,7 +139,7 @@ test("a lab part's first failed test links to a timeline, and missing or partial
 test("--timelines none", async () => {
   await grade("--timelines", "none");
   expect(page("plain")).not.toContain("Timeline of this run");
-  expect(timelines("plain")).toEqual([]);
+  expect(timelines("plain")).toEqual([expect.stringMatching(/\.code$/)]);
 });
 
 test.each([

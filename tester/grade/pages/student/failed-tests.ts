@@ -20,6 +20,8 @@ export interface FailedTestOptions {
   showHidden: boolean;
   /** Returns the link to the timeline of a test's failed run, or undefined if there is none. */
   timelineOf: (test: TestGrade) => string | undefined;
+  /** Returns the code that a replay of a test's failed run shows, or undefined if the grader didn't look for it. */
+  codeOf?: (test: TestGrade) => string | undefined;
 }
 
 /** Returns the heading and the body as markup. The anchor is that of the test that is shown in full. */
@@ -106,8 +108,10 @@ function failureParts({ lab }: LabGrade, test: TestGrade, options: FailedTestOpt
   }
   const timeline = options.timelineOf(test);
   const link = timeline === undefined ? "" : ` <a href="${escape(timeline)}">Timeline of this run</a>`;
+  const code = options.codeOf?.(test);
   return [
     `<pre class="message">${escapeLines(withoutReplay(message))}</pre>`,
+    ...(code === undefined ? [] : [`<p>Where to look first:</p>`, `<pre class="message">${escapeLines(code)}</pre>`]),
     `<p>Token <code>${escape(token)}</code>.${link}</p>`,
     `<p>Replay: ${replayMarkup(token, options.impl ?? DEFAULT_IMPL)}</p>`,
     ...(isOnline(lab) && !test.hidden
