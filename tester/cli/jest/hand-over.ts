@@ -52,7 +52,7 @@ export function jestCall(test: Command, words: readonly string[]): string[] | un
   if (!foreign.some(isJests)) return undefined;
   const [lab, marker, ...rest] = words;
   const isMixed = flags.some((flag) => !foreign.includes(flag) && !isJests(flag));
-  if (marker === VARIABLES && lab !== "mine" && !lab.startsWith("-") && !isMixed)
+  if (marker === VARIABLES && lab !== "mine" && !flags.includes(lab) && !isMixed)
     return [join(folder, "bin", "jest.js"), "--selectProjects", "labs", "--testPathPatterns", `./labs/${lab}`, ...rest];
   // A bare `--json` has more likely lost its file, which the command reports itself.
   const option = foreign.find((flag) => flag !== "--json" && isJests(flag));
