@@ -6,7 +6,7 @@ import type { Runnable } from "../../run/suite/inspector";
 import { languageOf } from "../../submission/languages";
 import { isHiddenSeed, type LabPlan } from "../plan";
 
-/** Repeats the first failure of each law, if its trace was too long to keep. It prefers one that the student can see. */
+/** Repeats the first failure of each law, if its trace was too long to keep. It prefers a public one. */
 export async function withFirstTraces(
   suite: SuiteResult,
   { tests }: LabPlan,

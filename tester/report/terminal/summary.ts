@@ -202,10 +202,10 @@ function othersLines(
     suite.scenarios.filter(({ lab }) => lab === first!.lab),
   );
   const hasMore = others.length + (suite.leftOut ?? 0) > 0;
-  const sentences = [
-    ...(hasMore ? mistakeSentences(first!, results, cap) : []),
-    ...(counts.length === 0 ? [] : [line`Other tests: ${joined(counts, ", ")}.`]),
-  ];
+  const costs = hasMore ? mistakeSentences(first!, results, cap) : [];
+  const rest = counts.length === 0 ? [] : [line`Other tests: ${joined(counts, ", ")}.`];
+  // If only one sentence fits, it must be the one that accounts for most points.
+  const sentences = suite.leftOut ? [...rest, ...costs] : [...costs, ...rest];
   const withAdvice = clipped([joined([...sentences, line`See all with ALL=1 or --all.`], " ")], Infinity, width);
   if (hasMore && withAdvice.length <= rows) return withAdvice;
   const forms = sentences.map((_, i) => clipped([joined(sentences.slice(0, i + 1), " ")], Infinity, width));

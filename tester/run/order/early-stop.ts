@@ -1,7 +1,6 @@
 /** Decides when a suite stops early and skips the remaining tests. */
 import { budgets } from "../../laws/budgets";
 import { ENDLESS_EVENT } from "../../laws/endless-event";
-import type { RunOutcome } from "../outcome";
 import type { ScenarioResult } from "../result";
 
 /**
@@ -10,7 +9,7 @@ import type { ScenarioResult } from "../result";
  */
 const OUT_OF_CONTROL: readonly (string | undefined)[] = [ENDLESS_EVENT, budgets.name];
 
-export function isOutOfControl({ violation }: RunOutcome): boolean {
+export function isOutOfControl({ violation }: { violation?: { law: string } | undefined }): boolean {
   return OUT_OF_CONTROL.includes(violation?.law);
 }
 

@@ -92,11 +92,11 @@ describe.each([1, 2, 8])("under the scale, with %i workers", (jobs) => {
 
   test.each([
     ["a correct program runs one seed", () => ({}), [1, 1, 1, 1, 1], 10],
-    ["a failure gives the tests spare seeds", secondTest(FAILS, () => true), [8, 8, 8, 8, 8], 0],
-    ["a failed audit calls for fewer", secondTest(AUDIT_FAILS, (seed) => seed === 1), [4, 4, 4, 4, 4], 10],
-    ["seeds that disagree call for more", secondTest(FAILS, (seed) => seed % 4 === 1), [6, 16, 6, 6, 6], 7.5],
-    ["an endless loop ends its test", secondTest(LOOPS, () => true), [8, 1, 7, 7, 7], 0],
-    ["so does unwritten code", secondTest({ ...FAILS, verdict: "not-started" }, () => true), [8, 1, 7, 7, 7], 0],
+    ["a failure gives the tests spare seeds", secondTest(FAILS, () => true), [10, 16, 10, 10, 9], 0],
+    ["a failed audit calls for fewer", secondTest(AUDIT_FAILS, (seed) => seed === 1), [5, 5, 5, 5, 4], 10],
+    ["seeds that disagree call for more", secondTest(FAILS, (seed) => seed % 4 === 1), [8, 24, 8, 8, 8], 7.5],
+    ["an endless loop ends its test", secondTest(LOOPS, () => true), [8, 1, 8, 8, 8], 0],
+    ["so does unwritten code", secondTest({ ...FAILS, verdict: "not-started" }, () => true), [8, 1, 8, 8, 8], 0],
   ])("%s", async (_, outcomeOf, seeds, earned) => {
     const results = await suiteOf(outcomeOf, grading);
     expect([seedsOf(results), results[1].earned]).toEqual([seeds, earned]);
@@ -120,7 +120,7 @@ describe.each([1, 2, 8])("under the scale, with %i workers", (jobs) => {
       }),
       grading,
     );
-    expect(seedsOf(results).slice(0, 2)).toEqual([20, 3]);
+    expect(seedsOf(results).slice(0, 2)).toEqual([24, 3]);
   });
 
   test("failed tests try the public seed only while the limit on work lasts", async () => {

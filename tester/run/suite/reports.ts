@@ -42,9 +42,7 @@ export class Reports {
       const result = await this.inspected(tally.result());
       this.results.push(result);
       this.listener.scenario?.(result, program);
-      const isEnd = this.options.endsAfter?.(result) ?? false;
-      this.hasTakenLong = !isEnd && i + 1 < tallies.length && this.isOutOfWork();
-      const isLast = isEnd || this.hasTakenLong;
+      const isLast = this.stopsAt(result, i + 1 < tallies.length);
       if (isLast) runner.close();
       if (isLast || tallies[i + 1]?.scenario.lab !== lab) await this.compare(lab);
       if (isLast) return;
@@ -74,6 +72,11 @@ export class Reports {
     const known = [...this.results, ...(early?.cappedBy ? [early] : [])];
     const own = known.filter((each) => each.lab === lab);
     return areAuditsMoot(own, options.rules, Math.max(0, LAB_POINTS - sumBy(own, (test) => test.points)));
+  }
+
+  private stopsAt(result: ScenarioResult, hasMore: boolean): boolean {
+    if (this.options.endsAfter?.(result)) return true;
+    return (this.hasTakenLong = hasMore && this.isOutOfWork());
   }
 
   /** Whether a failure is on the screen, and the failed runs have taken about as long as a lab part that passes. */

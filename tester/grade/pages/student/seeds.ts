@@ -1,6 +1,7 @@
 /** Describes how a test's seeds fared. */
 import { SEEDS_MAX } from "../../../course/tiers";
 import { breaksUnchecked } from "../../../score/run";
+import { isOutOfControl } from "../../../run/order/early-stop";
 import { isMasked } from "../../hidden-test";
 import type { TestGrade } from "../../result";
 import { keepsPoints } from "../../sheet";
@@ -27,6 +28,8 @@ export function seedsInWords(test: TestGrade): string {
   if (seedsPassed === seedsRun) return `${seedsRun} of ${seedsPlanned} run`;
   if (earned === 0 && seedsPassed === seedsRun - 1 && test.seedsMax === undefined)
     return `stopped at seed ${seedsRun} of ${seedsPlanned}`;
+  if (test.seedsMax === SEEDS_MAX && seedsPassed === 0 && test.failure !== undefined && isOutOfControl(test.failure))
+    return `0 of ${seedsPlanned} passed; a loop or a flood ends a test`;
   const rest = seedsRun < seedsPlanned ? `; the ${seedsPlanned - seedsRun} that didn't run count as failed` : "";
   return `${seedsPassed} of ${seedsPlanned} passed${rest}`;
 }
