@@ -46,7 +46,7 @@ export const appliedInOrder: Law = {
           const isNext = event.index - 1 === own.applied && event.index - 1 <= highest;
           // Formatting a name costs more than the check.
           const name = isNext ? "" : nameOf(event.server, servers);
-          const found = onApply(own, event, name) ?? beyond(event, highest + 1, name);
+          const found = onApply(own, event, highest + 1, name) ?? beyond(event, highest + 1, name);
           highest = Math.max(highest, event.index);
           return found;
         }
@@ -64,16 +64,19 @@ export const appliedInOrder: Law = {
   },
 };
 
+/** @param last the highest index that any server may apply now */
 function onApply(
   progress: ApplyProgress,
   { server, index }: EventOf<"apply">,
+  last: number,
   name: string,
 ): ViolationDetails | undefined {
   const expected = progress.applied === undefined ? index : progress.applied + 1;
   progress.applied = Math.max(index, expected - 1);
   if (index === expected) return undefined;
   const details = { servers: [server], expected: `index ${expected}`, got: `index ${index}` };
-  if (index > expected) return { ...details, what: `${name} skips an entry.` };
+  // Time limits grow with the index, so no run may go on after an index above `last`.
+  if (index > expected) return { ...details, what: `${name} skips an entry.`, ...(index <= last && { clause: "gap" }) };
   const what = `${name} applies index ${index} a second time.`;
   // No entry has an index below 1, so such an index repeats none.
   return { ...details, what, ...(index > 0 && { clause: "repeated-entry" }) };

@@ -64,7 +64,7 @@ export interface Skeleton {
 export const UNCHECKED_AT_MIT: UncheckedLaws = {
   log: ["repeated-entry", "term-of-start"],
   snapshots: ["old-snapshot", "term-of-start"],
-  service: ["applied-in-order"],
+  service: ["repeated-entry", "old-snapshot", "gap"],
 };
 
 /** Returns the words in the declaration of a struct, which include the names of its fields. */
