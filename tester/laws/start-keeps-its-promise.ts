@@ -118,7 +118,10 @@ class Claims {
     if (!isLeader) return undefined;
     const leader = this.leaders.get(term) ?? server;
     if (leader === server) return undefined;
+    // A server that has led a later term is right to accept the command, and only names the wrong term.
+    const hasLedSince = [...this.leaders].some(([later, id]) => id === server && later > term);
     return {
+      ...(hasLedSince && { clause: "term-of-start" }),
       servers: [server, leader],
       what: `${nameOf(server, this.servers)}'s start() reports that it leads term ${term}, but ${nameOf(leader, this.servers)} is the leader of that term.`,
       expected: "isLeader: false",
