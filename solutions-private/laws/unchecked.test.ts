@@ -5,7 +5,7 @@
 import { findScenario } from "../../tester/course/registry";
 import type { Program } from "../../tester/engine/realm/program";
 import { LoadedProgram } from "../../tester/engine/realm/realm";
-import type { RunOutcome } from "../../tester/run/outcome";
+import { workOf, type RunOutcome } from "../../tester/run/outcome";
 import { perform } from "../../tester/run/perform";
 import { runOnce } from "../../tester/run/run";
 import { scorePart } from "../../tester/score/part-score";
@@ -72,6 +72,18 @@ test.each([
 
 test("a store that drops repeats keeps its points", async () => {
   expect(scoreOf(await outcomeOf(await programWith([TWICE], "kv"), "3a/basic"))).toBe(88);
+});
+
+test("under a service, an index that no server has reached ends the run", async () => {
+  const far: Change = { find: SEND, replace: `${SEND}this.applyCh.send({ ...msg, index: 1_000_000 });` };
+  const run = await outcomeOf(await programWith([far], "kv"), "3a/basic");
+  expect([run.violation?.got, run.stats.commits, scoreOf(run)]).toEqual(["index 1000000", 1_000_000, 0]);
+});
+
+test("prints after an unchecked violation add no work", async () => {
+  const printing: Change = { find: SEND, replace: `${SEND}${SEND}console.log(index);` };
+  const quiet = await outcomeOf(await programWith([TWICE]), "2b/basic-agreement");
+  expect(workOf(await outcomeOf(await programWith([printing]), "2b/basic-agreement"))).toBe(workOf(quiet));
 });
 
 test("the failure is the one that a course without the list gets, where it costs the test", async () => {
