@@ -23,6 +23,11 @@ export function breaksUnchecked({ failedFamilies }: Pick<ScoredRun, "failedFamil
   return failedFamilies?.includes(UNCHECKED) ?? false;
 }
 
+/** Whether a run, or a test, broke unchecked laws, and no audit or walk failed in another way. */
+export function breaksOnlyUnchecked(run: Pick<ScoredRun, "failedFamilies">): boolean {
+  return breaksUnchecked(run) && run.failedFamilies?.length === 1;
+}
+
 /** Whether a run without follow-ups passed all that its course checks, so that audits and walks can follow it. */
 export function passesChecked(run: ScoredRun): boolean {
   return run.verdict === "pass" || breaksUnchecked(run);

@@ -32,9 +32,11 @@ interface TestRuns {
   runs: readonly ScoredRun[];
   /** The number of runs that the test needs in order to earn all its points. */
   seedsPlanned: number;
+  /** The runs that can cost the lab part, if these are more than `runs`. */
+  charged?: readonly ScoredRun[];
 }
 
-export function scoreTest({ points, runs, seedsPlanned }: TestRuns, rules: PartRules): TestScore {
+export function scoreTest({ points, runs, seedsPlanned, charged = runs }: TestRuns, rules: PartRules): TestScore {
   const seedsPassed = seedsPassedIn(runs, rules);
   const seedsFailed = runs.filter((run) => costsTest(run, rules)).length;
   const isLost = !givesShares(rules) && seedsFailed > 0;
@@ -42,7 +44,7 @@ export function scoreTest({ points, runs, seedsPlanned }: TestRuns, rules: PartR
   return {
     points,
     earned: earnedBySeeds({ points, seedsPassed, seedsPlanned }, rules),
-    ...(points > 0 && chargesIn(runs, rules)),
+    ...(points > 0 && chargesIn(charged, rules)),
     lacks: isDecided ? undefined : "runs",
   };
 }

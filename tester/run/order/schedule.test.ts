@@ -129,6 +129,15 @@ describe.each([1, 2, 8])("under the scale, with %i workers", (jobs) => {
     expect(seedsOf(results)).toEqual([2, 2, 1, 1, 1]);
   });
 
+  test("a public seed that breaks only unchecked laws is charged, but earns no share and gets no audits", async () => {
+    const salted = { ...grading, scheduleOf: () => ({ seeds: [91], afterFailure: 1, spares: [1, 91, 92, 93] }) };
+    const unchecked: Partial<RunOutcome> = { verdict: "fail", breaksSafety: true, failedFamilies: ["unchecked laws"] };
+    const [tuned, always] = await suiteOf((test, seed) => (test === 1 && seed !== 1 ? FAILS : unchecked), salted);
+    expect(tuned).toMatchObject({ earned: 0, cappedBy: { because: "safety" }, failedFamilies: ["unchecked laws"] });
+    expect(always).toMatchObject({ verdict: "fail", earned: 10, seedsPlanned: always.runs.length, shown: { seed: 1 } });
+    expect(requests.filter(({ seed, followsUp }) => seed === 1 && followsUp)).toEqual([]);
+  });
+
   test("among hidden seeds, the public one counts only if it fails", async () => {
     const salted = { ...grading, scheduleOf: () => ({ seeds: [91], afterFailure: 1, spares: [1, 91, 92, 93] }) };
     const [passing, tuned] = await suiteOf(

@@ -5,7 +5,7 @@
  */
 import { sumBy } from "../../base/sum";
 import { SEEDS_MAX, type SeedSchedule } from "../../course/tiers";
-import { isFailedFollowUp, isFailure } from "../../score/run";
+import { isFailedFollowUp, isFailure, passesChecked } from "../../score/run";
 import { workOf, type RunOutcome } from "../outcome";
 import { isOutOfControl } from "./early-stop";
 
@@ -109,15 +109,15 @@ export function seedsWanted(tests: readonly SampledTest[]): number[] {
 /**
  * Returns the runs that a test's share is made of, and the number of seeds that it is out of.
  *
- * Among hidden seeds, the public one counts only if it fails, because students tune their code to it. If a run has
- * ended a test whose other seeds passed, those that it didn't run count as failed. Otherwise, giving up early could
- * pay.
+ * Among hidden seeds, the public one counts only if it fails, because students tune their code to it. It doesn't count
+ * if its own run breaks only unchecked laws. If a run has ended a test whose other seeds passed, those that it didn't
+ * run count as failed. Otherwise, giving up early could pay.
  */
 export function shareOf(
   { spares, afterFailure }: SeedSchedule,
   all: readonly RunOutcome[],
 ): { runs: RunOutcome[]; seeds?: number } {
-  const runs = all.filter(({ seed, verdict }) => spares === undefined || seed !== afterFailure || verdict !== "pass");
+  const runs = all.filter((run) => spares === undefined || run.seed !== afterFailure || !passesChecked(run));
   return spares !== undefined && runs.some(endsTest) && !runs.every(failsItself)
     ? { runs, seeds: SEEDS_MAX }
     : { runs };

@@ -10,7 +10,7 @@ import { judged, worstVerdict } from "../verdict";
 import { nextSeed } from "./schedule";
 import { bySimplicity } from "./simplicity";
 import { endsTest, failsItself, seedsWanted, shareOf, spareSeed, type SampledTest } from "./spare-seeds";
-import { isFailedFollowUp, isFailure, costsTest } from "../../score/run";
+import { breaksOnlyUnchecked, isFailedFollowUp, isFailure, costsTest } from "../../score/run";
 import { scoreTest, type TestScore } from "../../score/test-score";
 import type { PartRules } from "../../score/rules";
 
@@ -179,7 +179,7 @@ export class Tally {
     if (this.spares === undefined) return !this.isUnaudited;
     const runs = this.countedRuns();
     const { afterFailure } = this.schedule;
-    if (seed === afterFailure) return runs.some(isFailedFollowUp);
+    if (seed === afterFailure) return runs.some(hasFailedAuditOrWalk);
     return runs.every((run) => failsItself(run) || run.seed === afterFailure);
   }
 
@@ -247,14 +247,15 @@ export class Tally {
   }
 
   /**
-   * Prefers a run that costs the test its points, then the worse verdict, the simpler failure, and the public or
-   * earlier seed.
+   * Prefers a run that costs the test its points, then the worse verdict, a law that the course checks, the simpler
+   * failure, and the public or earlier seed.
    */
   private isWorseThanShown(position: number, run: RunOutcome): boolean {
     if (this.shown === undefined) return true;
     const before = this.shown.reply.outcome;
     if (this.isDecisive(run) !== this.isDecisive(before)) return this.isDecisive(run);
     if (run.verdict !== before.verdict) return worstVerdict([run.verdict, before.verdict]) === run.verdict;
+    if (breaksOnlyUnchecked(run) !== breaksOnlyUnchecked(before)) return breaksOnlyUnchecked(before);
     const order = this.options.showsSimplest ? bySimplicity(run, before) : 0;
     return order === 0 ? position < this.shown.position || run.seed === this.schedule.afterFailure : order < 0;
   }
@@ -283,7 +284,7 @@ export class Tally {
     // that ran.
     const isEstimate = rules.safetyCap === "scale" && !takesSpares;
     const needed = !isEstimate && runs.some((run) => costsTest(run, rules)) ? seedsPlanned : total;
-    const score = scoreTest({ points: this.scenario.points, runs, seedsPlanned: needed }, rules);
+    const score = scoreTest({ points: this.scenario.points, runs, seedsPlanned: needed, charged: all }, rules);
     return {
       ...cardOf(this.scenario),
       ...judged(runs, total),
@@ -309,6 +310,10 @@ export class Tally {
     if (isComplete && runs.some(endsTest) && runs.every(({ verdict }) => verdict !== "unknown")) return undefined;
     return missing ?? (this.takesSpares ? undefined : "spare seeds");
   }
+}
+
+function hasFailedAuditOrWalk(run: RunOutcome): boolean {
+  return isFailedFollowUp(run) && (run.edits !== "" || !breaksOnlyUnchecked(run));
 }
 
 function cardOf({ lab, name, title, points }: PlannedScenario): ScenarioCard {
