@@ -1,8 +1,16 @@
 /** Chooses the follow-up run that stands for all that didn't pass. */
+import { breaksOnlyUnchecked } from "../score/run";
 import type { RunOutcome } from "./outcome";
 
-/** Prefers a run without a verdict, which leaves the score open, then one that breaks safety, and then the first. */
+/**
+ * Prefers a run without a verdict, which leaves the score open, then one that breaks a law that its course checks, then
+ * one that breaks safety, and then the first. A failure breaks safety if any of the runs does.
+ */
 export function worstOf<T extends { outcome: RunOutcome }>(failed: readonly T[]): T | undefined {
   const unknown = failed.find(({ outcome }) => outcome.verdict === "unknown");
-  return unknown ?? failed.find(({ outcome }) => outcome.breaksSafety) ?? failed.at(0);
+  if (unknown !== undefined) return unknown;
+  const isUnsafe = ({ outcome }: T): boolean => outcome.breaksSafety === true;
+  const checked = failed.filter(({ outcome }) => !breaksOnlyUnchecked(outcome));
+  const shown = checked.find(isUnsafe) ?? checked.at(0) ?? failed.at(0);
+  return shown && failed.some(isUnsafe) ? { ...shown, outcome: { ...shown.outcome, breaksSafety: true } } : shown;
 }

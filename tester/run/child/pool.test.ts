@@ -75,6 +75,17 @@ test("a sibling pool waits its turn and can be closed independently", async () =
   pool.close();
 });
 
+const UNCHECKED_RUN: object = { verdict: "fail", breaksSafety: true, failedFamilies: ["unchecked laws"] };
+
+test("a run that exceeds a limit once, and then breaks only unchecked laws, has no verdict", async () => {
+  const { outcome } = await withPool(await programOf(""), (pool) => {
+    const once = async () => ({ kind: "reply", reply: { outcome: outcomeWith(UNCHECKED_RUN) } });
+    Object.assign(pool, { attempt: async () => ({ kind: "memory", cpuMs: 0 }), once });
+    return pool.run(REQUEST);
+  });
+  expect([outcome.verdict, outcome.breaksSafety, outcome.failedFamilies]).toEqual(["unknown", undefined, undefined]);
+});
+
 describe("an audit that is killed", () => {
   const earlier = { verdict: "fail", followUps: 1, failedFamilies: ["crashes"] };
   const both = ["crashes", "random faults"];
@@ -98,6 +109,12 @@ describe("an audit that is killed", () => {
   test.each(["memory", "died"])("doesn't hide an earlier one's failure: %s", async (kind) => {
     const outcome = await outcomeAfter(kind, { ...earlier, breaksSafety: true }, {});
     expect(outcome).toMatchObject({ breaksSafety: true, failedFamilies: both });
+  });
+
+  test("is shown instead of an unchecked violation, whose charges stay", async () => {
+    const outcome = await outcomeAfter("memory", UNCHECKED_RUN, { token: "audit" });
+    const failedFamilies = ["unchecked laws", "random faults"];
+    expect(outcome).toMatchObject({ token: "audit", breaksSafety: true, failedFamilies });
   });
 
   test("keeps its own safety violation", async () => {

@@ -222,8 +222,8 @@ export class Pool implements Runner {
     }
     if (failed !== undefined && isFailed(ending)) return this.blameNoReply(request, failed, ending);
     const reply = await this.replyOf(request, ending);
-    // Runs are deterministic, so a violation in the repeated run is real.
-    if (before === undefined || reply.outcome.verdict !== "pass") return reply;
+    // Runs are deterministic, so a violation in the repeated run is real. An unchecked one doesn't explain the excess.
+    if (before === undefined || !passesChecked(reply.outcome)) return reply;
     return { outcome: unknownOutcome(before.kind, reply.outcome, language) };
   }
 

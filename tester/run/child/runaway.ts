@@ -113,7 +113,9 @@ export function runawayOutcome(
 export function unknownOutcome(excess: ExceededLimit, again: RunOutcome, language?: Language): RunOutcome {
   const what = excess === "cpu" ? `more than ${cpuSecondsOf(language)} s of CPU time` : "too much memory";
   const reason = `The run used ${what} once, but not when it was repeated on its own.`;
-  return { ...again, verdict: "unknown", reason };
+  // The repeated run may have broken unchecked laws, but a run without a verdict costs nothing.
+  const { violation, breaksSafety, failedFamilies, ...rest } = again;
+  return { ...rest, verdict: "unknown", reason };
 }
 
 /** Returns the outcome of a run that failed because the JavaScript engine couldn't handle the submission. */
