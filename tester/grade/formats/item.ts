@@ -7,7 +7,7 @@ import { HIDDEN_TEST_WORDS } from "../hidden-test";
 import { type Grade, type LabGrade, type TestGrade, isUnsettled } from "../result";
 import { oneLine } from "./plain";
 import { labName, labTitle } from "../../report/terminal/test-lines";
-import { breaksUnchecked } from "../../score/run";
+import { breaksOnlyUnchecked } from "../../score/run";
 import { keepsPoints, sheetOf, type GradeSheet, type LabSheet } from "../sheet";
 
 /** An item's result. `unjudged` means that a machine error or a timeout prevented a verdict. */
@@ -146,7 +146,7 @@ function testMessage(test: Displayed<TestGrade>): Shown {
     default: {
       const message = failure?.message ?? (verdict === "fail" ? line`Failed.` : line`Not started.`);
       if (earned === 0) return message;
-      if (keepsPoints(test) && breaksUnchecked(test))
+      if (keepsPoints(test) && breaksOnlyUnchecked(test))
         return line`The test keeps its points, but a run broke a law that the course's own tests don't check:\n\n${message}`;
       if (keepsPoints(test))
         return line`The test keeps its points, but a follow-up run (an audit, or a run with random faults) failed:\n\n${message}`;

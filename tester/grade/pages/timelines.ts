@@ -70,7 +70,9 @@ export function wantedTimelines(
     grade.labs.flatMap(({ lab, tests }) => {
       const drawn = tests.filter(hasTrace);
       const open = drawn.filter((test) => !test.hidden && (showHidden || !failedOnHiddenSeed(test)));
-      if (choice === "none") return open.slice(0, 1).map((test) => codeOnly(wanted(grade, lab, test, kit, "students")));
+      // The page starts with a test that has points, if one has failed.
+      const first = [...open.filter(({ points }) => points > 0), ...open].slice(0, 1);
+      if (choice === "none") return first.map((test) => codeOnly(wanted(grade, lab, test, kit, "students")));
       // Choose the first failure overall, and the first that the student may see.
       const chosen = choice === "first" ? drawn.filter((test) => test === drawn[0] || test === open[0]) : drawn;
       return chosen.map((test) => wanted(grade, lab, test, kit, open.includes(test) ? "students" : "instructor"));

@@ -1,6 +1,6 @@
 /** Describes how a test's seeds fared. */
 import { SEEDS_MAX } from "../../../course/tiers";
-import { breaksUnchecked } from "../../../score/run";
+import { breaksOnlyUnchecked } from "../../../score/run";
 import { isOutOfControl } from "../../../run/order/early-stop";
 import { isMasked } from "../../hidden-test";
 import type { TestGrade } from "../../result";
@@ -13,7 +13,7 @@ export function whySeedsDiffer(tests: readonly TestGrade[]): string | undefined 
 }
 
 function whyPointsStay(test: TestGrade): string {
-  return breaksUnchecked(test)
+  return breaksOnlyUnchecked(test)
     ? "it passes without the laws that the course's own tests don't check"
     : "only an audit or a run with random faults failed";
 }
