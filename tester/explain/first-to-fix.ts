@@ -12,6 +12,8 @@ import { withRunReport, type ExplainedResult } from "./explain";
 
 /** How many events of later runs to search for a simpler failure. Unlike a time limit, a count is deterministic. */
 const LOOK_AHEAD_EVENTS = 5_000;
+/** A failure with more events than this took seconds to explain, and the next one probably would too. */
+const LONG_EVENTS = 15_000;
 /** How many later results to search for proof of a suspected cause. */
 const LOOK_AHEAD = 10;
 
@@ -41,7 +43,7 @@ export function firstToFix(results: readonly ExplainedResult[], isAll = true): E
  */
 function isGoodEnough(best: ExplainedResult, later: readonly ExplainedResult[]): boolean {
   if (isFailedFollowUp(best.shown!)) return false;
-  if (isOwnError(best.shown!) || isStuck(best)) return true;
+  if (isOwnError(best.shown!) || isStuck(best) || best.shown!.stats.events > LONG_EVENTS) return true;
   if (isInDoubt(best) && later.length < LOOK_AHEAD) return false;
   return sumBy(later, ({ shown }) => shown?.stats.events ?? 0) >= LOOK_AHEAD_EVENTS;
 }

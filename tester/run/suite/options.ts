@@ -51,6 +51,8 @@ export interface SuiteOptions {
   needsOnlyScore?: (() => boolean) | undefined;
   /** Whether to keep the traces of passing runs too. */
   traceAlways?: boolean | undefined;
+  /** Whether the grade tier plays only as many walks as the quick one. */
+  walksLess?: boolean | undefined;
   /** The longest trace that a failed run keeps, in characters. The default depends on the language. */
   traceMax?: number | undefined;
   /** Whether a passing run needs its trace's hash. By default, each does. */

@@ -61,8 +61,8 @@ export class SeedRuns {
   }
 
   private walksFurther(tally: Tally, seed: number): true | undefined {
-    const { seeds } = this.options;
-    return (seeds.kind === "tier" && seeds.tier === "grade" && tally.walksFurther(seed)) || undefined;
+    const { seeds, walksLess } = this.options;
+    return (seeds.kind === "tier" && seeds.tier === "grade" && !walksLess && tally.walksFurther(seed)) || undefined;
   }
 
   private isOnlyCounted(tally: Tally, seed: number): boolean {

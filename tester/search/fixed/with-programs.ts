@@ -4,6 +4,7 @@ import { GivenUp } from "../../base/fault";
 import { protocolOfLab, scenariosOf } from "../../course/registry";
 import type { RunName } from "../../course/run-name";
 import type { Program } from "../../engine/realm/program";
+import { ofKind, parseEdits } from "../../engine/trace/edit";
 import { Pool } from "../../run/child/pool";
 import { runSuiteWith } from "../../run/suite/suite";
 import type { SeedChoice } from "../../course/tiers";
@@ -30,7 +31,9 @@ export async function checkEdit(
   const stop = (): void => [old, edited].forEach((pool) => pool?.close());
   const { lab, protocol = protocolOfLab(lab) } = failed;
   const scenarios = scenariosOf(lab);
-  const suite = { impl: "", gated: after, protocol, scenarios, seeds, base: 1, keepGoing: false };
+  // A grade's walks take a third of its time, and are worth it only if a walk found the failure.
+  const walksLess = ofKind(parseEdits(failed.edits), "walk").length === 0;
+  const suite = { impl: "", gated: after, protocol, scenarios, seeds, base: 1, keepGoing: false, walksLess };
   signal.addEventListener("abort", stop);
   try {
     return await checkFix(failed, smaller, {
