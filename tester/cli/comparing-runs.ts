@@ -17,14 +17,10 @@ function note(text: Shown): void {
 }
 
 /** @param first returns the failure that is shown to the student */
-export function comparedForFirst(first: () => ScenarioResult | undefined, shrinks = true): Comparer {
-  const compare = firstFailureComparer(
-    (failed) => failed.find(({ shown }) => shown?.token === first()?.shown?.token),
-    {
-      begins: () => note(line`Comparing the failure with other runs for up to ${SHRINK_WITHIN_S} s …`),
-      foundSmaller: (token) => keepToken(token, failuresFolder()),
-    },
-    shrinks,
-  );
+export function comparedForFirst(first: () => ScenarioResult | undefined): Comparer {
+  const compare = firstFailureComparer((failed) => failed.find(({ shown }) => shown?.token === first()?.shown?.token), {
+    begins: () => note(line`Comparing the failure with other runs for up to ${SHRINK_WITHIN_S} s …`),
+    foundSmaller: (token) => keepToken(token, failuresFolder()),
+  });
   return (...asked) => compare(...asked).finally(() => note(line``));
 }

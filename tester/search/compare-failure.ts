@@ -24,13 +24,10 @@ interface CompareListener {
 /**
  * Returns a comparer that handles only one failure: the one that `choose` picks in the first failing lab part. The
  * comparison takes at most {@link SHRINK_WITHIN_S}.
- *
- * @param shrinks false if nobody would see the smaller run
  */
 export function firstFailureComparer(
   choose: (failed: readonly ExplainedResult[]) => ExplainedResult | undefined,
   listener: CompareListener,
-  shrinks = true,
 ): Comparer {
   let isFirst = true;
   return async (failed, pool, cpuMs) => {
@@ -44,14 +41,14 @@ export function firstFailureComparer(
     if (shown.cpuMs > cpuMs) return undefined;
     listener.begins();
     // The token also names the protocol, which the other runs must use too.
-    const compared = await compare(parseToken(shown.token)!, pool, cpuMs, shrinks);
+    const compared = await compare(parseToken(shown.token)!, pool, cpuMs);
     if (compared.smaller !== undefined) listener.foundSmaller(compared.smaller.token);
     return { ...failed.find((each) => each.shown === shown)!, ...compared };
   };
 }
 
 /** Runs both searches. The caller closes the runner afterward, which cancels any runs still in progress. */
-async function compare(name: RunName, runner: Runner, cpuMs: number, shrinks: boolean): Promise<Compared> {
+async function compare(name: RunName, runner: Runner, cpuMs: number): Promise<Compared> {
   const withinMs = Math.min(SHRINK_WITHIN_S * 1_000, cpuMs);
   let timer: NodeJS.Timeout | undefined;
   const timeUp = new Promise<never>((_, reject) => (timer = setTimeout(() => reject(new GivenUp()), withinMs)));
@@ -61,7 +58,7 @@ async function compare(name: RunName, runner: Runner, cpuMs: number, shrinks: bo
   const shares = [SearchBudget.ofWallTime(withinMs * CONTRAST_SHARE), SearchBudget.ofCpuTime(cpuMs * CONTRAST_SHARE)];
   try {
     const contrast = await contrastTo(name, { run, budgets: [whole, ...shares] });
-    const shrunk = shrinks ? await shrinkRun(name, { run, budgets: [whole] }) : undefined;
+    const shrunk = await shrinkRun(name, { run, budgets: [whole] });
     if (shrunk?.best === undefined || shrunk.best === shrunk.first) return { contrast };
     const size = `${describeRunSize(shrunk.best.runSize)}${shrunk.isComplete ? "" : "; shrinking ran out of time"}`;
     return { contrast, smaller: { token: shrunk.token, size } };

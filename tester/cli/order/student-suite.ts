@@ -43,7 +43,7 @@ export async function runForStudent(
   const { impl, shrinks, isOneScreen = false, startsWithLastFailure = isOneScreen } = options;
   const found: SuiteFindings = { early: [], compiled: new Map() };
   const early = startsWithLastFailure ? lastFailures(impl) : [];
-  const compare = shrinks ? comparedForFirst(() => output.firstToFix, !isOneScreen) : undefined;
+  const compare = shrinks && !isOneScreen ? comparedForFirst(() => output.firstToFix) : undefined;
   const needsOnlyScore = (): boolean => isOneScreen && output.firstToFix !== undefined;
   const chooseFirst = startsWithLastFailure ? chooserFor(impl, output) : undefined;
   const asked = {
