@@ -33,6 +33,13 @@ test("only the instructor gets hidden-seed timelines; the student gets the first
   expect(filesOf(wantedOf("first", false, turned))).toEqual([instructors, FIRST]);
 });
 
+test("a long hidden failure isn't drawn beside a public one", () => {
+  const failure = { ...THREW_TEST.failure!, violation: { ...THREW_TEST.failure!.violation, n: 40_000 } };
+  const long = { ...THREW_TEST, failure };
+  expect(filesOf(wantedOf("first", false, gradeWith([labWith([long, FAILED_TEST])])))).toEqual([FIRST]);
+  expect(wantedOf("first", false, gradeWith([labWith([long])]))).toHaveLength(1);
+});
+
 test("a run killed by the watchdog has no timeline", () => {
   const failure = { ...FAILED_TEST.failure!, violation: { ...FAILED_TEST.failure!.violation, n: 0 } };
   expect(wantedOf("all", true, gradeWith([labWith([{ ...FAILED_TEST, failure }])]))).toEqual([]);

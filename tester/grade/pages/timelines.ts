@@ -28,6 +28,9 @@ import { groundOf, type GraderKit } from "../execute/grader-kit";
 import type { Grading } from "../../settings";
 import { sha256 } from "../../base/platform/sha256";
 
+/** Drawing a longer run takes as long as grading a lab part, so the instructor makes do with the student's timeline. */
+const LONG_EVENTS = 15_000;
+
 type TimelineChoice = Grading["pages"]["timelines"];
 
 export interface WantedTimeline {
@@ -74,7 +77,9 @@ export function wantedTimelines(
       const first = [...open.filter(({ points }) => points > 0), ...open].slice(0, 1);
       if (choice === "none") return first.map((test) => codeOnly(wanted(grade, lab, test, kit, "students")));
       // Choose the first failure overall, and the first that the student may see.
-      const chosen = choice === "first" ? drawn.filter((test) => test === drawn[0] || test === open[0]) : drawn;
+      const isFirst = (test: TestGrade): boolean =>
+        test === open[0] || (test === drawn[0] && (open.length === 0 || test.failure!.violation.n < LONG_EVENTS));
+      const chosen = choice === "first" ? drawn.filter(isFirst) : drawn;
       return chosen.map((test) => wanted(grade, lab, test, kit, open.includes(test) ? "students" : "instructor"));
     }),
   );
