@@ -2,6 +2,7 @@
  * Chooses the failure that a student reads first. Tests are listed in the order in which students implement the
  * features.
  */
+import { LONG_EVENTS } from "../run/limits";
 import { isStuck } from "../run/order/early-stop";
 import type { Candidates } from "../run/order/first-failure";
 import { bySimplicity, isOwnError } from "../run/order/simplicity";
@@ -12,8 +13,6 @@ import { withRunReport, type ExplainedResult } from "./explain";
 
 /** How many events of later runs to search for a simpler failure. Unlike a time limit, a count is deterministic. */
 const LOOK_AHEAD_EVENTS = 5_000;
-/** A failure with more events than this took seconds to explain, and the next one probably would too. */
-const LONG_EVENTS = 15_000;
 /** How many later results to search for proof of a suspected cause. */
 const LOOK_AHEAD = 10;
 

@@ -31,6 +31,8 @@ export const FURTHER_TRACE_MAX = 300_000;
 export const REPLAY_TRACE_MAX = 2 * TRACE_MAX;
 /** A trace with more characters than this isn't compared with others, because parsing it would take too long. */
 export const COMPARE_TRACE_MAX = 10_000_000;
+/** A failure with more events than this takes seconds to explain or to draw, so the kit does that for few of them. */
+export const LONG_EVENTS = 15_000;
 /** How often the parent checks a child's resource usage. */
 export const WATCH_INTERVAL_MS = 100;
 

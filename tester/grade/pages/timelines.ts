@@ -14,7 +14,7 @@ import type { Confinement } from "../../run/sandbox/sandbox";
 import type { PlannedScenario } from "../../run/order/tally";
 import { runSuite } from "../../run/suite-in-children";
 import { parseToken } from "../../course/token";
-import { TRACE_MAX } from "../../run/limits";
+import { LONG_EVENTS, TRACE_MAX } from "../../run/limits";
 import { removeIfEmpty } from "../folder/outputs";
 import { folderName } from "../intake/folder-name";
 import { failedOnHiddenSeed } from "../hidden-run";
@@ -27,9 +27,6 @@ import { withRunReport } from "../../explain/explain";
 import { groundOf, type GraderKit } from "../execute/grader-kit";
 import type { Grading } from "../../settings";
 import { sha256 } from "../../base/platform/sha256";
-
-/** Drawing a longer run takes as long as grading a lab part, so the instructor makes do with the student's timeline. */
-const LONG_EVENTS = 15_000;
 
 type TimelineChoice = Grading["pages"]["timelines"];
 
@@ -76,7 +73,7 @@ export function wantedTimelines(
       // The page starts with a test that has points, if one has failed.
       const first = [...open.filter(({ points }) => points > 0), ...open].slice(0, 1);
       if (choice === "none") return first.map((test) => codeOnly(wanted(grade, lab, test, kit, "students")));
-      // Choose the first failure overall, and the first that the student may see.
+      // Choose the first failure that the student may see, and the first overall. If that is long, hers stands in.
       const isFirst = (test: TestGrade): boolean =>
         test === open[0] || (test === drawn[0] && (open.length === 0 || test.failure!.violation.n < LONG_EVENTS));
       const chosen = choice === "first" ? drawn.filter(isFirst) : drawn;

@@ -105,3 +105,8 @@ export interface RoleJob extends SuiteJob {
   /** Whether the suite does all the runs that the scale asks for: spare seeds, and the audits after a failed one. */
   takesSpares: boolean;
 }
+
+/** Whether a quick command has shown its failure, so that the remaining runs only serve its estimate of the score. */
+export function needsOnlyEstimate({ seeds, takesSpares, needsOnlyScore }: RoleJob): boolean {
+  return seeds.kind === "tier" && !takesSpares && needsOnlyScore?.() === true;
+}

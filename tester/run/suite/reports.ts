@@ -13,7 +13,7 @@ import { failsItself } from "../order/spare-seeds";
 import type { Tally } from "../order/tally";
 import { workOf } from "../outcome";
 import type { ScenarioResult } from "../result";
-import type { RoleJob, SuiteListener } from "./options";
+import { needsOnlyEstimate, type RoleJob, type SuiteListener } from "./options";
 
 /** The work of failed runs after which a student's command stops, in events. */
 const FAILED_WORK_MAX = 100_000;
@@ -81,11 +81,8 @@ export class Reports {
 
   /** Whether a failure is on the screen, and the failed runs have taken about as long as a lab part that passes. */
   private isOutOfWork(): boolean {
-    const { needsOnlyScore, seeds, takesSpares } = this.options;
     const failed = this.results.flatMap(({ runs }) => runs.filter(failsItself));
-    return (
-      seeds.kind === "tier" && !takesSpares && needsOnlyScore?.() === true && sumBy(failed, workOf) > FAILED_WORK_MAX
-    );
+    return needsOnlyEstimate(this.options) && sumBy(failed, workOf) > FAILED_WORK_MAX;
   }
 
   /** Adds the servers' states and the code for the shown run, by repeating it. */

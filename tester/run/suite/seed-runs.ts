@@ -5,7 +5,7 @@ import type { RunReply, RunRequest } from "../child/child-messages";
 import { addRun, noCoverage, type Coverage } from "../coverage";
 import type { Runnable } from "./inspector";
 import type { Tally } from "../order/tally";
-import type { RoleJob } from "./options";
+import { needsOnlyEstimate, type RoleJob } from "./options";
 
 export class SeedRuns {
   coverage: Coverage | undefined;
@@ -51,8 +51,7 @@ export class SeedRuns {
   }
 
   private skipsFollowUps(lab: string): boolean {
-    const { seeds, takesSpares, needsOnlyScore } = this.options;
-    return seeds.kind === "tier" && !takesSpares && needsOnlyScore?.() === true && this.isCapped(lab);
+    return needsOnlyEstimate(this.options) && this.isCapped(lab);
   }
 
   private skipsHash(scenario: string, seed: number): true | undefined {
