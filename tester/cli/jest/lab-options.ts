@@ -32,6 +32,6 @@ export function labOptions(lab: string, environment: NodeJS.ProcessEnv): LabOpti
     jobs: chooseJobs(JOBS),
     traceAlways: VERBOSE === true,
     shrinks,
-    endsAfter: endOf({ first: FIRST, all: ALL }),
+    endsAfter: endOf({ first: FIRST, all: ALL, seeds: SEEDS }),
   };
 }

@@ -19,13 +19,14 @@ export function isStuck({ shown }: Pick<ScenarioResult, "shown">): boolean {
 }
 
 /**
- * Returns a suite's `endsAfter`: `--first` stops at any failure, `--all` never stops, and the default stops at a
- * runaway.
+ * Returns a suite's `endsAfter`: `--first` stops at any failure, and the default stops at a runaway. `--all` never
+ * stops, nor does the grade tier, which promises the exact score.
  */
 export function endOf(asked: {
   first?: boolean | undefined;
   all?: boolean | undefined;
+  seeds?: string | undefined;
 }): ((result: ScenarioResult) => boolean) | undefined {
   if (asked.first) return ({ verdict }) => verdict !== "pass";
-  return asked.all ? undefined : isStuck;
+  return asked.all || asked.seeds === "grade" ? undefined : isStuck;
 }

@@ -7,6 +7,7 @@ import type { Runner } from "../runner";
 import { COMES_TO_ITS_END } from "../scenario-error";
 import { runSuiteWith } from "../suite/suite";
 import type { SuiteOptions } from "../suite/options";
+import { endOf, isStuck } from "./early-stop";
 import { notExercisedIn } from "./schedule";
 
 let requests: RunRequest[] = [];
@@ -220,4 +221,8 @@ describe.each([1, 2, 8])("under the scale, with %i workers", (jobs) => {
     expect(requests.filter(({ seed }) => seed > 1)).toEqual([]);
     expect(results.slice(0, 2).map(({ lacks }) => lacks)).toEqual(["spare seeds", "spare seeds"]);
   });
+});
+
+test("a runaway stops a quick suite, but not one that promises the grader's score", () => {
+  expect([endOf({ seeds: "quick" }), endOf({ seeds: "grade" })]).toEqual([isStuck, undefined]);
 });
