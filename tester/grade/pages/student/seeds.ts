@@ -30,6 +30,7 @@ export function seedsInWords(test: TestGrade): string {
     return `stopped at seed ${seedsRun} of ${seedsPlanned}`;
   if (test.seedsMax === SEEDS_MAX && seedsPassed === 0 && test.failure !== undefined && isOutOfControl(test.failure))
     return `0 of ${seedsPlanned} passed; a loop or a flood ends a test`;
-  const rest = seedsRun < seedsPlanned ? `; the ${seedsPlanned - seedsRun} that didn't run count as failed` : "";
+  const isShort = verdict !== "unknown" && seedsRun < seedsPlanned;
+  const rest = isShort ? `; the ${seedsPlanned - seedsRun} that didn't run count as failed` : "";
   return `${seedsPassed} of ${seedsPlanned} passed${rest}`;
 }
