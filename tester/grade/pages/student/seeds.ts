@@ -28,6 +28,11 @@ export function seedsInWords(test: TestGrade): string {
   if (seedsPassed === seedsRun) return `${seedsRun} of ${seedsPlanned} run`;
   if (earned === 0 && seedsPassed === seedsRun - 1 && test.seedsMax === undefined)
     return `stopped at seed ${seedsRun} of ${seedsPlanned}`;
+  return shareInWords(test);
+}
+
+function shareInWords(test: TestGrade): string {
+  const { verdict, seedsRun, seedsPassed, seedsPlanned } = test;
   if (test.seedsMax === SEEDS_MAX && seedsPassed === 0 && test.failure !== undefined && isOutOfControl(test.failure))
     return `0 of ${seedsPlanned} passed; a loop or a flood ends a test`;
   const isShort = verdict !== "unknown" && seedsRun < seedsPlanned;
