@@ -154,3 +154,10 @@ test.each([
 ])("the roster %j is rejected with a short reason", (text, clause) => {
   expect(() => new Roster(text)).toThrow(clause);
 });
+
+test("a row that is commented out gives nobody its extension, but Brightspace's # in every row is ignored", () => {
+  const commented = new Roster("login,extension\n#ada,3 days\nbob,\n");
+  expect(commented.ownersOf("ada")).toEqual([]);
+  expect(commented.summary).toContain('Left out as comments: "#ada".');
+  expect(ownersIn("login,extension\n#ada,3 days\n#bob,\n", "ada")).toEqual(["#ada"]);
+});

@@ -45,7 +45,9 @@ export class Roster {
     const table = new Table(source);
     const times = new RosterTimes(table, options);
     const isStaff = (row: Row): boolean => STAFF.test(table.value(row, "role"));
-    const listed = table.rows.filter((row) => !isStaff(row)).flatMap((row) => listedIn(table, row, times));
+    const all = table.rows.filter((row) => !isStaff(row)).flatMap((row) => listedIn(table, row, times));
+    const comments = commentsAmong(all);
+    const listed = all.filter((each) => !comments.includes(each));
     if (listed.length === 0) throw new TableError("it has no students in it");
     const kept = withoutRepeats(listed);
     this.students = kept.map(({ student }) => student);
@@ -58,6 +60,7 @@ export class Roster {
     this.summary = [
       ...table.summary([...used, ...times.columns]),
       ...(staff.length === 0 ? [] : [`Left out as staff: ${listOf(staff.map((each) => each.name || each.login))}.`]),
+      ...(comments.length === 0 ? [] : [`Left out as comments: ${listOf(comments.map(markedHandleOf))}.`]),
       ...ownerlessCells(table),
       ...times.end(),
     ];
@@ -67,6 +70,17 @@ export class Roster {
   ownersOf(submission: string, authorInfo?: AuthorInfo): readonly Enrolled[] {
     return matchOf(this.directory, submission, authorInfo).owners;
   }
+}
+
+/** Returns a row's first cell if that is an id or a login with a leading `#`, and otherwise "". */
+function markedHandleOf({ row, student }: RosterRow): string {
+  return student.handles.find((handle) => handle.startsWith("#") && handle === row.cells[0]?.text.trim()) ?? "";
+}
+
+/** Matching ignores a leading `#`, which Brightspace writes in every row. In only a few rows, it starts a comment. */
+function commentsAmong(all: readonly RosterRow[]): RosterRow[] {
+  const marked = all.filter(markedHandleOf);
+  return 2 * marked.length <= all.length ? marked : [];
 }
 
 function groupingOf(table: Table): Roster["grouping"] {
