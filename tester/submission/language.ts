@@ -101,7 +101,7 @@ interface LanguageRunning {
   load(program: Program): Bootable;
   /** The factor by which a run's CPU time limit is multiplied. */
   cpuFactor: number;
-  /** The cost of one event in a search's budget, relative to TypeScript. */
+  /** The cost of one event in the budgets of walks and spare seeds, relative to TypeScript. */
   eventWeight: number;
   /** The number of seeds in the quick tier, for a test whose goals don't decide that. */
   quickSeeds: number;

@@ -9,6 +9,7 @@ import { runSuiteWith } from "../suite/suite";
 import type { SuiteOptions } from "../suite/options";
 import { endOf, isStuck } from "./early-stop";
 import { notExercisedIn } from "./schedule";
+import { seedsWanted } from "./spare-seeds";
 
 let requests: RunRequest[] = [];
 
@@ -93,11 +94,11 @@ describe.each([1, 2, 8])("under the scale, with %i workers", (jobs) => {
 
   test.each([
     ["a correct program runs one seed", () => ({}), [1, 1, 1, 1, 1], 10],
-    ["a failure gives the tests spare seeds", secondTest(FAILS, () => true), [10, 16, 10, 10, 9], 0],
-    ["a failed audit calls for fewer", secondTest(AUDIT_FAILS, (seed) => seed === 1), [5, 5, 5, 5, 4], 10],
+    ["a failure gives the tests spare seeds", secondTest(FAILS, () => true), [14, 16, 14, 14, 14], 0],
+    ["a failed audit calls for fewer", secondTest(AUDIT_FAILS, (seed) => seed === 1), [7, 7, 7, 7, 7], 10],
     ["seeds that disagree call for more", secondTest(FAILS, (seed) => seed % 4 === 1), [8, 24, 8, 8, 8], 7.5],
-    ["an endless loop ends its test", secondTest(LOOPS, () => true), [8, 1, 8, 8, 8], 0],
-    ["so does unwritten code", secondTest({ ...FAILS, verdict: "not-started" }, () => true), [8, 1, 8, 8, 8], 0],
+    ["an endless loop ends its test", secondTest(LOOPS, () => true), [10, 1, 10, 10, 9], 0],
+    ["so does unwritten code", secondTest({ ...FAILS, verdict: "not-started" }, () => true), [10, 1, 10, 10, 9], 0],
   ])("%s", async (_, outcomeOf, seeds, earned) => {
     const results = await suiteOf(outcomeOf, grading);
     expect([seedsOf(results), results[1].earned]).toEqual([seeds, earned]);
@@ -121,13 +122,21 @@ describe.each([1, 2, 8])("under the scale, with %i workers", (jobs) => {
       }),
       grading,
     );
-    expect(seedsOf(results).slice(0, 2)).toEqual([24, 3]);
+    expect(seedsOf(results).slice(0, 2)).toEqual([24, 4]);
   });
 
   test("failed tests try the public seed only while the limit on work lasts", async () => {
     const salted = { ...grading, scheduleOf: () => ({ seeds: [91], afterFailure: 1, spares: [1, 91, 92, 93] }) };
-    const results = await suiteOf(() => ({ ...FAILS, stats: { ...FAILED.stats, events: 400_000 } }), salted);
+    const results = await suiteOf(() => ({ ...FAILS, stats: { ...FAILED.stats, events: 150_000 } }), salted);
     expect(seedsOf(results)).toEqual([2, 2, 1, 1, 1]);
+  });
+
+  test("if the planned failures use up that limit, public seeds run only until one fails", async () => {
+    const salted = { ...grading, scheduleOf: () => ({ seeds: [91], afterFailure: 1, spares: [1, 91, 92, 93] }) };
+    const stuck = { ...FAILS, stats: { ...FAILED.stats, events: 400_000 } };
+    const results = await suiteOf((test, seed) => (test === 1 && seed === 1 ? {} : stuck), salted);
+    expect(requests.filter(({ seed }) => seed !== 91).map(({ scenario }) => scenario)).toEqual(["1", "2"]);
+    expect(results.map(({ earned }) => earned)).toEqual([0, 0, 0, 0, 0]);
   });
 
   test("a public seed that breaks only unchecked laws is charged, but earns no share and gets no audits", async () => {
@@ -225,4 +234,11 @@ describe.each([1, 2, 8])("under the scale, with %i workers", (jobs) => {
 
 test("a runaway stops a quick suite, but not one that promises the grader's score", () => {
   expect([endOf({ seeds: "quick" }), endOf({ seeds: "grade" })]).toEqual([isStuck, undefined]);
+});
+
+test("a language with costly events gets fewer spare seeds", () => {
+  const stats = { ...FAILED.stats, events: 60_000 };
+  const runs = [1, 2, 3, 4].map((seed) => outcomeWith({ seed, stats, ...(seed > 2 && { verdict: "fail" }) }));
+  const flaky = { points: 50, runs, planned: 4, schedule: { seeds: [1, 2, 3, 4], spares: [5, 6, 7, 8] } };
+  expect([1, 5].map((eventWeight) => seedsWanted([flaky], eventWeight))).toEqual([[8], [5]]);
 });

@@ -10,10 +10,10 @@ import { workOf, type RunOutcome } from "../outcome";
 import { isOutOfControl } from "./early-stop";
 
 /** A lab part needs no more seeds once the standard error of its tests' points is this small. */
-const ERROR_MAX = 1.2;
+const ERROR_MAX = 1;
 
-/** The most work that a lab part's spare seeds are expected to take, in events. */
-const SPARE_WORK_MAX = 600_000;
+/** The most work that a lab part's failed and spare seeds are expected to take, in events of TypeScript. */
+const EXTRA_WORK_MAX = 1_000_000;
 
 /** A test's runs so far. */
 export interface SampledTest {
@@ -84,11 +84,26 @@ function spend(plans: readonly SeedPlan[], budget: number): void {
   }
 }
 
+/** Returns the work of the runs that a correct program wouldn't have needed, or would have ended sooner. */
+function extraWorkOf({ runs, planned }: SampledTest): number {
+  return sumBy(
+    runs.filter((run, i) => i >= planned || failsItself(run)),
+    workOf,
+  );
+}
+
+function hasPublicFailure({ schedule, runs }: SampledTest): boolean {
+  return runs.some((run) => run.seed === schedule.afterFailure && isFailure(run));
+}
+
 /**
  * Returns the number of seeds that each test of a lab part should have after the next round. A round at most doubles
- * a test's seeds, so that its results can guide the next one. The public seeds of failed tests come first.
+ * a test's seeds, so that its results can guide the next one. The public seeds of failed tests come first, and they go
+ * on beyond the budget until the student has one failure to replay.
+ *
+ * @param eventWeight the cost of an event in the program's language
  */
-export function seedsWanted(tests: readonly SampledTest[]): number[] {
+export function seedsWanted(tests: readonly SampledTest[], eventWeight: number): number[] {
   const usual = (sumBy(tests, ({ runs }) => passesIn(runs) / runs.length) + 1 / 2) / (tests.length + 1);
   const plans = tests.map((test) => ({
     seeds: test.runs.length,
@@ -96,9 +111,11 @@ export function seedsWanted(tests: readonly SampledTest[]): number[] {
       test.runs.some(endsTest) || spareSeed(test.schedule, test.runs) === undefined ? 0 : varianceOf(test, usual),
     work: sumBy(test.runs, workOf) / test.runs.length,
   }));
-  let left = SPARE_WORK_MAX - sumBy(tests, ({ runs, planned }) => sumBy(runs.slice(planned), workOf));
+  let left = EXTRA_WORK_MAX / eventWeight - sumBy(tests, extraWorkOf);
+  let needsReplay = !tests.some(hasPublicFailure);
   for (const [i, { schedule, runs }] of tests.entries()) {
-    if (left <= 0 || !lacksPublicRun(schedule, runs)) continue;
+    if ((left <= 0 && !needsReplay) || !lacksPublicRun(schedule, runs)) continue;
+    needsReplay = false;
     plans[i].seeds++;
     left -= plans[i].work;
   }

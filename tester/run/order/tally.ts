@@ -37,10 +37,13 @@ interface TallyOptions {
  * Gives spare seeds to the tests of each lab part whose runs so far call for them. Returns whether any test has more to
  * run.
  */
-export function addSpareSeeds(tallies: readonly Tally[]): boolean {
+export function addSpareSeeds(tallies: readonly Tally[], eventWeight = 1): boolean {
   const counting = tallies.filter((tally) => tally.scenario.points > 0 && tally.sample.runs.length > 0);
   const added = [...groupBy(counting, ({ scenario }) => scenario.lab).values()].flatMap((part) => {
-    const wanted = seedsWanted(part.map(({ sample }) => sample));
+    const wanted = seedsWanted(
+      part.map(({ sample }) => sample),
+      eventWeight,
+    );
     return part.map((tally, i) => tally.widen(wanted[i]));
   });
   return added.includes(true);

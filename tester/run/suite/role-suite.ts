@@ -156,10 +156,11 @@ export class RoleSuite {
     });
   }
 
-  private workers({ runs }: StartedSuite, first: FirstFailure): Workers {
+  private workers({ runs, runnable }: StartedSuite, first: FirstFailure): Workers {
     const work: Work = {
       tallies: this.tallies,
       early: this.early,
+      eventWeight: languageOf(runnable.program)?.eventWeight,
       run: (tally, seed) => runs.run(tally, seed),
       afterRun: () => first.afterRun(),
       progress: (done) => this.listener.progress?.(Math.min(done, this.total), this.total),

@@ -20,6 +20,7 @@ interface NextRun {
 export interface Work {
   tallies: readonly Tally[];
   early: readonly EarlyStep[];
+  eventWeight: number | undefined;
   /** Executes a seed. Returns undefined if the suite was canceled. */
   run(tally: Tally, seed: number): Promise<RunReply | undefined>;
   /** Called after each run. The worker waits for it. */
@@ -44,9 +45,9 @@ export class Workers {
 
   /** Executes all runs. Seeds are handed out one at a time, so even a million seeds need no memory up front. */
   async runAll(typechecked: Promise<unknown> | undefined): Promise<void> {
-    const { tallies } = this.work;
+    const { tallies, eventWeight } = this.work;
     await this.runRound(this.steps(), typechecked);
-    while (addSpareSeeds(tallies)) await this.runRound(this.spareSteps(), undefined);
+    while (addSpareSeeds(tallies, eventWeight)) await this.runRound(this.spareSteps(), undefined);
     for (const tally of tallies) tally.end();
   }
 
