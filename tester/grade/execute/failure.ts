@@ -10,7 +10,7 @@ import type { ScenarioResult } from "../../run/result";
 import { cutShown, paragraph, shown } from "../../base/text/shown";
 import type { TestGrade } from "../result";
 import { explain } from "../../explain/explain";
-import { TRACE_MAX } from "../../run/limits";
+import { GRADED_TRACE_MAX } from "../../run/limits";
 
 /** The maximum length of a line in a message. Some lines quote text from the submission. */
 const LINE_MAX = 500;
@@ -36,8 +36,8 @@ export function failureOf(result: ScenarioResult, sources: string): TestGrade["f
 /** The trace comes from an untrusted child process. A malformed trace must not prevent a grade. */
 function runReportFrom(run: RunOutcome, { trace, traceExceeds }: ScenarioResult): RunReport {
   try {
-    const isTooLong = trace !== undefined && trace.length > TRACE_MAX;
-    return explain({ shown: run, trace, traceExceeds: isTooLong ? TRACE_MAX : traceExceeds });
+    const isTooLong = trace !== undefined && trace.length > GRADED_TRACE_MAX;
+    return explain({ shown: run, trace, traceExceeds: isTooLong ? GRADED_TRACE_MAX : traceExceeds });
   } catch {
     return runReportOf(run);
   }

@@ -73,7 +73,7 @@ export async function runUnit(
       runner.isShared &&= isQuick;
       const endsAfter = (): boolean => runner.isMixed;
       const ran = await runOnce({ impl, gated, runner, needsHash, endsAfter }, lab, conditions);
-      return { suite: await withFirstTraces(ran, lab, { program: gated, runner }), isMixed: endsAfter() };
+      return { suite: await withFirstTraces(ran, lab, runner), isMixed: endsAfter() };
     });
     const repetition = isMixed ? NOT_REPEATED : await repetitionOf(suite, gated, lab, conditions);
     if (conditions.signal.aborted) return undefined;

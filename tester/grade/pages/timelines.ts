@@ -1,29 +1,14 @@
-/** Chooses, finds and draws the timelines of failed runs, which are stored next to the submissions' pages. */
+/** Chooses and finds the timelines of failed runs, which are stored next to the submissions' pages. */
 import { existsSync, readdirSync, rmSync, statSync } from "node:fs";
 import { basename, join } from "node:path";
 import { readPart } from "../../base/read-part";
-import pLimit from "p-limit";
-import { DEFAULT_IMPL } from "../../report/run-commands";
-import type { PageParts } from "../../report/markup";
-import { pageOfRun } from "../../report/timeline/run-page";
-import { compileIn } from "../../run/gate/compile-in-child";
-import { KitFault } from "../../base/fault";
-import { machineSentence } from "../../base/machine-error";
-import { labPart, protocolOfLab } from "../../course/registry";
-import type { Confinement } from "../../run/sandbox/sandbox";
-import type { PlannedScenario } from "../../run/order/tally";
-import { runSuite } from "../../run/suite-in-children";
-import { parseToken } from "../../course/token";
-import { LONG_EVENTS, TRACE_MAX } from "../../run/limits";
+import { LONG_EVENTS } from "../../run/limits";
 import { removeIfEmpty } from "../folder/outputs";
-import { folderName } from "../intake/folder-name";
 import { failedOnHiddenSeed } from "../hidden-run";
 import { TIMELINES, timelineFile } from "./reports";
-import { codeFileFor, codeLine, codeTextOf } from "./timeline-code";
-import { BANNER, PAGE_FOLDERS, pageFolder, type PageAudience } from "./student-folder";
+import { codeFileFor } from "./timeline-code";
+import { PAGE_FOLDERS, pageFolder, type PageAudience } from "./student-folder";
 import type { Grade, TestGrade } from "../result";
-import { writeWholeFile } from "../../base/whole-file";
-import { withRunReport } from "../../explain/explain";
 import { groundOf, type GraderKit } from "../execute/grader-kit";
 import type { Grading } from "../../settings";
 import { sha256 } from "../../base/platform/sha256";
@@ -45,16 +30,6 @@ export interface WantedTimeline {
   key: string;
   /** Set if the file holds only the code for the student's page. */
   isCodeOnly?: true;
-}
-
-export interface TimelineContext {
-  /** The folder with the grades and the copies of the submissions. */
-  folder: string;
-  atOnce: number;
-  confinement: Confinement;
-  parts: PageParts;
-  signal: AbortSignal;
-  done(): void;
 }
 
 /**
@@ -105,7 +80,7 @@ function codeOnly(timeline: WantedTimeline): WantedTimeline {
 }
 
 /** Returns a timeline's last line, which shows that the file was written completely. */
-function lastLine(key: string): string {
+export function lastLine(key: string): string {
   return `<!-- raftlab timeline ${key} -->\n`;
 }
 
@@ -137,90 +112,4 @@ export function removeOtherTimelines(all: readonly WantedTimeline[], folder: str
 
 export function missingTimelines(all: readonly WantedTimeline[], folder: string): WantedTimeline[] {
   return all.filter(({ file, key }) => keyIn(join(folder, file)) !== key);
-}
-
-export interface MissedTimeline {
-  wanted: WantedTimeline;
-  /** The machine error, as a sentence. Absent if the problem was that the failure didn't reproduce. */
-  fault?: string;
-}
-
-/**
- * Draws timelines. Each run is repeated under the same conditions, and must fail in the same way.
- *
- * @returns the timelines that couldn't be drawn, not counting canceled ones
- */
-export async function makeTimelines(
-  all: readonly WantedTimeline[],
-  context: TimelineContext,
-): Promise<MissedTimeline[]> {
-  const limit = pLimit(context.atOnce);
-  const missed = await Promise.all(
-    all.map((wanted) =>
-      limit(async () => {
-        if (context.signal.aborted) return [];
-        const made = await makeTimeline(wanted, context);
-        context.done();
-        return made === "made" || context.signal.aborted ? [] : [{ wanted, ...made }];
-      }),
-    ),
-  );
-  return missed.flat();
-}
-
-async function makeTimeline(wanted: WantedTimeline, context: TimelineContext): Promise<"made" | { fault?: string }> {
-  try {
-    const page = await pageOf(wanted, context);
-    if (page === undefined) return {};
-    writeWholeFile(join(context.folder, wanted.file), `${page}${lastLine(wanted.key)}`);
-    return "made";
-  } catch (error) {
-    const fault = error instanceof KitFault ? error.message : machineSentence(error);
-    if (fault === undefined) throw error;
-    return { fault };
-  }
-}
-
-async function pageOf(wanted: WantedTimeline, context: TimelineContext): Promise<string | undefined> {
-  const { folder, confinement, signal, parts } = context;
-  const run = parseToken(wanted.token)!;
-  const { title, points, failure } = wanted.test;
-  const planned: PlannedScenario = { lab: wanted.lab, name: run.scenario, title, points };
-  const impl = join(folder, "submissions", folderName(wanted.submission));
-  const compiled = await compileIn(confinement.sandbox, impl, labPart(wanted.lab).role, {
-    protocol: run.protocol ?? protocolOfLab(wanted.lab),
-    checksum: wanted.hash,
-    signal,
-  });
-  if (!compiled.ok) return undefined;
-  const { scenarios, fault } = await runSuite({
-    impl,
-    gated: compiled.program,
-    scenarios: [planned],
-    jobs: 1,
-    seeds: { kind: "range", first: run.seed, last: run.seed },
-    base: run.seed,
-    edits: run.edits,
-    keepGoing: false,
-    inspects: "failed",
-    confinement,
-    signal,
-  });
-  if (fault !== undefined) throw new KitFault(fault);
-  const [result] = scenarios;
-  if (result?.shown?.violation?.what !== failure!.violation.what) return undefined;
-  if (result.trace !== undefined && result.trace.length > TRACE_MAX) return undefined;
-  try {
-    const explained = withRunReport(result);
-    const code = codeLine(codeTextOf(explained));
-    if (wanted.isCodeOnly) return code;
-    // Timelines in a grades folder show no source code, because the run may be hidden.
-    const page = pageOfRun({ ...explained, code: undefined }, DEFAULT_IMPL, parts);
-    if (page === undefined) return undefined;
-    const shown = wanted.reader === "students" ? page : page.replace("<body>", () => `<body>\n${BANNER}`);
-    return shown + code;
-  } catch {
-    // The trace is malformed, which can happen because it comes from an untrusted child process.
-    return undefined;
-  }
 }
