@@ -28,11 +28,17 @@ export function gobSize(text: string): number {
     // A field name can't be a number, so this is a map key.
     if (colon && /^-?\d+$/.test(string!)) bytes += Math.max(1, numberBytes(Math.abs(Number(string))) - 1);
     else if (colon) names.add(string!);
-    else if (string !== undefined) bytes += string === "" ? 0 : string.length + 2;
+    else if (string !== undefined) bytes += stringBytes(string);
     else bytes += number === undefined ? 2 : numberBytes(Math.abs(Number(number)));
   }
   for (const name of names) bytes += name.length + FIELD_BYTES;
   return bytes;
+}
+
+/** Returns the size of a quoted string. It may hold bytes, such as the output of another encoder. */
+function stringBytes(quoted: string): number {
+  if (!quoted.startsWith('{\\"') && !quoted.startsWith(BASE64)) return quoted === "" ? 0 : quoted.length + 2;
+  return gobSize(quoted.replace(/\\(.)/g, (_, escaped: string) => (escaped === "n" ? "\n" : escaped))) + 2;
 }
 
 /**
