@@ -22,8 +22,10 @@ export function languageIn(goMod: string | undefined): number | undefined {
 export function foldersFor(path: string, from: string, goMod: string | undefined): string[] {
   const imported = importedBy(path, from, moduleIn(goMod));
   if (imported.kind === "stand-in") return [];
-  if (imported.kind === "own") return [imported.folder];
-  if (goMod === undefined) return path.split("/").map((_, i, steps) => steps.slice(i).join("/"));
+  const own = imported.kind === "own" ? [imported.folder] : [];
+  if (goMod === undefined && !path.startsWith("."))
+    return [...own, ...path.split("/").map((_, i, steps) => steps.slice(i).join("/"))];
+  if (goMod === undefined || own.length > 0) return own;
   return [...goMod.matchAll(/^\s*(?:replace\s+)?(\S+)(?: +v\S+)? +=> +(\.\/\S+)/gm)]
     .filter(([, name]) => `${path}/`.startsWith(`${name}/`))
     .map(([, name, folder]) => posix.join(folder, path.slice(name.length)).replace(/\/$/, ""));

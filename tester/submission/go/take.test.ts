@@ -59,6 +59,7 @@ test("a file excluded by its build constraint is listed as ignored", () => {
 test.each([
   ["tools/trace", undefined],
   ["github.com/ann/labs/tools/trace", undefined],
+  ["6.824/src/tools/trace", undefined],
   ["labs/tools/trace", "module labs"],
   ["example.com/tools/trace", "module labs\nreplace example.com/tools v1.0.0 => ./tools\n"],
 ])("the import of %s finds the student's own package", (path, goMod) => {
