@@ -37,6 +37,16 @@ const GOES_BACK: Change = {
     this.applyCh.send({ snapshot: this.persister.readSnapshot()!, snapshotIndex: 10, snapshotTerm: this.lastIncludedTerm });
   }`,
 };
+const FALLS_BACK: Change = {
+  find: "return { term: this.currentTerm, isLeader:",
+  replace: "return { term: this.currentTerm - Number(this.lastApplied === 1 && this.role !== 'leader'), isLeader:",
+};
+const MISCOUNTS: Change = {
+  find: "this.matchIndex[peer], prevLogIndex + args.entries.length);",
+  replace:
+    "this.matchIndex[peer], prevLogIndex + args.entries.length); this.commitIndex = this.lastLogIndex(); this.apply();",
+};
+const COUNTS_NOBODY: Change = { find: "(a, b) => b - a)[majority];", replace: "(a, b) => b - a)[0];" };
 const AGAIN: Change = { find: "export class Raft {", replace: "const again = new Set();\nexport class Raft {" };
 
 async function programWith(changes: Change[], role = "raft"): Promise<Program> {
@@ -60,7 +70,10 @@ test.each([
   ["the first entry again and again", [FIRST_AGAIN], "2b/basic-agreement", "applied-in-order", 88],
   ["a wrong term from start", [WRONG_TERM], "2b/basic-agreement", "start-keeps-its-promise", 88],
   ["two unchecked bugs", [TWICE, WRONG_TERM], "2b/basic-agreement", "start-keeps-its-promise", 88],
+  ["a term that goes back", [FALLS_BACK], "2b/basic-agreement", "terms-never-go-back", 88],
+  ["a reply that counts for later entries", [MISCOUNTS], "2b/concurrent-starts", "committed-by-a-majority", 88],
   ["an old snapshot", [AGAIN, GOES_BACK], "2d/snapshot-basic", "applied-in-order", 88],
+  ["a commit without any reply", [COUNTS_NOBODY], "2b/no-majority", "committed-by-a-majority", 0],
   ["each entry twice, with snapshots", [TWICE], "2d/snapshot-basic", "applied-in-order", 0],
   ["a repeat, and then a gap", [TWICE_THEN_GAP], "2b/basic-agreement", "applied-in-order", 0],
   ["two unchecked bugs, and then no progress", [TWICE_THEN_STUCK, WRONG_TERM], "2b/basic-agreement", "agreement", 0],

@@ -8,6 +8,8 @@ import type { Law } from "./law";
 interface Start {
   server: NodeId;
   epoch: number;
+  /** The number of its event. */
+  n: number;
 }
 
 /**
@@ -19,15 +21,23 @@ export const committedByAMajority: Law = {
   name: "committed-by-a-majority",
   title: "An entry is applied only after a majority stores it",
   source: "Raft §5.3",
-  kinds: ["start", "apply"],
+  kinds: ["start", "return", "apply"],
   fold: ({ servers, role }, before, majority) => {
     if (role !== "raft") return () => undefined;
     const starts = new Map<string, Start[]>();
+    /** For each server, the event at which each peer last replied to it. */
+    const replies = Array.from({ length: servers }, () => new Map<NodeId, number>());
+    const hasHeardMajority = ({ server, n }: Start): boolean =>
+      majority.isMadeBy([
+        server,
+        ...[...replies[server]].flatMap(([peer, at]) => (at > n && peer !== server ? peer : [])),
+      ]);
     return (event) => {
+      if (event.kind === "return") replies[event.server]?.set(event.from, event.n);
       if (event.kind === "start") {
-        const { server, command } = event;
+        const { server, command, n } = event;
         const text = canonical(command);
-        starts.set(text, [...(starts.get(text) ?? []), { server, epoch: before.epochOf(server) }]);
+        starts.set(text, [...(starts.get(text) ?? []), { server, n, epoch: before.epochOf(server) }]);
       }
       if (event.kind !== "apply") return undefined;
       const known = starts.get(canonical(event.command));
@@ -41,6 +51,8 @@ export const committedByAMajority: Law = {
         what: `${name} applies index ${event.index}, but it can't know yet that a majority stores it.`,
         expected: `at least ${majority.size} of ${servers} servers known to have ${brief(event.command)}${majority.weightsNote}`,
         got: stored.length === 0 ? "none" : stored.map((id) => nameOf(id, servers)).join(", "),
+        // A majority did reply after the command arrived, but to earlier requests.
+        ...(known.some(hasHeardMajority) && { clause: "miscounted-reply" }),
       };
     };
   },

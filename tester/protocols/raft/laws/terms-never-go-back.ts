@@ -57,7 +57,8 @@ export const termsNeverGoBack: Law = {
       const known = shown.get(server) ?? { term: -1, sinceUs: atUs, lasting: 0, lost: 0 };
       const { term: before, lost } = known;
       shown.set(server, { ...known, term, sinceUs: term === before ? known.sinceUs : atUs, lost: 0 });
-      return stepBack(event, term < lost ? Math.max(before, revealed.highest(server)) : before, servers);
+      const step = stepBack(event, term < lost ? Math.max(before, revealed.highest(server)) : before, servers);
+      return step && lost === 0 ? { ...step, clause: "lower-term" } : step;
     };
   },
 };

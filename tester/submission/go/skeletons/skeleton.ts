@@ -56,14 +56,15 @@ export interface Skeleton {
 
 /**
  * What MIT's tester doesn't check, nor those that derive from it. They read `applyCh` only in the Raft labs, and look
- * for repeats only if they take snapshots. They try again if `Start` returns another term than `GetState`.
+ * for repeats only if they take snapshots. They try again if `Start` returns another term than `GetState`. They
+ * compare terms only between servers, and notice an early commit only if the leader is cut off from the majority.
  *
  * Students choose their skeleton with their files, so all that share a lab part must list the same laws for it. That is
  * why repeats count in 2D even for the edition of 2021, whose tester skips them.
  */
 export const UNCHECKED_AT_MIT: UncheckedLaws = {
-  log: ["repeated-entry", "term-of-start"],
-  snapshots: ["old-snapshot", "term-of-start"],
+  log: ["repeated-entry", "term-of-start", "lower-term", "miscounted-reply"],
+  snapshots: ["old-snapshot", "term-of-start", "lower-term", "miscounted-reply"],
   service: ["repeated-entry", "old-snapshot", "gap"],
 };
 
