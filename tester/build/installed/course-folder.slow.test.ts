@@ -20,7 +20,7 @@ import { strFromU8, unzipSync } from "fflate";
 import { kitRoot } from "../../base/kit-root";
 import { SITE } from "../../base/outputs";
 import { runNode } from "../../cli/command.fixture";
-import { IS_LONG } from "../../dev/sample.fixture";
+import { extraTest, IS_LONG } from "../../dev/sample.fixture";
 import type { Provenance } from "../../grade/provenance";
 import type { Grade } from "../../grade/result";
 import { folderWith } from "../course/course.fixture";
@@ -234,7 +234,7 @@ describe("in a course", () => {
     expect((await installed(course, "mutants")).stderr).toContain("a clone of raftlab's repository");
   });
 
-  test("the manual's commands upgrade a course, and its handout keeps its lab parts", async () => {
+  extraTest("the manual's commands upgrade a course, and its handout keeps its lab parts", async () => {
     const [out, { version }] = [join(top, "raft-labs"), manifestIn(kitRoot())];
     renameSync(join(top, `${LAST_SOURCE}-handout`), out);
     const before = textOf(out, "SHA256SUMS");
@@ -260,7 +260,7 @@ describe("in a course", () => {
   });
 });
 
-test("a course whose raftlab is a link to a checkout writes a handout, which doesn't name that checkout", async () => {
+extraTest("a course whose raftlab is a link to a checkout writes a handout, which doesn't name that checkout", async () => {
   const manifest = JSON.stringify({ dependencies: { raftlab: "*" } });
   const course = folderWith({ "package.json": manifest, "raftlab.config.ts": "export {};" });
   cpSync(join(kitRoot(), "starter"), join(course, "starter"), { recursive: true });
