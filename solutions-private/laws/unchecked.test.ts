@@ -41,6 +41,10 @@ const FALLS_BACK: Change = {
   find: "return { term: this.currentTerm, isLeader:",
   replace: "return { term: this.currentTerm - Number(this.lastApplied === 1 && this.role !== 'leader'), isLeader:",
 };
+const FORGETS_TERM: Change = {
+  find: "this.currentTerm = saved.currentTerm;",
+  replace: "this.currentTerm = Math.max(0, saved.currentTerm - 1);",
+};
 const MISCOUNTS: Change = {
   find: "this.matchIndex[peer], prevLogIndex + args.entries.length);",
   replace:
@@ -71,6 +75,8 @@ test.each([
   ["a wrong term from start", [WRONG_TERM], "2b/basic-agreement", "start-keeps-its-promise", 88],
   ["two unchecked bugs", [TWICE, WRONG_TERM], "2b/basic-agreement", "start-keeps-its-promise", 88],
   ["a term that goes back", [FALLS_BACK], "2b/basic-agreement", "terms-never-go-back", 88],
+  ["the same, with restarts", [FALLS_BACK], "2c/servers-restart", "terms-never-go-back", 88],
+  ["a term that a restart loses", [FORGETS_TERM], "2c/term-outlives-crash", "terms-never-go-back", 0],
   ["a reply that counts for later entries", [MISCOUNTS], "2b/concurrent-starts", "committed-by-a-majority", 88],
   ["an old snapshot", [AGAIN, GOES_BACK], "2d/snapshot-basic", "applied-in-order", 88],
   ["a commit without any reply", [COUNTS_NOBODY], "2b/no-majority", "committed-by-a-majority", 0],

@@ -51,8 +51,8 @@ export const committedByAMajority: Law = {
         what: `${name} applies index ${event.index}, but it can't know yet that a majority stores it.`,
         expected: `at least ${majority.size} of ${servers} servers known to have ${brief(event.command)}${majority.weightsNote}`,
         got: stored.length === 0 ? "none" : stored.map((id) => nameOf(id, servers)).join(", "),
-        // A majority did reply after the command arrived, but to earlier requests.
-        ...(known.some(hasHeardMajority) && { clause: "miscounted-reply" }),
+        // The leader was in touch with a majority after the command arrived.
+        ...(known.some(hasHeardMajority) && { clause: "early-commit" }),
       };
     };
   },

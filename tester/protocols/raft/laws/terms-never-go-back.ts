@@ -1,6 +1,6 @@
-import type { Law } from "../../../laws/law";
+import type { Law, ViolationDetails } from "../../../laws/law";
 import { stepBack } from "../../../laws/terms-never-go-back";
-import type { NodeId } from "../../../engine/trace/event";
+import type { EventOf, NodeId } from "../../../engine/trace/event";
 import { RevealedTerms } from "./revealed-terms";
 
 /**
@@ -37,6 +37,18 @@ export const termsNeverGoBack: Law = {
     const revealed = new RevealedTerms(servers);
     /** The servers on which a stall may have delayed a save. */
     const stalled = new Set<NodeId>();
+    /** The servers that haven't reported a term since a restart, and those whose term has fallen without one. */
+    const [restarted, fallen] = [new Set<NodeId>(), new Set<NodeId>()];
+    const check = (event: EventOf<"state">): ViolationDetails | undefined => {
+      const { server, term, atUs } = event;
+      const known = shown.get(server) ?? { term: -1, sinceUs: atUs, lasting: 0, lost: 0 };
+      const { term: before, lost } = known;
+      shown.set(server, { ...known, term, sinceUs: term === before ? known.sinceUs : atUs, lost: 0 });
+      const step = stepBack(event, term < lost ? Math.max(before, revealed.highest(server)) : before, servers);
+      if (!restarted.delete(server) && step !== undefined) fallen.add(server);
+      // A server that has saved its lower term also restores it.
+      return step && fallen.has(server) ? { ...step, clause: "lower-term" } : step;
+    };
     return (event) => {
       const { kind } = event;
       revealed.see(event);
@@ -50,15 +62,10 @@ export const termsNeverGoBack: Law = {
         if (known !== undefined) {
           known.lost = Math.max(known.lost, known.term);
           known.term = known.lasting;
+          restarted.add(event.server);
         }
       }
-      if (kind !== "state") return undefined;
-      const { server, term, atUs } = event;
-      const known = shown.get(server) ?? { term: -1, sinceUs: atUs, lasting: 0, lost: 0 };
-      const { term: before, lost } = known;
-      shown.set(server, { ...known, term, sinceUs: term === before ? known.sinceUs : atUs, lost: 0 });
-      const step = stepBack(event, term < lost ? Math.max(before, revealed.highest(server)) : before, servers);
-      return step && lost === 0 ? { ...step, clause: "lower-term" } : step;
+      return kind === "state" ? check(event) : undefined;
     };
   },
 };

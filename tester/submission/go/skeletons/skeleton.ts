@@ -63,8 +63,8 @@ export interface Skeleton {
  * why repeats count in 2D even for the edition of 2021, whose tester skips them.
  */
 export const UNCHECKED_AT_MIT: UncheckedLaws = {
-  log: ["repeated-entry", "term-of-start", "lower-term", "miscounted-reply"],
-  snapshots: ["old-snapshot", "term-of-start", "lower-term", "miscounted-reply"],
+  log: ["repeated-entry", "term-of-start", "lower-term", "early-commit"],
+  snapshots: ["old-snapshot", "term-of-start", "lower-term", "early-commit"],
   service: ["repeated-entry", "old-snapshot", "gap"],
 };
 
