@@ -22,11 +22,10 @@ export const SHRINK_WITHIN_S = 5;
 export const CONTRAST_SHARE = 0.25;
 /** The longest trace of a failed run, in characters, that is diagnosed and drawn. */
 export const TRACE_MAX = 40_000_000;
-/**
- * The same for a grade's first failure of each law, and for its further ones. A stuck run is long, and its diagnosis
- * costs several times as much as the run.
- */
-export const [GRADED_TRACE_MAX, FURTHER_TRACE_MAX] = [8_000_000, 300_000];
+/** The same in a grade. A stuck run is long, and its diagnosis costs several times as much as the run. */
+export const GRADED_TRACE_MAX = 8_000_000;
+/** The same for a grade's further failures of one law. */
+export const FURTHER_TRACE_MAX = 300_000;
 /** The same for a replay, which has only one trace. */
 export const REPLAY_TRACE_MAX = 2 * TRACE_MAX;
 /** A trace with more characters than this isn't compared with others, because parsing it would take too long. */

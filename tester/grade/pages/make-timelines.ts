@@ -19,7 +19,6 @@ import { codeLine, codeTextOf } from "./timeline-code";
 import { BANNER } from "./student-folder";
 import { writeWholeFile } from "../../base/whole-file";
 import { withRunReport } from "../../explain/explain";
-
 import { lastLine, type WantedTimeline } from "./timelines";
 
 export interface TimelineContext {
@@ -122,7 +121,7 @@ async function pageOf(wanted: WantedTimeline, context: TimelineContext): Promise
 
 /** Returns the page that stands in for the timeline of a long run. */
 function tooLongPage(token: string): string {
-  const body = `<p>This run is too long for a grade to draw. To get its timeline, replay it:</p>
+  const body = `<p>This run is too long for a grade to draw. To get its timeline, replay it on the submission's files:</p>
 <p>${commandMarkup(`${replayCommand(token, DEFAULT_IMPL)} --html run.html`)}</p>`;
   const style = ":root { color-scheme: light dark; font: 16px/1.5 system-ui, sans-serif; overflow-wrap: anywhere }";
   return documentOf({ title: "No timeline", style, body });

@@ -5,7 +5,7 @@
  */
 import { sumBy } from "../../base/sum";
 import { SEEDS_MAX, type SeedSchedule } from "../../course/tiers";
-import { isFailedFollowUp, isFailure, passesChecked } from "../../score/run";
+import { breaksOnlyUnchecked, isFailedFollowUp, isFailure, passesChecked } from "../../score/run";
 import { workOf, type RunOutcome } from "../outcome";
 import { isOutOfControl } from "./early-stop";
 
@@ -93,7 +93,7 @@ function extraWorkOf({ runs, planned }: SampledTest): number {
 }
 
 function hasPublicFailure({ schedule, runs }: SampledTest): boolean {
-  return runs.some((run) => run.seed === schedule.afterFailure && isFailure(run));
+  return runs.some((run) => run.seed === schedule.afterFailure && isFailure(run) && !breaksOnlyUnchecked(run));
 }
 
 /**
