@@ -359,3 +359,7 @@ withGo("a mistake beside code for the tester is still the student's error", asyn
     problems: [{ line: 3, text: "undefined: shwo" }],
   });
 });
+
+withGo("such code isn't dropped if it has a mistake of its own", async () => {
+  await expect(withDump("func show(cfg *config) { shwo(cfg.n) }")).rejects.toThrow("so there is no grade");
+});

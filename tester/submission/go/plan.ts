@@ -300,7 +300,7 @@ class Planner {
         this.plan.problems.push({ file, line, text: `imports "${path}", which creates an import cycle` });
       return `submission/${folder}`;
     }
-    if (imported.kind === "own" && imported.folder === API_FOLDER) return `raftlab/${this.apiStandIn}`;
+    if (imported.kind === "own" && posix.basename(imported.folder) === API_FOLDER) return `raftlab/${this.apiStandIn}`;
     this.noteMissing(file, { text: path, line }, imported);
     return path;
   }

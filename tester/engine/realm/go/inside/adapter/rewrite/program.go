@@ -3,6 +3,7 @@ package rewrite
 import (
 	"go/ast"
 	"go/importer"
+	"go/token"
 	"go/types"
 	"io"
 	"iter"
@@ -21,6 +22,8 @@ type program struct {
 	files []*File
 	// The functions and methods of these files, by name.
 	functions map[string][]*ast.FuncDecl
+	// Where the type checker found errors.
+	errors map[token.Pos]bool
 }
 
 func check(packages []*Package, compiled string) *program {
@@ -28,7 +31,8 @@ func check(packages []*Package, compiled string) *program {
 	p.Types = map[ast.Expr]types.TypeAndValue{}
 	p.Defs, p.Uses = map[*ast.Ident]types.Object{}, map[*ast.Ident]types.Object{}
 	p.Implicits = map[ast.Node]types.Object{}
-	config := types.Config{Importer: p, Error: func(error) {}}
+	p.errors = map[token.Pos]bool{}
+	config := types.Config{Importer: p, Error: func(err error) { p.errors[err.(types.Error).Pos] = true }}
 	for _, pkg := range p.packages {
 		var trees []*ast.File
 		for _, file := range pkg.Files {

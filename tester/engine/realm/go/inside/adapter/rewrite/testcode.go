@@ -138,7 +138,7 @@ func (r *references) needed() map[ast.Node]bool {
 	r.grow(needed, func(each unit) bool {
 		function, isFunction := each.node.(*ast.FuncDecl)
 		isImplicit := isFunction && r.isCalledImplicitly(function, used)
-		if r.dependent[each.node] && each.file.Origin == submitted && !used[each.node] && !isImplicit {
+		if r.dependent[each.node] && each.file.Origin == submitted && !used[each.node] && !isImplicit && !r.isWrong(each) {
 			return false
 		}
 		for _, name := range each.names {
@@ -150,6 +150,11 @@ func (r *references) needed() map[ast.Node]bool {
 		return true
 	})
 	return needed
+}
+
+// isWrong reports whether a unit has an error that the tester wouldn't remove, such as a misspelled name.
+func (r *references) isWrong(each unit) bool {
+	return slices.ContainsFunc(each.names, func(name *ast.Ident) bool { return r.errors[name.Pos()] && !r.needsTester(name) })
 }
 
 // isCalledImplicitly reports whether a function may run although no code names it. The kit and the library call exported methods
