@@ -37,8 +37,8 @@ export function declaresRaft(text: string): boolean {
 }
 
 /**
- * Returns a numbered copy beside the main file, or a Raft outside its folder. If the main file has no work, returns any
- * other Raft.
+ * Returns a numbered copy beside the main file, or an unused Raft in another folder. If the main file has no work,
+ * returns any other Raft.
  *
  * @param files the files that were selected from `folder`
  */
@@ -47,16 +47,17 @@ export function rivalIn(tree: Tree, folder: Path, files: readonly SubmittedFile[
   const isBlank = hasNoWork(files);
   // In a copy of the handout, the student's own tests ran the main file.
   if (!isBlank && folder.includes("starter")) return undefined;
+  const isBeside = (path: Path): boolean => path.slice(0, -1).join("/") === folder.join("/");
   const isCopy = (path: Path): boolean => {
     const name = path.at(-1)!;
-    const isBeside = path.slice(0, -1).join("/") === folder.join("/");
     const isImported = (): boolean => files.some(({ text }) => text.includes(`./${name.replace(/\.ts$/, "")}`));
-    return isBeside && !isMainFile(name) && isMainFile(originalName(name)) && !isDraft(name) && !isImported();
+    return isBeside(path) && !isMainFile(name) && isMainFile(originalName(name)) && !isDraft(name) && !isImported();
   };
   const isSource = (name: string): boolean => /\.(ts|go)$/.test(folded(originalName(name))) && !isTestFile(name);
   const mentionsRaft = (path: Path): number => Number(/raft/i.test(path.at(-1)!));
+  const taken = new Set(files.map(({ name }) => [...folder, name].join("/")));
   const isOutside = (path: Path): boolean =>
-    path.at(-1)!.endsWith(".ts") && folder.some((name, i) => name !== path[i]) && !path.some(isDraft);
+    path.at(-1)!.endsWith(".ts") && !isBeside(path) && !taken.has(path.join("/")) && !path.some(isDraft);
   const suspects = surveyOf(tree).files.filter(
     (path) => isCopy(path) || (isSource(path.at(-1)!) && (isBlank || isOutside(path))),
   );

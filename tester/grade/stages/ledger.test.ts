@@ -76,6 +76,7 @@ test.each<[string, DownloadFiles]>([
   ["a source file named after its student", { "kim.ts": NEW }],
   ["two folders", { "kim/a/raft.ts": OLD, "kim/b/raft.ts": NEW }],
   ["a numbered copy beside the file", { "kim/raft.ts": OLD, "kim/raft (1).ts": NEW }],
+  ["another version in a subfolder", { "kim/raft.ts": OLD, "kim/resubmission/raft.ts": NEW }],
   ["an archive beside the file", { "kim/raft.ts": OLD, "kim/lab.zip": zipOf({ "raft.ts": NEW }) }],
   ["work beside an untouched starter", { "kim/starter/raft.ts": STARTER, "kim/src/raft.ts": NEW }],
   [
