@@ -31,6 +31,12 @@ test("added points settle nothing, even in place of a shard's total", () => {
     expect(outcomeOf(after(file, "add", 5))).toEqual(["open", "no grade"]);
 });
 
+test("a total that was set for earlier files settles nothing", () => {
+  const adjustments = [{ kind: "total", points: 70, reason: "", madeFor: "earlier files" } as const];
+  const grades = OPEN.grades.map((grade) => ({ ...grade, adjustments }));
+  expect(outcomeOf(withHandGrades({ ...OPEN, grades }))).toEqual(["open", "no grade"]);
+});
+
 test("a total doesn't settle who the author is", () => {
   const absent = [{ name: "Ada Quill", id: "", login: "", section: "", open: WHY }];
   expect(outcomeOf(after({ ...OPEN, absent }, "total", 70))).toEqual(["open", "no grade"]);

@@ -16,7 +16,10 @@ export function isHandGraded({ because }: LabGrade): boolean {
   return because === BY_HAND;
 }
 
-/** Settles each open submission that has a total, and reopens one whose total a merged folder has withdrawn. */
+/**
+ * Settles each open submission that has a total for its files, and reopens one whose total a merged folder has
+ * withdrawn.
+ */
 export function withHandGrades(file: GradesFile): GradesFile {
   // A total doesn't say whose the submission is.
   const unclaimed = new Set(file.absent?.flatMap(({ open }) => open ?? []));
@@ -25,6 +28,8 @@ export function withHandGrades(file: GradesFile): GradesFile {
     const { submission, labs, adjustments = [], students } = grade;
     const hasTotal = adjustments.some(({ kind }) => kind === "total");
     const open = whyOpen(grade);
+    // Nobody has looked at an upload that came after the total.
+    if (open !== undefined && adjustments.some(({ madeFor }) => madeFor !== undefined)) return grade;
     if (hasTotal && open !== undefined && (students !== undefined || !unclaimed.has(open))) {
       changes.set(submission, { state: "graded", reason: BY_HAND });
       return { ...grade, labs: labs.map(byHand) };

@@ -260,15 +260,19 @@ describe("in a course", () => {
   });
 });
 
-extraTest("a course whose raftlab is a link to a checkout writes a handout, which doesn't name that checkout", async () => {
-  const manifest = JSON.stringify({ dependencies: { raftlab: "*" } });
-  const course = folderWith({ "package.json": manifest, "raftlab.config.ts": "export {};" });
-  cpSync(join(kitRoot(), "starter"), join(course, "starter"), { recursive: true });
-  mkdirSync(join(course, "node_modules"));
-  symlinkSync(kitRoot(), join(course, "node_modules", "raftlab"), "junction");
-  const out = join(top, "linked-handout");
-  expect(await installed(course, `handout ${out}`)).toMatchObject(PASSED);
-  const tester = gunzipSync(readFileSync(join(out, `raftlab-${manifestIn(kitRoot()).version}.tgz`))).toString();
-  expect(tester).toContain("\n// node_modules/zod/");
-  expect(tester.match(/\.\.\/[^"\n]*node_modules\/[^"\n]*/g)).toBeNull();
-}, 300_000);
+extraTest(
+  "a course whose raftlab is a link to a checkout writes a handout, which doesn't name that checkout",
+  async () => {
+    const manifest = JSON.stringify({ dependencies: { raftlab: "*" } });
+    const course = folderWith({ "package.json": manifest, "raftlab.config.ts": "export {};" });
+    cpSync(join(kitRoot(), "starter"), join(course, "starter"), { recursive: true });
+    mkdirSync(join(course, "node_modules"));
+    symlinkSync(kitRoot(), join(course, "node_modules", "raftlab"), "junction");
+    const out = join(top, "linked-handout");
+    expect(await installed(course, `handout ${out}`)).toMatchObject(PASSED);
+    const tester = gunzipSync(readFileSync(join(out, `raftlab-${manifestIn(kitRoot()).version}.tgz`))).toString();
+    expect(tester).toContain("\n// node_modules/zod/");
+    expect(tester.match(/\.\.\/[^"\n]*node_modules\/[^"\n]*/g)).toBeNull();
+  },
+  300_000,
+);

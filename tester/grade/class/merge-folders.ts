@@ -45,7 +45,7 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
   const check = new AssignmentCheck(out, past, partsIn(found));
   const { adjustments, memory } = adjustmentsIn({ out, memory: memoryOf(shards), fromShards }, list, check, listener);
   const file = { provenance, grades: adjusted(found.grades, adjustments), absent, ledger };
-  const graded = markOutdated(withHandGrades({ format: "raftlab/grades/1", ...file }), [past.before, found]);
+  const graded = withHandGrades(markOutdated({ format: "raftlab/grades/1", ...file }, [past.before, found]));
   const { grades } = graded;
   // Identify the timelines by the kit that graded the shards, because `merge` may be running a different version.
   const timelines = (["all", "none"] as const).flatMap((choice) =>

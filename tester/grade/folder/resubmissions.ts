@@ -5,7 +5,7 @@ import { adjustmentInWords, type Adjustment } from "../../score/corrections";
 import { paired } from "../comparison";
 import { isHandGraded } from "../hand-graded";
 import type { Listener } from "../listener";
-import { hasTotal, type Grade, type GradesFile } from "../result";
+import { hasTotal, whyOpen, type Grade, type GradesFile } from "../result";
 import { listOf } from "../roster/table/table";
 import { sheetOf } from "../sheet";
 
@@ -48,6 +48,11 @@ export function hasOutdatedAdjustment(grade: Grade): boolean {
   return hasTotal(grade) && (grade.adjustments ?? []).some(({ madeFor }) => madeFor !== undefined);
 }
 
+function isUnsettled(grade: Grade): boolean {
+  const totals = (grade.adjustments ?? []).filter(({ kind }) => kind === "total");
+  return whyOpen(grade) !== undefined && totals.some(({ madeFor }) => madeFor !== undefined);
+}
+
 export const OUTDATED_ADVICE = "Remove each one, or confirm it with a new reason in adjustments.csv.";
 
 /**
@@ -66,6 +71,10 @@ export function tellOutdated(grades: readonly Grade[], before: Graded | undefine
   if (untimely.length > 0)
     listener.result(
       line`These submissions have new files but their old "submitted" time, so check if they are late: ${names}.`,
+    );
+  for (const { submission } of grades.filter(isUnsettled))
+    listener.result(
+      line`The total of ${shownLine(submission)} was set for earlier files, so it doesn't settle the new ones. To confirm it, give it a new reason in adjustments.csv.`,
     );
   const outdated = grades.filter(hasOutdatedAdjustment);
   if (outdated.length === 0) return;

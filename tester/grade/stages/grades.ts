@@ -34,6 +34,9 @@ export function gradesOf(
   const hashes = new Map(provenance.submissions.map(({ name, hash }) => [name, hash]));
   const attributed = attribute(judged(tested, candidates, submissions), submissions, { late, roster, worth, hashes });
   const grades = adjusted(attributed.grades, adjustments);
-  const file = withHandGrades({ format: "raftlab/grades/1", provenance, grades, ...recordOf(ledger, attributed) });
-  return { ledger, attributed, graded: markOutdated(file, earlier) };
+  const file = markOutdated(
+    { format: "raftlab/grades/1", provenance, grades, ...recordOf(ledger, attributed) },
+    earlier,
+  );
+  return { ledger, attributed, graded: withHandGrades(file) };
 }
