@@ -19,7 +19,7 @@ export function isFailure({ verdict }: Pick<ScoredRun, "verdict">): boolean {
 }
 
 /** Whether a run broke a law that its course doesn't check. For a run without follow-ups, it then broke no other. */
-export function breaksUnchecked({ failedFamilies }: Pick<ScoredRun, "failedFamilies">): boolean {
+function breaksUnchecked({ failedFamilies }: Pick<ScoredRun, "failedFamilies">): boolean {
   return failedFamilies?.includes(UNCHECKED) ?? false;
 }
 
