@@ -36,6 +36,7 @@ export class InspectionLog {
   private dropValues(turn: Inspected): void {
     const { probed = "" } = turn;
     this.lastChars -= probed.length;
-    turn.probed = probed.replace(/(\d+) [^\n]*\n/g, (report, probe: string) => (this.waits.has(probe) ? report : ""));
+    const waits = probed.replace(/(\d+) [^\n]*\n/g, (report, probe: string) => (this.waits.has(probe) ? report : ""));
+    turn.probed = `?\n${waits}`;
   }
 }

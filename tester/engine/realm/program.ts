@@ -31,13 +31,18 @@ export interface Branch {
 /** An expression whose evaluations an inspected run reports. */
 export interface Probe {
   /**
-   * A `read` is a variable, a field or a call's result. A `test` is a whole condition. A `wait` may suspend its task.
+   * A `read` is a variable, a field or a call's result. A `test` is a whole condition. A `wait` may suspend its task. A
+   * `write` assigns to a variable or a field, a `field` is part of a new object, and a `call` is about to begin.
    */
-  kind: "read" | "test" | "wait";
+  kind: "read" | "test" | "wait" | "write" | "field" | "call";
   file: string;
   line: number;
-  /** The expression, on one line: `this.nextIndex[peer]`. */
+  /** The expression, on one line: `this.nextIndex[peer]`. That is a write's target, and a call's callee. */
   text: string;
+  /** The number of the branch that holds it. */
+  within?: number | undefined;
+  /** For a test: the `id` in the branches that it selects. */
+  id?: number | undefined;
 }
 
 /** The data needed to show which lines of a program ran. */

@@ -26,6 +26,7 @@ export interface Inspected {
    *
    * - A read gives its value as a student would write it, in at most 60 characters: `12 -1`, `12 {term: 2, success:
    *   false}`.
+   * - A write or a field gives its value too, unless that is an object. A call, or an unknown value, gives "".
    * - A test gives `true` or `false`, after the reads of its condition.
    * - A wait gives `+` and an id when it begins, and `-` and that id when it ends. An id is unique within a realm.
    * - What a wait is for follows, if it is known: `14 +7 reply 5` for the realm's RPC 5, and `14 +7 timer 3` for its
@@ -35,7 +36,8 @@ export interface Inspected {
    *   of the last `return`, `break`, `continue` or closing brace that it has passed in that function since (0 if none).
    *   If these change, the `+` line is repeated with its id.
    *
-   * A busy turn or a long run may leave out reads and tests, but never waits.
+   * A busy turn or a long run may leave out other reports, but never waits. A turn that has lost them all starts with
+   * the line `?`.
    */
   probed?: string | undefined;
 }

@@ -109,7 +109,7 @@ export class RunLines {
   executionsOf(turn: LoggedTurn, place: SourceLine): Report[][] {
     const last = this.lastLineOf(place);
     const isOwn = ({ probe: { kind, file, line } }: Report): boolean =>
-      kind !== "wait" && file === place.file && line >= place.line && line <= last;
+      (kind === "read" || kind === "test") && file === place.file && line >= place.line && line <= last;
     return executionsOf(this.reportsOf(turn).filter(isOwn));
   }
 

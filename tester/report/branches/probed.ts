@@ -49,7 +49,7 @@ export function valuesIn(execution: readonly Report[], source: string): ProbedVa
   const values = new Map<string, string>();
   for (const { probe, result } of execution) {
     const text = probe.kind === "read" && !probe.text.includes("=>") ? asWritten(probe.text, source) : undefined;
-    if (text !== undefined && text !== result && !values.has(text)) values.set(text, result);
+    if (text !== undefined && text !== result && result !== "" && !values.has(text)) values.set(text, result);
   }
   return [...values].map(([text, value]) => ({ text, value }));
 }

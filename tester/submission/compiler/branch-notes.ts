@@ -66,6 +66,8 @@ export class BranchNotes {
   /** Indexed by branch number. An outer branch comes before the branches inside it. */
   readonly branches: Branch[] = [];
   readonly insertions: Insertion[] = [];
+  /** The number of the branch that holds each node. */
+  readonly holders = new Map<Node, number | undefined>();
   /**
    * The number of `return`, `throw`, `break`, `continue`, `await` and `yield` nodes seen so far in the current
    * function.
@@ -86,6 +88,7 @@ export class BranchNotes {
   /** @returns the branch that contains the code after the node */
   private visit(node: AnyNode, within: number | undefined, isInQuote: boolean): number | undefined {
     if (isExportList(node)) return within;
+    this.holders.set(node, within);
     if (within !== undefined) this.addLine(node, this.branches[within]);
     if (LEAVES.test(node.type) || WAITS.test(node.type)) this.exits++;
     const { exits } = this;

@@ -39,7 +39,7 @@ export function instrument({ script, map }: Mapped, shown: ReadonlySet<string>, 
   const tree = parse(script, { ecmaVersion: 2022, locations: true });
   const positions = new Positions(map);
   const notes = new BranchNotes(tree, name, positions);
-  const probing = new Probes(tree, script, name, positions, shown);
+  const probing = new Probes(tree, script, name, positions, shown, notes.holders);
   const counting = [...notes.insertions, ...stepCounts(tree, script, name), ...catchNotes(tree, name)];
   const inserting = (insertions: Insertion[]): Mapped => {
     const { text, shifts } = withInsertions(script, insertions);

@@ -1,5 +1,5 @@
 /**
- * Instruments a compiled script to report the values that it reads, its conditions and its waits to
+ * Instruments a compiled script to report its reads, writes, calls, conditions and waits to
  * inside/inspection/probes.ts. Each probe wraps an expression in a call that returns the expression's value, so nothing
  * is evaluated twice or out of order.
  */
@@ -9,7 +9,7 @@ import type { Positions } from "../../engine/realm/source-map";
 import { childrenOf, type Insertion } from "./insertions";
 import { isExportList, isQuoted } from "./syntax";
 
-/** A typical Raft needs about 700 probes. */
+/** A typical Raft needs about 1,500 probes. */
 const PROBES_MAX = 20_000;
 /** A longer expression is no easier to read than the line itself, so only its parts are reported. */
 const READ_MAX = 48;
@@ -32,6 +32,12 @@ function isCondition({ type }: AnyNode, field: string): boolean {
   return field === "test" && type !== "SwitchCase";
 }
 
+/** Returns what a node assigns to the child in this field, if it declares a variable or a class's field. */
+function declaredBy(node: AnyNode, field: string): Node | undefined {
+  if (node.type === "VariableDeclarator" && field === "init") return node.id;
+  return node.type === "PropertyDefinition" && field === "value" ? node.key : undefined;
+}
+
 export class Probes {
   readonly probes: Probe[] = [];
   readonly insertions: Insertion[] = [];
@@ -39,6 +45,7 @@ export class Probes {
   /**
    * @param tree must be parsed with locations
    * @param files the files to instrument
+   * @param holders the number of the branch that holds each node
    */
   constructor(
     tree: Node,
@@ -46,6 +53,7 @@ export class Probes {
     private readonly name: string,
     private readonly positions: Positions,
     private readonly files: ReadonlySet<string>,
+    private readonly holders: ReadonlyMap<Node, number | undefined>,
   ) {
     this.visit(tree as AnyNode, false);
   }
@@ -62,36 +70,64 @@ export class Probes {
     }
   }
 
+  private probeChange(node: AnyNode, field: string, child: AnyNode): void {
+    // V8 names an anonymous function after its target, unless a call is in between.
+    if (/Function|Class/.test(child.type)) return;
+    const target = declaredBy(node, field);
+    if (target !== undefined) this.wrap("write", child, target);
+    if (node.type === "Property" && field === "value") this.wrap("field", child, node.key);
+    if (child.type === "AssignmentExpression") this.wrap("write", child, child.left);
+    if (child.type === "UpdateExpression") this.wrap("write", child, child.argument, "step");
+  }
+
+  /** A call reports after its last argument, so that the callee's reports follow directly. */
+  private probeCall(node: AnyNode, field: string, child: AnyNode): void {
+    if (node.type === "CallExpression" && child === node.arguments.at(-1) && child.type !== "SpreadElement")
+      this.wrap("call", child, node.callee, "step");
+    const call = child.type === "ChainExpression" ? child.expression : child;
+    if (call.type !== "CallExpression" || node.type === "ChainExpression" || field === "object") return;
+    const isPlain = call.arguments.length > 0 && call.arguments.at(-1)!.type !== "SpreadElement";
+    const number = isPlain ? undefined : this.add("call", call.callee, child);
+    if (number !== undefined) this.surround(child, `(${this.name}Probe.step(${number}),`, ")");
+  }
+
   private probe(node: AnyNode, field: string, child: AnyNode): void {
-    if (node.type === "AwaitExpression") this.wrap("wait", child, `${this.name}Probe.mark(),`);
-    if (isCondition(node, field) && child.type !== "Literal") this.wrap("test", child);
-    if (isValue(node, field) && READS.test(child.type) && child.end - child.start <= READ_MAX) this.wrap("read", child);
+    if (node.type === "AwaitExpression") this.wrap("wait", child, child, "wait", `${this.name}Probe.mark(),`);
+    if (isCondition(node, field) && child.type !== "Literal") this.wrap("test", child, child, "test");
+    this.probeChange(node, field, child);
+    if (isValue(node, field) && READS.test(child.type) && child.end - child.start <= READ_MAX)
+      this.wrap("read", child, child, "read");
+    this.probeCall(node, field, child);
   }
 
   private readShorthand(value: Node): void {
-    const number = this.textOf(value) === "__proto__" ? undefined : this.add("read", value);
-    if (number === undefined) return;
-    const text = `:${this.name}Probe.read(${number},${this.textOf(value)})`;
+    const numbers = this.textOf(value) === "__proto__" ? [] : [this.add("field", value), this.add("read", value)];
+    if (numbers[1] === undefined) return;
+    const text = `:${this.name}Probe.write(${numbers[0]},${this.name}Probe.read(${numbers[1]},${this.textOf(value)}))`;
     this.insertions.push({ from: value.end, to: value.end, text, opensAt: value.start });
   }
 
-  private wrap(kind: Probe["kind"], node: Node, more = ""): void {
-    const number = this.add(kind, node);
-    if (number === undefined) return;
-    const { start, end } = node;
+  /** Passes the value of `node` through a function of the realm. `named` gives the probe its place and its text. */
+  private wrap(kind: Probe["kind"], node: Node, named: Node, reporter = "write", more = ""): void {
+    const number = this.add(kind, named, node);
+    if (number !== undefined) this.surround(node, `${this.name}Probe.${reporter}(${number},${more}(`, "))");
+  }
+
+  private surround({ start, end }: Node, before: string, after: string): void {
     // The call opens after everything else that is inserted at its start, because that belongs to an enclosing node.
-    this.insertions.push({ from: start, to: start, text: `${this.name}Probe.${kind}(${number},${more}(`, opensAt: -1 });
-    this.insertions.push({ from: end, to: end, text: "))", opensAt: start });
+    this.insertions.push({ from: start, to: start, text: before, opensAt: -1 });
+    this.insertions.push({ from: end, to: end, text: after, opensAt: start });
   }
 
   /** Adds a probe and returns its number, or undefined for code that may not be shown. */
-  private add(kind: Probe["kind"], node: Node): number | undefined {
-    const origin = this.positions.exactly(node.loc!.start.line, node.loc!.start.column + 1);
+  private add(kind: Probe["kind"], named: Node, node = named): number | undefined {
+    const origin = this.positions.exactly(named.loc!.start.line, named.loc!.start.column + 1);
     if (origin === undefined || !this.files.has(origin.file) || this.probes.length === PROBES_MAX) return undefined;
-    return this.probes.push({ kind, ...origin, text: this.textOf(node) }) - 1;
+    const [text, within] = [this.textOf(named), this.holders.get(kind === "call" ? named : node)];
+    return this.probes.push({ kind, ...origin, text, within, id: kind === "test" ? node.end : undefined }) - 1;
   }
 
   private textOf({ start, end }: Node): string {
-    return this.script.slice(start, Math.min(end, start + TEXT_MAX)).replace(/\s+/g, " ");
+    return this.script.slice(Math.max(start, end - TEXT_MAX), end).replace(/\s+/g, " ");
   }
 }

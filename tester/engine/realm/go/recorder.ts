@@ -13,7 +13,7 @@ const [RAN, READ, WAIT, WOKE, ENTER, EXIT, LEAVE] = [0, 1, 2, 3, 4, 5, 6];
 export type NoteArguments = [kind: number, number: number, goroutine: number, address: number];
 
 /** The maximum number of lines in one turn, after which values are left out. */
-const TURN_MAX = 1_000;
+const TURN_MAX = 2_000;
 
 export class GoRecorder {
   /** True while the kit calls the submission with its locks opened (inside/realm/peek.go). */
@@ -59,8 +59,7 @@ export class GoRecorder {
 
   private read(probe: number, bytes: Buffer, address: number): void {
     const shape = this.probes[probe]?.shape;
-    const text = shape && this.lines.length < TURN_MAX ? valueText(bytes, address, shape) : undefined;
-    if (text === undefined) return void this.outdated.add(probe);
-    this.lines.push(`${probe} ${text}`);
+    if (this.lines.length >= TURN_MAX) return void this.outdated.add(probe);
+    this.lines.push(`${probe} ${(shape && valueText(bytes, address, shape)) ?? ""}`);
   }
 }

@@ -27,7 +27,7 @@ let lastWait = 0;
 let lastWaitBeforeTurn = 0;
 
 function report(probe: number, result: string): void {
-  if (result !== "") reported += probe + " " + result + "\n";
+  reported += probe + " " + result + "\n";
 }
 
 function evaluated(probe: number, value: unknown): void {
@@ -70,6 +70,16 @@ function objectOf(mark: number): string {
 export const probe = {
   read(number: number, value: unknown): unknown {
     evaluated(number, value);
+    return value;
+  },
+  /** Formatting an object takes long, and the read that produced it has already done so. */
+  write(number: number, value: unknown): unknown {
+    evaluated(number, typeof value === "object" && value !== null ? evaluated : value);
+    return value;
+  },
+  /** Reports only that the probe was passed. */
+  step(number: number, value?: unknown): unknown {
+    evaluated(number, evaluated);
     return value;
   },
   test(number: number, value: unknown): unknown {

@@ -39,6 +39,11 @@ func Read[T any](probe int32, value T) T {
 	return value
 }
 
+// Step reports a probe that has no value.
+func Step(probe int32) {
+	tell(read, probe, nil)
+}
+
 // Wait precedes an operation that may block.
 func Wait(probe int32) int32 {
 	tell(wait, probe, nil)

@@ -41,6 +41,7 @@ type noter struct {
 	*sharing
 	Notes
 	file             *File
+	within           *Branch
 	mayWait, mayLock func(ast.Node) bool
 	locks            map[ast.Node]string
 }
@@ -117,6 +118,7 @@ func (n *noter) block(block *ast.BlockStmt, own *Branch) {
 func (n *noter) list(all []ast.Stmt, within *Branch) {
 	statements := slices.DeleteFunc(slices.Clone(all), isA[*ast.EmptyStmt])
 	for i, statement := range statements {
+		n.steps(statement, within)
 		n.statementWait(statement)
 		otherwise := n.statement(statement, within)
 		hasWaited := isSimple(statement) && !n.leaves(statement) && n.mayWait(statement)
@@ -178,6 +180,7 @@ func (n *noter) decision(statement *ast.IfStmt, within *Branch) (rest *Branch) {
 	case *ast.IfStmt:
 		own := n.add("block", statement, other, within).when(statement.Cond, false)
 		n.file.insert(other.Pos(), "{"+own.note())
+		n.steps(other, own)
 		n.statement(other, own)
 		n.file.close(other, "}")
 	default:

@@ -14,10 +14,12 @@ import (
 // Probe is an expression whose evaluations the program reports. ../../../program.ts documents the fields.
 type Probe struct {
 	Place
-	Kind     string `json:"kind"`
-	Text     string `json:"text"`
-	Shape    *Shape `json:"shape,omitempty"`
-	WaitsFor string `json:"waitsFor,omitempty"`
+	Kind     string    `json:"kind"`
+	Text     string    `json:"text"`
+	Within   int       `json:"within"`
+	ID       token.Pos `json:"id,omitempty"`
+	Shape    *Shape    `json:"shape,omitempty"`
+	WaitsFor string    `json:"waitsFor,omitempty"`
 }
 
 // The built-in functions whose results are worth showing.
@@ -27,7 +29,11 @@ var computing = []string{"len", "cap", "min", "max"}
 func (n *noter) addProbe(kind string, node ast.Node, shape *Shape) int {
 	from, to := syntax.At(node.Pos()), syntax.At(node.End())
 	text := strings.Join(strings.Fields(n.file.Text[from.Offset:to.Offset]), " ")
-	n.Probes = append(n.Probes, Probe{Place: Place{n.file.Name, from.Line}, Kind: kind, Text: text, Shape: shape})
+	probe := Probe{Place: Place{n.file.Name, from.Line}, Kind: kind, Text: text, Within: n.within.number, Shape: shape}
+	if kind == "test" {
+		probe.ID = node.End()
+	}
+	n.Probes = append(n.Probes, probe)
 	return len(n.Probes) - 1
 }
 

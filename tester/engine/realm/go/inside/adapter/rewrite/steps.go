@@ -1,0 +1,66 @@
+package rewrite
+
+import (
+	"fmt"
+	"go/ast"
+	"go/token"
+	"go/types"
+)
+
+// steps makes a statement report its calls, the fields that it sets and its writes. A plain assignment reports afterward, with
+// its value. Everything else reports before the statement, because not every expression can be wrapped in a call.
+func (n *noter) steps(statement ast.Stmt, within *Branch) {
+	n.within = within
+	before := func(kind string, node ast.Node) {
+		n.file.insert(statement.Pos(), fmt.Sprintf("raftlabProbe.Step(%d);", n.addProbe(kind, node, nil)))
+	}
+	ast.Inspect(statement, func(node ast.Node) bool {
+		switch node := node.(type) {
+		case *ast.BlockStmt:
+			return false
+		case *ast.IfStmt:
+			return node == unlabeled(statement)
+		case *ast.CallExpr:
+			n.callStep(node, before)
+		case *ast.KeyValueExpr:
+			before("field", node.Key)
+		case *ast.SendStmt:
+			before("write", node.Chan)
+		}
+		for _, each := range assignmentsIn(node) {
+			if node == statement {
+				n.writeAfter(statement, each.target)
+			} else {
+				before("write", each.target)
+			}
+		}
+		return true
+	})
+}
+
+func (n *noter) callStep(call *ast.CallExpr, before func(string, ast.Node)) {
+	switch name := n.builtin(call); {
+	case name == "delete" || name == "copy" || name == "close":
+		before("write", call.Args[0])
+	case name == "" && !n.isConversion(call) && !n.isPrint(call) && !isA[*ast.FuncLit](call.Fun):
+		before("call", call.Fun)
+	}
+}
+
+// writeAfter reads the target again, if it is a number, a string or a boolean, and reading it has no effect.
+func (n *noter) writeAfter(statement ast.Stmt, target ast.Expr) {
+	isPlain := n.TypeOf(target) != nil && len(assignmentsIn(statement)) == 1
+	for node := range ast.Preorder(target) {
+		receive, is := node.(*ast.UnaryExpr)
+		isPlain = isPlain && !isA[*ast.CallExpr](node) && !(is && receive.Op == token.ARROW)
+	}
+	number := n.addProbe("write", target, nil)
+	report := fmt.Sprintf(";raftlabProbe.Step(%d)", number)
+	if isPlain && types.ExprString(target) != "_" {
+		if _, is := n.underlying(target).(*types.Basic); is {
+			n.Probes[number].Shape = shapeOf(n.TypeOf(target))
+			report = fmt.Sprintf(";raftlabProbe.Read(%d,%s)", number, types.ExprString(target))
+		}
+	}
+	n.file.follow(statement, report)
+}
