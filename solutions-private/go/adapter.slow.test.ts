@@ -360,6 +360,20 @@ withGo("a mistake beside code for the tester is still the student's error", asyn
   });
 });
 
-withGo("such code isn't dropped if it has a mistake of its own", async () => {
-  await expect(withDump("func show(cfg *config) { shwo(cfg.n) }")).rejects.toThrow("so there is no grade");
+withGo("a mistake in such code is the student's error too", async () => {
+  expect(await withDump("func show(cfg *config) { shwo(cfg.n) }")).toMatchObject({
+    problems: [{ line: 2, text: "undefined: shwo" }],
+  });
+});
+
+withGo("an error that only follows from the missing tester is no mistake", async () => {
+  const built = await withDump(`import ("testing"; "6.5840/labrpc"; "6.5840/porcupine")
+    type wrapper struct{ *config }; type deeper struct{ wrapper }; type stopper interface{ cleanup() }
+    func count(w deeper) int { var s stopper = w; s.cleanup(); w.cleanup(); return len(w.rafts) }
+    func local(cfg *config) { w := struct{ *config }{config: cfg}; _ = w.n }
+    func kinds(cfg *config) { switch v := cfg.logs[0].(type) { case int: _ = v }; x, ok := cfg.logs[1]; cfg.one(x, ok) }
+    func made(t *testing.T, n int) { i := 1; _ = config{t: t, n: n, logs: {i: nil}}; _ = []porcupine.Operation{{Input: i}} }
+    func each(cfg *config) { for i, rf := range cfg.rafts { go cfg.start1(i, func() { rf.Kill() }) } }
+    func cut(net *labrpc.Network) { name := 1; net.Enable(name, false) }`);
+  expect(built).not.toHaveProperty("problems");
 });

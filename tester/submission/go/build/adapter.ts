@@ -28,6 +28,8 @@ export interface Rewritten {
   texts: Record<string, string>;
   loops: AdapterLine[];
   points: InstrumentedPoint[];
+  /** The lines on which code for the course's tester has a mistake of its own. */
+  mistakes: AdapterLine[];
   /** Only an instrumented rewrite has these two. */
   branches?: Branch[];
   probes?: GoProbe[];

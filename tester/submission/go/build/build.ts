@@ -26,7 +26,7 @@ import { isLent } from "../../lent";
 import type { SubmittedFile } from "../../taken";
 import { byName } from "../../tree";
 import { outlinesOf, rewrite, type Rewritten } from "./adapter";
-import { errorsIn, gapAmong, plainText, problemsAmong } from "./blame";
+import { errorsIn, gapAmong, plainText, problemsAmong, type FailedBuild } from "./blame";
 import { keepModule, keptModule } from "./kept-modules";
 import { mayBecomeStandard, mayBeNewer, newerSyntaxIn, notInThisGo, unknownSyntaxIn } from "./newer-names";
 import { OverLimit, runTool, type BuildSite } from "./site";
@@ -206,8 +206,7 @@ async function built(
   );
   const isCertain = (error: Problem): boolean =>
     error.text !== "too many errors" && !newer.some((use) => isAbout(error, use) || mayFollowFrom(error, use));
-  const errors = all.filter(isCertain);
-  blameKit(errors, plan, site.go);
+  const errors = ownErrors(all.filter(isCertain), rewritten, plan, site.go);
   const problems = problemsAmong(errors);
   const unknown =
     errors.length === 0
@@ -229,15 +228,27 @@ function blameSkeleton(errors: readonly Problem[], { skeleton, sources }: GoPlan
   throw new KitGap(unknownSkeleton(skeleton, clues, `the types differ (${plainText(errors[0])})`));
 }
 
-/** @throws KitGap if the kit may have caused one of the errors */
-function blameKit(errors: readonly Problem[], { sources, testerNames }: GoPlan, go: Toolchain): void {
-  const gap = gapAmong(errors, {
-    files: sources,
-    testerNames,
-    hasOwnPersister: sources.some(hasCourseFields),
+/**
+ * Returns the student's errors. Code for the tester stays in the build only to show its mistakes, so the names that it
+ * lacks don't count.
+ *
+ * @throws KitGap if the kit may have caused one of the errors
+ */
+function ownErrors(errors: Problem[], { mistakes }: Rewritten, plan: GoPlan, go: Toolchain): Problem[] {
+  const build: FailedBuild = {
+    files: plan.sources,
+    testerNames: plan.testerNames,
+    hasOwnPersister: plan.sources.some(hasCourseFields),
     isOnLinux: (name) => isOnLinux(go, name),
-  });
+  };
+  const own = errors.filter(
+    (error) =>
+      mistakes.some(({ file, line }) => error.file === file && error.line === line) && !gapAmong([error], build),
+  );
+  if (own.length > 0) return own;
+  const gap = gapAmong(errors, build);
   if (gap !== undefined) throw new KitGap(gap);
+  return errors;
 }
 
 function isAbout(error: Problem, { file, line, name }: Use): boolean {

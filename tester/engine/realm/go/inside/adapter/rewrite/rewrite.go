@@ -53,6 +53,8 @@ type Answer struct {
 	Loops   []Place           `json:"loops"`
 	Unknown []Unknown         `json:"unknown"`
 	Points  []Point           `json:"points"`
+	// The lines on which code for the course's tester has a mistake of its own.
+	Mistakes []Place `json:"mistakes"`
 	Notes
 }
 
@@ -64,9 +66,10 @@ type Place struct {
 
 // Program rewrites all files. It tolerates errors in them, which the compiler reports afterward.
 func Program(request Request) Answer {
-	answer := Answer{map[string]string{}, []Place{}, []Unknown{}, []Point{}, Notes{}}
 	p := load(request, nil)
-	if texts := p.withoutTestCode(request.TesterNames); len(texts) > 0 {
+	texts, mistakes := p.withoutTestCode(request.TesterNames)
+	answer := Answer{map[string]string{}, []Place{}, []Unknown{}, []Point{}, mistakes, Notes{}}
+	if len(texts) > 0 {
 		p = load(request, texts)
 	}
 	if !request.IsPlain {

@@ -27,12 +27,15 @@ type references struct {
 	testerNames []string
 	// The units that use the tester, directly or through other units.
 	dependent map[ast.Node]bool
+	// The errors in code that would otherwise be dropped.
+	mistakes []Place
 }
 
 // withoutTestCode returns the new text of each file that has code which needs the course's tester, and which no server can
-// reach. The build lacks the tester, so that code wouldn't compile. The other code keeps its lines.
-func (p *program) withoutTestCode(testerNames []string) map[string]string {
-	r := references{p, nil, map[types.Object]ast.Node{}, testerNames, map[ast.Node]bool{}}
+// reach. The build lacks the tester, so that code wouldn't compile. The other code keeps its lines. Code with a mistake of
+// its own stays, and the second result says where the mistakes are.
+func (p *program) withoutTestCode(testerNames []string) (map[string]string, []Place) {
+	r := references{p, nil, map[types.Object]ast.Node{}, testerNames, map[ast.Node]bool{}, []Place{}}
 	r.findUnits()
 	r.grow(r.dependent, func(each unit) bool { return slices.ContainsFunc(each.names, r.needsTester) })
 	needed, dropped := r.needed(), map[*File][]ast.Node{}
@@ -45,7 +48,7 @@ func (p *program) withoutTestCode(testerNames []string) map[string]string {
 	for file, nodes := range dropped {
 		texts[file.Name] = blanked(file.Text, append(p.importsUnusedWithout(file, nodes), nodes...))
 	}
-	return texts
+	return texts, r.mistakes
 }
 
 func (r *references) findUnits() {
@@ -112,7 +115,8 @@ func (r *references) grow(set map[ast.Node]bool, belongs func(unit) bool) {
 
 // targets returns the units that a name may refer to.
 func (r *references) targets(name *ast.Ident) []ast.Node {
-	found := []ast.Node{r.declaring[r.object(name)]}
+	// An embedded field both declares a field and uses a type.
+	found := []ast.Node{r.declaring[r.object(name)], r.declaring[r.Uses[name]]}
 	for _, function := range r.declarations(name) {
 		found = append(found, function)
 	}
@@ -138,7 +142,7 @@ func (r *references) needed() map[ast.Node]bool {
 	r.grow(needed, func(each unit) bool {
 		function, isFunction := each.node.(*ast.FuncDecl)
 		isImplicit := isFunction && r.isCalledImplicitly(function, used)
-		if r.dependent[each.node] && each.file.Origin == submitted && !used[each.node] && !isImplicit && !r.isWrong(each) {
+		if r.dependent[each.node] && each.file.Origin == submitted && !used[each.node] && !isImplicit && !r.noteMistakes(each) {
 			return false
 		}
 		for _, name := range each.names {
@@ -152,9 +156,20 @@ func (r *references) needed() map[ast.Node]bool {
 	return needed
 }
 
-// isWrong reports whether a unit has an error that the tester wouldn't remove, such as a misspelled name.
-func (r *references) isWrong(each unit) bool {
-	return slices.ContainsFunc(each.names, func(name *ast.Ident) bool { return r.errors[name.Pos()] && !r.needsTester(name) })
+// noteMistakes records a unit's errors that the tester wouldn't remove, such as a misspelled name, and reports whether it has any.
+func (r *references) noteMistakes(each unit) (isWrong bool) {
+	for selector := range syntax.All[*ast.SelectorExpr](each.node) {
+		// A type that embeds one of the tester's has members that are unknown here.
+		if r.dependent[r.declaring[typeName(r.TypeOf(selector.X))]] {
+			delete(r.errors, selector.Sel.Pos())
+		}
+	}
+	for _, name := range each.names {
+		if r.errors[name.Pos()] && !r.needsTester(name) {
+			r.mistakes, isWrong = append(r.mistakes, Place{each.file.Name, syntax.At(name.Pos()).Line}), true
+		}
+	}
+	return isWrong
 }
 
 // isCalledImplicitly reports whether a function may run although no code names it. The kit and the library call exported methods
