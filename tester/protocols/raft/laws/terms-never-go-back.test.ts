@@ -149,3 +149,16 @@ test("a term that must be saved stays required when a later one is lost", () => 
   expect(wordsOf(violationIn([...events, state(2, 4, false)], [termsNeverGoBack]))).toEqual(BACK);
   expect(violationIn([...events, state(2, 5, false)], [termsNeverGoBack])).toBeUndefined();
 });
+
+test.each([
+  [4, undefined],
+  [5, undefined],
+  [0, "term 0"],
+])("after a fall to term 4, a restart in term %i is a second bug only if it is lower still", (term, got) => {
+  const fold: typeof termsNeverGoBack.fold = (...facts) => {
+    const see = termsNeverGoBack.fold(...facts);
+    return (event) => [see(event)].find((found) => found?.clause !== "lower-term");
+  };
+  const events = [state(2, 6, false), answer(2, 2_000), state(2, 4, false), crash(2), boot(2), state(2, term, false)];
+  expect(violationIn(events, [{ ...termsNeverGoBack, fold }])?.got).toBe(got);
+});

@@ -37,17 +37,19 @@ export const termsNeverGoBack: Law = {
     const revealed = new RevealedTerms(servers);
     /** The servers on which a stall may have delayed a save. */
     const stalled = new Set<NodeId>();
-    /** The servers that haven't reported a term since a restart, and those whose term has fallen without one. */
-    const [restarted, fallen] = [new Set<NodeId>(), new Set<NodeId>()];
+    /** The servers that haven't reported a term since a restart. */
+    const restarted = new Set<NodeId>();
+    /** The term to which a server last fell without a restart. */
+    const fallen = new Map<NodeId, number>();
     const check = (event: EventOf<"state">): ViolationDetails | undefined => {
       const { server, term, atUs } = event;
       const known = shown.get(server) ?? { term: -1, sinceUs: atUs, lasting: 0, lost: 0 };
       const { term: before, lost } = known;
       shown.set(server, { ...known, term, sinceUs: term === before ? known.sinceUs : atUs, lost: 0 });
       const step = stepBack(event, term < lost ? Math.max(before, revealed.highest(server)) : before, servers);
-      if (!restarted.delete(server) && step !== undefined) fallen.add(server);
-      // A server that has saved its lower term also restores it.
-      return step && fallen.has(server) ? { ...step, clause: "lower-term" } : step;
+      if (!restarted.delete(server) && step !== undefined) fallen.set(server, term);
+      // A server that has saved its lower term also restores it, or one that it has entered since.
+      return step && term >= (fallen.get(server) ?? Infinity) ? { ...step, clause: "lower-term" } : step;
     };
     return (event) => {
       const { kind } = event;
