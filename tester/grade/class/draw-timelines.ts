@@ -1,5 +1,5 @@
 /** Draws the timelines of a class's failed runs, and reports the outcome. */
-import { statSync } from "node:fs";
+import { existsSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { counted } from "../../base/text/counted";
 import { showName } from "../../submission/file-name";
@@ -25,8 +25,13 @@ export async function drawTimelines(
   const parts = pageParts("timeline-page");
   const missed = await makeTimelines(missing, { ...context, folder: out, parts, done });
   progress.clear();
-  const drawn = wanted.length - missingTimelines(wanted, out).length;
+  const made = wanted.length - missingTimelines(wanted, out).length;
+  const drawn = wanted.filter(({ file }) => existsSync(join(out, file))).length;
   if (wanted.some(({ isCodeOnly }) => !isCodeOnly)) listener.result(summary(drawn, wanted, out));
+  if (drawn < made)
+    listener.note(
+      line`${counted(made - drawn, "run is", "runs are")} too long to draw. A replay with --html draws one.`,
+    );
   for (const { wanted, fault } of missed) {
     const what = line`${shownLine(wanted.token)} of ${showName(wanted.submission)}`;
     if (fault === undefined && !wanted.isCodeOnly)
@@ -34,7 +39,7 @@ export async function drawTimelines(
   }
   const faults = new Set(missed.flatMap(({ fault }) => fault ?? []));
   for (const fault of faults) listener.note(line`raftlab: ${shown(fault)}`);
-  const isWhole = drawn + missed.length === wanted.length && faults.size === 0;
+  const isWhole = made + missed.length === wanted.length && faults.size === 0;
   if (!isWhole) listener.note(line`Stopped before all timelines were drawn. Run the same command to continue.`);
   return faults.size > 0 ? EXIT.testerError : isWhole ? EXIT.pass : EXIT.unknown;
 }

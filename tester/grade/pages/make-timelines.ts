@@ -1,8 +1,8 @@
 /** Draws the timelines of a grades folder, by repeating their runs. */
 import { join } from "node:path";
 import pLimit from "p-limit";
-import { DEFAULT_IMPL, replayCommand } from "../../report/run-commands";
-import { documentOf, type PageParts } from "../../report/markup";
+import { DEFAULT_IMPL } from "../../report/run-commands";
+import type { PageParts } from "../../report/markup";
 import { pageOfRun } from "../../report/timeline/run-page";
 import { compileIn } from "../../run/gate/compile-in-child";
 import { KitFault } from "../../base/fault";
@@ -14,8 +14,7 @@ import { runSuite } from "../../run/suite-in-children";
 import { parseToken } from "../../course/token";
 import { GRADED_TRACE_MAX } from "../../run/limits";
 import { folderName } from "../intake/folder-name";
-import { commandMarkup } from "./markup";
-import { codeLine, codeTextOf } from "./timeline-code";
+import { codeFileFor, codeLine, codeTextOf } from "./timeline-code";
 import { BANNER } from "./student-folder";
 import { writeWholeFile } from "../../base/whole-file";
 import { withRunReport } from "../../explain/explain";
@@ -64,7 +63,8 @@ async function makeTimeline(wanted: WantedTimeline, context: TimelineContext): P
   try {
     const page = await pageOf(wanted, context);
     if (page === undefined) return {};
-    writeWholeFile(join(context.folder, wanted.file), `${page}${lastLine(wanted.key)}`);
+    const file = page === "" ? codeFileFor(wanted.file) : wanted.file;
+    writeWholeFile(join(context.folder, file), `${page}${lastLine(wanted.key)}`);
     return "made";
   } catch (error) {
     const fault = error instanceof KitFault ? error.message : machineSentence(error);
@@ -73,6 +73,7 @@ async function makeTimeline(wanted: WantedTimeline, context: TimelineContext): P
   }
 }
 
+/** Returns "" if the trace is too large, and undefined if the run doesn't fail in the same way. */
 async function pageOf(wanted: WantedTimeline, context: TimelineContext): Promise<string | undefined> {
   const { folder, confinement, signal, parts } = context;
   const run = parseToken(wanted.token)!;
@@ -102,27 +103,16 @@ async function pageOf(wanted: WantedTimeline, context: TimelineContext): Promise
   if (fault !== undefined) throw new KitFault(fault);
   const [result] = scenarios;
   if (result?.shown?.violation?.what !== failure!.violation.what) return undefined;
-  const forReader = (page: string): string =>
-    wanted.reader === "students" ? page : page.replace("<body>", () => `<body>\n${BANNER}`);
-  if ((result.trace?.length ?? Infinity) > GRADED_TRACE_MAX)
-    return wanted.isCodeOnly ? "" : forReader(tooLongPage(wanted.token));
+  if ((result.trace?.length ?? Infinity) > GRADED_TRACE_MAX) return "";
   try {
     const explained = withRunReport(result);
     const code = codeLine(codeTextOf(explained));
     if (wanted.isCodeOnly) return code;
     // Timelines in a grades folder show no source code, because the run may be hidden.
     const page = pageOfRun({ ...explained, code: undefined }, DEFAULT_IMPL, parts);
-    return page && forReader(page) + code;
+    return page && (wanted.reader === "students" ? page : page.replace("<body>", () => `<body>\n${BANNER}`)) + code;
   } catch {
     // The trace is malformed, which can happen because it comes from an untrusted child process.
     return undefined;
   }
-}
-
-/** Returns the page that stands in for the timeline of a long run. */
-function tooLongPage(token: string): string {
-  const body = `<p>This run is too long for a grade to draw. To get its timeline, replay it on the submission's files:</p>
-<p>${commandMarkup(`${replayCommand(token, DEFAULT_IMPL)} --html run.html`)}</p>`;
-  const style = ":root { color-scheme: light dark; font: 16px/1.5 system-ui, sans-serif; overflow-wrap: anywhere }";
-  return documentOf({ title: "No timeline", style, body });
 }

@@ -76,7 +76,12 @@ function wanted(
 }
 
 function codeOnly(timeline: WantedTimeline): WantedTimeline {
-  return { ...timeline, file: codeFileFor(timeline.file), isCodeOnly: true };
+  return { ...timeline, file: codeFileFor(timeline.file), key: sha256([timeline.key]), isCodeOnly: true };
+}
+
+/** A run that is too long to draw leaves a file of code with only its key, so that no later command repeats it. */
+function pathsOf({ file }: WantedTimeline, folder: string): string[] {
+  return [file, codeFileFor(file)].map((each) => join(folder, each));
 }
 
 /** Returns a timeline's last line, which shows that the file was written completely. */
@@ -96,14 +101,15 @@ const TIMELINE_NAME = /^[a-z0-9-]+-\d+\.(html|code)(\.new)?$/;
 
 /** Removes timelines that are outdated, incomplete or no longer wanted. Files that raftlab didn't write stay. */
 export function removeOtherTimelines(all: readonly WantedTimeline[], folder: string): void {
-  const known = new Map(all.map(({ file, key }) => [join(folder, file), key]));
+  const known = new Set(all.map(({ file }) => join(folder, file)));
+  const current = new Set(all.flatMap((each) => pathsOf(each, folder).map((path) => `${path} ${each.key}`)));
   const within = (path: string): string[] =>
     existsSync(path) && statSync(path).isDirectory() ? readdirSync(path).map((name) => join(path, name)) : [];
   for (const page of PAGE_FOLDERS.flatMap((name) => within(join(folder, name)))) {
     for (const file of within(join(page, TIMELINES)).filter((each) => TIMELINE_NAME.test(basename(each)))) {
       const key = keyIn(file);
       const isOurs = key !== undefined || known.has(file) || file.endsWith(".new");
-      if (isOurs && (key === undefined || key !== known.get(file))) rmSync(file);
+      if (isOurs && !current.has(`${file} ${key}`)) rmSync(file);
     }
     removeIfEmpty(join(page, TIMELINES));
     removeIfEmpty(page);
@@ -111,5 +117,5 @@ export function removeOtherTimelines(all: readonly WantedTimeline[], folder: str
 }
 
 export function missingTimelines(all: readonly WantedTimeline[], folder: string): WantedTimeline[] {
-  return all.filter(({ file, key }) => keyIn(join(folder, file)) !== key);
+  return all.filter((each) => pathsOf(each, folder).every((path) => keyIn(path) !== each.key));
 }

@@ -1,0 +1,32 @@
+import { readdirSync } from "node:fs";
+import { join } from "node:path";
+import { UNCONFINED } from "../../run/sandbox/sandbox";
+import { folderWith } from "../folder/files.fixture";
+import { FAILED_TEST, gradeWith, labWith } from "../grade.fixture";
+import { noListener } from "../listener";
+import { reportFiles } from "../pages/reports";
+import { removeOtherTimelines, wantedTimelines } from "../pages/timelines";
+
+const mockRun = jest.fn(async () => ({ scenarios: [{ shown: FAILED_TEST.failure, traceExceeds: 1 }] }));
+
+jest.mock("../../run/gate/compile-in-child", () => ({ compileIn: async () => ({ ok: true }) }));
+jest.mock("../../run/suite-in-children", () => ({ runSuite: mockRun }));
+
+const GRADES = [gradeWith([labWith([FAILED_TEST])])];
+const KIT = { version: "1", hash: "k1", nodeMajor: 20 };
+
+test("a run whose trace is too large has no timeline or link, and is repeated only once for each choice", async () => {
+  const { drawTimelines } = jest.requireActual<typeof import("./draw-timelines")>("./draw-timelines");
+  const [out, tell] = [folderWith(), jest.fn()];
+  const context = { atOnce: 1, confinement: UNCONFINED, signal: new AbortController().signal };
+  for (const choice of ["none", "first", "first"] as const) {
+    const wanted = wantedTimelines(GRADES, KIT, { choice, showHidden: false });
+    removeOtherTimelines(wanted, out);
+    const listener = { ...noListener, note: tell, result: tell };
+    expect(await drawTimelines(wanted, { ...context, out, listener })).toBe(0);
+  }
+  expect(mockRun).toHaveBeenCalledTimes(2);
+  expect(tell.mock.calls.slice(-2).join("\n")).toMatch(/^0 of 1 timeline drawn.*\n1 run is too long to draw/);
+  expect(readdirSync(join(out, "students/ada/timelines"))).toEqual(["2a-re-election-7.code"]);
+  expect(reportFiles(GRADES, out, { showHidden: false }).get("students/ada/index.html")).not.toContain("Timeline");
+});
