@@ -114,6 +114,28 @@ describe("a maximum in the header", () => {
     "Lab 2 Weighted Grade <Numeric MaxPoints:50 Weight:10>",
     "Lab 2 Points Grade <PassFail MaxPoints:50>",
   ])("%s is refused", (header) => expect(() => fill(header)).toThrow("export"));
+
+  test.each([
+    "Total [Total Pts: up to 150 Score] |123",
+    "Gesamt [Gesamtpunktzahl: bis zu 150 Punktzahl] |123",
+    "Calculated Final Grade Numerator",
+    "Labs Subtotal Denominator",
+  ])("the platform calculates %s, so it is refused", (header) => expect(() => fill(header)).toThrow("is calculated"));
+
+  test("only the assignments are offered as columns to fill", () => {
+    const lab = "Lab 2 [Total Pts: 50 Score] |124";
+    const book = [["Last Name", "Username", "Last Access", "Total [Total Pts: up to 50 Score] |123", lab]];
+    expect(() => filled(book)).toThrow(/choose one of "Lab 2[^"]*"$/);
+    expect(() => filled(book, GRADE, { gradebookColumn: "Last Name" })).toThrow("identifies the students");
+  });
+
+  test.each(["Exempt", "Excused"])("a cell that says %s is unchanged", (cell) => {
+    const { row, notes } = filled([
+      ["Username", "Grade"],
+      ["7001", cell],
+    ]);
+    expect([row[1], notes.at(-1)]).toEqual([cell, "7001 is excused, so the cell is unchanged."]);
+  });
 });
 
 test("rows with one login but different names get no grade, and the advice says why", () => {

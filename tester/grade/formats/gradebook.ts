@@ -133,7 +133,7 @@ function whyLeft(entry: GradebookEntry, row: Row, target: TargetColumn): string 
 /** Returns why the platform takes no grade for a student, as a clause that follows the name. */
 function whyRefused(grade: Grade, row: Row, { table, column, worksheet }: TargetColumn): string | undefined {
   const text = table.peek(row, column).toUpperCase();
-  if (text === "EX") return "is excused";
+  if (["EX", "EXCUSED", "EXEMPT"].includes(text)) return "is excused";
   if (text === "N/A" && worksheet === undefined)
     return "would be skipped on import, because the assignment is unassigned or still anonymous (N/A)";
   if (worksheet?.isLocked(row)) return "has a grade that is locked or overridden in Moodle";
