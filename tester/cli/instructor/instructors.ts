@@ -184,7 +184,7 @@ function addGradeCommand(raftlab: Command): void {
     .option(...MEMORY)
     .option(
       "--only <name>",
-      "regrade this submission (or a name, id or login from the roster), but keep the other submissions' existing results; repeatable",
+      "regrade this submission (or a name, id or login from the roster), but keep the results of other submissions that haven't changed; repeatable",
       collect,
     )
     .option("--failed", "regrade everything that lost points")

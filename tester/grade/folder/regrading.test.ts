@@ -25,6 +25,13 @@ test("lists the submissions that changed and those that were requested", () => {
   ]);
 });
 
+test("other submissions with changed files are regraded despite --only", () => {
+  const submissions = ["ada", "bob"].map((name) => ({ name, hash: "new" }));
+  expect(reasonsToRegrade(BEFORE, { ...PROVENANCE, submissions }, { only: ["ada"] })).toContain(
+    "Also regraded despite --only, because the old results are for other files: bob.",
+  );
+});
+
 test("a different Node version regrades everyone, despite --only", () => {
   const now = { ...PROVENANCE, kit: { ...PROVENANCE.kit, nodeMajor: 24 } };
   expect(reasonsToRegrade(BEFORE, now, { only: ["ada"] }).slice(0, 2)).toEqual([

@@ -30,7 +30,7 @@ export function reasonsToRegrade(before: GradesFile, now: Provenance, again: Reg
     ...(provenance?.shard === now.shard
       ? []
       : [`This grading covers ${now.shard === undefined ? "all" : `shard ${now.shard}`} of the class.`]),
-    ...changesOfClass(before, now),
+    ...changesOfClass(before, now, again),
     ...asked(again),
   ];
 }
@@ -41,7 +41,7 @@ function hasSameGround(one: Provenance, other: Provenance): boolean {
   return groundsOf(one) === groundsOf(other);
 }
 
-function changesOfClass({ grades, provenance }: GradesFile, now: Provenance): string[] {
+function changesOfClass({ grades, provenance }: GradesFile, now: Provenance, { only }: RegradeOptions): string[] {
   const old: Provenance["submissions"] =
     provenance?.submissions ??
     grades.map(({ submission, submissionHash }) => ({ name: submission, hash: submissionHash }));
@@ -53,8 +53,10 @@ function changesOfClass({ grades, provenance }: GradesFile, now: Provenance): st
     [...is.keys()].filter((name) => !was.has(name)),
     [...was.keys()].filter((name) => !is.has(name)),
   ];
+  const unasked = differing("hash").filter((name) => only?.includes(name) === false);
   return [
     ...listed("Changed files", differing("hash")),
+    ...listed("Also regraded despite --only, because the old results are for other files", unasked),
     ...listed("Changed dialect", differing("dialect")),
     ...listed("New in the class", added),
     ...listed("Removed from the class", gone),
