@@ -2,8 +2,11 @@
 import { join } from "node:path";
 import { archiveEnding, isDocument, isSystemFile, withoutArchiveEnding } from "../../submission/file-name";
 import { FolderTree } from "../../submission/folder-tree";
+import { surveyOf } from "../../submission/survey";
 import { byName, type TreeItem } from "../../submission/tree";
 import type { Directory, KnownStudent } from "../roster/match/directory";
+import { matchOf } from "../roster/match/owners";
+import { isCollection } from "./folder-words";
 import { gradescopeExport, isMetadataFile, type ExportedSubmission } from "./gradescope-export";
 import { readNames } from "./platform";
 import type { PlatformName } from "./platform-name";
@@ -36,10 +39,24 @@ export function isHousekeeping(name: string): boolean {
   return name.startsWith(".") || isSystemFile(name) || isMetadataFile(name);
 }
 
-function dismissalOf({ name, kind }: TreeItem, said: Partial<DownloadEntry> | undefined): string | undefined {
+/** Whether a folder such as `late/` has no files. A student's empty folder is a submission. */
+function isEmptyCollection(name: string, path: string, roster: Directory<KnownStudent> | undefined): boolean {
+  if (!isCollection(name) || (roster !== undefined && matchOf(roster, name).owners.length > 0)) return false;
+  const { files, isComplete } = surveyOf(new FolderTree(path));
+  return isComplete && files.length === 0;
+}
+
+function dismissalOf(
+  { name, kind }: TreeItem,
+  path: string,
+  said: Partial<DownloadEntry> | undefined,
+  roster: Directory<KnownStudent> | undefined,
+): string | undefined {
   if (isHousekeeping(name)) return "It belongs to the platform or the operating system.";
   if (said?.isText) return "It is typed text, a link or a receipt, not an uploaded file.";
-  return said === undefined && kind === "file" && isDocument(name) ? "It isn't code." : undefined;
+  if (said !== undefined) return undefined;
+  if (kind === "folder" && isEmptyCollection(name, path, roster)) return "It is empty, and its name isn't a student's.";
+  return kind === "file" && isDocument(name) ? "It isn't code." : undefined;
 }
 
 /** Returns an entry for each item, and for each submission that Gradescope lists but the download lacks. */
@@ -65,6 +82,7 @@ export function entriesOf(
       : named.get(name);
     const plain = { owner: stemOf(item), file: "", isLate: false, order: NaN, isText: false };
     const isWhole = kind !== "file" || (archiveEnding(name) !== undefined && !isDocument(name)) || !said?.file;
-    return { ...plain, ...said, name, path: join(folder, name), isWhole, dismissal: dismissalOf(item, said) };
+    const path = join(folder, name);
+    return { ...plain, ...said, name, path, isWhole, dismissal: dismissalOf(item, path, said, roster) };
   });
 }

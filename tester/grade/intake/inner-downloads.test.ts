@@ -161,3 +161,10 @@ test("the command doesn't say that the students in a packed download submitted n
   await gradeClass(folder, options, { ...noListener, result });
   expect(result).toHaveBeenCalledWith("1 student submitted nothing: Bo Ek.");
 });
+
+test("an empty folder for late work is no submission, unless a student has its name", () => {
+  const files = { "late/.DS_Store": "", "late/monday/.keep": "", "ivo/.keep": "" };
+  const namesWith = (roster?: Roster): string[] => ledgerFor(files, roster).submissions.map(({ name }) => name);
+  expect([namesWith(), namesWith(ROSTER)]).toEqual([["ivo"], ["ivo"]]);
+  expect(namesWith(new Roster("login\nlate"))).toEqual(["ivo", "late"]);
+});
