@@ -20,6 +20,8 @@ interface LanguageFinding {
   take(tree: Tree, folder: Path): Taken | undefined;
   /** Whether a taken file is the course's tester. The build uses only what the student has added to it. */
   isCourseFile(file: SubmittedFile): boolean;
+  /** Returns a sentence for a grade about the course's files that the build replaces. See `BuildRequest`. */
+  replacedIn(files: readonly SubmittedFile[], holdsToSkeleton: boolean): string;
   /** Returns the folder of the whole submission, if the given folder is only its main package. */
   folderAround(folder: string): string | undefined;
   /** Reads the file or folder of `--replica`. Returns undefined if it isn't in this language. @throws UsageError */

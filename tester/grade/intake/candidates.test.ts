@@ -33,3 +33,11 @@ onLinux("if a folder vanishes while being written, the next run grades the submi
   // Creating a folder under /proc fails as if it had been removed immediately.
   expect(candidateOf("ada", folder, "/proc/ada").fault).toMatch(/^The grader's own copy .* copy and regrade it/);
 });
+
+test("a grade in Go says which changes to the course's files have no effect", () => {
+  const notes = (): string => candidateOf("ada", folder, join(folder, ".ada")).notes.join(" ");
+  writeFileSync(join(folder, "raft.go"), "package raft\n");
+  expect(notes()).toMatch(/own labrpc and labgob, so changes to those have no effect/);
+  writeFileSync(join(folder, "persister.go"), "package raft\n");
+  expect(notes()).toMatch(/own labrpc and labgob, and the original methods of persister.go, so/);
+});

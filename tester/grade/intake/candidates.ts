@@ -2,6 +2,7 @@ import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { few } from "../../base/text/few";
 import { machineSentence, systemCode } from "../../base/machine-error";
+import { hasDefault } from "../../course/defaults";
 import { changedFilesFault, verifyChecksum, fileNamesUnder } from "../../run/gate/checksum";
 import { languageOfFiles } from "../../submission/languages";
 import { asOwn, type LentReplica } from "../../submission/lent";
@@ -47,12 +48,14 @@ export function candidateOf(
   );
   const unstaged = stagingFault(files, impl);
   const left = ignored.length === 0 ? [] : [`Ignored: ${few(ignored, IGNORED_MAX).join(", ")}.`];
+  const language = languageOfFiles(files);
+  const replaced = language === undefined ? [] : [language.replacedIn(files, hasDefault("skeleton"))];
   return {
     name,
     hash: hashOf(files),
     impl,
-    language: languageOfFiles(files)?.id,
-    notes: [...notes, ...lending, ...left],
+    language: language?.id,
+    notes: [...notes, ...replaced, ...lending, ...left],
     keepsOwnReplica,
     problem,
     fault: fault ?? unstaged,

@@ -10,7 +10,7 @@ import { courseEditionOf, gapInProgram } from "./edition";
 import { findGo, moduleAround, RAFT_FILE } from "./find";
 import { doubtAbout } from "./gaps";
 import { lentReplicaAt } from "./lent-replica";
-import { isCourseFile } from "./packages";
+import { isCourseFile, PERSISTER_FILE } from "./packages";
 import { placeOfGo } from "./place";
 import { recordedVersion, VERSION_FILE } from "./recorded-version";
 import { GO_PROGRAMS, releaseAt } from "./release";
@@ -31,6 +31,11 @@ export const go: Language<"go"> = {
     return place && takeGo(tree, place);
   },
   isCourseFile,
+  replacedIn(files, holdsToSkeleton) {
+    const isRestored = holdsToSkeleton && files.some(({ name }) => name.endsWith(`/${PERSISTER_FILE}`));
+    const persister = isRestored ? `, and the original methods of ${PERSISTER_FILE}` : "";
+    return `The grader uses its own labrpc and labgob${persister}, so changes to those have no effect.`;
+  },
   folderAround: moduleAround,
   lentReplicaAt,
 
