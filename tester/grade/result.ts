@@ -211,6 +211,8 @@ const gradeSchema = z.strictObject({
   lateness: latenessSchema.optional(),
   /** When the submission was made and when it was due, after any extension, in ISO 8601 and the class's zone. */
   times: z.object({ submitted: z.string(), due: z.string() }).optional(),
+  /** Set if the download or the gradebook gives other late days than the time that counts. */
+  timeDispute: z.string().optional(),
   adjustments: z.array(adjustmentSchema).optional(),
   /** The weight of each lab part in the total, where it differs from 100. */
   worth: z.record(z.string(), z.number().positive()).optional(),

@@ -10,6 +10,9 @@ import { writeWholeFile } from "../../base/whole-file";
 import { DEFAULT_IMPL } from "../../report/run-commands";
 import { line, shownLine } from "../../base/text/shown";
 import { readTable, tellSummary } from "../roster/roster-options";
+import { Roster, type RosterOptions } from "../roster/roster";
+import { TableError } from "../roster/table/sheet";
+import { Table, type TableSource } from "../roster/table/table";
 import { writeTyped } from "../../base/typed-path";
 import type { Listener } from "../listener";
 import { hasDefault } from "../../course/defaults";
@@ -54,18 +57,44 @@ export function writeWhole(file: string, text: string | Uint8Array): void {
 /**
  * Checks that a gradebook can be filled in, before anything is graded.
  *
- * @returns the submissions, each with its matching student from the gradebook
+ * @returns the submissions, each with its matching student and its time from the gradebook
  * @throws UsageError
  */
-export function withGradebook(held: HandedIn[], asked: GradebookAsked, listener: Listener): HandedIn[] {
+export function withGradebook(
+  held: HandedIn[],
+  asked: GradebookAsked,
+  listener: Listener,
+  timeOptions: RosterOptions = {},
+): HandedIn[] {
   if (asked.file === undefined) return held;
   const options = { ...asked, held };
   const { table, summary } = readTable(asked.file, "gradebook", (source) => ({
     summary: fillGradebook(source, [], options).summary,
     students: studentsIn(source, options),
+    ...timesIn(source, asked, timeOptions),
   }));
-  tellSummary(line`Gradebook ${shownLine(asked.file)}:`, summary, listener);
-  return held.map((each) => ({ ...each, inGradebook: table.students.get(each.name) }));
+  tellSummary(line`Gradebook ${shownLine(asked.file)}:`, [...summary, ...table.notes], listener);
+  return held.map((each) => {
+    const known = { ...each, inGradebook: table.students.get(each.name) };
+    const times = table.timed?.ownersOf(each.name, known).flatMap(({ submittedAtMs }) => submittedAtMs ?? []) ?? [];
+    return times.length === 0 ? known : { ...known, gradebookMs: Math.max(...times) };
+  });
+}
+
+/** Reads a gradebook as a roster, if it has submission times. They never count, so a bad one doesn't stop a grade. */
+function timesIn(
+  source: TableSource,
+  { gradebookStudent = "" }: GradebookAsked,
+  options: RosterOptions,
+): { timed?: Roster; notes: string[] } {
+  if (options.dueMs === undefined || new Table(source, [gradebookStudent]).columnsOf("submitted").length === 0)
+    return { notes: [] };
+  try {
+    return { timed: new Roster(source, options), notes: ["Its submission times only check the roster's."] };
+  } catch (error) {
+    if (!(error instanceof TableError)) throw error;
+    return { notes: [`Its times can't be compared with the roster's: ${error.message}.`] };
+  }
 }
 
 /** Fills in a gradebook that a platform exported. @throws UsageError */

@@ -1,6 +1,7 @@
 /**
  * Each option, setting and table reaches the final points. The runs' outcomes are scripted, so no child process starts.
  */
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { currentCourse } from "../../course/course";
 import { tokenOf } from "../../course/token";
@@ -135,4 +136,38 @@ test("the adjustments of a shard and of the merged folder both count", async () 
   const out = folderWith({ "adjustments.csv": "submission,total,reason\nbob,40,an appeal\n" });
   mergeFolders(shards, { out }, noListener);
   expect(totalsIn(out)).toEqual([105, 40]);
+});
+
+describe("a time that doesn't count is reported, also in the class report", () => {
+  const late = { due: "2026-12-07 23:59", timeZone: "UTC", latePenalty: 10 };
+  const worksheet = (time: string): string =>
+    rosterWith(`Identifier,Username,Grade,Last modified (submission)\nParticipant 1,ada,,"${time}"\n`);
+
+  async function heard(folder: string, options: Partial<GradeOptions>): Promise<{ said: string; report: string }> {
+    const [out, lines] = [folderWith(), [] as string[]];
+    const hear = (text: string): void => void lines.push(text);
+    const listener = { ...noListener, note: hear, result: hear };
+    await gradeClass(folder, { ...OPTIONS, ...late, timelines: "none", out, ...options }, listener);
+    expect(totalsIn(out)[0]).toBe(100);
+    return { said: lines.join("\n"), report: readFileSync(join(out, "report.html"), "utf8") };
+  }
+
+  test.each([
+    ["Monday, 14 December 2026, 8:00 PM", "ada: on time by the roster, 7 days late by the gradebook.", true],
+    ["Monday, 7 December 2026, 8:00 PM", "1 of 2 grades filled in", false],
+    ["soon", "Its times can't be compared with the roster's", false],
+  ])("the gradebook says %s", async (time, words, isDisputed) => {
+    const roster = rosterWith("login,submitted\nada,2026-12-06 12:00\n");
+    const { said, report } = await heard(CLASS, { roster, gradebook: worksheet(time) });
+    expect(said).toContain(words);
+    expect(report.includes("Disputed time: 1")).toBe(isDisputed);
+  });
+
+  test("only a file's name has a date", async () => {
+    const folder = folderWith({ "Lab 2_ada_attempt_2026-12-14-20-00-00_raft.ts": raftWith("") });
+    const { said, report } = await heard(folder, { roster: rosterWith("login,submitted\nada,\n") });
+    expect(said).toContain("no time on the roster, 7 days late by the download.");
+    expect(said).not.toContain("so no late days are counted");
+    expect(report).toContain("Disputed time: 1");
+  });
 });

@@ -62,7 +62,7 @@ export async function gradeClass(
   const terms = termsOf(options, listener);
   const { past, assignment, tests, lent, shard, roster, matches, late, worth, timelines } = terms;
   const protocol = protocolBuiltIn(tests.labs.map(({ lab }) => lab));
-  const ledger = ledgerOf(download, { roster, matches, gradebook: terms.wanted.gradebook, protocol }, listener);
+  const ledger = ledgerOf(download, { roster, matches, gradebook: terms.wanted.gradebook, protocol, late }, listener);
   const plan = planOf(ledger, { tests, shard, again: { force, failed, only, compare } }, listener);
   const { adjustments, memory } = adjustmentsIn(terms.wanted, plan.list, terms.check, listener);
   const wanted = { ...terms.wanted, memory };

@@ -23,6 +23,8 @@ export interface HandedIn extends AuthorInfo, Pick<DownloadEntry, "datesMs"> {
   isLate: boolean;
   /** The submission time in milliseconds since 1970, if the platform provides it. */
   submittedAtMs?: number | undefined;
+  /** The same in the gradebook. It never counts, and only checks the time that does. */
+  gradebookMs?: number | undefined;
 }
 
 export interface Inventory {

@@ -115,3 +115,9 @@ test("a late student's page has the two times that the late days were counted fr
     "made on 2026-12-09 at 04:00:00 (UTC). It was due on 2026-12-07 at 23:59:59 (UTC-08:00).",
   );
 });
+
+test("only the instructor's page says that a time is disputed", () => {
+  const grade = { ...FULL_GRADE, timeDispute: "late by the download" };
+  const pages = ["ada", undefined].map((impl) => studentPage(grade, { ...OPTIONS, showHidden: false, impl }));
+  expect(pages.map((page) => page.includes(grade.timeDispute))).toEqual([true, false]);
+});

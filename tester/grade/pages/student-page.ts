@@ -37,6 +37,7 @@ export function studentPage(all: Grade, options: StudentPageOptions): string {
     ...(hasResults ? [totalTable(labs, sheet)] : []),
     ...otherNotes(grade, sheet).map((note) => `<p>${isolated(note)}</p>`),
     ...timesLine(grade),
+    ...(isInstructor && grade.timeDispute ? [`<p>The time is disputed: ${escape(grade.timeDispute)}.</p>`] : []),
     ...(submissionHash === "" || !hasResults ? [] : [hashLine(submissionHash)]),
     ...versionLine(options.version),
     ...(hasResults ? [RULES_LINE] : []),

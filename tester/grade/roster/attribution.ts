@@ -33,11 +33,11 @@ export interface Attributed {
   /** Lines that describe each inexact match. */
   guesses: string[];
   doubles: Double[];
-  /** Submissions whose time is unknown, so they can't be compared with the deadline. */
+  /** Undisputed submissions whose time is unknown, so they can't be compared with the deadline. */
   untimed: string[];
   /** Submissions whose time is so far from the deadline that the deadline's year may be wrong. */
   remote: string[];
-  /** A sentence for each submission whose time on the roster contradicts the download. */
+  /** A sentence for each submission whose time on the roster contradicts the download or the gradebook. */
   disputes: string[];
   /** Submissions that also count for teammates of their authors. */
   shared: string[];
@@ -84,7 +84,10 @@ export function attribute(
     grades: grades.map((grade) => {
       const { students, timing } = byName.get(grade.submission)!;
       const counted = { ...withCircumstances(grade, timing.lateness, worth), ...timesOf(timing, late) };
-      return withStudents(counted, students.map(studentOf));
+      return withStudents(
+        { ...counted, ...(timing.dispute && { timeDispute: timing.dispute }) },
+        students.map(studentOf),
+      );
     }),
     absent: roster?.students.filter((student) => !byStudent.has(student)).map(studentOf),
     strangers: roster === undefined ? [] : namesOf(({ owners }) => owners.length === 0),
@@ -95,7 +98,8 @@ export function attribute(
     ),
     guesses: roster === undefined ? [] : guessesIn(held, roster),
     doubles: doublesIn(byStudent, studentOf),
-    untimed: late.dueMs === undefined ? [] : namesOf(({ timing }) => timing.submittedAtMs === undefined),
+    untimed:
+      late.dueMs === undefined ? [] : namesOf(({ timing }) => timing.submittedAtMs === undefined && !timing.dispute),
     remote: held.filter((each) => isRemote(each, late)).map(({ name }) => name),
     disputes: all.flatMap(({ name, timing }) => (timing.dispute ? `${showName(name)}: ${timing.dispute}.` : [])),
     shared: namesOf(({ students, authors }) => students.length > authors.length),

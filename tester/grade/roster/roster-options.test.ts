@@ -76,7 +76,7 @@ test("the command says what it read, who has two submissions, and whose time is 
     '  To confirm it, add --match "Zoë Lee=zl1"',
     "Zoë Lee has two submissions, so there is no grade: zl1; Zoë Lee.",
     "Remove the submissions that don't count, and run the command again.",
-    "These submissions have no timestamp, so no late days are counted: zl1; Zoë Lee.",
+    'These submissions have no "submitted" time, so no late days are counted: zl1; Zoë Lee.',
   ]);
 });
 
@@ -101,7 +101,7 @@ test.each<[Partial<Attributed>, string[]]>([
   [{ absent: [ADA, BOB], undecided: new Map([["x", [BOB]]]) }, ["1 student submitted nothing: Ada.", "below: Bob."]],
   [{ strangers: ["x"] }, ["Not on the roster: x."]],
   [{ shared: ["x"] }, ["teammates: x."]],
-  [{ disputes: ["x: late."] }, ["may belong to another attempt", "x: late."]],
+  [{ disputes: ["x: late."] }, ["belong to another attempt", "x: late."]],
   [{ remote: ["x"] }, ["many months from the deadline: x."]],
   [{ unused: ["B2"] }, ["have no effect:", "  B2"]],
   [

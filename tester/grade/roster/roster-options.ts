@@ -114,7 +114,7 @@ function tellDoubles({ doubles }: Attributed, listener: Listener): void {
 
 function tellTimes({ disputes, remote, untimed }: Attributed, listener: Listener): void {
   if (disputes.length > 0)
-    listener.result(line`The roster's "submitted" time counts, but it may belong to another attempt:`);
+    listener.result(line`The roster's "submitted" time counts, but it may be missing, or belong to another attempt:`);
   for (const sentence of disputes) listener.result(line`  ${shownLine(sentence)}`);
   if (remote.length > 0)
     listener.result(
@@ -122,6 +122,6 @@ function tellTimes({ disputes, remote, untimed }: Attributed, listener: Listener
     );
   if (untimed.length > 0)
     listener.result(
-      line`These submissions have no timestamp, so no late days are counted: ${listOf(untimed.map(showName))}.`,
+      line`These submissions have no "submitted" time, so no late days are counted: ${listOf(untimed.map(showName))}.`,
     );
 }

@@ -9,11 +9,11 @@ import { inZone } from "./parse-date";
 import type { Times } from "./table/times";
 import type { Lateness } from "../../score/corrections";
 
-type Dated = Pick<HandedIn, "isLate" | "submittedAtMs" | "datesMs">;
+type Dated = Pick<HandedIn, "isLate" | "submittedAtMs" | "datesMs" | "gradebookMs">;
 
 export interface Timing extends Times {
   lateness: Lateness | undefined;
-  /** Set if the download contradicts the roster's time, which counts. It says how late each of them makes it. */
+  /** Set if the download or the gradebook contradicts the time that counts. It says how late each makes it. */
   dispute: string | undefined;
 }
 
@@ -49,17 +49,22 @@ export function timingOf(download: Dated, students: readonly Times[], extension:
   return { ...times, dispute: disputeOf(download, times, rule), lateness: latenessOf({ isLate, ...times }, rule) };
 }
 
-/** Compares the time that counts with the download's own time, with the date in its names, and with its `LATE` flag. */
+/**
+ * Compares the time that counts with the download's own time, with the date in its names, with its `LATE` flag, and
+ * with a newer time in the gradebook. A submission without a time counts as on time.
+ */
 function disputeOf(download: Dated, { submittedAtMs, extension }: Times, rule: LateRule): string | undefined {
-  if (submittedAtMs === undefined || rule.dueMs === undefined) return undefined;
-  const wordsAt = (ms: number): string => {
+  if (rule.dueMs === undefined) return undefined;
+  const wordsAt = (ms: number | undefined): string => {
     const days = daysLate({ submittedAtMs: ms, extension }, rule);
     return days === undefined ? "on time" : `${counted(days, "day")} late`;
   };
-  const { isLate, submittedAtMs: platformMs, datesMs = [] } = download;
+  const { isLate, submittedAtMs: platformMs, datesMs = [], gradebookMs = 0 } = download;
   const dated = (platformMs === undefined ? datesMs.map((ms) => inZone(ms, rule.zone)) : [platformMs]).map(wordsAt);
   // The platform may not know of an extension or a grace period, so its flag is compared with the class's deadline.
-  const said = isLate && submittedAtMs <= rule.dueMs ? ["late"] : dated;
-  const own = wordsAt(submittedAtMs);
-  return said.length === 0 || said.includes(own) ? undefined : `${own} by the roster, ${said[0]} by the download`;
+  const said = isLate && (submittedAtMs ?? Infinity) <= rule.dueMs ? ["late"] : dated;
+  const [own, newest] = [submittedAtMs, Math.max(submittedAtMs ?? 0, gradebookMs)].map(wordsAt);
+  const start = submittedAtMs === undefined ? "no time on the roster" : `${own} by the roster`;
+  if (said.length > 0 && !said.includes(own)) return `${start}, ${said[0]} by the download`;
+  return newest === own ? undefined : `${start}, ${newest} by the gradebook`;
 }

@@ -10,7 +10,7 @@ import { reopened, type LedgerRow } from "../intake/ledger";
 import { tellLeftOut } from "../intake/open-submissions";
 import { unclaimedIn, type Unclaimed } from "../intake/unclaimed";
 import type { Listener } from "../listener";
-import type { Roster } from "../roster/roster";
+import type { Roster, RosterOptions } from "../roster/roster";
 import { Confirmed } from "../roster/match/confirmed";
 import type { Attributed } from "../roster/attribution";
 import { labelOf } from "../roster/match/match";
@@ -30,17 +30,19 @@ interface LedgerOptions {
   matches: Matches;
   protocol: string | undefined;
   gradebook: GradebookAsked;
+  /** How to read the gradebook's times. */
+  late?: RosterOptions;
 }
 
 /** @throws UsageError if a match or the gradebook doesn't fit the class */
 export function ledgerOf(
   download: Download,
-  { roster, matches, gradebook, protocol }: LedgerOptions,
+  { roster, matches, gradebook, protocol, late }: LedgerOptions,
   listener: Listener,
 ): Ledger {
   const held = handedIn(download, { roster: roster?.directory, protocol });
   tellLeftOut(held, listener);
-  const submissions = withGradebook(withMatches(held.submissions, matches), gradebook, listener);
+  const submissions = withGradebook(withMatches(held.submissions, matches), gradebook, listener, late);
   checkMatches(submissions, matches.all, roster);
   const settled = new Confirmed("--gradebook-match", gradebook.gradebookMatch);
   const unclaimed = unclaimedIn(

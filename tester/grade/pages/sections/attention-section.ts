@@ -46,6 +46,11 @@ const CONCERNS: readonly Concern[] = [
     applies: hasOutdatedAdjustment,
   },
   {
+    title: "Disputed time",
+    advice: "The download or the gradebook gives other late days than the roster. Each name links to both.",
+    applies: ({ timeDispute }) => timeDispute !== undefined,
+  },
+  {
     title: "Rejected",
     advice: `The tests of at least one lab part couldn’t run. ${DETAILS}`,
     applies: ({ labs }) => labs.some(({ status }) => status === "rejected"),
