@@ -2,12 +2,11 @@
  * Fits a failure report into a given number of rows. A terminal scrolls, so the report ends with what matters most: the
  * diagnosis and the code. `replay` and the timeline show everything that is left out.
  */
-import { counted } from "../base/text/counted";
 import { joined, line, shownLine, type Shown } from "../base/text/shown";
 import type { RunReport, Failure } from "../explain/run-report";
 import { auditNote } from "./audit-note";
 import { bestSentences } from "./best-sentence";
-import { causeLines, codeSection, factsOf, itemLine, stormLines, violationLines, type FailureOptions } from "./failure";
+import { causeLines, codeSection, factsOf, indented, sharedParts, stormLines, textPart, violationLines, type FailureOptions } from "./failure";
 import { printsPart, storyPart } from "./brief-story";
 import { replayCommand } from "./run-commands";
 import { clipped, rowsOf, shared, type ReportPart } from "./terminal/rows";
@@ -16,45 +15,10 @@ import { testNote } from "./test-note";
 
 const EMPTY = line``;
 
-/** Returns a section of the report that shows a blank line, and then as many of `lines` as fit. */
-function text(lines: readonly Shown[], width: number): ReportPart {
-  return (rows) => (lines.length === 0 || rows < 2 ? [] : [EMPTY, ...clipped(lines, rows - 1, width)]);
-}
-
-/**
- * Returns a section of the report that shows a blank line, and then all of `lines`. If they don't all fit, it is
- * dropped.
- */
-function whole(lines: readonly (Shown | undefined)[], width: number): ReportPart {
-  const indented = lines.flatMap((each) => (each === undefined || each.length === 0 ? [] : [line`  ${each}`]));
-  return () => text(indented, width)(Infinity);
-}
-
-/** Like {@link text}, but keeps the last of `lines`, and clips the others instead. */
+/** Like {@link textPart}, but keeps the last of `lines`, and clips the others instead. */
 function textWithEnding(lines: readonly Shown[], width: number): ReportPart {
   const ending = clipped(lines.slice(-1), Infinity, width);
-  return (rows) => [...text(lines.slice(0, -1), width)(rows - ending.length), ...ending];
-}
-
-/**
- * Returns a section that lists items under a heading. If they don't all fit, a count replaces the items in the middle.
- */
-function list(heading: Shown, items: readonly Shown[], options: FailureOptions): ReportPart {
-  const { paint, width = WIDTH } = options;
-  const lines = items.map((item) => paint.speaker(itemLine(item, width)));
-  const keeping = (count: number): Shown[] => {
-    if (count === lines.length) return lines;
-    const firsts = Math.ceil((count - 1) / 3);
-    const gap = paint.faint(line`    … ${counted(lines.length - count, "more line")}`);
-    return [...lines.slice(0, firsts), gap, ...lines.slice(firsts - count)];
-  };
-  return (rows) => {
-    for (let count = Math.min(lines.length, rows); count > 0; count--) {
-      const kept = [EMPTY, line`  ${heading}`, ...keeping(count)];
-      if (rowsOf(kept, width) <= rows) return kept;
-    }
-    return [];
-  };
+  return (rows) => [...textPart(lines.slice(0, -1), width)(rows - ending.length), ...ending];
 }
 
 /** Returns the section that describes the violation. `leastRows` is its height without the details. */
@@ -93,14 +57,13 @@ function explanationParts(
 ): Record<"best" | "law" | "rule" | "facts", ReportPart> & { lawRows: number; isLong: boolean } {
   const { width = WIDTH } = options;
   const { source, sentences } = bestSentences({ run, failure }, options.codeContext);
-  const indented = (lines: readonly Shown[]): Shown[] => lines.map((each) => line`  ${each}`);
   const otherFacts = indented(factsOf(failure, options).filter((fact) => !sentences.includes(fact)));
-  const facts = text([...otherFacts, ...stormLines(failure, options)], width);
+  const facts = textPart([...otherFacts, ...stormLines(failure, options)], width);
   const { law, leastRows: lawRows } = lawPart(failure, options);
-  const parts = { law, rule: text(causeLines(failure), width), facts, lawRows, isLong: source === "stalls" };
+  const parts = { law, rule: textPart(causeLines(failure), width), facts, lawRows, isLong: source === "stalls" };
   if (source === "law" || source === "rule") return { ...parts, best: parts[source], [source]: () => [] };
   const best =
-    source === "stalls" ? textWithEnding(indented(sentences), width) : text(indented([joined(sentences, " ")]), width);
+    source === "stalls" ? textWithEnding(indented(sentences), width) : textPart(indented([joined(sentences, " ")]), width);
   return { ...parts, best };
 }
 
@@ -142,13 +105,10 @@ export function briefBackground(
   if (failure === undefined) return [...commands];
   const { width = WIDTH } = options;
   const { law, lawRows, rule, facts } = explanationParts(run, failure, options);
-  const notes = [testNote(run), auditNote(run)].flatMap((note) => (note === undefined ? [] : [line`  ${note}`]));
-  const test = attached(text(notes, width));
-  const evidence = list(line`What the clients did:`, failure.violation.evidence ?? [], options);
+  const test = attached(textPart(indented([testNote(run), auditNote(run)]), width));
   const [story, prints] = [storyPart(failure, options), printsPart(failure, options)];
-  const waiting = list(line`At the end:`, failure.facts.length > 0 ? [] : failure.waiting, options);
-  const hidden = list(line`Not seen:`, failure.hidden, options);
-  const advice = whole([failure.often, failure.readAgain], width);
+  const unexplained = failure.facts.length > 0 ? { ...failure, waiting: [] } : failure;
+  const { evidence, waiting, hidden, advice } = sharedParts(unexplained, options);
   const copied: ReportPart = () => commands;
   const parts = [test, story, prints, waiting, hidden, copied, advice, evidence, law, rule, facts];
   const claims = [

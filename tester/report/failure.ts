@@ -1,6 +1,7 @@
 /** Formats a failed run for the terminal. */
 import type { Contrast, Smaller } from "../run/result";
 import { fitted } from "./terminal/fitted";
+import { counted } from "../base/text/counted";
 import { cutShown, line, paragraph, shown, shownLine, type Shown } from "../base/text/shown";
 import { secondsOf } from "../engine/trace/event";
 import type { RunReport, Failure } from "../explain/run-report";
@@ -10,6 +11,7 @@ import { codeFrame } from "./frame/code-frame";
 import { auditNote } from "./audit-note";
 import { contrastLines } from "./contrast";
 import type { Paint } from "./terminal/paint";
+import { clipped, rowsOf, type ReportPart } from "./terminal/rows";
 import { quotedFrom, withPaths } from "./source-lines";
 import { WIDTH } from "./terminal/width";
 
@@ -38,11 +40,46 @@ export function itemLine(text: Shown, width: number): Shown {
   return fitted(line`    ${cutShown(text, LINE_MAX)}`, width);
 }
 
-/** Returns a blank line, the heading and the lines, or nothing if there are no lines. */
-function section(heading: Shown, lines: readonly Shown[], width: number, paint: Paint["speaker"] = (text) => text) {
-  if (lines.length === 0) return [];
-  const painted = lines.map((text) => paint(itemLine(text, width)));
-  return [EMPTY, line`  ${heading}`, ...painted];
+/** Returns a section that shows a blank line, and then as many of `lines` as fit. */
+export function textPart(lines: readonly Shown[], width: number): ReportPart {
+  return (rows) => (lines.length === 0 || rows < 2 ? [] : [EMPTY, ...clipped(lines, rows - 1, width)]);
+}
+
+export function indented(lines: readonly (Shown | undefined)[]): Shown[] {
+  return lines.flatMap((each) => (each ? [line`  ${each}`] : []));
+}
+
+/**
+ * Returns a section that lists items under a heading. If they don't all fit, a count replaces the items in the middle.
+ */
+function listPart(heading: Shown, items: readonly Shown[], paint: Paint, width: number): ReportPart {
+  const lines = items.map((item) => paint.speaker(itemLine(item, width)));
+  const keeping = (count: number): Shown[] => {
+    if (count === lines.length) return lines;
+    const firsts = Math.ceil((count - 1) / 3);
+    const gap = paint.faint(line`    … ${counted(lines.length - count, "more line")}`);
+    return [...lines.slice(0, firsts), gap, ...lines.slice(firsts - count)];
+  };
+  return (rows) => {
+    for (let count = Math.min(lines.length, rows); count > 0; count--) {
+      const kept = [EMPTY, line`  ${heading}:`, ...keeping(count)];
+      if (rowsOf(kept, width) <= rows) return kept;
+    }
+    return [];
+  };
+}
+
+/** Returns the sections that the full report and the brief one have in common. The advice is never cut. */
+export function sharedParts(
+  { violation, waiting, hidden, often, readAgain }: Failure,
+  { paint, width = WIDTH }: FailureOptions,
+): Record<"evidence" | "waiting" | "hidden" | "advice", ReportPart> {
+  return {
+    evidence: listPart(line`What the clients did`, violation.evidence ?? [], paint, width),
+    waiting: listPart(line`At the end`, waiting, paint, width),
+    hidden: listPart(line`Not seen`, hidden, paint, width),
+    advice: () => textPart(indented([often, readAgain]), width)(Infinity),
+  };
 }
 
 /** Formats what happened. If the violation points to the student's code, a source line that has no frame is quoted. */
@@ -77,19 +114,13 @@ export function stormLines({ storm }: Failure, { impl, sources = impl, width = W
 export function logSection(logs: readonly string[], paint: Paint, width = WIDTH, max = LOGS_MAX): Shown[] {
   const last = logs.slice(-max).map(shown);
   const extent = last.length < logs.length ? line`, the last ${last.length} of ${logs.length} lines` : "";
-  return section(line`What the servers printed${extent}:`, last, width, paint.speaker);
-}
-
-/** Returns a blank line followed by the "Often:" and "Read:" lines, or nothing if both are empty. */
-export function adviceSection({ often, readAgain }: Pick<Failure, "often" | "readAgain">): Shown[] {
-  const lines = [often, readAgain].filter((text) => text.length > 0).map((text) => line`  ${text}`);
-  return lines.length === 0 ? [] : [EMPTY, ...lines];
+  return [...listPart(line`What the servers printed${extent}`, last, paint, width)(Infinity)];
 }
 
 /** Returns the first broken (or suspected) rule, and the event that shows it. */
 export function causeLines({ rule, origin }: Failure): Shown[] {
   const event = origin?.isNews === true ? [line`    ${origin.at}  ${origin.what}.`] : [];
-  return [...(rule.length === 0 ? [] : [line`  ${rule}`]), ...event];
+  return [...indented([rule]), ...event];
 }
 
 /** Returns the facts of the trace, after those that say who is stuck where. */
@@ -114,29 +145,24 @@ export function codeSection(
 
 function failureLines(failure: Failure, audit: Shown | undefined, options: FailureOptions): Shown[] {
   const { paint, width = WIDTH } = options;
-  const { title, place, waiting, hidden, logs } = failure;
-  const { evidence = [] } = failure.violation;
   const { what, frames, compared } = violationLines(failure.violation, options);
-  const [heading, story] = storyOf(failure);
-  const fit = (text: Shown): Shown => fitted(text, width);
-  const apart = (lines: readonly Shown[]): Shown[] => (lines.length === 0 ? [] : [EMPTY, ...lines.map(fit)]);
-  return [
-    EMPTY,
-    paint.strong(fit(line`  ${title}`)),
-    fit(line`    ${place}`),
-    ...apart([what, ...frames, ...compared]),
-    ...apart(stormLines(failure, options)),
-    ...apart(audit === undefined ? [] : [line`  ${audit}`]),
-    ...apart([...causeLines(failure), ...factsOf(failure, options).map((fact) => line`  ${fact}`)]),
+  const { evidence, waiting, hidden, advice } = sharedParts(failure, options);
+  const parts: ReportPart[] = [
+    textPart([what, ...frames, ...compared], width),
+    textPart(stormLines(failure, options), width),
+    textPart(indented([audit]), width),
+    textPart([...causeLines(failure), ...indented(factsOf(failure, options))], width),
     // This list can be long, so it comes after the first broken rule.
-    ...section(line`What the clients did:`, evidence, width),
-    ...section(line`${heading}:`, story, width, paint.speaker),
-    ...section(line`At the end:`, waiting, width, paint.speaker),
-    ...section(line`Not seen:`, hidden, width),
-    ...logSection(logs, paint, width),
-    ...codeSection(options),
-    ...adviceSection(failure).map(fit),
+    evidence,
+    listPart(...storyOf(failure), paint, width),
+    waiting,
+    hidden,
+    () => logSection(failure.logs, paint, width),
+    () => codeSection(options),
+    advice,
   ];
+  const heading = [paint.strong(fitted(line`  ${failure.title}`, width)), fitted(line`    ${failure.place}`, width)];
+  return [EMPTY, ...heading, ...parts.flatMap((part) => part(Infinity))];
 }
 
 /** Returns the "Passes:" and "Smaller:" lines. */
