@@ -54,17 +54,17 @@ What to build:      labs/2a/README.md
 test("for an untouched starter, the first step is printed once", () => {
   expect(printed(suiteWith([gap("initial election"), gap("re-election")]))).toBe(
     `${GAP}
-Other tests: 1 not started. See all with ALL=1 or --all.
-Lab 2A: 0 of 100 points so far
+See all with ALL=1 or --all.
+Lab 2A: 0 of 100 points so far (2 not started: -40, not run: -60)
 `,
   );
 });
 
 test("a lab part that isn't started is reported before any other failure", () => {
-  expect(printed(suiteWith([gap("basic"), FAILED_RESULT, PASSED_RESULT]))).toBe(
+  expect(printed(suiteWith([gap("basic"), FAILED_RESULT, { ...PASSED_RESULT, points: 60, earned: 60 }]))).toBe(
     `${GAP}
-1 test fails (20 points). See all with ALL=1 or --all.
-Lab 2A: 20 of 100 points so far
+See all with ALL=1 or --all.
+Lab 2A: 60 of 100 points (1 failed: -20, 1 not started: -20)
 `,
   );
 });
@@ -76,7 +76,7 @@ function failed(scenario: string, events: number): ScenarioResult {
   return { ...FAILED_RESULT, scenario, title: scenario, shown: run };
 }
 
-test("the most basic failure is shown with one command, and one line counts all other tests", () => {
+test("the most basic failure is shown, and the report ends with its name, the sum and the next command", () => {
   const text = printed(suiteWith([PASSED_RESULT, failed("long", 900), failed("short", 90), PASSED_RESULT]));
   expect(text).toBe(`FAILED  long (Lab 2A, seed 7)
 
@@ -87,8 +87,6 @@ test("the most basic failure is shown with one command, and one line counts all 
   What the servers printed:
     1.203 s  S2: won with 2 votes
 
-  Replay:    npx raftlab replay 2a/long/7
-
   Often: votedFor isn't kept for the whole term.
 
   Broken law: At most one leader per term (Raft §5.2), at 1.204 s, S0 and S2
@@ -96,8 +94,9 @@ test("the most basic failure is shown with one command, and one line counts all 
     expected  one leader in term 3
     got       S0 and S2
 
-2 tests fail (40 points). See all with ALL=1 or --all.
-Lab 2A: 40 of 100 points so far
+Failed: long. See all with ALL=1 or --all.
+Lab 2A: 40 of 100 points so far (2 failed: -40, not run: -20)
+Replay: npx raftlab replay 2a/long/7
 `);
 });
 
@@ -118,7 +117,7 @@ test.each([
 ])("skipped tests are reported with a reason, and still count toward the maximum points: %j", (changes, reason) => {
   const text = printed(suiteWith([FAILED_RESULT], changes), { testCount: 22 }).replace(/\n {8}/g, " ");
   expect(text).toContain(`Other tests: ${reason}.`);
-  expect(text).toMatch(/\nLab 2A: 0 of 100 points so far\n$/);
+  expect(text).toContain("\nLab 2A: 0 of 100 points so far (1 failed: -20, not run: -80)\n");
 });
 
 test("warnings are printed next to the diagnosis, and only if a test fails", () => {
@@ -224,20 +223,20 @@ test("a failed run's trace is read once for terminal, page, log and JSON", () =>
 test("an estimate says so if it leaves out the audits", () => {
   const quick = [{ ...PASSED_RESULT, points: 80, earned: 80 }, FAILED_RESULT];
   const text = printed(suiteWith(quick.map((each) => ({ ...each, lacks: "spare seeds" as const }))));
-  expect(text).toContain("Lab 2A: about 80 of 100 before audits (exact with");
+  expect(text).toContain(
+    "exact with SEEDS=grade or --seeds grade.\nLab 2A: about 80 of 100 before audits (1 failed: -20)",
+  );
 });
 
 test("a failing lab part's points are an estimate until it has run its spare seeds", () => {
   const passed = { ...PASSED_RESULT, points: 80, earned: 80 };
   const failed = { ...FAILED_RESULT, earned: 5, cappedBy: { token: "t", because: "safety" } } as const;
   const quick = [passed, failed].map((each) => ({ ...each, lacks: "spare seeds" as const }));
-  expect(printed(suiteWith(quick))).toMatch(
-    /\nLab 2A: about 76 of 100 points \(exact with SEEDS=grade or --seeds grade\)\n$/,
-  );
+  expect(printed(suiteWith(quick))).toContain("\nLab 2A: about 76 of 100 points (1 failed: -15, safety law: -9)\n");
   expect(printed(suiteWith(quick), { isBrief: false })).toMatch(
-    /grade\)\n  A run broke a safety law [^]* earned\.\n10 runs/,
+    /-9\)\n  A run broke a safety law [^]* earned\.\nThe points become exact .*\n10 runs/,
   );
   expect(printed(suiteWith([passed, failed]), { isBrief: false })).toContain(
-    'Lab 2A: 76 of 100 points (85 from the tests, less 9 in deductions)\n  A run broke a safety law in "re-election"',
+    'Lab 2A: 76 of 100 points (1 failed: -15, safety law: -9)\n  A run broke a safety law in "re-election"',
   );
 });

@@ -4,8 +4,8 @@ import { line, paragraph } from "../base/text/shown";
 import type { ExplainedResult } from "../explain/explain";
 import { traceOf } from "../explain/parsed-trace";
 import { codeContextOf } from "../report/code-context";
-import { briefBackground, briefCommands, briefEnding } from "../report/brief-failure";
-import { logSection } from "../report/failure";
+import { briefBackground, briefEnding } from "../report/brief-failure";
+import { logSection, replayLine } from "../report/failure";
 import { DEFAULT_IMPL } from "../report/run-commands";
 import { notStartedText } from "../report/terminal/not-started";
 import { paintFor } from "../report/terminal/paint";
@@ -34,6 +34,6 @@ export function rowOf(result: ExplainedResult, width: number): TestRow {
   const ending = briefEnding(runReport!, options, Infinity).slice(1);
   const background = briefBackground(runReport!, options, Infinity);
   const apart = background[0] === "" ? background : [line``, ...background];
-  const report = paragraph([...ending, ...apart, ...briefCommands(run.token, options)]);
+  const report = paragraph([...ending, ...apart, line``, replayLine(run.token, DEFAULT_IMPL)]);
   return { name, verdict, note: run.violation?.title ?? "", report };
 }

@@ -2,13 +2,22 @@
  * Fits a failure report into a given number of rows. A terminal scrolls, so the report ends with what matters most: the
  * diagnosis and the code. `replay` and the timeline show everything that is left out.
  */
-import { joined, line, shownLine, type Shown } from "../base/text/shown";
+import { joined, line, type Shown } from "../base/text/shown";
 import type { RunReport, Failure } from "../explain/run-report";
 import { auditNote } from "./audit-note";
 import { bestSentences } from "./best-sentence";
-import { causeLines, codeSection, factsOf, indented, sharedParts, stormLines, textPart, violationLines, type FailureOptions } from "./failure";
+import {
+  causeLines,
+  codeSection,
+  factsOf,
+  indented,
+  sharedParts,
+  stormLines,
+  textPart,
+  violationLines,
+  type FailureOptions,
+} from "./failure";
 import { printsPart, storyPart } from "./brief-story";
-import { replayCommand } from "./run-commands";
 import { clipped, rowsOf, shared, type ReportPart } from "./terminal/rows";
 import { WIDTH } from "./terminal/width";
 import { testNote } from "./test-note";
@@ -63,7 +72,9 @@ function explanationParts(
   const parts = { law, rule: textPart(causeLines(failure), width), facts, lawRows, isLong: source === "stalls" };
   if (source === "law" || source === "rule") return { ...parts, best: parts[source], [source]: () => [] };
   const best =
-    source === "stalls" ? textWithEnding(indented(sentences), width) : textPart(indented([joined(sentences, " ")]), width);
+    source === "stalls"
+      ? textWithEnding(indented(sentences), width)
+      : textPart(indented([joined(sentences, " ")]), width);
   return { ...parts, best };
 }
 
@@ -94,7 +105,7 @@ export function briefEnding({ run, failure }: RunReport, options: FailureOptions
 /**
  * Returns the rest of the report in at most `rows` rows. The sections that matter more are closer to its end.
  *
- * @param commands the lines of {@link briefCommands}
+ * @param commands lines that users copy. They are never cut.
  */
 export function briefBackground(
   { run, failure }: RunReport,
@@ -127,17 +138,4 @@ export function briefBackground(
     ...parts.map((part) => [part, rows] as const),
   ] as const;
   return shared(parts, claims, rows, width);
-}
-
-/**
- * The maximum number of rows for a command or a path. We never insert line breaks into them, because users copy them.
- */
-const COPIED_ROWS = 4;
-
-/** Returns a blank line, the replay command and the timeline's path. Both show the full failure. */
-export function briefCommands(token: string, { impl, timeline, width = WIDTH }: FailureOptions): Shown[] {
-  const fits = (text: Shown): boolean => rowsOf([text], width) <= COPIED_ROWS;
-  const [replay, shortReplay] = [impl, "FOLDER"].map((folder) => line`  Replay:    ${replayCommand(token, folder)}`);
-  const page = timeline === undefined ? [] : [line`  Timeline:  ${shownLine(timeline)}`];
-  return [EMPTY, fits(replay) ? replay : shortReplay, ...page.filter(fits)];
 }

@@ -71,14 +71,14 @@ function listPart(heading: Shown, items: readonly Shown[], paint: Paint, width: 
 
 /** Returns the sections that the full report and the brief one have in common. The advice is never cut. */
 export function sharedParts(
-  { violation, waiting, hidden, often, readAgain }: Failure,
+  failure: Failure,
   { paint, width = WIDTH }: FailureOptions,
 ): Record<"evidence" | "waiting" | "hidden" | "advice", ReportPart> {
   return {
-    evidence: listPart(line`What the clients did`, violation.evidence ?? [], paint, width),
-    waiting: listPart(line`At the end`, waiting, paint, width),
-    hidden: listPart(line`Not seen`, hidden, paint, width),
-    advice: () => textPart(indented([often, readAgain]), width)(Infinity),
+    evidence: listPart(line`What the clients did`, failure.violation.evidence ?? [], paint, width),
+    waiting: listPart(line`At the end`, failure.waiting, paint, width),
+    hidden: listPart(line`Not seen`, failure.hidden, paint, width),
+    advice: () => adviceSection(failure, width),
   };
 }
 
@@ -115,6 +115,11 @@ export function logSection(logs: readonly string[], paint: Paint, width = WIDTH,
   const last = logs.slice(-max).map(shown);
   const extent = last.length < logs.length ? line`, the last ${last.length} of ${logs.length} lines` : "";
   return [...listPart(line`What the servers printed${extent}`, last, paint, width)(Infinity)];
+}
+
+/** Returns a blank line followed by the "Often:" and "Read:" lines, or nothing if both are empty. */
+export function adviceSection({ often, readAgain }: Pick<Failure, "often" | "readAgain">, width = Infinity) {
+  return textPart(indented([often, readAgain]), width)(Infinity);
 }
 
 /** Returns the first broken (or suspected) rule, and the event that shows it. */
@@ -165,6 +170,10 @@ function failureLines(failure: Failure, audit: Shown | undefined, options: Failu
   return [EMPTY, ...heading, ...parts.flatMap((part) => part(Infinity))];
 }
 
+export function replayLine(token: string, impl: string): Shown {
+  return line`  Replay:    ${replayCommand(token, impl)}`;
+}
+
 /** Returns the "Passes:" and "Smaller:" lines. */
 export function comparedLines({ failure }: RunReport, options: FailureOptions): Shown[] {
   const { impl, smaller, contrast, width = WIDTH } = options;
@@ -186,7 +195,7 @@ export function failureText(runReport: RunReport, options: FailureOptions): Show
   const { impl, timeline, isOnline } = options;
   const lines = failure === undefined ? [] : failureLines(failure, auditNote(run), options);
   // Commands are never wrapped, because users copy them.
-  lines.push(EMPTY, line`  Replay:    ${replayCommand(run.token, impl)}`);
+  lines.push(EMPTY, replayLine(run.token, impl));
   lines.push(...comparedLines(runReport, options));
   if (isOnline) lines.push(line`  Browser:   ${linkCommand(run.token, impl)}`);
   if (timeline !== undefined) lines.push(line`  Timeline:  ${shownLine(timeline)}`);

@@ -48,11 +48,6 @@ const CHARGES: readonly Charge[] = [
 /** The percentage of the tests' points that is left after all deductions. Only stored grades have "lost messages". */
 export const PERCENT_LEFT_MIN = 100 - sumBy(CHARGES, ({ name, percent }) => (name === "lost messages" ? 0 : percent));
 
-/** Returns the percentage that a test's failures cost, if no other test fails in the same ways. */
-export function percentCausedBy(test: TestScore): number {
-  return sumBy(CHARGES, ({ percent, isCausedBy }) => (isCausedBy(test) ? percent : 0));
-}
-
 /** Charges that only hidden tests caused become one deduction, which gives only their sum. */
 export function scaleDeductions(tests: readonly NamedTestScore[]): Deduction[] {
   const tested = rounded(sumBy(tests, (test) => test.earned));

@@ -38,7 +38,8 @@ test.each(sampleOf(MUTANTS, MUTANTS.length))(
     const rows = lines.reduce((sum, each) => sum + Math.max(1, Math.ceil(each.length / COLUMNS)), 0);
     expect(printed.match(/^FAILED/gm)).toHaveLength(1);
     expect(printed.match(/npx raftlab replay/g)).toHaveLength(1);
-    expect(lines.at(-1)).toMatch(/^Lab \S+: (about )?\d+ (of 100|to \d+) (points|before audits)/);
+    expect(lines.at(-1)).toMatch(/^Replay: /);
+    expect(lines.at(-2)).toMatch(/^Lab \S+: (about )?\d+ (of 100|to \d+) (points|before audits)/);
     expect(rows).toBeLessThanOrEqual(ROWS_MAX);
   },
   300_000,

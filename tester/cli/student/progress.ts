@@ -147,7 +147,7 @@ export async function progress({ impl, protocol: named }: { impl: string; protoc
     return protocols.length === 1 ? own : [paint.strong(shownLine(protocolOf(protocol).title ?? protocol)), ...own];
   });
   const hidden = rows.flatMap(({ lab }) => hiddenLines(lab, pointsElsewhere(lab)));
-  const estimates = rows.some(({ doubt }) => doubt === "about") ? [line`The points become ${HOW_TO_BE_EXACT}.`] : [];
+  const estimates = rows.some(({ doubt }) => doubt === "about") ? [HOW_TO_BE_EXACT] : [];
   say(fitted(paragraph([...lines, line``, ...hidden, ...estimates, nextLine(rows, asked, numbersIn(edition))]), width));
   return EXIT.pass;
 }

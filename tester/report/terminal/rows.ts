@@ -8,11 +8,17 @@ export const SCREEN_ROWS = 36;
 export const FAILURE_ROWS = 44;
 /** The height of a small terminal. It still shows a failure's diagnosis and code when the shell's prompt returns. */
 export const SMALL_SCREEN_ROWS = 24;
+const COPIED_ROWS = 3;
 
 /** Counts rows, including the extra rows that the terminal uses to wrap a long line such as a command. */
 export function rowsOf(texts: readonly Shown[], width: number): number {
   const lines = texts.flatMap((text) => text.split("\n"));
   return lines.reduce((sum, each) => sum + Math.max(1, Math.ceil(columnsOf(each) / width)), 0);
+}
+
+/** Whether a line with a command or a path is short enough to show. We never wrap it, because users copy it. */
+export function isCopyable(text: Shown, width: number): boolean {
+  return rowsOf([text], width) <= COPIED_ROWS;
 }
 
 /** Wraps the texts to `width` and returns at most `rows` lines, ending in an ellipsis if anything is cut off. */

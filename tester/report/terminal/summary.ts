@@ -1,25 +1,21 @@
 /** The last lines of a report: the points, the tests that were not run, and what to do next. */
-import { sumBy } from "../../base/sum";
 import { counted } from "../../base/text/counted";
 import { isOwnResult } from "../../course/own-scenario";
 import type { ExplainedResult } from "../../explain/explain";
-import type { Verdict } from "../../run/outcome";
 import type { ScenarioResult, SuiteResult } from "../../run/result";
-import { fixed, joined, line, paragraph, shown, shownLine, type Shown } from "../../base/text/shown";
+import { fixed, joined, line, paragraph, shownLine, type Shown } from "../../base/text/shown";
 import { isStuck } from "../../run/order/early-stop";
-import { testCommand } from "../run-commands";
+import { replayCommand, testCommand } from "../run-commands";
 import { fitted } from "./fitted";
 import { notExercisedLines } from "./marks";
-import { mistakeSentences } from "./mistakes";
-import { clipped } from "./rows";
+import { lossesOf } from "./losses";
+import { clipped, isCopyable, rowsOf } from "./rows";
 import { WIDTH } from "./width";
 import { labName, labTitle, type LabNumbers } from "./test-lines";
 import type { Paint } from "./paint";
-import { whyCapped } from "../../score/part-score";
-import { rounded } from "../../score/rounded";
 import { LAB_POINTS } from "../../score/rules";
 import { isRounding } from "../../score/scale";
-import { labScore, labScores, type LabScore } from "../lab-scores";
+import { labScores, type LabScore } from "../lab-scores";
 
 export interface SummaryOptions {
   paint: Paint;
@@ -38,46 +34,38 @@ export interface SummaryOptions {
   beyond?: ((lab: string) => readonly string[]) | undefined;
 }
 
-/** Completes a sentence about an estimated score. */
-export const HOW_TO_BE_EXACT = line`exact with SEEDS=grade or --seeds grade`;
+export const HOW_TO_BE_EXACT = line`The points become exact with SEEDS=grade or --seeds grade.`;
 
-/** Formats `Lab 2A: 70 of 100 points`. If missing runs could change the score, it says so. */
+/** Formats `Lab 2A: 70 of 100 points (6 failed: -30)`. If missing runs could change the score, it says so. */
 function pointsLine(score: LabScore, suite: SuiteResult, options: SummaryOptions): Shown {
-  const { paint } = options;
+  const { paint, width = WIDTH } = options;
   const { lab, pointsRun, earned } = score;
   const own = countedOf(suite, options).filter((each) => each.lab === lab);
   const painter = earned === pointsRun && own.every((each) => !each.cappedBy) ? paint.good : paint.bad;
-  const undecided = own.filter(({ verdict }) => verdict === "unknown").length;
-  const open = undecided === 0 ? "" : line`, with ${counted(undecided, "test")} undecided`;
-  const sum = score.isEstimate
-    ? estimateOf(score, undecided, suite.hasTakenLong ?? false)
-    : line`${amountOf(score)}${deductedIn(score, own)}`;
-  return painter(line`Lab ${labName(lab)}: ${sum}${open}`);
+  const losses = earned === pointsRun ? "" : line` (${joined(lossesOf(score, own), ", ")})`;
+  return painter(fitted(line`Lab ${labName(lab)}: ${amountOf(score, suite)}${losses}`, width));
 }
 
-function amountOf({ points, earned, atLeast }: LabScore): Shown {
-  return line`${atLeast === undefined ? earned : line`at least ${atLeast}`} of ${points} points`;
+function amountOf(score: LabScore, suite: SuiteResult): Shown {
+  const { earned, points, pointsRun, atLeast } = score;
+  if (!score.isEstimate) return line`${atLeast === undefined ? earned : line`at least ${atLeast}`} of ${points} points`;
+  if (!isAbout(score, suite)) return line`${earned} of ${points} points so far`;
+  const amount = isWhole(score) ? line`${earned} of ${points}` : line`${earned} to ${earned + points - pointsRun}`;
+  return line`about ${amount} ${score.isBeforeAudits ? "before audits" : "points"}`;
 }
 
-function estimateOf(score: LabScore, undecided: number, hasTakenLong: boolean): Shown {
-  const { earned, points, pointsRun } = score;
-  const isRange = hasTakenLong && !isWhole(score);
-  const amount = isRange ? line`${earned} to ${earned + points - pointsRun}` : line`${earned} of ${points}`;
-  if (!isRange && (!isWhole(score) || undecided > 0)) return line`${amount} points so far`;
-  return line`about ${amount} ${score.isBeforeAudits ? "before audits" : "points"} (${HOW_TO_BE_EXACT})`;
+/** Whether a score estimates the grade. It doesn't if tests are undecided, or if the user left some out. */
+function isAbout(score: LabScore, { scenarios, hasTakenLong }: SuiteResult): boolean {
+  const isDecided = scenarios.every(({ lab, verdict }) => lab !== score.lab || verdict !== "unknown");
+  return score.isEstimate === true && (isWhole(score) ? isDecided : hasTakenLong === true);
 }
 
-function deductedIn({ earned, deductions, cap }: LabScore, tests: readonly ScenarioResult[]): Shown {
-  if (deductions.length === 0) return line``;
-  if (cap !== undefined)
-    return line` (capped because ${shown(whyCapped(tests.find((each) => each.cappedBy)!.cappedBy!))})`;
-  const deducted = rounded(sumBy(deductions, (each) => each.points));
-  return line` (${rounded(earned + deducted)} from the tests, less ${deducted} in deductions)`;
+function exactLines(scores: readonly LabScore[], suite: SuiteResult): Shown[] {
+  return scores.some((score) => isAbout(score, suite)) ? [HOW_TO_BE_EXACT] : [];
 }
 
-/** Lists the scale's deductions. An estimate leaves out the rounding. */
-function deductionLines({ deductions, cap, isEstimate }: LabScore, width: number): Shown[] {
-  if (cap !== undefined) return [];
+/** Gives the reasons for the deductions. An estimate leaves out the rounding. */
+function deductionLines({ deductions, isEstimate }: LabScore, width: number): Shown[] {
   const listed = deductions.filter((each) => !(isEstimate && isRounding(each)));
   return listed.map(({ reason }) => fitted(line`  ${shownLine(reason)}`, width));
 }
@@ -164,7 +152,10 @@ export function summaryText(suite: SuiteResult, options: SummaryOptions): Shown 
   const counting = countedOf(suite, options);
   const scores = labScores(counting, options.hiddenPoints);
   const lines = scores.flatMap((score) => [pointsLine(score, suite, options), ...deductionLines(score, width)]);
-  lines.push(...scores.flatMap(({ lab }) => hiddenLines(lab, options.hiddenPoints?.(lab))));
+  lines.push(
+    ...exactLines(scores, suite),
+    ...scores.flatMap(({ lab }) => hiddenLines(lab, options.hiddenPoints?.(lab))),
+  );
   lines.push(...beyondLines(suite, scores, options), ...notExercisedLines(scenarios, width));
   lines.push(...countLines(line`Your scenarios`, scenarios.filter(isOwnResult), paint));
   const runs = scenarios.flatMap((each) => each.runs).reduce((sum, { followUps = 0 }) => sum + 1 + followUps, 0);
@@ -175,59 +166,45 @@ export function summaryText(suite: SuiteResult, options: SummaryOptions): Shown 
   return paragraph([...lines, ...nextLines(suite, scores, options)]);
 }
 
-const OTHERS_ROWS = 2;
-/** The height of {@link briefSummary} for one lab part. It starts with a blank line if it has a row to spare. */
-export const BRIEF_SUMMARY_ROWS = { least: 2, most: 1 + OTHERS_ROWS + 1 };
+/** The most rows for the test's name and the notes that follow it. */
+const NOTE_ROWS = 2;
 
-/** Says where the missing points went. */
-function othersLines(
-  suite: SuiteResult,
-  results: readonly ExplainedResult[],
-  options: SummaryOptions,
-  rows: number,
-): Shown[] {
-  const { first, width = WIDTH } = options;
-  const others = suite.scenarios.filter(({ lab, scenario }) => lab !== first!.lab || scenario !== first!.scenario);
-  const count = (verdict: Verdict, words: Shown): Shown[] => {
-    const { length } = others.filter((each) => each.verdict === verdict && !isUnfinished(each));
-    return length === 0 ? [] : [line`${length} ${words}`];
-  };
-  const counts = [
-    ...count("not-started", line`not started`),
-    ...count("unknown", line`unknown`),
-    ...notRun(suite, options),
-  ];
-  const { cap } = labScore(
-    first!.lab,
-    suite.scenarios.filter(({ lab }) => lab === first!.lab),
-  );
-  const hasMore = others.length + (suite.leftOut ?? 0) > 0;
-  const costs = hasMore ? mistakeSentences(first!, results, cap) : [];
-  const rest = counts.length === 0 ? [] : [line`Other tests: ${joined(counts, ", ")}.`];
-  // If only one sentence fits, it must be the one that accounts for most points.
-  const sentences = suite.leftOut ? [...rest, ...costs] : [...costs, ...rest];
-  const withAdvice = clipped([joined([...sentences, line`See all with ALL=1 or --all.`], " ")], Infinity, width);
-  if (hasMore && withAdvice.length <= rows) return withAdvice;
-  const forms = sentences.map((_, i) => clipped([joined(sentences.slice(0, i + 1), " ")], Infinity, width));
-  return forms.findLast(({ length }) => length <= rows) ?? clipped(sentences.slice(0, 1), rows, width);
+/** Returns the lines that go around the points after a failure: the test's name, and the command that repeats it. */
+function failureLines({ title, shown: run }: ExplainedResult, { impl, width = WIDTH }: SummaryOptions): Shown[] {
+  const [replay, short] = [impl, "FOLDER"].map((folder) => line`Replay: ${replayCommand(run!.token, folder)}`);
+  return [...clipped([line`Failed: ${shownLine(title)}.`], 1, width), isCopyable(replay, width) ? replay : short];
 }
 
-/** Returns the summary that follows the first failure: what it and the other failures cost, then the points. */
-export function briefSummary(
-  suite: SuiteResult,
-  results: readonly ExplainedResult[],
-  options: SummaryOptions,
-  rows: number,
-): Shown {
-  const { scenarios } = suite;
+/** Returns the least height of {@link briefSummary} for one lab part. */
+export function briefSummaryRows(first: ExplainedResult, options: SummaryOptions): number {
+  return 1 + rowsOf(failureLines(first, options), options.width ?? WIDTH);
+}
+
+/**
+ * Returns the summary that follows the first failure: its name, the points, and the next command. Notes and a blank
+ * line get the rows that these leave of `rows`. Further lab parts have their own rows.
+ */
+export function briefSummary(suite: SuiteResult, options: SummaryOptions, rows: number): Shown {
+  const { scenarios, leftOut = 0 } = suite;
   const { first, paint, width = WIDTH } = options;
-  const counting = countedOf(suite, options);
-  const points = labScores(counting, options.hiddenPoints).map((score) => pointsLine(score, suite, options));
+  const scores = labScores(countedOf(suite, options), options.hiddenPoints);
   const what = scenarios.some(isOwnResult) ? line`Your scenarios` : line`Beyond your course`;
-  const scores = points.length > 0 ? points : countLines(what, scenarios, paint);
-  // If the printed failure came from an earlier suite of the same command, this suite's summary gets only one row.
-  if (scenarios.every(({ lab }) => lab !== first!.lab))
-    return paragraph(clipped([joined([...scores, ...notRun(suite, options)], ", ")], 1, width));
-  const others = othersLines(suite, results, options, rows > OTHERS_ROWS ? OTHERS_ROWS : 1);
-  return paragraph([...(others.length + 1 < rows ? [line``] : []), ...others, ...scores]);
+  const points = scores.map((score) => pointsLine(score, suite, options));
+  const [name, ...replay] = first?.verdict === "fail" ? failureLines(first, options) : [];
+  const below = [...(points.length > 0 ? points : countLines(what, scenarios, paint)), ...replay];
+  const room = rows - rowsOf(below, width) + Math.max(0, points.length - 1);
+  const left = notRun(suite, options);
+  const hasMore = scenarios.filter(({ verdict }) => verdict !== "pass").length + leftOut > 1;
+  const notes = [
+    ...(left.length === 0 ? [] : [line`Other tests: ${joined(left, ", ")}.`]),
+    ...(hasMore ? [line`See all with ALL=1 or --all.`] : []),
+    ...exactLines(scores, suite),
+  ];
+  const linesOf = (texts: Shown[]): Shown[] =>
+    texts.length === 0 ? [] : clipped([joined(texts, " ")], Infinity, width);
+  const kept = name === undefined ? [] : [name];
+  const most = Math.max(1, Math.min(room, NOTE_ROWS));
+  for (const note of notes) if (linesOf([...kept, note]).length <= most) kept.push(note);
+  const above = linesOf(kept);
+  return paragraph([...(above.length < room ? [line``] : []), ...above, ...below]);
 }

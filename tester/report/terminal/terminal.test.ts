@@ -65,8 +65,8 @@ test("a failure takes at most 44 rows, with passed tests, warnings and long path
       testCount: () => 99,
     });
     expect(rowsOf(screen)).toBeLessThanOrEqual(FAILURE_ROWS_MAX);
-    expect(screen.match(/^FAILED|^ {2}Broken law: word|^ {2}Replay: |^Lab 2A: 40 of 100 points so far$/gm)).toEqual(
-      expect.arrayContaining(["FAILED", "  Broken law: word", "  Replay: ", "Lab 2A: 40 of 100 points so far"]),
+    expect(screen.match(/^FAILED|^ {2}Broken law: word|^Replay: |^Lab 2A: 40 of 100 points so far/gm)).toEqual(
+      expect.arrayContaining(["FAILED", "  Broken law: word", "Replay: ", "Lab 2A: 40 of 100 points so far"]),
     );
   });
   fc.assert(property, { numRuns: 60 });
@@ -85,7 +85,7 @@ test.each([true, false])("a hint is offered only if there is one: %s", (hasHint)
 
 const LONG_LINES = `this.term = 0;${`\nthis.padding = "${"x ".repeat(50)}";`.repeat(20)}`;
 
-test("a terminal of 24 rows still shows the diagnosis and 12 lines of code at the end", async () => {
+test("a terminal of 24 rows still shows the diagnosis, 12 lines of code, the name, the sum and the command", async () => {
   const found = await inspected(FORGETFUL.replace("this.term = 0;", LONG_LINES));
   const failure = { ...resultWith([found.runReport!.run], { verdict: "fail", earned: 0 }), ...found };
   const tell = (report: TerminalReport): void => {
@@ -94,7 +94,7 @@ test("a terminal of 24 rows still shows the diagnosis and 12 lines of code at th
   };
   // Make's error line and the prompt take two rows.
   const screen = printed(tell, { rowsAfter: 1 }).trimEnd().split("\n").slice(-22).join("\n");
-  expect(screen).toMatch(/^ {2}Broken law: [^]*> 22 \|[^]*\nLab 2A: /);
+  expect(screen).toMatch(/^ {2}Broken law: [^]*> 22 \|[^]*\nFailed: .*\nLab 2A: .*\nReplay: .*$/);
   expect(screen.match(/^[ >]+\d+ \|/gm)!.length).toBeGreaterThanOrEqual(12);
 });
 
@@ -165,9 +165,10 @@ test("a repeat failure that is reported early remains the only one shown in full
     for (const result of [basic, remembered]) report.result(result);
     report.end(suiteWith([basic, remembered]));
   });
-  expect(screen.match(/^FAILED.*|^\d tests? fails?/gm)).toEqual([
+  expect(screen.match(/^FAILED.*|^Failed: \w+|\d failed/gm)).toEqual([
     "FAILED  remembered (Lab 2A, seed 7)",
-    "2 tests fail",
+    "Failed: remembered",
+    "2 failed",
   ]);
 });
 

@@ -7,8 +7,8 @@ import { line, paragraph, shownLine, type Shown } from "../../base/text/shown";
 import { firstToFix } from "../../explain/first-to-fix";
 import { traceOf } from "../../explain/parsed-trace";
 import { codeContextOf } from "../code-context";
-import { briefBackground, briefCommands, briefEnding } from "../brief-failure";
-import { comparedLines, failureText, logSection, type FailureOptions } from "../failure";
+import { briefBackground, briefEnding } from "../brief-failure";
+import { comparedLines, failureText, indented, logSection, type FailureOptions } from "../failure";
 import { testNote } from "../test-note";
 import { notStartedText, type ReachedGap } from "./not-started";
 import { paintFor } from "./paint";
@@ -16,8 +16,8 @@ import { printedIn } from "./server-logs";
 import { problemsText, warningsText } from "../problems";
 import { runWarnings, untriedLocks } from "../run-warnings";
 import { noProgress, type Progress } from "./progress";
-import { clipped, FAILURE_ROWS, rowsOf, SCREEN_ROWS, SMALL_SCREEN_ROWS } from "./rows";
-import { BRIEF_SUMMARY_ROWS, briefSummary, summaryText, type SummaryOptions } from "./summary";
+import { clipped, FAILURE_ROWS, isCopyable, rowsOf, SCREEN_ROWS, SMALL_SCREEN_ROWS } from "./rows";
+import { briefSummary, briefSummaryRows, summaryText, type SummaryOptions } from "./summary";
 import { groupedLines, labName, passedCount, passedLine, passedTable, tableHead } from "./test-lines";
 import { WIDTH } from "./width";
 import type { ExplainedResult } from "../../explain/explain";
@@ -55,7 +55,9 @@ const PREFACE_ROWS = 7;
 /** The rows that are kept for the broken law, however long the paths and the warnings are. */
 const LAW_ROWS = 5;
 const PROMPT_ROWS = 1;
-const HINT_OFFER = line`  Hint:      npx raftlab hint`;
+/** The rows that the summary may use for a blank line and for advice, if the code leaves them free. */
+const SPARE_ROWS = 2;
+const HINT_OFFER = line`Hint:      npx raftlab hint`;
 
 /** Prints the first failure to fix as soon as it is known, and the other results at the requested level of detail. */
 export class TerminalReport {
@@ -64,7 +66,6 @@ export class TerminalReport {
   private readonly isBrief: boolean;
   /** The results of the lab part that is running. */
   private part: ExplainedResult[] = [];
-  private readonly failures: ExplainedResult[] = [];
   /** The lab part whose table was printed last. */
   private tabled: string | undefined;
   /** The failed or not-started test to fix first, once it has been printed. */
@@ -112,7 +113,6 @@ export class TerminalReport {
   result(result: ExplainedResult): void {
     if (result.lab !== this.part[0]?.lab) this.closePart();
     this.part.push(result);
-    if (result.verdict === "fail") this.failures.push(result);
     if (result.verdict === "pass" && !this.isBrief) this.passed(result);
     if (this.first === undefined) this.choose(this.options.printsAll === true);
     if (result.verdict === "fail" && this.options.printsAll && !this.hasPrinted(result)) this.failed(result);
@@ -147,8 +147,7 @@ export class TerminalReport {
     const below = [...warnings, ...untried, ...(note === undefined ? [] : [note]), ...summary];
     this.closePart(below);
     for (const text of below) this.paragraph(text);
-    if (suite.scenarios.length > 0 && isAfterFailure)
-      this.print(briefSummary(suite, this.failures, options, this.summaryRows));
+    if (isAfterFailure) this.print(briefSummary(suite, options, this.summaryRows));
     if (suite.fault !== undefined) this.fault(suite.fault, suite.faultCause);
     this.tabled = undefined;
     this.progressLine.clear();
@@ -260,14 +259,20 @@ export class TerminalReport {
    */
   private failedBriefly(result: ExplainedResult, warnings: readonly Shown[]): void {
     const { rowsAfter = 0, timelineOf, hasHint, draw } = this.options;
-    const options = { ...this.failureOptions(result), timeline: timelineOf?.(result) };
-    const commands = [...briefCommands(result.shown!.token, options), ...(hasHint?.(result) ? [HINT_OFFER] : [])];
-    const rows = this.freeRows(FAILURE_ROWS) - this.head(result) - warnings.length - BRIEF_SUMMARY_ROWS.most;
+    const options = this.failureOptions(result);
+    const page = timelineOf?.(result);
+    const offers = indented([
+      page === undefined ? undefined : line`Timeline:  ${shownLine(page)}`,
+      hasHint?.(result) ? HINT_OFFER : undefined,
+    ]).filter((text) => isCopyable(text, this.width));
+    const commands = offers.length === 0 ? [] : [line``, ...offers];
+    const leastRows = briefSummaryRows(result, this.options);
+    const rows = this.freeRows(FAILURE_ROWS) - this.head(result) - warnings.length - leastRows - SPARE_ROWS;
     const lastRows = SMALL_SCREEN_ROWS - rowsAfter - PROMPT_ROWS;
-    const endingRows = Math.min(lastRows - BRIEF_SUMMARY_ROWS.least, rows - rowsOf(commands, this.width) - LAW_ROWS);
+    const endingRows = Math.min(lastRows - leastRows, rows - rowsOf(commands, this.width) - LAW_ROWS);
     const [blank, ...ending] = briefEnding(result.runReport!, options, endingRows);
     const background = briefBackground(result.runReport!, options, rows - 1 - ending.length, commands);
-    this.summaryRows = lastRows - warnings.length - ending.length;
+    this.summaryRows = Math.min(leastRows + SPARE_ROWS, lastRows - warnings.length - ending.length);
     this.print(paragraph([...background, blank, ...warnings, ...ending]));
     // Writing the page takes longer than the rest of the report, so it comes last.
     draw?.(result);

@@ -1,0 +1,29 @@
+import fc from "fast-check";
+import { sumBy } from "../../base/sum";
+import { FAILED_RESULT } from "../../run/result.fixture";
+import { labScore } from "../lab-scores";
+import { lossesOf } from "./losses";
+
+const cappedBy = { token: "t", because: "safety" } as const;
+
+test("a broken safety law has its own term, and a failed audit doesn't count as a lost test", () => {
+  const tests = [
+    { ...FAILED_RESULT, points: 5, earned: 0, cappedBy },
+    { ...FAILED_RESULT, points: 95, earned: 95 },
+  ];
+  expect(lossesOf(labScore("2a", tests), tests)).toEqual(["1 failed: -5", "safety law: -10"]);
+});
+
+test("the losses and the score add up to the maximum", () => {
+  const result = fc.record({
+    verdict: fc.constantFrom("fail", "unknown", "not-started"),
+    earned: fc.constantFrom(0, 3.75, 10),
+    cappedBy: fc.constantFrom(undefined, cappedBy),
+  });
+  const property = fc.property(fc.array(result, { maxLength: 10 }), (results) => {
+    const tests = results.map((each) => ({ ...FAILED_RESULT, points: 10, ...each }));
+    const score = labScore("2a", tests);
+    expect(score.earned + sumBy(lossesOf(score, tests), (term) => Number(term.split(": -")[1]))).toBeCloseTo(100);
+  });
+  fc.assert(property);
+});
