@@ -25,6 +25,31 @@ test("a failure whose trace was over the limit says why it has no diagnosis", as
   expect(await textWithLimit(1_000_000)).not.toContain("too large");
 });
 
+test("a clerk that retries forever is named although the trace is too large", async () => {
+  const files = {
+    "raft.ts": raftWith("getState() { return { term: 0, isLeader: false }; }"),
+    "server.ts": `import { Raft } from "./raft";
+      export class KVServer {
+        raft = new Raft([], 0, {}, () => {});
+        get() { return 0; }
+        putAppend() { return 0; }
+        kill() {}
+      }`,
+    "client.ts": `export class Clerk {
+      constructor(private servers: any) {}
+      async get() { for (;;) await this.servers[1].call("KVServer.get", {}); }
+      put() { return this.get(); }
+      append() { return this.get(); }
+    }`,
+  };
+  const program = new LoadedProgram(await programOf(files, "kv"));
+  const run = { lab: "3a", scenario: "basic", seed: 1, edits: "", trace: "unless passed", traceMax: 100 } as const;
+  const { outcome, ...traced } = await perform(program, run);
+  expect(textOf({ shown: outcome, ...traced })).toMatch(
+    /too large[^]*C0 has waited for its \w+ .* to S1\. S1 last replied/,
+  );
+});
+
 test("a replay doesn't advise a replay", () => {
   expect(textOf({ shown: { ...FAILED }, traceExceeds: REPLAY_TRACE_MAX })).toContain("trace is too large.\n");
 });

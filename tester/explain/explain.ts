@@ -2,7 +2,7 @@
  * The commands' only entry point to the diagnosis. They explain a result here, and then pass it to report/ for
  * printing.
  */
-import { line } from "../base/text/shown";
+import { line, shown } from "../base/text/shown";
 import type { TraceEvent } from "../engine/trace/event";
 import { protocolIn } from "../protocols/protocols";
 import { REPLAY_TRACE_MAX } from "../run/limits";
@@ -65,7 +65,8 @@ function reportOnLongTrace(run: RunOutcome, limit: number): RunReport {
   const report = runReportOf(run);
   const advice = limit < REPLAY_TRACE_MAX ? " A replay has a higher limit." : "";
   const rule = line`No diagnosis: this run's trace is too large.${advice}`;
-  return { ...report, failure: { ...report.failure!, rule } };
+  const facts = run.stuckClerk === undefined ? report.failure!.facts : [shown(run.stuckClerk)];
+  return { ...report, failure: { ...report.failure!, rule, facts } };
 }
 
 /** Adds the passage of the handout to read again. */

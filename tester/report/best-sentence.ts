@@ -28,6 +28,9 @@ export function bestSentences(
   const law = { source: "law", sentences: [violation.what] } as const;
   const rule = origin?.isNews === true ? ({ source: "rule", sentences: [origin.what] } as const) : law;
   if (stuck !== undefined && isLocked) return { source: "facts", sentences: stuck };
+  // The limit is a server's, but it is the clerk that hasn't let the run end.
+  const clerk = origin === undefined && violation.law === "budget" && facts.find((fact) => fact === run.stuckClerk);
+  if (clerk) return { source: "facts", sentences: stuck ?? [clerk] };
   if (violation.frames.length > 0) return law;
   if (origin?.isCertain === true) return rule;
   if (stuck !== undefined && origin === undefined) return { source: "facts", sentences: stuck };

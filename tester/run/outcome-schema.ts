@@ -61,6 +61,8 @@ export const outcomeSchema = z.object({
    * responsible.
    */
   storm: z.object({ server: count, second: count, timers: count, calls: count, frames: texts }).optional(),
+  /** For a run that failed at a limit: a clerk whose operation was overdue, and what it had tried. */
+  stuckClerk: text().optional(),
   /** The virtual time at which an audit took over from the scenario. */
   auditedAtUs: count.optional(),
   /** For a run that fails only with its stalls: where the threads were delayed, unless that only made messages late. */

@@ -22,6 +22,7 @@ import { Playthrough, type RunOptions } from "./playthrough";
 import { withUnfinishedAudit } from "./audit/stall-warnings";
 import { stallStory } from "./audit/stall-report";
 import { storyOf, printedBefore, withoutKitWarnings } from "./story";
+import { stuckClerk } from "./stuck-clerk";
 import { verdictOfLawResult } from "./verdict";
 import { discard, withoutTimers } from "../engine/trace/timers";
 
@@ -123,6 +124,7 @@ export async function runOnce(
     ...goals,
     marks: cluster.marks.all,
     storm: verdictOfLawResult(last.violation) === "fail" ? stormOf(cluster, language) : undefined,
+    stuckClerk: violation && stuckClerk(trace.events)?.text,
     auditedAtUs: first.auditedAtUs ?? last.auditedAtUs,
     ...printsIn(last.trace),
     ...warningsOf(last),

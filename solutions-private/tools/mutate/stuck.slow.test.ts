@@ -128,7 +128,7 @@ test("a stall isn't blamed for an exchange that repeats without effect", async (
 test("a clerk that never leaves its server is framed where it judges a reply", async () => {
   const find = "this.leader = (this.leader + 1) % this.servers.length;";
   const { says, line } = await stuck("3a/basic", { file: "client.ts", find, replace: "" });
-  expect(says).toMatch(/^C0 waits for its append\. The last \d+ of its \d+ requests went to S0,/);
+  expect(says).toMatch(/^C0 waits for its append\. All \d+ of its requests went to S0,/);
   expect(line).toContain('reply?.status === "ok"');
 });
 

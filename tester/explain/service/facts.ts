@@ -4,11 +4,12 @@ import { brief } from "../../engine/trace/brief";
 import { secondsOf, type EventOf } from "../../engine/trace/event";
 import { fieldsOf } from "../../engine/trace/json-text";
 import type { Violation } from "../../laws/violation";
+import { stuckClerk } from "../../run/stuck-clerk";
 import type { Fact, Observation } from "../diagnosis";
 import { REFUSAL } from "./hints";
 import type { RpcAttempt, ServiceOperation, ServiceRun } from "./service-run";
 import { slowOperations } from "./slow-operation";
-import { SLOW_US, stuckOperation } from "./stuck-operation";
+import { stuckOperation } from "./stuck-operation";
 
 /** Returns the facts, most useful first. */
 export function serviceFacts(run: ServiceRun, violation: Violation): Fact[] {
@@ -23,7 +24,7 @@ function observationsOf(run: ServiceRun, violation: Violation): Record<string, O
   if (violation.law === "operation-speed") return slowOperations(run);
   if (violation.law === "state-size") return { "last-snapshot": lastSnapshot(run) };
   if (violation.law === "snapshot-size") return { "largest-field": largestField(run) };
-  if (violation.law === "budget") return { "stuck-meanwhile": stuckMeanwhile(run, violation) };
+  if (violation.law === "budget") return { "stuck-meanwhile": stuckClerk(run.events) };
   const subject = run.subjectOf(violation);
   if (subject === undefined) return {};
   if (subject.ok !== undefined && violation.law !== "longest-wait")
@@ -33,21 +34,6 @@ function observationsOf(run: ServiceRun, violation: Violation): Record<string, O
       retries: retries(run, subject),
     };
   return stuckOperation(run, subject, violation);
-}
-
-/** Reports an operation that has been pending for long. It may have kept the run going until a budget was used up. */
-function stuckMeanwhile(run: ServiceRun, { atUs }: Violation): Observation | undefined {
-  const stuck = run.operations.find(({ invoke, ok }) => ok === undefined && atUs - invoke.atUs > SLOW_US);
-  const to = stuck?.attempts.at(-1)?.send.to;
-  if (stuck === undefined || to === undefined) return undefined;
-  const { invoke, attempts } = stuck;
-  const same = attempts.length - 1 - attempts.findLastIndex(({ send }) => send.to !== to);
-  const stays =
-    same > 1 ? ` It has sent its last ${same} requests to ${run.name(to)}, and none to another server.` : "";
-  return {
-    text: `${run.name(invoke.server)} has waited for its ${invoke.op} since ${secondsOf(invoke.atUs)}.${stays}`,
-    nodes: [invoke.server],
-  };
 }
 
 function appliedAndMissed(run: ServiceRun, get: ServiceOperation): Observation | undefined {

@@ -254,7 +254,7 @@ describe("a get is stuck", () => {
     const clients = grouped();
     clients.unansweredGet(0, 0);
     expect(clients.facts("operation").at(-1)).toBe(
-      "C0 waits for its get. The last 4 of its 8 requests went to S0, which has applied up to index 0, and never replied.",
+      "C0 waits for its get. All 8 of its requests went to S0, which has applied up to index 0, and never replied.",
     );
   });
 
@@ -275,7 +275,7 @@ describe("a get is stuck", () => {
 test("reports a clerk that contacts only one follower", () => {
   const clients = new ClientTrace();
   clients.refusedGet(8);
-  expect(clients.facts("operation").at(-1)).toMatch(/^C0 waits for its get\. The last 4 of its 8 requests went to S0,/);
+  expect(clients.facts("operation").at(-1)).toMatch(/^C0 waits for its get\. All 8 of its requests went to S0,/);
 });
 
 test.each([
@@ -414,8 +414,16 @@ test("a clerk that has been stuck for long is reported when a server exceeds a b
   const clients = new ClientTrace();
   clients.unansweredGet(2);
   expect(clients.facts("budget")).toEqual([
-    "C0 has waited for its get since 0.004 s. It has sent its last 4 requests to S2, and none to another server.",
+    "C0 has waited for its get since 0.004 s. It has sent 4 requests for it, to S2. No server replied.",
   ]);
+});
+
+test("a clerk that retries without a pause is reported long before it is overdue", () => {
+  const clients = new ClientTrace();
+  clients.refusedGet(250, { isAbsent: true });
+  expect(clients.facts("budget")[0]).toMatch(
+    /^C0 .* 250 requests for it, to S0\. S0 last replied with {"isAbsent":true}/,
+  );
 });
 
 test("a request that is on its way when the run ends isn't said to be lost", () => {

@@ -4,14 +4,13 @@ import { brief } from "../../engine/trace/brief";
 import { secondsOf, type EventOf } from "../../engine/trace/event";
 import { fieldsOf } from "../../engine/trace/json-text";
 import type { Violation } from "../../laws/violation";
+import { SLOW_US } from "../../run/stuck-clerk";
 import type { Observation } from "../diagnosis";
 import { REFUSAL } from "./hints";
 import type { RpcAttempt, ServiceOperation, ServiceRun } from "./service-run";
 
 /** An RPC returns within 7 s, so a client that is silent for longer has stopped retrying. */
 const SILENCE_US = 8_000_000;
-/** A healthy server replies much sooner than this. */
-export const SLOW_US = 3_000_000;
 
 export function stuckOperation(
   run: ServiceRun,
@@ -86,7 +85,7 @@ function serversAsked(run: ServiceRun, { invoke, attempts }: ServiceOperation): 
   const last =
     recent.findLast(({ isAtLeader, answer }) => isAtLeader && answer) ?? recent.findLast((each) => each.isAtLeader);
   if (last === undefined) {
-    const text = `${waits} The last ${recent.length} of its ${attempts.length} requests went to ${followersAsked(run, recent)}`;
+    const text = `${waits} ${followersAsked(run, attempts, recent)}`;
     return { "no-leader-asked": { text, nodes: [clerk], at: [recent.at(-1)!.send.n] } };
   }
   const leader = last.send.to;
@@ -114,13 +113,18 @@ function isRefusal(run: ServiceRun, { answer }: RpcAttempt, others: readonly Rpc
 }
 
 /**
- * Names the followers that a client tried. With just one, omits "None reached a leader": the test may have forced that.
+ * Names the followers that got the `recent` requests, and counts back to the last request that went elsewhere. With
+ * just one follower, omits "None reached a leader": the test may have forced that.
  */
-function followersAsked(run: ServiceRun, attempts: readonly RpcAttempt[]): string {
-  const asked = [...new Set(attempts.map(({ send }) => send.to))].sort((a, b) => a - b);
-  if (asked.length > 1) return `${asked.map(run.name).join(", ")}. None reached a leader.`;
+function followersAsked(run: ServiceRun, all: readonly RpcAttempt[], recent: readonly RpcAttempt[]): string {
+  const asked = [...new Set(recent.map(({ send }) => send.to))].sort((a, b) => a - b);
+  const from =
+    1 + all.findLastIndex(({ send, isAtLeader }) => !asked.includes(send.to) || (isAtLeader && asked.length > 1));
+  const share = from === 0 ? `All ${all.length} of its` : `The last ${all.length - from} of its ${all.length}`;
+  const went = `${share} requests went to ${asked.map(run.name).join(", ")}`;
+  if (asked.length > 1) return `${went}. None reached a leader.`;
   const applied = run.appliedBy(asked[0], Infinity);
-  return `${run.name(asked[0])}, which ${applied === undefined ? "" : `has applied up to index ${applied}, and `}${lastAnswer(attempts)}.`;
+  return `${went}, which ${applied === undefined ? "" : `has applied up to index ${applied}, and `}${lastAnswer(all.slice(from))}.`;
 }
 
 function lastAnswer(attempts: readonly RpcAttempt[]): string {

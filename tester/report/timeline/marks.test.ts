@@ -1,6 +1,6 @@
 import type { DemandName } from "../../engine/trace/event";
 import { runReportOf } from "../../explain/run-report";
-import type { Broken, StoryLine } from "../../explain/diagnosis";
+import type { Broken, Fact, StoryLine } from "../../explain/diagnosis";
 import type { Violation } from "../../laws/violation";
 import { FAILED, VIOLATION } from "../../run/result.fixture";
 import { RunBuilder } from "../cluster-view/run.fixture";
@@ -13,6 +13,7 @@ function storyOf(
   violation: Partial<Violation>,
   cause?: Partial<Broken>,
   story: StoryLine[] = [],
+  facts: Fact[] = [],
 ) {
   const { n, atUs } = events[events.length - 1];
   const outcome = {
@@ -21,7 +22,14 @@ function storyOf(
     stats: { ...FAILED.stats, servers: 3 },
   };
   const rule = { rule: "a-rule", words: "a rule", source: "", servers: [1], n, atUs, what: "S1 errs" };
-  const diagnosis = { broken: cause ? [{ ...rule, ...cause }] : [], story, waiting: [], hidden: [], readAgain: "" };
+  const diagnosis = {
+    broken: cause ? [{ ...rule, ...cause }] : [],
+    facts,
+    story,
+    waiting: [],
+    hidden: [],
+    readAgain: "",
+  };
   const steps = stepsOf(timelineReport({ runReport: runReportOf(outcome, diagnosis), events, impl: "starter" }).data);
   return { steps, texts: steps.map(({ text }) => text), opening: steps[openingOf(steps, events)] };
 }
@@ -43,6 +51,23 @@ test.each([
   expect(opening).toMatchObject({ place: last, kind: "stuck" });
   expect(opening.text).toMatch(/^S1 applies index 1: "a"\. In the 14\.\d+ s after this, nothing is applied/);
   expect(steps.length).toBeGreaterThanOrEqual(5);
+});
+
+test("progress stops at a clerk's operation, and not at the leader, if the facts are about the clerk", () => {
+  const run = new RunBuilder();
+  const invoked = run.add({ kind: "invoke", server: 3, operation: 0, op: "get", key: "k" });
+  run.wait(400).add({ kind: "state", server: 0, term: 2, isLeader: true });
+  run.idle(14);
+  run.add({ kind: "unmet", demand: "operation", servers: [3], expected: "", got: "" });
+  const { opening } = storyOf(
+    run,
+    { servers: [3] },
+    undefined,
+    [],
+    [{ kind: "no-leader-asked", text: "", nodes: [3] }],
+  );
+  expect(opening).toMatchObject({ place: invoked, kind: "stuck" });
+  expect(opening.text).toMatch(/^C0 .* the operation doesn't return/);
 });
 
 test("a state-size failure opens at the violation, not at an idle period", () => {

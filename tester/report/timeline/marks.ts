@@ -3,6 +3,7 @@ import { brief } from "../../engine/trace/brief";
 import { secondsOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import { isWrite, formatResult } from "../../engine/trace/operations";
 import { isIdle, EventDescriber } from "../../engine/trace/event-describer";
+import type { Diagnosis } from "../../explain/diagnosis";
 import type { RunReport, Failure } from "../../explain/run-report";
 import { protocolIn } from "../../protocols/protocols";
 import { groupsIn } from "../../engine/trace/groups";
@@ -112,11 +113,21 @@ function causesOf({ failure, diagnosis }: RunReport, past: readonly TraceEvent[]
   }
   const last = past[past.length - 1];
   if (last.kind !== "unmet" || !TIMEOUTS.includes(last.demand) || origin?.isCertain === true) return causes;
-  const stop = past.findLast((event) => isTurningPoint(event) || event.kind === "apply" || event.kind === "ok");
+  const invoke = blamedOperation(diagnosis!, past);
+  const stop =
+    invoke ?? past.findLast((event) => isTurningPoint(event) || event.kind === "apply" || event.kind === "ok");
   const isExplained = causes.some(({ n }) => last.atUs - (past[n] ?? last).atUs >= STUCK_MIN_US);
   if (stop === undefined || isExplained || last.atUs - stop.atUs < STUCK_MIN_US) return causes;
-  const quiet = `In the ${secondsOf(last.atUs - stop.atUs)} after this, nothing is applied and no server becomes leader`;
+  const missing = invoke ? "the operation doesn't return" : "nothing is applied and no server becomes leader";
+  const quiet = `In the ${secondsOf(last.atUs - stop.atUs)} after this, ${missing}`;
   return [{ n: stop.n, kind: "stuck", text: `${narrator.sentence(stop)}. ${quiet}` }, ...causes];
+}
+
+/** If the first fact that names a node is about a clerk, returns the start of that clerk's open operation. */
+function blamedOperation({ facts = [] }: Diagnosis, past: readonly TraceEvent[]): TraceEvent | undefined {
+  const [node] = facts.flatMap(({ nodes = [] }) => nodes);
+  const last = past.findLast((event) => (event.kind === "invoke" || event.kind === "ok") && event.server === node);
+  return last?.kind === "invoke" ? last : undefined;
 }
 
 /**

@@ -1,0 +1,41 @@
+/** Finds a clerk that has kept a run going. The run does this itself, because its trace may be too large to keep. */
+import { counted } from "../base/text/counted";
+import { groupBy } from "../base/group-by";
+import { brief } from "../engine/trace/brief";
+import { nameOf, secondsOf, type EventOf, type TraceEvent } from "../engine/trace/event";
+
+/** A healthy server replies much sooner than this. */
+export const SLOW_US = 3_000_000;
+/** A clerk that pauses between its rounds sends fewer requests in that time. */
+const MANY_REQUESTS = 200;
+
+/** If a run ends at a limit, describes the overdue operation that has sent the most requests. */
+export function stuckClerk(events: readonly TraceEvent[]): { text: string; nodes: number[] } | undefined {
+  const end = events.findLast(({ kind }) => kind === "overrun" || kind === "unmet");
+  if (end === undefined || (end.kind === "unmet" && end.demand !== "operation")) return undefined;
+  const { servers } = events[0] as EventOf<"run">;
+  const ofClerks = events.filter((event) => "server" in event).filter(({ server }) => server >= servers);
+  const overdue = [...groupBy(ofClerks, ({ server }) => server).values()].flatMap((own) => {
+    const invoke = own.findLast(({ kind }) => kind === "invoke" || kind === "ok" || kind === "crash");
+    if (invoke?.kind !== "invoke") return [];
+    const sends = own.filter((event) => event.kind === "send").filter(({ n }) => n > invoke.n);
+    return end.atUs - invoke.atUs > SLOW_US || sends.length > MANY_REQUESTS ? { invoke, sends } : [];
+  });
+  const [{ invoke, sends = [] } = {}] = overdue.sort((a, b) => b.sends.length - a.sends.length);
+  if (invoke === undefined || sends.length === 0) return undefined;
+  const asked = [...new Set(sends.map(({ to }) => to))].sort((a, b) => a - b).map((to) => nameOf(to, servers));
+  const calls = new Set(sends.map(({ call }) => call));
+  const replies = events.filter((event) => event.kind === "answer");
+  const own = replies.filter(({ to, call }) => to === invoke.server && calls.has(call));
+  // A leader's reply says more than the refusals of the others.
+  const leader = events.filter((event) => event.kind === "state").findLast(({ isLeader }) => isLeader)?.server;
+  const answer = own.findLast(({ server }) => server === leader) ?? own.at(-1);
+  const sentences = [
+    `${nameOf(invoke.server, servers)} has waited for its ${invoke.op} since ${secondsOf(invoke.atUs)}.`,
+    `It has sent ${counted(sends.length, "request")} for it, to ${asked.join(", ")}.`,
+    answer === undefined
+      ? "No server replied."
+      : `${nameOf(answer.server, servers)} last replied with ${brief(answer.reply, 70)}.`,
+  ];
+  return { text: sentences.join(" "), nodes: [invoke.server] };
+}
