@@ -4,24 +4,12 @@ import { join } from "node:path";
 import { kitRoot, projectRoot } from "../../../base/kit-root";
 import { line, shownLine, type Shown } from "../../../base/text/shown";
 import { labPart, labsAbout } from "../../../course/registry";
-import type { Diagnosis } from "../../../explain/diagnosis";
 
-/** A fact blames no rule, but the handout's hint for this key of `teaches` is worth reading. */
-const RULE_NEAR_FACT: Readonly<Record<string, string | undefined>> = {
-  "needless-election": "timer-reset-by-the-right-things",
-  "no-candidate": "candidate-tries-again",
-  "steps-down": "leader-leads-on",
-  "old-timer": "timer-reset-by-the-right-things",
-  votes: "majority-elects",
-  "few-votes": "majority-elects",
-  refusals: "next-index-backs-up",
-  "unsaved-entry": "saved-before-answered",
-};
-
-/** Returns the hint for the first broken or suspected rule, or else for a fact. */
-export function handoutHint({ broken, facts = [] }: Diagnosis, protocol: string): Shown | undefined {
-  const rules = broken.length > 0 ? [broken[0].rule] : facts.flatMap(({ kind }) => RULE_NEAR_FACT[kind] ?? []);
-  return rules.flatMap((rule) => labsAbout(protocol).flatMap((lab) => hintOn(rule, lab) ?? [])).at(0);
+/** Returns the hint that a lab's handout has for a rule. */
+export function handoutHint(rule: string, protocol: string): Shown | undefined {
+  return labsAbout(protocol)
+    .flatMap((lab) => hintOn(rule, lab) ?? [])
+    .at(0);
 }
 
 function hintOn(rule: string, lab: string): Shown | undefined {

@@ -1,10 +1,15 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import type { Shown } from "../../../base/text/shown";
+import { runEvent } from "../../../engine/trace/run-event.fixture";
+import { Trace } from "../../../engine/trace/trace";
+import type { Broken } from "../../../explain/diagnosis";
 import { withRunReport } from "../../../explain/explain";
+import { runReportOf } from "../../../explain/run-report";
 import { FORGETFUL, inspected } from "../../../report/branches/lines.fixture";
 import { FAILED } from "../../../run/result.fixture";
-import { handoutHint, numberedHint } from "./handout-hint";
+import { numberedHint } from "./handout-hint";
 import { fieldsReadIn } from "./hinted-fields";
 import { hintsFor } from "./hints";
 import { chooseFailure, keepLastShown, lastShown } from "./last-shown";
@@ -35,13 +40,18 @@ test("there is no hint if the report's frame already shows every change", async 
   expect(hintsFor(await inspected(MEMBERS))!.hints).toEqual([]);
 });
 
-test.each(["needless-election", "no-candidate", "steps-down", "votes", "refusals", "unsaved-entry"])(
-  "the fact %s leads to one of the handout's hints",
-  (kind) => {
-    const diagnosis = { broken: [], facts: [{ kind, text: "" }], story: [], waiting: [], hidden: [], readAgain: "" };
-    expect(handoutHint(diagnosis, "raft")).toMatch(/ \(labs\/2.\/README.md, hint \d+\)$/);
-  },
-);
+test("a handout's hint is offered for a broken rule, but not for a mere observation", () => {
+  const trace = new Trace();
+  trace.record(0, runEvent({ scenario: "re-election" }));
+  const rule = { rule: "majority-elects", words: "", source: "", servers: [0], n: 0, atUs: 0, what: "S0 errs" };
+  const hintsWith = (broken: Broken[]): Shown[] => {
+    const facts = [{ kind: "votes", text: "" }];
+    const runReport = runReportOf({ ...FAILED }, { broken, facts, story: [], waiting: [], hidden: [], readAgain: "" });
+    return hintsFor({ runReport, trace: trace.jsonl() })!.hints.flat();
+  };
+  expect(hintsWith([rule])[0]).toMatch(/ \(labs\/2a\/README.md, hint \d+\)$/);
+  expect(hintsWith([])).toEqual([]);
+});
 
 test("a handout's hint is quoted whole, on one line", () => {
   const handout = "## Steps\n\n2. No.\n\n## Hints\n\n1. One.\n2. See\n   [the table](a.md).\n3. Three.\n";

@@ -8,7 +8,6 @@ import { codeContextOf, type CodeContext } from "../../../report/code-context";
 import { failureText } from "../../../report/failure";
 import { paintFor } from "../../../report/terminal/paint";
 import { protocolIn } from "../../../protocols/protocols";
-import { isOwnError } from "../../../run/order/simplicity";
 import { handoutHint } from "./handout-hint";
 import { changeOf, fieldsOf, fieldsReadIn } from "./hinted-fields";
 
@@ -57,9 +56,9 @@ function* eachHint(result: HintInputs): Generator<Shown[]> {
   const { run, diagnosis, failure } = runReport;
   const { events } = traceOf(run, trace);
   const hasOtherHandout = events[0].kind === "run" && events[0].facts.hasOwnHandout;
-  // A guess about a rule doesn't help with an error that the code threw.
-  const isIrrelevant = hasOtherHandout || (isOwnError(run) && failure?.origin === undefined);
-  const question = isIrrelevant ? undefined : handoutHint(diagnosis, protocolIn(events).name);
+  // A handout's hint points to one mistake, so it needs an event that shows that mistake. A fact has many causes.
+  const isSupported = failure?.origin !== undefined && !hasOtherHandout;
+  const question = isSupported ? handoutHint(diagnosis.broken[0].rule, protocolIn(events).name) : undefined;
   if (question !== undefined) yield [question];
   const codeContext = codeContextOf(result);
   const subject = subjectOf(result, codeContext, events);
