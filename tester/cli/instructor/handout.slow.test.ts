@@ -44,10 +44,10 @@ function textOf(path: string): string {
   return readFileSync(join(out, path), "utf8");
 }
 
-/** Checks that `npx jest` finds the labs' tests and the student's own, and doesn't warn. */
+/** Checks that `npx jest` finds the student's own tests and then the labs', and doesn't warn. */
 async function expectPlainJest(cwd: string): Promise<void> {
   const { stdout, stderr } = await runNode(["node_modules/jest/bin/jest.js", "--listTests"], { cwd });
-  expect(stdout).toMatch(/2a\.test\.ts[^]*2b\.test\.ts[^]*scenarios\.test\.ts/);
+  expect(stdout).toMatch(/scenarios\.test\.ts[^]*2a\.test\.ts[^]*2b\.test\.ts/);
   expect(stderr).toBe("");
 }
 

@@ -2,12 +2,14 @@
 import type { Circus } from "@jest/types";
 import { TestEnvironment } from "jest-environment-node";
 import type { EnvironmentContext, JestEnvironmentConfig } from "@jest/environment";
-import { NAME_PATTERN, SKIP_REST } from "./channel";
+import { SELECTION, SKIP_REST, type Selection } from "./channel";
 
 export default class LabEnvironment extends TestEnvironment {
   constructor(config: JestEnvironmentConfig, context: EnvironmentContext) {
     super(config, context);
-    Reflect.set(this.global, Symbol.for(NAME_PATTERN), config.globalConfig.testNamePattern);
+    const { testNamePattern: namePattern, testPathPatterns } = config.globalConfig;
+    const selection: Selection = { namePattern, isBare: namePattern === undefined && !testPathPatterns.isSet() };
+    Reflect.set(this.global, Symbol.for(SELECTION), selection);
   }
 
   readonly handleTestEvent = (event: Circus.Event): void => {

@@ -65,12 +65,18 @@ longTest("jest's own reporter shows a failure's text too", async () => {
   expect(stderr).toContain("Replay:    npx raftlab replay 2a/initial-election/1");
 });
 
+test("a bare jest skips a lab part that isn't written yet", async () => {
+  const { stderr, code } = await runNode([...JEST, "--roots", "labs/2b"]);
+  expect(stderr).toMatch(/Tests: +(\d+) skipped, \1 total/);
+  expect(code).toBe(0);
+});
+
 longTest("an untouched starter earns nothing", async () => {
   for (const lab of ["2a", "2d"]) {
     const { stdout, stderr, code } = await testLab({}, lab);
     expect(stderr).toBe("");
     expect(stdout).toMatch(
-      /^Not started: you still have to write the constructor of Raft for Lab 2A\.\nIt goes here: +starter\/raft\.ts:\d+:\d+\nWhat to build: +labs\/2a\/README\.md\n\nOther tests: \d+ not started\. .*\nLab 2[AD]: 0 of 100 points\n$/,
+      /^Not started: you still have to write the constructor of Raft for Lab 2A\.\nIt goes here: +starter\/raft\.ts:\d+:\d+\nWhat to build: +labs\/2a\/README\.md\n\nSee all .*\nLab 2[AD]: 0 of 100 points \(\d+ not started: -100\)\n$/,
     );
     expect(code).toBe(1);
   }

@@ -9,7 +9,8 @@ import { problemsText } from "../../report/problems";
 import type { Problem, ScenarioResult } from "../../run/result";
 import { shown } from "../../base/text/shown";
 import { labOptions, type LabOptions } from "./lab-options";
-import { NAME_PATTERN, SKIP_REST } from "./channel";
+import { SELECTION, SKIP_REST, type Selection } from "./channel";
+import { isUnwritten } from "../order/unwritten";
 import { runForStudent } from "../order/student-suite";
 import { keepLatest } from "../latest-results";
 import { UsageError } from "../../base/usage-error";
@@ -90,13 +91,6 @@ function expectPass(answer: TestAnswer, impl: string): void {
   throw failing(`${PREFIX} ${lab}/${scenario}: ${verdict}\n${text.replace(/^(\s+)at /gm, "$1in ")}`);
 }
 
-/** Returns the tests that match jest's name pattern, so that the ones that jest will skip aren't run. */
-function chosenByName<T extends { title: string }>(lab: string, scenarios: T[]): T[] {
-  const pattern: unknown = Reflect.get(globalThis, Symbol.for(NAME_PATTERN));
-  if (typeof pattern !== "string") return scenarios;
-  return scenarios.filter(({ title }) => new RegExp(pattern, "i").test(`lab ${lab} ${title}`));
-}
-
 function optionsOrError(name: string): LabOptions | UsageError {
   try {
     return labOptions(name, process.env);
@@ -118,8 +112,13 @@ export function lab(name: string): void {
     });
     return;
   }
-  const run = new LabRun({ ...asked, scenarios: chosenByName(name, asked.scenarios) });
-  describe(`lab ${name}`, () => {
+  const { namePattern = "", isBare } = (Reflect.get(globalThis, Symbol.for(SELECTION)) ?? {}) as Partial<Selection>;
+  // The tests that jest will skip mustn't run.
+  const scenarios = asked.scenarios.filter(({ title }) => new RegExp(namePattern, "i").test(`lab ${name} ${title}`));
+  const suite = isBare && isUnwritten(asked.impl, name) ? describe.skip : describe;
+  suite(`lab ${name}`, () => {
+    let run: LabRun;
+    beforeAll(() => void (run = new LabRun({ ...asked, scenarios })));
     for (const { name: scenario, title } of asked.scenarios) {
       test(title, async () => expectPass(await run.answer(scenario), asked.impl), NEVER_MS);
     }

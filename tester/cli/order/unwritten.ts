@@ -8,8 +8,20 @@ import { serviceFiles } from "../../course/roles";
 import type { ReachedGap } from "../../report/terminal/not-started";
 import { Sources } from "../../submission/sources";
 
-/** Matches a `todo` call as written in the starter, but not one in a comment. */
-const TODO = /^(\s*(?:return )?)todo\("([\w-]+)", "([^"]+)"\)/;
+/**
+ * Matches a `todo` call as written in the starter, but not one in a comment. It skips `kill`, which students write
+ * last, and which can't cause a failure without being reached.
+ */
+const TODO = /^(\s*(?:return )?)todo\("([\w-]+)", "(?!\w+\.kill")([^"]+)"\)/;
+
+function gapsIn(impl: string): ReachedGap[] {
+  return new Sources(impl, undefined, serviceFiles()).files.flatMap(({ name, text }) =>
+    text.split(/\r\n?|\n/).flatMap((each, i) => {
+      const [, before, lab, what] = TODO.exec(each) ?? [];
+      return lab === undefined ? [] : { todo: { lab, what }, frames: [`at ${name}:${i + 1}:${before.length + 1}`] };
+    }),
+  );
+}
 
 /** Returns the first `todo` of a lab part in the submission's text. */
 export function firstGapIn(impl: string, lab: string): ReachedGap | undefined {
@@ -17,11 +29,11 @@ export function firstGapIn(impl: string, lab: string): ReachedGap | undefined {
   // A program's first lab part needs no search: until the student starts it, every run reaches the constructor's
   // `todo`.
   if (!dependenciesOf(labPart(lab)).some((part) => labPart(part).role === role)) return undefined;
-  for (const { name, text } of new Sources(impl, undefined, serviceFiles()).files) {
-    for (const [i, each] of text.split(/\r\n?|\n/).entries()) {
-      const [, before, part, what] = TODO.exec(each) ?? [];
-      if (part === lab) return { todo: { lab, what }, frames: [`at ${name}:${i + 1}:${before.length + 1}`] };
-    }
-  }
-  return undefined;
+  return gapsIn(impl).find(({ todo }) => todo?.lab === lab);
+}
+
+/** Whether a `todo` remains in a lab part, or in one that it depends on. */
+export function isUnwritten(impl: string, lab: string, gaps = gapsIn(impl)): boolean {
+  const dependsOnGap = (): boolean => dependenciesOf(labPart(lab)).some((part) => isUnwritten(impl, part, gaps));
+  return gaps.some(({ todo }) => todo?.lab === lab) || dependsOnGap();
 }
