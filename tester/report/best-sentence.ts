@@ -3,7 +3,7 @@
  * top.
  */
 import type { Shown } from "../base/text/shown";
-import type { RunReport } from "../explain/run-report";
+import type { Failure, RunReport } from "../explain/run-report";
 import type { CodeContext } from "./code-context";
 
 export interface BestSentences {
@@ -14,6 +14,12 @@ export interface BestSentences {
   source: "law" | "rule" | "stalls" | "facts";
   /** The most important one comes first. */
   sentences: readonly Shown[];
+}
+
+/** A server exceeds its budget, but it may be a clerk that hasn't let the run end. */
+function clerkBehindBudget(run: RunReport["run"], { violation, origin, facts }: Failure, stuck: Shown[] | undefined) {
+  const clerk = facts.find((fact) => fact === run.stuckClerk);
+  return clerk && origin === undefined && violation.law === "budget" ? (stuck ?? [clerk]) : undefined;
 }
 
 /**
@@ -27,10 +33,8 @@ export function bestSentences(
   const { violation, origin, facts } = failure;
   const law = { source: "law", sentences: [violation.what] } as const;
   const rule = origin?.isNews === true ? ({ source: "rule", sentences: [origin.what] } as const) : law;
-  if (stuck !== undefined && isLocked) return { source: "facts", sentences: stuck };
-  // The limit is a server's, but it is the clerk that hasn't let the run end.
-  const clerk = origin === undefined && violation.law === "budget" && facts.find((fact) => fact === run.stuckClerk);
-  if (clerk) return { source: "facts", sentences: stuck ?? [clerk] };
+  const blocked = isLocked ? stuck : clerkBehindBudget(run, failure, stuck);
+  if (blocked !== undefined) return { source: "facts", sentences: blocked };
   if (violation.frames.length > 0) return law;
   if (origin?.isCertain === true) return rule;
   if (stuck !== undefined && origin === undefined) return { source: "facts", sentences: stuck };
