@@ -33,7 +33,7 @@ export function rowOf(result: ExplainedResult, width: number): TestRow {
   // A pane shows the top of a text, so the diagnosis and the code come first here.
   const ending = briefEnding(runReport!, options, Infinity).slice(1);
   const background = briefBackground(runReport!, options, Infinity);
-  const apart = background[0] === "" ? background : [line``, ...background];
+  const apart = background[0] ? [line``, ...background] : background;
   const report = paragraph([...ending, ...apart, line``, replayLine(run.token, DEFAULT_IMPL)]);
   return { name, verdict, note: run.violation?.title ?? "", report };
 }

@@ -124,7 +124,6 @@ export async function runOnce(
     ...goals,
     marks: cluster.marks.all,
     storm: verdictOfLawResult(last.violation) === "fail" ? stormOf(cluster, language) : undefined,
-    ...stuckClerkIn(violation, trace),
     auditedAtUs: first.auditedAtUs ?? last.auditedAtUs,
     ...printsIn(last.trace),
     ...warningsOf(last),
@@ -160,11 +159,6 @@ function goalsOf({ goals = [] }: Scenario, played: Playthrough): Pick<RunOutcome
   const aims = goals.filter((each) => typeof each !== "string");
   if (aims.length === 0 || played.violation !== undefined || played.edited.all.length > 0) return {};
   return { goals: resultsOfGoals(aims, new IndexedRun(played.trace.events, played.cluster.marks.all)) };
-}
-
-function stuckClerkIn(violation: LawResult | undefined, { events }: Trace): Pick<RunOutcome, "stuckClerk"> {
-  const found = violation && stuckClerk(events);
-  return found ? { stuckClerk: found.text } : {};
 }
 
 function languageOfFailure(violation: LawResult | undefined, language?: Language): Pick<RunOutcome, "language"> {
@@ -234,12 +228,13 @@ function endingOf(
   trace: Trace,
   cluster: ClusterEngine,
   isHunt: true | undefined,
-): Pick<RunOutcome, "verdict" | "violation" | "reason" | "story"> {
+): Pick<RunOutcome, "verdict" | "violation" | "reason" | "story" | "stuckClerk"> {
   return {
     verdict: verdictOfLawResult(violation),
     violation: shownViolation(located(violation, trace, cluster), isHunt),
     reason: violation?.unknown,
     story: violation === undefined ? [] : storyOf(trace, violation, cluster.size),
+    stuckClerk: violation && stuckClerk(trace.events)?.text,
   };
 }
 

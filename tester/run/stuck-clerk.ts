@@ -30,12 +30,12 @@ export function stuckClerk(events: readonly TraceEvent[]): { text: string; nodes
   // A leader's reply says more than the refusals of the others.
   const leader = events.filter((event) => event.kind === "state").findLast(({ isLeader }) => isLeader)?.server;
   const answer = own.findLast(({ server }) => server === leader) ?? own.at(-1);
-  const sentences = [
-    `${nameOf(invoke.server, servers)} has waited for its ${invoke.op} since ${secondsOf(invoke.atUs)}.`,
-    `It has sent ${counted(sends.length, "request")} for it, to ${asked.join(", ")}.`,
-    answer === undefined
-      ? "No server replied."
-      : `${nameOf(answer.server, servers)} last replied with ${brief(answer.reply, 70)}.`,
-  ];
-  return { text: sentences.join(" "), nodes: [invoke.server] };
+  const reply = answer
+    ? `${nameOf(answer.server, servers)} last replied with ${brief(answer.reply, 70)}`
+    : "No server replied";
+  const waits = `${nameOf(invoke.server, servers)} has waited for its ${invoke.op} since ${secondsOf(invoke.atUs)}`;
+  return {
+    text: `${waits}. It has sent ${counted(sends.length, "request")} for it, to ${asked.join(", ")}. ${reply}.`,
+    nodes: [invoke.server],
+  };
 }
