@@ -18,7 +18,7 @@ export default {
   project: [
     "{labs,tester,solutions-private}/**/*.ts",
     "!**/{raft,server,client,replica}.ts",
-    "!solutions-private/programs/{hostile,versioned}/*/**",
+    "!solutions-private/programs/{frames,hostile,versioned}/*/**",
     "!solutions-private/*/reference/**",
     "!tester/submission/type-check/required-classes.ts",
   ],
