@@ -5,7 +5,7 @@ import { inScratchFolder } from "../../tester/base/platform/scratch-folder";
 import { findScenario } from "../../tester/course/registry";
 import type { Inspected } from "../../tester/engine/trace/inspected";
 import { withRunReport } from "../../tester/explain/explain";
-import { reportsIn } from "../../tester/report/branches/probed";
+import { reportsIn } from "../../tester/explain/replay/probed";
 import { codeContextOf } from "../../tester/report/code-context";
 import { compileIn } from "../../tester/run/gate/compile-in-child";
 import { runOnce } from "../../tester/run/run";

@@ -3,14 +3,12 @@ import { basename, join, relative, resolve } from "node:path";
 import { kitRoot, projectRoot } from "../base/kit-root";
 import { writeTexts } from "../base/platform/files";
 import { sha256 } from "../base/platform/sha256";
-import { traceOf } from "../explain/parsed-trace";
+import { traceOf, type ExplainedResult, type RunReport } from "../explain/index";
 import { exportCommand, tokenFile } from "../report/run-commands";
 import { failureText } from "../report/failure";
 import { logText } from "../report/log";
 import type { PageParts } from "../report/markup";
 import { paintFor } from "../report/terminal/paint";
-import type { ExplainedResult } from "../explain/explain";
-import type { RunReport } from "../explain/run-report";
 import { pageOfRun } from "../report/timeline/run-page";
 
 /**

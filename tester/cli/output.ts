@@ -28,7 +28,7 @@ import { isInEdition, numbersIn } from "../course/editions";
 import type { CourseEdition } from "../submission/language";
 import { editionAt } from "./course-numbers";
 import { SuiteOutput, type SuiteOutputOptions } from "./suite-output";
-import { withRunReports } from "../explain/explain";
+import { withRunReports } from "../explain/index";
 import { failuresFolder } from "./kept-failure";
 import { hasHint } from "./student/failure/hints";
 import { keepLastShown } from "./student/failure/last-shown";

@@ -2,7 +2,7 @@
  * Handles a suite's results for a command: explains each result, writes the files for each failure, and prints the
  * report.
  */
-import { withRunReport } from "../explain/explain";
+import { withRunReport } from "../explain/index";
 import { TerminalReport, type TerminalOptions } from "../report/terminal/terminal";
 import { WIDTH } from "../report/terminal/width";
 import type { ScenarioResult, SuiteResult } from "../run/result";

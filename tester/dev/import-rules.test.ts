@@ -32,7 +32,8 @@ test("clusters, protocols, explanations and timelines reach Node only through pl
 });
 
 test.each([
-  ["tester/run/deep/x.ts", "../../explain/explain", "only from modules listed above it"],
+  ["tester/run/deep/x.ts", "../../explain/index", "only from modules listed above it"],
+  ["tester/report/x.ts", "../explain/replay/flow", "through its entry"],
   ["tester/grade/x.ts", "../cli/say", "only from modules listed above it"],
   ["tester/api.ts", "./engine/trace/event", "only from modules listed above it"],
   ["tester/grade/x.ts", "../history/report/words", "only cli/ and build/"],

@@ -25,7 +25,7 @@ export const MODULES: Readonly<Record<string, string>> = {
   "run/": "one run, a suite of runs, child processes and their sandboxes",
   "kit.ts": "`raftlab/kit`: the API for labs",
   "load-course.ts": "registers the labs and the settings with `course/`",
-  "explain/": "reads a trace and finds the first mistake",
+  "explain/": "the diagnosis: finds the first mistake in a trace, and its place in the code",
   "search/": "searches for smaller, passing or failing runs",
   "report/": "turns results into text, timelines and JSON",
   "history/": "`check-history`",
@@ -124,6 +124,11 @@ const leavesAreLeaves: ImportRule = (file, target) => {
   return /^tester\/(cli|build)\//.test(file) ? undefined : "only cli/ and build/ may import an optional module";
 };
 
+const diagnosisHasAnEntry: ImportRule = (file, target) =>
+  /^tester\/(?!explain\/)/.test(file) && !isTest(file) && /^tester\/explain\/(?!(index|pictures)\.ts)/.test(target)
+    ? "import the diagnosis through its entry"
+    : undefined;
+
 const nothingHides: ImportRule = (file, target) =>
   target === COMPUTED && !isTest(file) && !(file in LOADS_BUILT || file in LOADS_FOREIGN)
     ? "the import rules can't check that, so use a literal path"
@@ -168,6 +173,7 @@ const RULES = [
   fixturesForTests,
   modulesInOrder,
   leavesAreLeaves,
+  diagnosisHasAnEntry,
   noNodeInBrowsers,
 ];
 

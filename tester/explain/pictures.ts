@@ -14,3 +14,8 @@ const pictures: readonly Picture[] = [raft, vr, px, plain];
 export function pictureOf(protocol: string): Picture {
   return pictures.find((each) => each.protocol === familyOf(protocol)) ?? plain;
 }
+
+// Pages can't load index.ts, because the diagnosis reaches Node.
+export { roleWord, type Gist, type PeerProgress, type Picture, type StateFact } from "./picture";
+export type { Known, ObservedEntry, ObservedState, ServerRole } from "./server-state";
+export type { Servers } from "./server-tracker";

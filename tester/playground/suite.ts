@@ -33,9 +33,8 @@ import type {
   ToSuite,
 } from "./messages";
 import { rowOf } from "./test-row";
-import { firstToFix } from "../explain/first-to-fix";
+import { firstToFix, withRunReport, type ExplainedResult } from "../explain/index";
 import { startRunners, WorkerPool } from "./worker-pool";
-import { withRunReport, type ExplainedResult } from "../explain/explain";
 
 const JOBS = Math.min(navigator.hardwareConcurrency, 8);
 

@@ -1,8 +1,7 @@
 /** Turns a test's result into a row of the page's list of tests. */
 import { counted } from "../base/text/counted";
 import { line, paragraph } from "../base/text/shown";
-import type { ExplainedResult } from "../explain/explain";
-import { traceOf } from "../explain/parsed-trace";
+import { traceOf, type ExplainedResult } from "../explain/index";
 import { codeContextOf } from "../report/code-context";
 import { briefBackground, briefEnding } from "../report/brief-failure";
 import { logSection, replayLine } from "../report/failure";

@@ -3,7 +3,7 @@
  * top.
  */
 import type { Shown } from "../base/text/shown";
-import type { Failure, RunReport } from "../explain/run-report";
+import type { Failure, RunReport } from "../explain/index";
 import type { CodeContext } from "./code-context";
 
 export interface BestSentences {

@@ -3,7 +3,7 @@
  * diagnosis and the code. `replay` and the timeline show everything that is left out.
  */
 import { joined, line, type Shown } from "../base/text/shown";
-import type { RunReport, Failure } from "../explain/run-report";
+import type { Failure, RunReport } from "../explain/index";
 import { auditNote } from "./audit-note";
 import { bestSentences } from "./best-sentence";
 import {

@@ -3,7 +3,7 @@
  * first.
  */
 import { line, shown, type Shown } from "../base/text/shown";
-import type { Failure } from "../explain/run-report";
+import type { Failure } from "../explain/index";
 import { itemLine, logSection, storyOf, type FailureOptions } from "./failure";
 import { rowsOf, type ReportPart } from "./terminal/rows";
 import { printLine, type Print } from "./terminal/server-logs";

@@ -1,5 +1,5 @@
-import { FORGETFUL, inspected } from "./branches/lines.fixture";
-import { conditionNote } from "./branches/ran-line";
+import { FORGETFUL, inspected } from "../explain/replay/lines.fixture";
+import { conditionNote } from "../explain/replay/ran-line";
 import { briefBackground, briefEnding } from "./brief-failure";
 import { codeContextOf } from "./code-context";
 import { paintFor } from "./terminal/paint";
@@ -19,13 +19,14 @@ test("if no action is recognized, the frame shows how the turn began, and a give
   expect(codeContextOf({ ...result, code: { ...result.code, texts: {} } }).site).toBeUndefined();
 });
 
-test("if the search for a line throws, a user only misses the frame, but the kit's own suites fail", async () => {
+test("if the search for a line throws, a user is told so in place of the frame, and the kit's own suites fail", async () => {
   const result = await inspected(FORGETFUL);
   const branches = result.code.branches!.map((branch) => ({ ...branch, kind: "block" as const, within: -1 }));
   const broken = { ...result, code: { ...result.code, branches } };
   expect(() => codeContextOf(broken)).toThrow();
   const environment = jest.replaceProperty(process, "env", {});
-  expect(codeContextOf(broken)).toEqual({ printed: [] });
+  const options = { impl: "starter", paint: paintFor(false), codeContext: codeContextOf(broken) };
+  expect(briefEnding(result.runReport!, options, 20).join("\n")).toMatch(/goes back[^]*an error in raftlab: TypeError/);
   environment.restore();
 });
 
@@ -48,7 +49,7 @@ test("the frame doesn't depend on a finding's wording", async () => {
   const result = await inspected(FORGETFUL);
   const { site } = codeContextOf(result);
   result.runReport!.diagnosis!.broken[0].what = "a crash, a vote and a snapshot";
-  expect(codeContextOf(result).site).toEqual({ ...site, line: 22 });
+  expect(codeContextOf({ ...result, code: { ...result.code } }).site).toEqual({ ...site, line: 22 });
 });
 
 test("an outcome isn't attributed to the first line of a longer condition", () => {

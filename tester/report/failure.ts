@@ -4,10 +4,10 @@ import { fitted } from "./terminal/fitted";
 import { counted } from "../base/text/counted";
 import { cutShown, line, paragraph, shown, shownLine, type Shown } from "../base/text/shown";
 import { secondsOf } from "../engine/trace/event";
-import type { RunReport, Failure } from "../explain/run-report";
+import type { Failure, RunReport } from "../explain/index";
 import { linkCommand, replayCommand } from "./run-commands";
 import type { CodeContext } from "./code-context";
-import { codeFrame } from "./frame/code-frame";
+import { codeFrames } from "./code-frame";
 import { auditNote } from "./audit-note";
 import { contrastLines } from "./contrast";
 import type { Paint } from "./terminal/paint";
@@ -143,8 +143,9 @@ export function codeSection(
   { codeContext = {}, impl, paint, width = WIDTH }: FailureOptions,
   rows = Infinity,
 ): Shown[] {
-  const { site } = codeContext;
-  const lines = site === undefined ? [] : codeFrame(site, { impl, paint, width }, rows - 1);
+  const { site, others = [], error } = codeContext;
+  const missing = error === undefined ? [] : [line`  No code frame, because of an error in raftlab: ${error}`];
+  const lines = site ? codeFrames(site, others, { impl, paint, width }, rows - 1) : clipped(missing, rows - 1, width);
   return lines.length === 0 ? [] : [EMPTY, ...lines];
 }
 

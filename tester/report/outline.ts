@@ -1,7 +1,6 @@
-import { wordsOfLaw } from "../explain/law-words";
+import { withSource, wordsOfLaw, type RunReport } from "../explain/index";
 import type { Violation } from "../run/result";
 import { line, paragraph, shown, type Shown } from "../base/text/shown";
-import { withSource, type RunReport } from "../explain/run-report";
 import { adviceSection } from "./failure";
 
 /**

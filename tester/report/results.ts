@@ -1,12 +1,10 @@
-import { waitText } from "../explain/diagnosis";
+import { linesOfFailure, waitText, type ExplainedResult, type ExplainedSuite } from "../explain/index";
 import type { RunOutcome } from "../run/outcome";
 import type { KitIdentity } from "../run/result";
 import { thoroughnessOfTests } from "../run/thoroughness";
-import { linesOfFailure } from "./branches/failure-lines";
 // Import only the type, so that the schema library is loaded only by code that reads such a file.
 import type { Results } from "./results-schema";
 import { labScores } from "./lab-scores";
-import type { ExplainedResult, ExplainedSuite } from "../explain/explain";
 
 export interface ResultsContext {
   kit: KitIdentity;

@@ -14,7 +14,7 @@ import { parseToken } from "../course/token";
 import { SearchBudget } from "../run/search/budget";
 import type { SearchPlan } from "../run/search/search";
 import { isStuck } from "../run/order/early-stop";
-import { withRunReport, type ExplainedResult } from "../explain/explain";
+import { withRunReport, type ExplainedResult } from "../explain/index";
 
 interface CompareListener {
   begins(): void;

@@ -18,7 +18,7 @@ import { Randomness, type Stream } from "../engine/sim/random";
 import type { ListedScenario } from "../course/choose-tests";
 import type { Program } from "../engine/realm/program";
 import { Checkpoint } from "../base/checkpoint";
-import { traceOf } from "../explain/parsed-trace";
+import { traceOf } from "../explain/index";
 import { auditAt, brokenRulesIn, type Suspicion } from "./suspicions";
 import { withPool, type PoolOptions } from "../run/child/with-pool";
 

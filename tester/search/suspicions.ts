@@ -2,8 +2,7 @@
 import type { Stream } from "../engine/sim/random";
 import { parseEdits, printEdits } from "../engine/trace/edit";
 import type { EventOf, TraceEvent } from "../engine/trace/event";
-import type { Broken } from "../explain/diagnosis";
-import { brokenRules } from "../explain/explainers";
+import { brokenRules, type Broken } from "../explain/index";
 import { majorityIn, protocolIn } from "../protocols/protocols";
 
 export interface Suspicion extends Pick<Broken, "rule" | "words" | "source" | "what"> {

@@ -129,19 +129,10 @@ interface LanguageRunning {
 
 /** What the search for a failure's line needs to know about a language's source text. */
 export interface Syntax {
-  /**
-   * Respells a line as in TypeScript, so that one pattern finds an action in both. A line of TypeScript keeps its
-   * meaning.
-   */
-  respelled(line: string): string;
   /** Returns where the condition starts and ends in the first line of a branch or a loop. */
   conditionIn(line: string): [start: number, end: number] | undefined;
-  /** Removes a method's receiver from the start of its code, so that the first parentheses hold the parameters. */
-  withoutReceiver(code: string): string;
   /** Whether a line makes its call in a new thread. */
   startsThread(line: string): boolean;
-  /** Whether a file belongs to Raft, and not to a service. */
-  isRaftFile(path: string): boolean;
 }
 
 interface Inspecting {

@@ -17,7 +17,7 @@ async function stuck(test: string, ...changes: Change[]) {
   const code = await buildProgram({ name: "stuck", changes }, lab === "3a" ? "kv" : "raft");
   const states: Inspected[] = [];
   const { outcome, trace } = await runOnce(new LoadedProgram(code), findScenario(lab, name)!, 1, "", { states });
-  const { stuck, site } = codeContextOf(
+  const { stuck, site, others } = codeContextOf(
     withRunReport({ shown: outcome, trace: trace.jsonlWithin(Infinity), states, code }),
   );
   return {
@@ -26,6 +26,7 @@ async function stuck(test: string, ...changes: Change[]) {
       .replace(/\d+\.\d{3} s/g, "T")
       .replace(/\.ts:\d+/g, ".ts"),
     line: site!.source[site!.line - 1],
+    next: others!.map((other) => other.source[other.line - 1]).at(0),
     values: site!.values!.map(({ text, value }) => `${text} = ${value}`),
   };
 }
@@ -76,9 +77,9 @@ test("a flag that stays set leads to the return that skips its reset", async () 
 });
 
 test("votes that elect nobody lead to the threshold", async () => {
-  const { says, line } = await stuck("2a/re-election", raft("this.peers.length / 2;", "this.peers.length / 2 + 1;"));
+  const { says, next } = await stuck("2a/re-election", raft("this.peers.length / 2;", "this.peers.length / 2 + 1;"));
   expect(says).toMatch(/^S1 got the vote of S0 in term \d+, but didn't become leader\..* S2 is cut off\.$/);
-  expect(line).toContain("/ 2 + 1");
+  expect(next).toContain("/ 2 + 1");
 });
 
 test.each([

@@ -1,6 +1,6 @@
 /** `raftlab replay TOKEN --engine quickjs`: repeats a run in a second JavaScript engine, and compares the traces. */
 import { collectSubmission } from "../../grade/intake/submission";
-import { traceOf } from "../../explain/parsed-trace";
+import { traceOf } from "../../explain/index";
 import { warningsText } from "../../report/problems";
 import { compile } from "../../run/gate/compile";
 import { EXIT } from "../../run/outcome";

@@ -14,7 +14,7 @@ import { isUnwritten } from "../order/unwritten";
 import { runForStudent } from "../order/student-suite";
 import { keepLatest } from "../latest-results";
 import { UsageError } from "../../base/usage-error";
-import { withRunReport, type ExplainedResult } from "../../explain/explain";
+import { withRunReport, type ExplainedResult } from "../../explain/index";
 import { failing, NEVER_MS } from "./failing";
 
 /** A test's result, or the reason why there is none. */

@@ -10,7 +10,7 @@ import { isScenario, type Scenario, type ScenarioDefinition } from "../../course
 import { parseToken } from "../../course/token";
 import { buildInOtherLanguage } from "../../run/gate/compile-in-child";
 import { loadProgram } from "../../submission/load";
-import { explain } from "../../explain/explain";
+import { explain } from "../../explain/index";
 import { failureText } from "../../report/failure";
 import { paintFor } from "../../report/terminal/paint";
 import { interfaceOf } from "../../run/gate/compile";

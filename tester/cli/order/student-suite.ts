@@ -1,6 +1,6 @@
 /** Runs a suite interactively, and reports each result as soon as it is known. */
 import type { Program } from "../../engine/realm/program";
-import { firstAmong } from "../../explain/first-to-fix";
+import { firstAmong } from "../../explain/index";
 import { compiledHash } from "../../run/gate/compiled-hash";
 import type { Chooser } from "../../run/order/first-failure";
 import type { ScenarioResult } from "../../run/result";

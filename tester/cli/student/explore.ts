@@ -1,6 +1,6 @@
 import { counted } from "../../base/text/counted";
 import { line, listed, shownLines } from "../../base/text/shown";
-import { runReportOf } from "../../explain/run-report";
+import { runReportOf } from "../../explain/index";
 import { failureText } from "../../report/failure";
 import { progressOn } from "../../report/terminal/progress";
 import { EXIT } from "../../run/outcome";

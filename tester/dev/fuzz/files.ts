@@ -19,7 +19,7 @@ import type { Boundary } from "./boundary";
 import { anyEdits, mangled, type TextEdit } from "./mangle";
 import { messageOf, read } from "./play";
 import { noListener } from "../../grade/listener";
-import { withRunReports } from "../../explain/explain";
+import { withRunReports } from "../../explain/index";
 
 const GRADES = [FULL_GRADE, MIXED_GRADE, UNJUDGED_GRADE];
 const PROVENANCE = provenanceWith(GRADES.map(({ submission }) => submission));

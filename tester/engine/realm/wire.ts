@@ -51,3 +51,6 @@ export function isMethod(method: string, replica: string, servers: readonly stri
   if (method.length > METHOD_MAX || !isKnown) return false;
   return execOf(METHOD, slice(method, dot + 1)) !== null;
 }
+
+/** The start of virtual time, 2020-01-01T00:00Z, in ms since 1970. */
+export const EPOCH_MS = 1_577_836_800_000;

@@ -4,7 +4,7 @@ import { brief } from "../../engine/trace/brief";
 import { secondsOf, type EventOf } from "../../engine/trace/event";
 import { fieldsOf } from "../../engine/trace/json-text";
 import type { Violation } from "../../laws/violation";
-import { stuckClerk } from "../../run/stuck-clerk";
+import { stuckClerk } from "../../laws/stuck-clerk";
 import type { Fact, Observation } from "../diagnosis";
 import { REFUSAL } from "./hints";
 import type { RpcAttempt, ServiceOperation, ServiceRun } from "./service-run";
@@ -40,10 +40,12 @@ function appliedAndMissed(run: ServiceRun, get: ServiceOperation): Observation |
   const [write, answer] = [run.missedBy(get), get.endedBy?.answer];
   if (write === undefined || answer === undefined) return undefined;
   const { index } = write.entries[0];
-  if (!run.appliesBetween(answer.server, 0, answer.n).some((apply) => apply.index === index)) return undefined;
+  const applied = run.appliesBetween(answer.server, 0, answer.n).findLast((apply) => apply.index === index);
+  if (applied === undefined) return undefined;
   return {
     text: `${run.name(answer.server)} applied ${run.tell(write)} at index ${index}, but its later reply to the get left that write out.`,
     nodes: [answer.server],
+    at: [applied.n],
   };
 }
 

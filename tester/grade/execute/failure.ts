@@ -1,5 +1,5 @@
 import { DEFAULT_IMPL } from "../../report/run-commands";
-import { runReportOf, type RunReport } from "../../explain/run-report";
+import { explain, runReportOf, type RunReport } from "../../explain/index";
 import { failureText } from "../../report/failure";
 import { fitted } from "../../report/terminal/fitted";
 import { outlineText } from "../../report/outline";
@@ -9,7 +9,6 @@ import type { RunOutcome } from "../../run/outcome";
 import type { ScenarioResult } from "../../run/result";
 import { cutShown, paragraph, shown } from "../../base/text/shown";
 import type { TestGrade } from "../result";
-import { explain } from "../../explain/explain";
 import { GRADED_TRACE_MAX } from "../../run/limits";
 
 /** The maximum length of a line in a message. Some lines quote text from the submission. */

@@ -6,7 +6,7 @@
  * nothing.
  */
 import { sha256 } from "../../base/platform/sha256";
-import { wordsOfLaw } from "../../explain/law-words";
+import { wordsOfLaw } from "../../explain/index";
 import { replayCommand, DEFAULT_IMPL } from "../../report/run-commands";
 import type { FreshRuns } from "../../run/fresh-runs";
 import type { RunRequest } from "../../run/child/child-messages";

@@ -17,7 +17,7 @@ import { folderName } from "../intake/folder-name";
 import { codeFileFor, codeLine, codeTextOf } from "./timeline-code";
 import { BANNER } from "./student-folder";
 import { writeWholeFile } from "../../base/whole-file";
-import { withRunReport } from "../../explain/explain";
+import { withRunReport } from "../../explain/index";
 import { lastLine, type WantedTimeline } from "./timelines";
 
 export interface TimelineContext {

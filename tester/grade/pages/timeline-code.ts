@@ -4,7 +4,7 @@
  */
 import { statSync } from "node:fs";
 import { readPart } from "../../base/read-part";
-import type { ExplainedResult } from "../../explain/explain";
+import type { ExplainedResult } from "../../explain/index";
 import { codeContextOf } from "../../report/code-context";
 import { codeSection, itemLine } from "../../report/failure";
 import { DEFAULT_IMPL } from "../../report/run-commands";

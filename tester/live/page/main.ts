@@ -1,8 +1,7 @@
 /** The live cluster's page. It displays the streamed updates, and sends the commands of its buttons. */
 import { button, element, find } from "../../report/element";
 import { shownLines } from "../../base/text/shown";
-import { roleWord } from "../../explain/picture";
-import { pictureOf } from "../../explain/pictures";
+import { pictureOf, roleWord } from "../../explain/pictures";
 import { conditionOf, type ClusterStatus } from "../cluster-status";
 import { fillClientForm } from "./client-form";
 import { LiveView } from "./cluster";

@@ -3,8 +3,7 @@ import { nameOf, type EventOf, type NodeId, type TraceEvent } from "../../engine
 import { groupsIn } from "../../engine/trace/groups";
 import type { Inspected } from "../../engine/trace/inspected";
 import { partOf } from "../../engine/trace/turns";
-import type { Gist, Picture } from "../../explain/picture";
-import { pictureOf } from "../../explain/pictures";
+import { pictureOf, type Gist, type Picture } from "../../explain/pictures";
 import { AppliedLogs } from "./applied";
 import { Changes } from "./changes";
 import { ClientKinds } from "./client-kinds";

@@ -3,7 +3,7 @@ import { shownLine } from "../../base/text/shown";
 import { brief } from "../../engine/trace/brief";
 import type { NodeId } from "../../engine/trace/event";
 import { RAFT_NUMBERS } from "../../engine/trace/numbers";
-import type { PeerProgress } from "../../explain/picture";
+import type { PeerProgress } from "../../explain/pictures";
 import type { Film } from "./film";
 import type { Area } from "./layout";
 import type { LogRow, ServerLook } from "./moment";

@@ -1,8 +1,13 @@
 /** Computes everything that the view draws at one cursor position, without any geometry. */
 import type { EventOf, NodeId } from "../../engine/trace/event";
 import { formatCall, formatResult } from "../../engine/trace/operations";
-import { roleWord, type PeerProgress } from "../../explain/picture";
-import type { ObservedEntry, ServerRole, ObservedState } from "../../explain/server-state";
+import {
+  roleWord,
+  type ObservedEntry,
+  type ObservedState,
+  type PeerProgress,
+  type ServerRole,
+} from "../../explain/pictures";
 import type { Applied } from "./applied";
 import type { IsOpen, Reach } from "./cuts";
 import type { Film, Flight, FilmGroup, FilmTimer } from "./film";

@@ -1,6 +1,5 @@
 /** Tracks the state of each server at each event. */
-import type { ObservedState } from "../../explain/server-state";
-import type { Servers } from "../../explain/server-tracker";
+import type { ObservedState, Servers } from "../../explain/pictures";
 import type { NodeId, TraceEvent } from "../../engine/trace/event";
 import type { Inspected } from "../../engine/trace/inspected";
 import { Changes } from "./changes";

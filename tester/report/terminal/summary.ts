@@ -1,7 +1,7 @@
 /** The last lines of a report: the points, the tests that were not run, and what to do next. */
 import { counted } from "../../base/text/counted";
 import { isOwnResult } from "../../course/own-scenario";
-import type { ExplainedResult } from "../../explain/explain";
+import type { ExplainedResult } from "../../explain/index";
 import type { ScenarioResult, SuiteResult } from "../../run/result";
 import { fixed, joined, line, paragraph, shownLine, type Shown } from "../../base/text/shown";
 import { isStuck } from "../../run/order/early-stop";

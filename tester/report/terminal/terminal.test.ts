@@ -4,7 +4,7 @@ import { shown } from "../../base/text/shown";
 import { runReportOf } from "../../explain/run-report";
 import type { ExplainedResult } from "../../explain/explain";
 import { FAILED, PASSED_RESULT, resultWith, suiteWith, VIOLATION } from "../../run/result.fixture";
-import { FORGETFUL, inspected } from "../branches/lines.fixture";
+import { FORGETFUL, inspected } from "../../explain/replay/lines.fixture";
 import { paintFor } from "./paint";
 import { TerminalReport, type TerminalOptions } from "./terminal";
 

@@ -4,8 +4,7 @@ import { isOwnResult } from "../../course/own-scenario";
 import { faultLine } from "./fault-text";
 import { fitted } from "./fitted";
 import { line, paragraph, shownLine, type Shown } from "../../base/text/shown";
-import { firstToFix } from "../../explain/first-to-fix";
-import { traceOf } from "../../explain/parsed-trace";
+import { firstToFix, traceOf, type ExplainedResult } from "../../explain/index";
 import { codeContextOf } from "../code-context";
 import { briefBackground, briefEnding } from "../brief-failure";
 import { comparedLines, failureText, indented, logSection, type FailureOptions } from "../failure";
@@ -20,7 +19,6 @@ import { clipped, FAILURE_ROWS, isCopyable, rowsOf, SCREEN_ROWS, SMALL_SCREEN_RO
 import { briefSummary, briefSummaryRows, summaryText, type SummaryOptions } from "./summary";
 import { groupedLines, labName, passedCount, passedLine, passedTable, tableHead } from "./test-lines";
 import { WIDTH } from "./width";
-import type { ExplainedResult } from "../../explain/explain";
 
 export interface TerminalOptions extends Omit<SummaryOptions, "first"> {
   write: (text: Shown) => void;

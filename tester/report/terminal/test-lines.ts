@@ -7,7 +7,7 @@ import { secondsOf } from "../../engine/trace/event";
 import { fitted } from "./fitted";
 import type { Paint } from "./paint";
 import { WIDTH } from "./width";
-import type { ExplainedResult } from "../../explain/explain";
+import type { ExplainedResult } from "../../explain/index";
 
 /** Test titles in the table are truncated to this width, so that a line fits in 80 columns. */
 const TITLE_WIDTH = 41;

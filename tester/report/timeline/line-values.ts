@@ -1,9 +1,7 @@
 /**
  * Collects the values that each line read in each event, within a budget that keeps a page small and quick to write.
  */
-import type { RunLines } from "../branches/lines-that-ran";
-import type { LoggedTurn } from "../branches/logged-turns";
-import type { ProbedValue } from "../branches/probed";
+import type { LoggedTurn, ProbedValue, RunLines } from "../../explain/index";
 import { VALUES_LEFT_OUT, type Listings } from "./timeline-data";
 
 /** The characters of probes' reports to read. A turn that reports the same as another costs nothing. */
@@ -17,9 +15,12 @@ export function valuesText(values: readonly ProbedValue[]): string {
     .join(", ");
 }
 
-/** Waits are left out, because their ids differ in turns that read the same values. */
-function keyOf({ ran, probed, frames }: LoggedTurn): string {
-  return `${ran} ${frames.join()}\n${probed.replace(/^\d+ \+\d.*\n/gm, "")}`;
+/**
+ * Waits and calls show no values. A reading of the clock shows as its distance from the turn's time, so it is never the
+ * same in another turn.
+ */
+function keyOf({ ran, probed, frames, n }: LoggedTurn): string {
+  return `${ran} ${frames.join()} ${/ \d{13}/.test(probed) ? n : ""}\n${probed.replace(/^\d+ (\+\d.*)?\n/gm, "")}`;
 }
 
 /**

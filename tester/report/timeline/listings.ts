@@ -2,8 +2,7 @@
 import type { Code } from "../../engine/realm/program";
 import type { TraceEvent } from "../../engine/trace/event";
 import type { Inspected } from "../../engine/trace/inspected";
-import { LINE_BREAK, RunLines, type RanLine } from "../branches/lines-that-ran";
-import { conditionNote, isSameFunction } from "../branches/ran-line";
+import { conditionNote, isSameFunction, LINE_BREAK, RunLines, type RanLine } from "../../explain/index";
 import type { CodeContext } from "../code-context";
 import { lineValuesOf, valuesText } from "./line-values";
 import type { Listings, MarkedLine } from "./timeline-data";

@@ -1,5 +1,5 @@
 /** The notes beside a turn in the timeline. */
-import type { ObservedState } from "../../explain/server-state";
+import type { ObservedState } from "../../explain/pictures";
 import type { TraceEvent } from "../../engine/trace/event";
 import { perMethod } from "../../engine/trace/method-calls";
 import { formatCall, formatResult } from "../../engine/trace/operations";

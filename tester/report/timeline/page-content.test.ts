@@ -5,7 +5,7 @@ import { FAILED, VIOLATION } from "../../run/result.fixture";
 import { fileNameOf } from "../../cli/failure-files";
 import { runReportOf } from "../../explain/run-report";
 import { HUNT_FILE } from "../../engine/realm/entries";
-import { FORGETFUL, inspected } from "../branches/lines.fixture";
+import { FORGETFUL, inspected } from "../../explain/replay/lines.fixture";
 import { line } from "../../base/text/shown";
 import { raftWith } from "../../engine/realm/lone-server.fixture";
 import { asLent } from "../../submission/lent";

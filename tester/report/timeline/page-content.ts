@@ -2,13 +2,12 @@
 import { spansOf } from "../../engine/trace/turns";
 import { protocolIn } from "../../protocols/protocols";
 import { familyOf } from "../../protocols/family";
-import { savedAt, withSavedLogs } from "../../explain/raft/saved-logs";
+import { savedAt, withSavedLogs, type Failure, type RunReport } from "../../explain/index";
 import type { Contrast } from "../../run/result";
 import { cutShown, line, shown, type Shown } from "../../base/text/shown";
 import type { Code } from "../../engine/realm/program";
 import { type TraceEvent, placeIn } from "../../engine/trace/event";
 import type { Inspected } from "../../engine/trace/inspected";
-import type { RunReport, Failure } from "../../explain/run-report";
 import { auditNote } from "../audit-note";
 import { bestSentences } from "../best-sentence";
 import type { CodeContext } from "../code-context";

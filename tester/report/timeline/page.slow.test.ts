@@ -13,7 +13,7 @@ import { FAILED, VIOLATION } from "../../run/result.fixture";
 import { graveFaults } from "../accessibility.fixture";
 import { hasChromium, launchChromium, NO_CHROMIUM } from "../chromium";
 import { runReportOf } from "../../explain/run-report";
-import { FORGETFUL, inspected } from "../branches/lines.fixture";
+import { FORGETFUL, inspected } from "../../explain/replay/lines.fixture";
 import { RunBuilder } from "../cluster-view/run.fixture";
 import { pageParts } from "../page-parts";
 import { pageOfRun } from "./run-page";

@@ -1,5 +1,4 @@
-import type { ExplainedResult } from "../../explain/explain";
-import { traceOf } from "../../explain/parsed-trace";
+import { traceOf, type ExplainedResult } from "../../explain/index";
 import { codeContextOf } from "../code-context";
 import type { PageParts } from "../markup";
 import { timelinePage } from "./html";

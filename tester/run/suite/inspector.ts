@@ -55,9 +55,7 @@ async function replayed(run: RunOutcome, { program, runner }: Runnable): Promise
   try {
     const { outcome, states } = await runner.run({ lab, scenario, seed, edits, trace: "never", inspects: true });
     if (states === undefined || outcome.traceHash !== traceHash) return undefined;
-    // If a turn's lines are missing, the last line or wait that is known of its server would mislead.
-    const isWhole = states.every(({ ran }) => ran !== undefined);
-    return { states, code: isWhole ? { branches, probes, texts } : { texts } };
+    return { states, code: { branches, probes, texts } };
   } catch {
     // The run was canceled, or hit a machine error.
     return undefined;

@@ -3,7 +3,7 @@ import { counted } from "../../base/text/counted";
 import { nameOf, secondsOf, type TraceEvent } from "../../engine/trace/event";
 import type { RunSize } from "../../run/run-size";
 import { formatCall } from "../../engine/trace/operations";
-import { folded } from "../../explain/story";
+import { folded } from "../../explain/index";
 import { THREAD } from "../../engine/trace/stalls";
 
 const LINES_MAX = 20;

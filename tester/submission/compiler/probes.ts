@@ -3,7 +3,7 @@
  * inside/inspection/probes.ts. Each probe wraps an expression in a call that returns the expression's value, so nothing
  * is evaluated twice or out of order.
  */
-import type { AnyNode, Node } from "acorn";
+import type { AnyNode, Node, ObjectExpression } from "acorn";
 import type { Probe } from "../../engine/realm/program";
 import type { Positions } from "../../engine/realm/source-map";
 import { childrenOf, type Insertion } from "./insertions";
@@ -32,15 +32,11 @@ function isCondition({ type }: AnyNode, field: string): boolean {
   return field === "test" && type !== "SwitchCase";
 }
 
-/** Returns what a node assigns to the child in this field, if it declares a variable or a class's field. */
-function declaredBy(node: AnyNode, field: string): Node | undefined {
-  if (node.type === "VariableDeclarator" && field === "init") return node.id;
-  return node.type === "PropertyDefinition" && field === "value" ? node.key : undefined;
-}
-
 export class Probes {
   readonly probes: Probe[] = [];
   readonly insertions: Insertion[] = [];
+  /** The object whose field a key sets: `this` in a class, and `state` in `{ ...state, term }`. */
+  private readonly owners = new Map<Node, string>();
 
   /**
    * @param tree must be parsed with locations
@@ -60,7 +56,8 @@ export class Probes {
 
   private visit(node: AnyNode, isInQuote: boolean): void {
     if (isExportList(node) || node.type.endsWith("Pattern") || node.type === "MetaProperty") return;
-    if (node.type === "Property" && node.shorthand) return isInQuote ? undefined : this.readShorthand(node.value);
+    if (node.type === "ObjectExpression") this.noteCopy(node);
+    if (node.type === "Property" && node.shorthand) return isInQuote ? undefined : this.readShorthand(node.key);
     // V8 quotes neither a function's body, nor a call's arguments, nor the operand of an `await`.
     const startsAfresh = node.type.includes("Function") || node.type === "AwaitExpression";
     for (const [field, child] of childrenOf(node) as [string, AnyNode][]) {
@@ -70,12 +67,18 @@ export class Probes {
     }
   }
 
+  /** A program with immutable state writes a field by copying the object that holds it. */
+  private noteCopy({ properties: [first, ...others] }: ObjectExpression): void {
+    if (first?.type !== "SpreadElement") return;
+    for (const each of others) if (each.type === "Property") this.owners.set(each.key, this.textOf(first.argument));
+  }
+
   private probeChange(node: AnyNode, field: string, child: AnyNode): void {
     // V8 names an anonymous function after its target, unless a call is in between.
     if (/Function|Class/.test(child.type)) return;
-    const target = declaredBy(node, field);
-    if (target !== undefined) this.wrap("write", child, target);
-    if (node.type === "Property" && field === "value") this.wrap("field", child, node.key);
+    if (node.type === "VariableDeclarator" && field === "init") this.wrap("write", child, node.id);
+    if (node.type === "PropertyDefinition") this.owners.set(node.key, "this");
+    if ("key" in node && field === "value") this.wrap("field", child, node.key);
     if (child.type === "AssignmentExpression") this.wrap("write", child, child.left);
     if (child.type === "UpdateExpression") this.wrap("write", child, child.argument, "step");
   }
@@ -124,7 +127,9 @@ export class Probes {
     const origin = this.positions.exactly(named.loc!.start.line, named.loc!.start.column + 1);
     if (origin === undefined || !this.files.has(origin.file) || this.probes.length === PROBES_MAX) return undefined;
     const [text, within] = [this.textOf(named), this.holders.get(kind === "call" ? named : node)];
-    return this.probes.push({ kind, ...origin, text, within, id: kind === "test" ? node.end : undefined }) - 1;
+    const owner = kind === "field" ? this.owners.get(named) : undefined;
+    const probe: Probe = { kind, ...origin, text, within, id: kind === "test" ? node.end : undefined };
+    return this.probes.push(owner === undefined ? probe : { ...probe, kind: "write", text: `${owner}.${text}` }) - 1;
   }
 
   private textOf({ start, end }: Node): string {

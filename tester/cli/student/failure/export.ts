@@ -8,7 +8,7 @@ import { EXIT, type RunOutcome } from "../../../run/outcome";
 import { line, shownLine, shownLines } from "../../../base/text/shown";
 import { Trace } from "../../../engine/trace/trace";
 import { secondsOf } from "../../../engine/trace/event";
-import { explain } from "../../../explain/explain";
+import { explain } from "../../../explain/index";
 import type { DrawnRun } from "../../../report/timeline/page-content";
 import { svgOfRun, type Between } from "../../../report/timeline/run-svg";
 import { runAgain } from "../../rerun";

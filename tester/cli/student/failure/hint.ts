@@ -19,7 +19,7 @@ import { areHintsAllowed, HINTS_FILE, takeHint } from "./taken-hints";
 import { UsageError } from "../../../base/usage-error";
 import { replayCommand } from "../../../report/run-commands";
 import { languageIn } from "../../../submission/sources";
-import { withRunReport } from "../../../explain/explain";
+import { withRunReport } from "../../../explain/index";
 
 const NONE = line`The tester has no hint that the failure's report doesn't already give.`;
 

@@ -1,5 +1,5 @@
 /** Maps each rule to the Figure 2 fields that it concerns, and recognizes the lines that change them. */
-import type { RuleName } from "../../../explain/raft/rule";
+import type { RuleName } from "../../../explain/index";
 
 const FIELDS: Readonly<Partial<Record<RuleName, readonly string[]>>> = {
   "one-vote-a-term": ["votedFor"],

@@ -1,9 +1,7 @@
 /** Works out the hints for a failure. Each one says something that the failure's report doesn't. */
 import { joined, line, shownLine, type Shown } from "../../../base/text/shown";
 import { nameOf, secondsOf, type TraceEvent } from "../../../engine/trace/event";
-import type { ExplainedResult } from "../../../explain/explain";
-import { traceOf } from "../../../explain/parsed-trace";
-import { RunLines, type RanLine } from "../../../report/branches/lines-that-ran";
+import { RunLines, traceOf, type ExplainedResult, type RanLine } from "../../../explain/index";
 import { codeContextOf, type CodeContext } from "../../../report/code-context";
 import { failureText } from "../../../report/failure";
 import { paintFor } from "../../../report/terminal/paint";

@@ -1,5 +1,5 @@
 import { ofKind, parseEdits } from "../../../engine/trace/edit";
-import { traceOf } from "../../../explain/parsed-trace";
+import { traceOf, withRunReport } from "../../../explain/index";
 import { logText } from "../../../report/log";
 import { runWarnings } from "../../../report/run-warnings";
 import { pageOfRun } from "../../../report/timeline/run-page";
@@ -24,7 +24,6 @@ import { passesWithoutItsStalls } from "../../../search/fixed/missed-stalls";
 import { otherStallsText } from "./fixed-answer";
 import { followingPrints } from "./moved-audits";
 import { runWithVariables, variablesOf } from "./with-variables";
-import { withRunReport } from "../../../explain/explain";
 
 /** The raw command-line options of `raftlab replay`. */
 interface ReplayOptions extends SubmissionAsked {

@@ -1,9 +1,7 @@
+import { EPOCH_MS } from "../wire";
 import { floor } from "./builtins";
 import { exhaustSteps } from "./steps";
 import { node } from "./node";
-
-/** The start of virtual time, 2020-01-01T00:00Z, in ms since 1970. */
-const EPOCH_MS = 1_577_836_800_000;
 
 let nowUs = 0;
 let readings = 0;

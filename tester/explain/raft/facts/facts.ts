@@ -96,7 +96,7 @@ function takenAtIndex(end: Ending): Fact[] {
 
 function foreignSnapshot({ world, violation }: Ending): Fact[] {
   const sent = sentForeignSnapshot(world, violation);
-  return sent === undefined ? [] : fact("other-snapshot", sent.what);
+  return sent === undefined ? [] : fact("other-snapshot", sent.what, sent.servers, { at: [sent.n] });
 }
 
 /** Reports a saved log whose first entry doesn't follow the snapshot index saved with it. */

@@ -1,5 +1,4 @@
-import type { StateFact } from "../../../explain/picture";
-import type { ObservedState } from "../../../explain/server-state";
+import type { ObservedState, StateFact } from "../../../explain/pictures";
 import { methodName, nameOf, type NodeId, type TraceEvent } from "../../../engine/trace/event";
 import { EventDescriber } from "../../../engine/trace/event-describer";
 import { stallsIn } from "../../../engine/trace/stalls";

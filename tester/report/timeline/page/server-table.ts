@@ -1,4 +1,4 @@
-import type { Known, ObservedState } from "../../../explain/server-state";
+import type { Known, ObservedState } from "../../../explain/pictures";
 import { nodeOf } from "../../../engine/trace/turns";
 import { element } from "../../element";
 import type { PageRun } from "./run";

@@ -1,0 +1,50 @@
+/**
+ * Recognizes the steps that concern a part of Raft. It looks only at single names. How a line is written, and in which
+ * file or function it stands, doesn't matter.
+ */
+import type { Probe } from "../../engine/realm/program";
+import { builtField, changedField, pathOf } from "../replay/names";
+import type { Part, StatePart, Vocabulary } from "./vocabulary";
+
+/** The methods of the interface and of the standard library. */
+export const METHODS = {
+  send: /^call$/i,
+  save: /^save(raftstate|stateandsnapshot)?$/i,
+  load: /^readRaftState$/i,
+  start: /^start$/i,
+  snapshot: /^(snapshot|raftStateSize)$/i,
+  encode: /^(stringify|encode)$/i,
+  decode: /^(parse|decode)$/i,
+  random: /^(random|int\d*n?|float64)$/i,
+  timer: /^(setTimeout|setInterval|clearTimeout|AfterFunc|Reset)$/,
+};
+
+/** A way to recognize a kind of step. If a program has no probe that passes the first filter, the next one applies. */
+export type Action = readonly ((probe: Probe, names: Vocabulary) => boolean)[];
+
+export function changes(part: StatePart): Action {
+  return [(probe, names) => names.has(part, changedField(probe))];
+}
+
+/** Setting a field of a message. */
+export function builds(part: Part): Action {
+  return [(probe, names) => names.has(part, builtField(probe))];
+}
+
+export function reads(part: Part): Action {
+  return [(probe, names) => probe.kind === "read" && pathOf(probe).some((name) => names.has(part, name))];
+}
+
+export function calls(method: keyof typeof METHODS): Action {
+  const isCall = (probe: Probe): boolean => probe.kind === "call" && METHODS[method].test(pathOf(probe).at(-1) ?? "");
+  return [(probe) => isCall(probe) && (method === "timer" || pathOf(probe).length > 1)];
+}
+
+export const TESTS: Action = [(probe) => probe.kind === "test"];
+export const CHANGES: Action = [(probe) => changedField(probe) !== undefined];
+/** A call alone, such as that of a lock, shows nothing. */
+export const ANYTHING: Action = [(probe) => probe.kind !== "wait" && probe.kind !== "call"];
+export const ASKS_FOR_VOTES = [...builds("lastLog"), ...calls("send")];
+export const APPENDS = [...builds("previous"), ...calls("send")];
+/** Handing an entry to the service. */
+export const APPLIES: Action = [(probe, names) => names.isApply(probe)];

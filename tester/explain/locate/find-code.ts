@@ -1,0 +1,46 @@
+/** Finds the places in a submission that may hold the mistake behind a failure. */
+import { throwsHiddenErrors } from "../../base/fault";
+import { shownLine, type Shown } from "../../base/text/shown";
+import type { Inspected } from "../../engine/trace/inspected";
+import type { ExplainedResult } from "../explain";
+import { traceOf } from "../parsed-trace";
+import { Recording } from "../replay/recording";
+import { locate } from "./locate";
+import { sitesOf, type Site } from "./site";
+import { spreadSuspicion } from "./suspects";
+
+export interface FoundCode {
+  /** The most likely place of the mistake, and the other suspects. */
+  site?: Site | undefined;
+  others?: Site[] | undefined;
+  /** For a lack of progress: who is stuck, where in the code, and which servers are absent. */
+  stuck?: Shown[] | undefined;
+  /** Whether the cause is a lock that is never released. */
+  isLocked?: true | undefined;
+  /** The kit's own error, if the search failed. */
+  error?: Shown;
+}
+
+export type InspectedResult = Pick<ExplainedResult, "runReport" | "trace" | "states" | "code">;
+
+/** The terminal, the hints and the page all ask about one replay. */
+const known = new WeakMap<readonly Inspected[], { inputs: unknown[]; found: FoundCode }>();
+
+/** Returns nothing unless the run failed and was inspected. */
+export function findCode({ runReport, trace, states, code }: InspectedResult): FoundCode {
+  if (runReport?.failure === undefined || !trace || !states || !code) return {};
+  const last = known.get(states);
+  if (last?.inputs[0] === runReport && last.inputs[1] === code) return last.found;
+  try {
+    const run = new Recording(traceOf(runReport.run, trace).events, states, code);
+    const { hits, stuck, isLocked } = locate(runReport, run);
+    const [site, ...others] = sitesOf(run, spreadSuspicion(run, hits));
+    const found = { site, others, stuck: stuck?.map(shownLine), isLocked };
+    known.set(states, { inputs: [runReport, code], found });
+    return found;
+  } catch (error) {
+    if (throwsHiddenErrors()) throw error;
+    // The search reads the submission's code and data, which can take any form. The failure must still be reported.
+    return { error: shownLine(String(error)) };
+  }
+}

@@ -1,0 +1,177 @@
+/** A place in a run from which to search for steps: a node and an event, given by a finding, a fact or a violation. */
+import type { Probe } from "../../engine/realm/program";
+import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
+import type { Variant } from "../diagnosis";
+import { causesOf, chooserOf, conditionsOf, deciderOf, inputsOf, useOf } from "../replay/flow";
+import type { LoggedTurn } from "../replay/logged-turns";
+import type { Step } from "../replay/probed";
+import { endOf, type Hit, type Recording } from "../replay/recording";
+import { changes, reads, type Action } from "./actions";
+import { Vocabulary, type Part, type StatePart } from "./vocabulary";
+
+interface Subject {
+  variant?: Variant | undefined;
+  /** The first node is the one that acted. */
+  nodes: readonly NodeId[];
+  /** The events, most relevant first. */
+  at: readonly number[];
+  index?: number | undefined;
+  /** The event in which a client began the write that went wrong. */
+  writeAt?: number | undefined;
+}
+
+/** The steps that may hold the mistake, the most likely first. */
+export type Hits = (Hit | undefined)[];
+
+export type Locator = (lead: Lead) => Hits;
+
+/** A statement that has run more often in a turn may have lost some of its reports. */
+const PASSES_KEPT = 16;
+
+export class Lead {
+  constructor(
+    readonly run: Recording,
+    readonly subject: Subject,
+    readonly names = new Vocabulary(run),
+  ) {}
+
+  get n(): number {
+    return this.subject.at[0];
+  }
+
+  get event(): TraceEvent | undefined {
+    return this.run.events[this.n];
+  }
+
+  get turn(): LoggedTurn | undefined {
+    return this.run.lines.turnAt(this.n);
+  }
+
+  /** The lead at its second event. */
+  get earlier(): Lead {
+    return this.at(this.subject.at[1]);
+  }
+
+  /** The lead at the end of the run. */
+  get atEnd(): Lead {
+    return this.at(this.run.events.length - 1);
+  }
+
+  is(...variants: Variant[]): boolean {
+    return variants.some((variant) => variant === this.subject.variant);
+  }
+
+  /** Moves to an event. Without one, the lead finds nothing. */
+  at(n = -1): Lead {
+    return new Lead(this.run, { ...this.subject, at: [n] }, this.names);
+  }
+
+  /** Moves to another node. Without one, the lead searches all of them. */
+  on(node?: NodeId): Lead {
+    return new Lead(this.run, { ...this.subject, nodes: node === undefined ? [] : [node] }, this.names);
+  }
+
+  /** Moves to a step's node and turn. */
+  to(step: Step | undefined): Lead {
+    return this.on(step?.turn.server).at(step?.turn.n);
+  }
+
+  /** Moves back to the node's last event of a kind that passes a test, and to that event's node. */
+  back<Kind extends TraceEvent["kind"]>(kind: Kind, fits = (_event: EventOf<Kind>): boolean => true): Lead {
+    const [node] = this.subject.nodes;
+    const isWanted = (event: TraceEvent): event is TraceEvent & { server: NodeId } =>
+      event.kind === kind &&
+      "server" in event &&
+      event.server === (node ?? event.server) &&
+      fits(event as EventOf<Kind>);
+    const found = this.run.events.slice(0, this.n + 1).findLast(isWanted);
+    return this.on(found?.server ?? node).at(found?.n);
+  }
+
+  /** Moves back to the node's last request or reply of an RPC whose arguments have such a field. */
+  backToMessage(kind: "deliver" | "return", part: Part): Lead {
+    const keys = [...this.names.namesOf(part)].map((name) => `"${name}":`);
+    return this.back(kind, ({ call }) => keys.some((key) => this.run.requestOf(call)?.args.includes(key)));
+  }
+
+  probesOf(action: Action): Probe[] {
+    return this.run.outline.find(...action.map((filter) => (probe: Probe) => filter(probe, this.names)));
+  }
+
+  /** Returns the steps of the event's turn that take an action. Routine code counts only if nothing else does. */
+  steps(action: Action): Step[] {
+    const probes = new Set(this.probesOf(action));
+    const all = (this.turn && this.run.lines.stepsOf(this.turn))?.filter(({ probe }) => probes.has(probe)) ?? [];
+    const specific = all.filter(({ probe }) => !this.run.isRoutine(probe));
+    return specific.length > 0 ? specific : all;
+  }
+
+  first(action: Action): Step | undefined {
+    return this.fitting(this.steps(action).at(0));
+  }
+
+  final(action: Action): Step | undefined {
+    return this.fitting(this.steps(action).at(-1));
+  }
+
+  /** Returns the node's last step since its boot that takes an action, up to the end of the event's turn. */
+  last(action: Action, fits?: (step: Step) => boolean): Step | undefined {
+    const { run, subject } = this;
+    const probes = this.probesOf(action);
+    const nodes = subject.nodes.length > 0 ? [subject.nodes[0]] : Array.from({ length: run.servers }, (_, id) => id);
+    const turns = nodes.flatMap((node) => run.lastTurn(node, this.n) ?? []);
+    const steps = turns.flatMap((turn) => run.lastBefore(endOf(turn), probes, fits) ?? []);
+    const step = steps.sort((a, b) => b.turn.n - a.turn.n).at(0);
+    return fits === undefined ? this.fitting(step) : step;
+  }
+
+  /**
+   * A turn may apply many entries, or send to many peers. Returns the pass through a step's statement whose values are
+   * those of the event. If that pass wasn't recorded, the step has no values.
+   */
+  fitting<Found extends Step>(step: Found | undefined): Found | undefined {
+    const { event, run } = this;
+    if (step === undefined || step.turn !== this.turn || event === undefined) return step;
+    const isPass = ({ probe, result }: Step): boolean =>
+      probe === step.probe && (probe.kind !== "test" || result === step.result);
+    const passes = run.lines.stepsOf(step.turn).filter(isPass);
+    if (passes.length < 2) return step;
+    const values = valuesIn(event);
+    const fits = passes.map((pass) => [pass, pass, ...inputsOf(run, pass)].filter((each) => values.has(each.result)));
+    const best = Math.max(...fits.map(({ length }) => length));
+    if (best === 0) return passes.length > PASSES_KEPT && values.size > 0 ? { ...step, position: -1 } : step;
+    return { ...step, ...passes[fits.findLastIndex(({ length }) => length === best)] };
+  }
+
+  /** Returns the first step of the turn that examines a part of a message or of the state. */
+  check(part: Part): Step | undefined {
+    const read = this.first(reads(part));
+    return read && useOf(this.run, read);
+  }
+
+  /** Returns the step that chose the last value of a part of the state, and the write itself. */
+  lastChange(part: StatePart): Hits {
+    const write = this.last(changes(part));
+    return [chooserOf(this.run, write), write];
+  }
+
+  /** Returns the nearest condition that let a step run. */
+  guardOf(step: Step | undefined): Step | undefined {
+    return conditionsOf(this.run, step).at(0);
+  }
+
+  deciderOf(step: Step | undefined): Step | undefined {
+    return deciderOf(this.run, step);
+  }
+
+  /** Returns a step, and the two rarest writes elsewhere that it depends on. */
+  withCauses(step: Hit | undefined): Hits {
+    return step === undefined ? [] : [step, ...causesOf(this.run, step).slice(0, 2)];
+  }
+}
+
+/** Returns the values that tell an event from the others of its turn, as a probe would report them. */
+function valuesIn(event: TraceEvent): Set<string> {
+  const command = "command" in event ? (event.command.match(/"[^"]*"(?!:)|\d+/g) ?? []) : [];
+  return new Set([...("index" in event ? [`${event.index}`] : "to" in event ? [`${event.to}`] : []), ...command]);
+}

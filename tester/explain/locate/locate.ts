@@ -1,0 +1,148 @@
+/** Chooses the leads to follow for a failure, and returns the steps that they make suspect. */
+import { placeIn, secondsOf } from "../../engine/trace/event";
+import type { Violation } from "../../laws/violation";
+import { protocolIn } from "../../protocols/protocols";
+import { absentServers } from "../absent-servers";
+import type { Broken, Fact, Observation } from "../diagnosis";
+import { isAboutProgress } from "../ranking";
+import { causesOf, validatorOf } from "../replay/flow";
+import type { Hit, Recording } from "../replay/recording";
+import type { RunReport } from "../run-report";
+import { firstBlocked, isDeadlock, lastStall } from "../stuck/held-threads";
+import { keptLock } from "../stuck/locks";
+import { ANYTHING } from "./actions";
+import { Lead, type Hits, type Locator } from "./lead";
+import { PROGRESS_LEADS } from "./progress-leads";
+import { LAW_LEADS, RULE_LEADS } from "./raft-leads";
+import { OPERATION_LEADS, SERVICE_FACT_LEADS, SERVICE_LAW_LEADS, SERVICE_RULE_LEADS } from "./service-leads";
+
+const BY_RULE = new Map(Object.entries({ ...RULE_LEADS, ...SERVICE_RULE_LEADS }));
+const BY_LAW = new Map(Object.entries({ ...LAW_LEADS, ...SERVICE_LAW_LEADS }));
+
+/** The most frames of a stack to look at for one that isn't an accessor. */
+const FRAMES_MAX = 3;
+
+export interface Located {
+  /** The most likely first. */
+  hits: Hit[];
+  /** For a lack of progress: what stopped or keeps repeating, where in the code, and which servers are absent. */
+  stuck?: string[] | undefined;
+  /** Whether a lock is never released. That explains more than any rule or stack. */
+  isLocked?: true;
+}
+
+function present(hits: Hits): Hit[] {
+  return hits.filter((hit) => hit !== undefined);
+}
+
+class Search {
+  private readonly violation: Violation;
+  private readonly isCertain: boolean;
+  private readonly isRaft: boolean;
+
+  constructor(
+    private readonly report: RunReport,
+    private readonly run: Recording,
+  ) {
+    this.violation = report.run.violation!;
+    this.isCertain = report.failure!.origin?.isCertain === true;
+    this.isRaft = protocolIn(run.events).name === "raft";
+  }
+
+  /** Follows the strongest lead first: a lock, a certain rule, a stack, then facts and guesses, and last the law. */
+  locate(): Located {
+    const { violation, run } = this;
+    const stuck = this.whereStuck();
+    if (stuck.isLocked) return stuck;
+    if (isDeadlock(violation)) return { ...stuck, hits: present([firstBlocked(run, violation)]) };
+    const diagnosed = [...(this.isRaft ? this.whereDiagnosed() : []), ...stuck.hits];
+    // In a storm of requests, the line that exceeded the budget says little.
+    const hits =
+      this.isCertain || violation.law === "budget"
+        ? [...diagnosed, ...this.whereThrown()]
+        : [...this.whereThrown(), ...diagnosed];
+    const isBare = hits.length === 0 && this.isRaft;
+    return { ...stuck, hits: isBare ? this.follow(BY_LAW.get(violation.law), { nodes: violation.servers }) : hits };
+  }
+
+  private follow(locator: Locator | undefined, { nodes = [], at, ...more }: Omit<Observation, "text">): Hit[] {
+    const { n, writeAt } = this.violation;
+    return present(locator?.(new Lead(this.run, { ...more, nodes, at: at ?? [n], writeAt })) ?? []);
+  }
+
+  /** Returns the facts that have a lead, in the order of the leads. */
+  private factsFor(leads: Record<string, Locator>): Fact[] {
+    return Object.keys(leads).flatMap((kind) => this.report.diagnosis?.facts?.find((each) => each.kind === kind) ?? []);
+  }
+
+  private whereDiagnosed(): Hit[] {
+    const { run, diagnosis, failure } = this.report;
+    const isUsed = run.stalls === undefined ? failure!.origin !== undefined : this.isCertain;
+    const broken = isUsed ? this.whereBroken(diagnosis!.broken[0]) : [];
+    if (run.stalls !== undefined) return present([...broken, lastStall(this.run, run.stalls)]);
+    const fact = this.isCertain ? undefined : this.factsFor(SERVICE_FACT_LEADS).at(0);
+    return [...(fact === undefined ? [] : this.follow(SERVICE_FACT_LEADS[fact.kind], fact)), ...broken];
+  }
+
+  /** Without a better lead, shows how the turn began in which a rule was certainly broken. */
+  private whereBroken({ rule, variant, servers: nodes, n, ranAt = [n], isHint }: Broken): Hit[] {
+    const hits = this.follow(BY_RULE.get(rule), { variant, nodes, at: ranAt });
+    return hits.length > 0 || isHint ? hits : this.follow((lead) => [lead.first(ANYTHING)], { nodes, at: [n] });
+  }
+
+  /** Marks where the stack ends, the earlier writes whose values went wrong there, and the check that let them in. */
+  private whereThrown(): Hit[] {
+    const { run, violation } = this;
+    const turn = run.lines.turnAt(violation.n);
+    const hits = violation.frames.slice(0, FRAMES_MAX).flatMap((frame, depth): Hit[] => {
+      const [file, line, column] = placeIn([frame])?.split(":") ?? [];
+      if (turn === undefined || line === undefined) return [];
+      const note = depth === 0 ? "the run stopped here" : "the run stopped in this call";
+      return [{ ...run.hitAt(turn, { file, line: Number(line) }, note), column: Number(column) || undefined }];
+    });
+    // A missing value in an accessor comes from its caller.
+    const isMissing = /of undefined|out of range/.test(violation.what);
+    const caller = hits.find(({ probe }) => !run.outline.isInShortFunction(probe)) ?? hits.at(1);
+    const hit = (isMissing ? caller : undefined) ?? hits.at(0);
+    if (hit === undefined) return [];
+    const causes = causesOf(run, hit).slice(0, 2);
+    const checks = [hit, ...causes].flatMap((step) => validatorOf(run, step) ?? []);
+    return present([hit, checks.at(0), ...causes]);
+  }
+
+  /** Follows the most telling fact about progress. It says only what the recording shows. */
+  private whereStuck(): Located {
+    const { violation, run, report } = this;
+    const leads = this.isRaft ? { ...PROGRESS_LEADS, ...OPERATION_LEADS } : OPERATION_LEADS;
+    const facts = this.factsFor(leads);
+    // If a server has broken a rule, a leader that steps down is probably its victim.
+    const fact = facts.find(({ kind }) => kind !== "steps-down" || report.failure!.origin === undefined);
+    const { nodes = [], at = [violation.n] } = fact ?? {};
+    const mayBeLocked = fact !== undefined || isDeadlock(violation) || isAboutProgress(violation);
+    const keeper = mayBeLocked ? keptLock(run, [...new Set([...nodes, ...violation.servers])], violation.n) : undefined;
+    if (keeper !== undefined) return { hits: [keeper], stuck: [keeper.says!], isLocked: true };
+    if (report.run.stalls !== undefined) return { hits: [] };
+    if (fact === undefined) return { hits: [], stuck: this.firstWaiting() };
+    const hits = this.follow(leads[fact.kind], fact);
+    const [naming, absent] =
+      nodes.length > 0
+        ? [undefined, absentServers(run.events, at[0], nodes[0])]
+        : [facts.find((each) => each.nodes)?.text];
+    return { hits, stuck: [naming, fact.text, hits.at(0)?.says, absent].flatMap((text) => text ?? []) };
+  }
+
+  /** Without a fact, says what the first of the violation's servers was waiting for. */
+  private firstWaiting(): string[] | undefined {
+    const { diagnosis, failure } = this.report;
+    const waiting = diagnosis?.waiting.find(({ server }) => this.violation.servers.includes(server));
+    if (waiting === undefined || failure!.origin !== undefined || diagnosis!.facts?.length) return undefined;
+    return [
+      this.violation.what,
+      `${this.run.nameOf(waiting.server)} ${waiting.text} (since ${secondsOf(waiting.sinceUs)}).`,
+    ];
+  }
+}
+
+export function locate(report: RunReport, run: Recording): Located {
+  return new Search(report, run).locate();
+}

@@ -1,0 +1,118 @@
+/** Asks why something didn't happen, and follows the answer back to the field that stood in the way. */
+import { methodName, type NodeId } from "../../engine/trace/event";
+import { callerOf, fieldsBehind, readsOf, writerOf } from "../replay/flow";
+import type { LoggedTurn } from "../replay/logged-turns";
+import { changedField } from "../replay/names";
+import type { Step } from "../replay/probed";
+import { placeOf, type Hit } from "../replay/recording";
+import { blockerOf, callChain, distinctTurns } from "../stuck/blocker";
+import { conditionBefore } from "../stuck/conditions";
+import { Period } from "../stuck/period";
+import { blockerAt, waitBefore, type Blocker } from "../stuck/waits";
+import { builds, calls, changes, TESTS, type Action } from "./actions";
+import type { Lead } from "./lead";
+import { STATE_NAMES, type StatePart } from "./vocabulary";
+
+/** Returns the period of the lead's first node, from the lead's second event to its first. */
+export function periodOf({ run, subject: { nodes, at } }: Lead): Period {
+  return new Period(run, nodes[0], at.at(1) ?? at[0], at[0]);
+}
+
+/** Returns the period of the lead's first node, from an event to the end of the run. */
+export function periodFrom({ run, subject }: Lead, n: number): Period {
+  return new Period(run, subject.nodes[0], n, run.events.length - 1);
+}
+
+/** Returns the decision that led to a handler's yes or no. */
+export function verdict(lead: Lead): Step | undefined {
+  const said = lead.final(builds("verdict"));
+  return lead.guardOf(said) ?? said ?? lead.final(TESTS);
+}
+
+/** Returns the condition that kept the lead's turn from taking an action, at most `depth` calls above it. */
+export function whyNotHere(lead: Lead, action: Action, depth = 2): Blocker | undefined {
+  const { run, turn } = lead;
+  if (turn === undefined) return undefined;
+  const levels = callChain(new Period(run, turn.server, turn.n, turn.n), lead.probesOf(action)).slice(0, depth + 1);
+  const blockers = levels.flat().flatMap((target) => conditionBefore(run, [target], [turn]) ?? []);
+  // The condition that the turn met last is the closest that it came.
+  return lead.fitting(blockers.sort((a, b) => b.position - a.position).at(0));
+}
+
+/** Returns what kept a node from taking an action during a period. If that is a field, its cause comes first. */
+export function whyNot(lead: Lead, action: Action, period = periodOf(lead)): Blocker[] {
+  const peer = lead.subject.nodes.at(1);
+  // Winning an election sends heartbeats too, but a leader doesn't wait for that.
+  const wins = lead
+    .on()
+    .atEnd.back("state", ({ isLeader }) => isLeader)
+    .final(changes("role"));
+  const blocker = blockerOf(period, callChain(period, lead.probesOf(action), wins?.probe), peer);
+  if (blocker?.kind !== "condition") return blocker === undefined ? [] : [blocker];
+  return [stuckFlag(period, blocker, peer) ?? renewal(lead, period, blocker) ?? [], blocker].flat();
+}
+
+/** If a flag decided a condition, returns what kept it from being reset. */
+function stuckFlag(period: Period, blocker: Blocker, peer: NodeId | undefined): Blocker | undefined {
+  const { run, outline } = period;
+  const flag = readsOf(run, blocker).at(-1);
+  const set = flag?.result === "true" || flag?.result === "false" ? writerOf(run, flag) : undefined;
+  if (set === undefined) return undefined;
+  const resets = outline.writersOf(changedField(set.probe)).filter((probe) => probe !== set.probe);
+  // The flag may have been set long before it mattered, and the check of the flag itself isn't the answer.
+  const others = distinctTurns(period.lifeTurns, peer).flatMap((turn) => conditionBefore(run, resets, [turn]) ?? []);
+  const cause = others.find(({ probe }) => probe !== blocker.probe) ?? waitBefore(period, resets, period.openWaits());
+  const said = `${flag!.probe.text} was ${flag!.result} at ${placeOf(blocker.probe)}.`;
+  return cause && { ...cause, says: `${said} ${cause.says}` };
+}
+
+/** Returns the fields behind some steps that aren't part of Figure 2's state, such as a deadline. */
+function ownFieldsBehind({ run, names }: Lead, steps: readonly Step[]): string[] {
+  const parts = Object.keys(STATE_NAMES) as StatePart[];
+  return fieldsBehind(run, steps).filter((field) => !parts.some((part) => names.has(part, field)));
+}
+
+/** If messages keep changing a field that a condition depends on, returns the call that last did so. */
+function renewal(lead: Lead, period: Period, blocker: Blocker): Blocker | undefined {
+  const { run } = period;
+  const isRenewal = ({ turn, probe }: Step): boolean => !run.isRoutine(probe) && messageOf(lead, turn) !== undefined;
+  const writes = ownFieldsBehind(lead, [blocker]).map((field) =>
+    run.lastBefore(blocker, run.outline.writersOf(field), isRenewal),
+  );
+  const write = writes.find((each) => each !== undefined && each.turn.n > period.from && each.turn !== blocker.turn);
+  if (write === undefined) return undefined;
+  const ago = Math.round((period.usOf(blocker.turn) - period.usOf(write.turn)) / 1_000);
+  const says = `Its ${changedField(write.probe)} was set ${ago} ms before ${placeOf(blocker.probe)} last checked it, by ${messageOf(lead, write.turn)}.`;
+  return { ...lead.deciderOf(write)!, kind: "condition", says };
+}
+
+/** Describes the message that began a turn, if one did. */
+export function messageOf({ run, names }: Lead, { trigger, effects }: LoggedTurn): string | undefined {
+  if (trigger?.kind !== "deliver" && trigger?.kind !== "return") return undefined;
+  const [sender, method] = [run.nameOf(trigger.from), methodName(run.requestOf(trigger.call)?.method ?? "")];
+  if (trigger.kind === "return") return `${sender}'s reply to ${method}`;
+  const refusals = [...names.namesOf("verdict")].map((name) => `"${name}":false`);
+  const isRefused = effects.some((each) => each.kind === "answer" && refusals.some((no) => each.reply.includes(no)));
+  return `${sender}'s ${method} request${isRefused ? ", which it refused" : ""}`;
+}
+
+/** The steps that put off an election: calls of a timer, or writes to a field on which the first election depended. */
+export function timerResets(lead: Lead): Action {
+  const { run } = lead;
+  const campaign = lead
+    .at(run.events.find((event) => event.kind === "state" && event.term > 0)?.n)
+    .first(changes("term"));
+  const guards = [campaign, callerOf(run, campaign)].flatMap((step) => lead.guardOf(step) ?? []);
+  const fields = ownFieldsBehind(lead, guards);
+  return [
+    (probe, names) =>
+      (fields.includes(changedField(probe)!) && !run.isRoutine(probe)) || calls("timer")[0](probe, names),
+  ];
+}
+
+/** Returns the first wait that began in the turn of the lead's second event, and is still open at its first. */
+export function waitOfRequest(lead: Lead): Hit | undefined {
+  const period = periodOf(lead);
+  const wait = period.openWaits().find(({ turn }) => turn === lead.earlier.turn);
+  return wait && blockerAt(period, wait);
+}

@@ -1,0 +1,97 @@
+/** The place in a submission that a code frame shows. */
+import type { Branch, Code } from "../../engine/realm/program";
+import { LINE_BREAK } from "../replay/lines-that-ran";
+import type { ProbedValue } from "../replay/probed";
+import { conditionNote } from "../replay/ran-line";
+import type { Hit, Recording } from "../replay/recording";
+import type { Suspect } from "./suspects";
+
+export interface Site {
+  /** Relative to the submission's folder. */
+  file: string;
+  /** All lines of the file. */
+  source: readonly string[];
+  /** The enclosing function. Lines count from 1. */
+  within: { name: string | undefined; first: number; last: number };
+  /**
+   * The marked line. Without a column, the marker covers the whole line, or its condition if the note is about that.
+   */
+  line: number;
+  column?: number | undefined;
+  /** How suspect the lines of the file are. A frame shows as much of that as it can. */
+  weights: readonly (readonly [line: number, weight: number])[];
+  /** The number of the event in whose turn the marked line ran. */
+  n: number;
+  /** The node and the time: `on S0 at 1.320 s`. */
+  when: string;
+  /** A fact about the marked line, such as "this was true". Without one, the line gets no marker. */
+  note?: string | undefined;
+  isOfCondition?: boolean;
+  /** The values that the marked line read. */
+  values?: readonly ProbedValue[] | undefined;
+}
+
+/** The least suspicion that earns a frame. */
+const WEIGHT_MIN = 0.4;
+/** The lines on each side that a frame may show outside of a function. */
+const MARGIN = 3;
+
+type SiteLine = Pick<Site, "file" | "source" | "within" | "line">;
+
+/** Returns the last line with code of each branch, including the branches inside it. */
+function lastLines(branches: readonly Branch[]): number[] {
+  const lasts = branches.map(({ line, lines, moreLines = [] }) => Math.max(line, ...lines, ...moreLines));
+  for (const [i, { within }] of [...branches.entries()].reverse())
+    if (within !== undefined) lasts[within] = Math.max(lasts[within], lasts[i]);
+  return lasts;
+}
+
+/**
+ * Finds the innermost named function around a line. Returns undefined if the file may not be quoted.
+ */
+function placeAt({ branches = [], texts = {} }: Code, file: string, line: number): SiteLine | undefined {
+  if (!Object.hasOwn(texts, file)) return undefined;
+  const lasts = lastLines(branches);
+  const around = branches
+    .map((branch, i) => ({ ...branch, last: lasts[i] }))
+    .filter((each) => each.kind === "function" && each.file === file && each.line <= line && line <= each.last);
+  const own = around.findLast(({ name }) => name !== undefined) ?? around.at(0);
+  const source = texts[file].split(LINE_BREAK);
+  if (own === undefined)
+    return {
+      file,
+      source,
+      line,
+      within: { name: undefined, first: Math.max(1, line - MARGIN), last: Math.min(source.length, line + MARGIN) },
+    };
+  const indentOf = (number: number): number => source[number - 1].search(/\S/);
+  let { last } = own;
+  while (/^\s*[)\]}][\s)\]},;]*$/.test(source[last] ?? "") && indentOf(last + 1) >= indentOf(own.line)) last++;
+  return { file, source, line, within: { name: own.name, first: own.line, last } };
+}
+
+/** Returns a site for each suspect that is worth a frame, and may be shown. */
+export function sitesOf(run: Recording, suspects: readonly Suspect[]): Site[] {
+  return suspects
+    .filter(({ weight }) => weight >= WEIGHT_MIN)
+    .flatMap(({ hit }) => {
+      const { turn, probe, column } = hit;
+      const place = placeAt(run.code, probe.file, probe.line);
+      const own = suspects.filter((each) => each.hit.probe.file === probe.file);
+      const weights = own.map((each) => [each.hit.probe.line, each.weight] as const);
+      const when = `on ${run.nameOf(turn.server)} at ${run.timeOf(turn)}`;
+      const values = run.lines.valuesOf(turn, probe, run.lines.executionOf(hit));
+      return place === undefined ? [] : { ...place, n: turn.n, weights, when, column, values, ...noteOf(run, hit) };
+    });
+}
+
+function noteOf(run: Recording, hit: Hit): Pick<Site, "note" | "isOfCondition"> {
+  if (hit.note !== undefined) return { note: hit.note };
+  const tests = run.lines
+    .executionOf(hit)
+    .filter(({ probe }) => probe.kind === "test" && probe.line === hit.probe.line);
+  const isDecided = tests.length > 0 && !["write", "call"].includes(hit.probe.kind);
+  const outcome = tests.at(-1)?.result as "true" | "false";
+  const note = isDecided ? conditionNote({ text: run.outline.textAt(hit.probe), outcome }) : undefined;
+  return note === undefined ? { note: "this line ran" } : { note, isOfCondition: true };
+}

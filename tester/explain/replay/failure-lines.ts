@@ -1,0 +1,39 @@
+/** Finds the student's source lines that ran when a failed run broke a rule. */
+import { nameOf, type TraceEvent } from "../../engine/trace/event";
+import type { Broken } from "../diagnosis";
+import type { ExplainedResult } from "../explain";
+import { traceOf } from "../parsed-trace";
+import { RunLines, type RanEvent } from "./lines-that-ran";
+
+/** Returns the blamed server's last boot event, if the finding is about its restart. */
+function restartBefore({ n, servers, words, what }: Broken, events: readonly TraceEvent[]): number[] {
+  if (!/\b(restart|crash|boot)/.test(`${words} ${what}`)) return [];
+  const boots = events.slice(0, n + 1).filter((event) => event.kind === "boot" && event.server === servers[0]);
+  return boots.length > 1 ? [boots.at(-1)!.n] : [];
+}
+
+/**
+ * Returns the lines that ran, by turn, most relevant first. Empty if the cause is uncertain or the run wasn't
+ * inspected.
+ */
+export function linesOfFailure({
+  runReport,
+  trace,
+  states,
+  code,
+}: Pick<ExplainedResult, "runReport" | "trace" | "states" | "code">): RanEvent[] {
+  if (runReport?.failure?.origin?.isCertain !== true || !trace || !states || !code) return [];
+  const { events } = traceOf(runReport.run, trace);
+  const run = new RunLines(events, states, code);
+  const [broken] = runReport.diagnosis!.broken;
+  const numbers = broken.ranAt ?? [broken.n, ...restartBefore(broken, events)];
+  return numbers.flatMap((n, i): RanEvent[] => {
+    const turn = run.turnAt(n);
+    if (turn === undefined || numbers.slice(0, i).some((earlier) => run.turnAt(earlier) === turn)) return [];
+    const { server } = turn;
+    const { atUs } = events[n];
+    const name = nameOf(server, runReport.run.stats.servers);
+    const lines = run.linesOf(turn);
+    return lines.length === 0 ? [] : [{ n, atUs, server, name, lines }];
+  });
+}

@@ -1,0 +1,98 @@
+import { callerOf, causesOf, chooserOf, conditionsOf, deciderOf, readsOf, sourceOf, useOf, validatorOf } from "./flow";
+import { inspected } from "./lines.fixture";
+import type { Step } from "./probed";
+import { Recording } from "./recording";
+
+const MEMBERS = `begin() {
+  this.term = 1;
+  this.marks = [0, 0];
+  setTimeout(() => this.mark(), 5);
+  setTimeout(() => this.ring({ upTo: 3 }), 9);
+}
+mark() {
+  this.marks[0] = 4;
+  this.marks[1] = 7;
+  this.state = { ...this.state, due: Date.now() };
+}
+ring(args) {
+  if (args.upTo < 0) return;
+  const isLate = this.state.due < Date.now();
+  if (isLate && this.allows(args.upTo)) {
+    this.keep(3);
+    this.sum = this.marks[0] + args.upTo;
+  }
+  this.term = 0;
+}
+allows(n) {
+  return n > 0;
+}
+keep(n) {
+  this.kept = n;
+  this.computed = n + 1;
+}
+kill() {
+  this.keep(0);
+}
+getState() {
+  return { term: this.term ?? 0, isLeader: false };
+}`;
+
+let run: Recording;
+let steps: Step[];
+
+beforeAll(async () => {
+  const { events, states, code, runReport } = await inspected(MEMBERS);
+  run = new Recording(events, states, code);
+  steps = run.lines.stepsOf(run.lines.turnAt(runReport!.run.violation!.n)!);
+});
+
+const step = (kind: string, text: string) => steps.find(({ probe }) => probe.kind === kind && probe.text === text)!;
+const lineOf = (found: Step | undefined) => found && run.outline.textAt(found.probe).trim();
+
+test.each([
+  ["an element to the write of its value", "this.marks[0]", "this.marks[0] = 4;"],
+  ["a field to the copy that set it", "this.state.due", "this.state = { ...this.state, due: Date.now() };"],
+  ["a variable to its definition", "isLate", "const isLate = this.state.due < Date.now();"],
+  ["a call's result to the function", "this.allows(args.upTo)", "return n > 0;"],
+  ["a parameter to the call", "n", "if (isLate && this.allows(args.upTo)) {"],
+])("follows %s", (_, read, source) => {
+  expect(lineOf(sourceOf(run, step("read", read)))).toBe(source);
+});
+
+test("a stored argument was chosen by the caller, and a computed value wasn't", () => {
+  expect(lineOf(chooserOf(run, step("write", "this.kept")))).toBe("this.keep(3);");
+  expect(lineOf(chooserOf(run, step("write", "this.computed")))).toBe("this.computed = n + 1;");
+});
+
+test("the conditions of a step include an early return, and those of its caller", () => {
+  const kept = step("write", "this.kept");
+  expect([callerOf(run, kept), deciderOf(run, kept)].map(lineOf)).toEqual(["this.keep(3);", "this.keep(3);"]);
+  expect(conditionsOf(run, kept).map(({ probe, result }) => `${probe.text}: ${result}`)).toEqual([
+    "isLate && this.allows(args.upTo): true",
+    "args.upTo < 0: false",
+  ]);
+});
+
+test("a step leads to the writes of earlier turns, and to the first check of its message", () => {
+  const sum = step("write", "this.sum");
+  expect(causesOf(run, sum).map(lineOf)).toContain("this.marks[1] = 7;");
+  expect(lineOf(validatorOf(run, sum))).toBe("if (args.upTo < 0) return;");
+});
+
+test("an argument leads forward to its use", () => {
+  const argument = readsOf(run, step("call", "this.allows")).find(({ probe }) => probe.text === "args.upTo")!;
+  expect(lineOf(useOf(run, argument))).toBe("return n > 0;");
+});
+
+test("a reading of the clock shows as a duration", () => {
+  const { turn, probe } = step("write", "isLate");
+  expect(run.lines.valuesOf(turn, probe)).toEqual([
+    { text: "this.state.due", value: expect.stringMatching(/^[3-5] ms ago$/) },
+  ]);
+});
+
+test("no write is named across a gap in the recording", () => {
+  const read = step("read", "this.marks[0]");
+  const gap = { ...read.turn.previous!, probed: "?\n", previous: read.turn.previous };
+  expect(sourceOf(run, { ...read, turn: { ...read.turn, previous: gap } })).toBeUndefined();
+});

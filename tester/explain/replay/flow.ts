@@ -1,0 +1,139 @@
+/**
+ * Follows a step backward: to the steps that produced its values, the conditions that let it run, and the call that led
+ * to it. It pairs a read with a write by their last name and their value, so it needs no identities of objects.
+ */
+import type { Probe } from "../../engine/realm/program";
+import { builtField, isMessage, pathOf, targetOf } from "./names";
+import type { Step } from "./probed";
+import type { Recording } from "./recording";
+
+const INPUTS_MAX = 40;
+
+function inTurnOf({ turn }: Step, other: Step | undefined): Step | undefined {
+  return other?.turn === turn ? other : undefined;
+}
+
+/** Returns the call of the function in which a step ran, if that call was in the same turn. */
+export function callerOf(run: Recording, step: Step | undefined): Step | undefined {
+  const host = step && run.outline.hostOf(step.probe);
+  return host?.name === undefined ? undefined : inTurnOf(step!, run.lastBefore(step!, run.outline.callersOf(host)));
+}
+
+/** Returns the conditions in a step's own function that let it run, the nearest first. */
+function guardsOf(run: Recording, step: Step): Step[] {
+  const { outline } = run;
+  const own = outline.around(step.probe);
+  const outer = own.at(-1)?.name === undefined ? outline.around(own.at(-1) ?? {}) : [];
+  return [...own, ...outer].flatMap((branch) => run.lastBefore(step, outline.testsOf(branch)) ?? []);
+}
+
+/** Returns the conditions that let a step run, in its function and in its callers, the nearest first. */
+export function conditionsOf(run: Recording, step: Step | undefined): Step[] {
+  return step === undefined ? [] : [...guardsOf(run, step), ...conditionsOf(run, callerOf(run, step))];
+}
+
+/** A helper that several places call doesn't decide whether it should run. Returns the call that decided. */
+export function deciderOf(run: Recording, step: Step | undefined): Step | undefined {
+  const caller = callerOf(run, step);
+  const isHelper = caller !== undefined && run.outline.callersOf(run.outline.hostOf(step!.probe)!).length > 1;
+  return isHelper && guardsOf(run, step!).length <= 1 ? deciderOf(run, caller) : step;
+}
+
+/** Returns the values that a step's statement read. */
+export function readsOf(run: Recording, step: Step): Step[] {
+  return run.lines.executionOf(step).filter(({ probe }) => probe.kind === "read");
+}
+
+/** Returns the step that produced a value that was read: the end of a function, a write, or a call that passed it. */
+export function sourceOf(run: Recording, read: Step): Step | undefined {
+  const { outline } = run;
+  const [path, host] = [pathOf(read.probe), outline.hostOf(read.probe)];
+  const previous: Step | undefined = run.lines.stepsOf(read.turn)[read.position - 1];
+  const callee = previous && outline.hostOf(previous.probe);
+  if (callee !== host && callee?.name === path.at(-1)) return previous;
+  const setsVariable = (probe: Probe): boolean =>
+    probe.kind !== "field" && targetOf(probe).length === 1 && [host, undefined].includes(outline.hostOf(probe));
+  const isParameter = path.length === 1 && host !== undefined && outline.textAt(host).split(/\W+/).includes(path[0]);
+  return (
+    writerOf(run, read) ??
+    run.lastBefore(read, outline.named(path[0], setsVariable)) ??
+    (isParameter ? callerOf(run, read) : undefined)
+  );
+}
+
+/** Returns the last write to the field that a step read, or else to the object that holds that field. */
+export function writerOf(run: Recording, read: Step): Step | undefined {
+  const path = pathOf(read.probe);
+  for (const name of path.slice(1).reverse()) {
+    const assigned = isMessage(path[0]) ? [] : run.outline.writersOf(name);
+    const writes = assigned.length > 0 ? assigned : run.outline.named(name, (probe) => builtField(probe) === name);
+    // An element of an array, or a field of one of many objects, is recognized by its value.
+    const agrees = ({ result }: Step): boolean => name !== path.at(-1) || result === "" || result === read.result;
+    const writer = run.lastBefore(read, writes, agrees);
+    if (writer !== undefined) return writer;
+  }
+  return undefined;
+}
+
+/** Returns the reads from which a step's values were computed, following variables and calls within its turn. */
+export function inputsOf(run: Recording, step: Step): Step[] {
+  const inputs = new Set(readsOf(run, step));
+  for (const read of inputs) {
+    const source = inputs.size < INPUTS_MAX ? inTurnOf(step, sourceOf(run, read)) : undefined;
+    for (const each of source === undefined ? [] : readsOf(run, source)) inputs.add(each);
+  }
+  return [...inputs];
+}
+
+/** Returns the fields of a server's state from which the values of some steps were computed. */
+export function fieldsBehind(run: Recording, steps: readonly Step[]): string[] {
+  const paths = steps.flatMap((step) => inputsOf(run, step)).map(({ probe }) => pathOf(probe));
+  return [...new Set(paths.flatMap(([root, ...fields]) => (isMessage(root) ? [] : fields)))];
+}
+
+/** Returns the last assignments elsewhere to the fields that a step and its condition depend on, the rarest first. */
+export function causesOf(run: Recording, step: Step): Step[] {
+  const { outline } = run;
+  const isElsewhere = ({ probe, turn }: Step): boolean =>
+    turn.previous !== undefined &&
+    !run.isRoutine(probe) &&
+    (turn !== step.turn || outline.hostOf(probe) !== outline.hostOf(step.probe));
+  const turnsOf = ({ probe }: Step): number => run.lines.countOf(outline.around(probe).at(0));
+  const assignments = (field: string): Probe[] => outline.writersOf(field).filter(({ kind }) => kind === "write");
+  return fieldsBehind(run, [step, ...guardsOf(run, step).slice(0, 1)])
+    .flatMap((field) => run.lastBefore(step, assignments(field), isElsewhere) ?? [])
+    .sort((a, b) => turnsOf(a) - turnsOf(b) || b.turn.n - a.turn.n);
+}
+
+/** Returns the outermost condition that checked a message's field before a step used that field. */
+export function validatorOf(run: Recording, step: Step): Step | undefined {
+  const fieldsOf = (each: Step): string[] =>
+    inputsOf(run, each).flatMap(({ probe }) =>
+      isMessage(pathOf(probe)[0]) && pathOf(probe).length > 1 ? probe.text : [],
+    );
+  const used = fieldsOf(step);
+  return conditionsOf(run, step).findLast((test) => fieldsOf(test).some((field) => used.includes(field)));
+}
+
+/** Returns the step that chose the number of a write. A function that stores its argument leaves that to its caller. */
+export function chooserOf(run: Recording, write: Step | undefined): Step | undefined {
+  const isCopied = ({ probe, result }: Step): boolean =>
+    pathOf(probe).length === 1 && /^\d+$/.test(result) && [result, ""].includes(write!.result);
+  const copied = write && readsOf(run, write).findLast(isCopied);
+  const source = copied && sourceOf(run, copied);
+  return source?.probe.kind === "call" ? chooserOf(run, { ...source, result: copied!.result }) : write;
+}
+
+/** Follows a value that is only passed to a function, to the step at which that function reads it. */
+export function useOf(run: Recording, read: Step): Step {
+  const calls = run.lines.executionOf(read).filter(({ probe }) => probe.kind === "call");
+  const names = calls.map(({ probe }) => pathOf(probe).at(-1));
+  const isUse = ({ probe, result }: Step): boolean =>
+    result === read.result && pathOf(probe).length === 1 && names.includes(run.outline.hostOf(probe)?.name ?? "");
+  return (
+    run.lines
+      .stepsOf(read.turn)
+      .slice(read.position + 1)
+      .find(isUse) ?? read
+  );
+}

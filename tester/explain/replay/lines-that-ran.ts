@@ -1,0 +1,269 @@
+/**
+ * Finds which of the submission's lines ran during a given event, using the branches logged during an inspected run.
+ */
+import type { Branch, Code, Probe } from "../../engine/realm/program";
+import { placeIn, type NodeId, type TraceEvent } from "../../engine/trace/event";
+import type { Inspected } from "../../engine/trace/inspected";
+import { loggedTurns, type LoggedTurn } from "./logged-turns";
+import { executionsOf, reportsIn, valuesIn, type ProbedValue, type Step } from "./probed";
+import { isSameFunction, type ListedLine } from "./ran-line";
+
+/** A line that ran. */
+export interface RanLine extends ListedLine {
+  /** Set if the line is the first line of its function, or continues a statement from an earlier line. */
+  part?: "head" | "continuation" | undefined;
+}
+
+/** The lines of one turn. Files and functions are in order of first execution, and lines are in source order. */
+export interface RanEvent {
+  n: number;
+  atUs: number;
+  server: NodeId;
+  /** The server's name, such as `S1`. */
+  name: string;
+  lines: RanLine[];
+}
+
+export type SourceLine = Pick<RanLine, "file" | "line">;
+
+const RARE_MAX = 3;
+
+/** Matches the same line breaks that source maps count. */
+export const LINE_BREAK = /\r\n?|[\n\u2028\u2029]/;
+
+/** Matches a line with no content of its own, such as `} else {`. */
+const BARE = /^\W*(else|try|do|finally|catch\s*(\(\w*\))?)?\W*$/;
+
+/** A condition's outcome in one turn, and the number of turns with the same and with the opposite outcome. */
+interface Tested {
+  outcome: RanLine["outcome"];
+  turns: number;
+  otherTurns: number;
+}
+
+export class RunLines {
+  private readonly turns: ReadonlyMap<number, LoggedTurn>;
+  private readonly branches: readonly Branch[];
+  private readonly probes: readonly Probe[];
+  private readonly texts: ReadonlyMap<string, string[]>;
+  /** The number of turns in which each branch ran. */
+  private readonly counts = new Map<Branch, number>();
+  /** The branches of the outermost condition on each line, keyed by `file:line`. */
+  private readonly tests = new Map<string, Branch[]>();
+  /** The `file:line` of every line where a statement starts. */
+  private readonly statements: ReadonlySet<string>;
+  private readonly paths = new Map<string, Branch[]>();
+  private readonly known = new Map<string, RanLine[]>();
+  private readonly steps = new Map<LoggedTurn, Step[]>();
+
+  constructor(
+    private readonly events: readonly TraceEvent[],
+    states: readonly Inspected[],
+    code: Code,
+  ) {
+    const { branches = [], probes = [], texts = {} } = code;
+    this.probes = probes;
+    this.turns = loggedTurns(events, states);
+    this.branches = branches;
+    this.texts = new Map(Object.entries(texts).map(([file, text]) => [file, text.split(LINE_BREAK)]));
+    this.statements = new Set(branches.flatMap(({ file, lines }) => lines.map((line) => `${file}:${line}`)));
+    const times = new Map<string, number>();
+    for (const { ran = "" } of states) times.set(ran, (times.get(ran) ?? 0) + 1);
+    for (const [ran, turns] of times)
+      for (const branch of this.quotableIn(ran)) this.counts.set(branch, this.countOf(branch) + turns);
+    const isOperand = ({ kind }: Branch): number => Number(kind === "operand");
+    for (const branch of branches.filter(({ test }) => test).sort((a, b) => isOperand(a) - isOperand(b))) {
+      const place = `${branch.file}:${branch.decidedAt}`;
+      const others = this.tests.get(place) ?? [];
+      if (others.every(({ test }) => test!.id === branch.test!.id)) this.tests.set(place, [...others, branch]);
+    }
+  }
+
+  /** Returns the turn that event `n` belongs to, either as its trigger or as an effect. */
+  turnAt(n: number): LoggedTurn | undefined {
+    return this.turns.get(n);
+  }
+
+  /** Returns the branches that ran in a turn, in the order of their first execution. */
+  branchesOf({ ran }: Pick<LoggedTurn, "ran">): readonly Branch[] {
+    if (!this.paths.has(ran)) {
+      const numbers = ran.split(",").slice(1);
+      this.paths.set(
+        ran,
+        numbers.flatMap((number) => this.branches[Number(number)] ?? []),
+      );
+    }
+    return this.paths.get(ran)!;
+  }
+
+  /** Returns the lines that ran in a turn. Turns that ran the same code share one cached list. */
+  linesOf({ ran, frames }: LoggedTurn): RanLine[] {
+    const key = `${ran} ${frames.join()}`;
+    if (!this.known.has(key)) this.known.set(key, beforeThrow(this.listed(this.quotableIn(ran)), frames));
+    return this.known.get(key)!;
+  }
+
+  /** Returns what the probes reported in a turn. */
+  stepsOf(turn: LoggedTurn): Step[] {
+    if (!this.steps.has(turn))
+      this.steps.set(
+        turn,
+        reportsIn(turn.probed, this.probes).map(({ probe, result }, position) => ({ probe, result, turn, position })),
+      );
+    return this.steps.get(turn)!;
+  }
+
+  /** Returns each execution, in a turn, of the statement that starts or continues at a line. */
+  executionsOf(turn: LoggedTurn, place: SourceLine): Step[][] {
+    const last = this.lastLineOf(place);
+    const isOwn = ({ probe: { file, line } }: Step): boolean =>
+      file === place.file && line >= place.line && line <= last;
+    return executionsOf(this.stepsOf(turn).filter((step) => isOwn(step) && !endsWait(step)));
+  }
+
+  /** Returns the steps of the same execution of a step's statement. A field of a new object counts as a statement. */
+  executionOf({ turn, probe, position }: Step): Step[] {
+    const isStart = (line: number): boolean => line <= 1 || this.statements.has(`${probe.file}:${line}`);
+    let { line } = probe;
+    while (probe.kind !== "field" && !isStart(line)) line--;
+    const executions = this.executionsOf(
+      turn,
+      this.lastLineOf({ ...probe, line }) < probe.line ? probe : { ...probe, line },
+    );
+    return executions.find((steps) => steps.some((step) => step.position === position)) ?? [];
+  }
+
+  /**
+   * Returns the values that a line read in a turn: by default, the last time that it ran, or the time that it threw.
+   */
+  valuesOf(turn: LoggedTurn, place: SourceLine, execution = this.lastExecution(turn, place)): ProbedValue[] {
+    const source = this.texts.get(place.file)?.slice(place.line - 1, this.lastLineOf(place)) ?? [];
+    return valuesIn(execution ?? [], source.join("\n"), this.events[turn.n].atUs);
+  }
+
+  /**
+   * A turn goes on after an async function throws, so the line may run again. The execution that threw is the one that
+   * read the least. If all read the same, it is known only if nothing ran after it.
+   */
+  lastExecution(turn: LoggedTurn, place: SourceLine): Step[] | undefined {
+    // A long loop may also report the end of an earlier pass, which starts with another probe.
+    const executions = this.executionsOf(turn, place).filter(([{ probe }], _, all) => probe === all.at(-1)![0].probe);
+    const hasThrown = turn.frames.some((frame) => `${placeIn([frame])}:`.startsWith(`${place.file}:${place.line}:`));
+    if (!hasThrown || executions.length === 1) return executions.at(-1);
+    const [least, ...others] = executions.sort((a, b) => a.length - b.length);
+    if (others.some(({ length }) => length > least.length)) return least;
+    return this.stepsOf(turn).at(-1) === others.at(-1)?.at(-1) ? others.at(-1) : undefined;
+  }
+
+  /** Returns the last of the further indented lines that continue a line. */
+  private lastLineOf({ file, line }: SourceLine): number {
+    const source = this.texts.get(file) ?? [];
+    const indentOf = (number: number): number => source[number - 1]?.search(/\S/) ?? -1;
+    const continues = (next: number): boolean =>
+      !this.statements.has(`${file}:${next}`) && indentOf(next) > indentOf(line);
+    let last = line;
+    while (continues(last + 1)) last++;
+    return last;
+  }
+
+  /** Returns the branches listed in `ran`, except those in files that must not be quoted. */
+  private quotableIn(ran: string): Branch[] {
+    return this.branchesOf({ ran }).filter(({ file }) => this.texts.has(file));
+  }
+
+  /** Returns the number of turns in which a branch ran. */
+  countOf(branch: Branch | undefined): number {
+    return (branch && this.counts.get(branch)) ?? 0;
+  }
+
+  private listed(path: readonly Branch[]): RanLine[] {
+    const ran = new Set(path);
+    const active = new Set(path.map((branch) => this.functionOf(branch)));
+    const lines = new Map<string, RanLine>();
+    const tested = new Map<RanLine, Tested>();
+    const add = (branch: Branch, line: number, within: Branch): void => {
+      const { file } = branch;
+      const place = `${file}:${line}`;
+      const text = this.texts.get(file)![line - 1] ?? "";
+      if (lines.has(place) || BARE.test(text)) return;
+      const isHead = line === within.line && within.lines.length > 0 && /[{(]\s*$/.test(text);
+      const part = isHead ? "head" : this.statements.has(place) ? undefined : "continuation";
+      const test = this.tested(place, ran);
+      const { name } = within;
+      lines.set(place, { file, line, text, outcome: test?.outcome, within: { line: within.line, name }, part });
+      if (test !== undefined) tested.set(lines.get(place)!, test);
+    };
+    for (const branch of path) {
+      const within = this.hostOf(branch, active);
+      // Add the condition's line too. After an await, a loop's condition may run in a later turn than the code before
+      // the loop.
+      const decided = branch.kind === "block" || branch.kind === "no else" ? [branch.decidedAt] : [];
+      for (const line of [...decided, ...branch.lines, ...(branch.moreLines ?? [])]) add(branch, line, within);
+    }
+    markRare(tested);
+    return inReadingOrder([...lines.values()]);
+  }
+
+  private tested(place: string, ran: ReadonlySet<Branch>): Tested | undefined {
+    const branches = this.tests.get(place);
+    if (branches === undefined) return undefined;
+    const [taken, other] = [...branches].sort(
+      (a, b) => Number(ran.has(b)) - Number(ran.has(a)) || this.countOf(a) - this.countOf(b),
+    ) as [Branch, Branch?];
+    // A loop has only one branch, its body. If the body didn't run, the condition was false.
+    if (!ran.has(taken)) return other === undefined ? { outcome: "false", turns: 0, otherTurns: 0 } : undefined;
+    const outcome = other !== undefined && ran.has(other) ? "both" : taken.test!.isTrue ? "true" : "false";
+    return { outcome, turns: this.countOf(taken), otherTurns: this.countOf(other) };
+  }
+
+  /** Returns the function that contains a branch, or the branch itself if it is outside any function. */
+  private functionOf(branch: Branch): Branch {
+    return branch.kind === "function" || branch.within === undefined
+      ? branch
+      : this.functionOf(this.branches[branch.within]);
+  }
+
+  /**
+   * Returns the function to list a branch under. A callback is listed under its enclosing function, if that also ran.
+   */
+  private hostOf(branch: Branch, active: ReadonlySet<Branch>): Branch {
+    const own = this.functionOf(branch);
+    const outer = own.within === undefined ? undefined : this.functionOf(this.branches[own.within]);
+    return own.name === undefined && outer !== undefined && active.has(outer) ? this.hostOf(outer, active) : own;
+  }
+}
+
+function endsWait({ probe, result }: Step): boolean {
+  return probe.kind === "wait" && result.startsWith("-");
+}
+
+/** Marks the rarest outcomes. An outcome is rare only if the opposite outcome was more frequent. */
+function markRare(tested: ReadonlyMap<RanLine, Tested>): void {
+  const unusual = [...tested].filter(([, { turns, otherTurns }]) => turns < otherTurns);
+  unusual.sort(([, a], [, b]) => a.turns - b.turns || b.otherTurns - a.otherTurns);
+  for (const [line] of unusual.slice(0, RARE_MAX)) line.rare = true;
+}
+
+function inReadingOrder(lines: readonly RanLine[]): RanLine[] {
+  const ranked = lines.map((line) => ({
+    line,
+    file: lines.findIndex(({ file }) => file === line.file),
+    within: lines.findIndex((other) => isSameFunction(line, other)),
+  }));
+  return ranked
+    .sort((a, b) => a.file - b.file || a.within - b.within || a.line.line - b.line.line)
+    .map(({ line }) => line);
+}
+
+/**
+ * Drops the lines after the throw in each function on the stack. They never ran, but entering a branch logs all its
+ * lines.
+ */
+function beforeThrow(lines: RanLine[], frames: readonly string[]): RanLine[] {
+  const places = frames.map((frame) => placeIn([frame]) ?? "");
+  const last = lines.filter(({ file, line }) => places.some((place) => `${place}:`.startsWith(`${file}:${line}:`)));
+  return lines.filter((each) => {
+    const own = last.filter((other) => isSameFunction(each, other));
+    return own.length === 0 || own.some(({ line }) => each.line <= line);
+  });
+}

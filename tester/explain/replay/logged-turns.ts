@@ -1,0 +1,71 @@
+/** Maps each event of a trace to the logged turn that handled or produced it. */
+import type { NodeId, TraceEvent } from "../../engine/trace/event";
+import type { Inspected } from "../../engine/trace/inspected";
+import { isTrigger, partOf } from "../../engine/trace/turns";
+
+export interface LoggedTurn {
+  server: NodeId;
+  /** The number of its first event. */
+  n: number;
+  /** The node's turn before this one, unless the node has just booted. */
+  previous: LoggedTurn | undefined;
+  trigger: TraceEvent | undefined;
+  effects: readonly TraceEvent[];
+  /** Whether the turn wasn't recorded. Then the node's later turns weren't either, until it boots again. */
+  isLost: boolean;
+  /** See {@link Inspected.ran}. */
+  ran: string;
+  /** See {@link Inspected.probed}. */
+  probed: string;
+  /** The stack of the error that ended the turn, if any. */
+  frames: readonly string[];
+}
+
+/** A node's events that have not been assigned to a turn yet. */
+interface UnassignedEvents {
+  triggers: TraceEvent[];
+  effects: TraceEvent[];
+  isPaused: boolean;
+  latest?: LoggedTurn;
+}
+
+/**
+ * The triggers that are messages. A message is handled after the other triggers that were recorded at the same time.
+ */
+const MESSAGES: ReadonlySet<string> = new Set(["deliver", "return", "noreply"]);
+
+/**
+ * Maps each trigger and effect to its turn, by event number. `states` is needed to separate the turns that follow a
+ * pause.
+ */
+export function loggedTurns(events: readonly TraceEvent[], states: readonly Inspected[]): Map<number, LoggedTurn> {
+  const turns = new Map<number, LoggedTurn>();
+  const nodes = new Map<NodeId, UnassignedEvents>();
+  let next = 0;
+  for (const event of events) {
+    if (event.kind === "boot") nodes.set(event.server, { triggers: [], effects: [], isPaused: false });
+    const node = "server" in event ? nodes.get(event.server) : undefined;
+    if (node !== undefined) take(node, event);
+    for (; next < states.length && states[next].n <= event.n; next++) {
+      const turn = endTurn(nodes.get(states[next].server), states[next]);
+      for (const { n } of [turn.trigger ?? [], turn.effects].flat()) turns.set(n, turn);
+    }
+  }
+  return turns;
+}
+
+function endTurn(node: UnassignedEvents | undefined, { server, n, ran, probed = "" }: Inspected): LoggedTurn {
+  const [trigger, effects = []] = [node?.triggers.shift(), node?.effects.splice(0)];
+  const frames = effects.flatMap((effect) => (effect.kind === "throw" ? effect.error.frames : []));
+  const place = { server, n: (trigger ?? effects.at(0))?.n ?? n, previous: node?.latest };
+  const turn = { ...place, trigger, effects, ran: ran ?? "", probed, frames, isLost: ran === undefined };
+  if (node !== undefined) node.latest = turn;
+  return turn;
+}
+
+function take(node: UnassignedEvents, event: TraceEvent): void {
+  if (event.kind === "pause" || event.kind === "resume") node.isPaused = event.kind === "pause";
+  else if (isTrigger(event)) node.triggers[node.isPaused || MESSAGES.has(event.kind) ? "push" : "unshift"](event);
+  else if (partOf(event) !== "other" || (event.kind === "crash" && event.kept + event.cut > 0))
+    node.effects.push(event);
+}

@@ -1,0 +1,45 @@
+/** Reads the names in a probe's expression, and tells which of them it writes. */
+import type { Probe } from "../../engine/realm/program";
+
+/** The methods that change the object they are called on. */
+const MUTATOR = /^(push|pop|splice|(un)?shift|set|add|delete|clear|fill|append|truncate\w*|reset|send)$/i;
+
+const MESSAGE = /^(args?|re(q|quest|ply|s|sp|sponse|sult)|msg|message)\d*$|(Args|Reply|Msg)$/;
+
+const paths = new WeakMap<Probe, string[]>();
+
+/** Returns the names outside of all brackets: `this.log[i].term` gives `this`, `log` and `term`. */
+export function pathOf(probe: Probe): string[] {
+  if (!paths.has(probe)) {
+    let depth = 0;
+    const parts = probe.text.replace(/^len\((.*)\)$/, "$1").match(/[\w$]+|[([]|[)\]]/g) ?? [];
+    const isOuter = (part: string): boolean =>
+      "([".includes(part) ? depth++ < 0 : ")]".includes(part) ? depth-- < 0 : depth === 0 && part !== "length";
+    paths.set(probe, parts.filter(isOuter));
+  }
+  return paths.get(probe)!;
+}
+
+/** Whether a variable holds a message, judging by the names that almost every program gives to those. */
+export function isMessage(variable: string): boolean {
+  return MESSAGE.test(variable);
+}
+
+/** Returns the path of what a probe changes, which is empty if it changes nothing. */
+export function targetOf(probe: Probe): string[] {
+  const path = pathOf(probe);
+  if (probe.kind === "write" || probe.kind === "field") return path;
+  return probe.kind === "call" && MUTATOR.test(path.at(-1) ?? "") ? path.slice(0, -1) : [];
+}
+
+/** Returns the name of the field of a server's state that a probe changes. Local variables and messages don't count. */
+export function changedField(probe: Probe): string | undefined {
+  const target = targetOf(probe);
+  return target.length > 1 && !isMessage(target[0]) ? target.at(-1) : undefined;
+}
+
+/** Returns the name of the field that a probe sets in a message, or in any other new object. */
+export function builtField(probe: Probe): string | undefined {
+  const target = targetOf(probe);
+  return probe.kind === "field" || (target.length > 1 && isMessage(target[0])) ? target.at(-1) : undefined;
+}

@@ -1,0 +1,100 @@
+/** A program's structure, as its branches and probes show it: what encloses a step, and what calls a function. */
+import { groupBy } from "../../base/group-by";
+import type { Branch, Code, Probe } from "../../engine/realm/program";
+import { LINE_BREAK, type SourceLine } from "./lines-that-ran";
+import { changedField, pathOf } from "./names";
+
+export type ProbeFilter = (probe: Probe) => boolean;
+
+const SHORT_LINES = 4;
+const LOOP = /^[\s}]*(\w+: )?(for|while|do)\b/;
+
+export class Outline {
+  readonly probes: readonly Probe[];
+  private readonly branches: readonly Branch[];
+  private readonly texts: ReadonlyMap<string, string[]>;
+  private readonly byFunction: ReadonlyMap<Branch, Branch[]>;
+  private readonly byName: ReadonlyMap<string, [string, Probe][]>;
+  private readonly numbers: ReadonlyMap<Probe, number>;
+
+  constructor({ branches = [], probes = [], texts = {} }: Code) {
+    this.branches = branches;
+    this.probes = probes;
+    this.texts = new Map(Object.entries(texts).map(([file, text]) => [file, text.split(LINE_BREAK)]));
+    this.byFunction = groupBy(branches, (branch) => this.functionOf(branch));
+    const names = probes.flatMap((probe) => [...new Set(pathOf(probe))].map((name): [string, Probe] => [name, probe]));
+    this.byName = groupBy(names, ([name]) => name);
+    this.numbers = new Map(probes.map((probe, number) => [probe, number]));
+  }
+
+  numberOf(probe: Probe): number {
+    return this.numbers.get(probe) ?? -1;
+  }
+
+  /** Returns the probes whose expression has a name outside of its brackets, and that pass a filter. */
+  named(name: string | undefined, filter: ProbeFilter): Probe[] {
+    return (this.byName.get(name ?? "") ?? []).map(([, probe]) => probe).filter(filter);
+  }
+
+  /** Returns the probes that change a field of a server's state. */
+  writersOf(field: string | undefined): Probe[] {
+    return this.named(field, (probe) => changedField(probe) === field);
+  }
+
+  textAt({ file, line }: SourceLine): string {
+    return this.texts.get(file)?.[line - 1] ?? "";
+  }
+
+  /** Returns the branches around a probe or a branch, innermost first. The last one is the function. */
+  around({ within }: Pick<Probe, "within">): Branch[] {
+    if (within === undefined) return [];
+    const branch = this.branches[within];
+    return branch.kind === "function" ? [branch] : [branch, ...this.around(branch)];
+  }
+
+  functionOf(branch: Branch): Branch {
+    return branch.kind === "function" ? branch : (this.around(branch).at(-1) ?? branch);
+  }
+
+  /** Returns the innermost function with a name, so that a callback counts as part of the function that holds it. */
+  hostOf(part: Pick<Probe, "within">): Branch | undefined {
+    const own = this.around(part).at(-1);
+    return own === undefined || own.name !== undefined ? own : (this.hostOf(own) ?? own);
+  }
+
+  /** Returns a function's own branches, without those of the functions inside it. */
+  branchesIn(outer: Branch): readonly Branch[] {
+    return this.byFunction.get(outer) ?? [];
+  }
+
+  /** Whether a probe's function is only a few lines without a loop, such as an accessor. */
+  isInShortFunction(probe: Probe): boolean {
+    const own = this.byFunction.get(this.hostOf(probe)!) ?? [];
+    return new Set(own.flatMap(({ lines }) => lines)).size <= SHORT_LINES && !own.some((each) => this.isLoop(each));
+  }
+
+  /** Returns the probe of the condition that selects a branch, if it has one. */
+  testsOf({ test, file }: Branch): Probe[] {
+    return test === undefined ? [] : this.probes.filter((probe) => probe.id === test.id && probe.file === file);
+  }
+
+  isLoop({ kind, file, decidedAt }: Branch): boolean {
+    return kind === "block" && LOOP.test(this.textAt({ file, line: decidedAt }));
+  }
+
+  /** Returns the probes that match the first filter that matches any. */
+  find(...filters: readonly ProbeFilter[]): Probe[] {
+    const lists = filters.map((filter) => this.probes.filter((each) => filter(each)));
+    return lists.find(({ length }) => length > 0) ?? [];
+  }
+
+  /** Returns the calls of a function, or else the places that pass it on. A callback has the place where it stands. */
+  callersOf({ name, file, line, within }: Branch): Probe[] {
+    if (name === undefined) return within === undefined ? [] : [{ kind: "call", file, line, within, text: "" }];
+    const calls = this.named(name, (probe) => probe.kind === "call" && pathOf(probe).at(-1) === name);
+    // A method of a field, such as `this.queue.push`, counts only if nothing else has that name.
+    const direct = calls.filter((probe) => pathOf(probe).length <= 2);
+    if (calls.length > 0) return direct.length > 0 ? direct : calls;
+    return this.named(name, ({ kind }) => kind === "read" || kind === "call");
+  }
+}

@@ -1,0 +1,29 @@
+/** A line of the submission that ran in an event. The terminal and the pages show lists of them. */
+
+export interface ListedLine {
+  /** Relative to the submission's folder. */
+  file: string;
+  line: number;
+  /** The source text, including its indentation. */
+  text: string;
+  /** The outcome of the line's condition. It is "both" if the condition ran several times with different outcomes. */
+  outcome?: "true" | "false" | "both" | undefined;
+  /** Set if this outcome is among the rarest in the run. */
+  rare?: true | undefined;
+  /** The enclosing function: its first line, and its name if it has one. */
+  within: { line: number; name?: string | undefined };
+}
+
+export function isSameFunction(a: ListedLine, b: ListedLine | undefined): boolean {
+  return a.file === b?.file && a.within.line === b.within.line;
+}
+
+const OUTCOMES = { true: "true", false: "false", both: "true, and also false" };
+
+/** Gives an outcome only if the line starts with its condition, so that it is clear what was true. */
+export function conditionNote({ text, outcome }: Pick<ListedLine, "text" | "outcome">): string | undefined {
+  if (outcome === undefined || !/^[\s}]*(else )?(if|while|for(?! ?(await )?\()(?!.*;))\b/.test(text)) return undefined;
+  // If the condition continues below, the part on this line may have had the other outcome.
+  const isOpen = text.split("(").length > text.split(")").length || /(&&|\|\|)\s*(\/\/.*)?$/.test(text);
+  return `${isOpen ? "the whole condition" : "this"} was ${OUTCOMES[outcome]}`;
+}

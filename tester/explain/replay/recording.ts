@@ -1,0 +1,107 @@
+/** An inspected run as a sequence of steps: each read, write, call, test and wait of the submission. */
+import { groupBy } from "../../base/group-by";
+import type { Branch, Code, Probe } from "../../engine/realm/program";
+import { nameOf, secondsOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
+import type { Inspected } from "../../engine/trace/inspected";
+import { RunLines, type SourceLine } from "./lines-that-ran";
+import type { LoggedTurn } from "./logged-turns";
+import { Outline } from "./outline";
+import type { Step } from "./probed";
+
+/** A step that a frame may mark. */
+export interface Hit extends Step {
+  column?: number | undefined;
+  note?: string | undefined;
+  /** A sentence about what happens at this step. */
+  says?: string | undefined;
+}
+
+/** A moment in a turn: just before the step at `position`. */
+type Moment = Pick<Step, "turn" | "position">;
+
+/** A function is routine if more than this share of the paths through the program include it. */
+const ROUTINE_SHARE = 0.6;
+
+export class Recording {
+  readonly lines: RunLines;
+  readonly outline: Outline;
+  /** The functions that are part of most paths through the program. */
+  private readonly routines: ReadonlySet<Branch>;
+  private requests: ReadonlyMap<number, EventOf<"send">> | undefined;
+
+  constructor(
+    readonly events: readonly TraceEvent[],
+    states: readonly Inspected[],
+    readonly code: Code,
+  ) {
+    this.lines = new RunLines(events, states, code);
+    this.outline = new Outline(code);
+    const paths = [...new Set(states.map(({ ran = "" }) => ran))].map((ran) => this.lines.branchesOf({ ran }));
+    const uses = groupBy(paths.flat(), (branch) => branch);
+    this.routines = new Set(paths.flat().filter((branch) => uses.get(branch)!.length > ROUTINE_SHARE * paths.length));
+  }
+
+  /** Whether a probe is in code that runs whatever happens, such as a driver or `getState`. It explains little. */
+  isRoutine(probe: Probe): boolean {
+    return this.routines.has(this.outline.around(probe).at(-1)!);
+  }
+
+  get servers(): number {
+    return (this.events[0] as EventOf<"run">).servers;
+  }
+
+  nameOf(node: NodeId): string {
+    return nameOf(node, this.servers);
+  }
+
+  requestOf(call: number): EventOf<"send"> | undefined {
+    this.requests ??= new Map(this.events.flatMap((event) => (event.kind === "send" ? [[event.call, event]] : [])));
+    return this.requests.get(call);
+  }
+
+  timeOf({ n }: LoggedTurn): string {
+    return secondsOf(this.events[n].atUs);
+  }
+
+  /** Returns a node's last recorded turn up to event `n`. */
+  lastTurn(node: NodeId, n: number): LoggedTurn | undefined {
+    for (let at = Math.min(n, this.events.length - 1); at >= 0; at--) {
+      const turn = this.lines.turnAt(at);
+      if (turn?.server === node && !turn.isLost) return turn;
+    }
+    return undefined;
+  }
+
+  /**
+   * Returns a node's last step before a moment, among those at some probes that pass `fits`. The search ends at the
+   * node's boot, or where the recording has a gap.
+   */
+  lastBefore({ turn, position }: Moment, probes: readonly Probe[], fits?: (step: Step) => boolean): Step | undefined {
+    if (probes.length === 0) return undefined;
+    // Most turns have none of these probes, and aren't worth parsing.
+    const mention = new RegExp(`^(?:${probes.map((probe) => this.outline.numberOf(probe)).join("|")}) `, "m");
+    for (let each: LoggedTurn | undefined = turn; each?.probed.startsWith("?") === false; each = each.previous) {
+      const steps = mention.test(each.probed) ? this.lines.stepsOf(each) : [];
+      const earlier = each === turn ? steps.slice(0, Math.max(0, position)) : steps;
+      const found = earlier.findLast((step) => probes.includes(step.probe) && (fits?.(step) ?? true));
+      if (found !== undefined) return found;
+    }
+    return undefined;
+  }
+
+  /** Returns a hit at a line that may have no step, such as a `return`. */
+  hitAt(turn: LoggedTurn, { file, line }: SourceLine, note?: string): Hit {
+    const step = this.lines.lastExecution(turn, { file, line })?.findLast(({ probe }) => probe.line === line);
+    const { within } = this.outline.probes.find((probe) => probe.file === file && probe.line === line) ?? {};
+    return { probe: { kind: "call", file, line, within, text: "" }, result: "", turn, position: -1, ...step, note };
+  }
+}
+
+export function endOf(turn: LoggedTurn): Moment {
+  return { turn, position: Infinity };
+}
+
+/** Formats a line for a sentence: `raft.ts:141`. */
+export function placeOf({ file, line }: SourceLine): string {
+  return `${file.replace(/.*\//, "")}:${line}`;
+}

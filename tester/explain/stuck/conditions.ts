@@ -1,0 +1,91 @@
+/** Finds the condition that turned a node away from a step. */
+import type { Branch, Probe } from "../../engine/realm/program";
+import { readsOf } from "../replay/flow";
+import type { LoggedTurn } from "../replay/logged-turns";
+import { pathOf } from "../replay/names";
+import type { Outline } from "../replay/outline";
+import type { Step } from "../replay/probed";
+import { placeOf, type Recording } from "../replay/recording";
+import type { Blocker } from "./waits";
+
+/** A condition on the way to a target, and the result that leads away from it. */
+interface Fork {
+  branch: Branch;
+  result: boolean;
+  /** Whether it ends a loop that holds the target. */
+  endsLoop?: boolean;
+}
+
+function leaves(outline: Outline, { file, lines }: Branch, how: RegExp): boolean {
+  return lines.some((line) => how.test(outline.textAt({ file, line })));
+}
+
+/** Returns the decisions that can keep `branch` from running, once the branch around it runs. */
+function forksAt(outline: Outline, branch: Branch): Fork[] {
+  const own = outline.branchesIn(outline.functionOf(branch));
+  const isLoop = outline.isLoop(branch);
+  const isExit = (each: Branch): boolean => {
+    if (branch.kind === "rest")
+      return (
+        each.decidedAt >= branch.decidedAt &&
+        own.indexOf(each) < own.indexOf(branch) &&
+        leaves(outline, each, /\b(return|continue)\b/)
+      );
+    return isLoop && outline.around(each).includes(branch) && leaves(outline, each, /\b(return|break)\b/);
+  };
+  const exits = own.filter((each) => each.kind === "block" && isExit(each));
+  return [
+    ...(branch.test === undefined ? [] : [{ branch, result: !branch.test.isTrue, endsLoop: isLoop }]),
+    ...exits.map((exit) => ({ branch: exit, result: exit.test?.isTrue === true, endsLoop: isLoop })),
+  ];
+}
+
+/** Every program skips itself in a loop over the peers. */
+function skipsItself(run: Recording, test: Step): boolean {
+  const reads = readsOf(run, test);
+  return reads.length === 2 && reads.some(({ probe }) => /^(me|self|id)$/.test(pathOf(probe).at(-1) ?? ""));
+}
+
+function blockerIn(run: Recording, turn: LoggedTurn, { branch, result }: Fork, target: Probe): Blocker | undefined {
+  const when = `At ${run.timeOf(turn)}, ${run.nameOf(turn.server)}`;
+  const hasRun = run.lines.branchesOf(turn).includes(branch);
+  if (branch.test === undefined) {
+    const exit = { file: branch.file, line: branch.lines.at(-1) ?? branch.line };
+    const says = `${when} didn't reach ${placeOf(target)}, because it left at ${placeOf(exit)}.`;
+    return hasRun ? { ...run.hitAt(turn, exit), kind: "condition", says } : undefined;
+  }
+  const [steps, tests] = [run.lines.stepsOf(turn), run.outline.testsOf(branch)];
+  const test = steps.findLast(({ probe, result: got }) => tests.includes(probe) && got === `${result}`);
+  // A loop that has made a pass ends in the ordinary way.
+  if (test === undefined || skipsItself(run, test) || (hasRun && run.outline.isLoop(branch))) return undefined;
+  const says =
+    target.line === test.probe.line || steps.some(({ probe }) => probe === target)
+      ? `${when} found the condition at ${placeOf(test.probe)} ${result}.`
+      : `${when} didn't reach ${placeOf(target)}, because the condition at ${placeOf(test.probe)} was ${result}.`;
+  return { ...test, kind: "condition", says };
+}
+
+/**
+ * Returns the nearest decision that led away from one of the targets, in the first of the turns in which any did.
+ *
+ * @param isOfLoops whether to look only at decisions that end a loop
+ */
+export function conditionBefore(
+  run: Recording,
+  targets: readonly Probe[],
+  turns: readonly LoggedTurn[],
+  isOfLoops = false,
+): Blocker | undefined {
+  const { outline } = run;
+  const forks = targets
+    .flatMap((target) =>
+      outline.around(target).flatMap((each) => forksAt(outline, each).map((fork) => ({ target, fork }))),
+    )
+    .filter(({ fork }) => !isOfLoops || fork.endsLoop);
+  for (const turn of turns)
+    for (const { target, fork } of forks) {
+      const blocker = blockerIn(run, turn, fork, target);
+      if (blocker !== undefined) return blocker;
+    }
+  return undefined;
+}

@@ -1,0 +1,80 @@
+/** What one node did during a part of an inspected run: its turns, and the waits that they left open. */
+import type { Branch, Probe } from "../../engine/realm/program";
+import type { NodeId, TraceEvent } from "../../engine/trace/event";
+import type { LoggedTurn } from "../replay/logged-turns";
+import type { Outline } from "../replay/outline";
+import type { Step } from "../replay/probed";
+import { endOf, type Recording } from "../replay/recording";
+
+export interface Wait {
+  id: number;
+  probe: Probe;
+  turn: LoggedTurn;
+  /** What it is for, as `Inspected.probed` words it: `reply 5`, `timer` or "". */
+  object: string;
+  /** Whether a later wait has begun at the same place. Then this one holds up only its own task. */
+  isOvertaken?: boolean;
+}
+
+export class Period {
+  readonly outline: Outline;
+  readonly name: string;
+  /** The node's turns from its last boot to the end of the period, latest first. */
+  readonly lifeTurns: LoggedTurn[] = [];
+  /** The period's turns, latest first. */
+  readonly turns: LoggedTurn[];
+  /** The node's events in all of those turns, oldest first. */
+  readonly life: readonly TraceEvent[];
+
+  /** @param from and `to` are event numbers. The turns of both events are part of the period. */
+  constructor(
+    readonly run: Recording,
+    readonly node: NodeId,
+    readonly from: number,
+    readonly to: number,
+  ) {
+    this.outline = run.outline;
+    this.name = run.nameOf(node);
+    const own = run.events.slice(0, to + 1).filter((event) => "server" in event && event.server === node);
+    // If the recording ends early, the last line or wait that is known would mislead.
+    const isKnown = !run.lines.turnAt(own.findLast(({ n }) => run.lines.turnAt(n))?.n ?? -1)?.isLost;
+    for (let turn = run.lastTurn(node, to); isKnown && turn !== undefined; turn = turn.previous)
+      this.lifeTurns.push(turn);
+    const first = run.lines.turnAt(from);
+    this.turns = this.lifeTurns.filter((turn) => turn.n >= from || turn === first);
+    this.life = own.filter(({ n }) => n >= (this.lifeTurns.at(-1)?.n ?? 0));
+  }
+
+  usOf({ n }: Pick<LoggedTurn, "n">): number {
+    return this.run.events[n].atUs;
+  }
+
+  hasRun(turn: LoggedTurn, branch: Branch): boolean {
+    return this.run.lines.branchesOf(turn).includes(branch);
+  }
+
+  /** Returns the last step at one of the probes since the boot. */
+  lastStepAt(probes: readonly Probe[]): Step | undefined {
+    return this.lifeTurns.length === 0 ? undefined : this.run.lastBefore(endOf(this.lifeTurns[0]), probes);
+  }
+
+  /** Returns the waits that are open at the end of the period, oldest first. */
+  openWaits(): Wait[] {
+    const open = new Map<string, Wait>();
+    const latest = new Map<Probe, LoggedTurn>();
+    for (const turn of this.lifeTurns.toReversed())
+      for (const [, number, sign, id, object] of turn.probed.matchAll(/^(\d+) ([+-])(\d+) ?(.*)$/gm)) {
+        const probe = this.outline.probes.at(Number(number));
+        if (probe?.kind !== "wait") continue;
+        if (sign === "-") open.delete(id);
+        else open.set(id, { ...(open.get(id) ?? { id: Number(id), probe, turn }), object });
+        if (sign === "+") latest.set(probe, turn);
+      }
+    return [...open.values()].map((wait) => ({ ...wait, isOvertaken: latest.get(wait.probe) !== wait.turn }));
+  }
+
+  /** Returns the step at which a wait began. */
+  stepOf({ turn, probe, id }: Wait): Step {
+    return this.run.lines.stepsOf(turn).find((step) => step.probe === probe && parseInt(step.result) === id)!;
+  }
+}

@@ -1,0 +1,70 @@
+import fc from "fast-check";
+import { columnsOf } from "./terminal/fitted";
+import { paintFor } from "./terminal/paint";
+import { codeFrame, codeFrames } from "./code-frame";
+import type { Site } from "../explain/locate/site";
+
+const OPTIONS = { impl: "starter", width: 60, paint: paintFor(false) };
+const SITE: Site = {
+  file: "raft.ts",
+  source: ["class A {", "\tring() {", "\t\tif (isLate(now)) return;", "", "\t\tbell();", "\t}", "}"],
+  within: { name: "ring", first: 2, last: 6 },
+  line: 3,
+  weights: [[3, 1]],
+  n: 0,
+  when: "on S0 at 1.320 s",
+  note: "this was true",
+  isOfCondition: true,
+};
+
+test("a frame has consecutive lines of one function, and marks the condition", () => {
+  expect(codeFrame(SITE, OPTIONS)).toEqual([
+    "  starter/raft.ts:3, in ring, on S0 at 1.320 s",
+    "    2 | ring() {",
+    "  > 3 |   if (isLate(now)) return;",
+    "      |       ^^^^^^^^^^^ this was true",
+    "    4 |",
+    "    5 |   bell();",
+    "    6 | }",
+  ]);
+});
+
+test("any source text stays within the rows and columns, and is escaped", () => {
+  const unit = fc.constantFrom("x", " ", "\t", "|", "^", "漢", "\x1b[2J", "##[error]", "\u202e");
+  const text = fc.string({ unit, maxLength: 60, size: "max" });
+  const property = fc.property(text, fc.nat(20), fc.option(fc.nat(90), { nil: undefined }), (code, rows, column) => {
+    const frame = codeFrame({ ...SITE, column, source: SITE.source.map(() => `${code};`) }, OPTIONS, rows);
+    expect(frame.length).toBeLessThanOrEqual(rows);
+    expect(frame.filter((row) => columnsOf(row) > 60 || /\p{C}|##\[/u.test(row))).toEqual([]);
+  });
+  fc.assert(property, { numRuns: 25 });
+});
+
+const LONG: Site = {
+  ...SITE,
+  source: Array.from({ length: 60 }, (_, i) => `step(${i + 1});`),
+  within: { name: "ring", first: 1, last: 30 },
+  line: 15,
+  weights: [[15, 1]],
+  isOfCondition: false,
+};
+
+const numbersIn = (rows: readonly string[]) => rows.flatMap((row) => /^ {2}[> ] +(\d+) \|/.exec(row)?.[1] ?? []).join();
+
+test("a frame moves toward the lines that its marked line depends on", () => {
+  expect(numbersIn(codeFrame(LONG, OPTIONS, 7))).toBe("13,14,15,16,17");
+  expect(numbersIn(codeFrame({ ...LONG, weights: [...LONG.weights, [12, 0.9]] }, OPTIONS, 7))).toBe("12,13,14,15,16");
+});
+
+test("a second frame shows a likely place elsewhere, but not an unlikely one", () => {
+  const other = (weight: number): Site => ({
+    ...LONG,
+    within: { name: "bell", first: 40, last: 44 },
+    line: 42,
+    weights: [[42, weight]],
+  });
+  const frames = codeFrames(LONG, [other(0.9)], OPTIONS, 14);
+  expect([frames.length, frames.filter((row) => row.includes("^")).length]).toEqual([14, 1]);
+  expect(frames.join("\n")).toMatch(/in ring[^]*> 15[^]*in bell[^]*> 42/);
+  expect(codeFrames(LONG, [other(0.4)], OPTIONS, 14)).toEqual(codeFrame(LONG, OPTIONS, 14));
+});

@@ -1,0 +1,137 @@
+/** Formats code frames: consecutive lines of one function, with a marker and a note under one of them. */
+import { codeFrameColumns } from "@babel/code-frame";
+import { cutShown, line, shownLine, type Shown } from "../base/text/shown";
+import { languageOfFile } from "../submission/languages";
+import { secondFrame, windowsOf } from "./frame-windows";
+import { CODE_MAX, pathIn } from "./source-lines";
+import { columnsOf, cutTo, wrapped } from "./terminal/fitted";
+import type { Paint } from "./terminal/paint";
+import { clipped } from "./terminal/rows";
+import type { Site } from "../explain";
+
+/** The maximum height of a frame, including its heading. */
+const FRAME_ROWS = 20;
+/** Limits on the values under the marked line: their number, and their distance from the gutter. */
+const VALUES_MAX = 6;
+const VALUES_INDENT = 10;
+/** Long lines are cut rather than wrapped, if a frame would otherwise have fewer lines than this. */
+const LINES_WANTED = 12;
+
+interface FrameOptions {
+  /** The submission's folder, as the user typed it. */
+  impl: string;
+  width: number;
+  paint: Paint;
+}
+
+/** Returns at most `rows` rows of at most `width` columns, or none if even the marked line doesn't fit. */
+export function codeFrame(site: Site, options: FrameOptions, rows = FRAME_ROWS): Shown[] {
+  const { file, within, when } = site;
+  const name = within.name === undefined ? "" : line`, in ${shownLine(within.name)}`;
+  const headingWith = (path: Shown): Shown => line`  ${path}:${site.line}${name}, ${shownLine(when)}`;
+  const whole = headingWith(pathIn(options.impl, file));
+  const heading = clipped([columnsOf(whole) > options.width ? headingWith(shownLine(file)) : whole], 2, options.width);
+  // A longer frame is better. Among those of one length, it is better to wrap the lines further from the marked one.
+  for (const { first, last } of windowsOf(site)
+    .slice(0, Math.max(0, rows - 1))
+    .reverse())
+    for (const reach of last - first < LINES_WANTED ? [Infinity, 2, site.note === undefined ? -1 : 0] : [Infinity]) {
+      const frame = [...heading, ...rowsFrom(site, first, last, { ...options, reach })];
+      if (frame.length <= Math.min(rows, FRAME_ROWS)) return frame;
+    }
+  return [];
+}
+
+/** Frames a site. If another one is nearly as likely, a second frame shows that too, without a marker. */
+export function codeFrames(site: Site, others: readonly Site[], options: FrameOptions, rows = FRAME_ROWS): Shown[] {
+  const room = Math.min(rows, FRAME_ROWS);
+  // A frame has a heading and a marker, and usually a row of values.
+  const [other, lines = 0] = secondFrame(site, others, room - (site.values?.length ? 3 : 2)) ?? [];
+  const second = other === undefined ? [] : codeFrame({ ...other, note: undefined }, options, lines + 1);
+  const first = codeFrame(site, options, room - second.length);
+  return first.length === 0 ? codeFrame(site, options, room) : [...first, ...second];
+}
+
+function escaped(code: string): Shown {
+  return shownLine(code.replaceAll("\t", "  "));
+}
+
+/** Returns where the marker starts and ends in an escaped line. */
+function spanIn(
+  text: string,
+  { file, source, line: marked, column, isOfCondition }: Site,
+): [start: number, end: number] {
+  if (column !== undefined) {
+    const start = Math.min(escaped(source[marked - 1].slice(0, column - 1)).length, text.length - 1);
+    return [start, start + 1];
+  }
+  const inOtherLanguage = isOfCondition ? languageOfFile(file)?.syntax.conditionIn(text) : undefined;
+  if (inOtherLanguage !== undefined) return inOtherLanguage;
+  const opening = isOfCondition ? /^[\s}]*(else )?(if|while) ?\((?=.)/.exec(text) : null;
+  if (opening === null) return [text.search(/\S/), text.length];
+  let end = opening[0].length;
+  for (let depth = 0; end < text.length && (depth > 0 || text[end] !== ")"); end++)
+    depth += Number(text[end] === "(") - Number(text[end] === ")");
+  return [opening[0].length, end];
+}
+
+/** Wraps the long lines within `reach` lines of the marked one, and cuts the others. */
+function rowsFrom(
+  site: Site,
+  first: number,
+  last: number,
+  { width, paint, reach }: FrameOptions & { reach: number },
+): Shown[] {
+  const texts = site.source.slice(first - 1, last).map((text) => cutShown(escaped(text.trimEnd()), CODE_MAX));
+  const indent = Math.min(...texts.filter(Boolean).map((text) => text.search(/\S/)));
+  const at = site.line - first;
+  const [start, end] = spanIn(texts[at], site).map((offset) => ({ line: site.line, column: offset - indent + 1 }));
+  const code = "\n".repeat(first - 1) + texts.map((text) => text.slice(indent)).join("\n");
+  const rows = codeFrameColumns(code, { start, end }, { linesAbove: at, linesBelow: last - site.line })
+    .split("\n")
+    .map((row) => `  ${row}`);
+  const [marker] = rows.splice(at + 1, 1);
+  // Wrapping may create text that CI reads as a command. Escaping that widens the row, so cut it again.
+  const safe = (row: string): Shown => cutTo(shownLine(row), width);
+  return rows.flatMap((row, i) => {
+    const pieces = Math.abs(i - at) <= reach ? folded(row, width) : [row];
+    if (i !== at) return pieces.map(safe);
+    const under =
+      site.note === undefined ? [] : annotated(pieces.length > 1 ? markerUnder(pieces) : marker, site, width);
+    return [...pieces.map(safe).map(paint.strong), ...under.map(safe).map(paint.bad)];
+  });
+}
+
+/** Wraps a long row. Its later rows have a gutter without a number. */
+function folded(row: string, width: number): string[] {
+  const bar = row.indexOf("|");
+  const indent = Math.min(bar + 1 + row.slice(bar + 1).search(/\S|$/) + 4, Math.floor(width / 2));
+  return wrapped(row, width, indent).map((piece, i) =>
+    i === 0 ? piece : `${" ".repeat(bar)}|${piece.slice(bar + 1)}`,
+  );
+}
+
+/** Columns mean nothing in a wrapped line, so its marker spans the whole line. */
+function markerUnder(pieces: readonly string[]): string {
+  const [margin] = /^[^|]*\| */.exec(pieces[0])!;
+  return margin.replace(/[^|]/g, " ").padEnd(Math.max(...pieces.map(columnsOf)), "^");
+}
+
+/** Returns the marker with its note and the values. Values that don't fit beside the marker get a row of their own. */
+function annotated(marker: string, { note = "", values = [] }: Site, width: number): string[] {
+  const texts = values.slice(0, VALUES_MAX).map(({ text, value }) => escaped(`${text} = ${value}`) as string);
+  const whole = `${marker} ${note}: ${texts.join(", ")}`;
+  if (texts.length > 0 && columnsOf(whole) <= width) return [whole];
+  const margin = marker.slice(0, Math.min(marker.indexOf("^"), marker.indexOf("|") + VALUES_INDENT));
+  const rows = texts.map((_, i) => margin + texts.slice(0, i + 1).join(", "));
+  return [noted(marker, note, width), ...rows.filter((row, i) => i === 0 || columnsOf(row) <= width).slice(-1)];
+}
+
+/**
+ * Puts the note after the marker, which shrinks to make room. If that isn't enough, the note goes before the marker.
+ */
+function noted(marker: string, note: string, width: number): string {
+  const [start, room] = [marker.indexOf("^"), width - note.length - 1];
+  if (start < room) return `${marker.slice(0, room)} ${note}`;
+  return `${marker.slice(0, Math.max(marker.indexOf("|") + 2, start - note.length - 1))}${note} ${marker.slice(start)}`;
+}
