@@ -18,6 +18,7 @@ import { writeClassTo } from "./classroom/classroom";
 import { buildAndRun, raftlab, RESULTS, run, runSuites, say, sayReplaced } from "./commands";
 import { demo } from "./demo/main";
 import { compareEngines, hashedRuns } from "./engines";
+import { measureFrames } from "./frames/main";
 import { bundleSuites } from "./judge/bundle";
 import { JUDGE_PARTS, mutateJudge } from "./judge/main";
 import { expandTildes } from "../../tester/base/platform/tilde";
@@ -163,6 +164,17 @@ function addMutate(tools: Command): void {
     );
 }
 
+function addFrames(tools: Command): void {
+  tools
+    .command("frames")
+    .description("count how often a failure's code frames show the mistake")
+    .argument("[programs...]", "folders with a changes.json (default: those in programs/frames)")
+    .addOption(jobsOption("mistakes"))
+    .option("--fresh", "run the tests again, and don't reuse their failures")
+    .option("--patterns", "also count the right frames that need each pattern on names")
+    .action(exitWith(measureFrames));
+}
+
 function addTrials(tools: Command): void {
   tools.commandsGroup("Check the kit:");
   tools
@@ -306,6 +318,7 @@ const tools = new Command("npm run tools --")
   .exitOverride();
 addMeasurements(tools);
 addMutate(tools);
+addFrames(tools);
 addTrials(tools);
 addWriters(tools);
 addOldNames(tools);

@@ -1,5 +1,5 @@
-/** Checks that the code frame shows the function with the mistake, for mistakes made in the reference. */
-import { codeContextOf } from "../../../tester/report/code-context";
+/** Checks that a code frame shows the function with the mistake, for mistakes made in the reference. */
+import { screenOf } from "../frames/screen";
 import { subjectOf } from "./bank-programs";
 import { withTrial } from "./trial";
 
@@ -15,5 +15,5 @@ test.each([
   const result = await withTrial(subject, new AbortController().signal, async (trial) =>
     trial.inspected((await trial.failureOf({ lab, scenario, seed: 1, edits: "" }))!),
   );
-  expect(codeContextOf(result).site).toMatchObject({ file, within: { name } });
+  expect(screenOf(result)).toMatch(new RegExp(`${file}:\\d+, in ${name},`));
 });

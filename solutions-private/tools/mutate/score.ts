@@ -1,18 +1,12 @@
 /** Scores the diagnosis of a failure, and checks whether the source lines that it shows contain the mutation. */
 import type { ExplainedResult } from "../../../tester/explain/explain";
-import { codeContextOf } from "../../../tester/report/code-context";
-import { paintFor } from "../../../tester/report/terminal/paint";
-import { TerminalReport } from "../../../tester/report/terminal/terminal";
+import { NO_CODE, type Place } from "../frames/mistakes";
+import { framedLines, screenOf } from "../frames/screen";
 import type { Mutation } from "./mutations";
 import type { Trial } from "./trial";
 
 /** The classes of diagnosis, from most to least helpful. A failure gets the best class that applies. */
 export const CLASSES = ["certain", "own-line", "fact", "hint", "nothing"] as const;
-
-export interface Place {
-  file: string;
-  line: number;
-}
 
 export interface ReportedFailure {
   token: string;
@@ -37,18 +31,6 @@ function placesIn(frame: string | undefined): Place[] {
   return file === undefined ? [] : [{ file, line: Number(line) }];
 }
 
-/** Returns the lines of the code frame on the student's screen. */
-function linesOnScreen(result: ExplainedResult): Place[] {
-  let screen = "";
-  const write = (text: string): void => void (screen += text);
-  const options = { write, verbose: false, impl: "starter", paint: paintFor(false), draw: () => "timeline.html" };
-  // Reserve one row of the screen for the error line that `make` prints.
-  new TerminalReport({ ...options, rowsTaken: () => 1 }).early(result);
-  const file = codeContextOf(result).site?.file;
-  if (file === undefined) return [];
-  return [...screen.matchAll(/^ {2}[> ] {1,3}(\d+) \|/gm)].map(([, line]) => ({ file, line: Number(line) }));
-}
-
 export async function saidOf(result: ExplainedResult, trial: Trial): Promise<ReportedFailure> {
   const { run, diagnosis, failure } = result.runReport!;
   const { violation, origin, storm, often } = failure!;
@@ -57,7 +39,7 @@ export async function saidOf(result: ExplainedResult, trial: Trial): Promise<Rep
     ...(storm === undefined ? [] : [{ kind: "storm", text: storm.what }]),
   ];
   const holds = [origin?.isCertain, violation.frames.length > 0, facts.length > 0, origin !== undefined, true];
-  const ran = result.trace !== undefined ? linesOnScreen(await trial.inspected(result)) : [];
+  const ran = result.trace !== undefined ? framedLines(screenOf(await trial.inspected(result))) : [];
   return {
     token: run.token,
     law: violation.law,
@@ -71,9 +53,6 @@ export async function saidOf(result: ExplainedResult, trial: Trial): Promise<Rep
     lines: [...ran, ...placesIn(violation.frames[0]), ...placesIn(storm?.frames[0])],
   };
 }
-
-/** Blank lines, comments, and lines of only brackets and `else`. */
-const NO_CODE = /^([\s()[\]{},;]|else)*(\/\/.*|\/?\*.*)?$/;
 
 /**
  * Whether the lines contain the mutation. A dropped statement can't be shown, so the nearest line of code on either

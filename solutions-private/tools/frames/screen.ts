@@ -1,0 +1,23 @@
+/** Prints a failure as a student sees it, and reads the lines of its code frames back from the screen. */
+import type { ExplainedResult } from "../../../tester/explain/explain";
+import { paintFor } from "../../../tester/report/terminal/paint";
+import { TerminalReport } from "../../../tester/report/terminal/terminal";
+import type { Place } from "./mistakes";
+
+export function screenOf(result: ExplainedResult): string {
+  let screen = "";
+  const write = (text: string): void => void (screen += text);
+  const options = { write, verbose: false, impl: "starter", paint: paintFor(false), draw: () => "timeline.html" };
+  // Reserve one row of the screen for the error line that `make` prints.
+  new TerminalReport({ ...options, rowsTaken: () => 1, rowsAfter: 1 }).early(result);
+  return screen;
+}
+
+export function framedLines(screen: string): Place[] {
+  let file: string | undefined;
+  return screen.split("\n").flatMap((row) => {
+    file = /^ {2}(?:starter\/)?([\w./-]+):\d+, (?:in|on) /.exec(row)?.[1] ?? file;
+    const line = /^ {2}[> ] +(\d+) \|/.exec(row)?.[1];
+    return file === undefined || line === undefined ? [] : { file, line: Number(line) };
+  });
+}
