@@ -12,6 +12,7 @@ export { savedAt, withSavedLogs } from "./raft/saved-logs";
 export { linesOfFailure } from "./replay/failure-lines";
 export { LINE_BREAK, RunLines, type RanLine } from "./replay/lines-that-ran";
 export type { LoggedTurn } from "./replay/logged-turns";
+export { changedField } from "./replay/names";
 export type { ProbedValue } from "./replay/probed";
 export { conditionNote, isSameFunction } from "./replay/ran-line";
 export { runReportOf, withSource, type Failure, type RunReport } from "./run-report";

@@ -1,4 +1,4 @@
-/** Maps each rule to the Figure 2 fields that it concerns, and recognizes the lines that change them. */
+/** Maps each rule to the Figure 2 fields that it concerns. */
 import type { RuleName } from "../../../explain/index";
 
 const FIELDS: Readonly<Partial<Record<RuleName, readonly string[]>>> = {
@@ -45,12 +45,4 @@ export function fieldsOf(rule: string): readonly string[] {
 export function fieldsReadIn(text: string): string[] {
   const reads = text.replace(/\/\/.*/, "").matchAll(/\bthis\.#?(\w+)\b(?!\(|\s*=[^=])/g);
   return [...new Set(Array.from(reads, ([, name]) => name))].filter((name) => !GIVEN.includes(name));
-}
-
-/** Returns a pattern for code that assigns one of these fields or modifies its array. */
-export function changeOf(fields: readonly string[]): RegExp {
-  const field = String.raw`\.#?(${fields.join("|")})\b(\[.*\]|\.length)?`;
-  return new RegExp(
-    String.raw`${field}(\s*([-+]|\?\?)?=(?![=>])|\+\+|--|\.(push|pop|splice|fill)\()|(\+\+|--)\w+${field}`,
-  );
 }

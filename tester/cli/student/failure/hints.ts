@@ -1,13 +1,13 @@
 /** Works out the hints for a failure. Each one says something that the failure's report doesn't. */
 import { joined, line, shownLine, type Shown } from "../../../base/text/shown";
 import { nameOf, secondsOf, type TraceEvent } from "../../../engine/trace/event";
-import { RunLines, traceOf, type ExplainedResult, type RanLine } from "../../../explain/index";
+import { changedField, RunLines, traceOf, type ExplainedResult, type RanLine } from "../../../explain/index";
 import { codeContextOf, type CodeContext } from "../../../report/code-context";
 import { failureText } from "../../../report/failure";
 import { paintFor } from "../../../report/terminal/paint";
 import { protocolIn } from "../../../protocols/protocols";
 import { handoutHint } from "./handout-hint";
-import { changeOf, fieldsOf, fieldsReadIn } from "./hinted-fields";
+import { fieldsOf, fieldsReadIn } from "./hinted-fields";
 
 type HintInputs = Pick<ExplainedResult, "runReport" | "trace" | "states" | "code">;
 
@@ -102,20 +102,16 @@ function lastChanges(
   if (!runReport || !trace || !states || !code) return [];
   const { events } = traceOf(runReport.run, trace);
   const run = new RunLines(events, states, code);
-  const pattern = changeOf(fields);
   const changes = new Map<string, FieldChange>();
   for (const event of events.slice(0, n + 1)) {
     const turn = run.turnAt(event.n);
     if (turn?.trigger !== event || turn.server !== server) continue;
+    const writes = run.stepsOf(turn).filter(({ probe }) => fields.includes(changedField(probe) ?? ""));
     for (const ran of run.linesOf(turn))
-      if (isChange(ran, pattern)) changes.set(`${ran.file}:${ran.line}`, { ...ran, n: event.n, atUs: event.atUs });
+      if (writes.some(({ probe }) => probe.file === ran.file && probe.line === ran.line))
+        changes.set(`${ran.file}:${ran.line}`, { ...ran, n: event.n, atUs: event.atUs });
   }
   return [...changes.values()].sort((a, b) => a.n - b.n).slice(-CHANGES_MAX);
-}
-
-function isChange({ text, outcome }: RanLine, pattern: RegExp): boolean {
-  const isSkipped = outcome === "false" && /^\W*(else )?(if|while|for)\b/.test(text);
-  return !isSkipped && pattern.test(text.replace(/\/\/.*/, ""));
 }
 
 function changeLines({ file, line: number, text, within, n, atUs }: FieldChange): Shown[] {
