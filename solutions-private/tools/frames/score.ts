@@ -37,16 +37,24 @@ export function scoreFrames({ program, places }: Mistake, failure: ScenarioResul
   return { program, verdict, lead: leadOf(result), screen: `${heading}\n${screen}`, stray: strayValue(result) };
 }
 
+const PATTERNS: Record<string, Record<string, RegExp>> = { state: STATE_NAMES, message: MESSAGE_NAMES, call: METHODS };
+
 /** Returns the patterns on names without which a right frame would be wrong. */
 export function neededPatterns(mistake: Mistake, failure: ScenarioResult): string[] {
-  const tables: Record<string, Record<string, RegExp>> = { state: STATE_NAMES, message: MESSAGE_NAMES, call: METHODS };
-  return Object.entries(tables).flatMap(([kind, table]) =>
-    Object.entries(table).flatMap(([name, pattern]) => {
-      table[name] = /$^/;
-      // A copy of the code makes the search run again.
-      const { verdict } = scoreFrames(mistake, { ...failure, code: { ...failure.code } });
-      table[name] = pattern;
-      return verdict === "right" ? [] : `${kind} ${name}`;
-    }),
+  const all = Object.entries(PATTERNS).flatMap(([kind, table]) =>
+    Object.entries(table).map(([key, pattern]) => ({ name: `${kind} ${key}`, table, key, pattern })),
   );
+  const used = new Set<string>();
+  const isRightWithout = (without?: string): boolean => {
+    for (const { name, table, key, pattern } of all)
+      table[key] = Object.assign(/$^/, {
+        test: (text: string) => !!used.add(name) && name !== without && pattern.test(text),
+      });
+    // A copy of the code makes the search run again.
+    const { verdict } = scoreFrames(mistake, { ...failure, code: { ...failure.code } });
+    for (const { table, key, pattern } of all) table[key] = pattern;
+    return verdict === "right";
+  };
+  isRightWithout();
+  return [...used].filter((name) => !isRightWithout(name));
 }
