@@ -36,6 +36,8 @@ func never(ch chan int) int {
 func awkward(ch chan int, held interface{}) {
 	g, table, state := &guarded{}, map[string][]int{"a": {1}}, cross
 	g.Lock(); g.grid[1][g.count]++; g.Unlock()
+	seen, order := map[struct{ a, b int }]bool{}, []int{0}
+	seen[struct{ a, b int }{1, 2}] = true; order[order[0]] = 5
 	if n, is := pair(); is { g.count += hook(sign(n)) << uint(n) }
 	if list, has := table["a"]; has && len(list) == 1 {} else if state == calm {}
 	switch value := held.(type) {

@@ -36,8 +36,8 @@ export interface Inspected {
    *   of the last `return`, `break`, `continue` or closing brace that it has passed in that function since (0 if none).
    *   If these change, the `+` line is repeated with its id.
    *
-   * A busy turn or a long run may leave out other reports, but never waits. A turn that has lost them all starts with
-   * the line `?`.
+   * A busy turn or a long run may leave out other reports, but never waits. A turn that has lost all reports of a probe
+   * starts with the line `?`.
    */
   probed?: string | undefined;
 }

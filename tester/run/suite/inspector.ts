@@ -15,9 +15,6 @@ export interface Runnable {
   runner: Runner;
 }
 
-/** A longer trace is usually a storm. Repeating it with instrumentation takes long, and often fails. */
-const INSTRUMENTED_TRACE_MAX = 8_000_000;
-
 export class Inspector {
   /** By token. An early failure is reported twice, and shouldn't be rerun twice. */
   private readonly known = new Map<string, Promise<StatesAndCode | undefined>>();
@@ -31,8 +28,8 @@ export class Inspector {
   ) {}
 
   /** Returns undefined if the run can't be repeated. Its verdict stands, and the reports omit what is missing. */
-  of(run: RunOutcome, trace: string): Promise<StatesAndCode | undefined> {
-    if (!this.known.has(run.token)) this.known.set(run.token, this.inspect(run, trace));
+  of(run: RunOutcome): Promise<StatesAndCode | undefined> {
+    if (!this.known.has(run.token)) this.known.set(run.token, this.inspect(run));
     return this.known.get(run.token)!;
   }
 
@@ -41,9 +38,8 @@ export class Inspector {
     void this.instrumented?.then((built) => built?.runner.close());
   }
 
-  private async inspect(run: RunOutcome, trace: string): Promise<StatesAndCode | undefined> {
+  private async inspect(run: RunOutcome): Promise<StatesAndCode | undefined> {
     if (this.isClosed) return undefined;
-    if (trace.length > INSTRUMENTED_TRACE_MAX) return replayed(run, this.graded);
     const instrumented = await (this.instrumented ??= this.instrument().catch(() => undefined));
     return (instrumented && (await replayed(run, instrumented))) ?? replayed(run, this.graded);
   }

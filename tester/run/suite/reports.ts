@@ -93,7 +93,7 @@ export class Reports {
     // Without its trace, a run that nobody will see isn't diagnosed either.
     const trace = isEarly ? this.earlyFailure!.trace : needsOnlyScore?.() ? undefined : result.trace;
     const isWanted = inspects === "all" || (inspects === "failed" && verdict === "fail");
-    return { ...result, trace, ...(isWanted && trace && shown && (await this.inspector.of(shown, trace))) };
+    return { ...result, trace, ...(isWanted && trace && shown && (await this.inspector.of(shown))) };
   }
 
   /** Explains one of a lab part's failures by comparing it with other runs. */

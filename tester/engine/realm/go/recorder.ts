@@ -52,9 +52,10 @@ export class GoRecorder {
     this.waits.endTurn();
     const { lines, outdated } = this;
     const kept = outdated.size === 0 ? lines : lines.filter((line) => !outdated.has(parseInt(line)));
+    const mark = outdated.size === 0 ? "" : "?\n";
     this.lines = [];
     outdated.clear();
-    return kept.map((line) => `${line}\n`).join("");
+    return mark + kept.map((line) => `${line}\n`).join("");
   }
 
   private read(probe: number, bytes: Buffer, address: number): void {

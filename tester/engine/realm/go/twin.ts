@@ -20,6 +20,9 @@ interface Anchor {
 /** These effects hold addresses, which differ between the builds. */
 const WITH_ADDRESSES: readonly unknown[] = ["layout", "goroutines"];
 
+/** A server with more effects is in a storm, which only repeats itself. Following it further would double a long wait. */
+const EFFECTS_MAX = 25_000;
+
 /** What the graded instance got and did in one step, in order. */
 class StepScript {
   firstNs: number | undefined;
@@ -32,7 +35,7 @@ class StepScript {
 
 export class Twin implements BootState {
   readonly recorder: GoRecorder;
-  /** True once the twin has acted differently. It then stops. */
+  /** True once the twin has acted differently, or has done enough. It then stops. */
   isLost = false;
   texts: readonly string[] = [];
   readonly files = new Descriptors();
@@ -43,6 +46,7 @@ export class Twin implements BootState {
   /** The position in the script's anchors. */
   private next = 0;
   private effects: string[] = [];
+  private effectsLeft = EFFECTS_MAX;
   private nowNs = 0;
   private nowUs = 0;
 
@@ -89,6 +93,7 @@ export class Twin implements BootState {
     } finally {
       this.nowUs = nowUs;
       this.isLost ||= this.crashesIn(call) !== hasCrashed || this.effects.join() !== this.script.effects.join();
+      this.isLost ||= (this.effectsLeft -= this.effects.length) < 0;
     }
   }
 

@@ -3,12 +3,12 @@ package rewrite
 import (
 	"fmt"
 	"go/ast"
-	"go/token"
 	"go/types"
 )
 
 // steps makes a statement report its calls, the fields that it sets and its writes. A plain assignment reports afterward, with
-// its value. Everything else reports before the statement, because not every expression can be wrapped in a call.
+// its value. Everything else reports before the statement, because not every expression can be wrapped in a call. So a call
+// reports even if && or || then skips it.
 func (n *noter) steps(statement ast.Stmt, within *Branch) {
 	n.within = within
 	before := func(kind string, node ast.Node) {
@@ -51,8 +51,14 @@ func (n *noter) callStep(call *ast.CallExpr, before func(string, ast.Node)) {
 func (n *noter) writeAfter(statement ast.Stmt, target ast.Expr) {
 	isPlain := n.TypeOf(target) != nil && len(assignmentsIn(statement)) == 1
 	for node := range ast.Preorder(target) {
-		receive, is := node.(*ast.UnaryExpr)
-		isPlain = isPlain && !isA[*ast.CallExpr](node) && !(is && receive.Op == token.ARROW)
+		switch node := node.(type) {
+		case *ast.IndexExpr:
+			// The write may have changed an element that the index reads.
+			isPlain = isPlain && !isA[*ast.IndexExpr](node.Index) && !isA[*ast.BinaryExpr](node.Index)
+		case *ast.Ident, *ast.SelectorExpr, *ast.StarExpr, *ast.BasicLit:
+		default:
+			isPlain = false
+		}
 	}
 	number := n.addProbe("write", target, nil)
 	report := fmt.Sprintf(";raftlabProbe.Step(%d)", number)
