@@ -22,7 +22,7 @@ export function findFirstFailure({ files, lab }: Mistake): Promise<FirstFailure>
     const stop = new AbortController();
     let first: ScenarioResult | undefined;
     const tests = { impl, scenarios: scenariosOf(lab), seeds: chooseSeeds(undefined, undefined), base: 1, jobs: 1 };
-    const { scenarios, problems } = await runSuite(
+    const { scenarios, problems, fault } = await runSuite(
       { ...tests, keepGoing: false, chooseFirst: firstAmong, inspects: "failed", signal: stop.signal },
       {
         early: (failure) => {
@@ -31,6 +31,7 @@ export function findFirstFailure({ files, lab }: Mistake): Promise<FirstFailure>
         },
       },
     );
+    if (first === undefined && fault !== undefined) throw new Error(fault);
     first ??= firstToFix(scenarios.map(withRunReport));
     return first?.verdict === "fail" ? first : problems.length > 0 ? "has errors" : "passes";
   });
