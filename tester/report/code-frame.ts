@@ -24,13 +24,31 @@ interface FrameOptions {
   paint: Paint;
 }
 
-/** Returns at most `rows` rows of at most `width` columns, or none if even the marked line doesn't fit. */
-export function codeFrame(site: Site, options: FrameOptions, rows = FRAME_ROWS): Shown[] {
-  const { file, within, when } = site;
+function placeText({ line: number, within, when }: Site, path: Shown): Shown {
   const name = within.name === undefined ? "" : line`, in ${shownLine(within.name)}`;
-  const headingWith = (path: Shown): Shown => line`  ${path}:${site.line}${name}, ${shownLine(when)}`;
-  const whole = headingWith(pathIn(options.impl, file));
-  const heading = clipped([columnsOf(whole) > options.width ? headingWith(shownLine(file)) : whole], 2, options.width);
+  return line`${path}:${number}${name}, ${shownLine(when)}`;
+}
+
+function headingOf(site: Site, { impl, width }: FrameOptions): Shown[] {
+  const [whole, short] = [pathIn(impl, site.file), shownLine(site.file)].map(
+    (path) => line`  ${placeText(site, path)}`,
+  );
+  return clipped([columnsOf(whole) > width ? short : whole], 2, width);
+}
+
+/** A second frame has no row for a marker, so its heading says how a condition came out. */
+function secondHeading(site: Site, { width }: FrameOptions): Shown[] {
+  const outcome = site.isOfCondition ? line`: ${shownLine(site.note!)}` : "";
+  return [cutTo(line`  Or: ${placeText(site, shownLine(site.file))}${outcome}`, width)];
+}
+
+/** Returns at most `rows` rows of at most `width` columns, or none if even the marked line doesn't fit. */
+export function codeFrame(
+  site: Site,
+  options: FrameOptions,
+  rows = FRAME_ROWS,
+  heading = headingOf(site, options),
+): Shown[] {
   // A longer frame is better. Among those of one length, it is better to wrap the lines further from the marked one.
   for (const { first, last } of windowsOf(site)
     .slice(0, Math.max(0, rows - 1))
@@ -47,7 +65,10 @@ export function codeFrames(site: Site, others: readonly Site[], options: FrameOp
   const room = Math.min(rows, FRAME_ROWS);
   // A frame has a heading and a marker, and usually a row of values.
   const [other, lines = 0] = secondFrame(site, others, room - (site.values?.length ? 3 : 2)) ?? [];
-  const second = other === undefined ? [] : codeFrame({ ...other, note: undefined }, options, lines + 1);
+  const second =
+    other === undefined
+      ? []
+      : codeFrame({ ...other, note: undefined }, options, lines + 1, secondHeading(other, options));
   const first = codeFrame(site, options, room - second.length);
   return first.length === 0 ? codeFrame(site, options, room) : [...first, ...second];
 }

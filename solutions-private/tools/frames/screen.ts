@@ -16,7 +16,7 @@ export function screenOf(result: ExplainedResult): string {
 export function framedLines(screen: string): Place[] {
   let file: string | undefined;
   return screen.split("\n").flatMap((row) => {
-    file = /^ {2}(?:starter\/)?([\w./-]+):\d+, (?:in|on) /.exec(row)?.[1] ?? file;
+    file = /^ {2}(?:starter\/|Or: )?([\w./-]+):\d+, (?:in|on) /.exec(row)?.[1] ?? file;
     const line = /^ {2}[> ] +(\d+) \|/.exec(row)?.[1];
     return file === undefined || line === undefined ? [] : { file, line: Number(line) };
   });

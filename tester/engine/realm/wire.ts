@@ -54,3 +54,9 @@ export function isMethod(method: string, replica: string, servers: readonly stri
 
 /** The start of virtual time, 2020-01-01T00:00Z, in ms since 1970. */
 export const EPOCH_MS = 1_577_836_800_000;
+
+/**
+ * How often a probe reports in one turn, which is enough for two loops over the peers. Its last evaluation is reported
+ * too.
+ */
+export const REPORTS_MAX = 16;

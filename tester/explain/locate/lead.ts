@@ -1,5 +1,6 @@
 /** A place in a run from which to search for steps: a node and an event, given by a finding, a fact or a violation. */
 import type { Probe } from "../../engine/realm/program";
+import { REPORTS_MAX } from "../../engine/realm/wire";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import type { Variant } from "../diagnosis";
 import { causesOf, chooserOf, conditionsOf, deciderOf, inputsOf, useOf } from "../replay/flow";
@@ -25,10 +26,9 @@ export type Hits = (Hit | undefined)[];
 
 export type Locator = (lead: Lead) => Hits;
 
-/** A statement that has run more often in a turn may have lost some of its reports. */
-const PASSES_KEPT = 16;
-
 export class Lead {
+  private found: LoggedTurn | undefined;
+
   constructor(
     readonly run: Recording,
     readonly subject: Subject,
@@ -43,8 +43,9 @@ export class Lead {
     return this.run.events[this.n];
   }
 
+  /** If a storm's recording ends early, an earlier turn of the same exchange stands in. */
   get turn(): LoggedTurn | undefined {
-    return this.run.lines.turnAt(this.n);
+    return (this.found ??= this.run.lines.turnAt(this.run.recordedLike(this.n)));
   }
 
   /** The lead at its second event. */
@@ -139,7 +140,7 @@ export class Lead {
     const values = valuesIn(event);
     const fits = passes.map((pass) => [pass, pass, ...inputsOf(run, pass)].filter((each) => values.has(each.result)));
     const best = Math.max(...fits.map(({ length }) => length));
-    if (best === 0) return passes.length > PASSES_KEPT && values.size > 0 ? { ...step, position: -1 } : step;
+    if (best === 0) return passes.length > REPORTS_MAX && values.size > 0 ? { ...step, position: -1 } : step;
     return { ...step, ...passes[fits.findLastIndex(({ length }) => length === best)] };
   }
 

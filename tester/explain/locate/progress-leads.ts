@@ -1,5 +1,5 @@
 /** Says which steps to suspect for each fact about elections and replication that make no progress. */
-import { conditionsOf } from "../replay/flow";
+import { chooserOf, conditionsOf } from "../replay/flow";
 import { timerOf } from "../stuck/timers";
 import { ANYTHING, APPENDS, APPLIES, ASKS_FOR_VOTES, builds, calls, changes, reads, TESTS } from "./actions";
 import type { Hits, Lead, Locator } from "./lead";
@@ -9,9 +9,10 @@ import { compacts, restores, unsaved, wins, wrongSnapshot } from "./raft-leads";
 /** A timer that nothing has set again is the fault of the code that should have set it. */
 function silent(lead: Lead): Hits {
   const [blockers, role] = [whyNot(lead, ASKS_FOR_VOTES), lead.last(changes("role"))];
-  const reset = lead.is("timer-cleared") && lead.last(timerResets(lead), ({ turn }) => !!messageOf(lead, turn));
-  if (reset)
-    return [{ ...lead.deciderOf(reset)!, says: `The last time was for ${messageOf(lead, reset.turn)}.` }, ...blockers];
+  const cleared = lead.back("disarm");
+  const reset = lead.is("timer-cleared") ? lead.deciderOf(cleared.final(calls("timer"))) : undefined;
+  const message = reset && messageOf(lead, reset.turn);
+  if (reset) return [{ ...reset, says: message && `The last time was for ${message}.` }, ...blockers];
   if (blockers.some(({ kind }) => kind !== "lapse" && kind !== "signal")) return [...blockers, role];
   return [role, ...blockers, lead.back("boot").final(ANYTHING)];
 }
@@ -67,7 +68,7 @@ function notApplied(lead: Lead): Hits {
   const applied = lead.atEnd.back("apply").event;
   if (!(Number(commit?.result) > (applied?.kind === "apply" ? applied.index : 0)) && !lead.is("commit-announced"))
     return [
-      lead.first(changes("commit")) ?? whyNotHere(lead, changes("commit")),
+      chooserOf(lead.run, lead.first(changes("commit"))) ?? whyNotHere(lead, changes("commit")),
       lead.check("leaderCommit"),
       ...blockers,
     ];

@@ -25,7 +25,7 @@ export function periodFrom({ run, subject }: Lead, n: number): Period {
 
 /** Returns the decision that led to a handler's yes or no. */
 export function verdict(lead: Lead): Step | undefined {
-  const said = lead.final(builds("verdict"));
+  const said = lead.final(builds("verdict")) ?? lead.final([({ kind }) => kind === "field"]);
   return lead.guardOf(said) ?? said ?? lead.final(TESTS);
 }
 
@@ -81,7 +81,7 @@ function renewal(lead: Lead, period: Period, blocker: Blocker): Blocker | undefi
   );
   const write = writes.find((each) => each !== undefined && each.turn.n > period.from && each.turn !== blocker.turn);
   if (write === undefined) return undefined;
-  const ago = Math.round((period.usOf(blocker.turn) - period.usOf(write.turn)) / 1_000);
+  const ago = Math.round((blocker.turn.atUs - write.turn.atUs) / 1_000);
   const says = `Its ${changedField(write.probe)} was set ${ago} ms before ${placeOf(blocker.probe)} last checked it, by ${messageOf(lead, write.turn)}.`;
   return { ...lead.deciderOf(write)!, kind: "condition", says };
 }
@@ -92,7 +92,9 @@ export function messageOf({ run, names }: Lead, { trigger, effects }: LoggedTurn
   const [sender, method] = [run.nameOf(trigger.from), methodName(run.requestOf(trigger.call)?.method ?? "")];
   if (trigger.kind === "return") return `${sender}'s reply to ${method}`;
   const refusals = [...names.namesOf("verdict")].map((name) => `"${name}":false`);
-  const isRefused = effects.some((each) => each.kind === "answer" && refusals.some((no) => each.reply.includes(no)));
+  const isRefused = effects.some(
+    (each) => each.kind === "answer" && each.call === trigger.call && refusals.some((no) => each.reply.includes(no)),
+  );
   return `${sender}'s ${method} request${isRefused ? ", which it refused" : ""}`;
 }
 

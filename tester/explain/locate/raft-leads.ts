@@ -1,4 +1,5 @@
 /** Says which steps to suspect for each rule and law of Raft. */
+import { fieldsOf } from "../../engine/trace/json-text";
 import type { RuleName } from "../raft/rule";
 import { conditionsOf, inputsOf, readsOf } from "../replay/flow";
 import type { Step } from "../replay/probed";
@@ -51,7 +52,11 @@ export function wins(lead: Lead): Hits {
     : whyNotHere(lead, changes("role"));
   const request = turn?.trigger?.kind === "return" ? run.requestOf(turn.trigger.call) : undefined;
   const isLate =
-    request !== undefined && event?.kind === "state" && !request.args.toLowerCase().includes(`"term":${event.term},`);
+    request !== undefined &&
+    event?.kind === "state" &&
+    Object.entries(fieldsOf(request.args)).some(([key, term]) =>
+      lead.names.has("term", key.toLowerCase()) || key.toLowerCase() === "term" ? term !== event.term : false,
+    );
   const terms = lead.probesOf(reads("term"));
   const checks = conditionsOf(run, count);
   const check = checks.find((test) =>
@@ -80,6 +85,7 @@ export function unsaved(lead: Lead, part: StatePart): Hits {
   const own = [
     { ...change, note: isSaved ? undefined : "this ran, and the event saved nothing" },
     lead.deciderOf(change),
+    isSaved ? undefined : whyNotHere(lead.to(change), calls("save"), 0),
   ];
   return isSaved && encoder?.turn === change.turn && encoder.position > change.position ? [encoder, ...own] : own;
 }

@@ -6,7 +6,7 @@ import { groupBy } from "../../base/group-by";
 import type { Probe } from "../../engine/realm/program";
 import type { EventOf, TraceEvent } from "../../engine/trace/event";
 import { fieldsOf } from "../../engine/trace/json-text";
-import { conditionsOf, fieldsBehind } from "../replay/flow";
+import { conditionsOf, fieldsBehind, readsOf } from "../replay/flow";
 import { builtField, changedField } from "../replay/names";
 import type { ProbeFilter } from "../replay/outline";
 import type { Step } from "../replay/probed";
@@ -37,29 +37,51 @@ export const MESSAGE_NAMES = {
 export type StatePart = keyof typeof STATE_NAMES;
 export type Part = StatePart | keyof typeof MESSAGE_NAMES;
 
+/** What a request depends on, besides the next index. */
+const OTHER_PARTS = ["term", "role", "log", "base", "commit"] as const;
 /** A few turns or messages of a kind are enough to tell their fields. */
 const SAMPLE = 12;
 /** The fields of one new object stand at most this many lines apart. */
 const LINES_APART = 2;
+
+type Message = Record<string, unknown>;
+
+function hasList(message: Message): boolean {
+  return Object.values(message).some(Array.isArray);
+}
 
 export class Vocabulary {
   private readonly known = new Map<Part, ReadonlySet<string>>();
 
   private readonly learn: Partial<Record<Part, () => string[]>> = {
     term: () => this.fieldSetBy("state", ({ result }, { term }) => result === `${term}` && term > 0),
-    vote: () => this.fieldSetBy("deliver", (step, { from }) => step.result === `${from}` && !this.sets("term", step)),
+    vote: () =>
+      this.fieldSetBy(
+        "deliver",
+        (step, { from }) =>
+          from > 0 &&
+          step.result === `${from}` &&
+          readsOf(this.run, step).length === 1 &&
+          !this.sets("term", step) &&
+          !this.sets("commit", step),
+      ),
     role: () => this.fieldSetBy("state", ({ result }, { isLeader }) => isLeader && /^("|true)/.test(result)),
-    log: () => this.fieldSetBy("start", ({ result }) => result === ""),
+    log: () =>
+      [...this.namesOf("entries")]
+        .filter((name) => this.run.outline.writersOf(name).length > 0)
+        .concat(this.fieldSetBy("start", ({ result }) => result === "")),
     base: () => this.fieldSetBy("snapshot", ({ result }, { index }) => result === `${index}`),
     commit: () =>
       this.fieldSetBy("apply", (step, { index }) => step.result === `${index}` && this.feeds(step, this.isApply)),
     match: () =>
       this.fieldSetBy("return", (step) => this.feeds(step, (probe) => this.has("commit", changedField(probe)))),
-    next: () =>
-      this.fieldSetBy("return", (step) => this.feeds(step, (probe) => this.has("previous", builtField(probe)))),
-    lastLog: () => this.numbersOnlyIn((values) => values.every((value) => typeof value === "number")),
-    previous: () => this.numbersOnlyIn((values) => values.some(Array.isArray)),
-    included: () => this.numbersOnlyIn((values) => values.some((value) => typeof value === "string")),
+    next: () => {
+      const fields = this.fieldsBehindHeartbeat().filter((field) => !OTHER_PARTS.some((part) => this.has(part, field)));
+      return this.fieldSetBy("return", ({ probe }) => fields.includes(changedField(probe)!));
+    },
+    lastLog: () => this.fieldsOnlyIn((_, i) => i === 0),
+    previous: () => this.fieldsOnlyIn(hasList),
+    included: () => this.fieldsOnlyIn((message, i) => i > 0 && !hasList(message)),
     entries: () => this.keysWith("send", Array.isArray),
     verdict: () => this.keysWith("answer", (value) => typeof value === "boolean"),
   };
@@ -95,6 +117,15 @@ export class Vocabulary {
     return builtField(probe)?.toLowerCase() === "command" && !this.run.outline.probes.some(isTerm);
   };
 
+  /** Returns the fields of the state from which a heartbeat computes its previous entry. */
+  private fieldsBehindHeartbeat(): string[] {
+    const { run } = this;
+    const rounds = run.events.flatMap((event) => (event.kind === "send" && run.lines.turnAt(event.n)) || []);
+    const isBuild = ({ probe }: Step): boolean => this.has("previous", builtField(probe));
+    const round = rounds.find((turn) => turn.trigger?.kind === "fire" && run.lines.stepsOf(turn).some(isBuild));
+    return round === undefined ? [] : fieldsBehind(run, run.lines.stepsOf(round).filter(isBuild));
+  }
+
   private sets(part: Part, { probe }: Step): boolean {
     return this.has(part, changedField(probe));
   }
@@ -124,23 +155,30 @@ export class Vocabulary {
     return [...groupBy(names, String).values()].sort((a, b) => b.length - a.length).at(0) ?? [];
   }
 
-  /** Returns one request or reply of each shape. */
-  private messages(kind: "send" | "answer"): Record<string, unknown>[] {
+  /** Returns one request or reply between servers of each shape. */
+  private messages(kind: "send" | "answer"): Message[] {
     const texts = this.run.events.flatMap((event) =>
-      event.kind !== kind ? [] : "args" in event ? event.args : event.reply,
+      event.kind !== kind || Math.max(event.server, event.to) >= this.run.servers
+        ? []
+        : "args" in event
+          ? event.args
+          : event.reply,
     );
-    const shapes = new Map(texts.map((text) => [text.slice(0, 30).replace(/\d+/g, ""), text]));
-    return [...shapes.values()].slice(0, SAMPLE).map(fieldsOf);
+    const beginnings = new Map(texts.map((text) => [text.slice(0, 60).replace(/\d+/g, ""), text]));
+    const messages = [...beginnings.values()].slice(0, 4 * SAMPLE).map(fieldsOf);
+    return [...new Map(messages.map((message) => [Object.keys(message).join(), message])).values()];
   }
 
   private keysWith(kind: "send" | "answer", isWanted: (value: unknown) => boolean): string[] {
     return this.messages(kind).flatMap((message) => Object.keys(message).filter((key) => isWanted(message[key])));
   }
 
-  /** Returns the numeric fields that only a kind of request has. */
-  private numbersOnlyIn(isWanted: (values: unknown[]) => boolean): string[] {
-    const others = this.messages("send").filter((message) => !isWanted(Object.values(message)));
-    const numbers = this.keysWith("send", (value) => typeof value === "number");
-    return numbers.filter((key) => !others.some((message) => key in message) && !STATE_NAMES.term.test(key));
+  /** Returns the fields that only a kind of request has, except lists. The first request of a run asks for votes. */
+  private fieldsOnlyIn(isWanted: (message: Message, position: number) => boolean): string[] {
+    const others = this.messages("send").filter((message, i) => !isWanted(message, i));
+    const keys = this.keysWith("send", (value) => !Array.isArray(value));
+    return keys.filter(
+      (key) => !others.some((message) => key in message) && !this.has("term", key) && !STATE_NAMES.term.test(key),
+    );
   }
 }

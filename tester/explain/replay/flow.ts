@@ -3,6 +3,7 @@
  * to it. It pairs a read with a write by their last name and their value, so it needs no identities of objects.
  */
 import type { Probe } from "../../engine/realm/program";
+import { REPORTS_MAX } from "../../engine/realm/wire";
 import { builtField, isMessage, pathOf, targetOf } from "./names";
 import type { Step } from "./probed";
 import type { Recording } from "./recording";
@@ -24,7 +25,14 @@ function guardsOf(run: Recording, step: Step): Step[] {
   const { outline } = run;
   const own = outline.around(step.probe);
   const outer = own.at(-1)?.name === undefined ? outline.around(own.at(-1) ?? {}) : [];
-  return [...own, ...outer].flatMap((branch) => run.lastBefore(step, outline.testsOf(branch)) ?? []);
+  return [...own, ...outer].flatMap((branch) => {
+    const test = run.lastBefore(step, outline.testsOf(branch));
+    if (test === undefined || branch.test === undefined) return test ?? [];
+    // In a long loop, the last report may be of an earlier pass, so its values would mislead.
+    const passes = run.lines.stepsOf(test.turn).filter(({ probe }) => probe === test.probe);
+    const isOwn = test.result === `${branch.test.isTrue}` && test !== passes.at(REPORTS_MAX - 1);
+    return isOwn ? test : { ...test, position: -1 };
+  });
 }
 
 /** Returns the conditions that let a step run, in its function and in its callers, the nearest first. */
@@ -118,7 +126,10 @@ export function validatorOf(run: Recording, step: Step): Step | undefined {
 /** Returns the step that chose the number of a write. A function that stores its argument leaves that to its caller. */
 export function chooserOf(run: Recording, write: Step | undefined): Step | undefined {
   const isCopied = ({ probe, result }: Step): boolean =>
-    pathOf(probe).length === 1 && /^\d+$/.test(result) && [result, ""].includes(write!.result);
+    pathOf(probe).length === 1 &&
+    /^\d+$/.test(result) &&
+    (write!.result === "" || Number(write!.result) >= Number(result)) &&
+    !write!.probe.text.includes(`[${probe.text}]`);
   const copied = write && readsOf(run, write).findLast(isCopied);
   const source = copied && sourceOf(run, copied);
   return source?.probe.kind === "call" ? chooserOf(run, { ...source, result: copied!.result }) : write;

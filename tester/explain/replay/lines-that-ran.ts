@@ -56,11 +56,7 @@ export class RunLines {
   private readonly known = new Map<string, RanLine[]>();
   private readonly steps = new Map<LoggedTurn, Step[]>();
 
-  constructor(
-    private readonly events: readonly TraceEvent[],
-    states: readonly Inspected[],
-    code: Code,
-  ) {
+  constructor(events: readonly TraceEvent[], states: readonly Inspected[], code: Code) {
     const { branches = [], probes = [], texts = {} } = code;
     this.probes = probes;
     this.turns = loggedTurns(events, states);
@@ -138,21 +134,21 @@ export class RunLines {
    */
   valuesOf(turn: LoggedTurn, place: SourceLine, execution = this.lastExecution(turn, place)): ProbedValue[] {
     const source = this.texts.get(place.file)?.slice(place.line - 1, this.lastLineOf(place)) ?? [];
-    return valuesIn(execution ?? [], source.join("\n"), this.events[turn.n].atUs);
+    return valuesIn(execution ?? [], source.join("\n"), turn.atUs);
   }
 
   /**
-   * A turn goes on after an async function throws, so the line may run again. The execution that threw is the one that
-   * read the least. If all read the same, it is known only if nothing ran after it.
+   * A turn goes on after an async function throws, so the line may run again. If anything ran after its last execution,
+   * the one that threw is the one that read the least.
    */
   lastExecution(turn: LoggedTurn, place: SourceLine): Step[] | undefined {
     // A long loop may also report the end of an earlier pass, which starts with another probe.
     const executions = this.executionsOf(turn, place).filter(([{ probe }], _, all) => probe === all.at(-1)![0].probe);
     const hasThrown = turn.frames.some((frame) => `${placeIn([frame])}:`.startsWith(`${place.file}:${place.line}:`));
-    if (!hasThrown || executions.length === 1) return executions.at(-1);
+    const isFinal = executions.at(-1)?.includes(this.stepsOf(turn).findLast((step) => !endsWait(step))!);
+    if (!hasThrown || executions.length === 1 || isFinal) return executions.at(-1);
     const [least, ...others] = executions.sort((a, b) => a.length - b.length);
-    if (others.some(({ length }) => length > least.length)) return least;
-    return this.stepsOf(turn).at(-1) === others.at(-1)?.at(-1) ? others.at(-1) : undefined;
+    return others.some(({ length }) => length > least.length) ? least : undefined;
   }
 
   /** Returns the last of the further indented lines that continue a line. */

@@ -7,6 +7,8 @@ export interface LoggedTurn {
   server: NodeId;
   /** The number of its first event. */
   n: number;
+  /** When it ran. That is later than its trigger if the node was paused. */
+  atUs: number;
   /** The node's turn before this one, unless the node has just booted. */
   previous: LoggedTurn | undefined;
   trigger: TraceEvent | undefined;
@@ -47,17 +49,21 @@ export function loggedTurns(events: readonly TraceEvent[], states: readonly Insp
     const node = "server" in event ? nodes.get(event.server) : undefined;
     if (node !== undefined) take(node, event);
     for (; next < states.length && states[next].n <= event.n; next++) {
-      const turn = endTurn(nodes.get(states[next].server), states[next]);
+      const turn = endTurn(nodes.get(states[next].server), states[next], event.atUs);
       for (const { n } of [turn.trigger ?? [], turn.effects].flat()) turns.set(n, turn);
     }
   }
   return turns;
 }
 
-function endTurn(node: UnassignedEvents | undefined, { server, n, ran, probed = "" }: Inspected): LoggedTurn {
+function endTurn(
+  node: UnassignedEvents | undefined,
+  { server, n, ran, probed = "" }: Inspected,
+  atUs: number,
+): LoggedTurn {
   const [trigger, effects = []] = [node?.triggers.shift(), node?.effects.splice(0)];
   const frames = effects.flatMap((effect) => (effect.kind === "throw" ? effect.error.frames : []));
-  const place = { server, n: (trigger ?? effects.at(0))?.n ?? n, previous: node?.latest };
+  const place = { server, n: (trigger ?? effects.at(0))?.n ?? n, atUs, previous: node?.latest };
   const turn = { ...place, trigger, effects, ran: ran ?? "", probed, frames, isLost: ran === undefined };
   if (node !== undefined) node.latest = turn;
   return turn;

@@ -70,12 +70,25 @@ export class Outline {
   /** Whether a probe's function is only a few lines without a loop, such as an accessor. */
   isInShortFunction(probe: Probe): boolean {
     const own = this.byFunction.get(this.hostOf(probe)!) ?? [];
-    return new Set(own.flatMap(({ lines }) => lines)).size <= SHORT_LINES && !own.some((each) => this.isLoop(each));
+    return (
+      own.length > 0 &&
+      new Set(own.flatMap(({ lines }) => lines)).size <= SHORT_LINES &&
+      !own.some((each) => this.isLoop(each))
+    );
   }
 
-  /** Returns the probe of the condition that selects a branch, if it has one. */
-  testsOf({ test, file }: Branch): Probe[] {
-    return test === undefined ? [] : this.probes.filter((probe) => probe.id === test.id && probe.file === file);
+  /** Returns the probe of the condition that selects a branch. For a loop over a list, returns those of its header. */
+  testsOf(branch: Branch): Probe[] {
+    const { test, file, decidedAt, within } = branch;
+    if (test !== undefined) return this.probes.filter((probe) => probe.id === test.id && probe.file === file);
+    return this.isLoop(branch)
+      ? this.probes.filter((probe) => probe.line === decidedAt && probe.within === within)
+      : [];
+  }
+
+  /** Returns the branches that a test selects among. */
+  selectedBy({ id, file }: Probe): Branch[] {
+    return this.branches.filter((branch) => branch.test?.id === id && branch.file === file);
   }
 
   isLoop({ kind, file, decidedAt }: Branch): boolean {

@@ -1,10 +1,11 @@
 /** An inspected run as a sequence of steps: each read, write, call, test and wait of the submission. */
 import { groupBy } from "../../base/group-by";
 import type { Branch, Code, Probe } from "../../engine/realm/program";
-import { nameOf, secondsOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
+import { nameOf, secondsOf, serverOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import type { Inspected } from "../../engine/trace/inspected";
 import { RunLines, type SourceLine } from "./lines-that-ran";
 import type { LoggedTurn } from "./logged-turns";
+import { pathOf } from "./names";
 import { Outline } from "./outline";
 import type { Step } from "./probed";
 
@@ -41,9 +42,24 @@ export class Recording {
     this.routines = new Set(paths.flat().filter((branch) => uses.get(branch)!.length > ROUTINE_SHARE * paths.length));
   }
 
-  /** Whether a probe is in code that runs whatever happens, such as a driver or `getState`. It explains little. */
+  /**
+   * Whether a probe explains little: it is in code that runs whatever happens, such as a driver or `getState`, or it
+   * tests a flag that never changes, such as whether the server was killed.
+   */
   isRoutine(probe: Probe): boolean {
-    return this.routines.has(this.outline.around(probe).at(-1)!);
+    const { outline, lines } = this;
+    const isFlag = probe.kind === "test" && pathOf(probe).length > 1 && /^!?[\w.#]+(\(\))?$/.test(probe.text);
+    const isConstant = isFlag && outline.selectedBy(probe).some((branch) => lines.countOf(branch) === 0);
+    return isConstant || this.routines.has(outline.around(probe).at(-1)!);
+  }
+
+  /** Returns the last recorded event like `n`: on its node, of its kind, and from its peer. That is usually `n` itself. */
+  recordedLike(n: number): number {
+    const isLost = (event: TraceEvent): boolean => this.lines.turnAt(event.n)?.isLost === true;
+    const keyOf = (event: TraceEvent): string => `${event.kind} ${serverOf(event)} ${"from" in event && event.from}`;
+    const event: TraceEvent | undefined = this.events[n];
+    if (event === undefined || !isLost(event)) return n;
+    return this.events.findLast((each) => each.n < n && !isLost(each) && keyOf(each) === keyOf(event))?.n ?? n;
   }
 
   get servers(): number {
@@ -59,8 +75,8 @@ export class Recording {
     return this.requests.get(call);
   }
 
-  timeOf({ n }: LoggedTurn): string {
-    return secondsOf(this.events[n].atUs);
+  timeOf({ atUs }: LoggedTurn): string {
+    return secondsOf(atUs);
   }
 
   /** Returns a node's last recorded turn up to event `n`. */
@@ -80,11 +96,11 @@ export class Recording {
     if (probes.length === 0) return undefined;
     // Most turns have none of these probes, and aren't worth parsing.
     const mention = new RegExp(`^(?:${probes.map((probe) => this.outline.numberOf(probe)).join("|")}) `, "m");
-    for (let each: LoggedTurn | undefined = turn; each?.probed.startsWith("?") === false; each = each.previous) {
+    for (let each: LoggedTurn | undefined = turn; each !== undefined; each = each.previous) {
       const steps = mention.test(each.probed) ? this.lines.stepsOf(each) : [];
       const earlier = each === turn ? steps.slice(0, Math.max(0, position)) : steps;
       const found = earlier.findLast((step) => probes.includes(step.probe) && (fits?.(step) ?? true));
-      if (found !== undefined) return found;
+      if (found !== undefined || each.probed.startsWith("?")) return found;
     }
     return undefined;
   }

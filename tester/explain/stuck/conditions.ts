@@ -49,17 +49,18 @@ function skipsItself(run: Recording, test: Step): boolean {
 function blockerIn(run: Recording, turn: LoggedTurn, { branch, result }: Fork, target: Probe): Blocker | undefined {
   const when = `At ${run.timeOf(turn)}, ${run.nameOf(turn.server)}`;
   const hasRun = run.lines.branchesOf(turn).includes(branch);
+  const [steps, tests] = [run.lines.stepsOf(turn), run.outline.testsOf(branch)];
+  const isReached = run.lines.branchesOf(turn).includes(run.outline.around(target)[0]);
   if (branch.test === undefined) {
     const exit = { file: branch.file, line: branch.lines.at(-1) ?? branch.line };
     const says = `${when} didn't reach ${placeOf(target)}, because it left at ${placeOf(exit)}.`;
-    return hasRun ? { ...run.hitAt(turn, exit), kind: "condition", says } : undefined;
+    return hasRun && !isReached ? { ...run.hitAt(turn, exit), kind: "condition", says } : undefined;
   }
-  const [steps, tests] = [run.lines.stepsOf(turn), run.outline.testsOf(branch)];
   const test = steps.findLast(({ probe, result: got }) => tests.includes(probe) && got === `${result}`);
   // A loop that has made a pass ends in the ordinary way.
   if (test === undefined || skipsItself(run, test) || (hasRun && run.outline.isLoop(branch))) return undefined;
   const says =
-    target.line === test.probe.line || steps.some(({ probe }) => probe === target)
+    target.line === test.probe.line || isReached
       ? `${when} found the condition at ${placeOf(test.probe)} ${result}.`
       : `${when} didn't reach ${placeOf(target)}, because the condition at ${placeOf(test.probe)} was ${result}.`;
   return { ...test, kind: "condition", says };

@@ -92,7 +92,7 @@ function hasLeft({ outline }: Period, { waiter, holder, taken }: LockHolder, exi
 function turnOfExit(period: Period, { waiter, atUs, exit }: LockHolder): LoggedTurn {
   const ranExit = (turn: LoggedTurn): boolean =>
     period.run.lines.linesOf(turn).some(({ file, line }) => file === exit!.file && line === exit!.line);
-  const turns = period.turns.filter((turn) => period.usOf(turn) >= atUs);
+  const turns = period.turns.filter((turn) => turn.atUs >= atUs);
   return turns.findLast(ranExit) ?? turns.at(-1) ?? waiter.turn;
 }
 

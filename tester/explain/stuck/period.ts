@@ -45,10 +45,6 @@ export class Period {
     this.life = own.filter(({ n }) => n >= (this.lifeTurns.at(-1)?.n ?? 0));
   }
 
-  usOf({ n }: Pick<LoggedTurn, "n">): number {
-    return this.run.events[n].atUs;
-  }
-
   hasRun(turn: LoggedTurn, branch: Branch): boolean {
     return this.run.lines.branchesOf(turn).includes(branch);
   }
@@ -66,9 +62,9 @@ export class Period {
       for (const [, number, sign, id, object] of turn.probed.matchAll(/^(\d+) ([+-])(\d+) ?(.*)$/gm)) {
         const probe = this.outline.probes.at(Number(number));
         if (probe?.kind !== "wait") continue;
+        if (sign === "+" && !open.has(id)) latest.set(probe, turn);
         if (sign === "-") open.delete(id);
         else open.set(id, { ...(open.get(id) ?? { id: Number(id), probe, turn }), object });
-        if (sign === "+") latest.set(probe, turn);
       }
     return [...open.values()].map((wait) => ({ ...wait, isOvertaken: latest.get(wait.probe) !== wait.turn }));
   }

@@ -51,9 +51,14 @@ export function timerOf(run: Recording, turn: LoggedTurn | undefined): Blocker |
   const armed = before.lifeTurns.find(({ effects }) =>
     effects.some((each) => each.kind === "arm" && each.timer === timer),
   );
+  const arms = armed?.effects.filter((each) => each.kind === "arm") ?? [];
+  const calls = armed === undefined ? [] : lines.stepsOf(armed).filter(({ probe }) => setsTimer(probe));
   const callback = lines.branchesOf(turn).at(0);
   const setters = timerSetters(outline, callback?.kind === "function" ? outline.callersOf(callback) : []);
-  const calls = armed === undefined ? [] : lines.stepsOf(armed).filter(({ probe }) => setsTimer(probe));
-  const set = calls.findLast(({ probe }) => setters.includes(probe)) ?? calls.at(-1) ?? before.lastStepAt(setters);
+  // The order tells which call set this timer, unless the turn has set some in another way.
+  const set =
+    calls.length > 0 && calls.length === arms.length
+      ? calls[arms.findIndex((each) => each.timer === timer)]
+      : before.lastStepAt(setters);
   return set && { ...set, kind: "timer", says: `That timer was set at ${placeOf(set.probe)}.` };
 }

@@ -38,13 +38,13 @@ export function blockingCallers({ outline }: Period, probe: Probe): Probe[] {
 
 /** Returns the newest wait that has held up one of the targets for at least half of the period. */
 export function waitBefore(period: Period, targets: readonly Probe[], waits: readonly Wait[]): Blocker | undefined {
-  const [fromUs, toUs] = [period.from, period.to].map((n) => period.usOf({ n }));
+  const [fromUs, toUs] = [period.from, period.to].map((n) => period.run.events[n].atUs);
   const latestUs = toUs - Math.max(LONG_US, (toUs - fromUs) / 2);
   // Thousands of tasks may wait at one place, so only the newest one at each is examined.
   const places = new Set<Probe>();
   const long = waits
     .toReversed()
-    .filter(({ turn, probe }) => period.usOf(turn) <= latestUs && !places.has(probe) && places.add(probe));
+    .filter(({ turn, probe }) => turn.atUs <= latestUs && !places.has(probe) && places.add(probe));
   const holdsUp = (wait: Wait, at: readonly Probe[]): boolean =>
     at.some((each) => targets.some((to) => precedes(period, each, to, wait.object.startsWith("reply"))));
   const wait =

@@ -5,13 +5,8 @@
 import { bare, follow, inherits, keys, PromiseBuiltin } from "../builtins";
 import { isProxy } from "./replica";
 import { markEffects, outbox } from "../outbox";
+import { REPORTS_MAX } from "../../wire";
 import { valueText } from "./value-text";
-
-/**
- * How often a probe reports in one turn, which is enough for two loops over the peers. Its last evaluation is reported
- * too.
- */
-const REPORTS_MAX = 16;
 
 /** How many waits are followed in one turn. An endless chain of promises has millions, which would take too long. */
 const WAITS_MAX = 50_000;

@@ -144,6 +144,8 @@ export class LeaderCommits extends Detector {
     if (call!.request!.term !== term)
       return { text: `${reply} is for a request from term ${call!.request!.term}`, variant: "unfit-reply" };
     if (call!.reply?.yes === false) return { text: `${reply} is a rejection`, variant: "unfit-reply" };
-    return { text: sent < index ? `${reply} is for entries up to index ${sent}` : "" };
+    return sent < index
+      ? { text: `${reply} is for entries up to index ${sent}`, variant: "unfit-reply" }
+      : { text: "" };
   }
 }
