@@ -5,7 +5,7 @@
 import type { EventOf } from "../../../../engine/trace/event";
 import { parseJson } from "../../../../engine/trace/json-text";
 import type { InstallRequest } from "../../message";
-import { listsIn } from "../../reading/json";
+import { listPaths } from "../../reading/json";
 import { lastIndex, termOfEntry, type SavedState } from "../../saved-state";
 import { isSettledAround, type Seen } from "../../seen";
 import type { Scene } from "../../world";
@@ -69,7 +69,7 @@ interface DiskChange {
   has: SavedState;
 }
 
-/** Whether a message that carries a snapshot also carries the entries after it. */
+/** Whether a message that carries a snapshot may also carry the entries after it. */
 function hasEntries({ args }: EventOf<"send">): boolean {
-  return listsIn(parseJson(args)).some(({ items }) => items.some(([, item]) => typeof item === "object"));
+  return listPaths(parseJson(args)).length > 0;
 }
