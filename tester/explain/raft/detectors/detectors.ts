@@ -16,7 +16,6 @@ import { ReportedLogs } from "./log/reported-logs";
 import { SavedCommands } from "./log/saved-commands";
 import { SentEntries } from "./log/sent-entries";
 import { StartPromises } from "./log/start-promises";
-import { ForgottenEntries } from "./persistence/forgotten-entries";
 import { RestoredState } from "./persistence/restored-state";
 import { SavedBeforeAnswered } from "./persistence/saved-before-answered";
 import { AppliedSnapshots } from "./snapshots/applied-snapshots";
@@ -24,7 +23,6 @@ import { InstalledSnapshots } from "./snapshots/installed-snapshots";
 import { KnownSnapshots } from "./snapshots/known-snapshots";
 import { SavedSnapshots } from "./snapshots/saved-snapshots";
 import { SentSnapshots } from "./snapshots/sent-snapshots";
-import { UnsavedSnapshots } from "./snapshots/unsaved-snapshots";
 import { HigherTerm } from "./terms/higher-term";
 import { Leadership } from "./terms/leadership";
 import { LowerTerm } from "./terms/lower-term";
@@ -57,14 +55,12 @@ export function detectorsFor(findings: RaftFindings): Detector[] {
     new StartPromises(findings),
     new SavedCommands(findings),
     new SentEntries(findings),
-    new ForgottenEntries(findings),
     new SavedBeforeAnswered(findings),
     new RestoredState(findings),
     snapshots,
-    new UnsavedSnapshots(findings, snapshots),
     new SavedSnapshots(findings, snapshots),
     new InstalledSnapshots(findings),
-    new AppliedSnapshots(findings, snapshots),
+    new AppliedSnapshots(findings),
     new SentSnapshots(findings, snapshots),
     new SilentHandlers(findings),
     new ReportedLogs(findings),

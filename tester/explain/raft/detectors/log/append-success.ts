@@ -34,7 +34,6 @@ export class AppendSuccess extends AppendDetector {
     if (isMerged || before.disk === undefined || now.disk === undefined || before.term > call.request.term) return;
     const success = { call, request: call.request, answer, had: before.disk, has: now.disk };
     if (lacksPrevious(success)) return this.reportLackingPrevious(success, now);
-    this.checkBaseTerm(success);
     this.checkEntries(success, scene);
   }
 
@@ -47,15 +46,6 @@ export class AppendSuccess extends AppendDetector {
     const mayBeUnsaved = now.applied >= prev || !isSettled(now, answer.call);
     if (mayBeUnsaved) this.lagging.add(now.id);
     this.blame(mayBeUnsaved ? "saved-before-answered" : "previous-entry-checked", success, did, prev);
-  }
-
-  /** Checks prevLogTerm when the previous entry is the last one that the snapshot covers. */
-  private checkBaseTerm(success: Success): void {
-    const { call, request, had, has } = success;
-    const { prevLogIndex: prev, prevLogTerm } = request;
-    if (![had, has].every(({ base, baseTerm }) => prev === base && prev > 0 && baseTerm !== prevLogTerm)) return;
-    const did = `replies with success to ${this.name(call.send.server)} for entries after index ${prev} (term ${prevLogTerm}), but has saved term ${has.baseTerm} for the snapshot that ends there`;
-    this.blame("previous-entry-checked", success, did, prev);
   }
 
   /** Reports the first sent entry that is missing or different on disk. */

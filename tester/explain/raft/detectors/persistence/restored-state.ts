@@ -31,9 +31,6 @@ export class RestoredState extends Detector {
       const index = had.base + 1 + changed;
       const what = `${name} had saved index ${index} with term ${had.entries[changed].term}, but saves it with term ${has.entries[changed].term} after its restart`;
       this.report("restored-as-saved", save, [now.id], what, { index, ranAt });
-    } else if (has.baseTerm !== had.baseTerm) {
-      const what = `${name} had saved term ${had.baseTerm} for index ${had.base}, but saves term ${has.baseTerm} for it after its restart`;
-      this.report("restored-as-saved", save, [now.id], what, { index: had.base, ranAt });
     }
   }
 

@@ -7,7 +7,7 @@ import { parseJson } from "../../../../engine/trace/json-text";
 import type { InstallRequest } from "../../message";
 import { listPaths } from "../../reading/json";
 import { lastIndex, termOfEntry, type SavedState } from "../../saved-state";
-import { isSettledAround, type Seen } from "../../seen";
+import type { Seen } from "../../seen";
 import type { Scene } from "../../world";
 import { Detector, firstIn } from "../detector";
 import { discardedEntriesText } from "./log-cuts";
@@ -18,47 +18,32 @@ export class InstalledSnapshots extends Detector {
     const [had, has, save] = [before.disk, now.disk, firstIn(turn, "save")];
     if (had === undefined || has === undefined || save === undefined || before.term > call.request.term) return;
     if (hasEntries(call.send)) return;
-    this.check({ save, had, has }, call.request, now, isSettledAround(now, call));
+    this.check({ save, had, has }, call.request, now);
   }
 
-  private check(change: DiskChange, request: InstallRequest, { id, applied }: Seen, isLogOnDisk: boolean): void {
+  private check(change: DiskChange, request: InstallRequest, { id, applied }: Seen): void {
     const { save, had, has } = change;
     const { lastIncludedIndex: index, lastIncludedTerm: term } = request;
     // The server has applied entries that its disk lacks, so its saved log doesn't show what it had in memory.
     if (lastIndex(had) < applied && applied > index) return;
-    if (has.base === had.base) {
-      if (lastIndex(has) >= lastIndex(had) || index > has.base) return;
-      return this.blame(
-        save,
-        `discards entries when it receives a snapshot up to index ${index}, which it has already applied`,
-        index,
-      );
-    }
-    if (has.base !== index) return;
+    if (has.base === had.base || has.base !== index) return;
     if (has.baseTerm !== term) {
       const what = `${this.name(id)} treats index ${index}, the last one that a snapshot covers, as an entry with term ${has.baseTerm}, but its term is ${term}`;
       this.report("positions-count-the-snapshot", save, [id], what, { index });
     }
-    this.checkLaterEntries(change, term, isLogOnDisk);
+    this.checkLaterEntries(change, term);
   }
 
-  private checkLaterEntries({ save, had, has }: DiskChange, term: number, isLogOnDisk: boolean): void {
+  private checkLaterEntries({ save, had, has }: DiskChange, term: number): void {
     const index = has.base;
     const own = termOfEntry(had, index);
     if (own === term && lastIndex(has) < lastIndex(had)) {
       const what = discardedEntriesText(this.name(save.server), had, has);
       this.report("snapshot-replaces-its-prefix", save, [save.server], what, { index });
-    } else if (lastIndex(had) < index && lastIndex(has) > index && isLogOnDisk) {
-      const what = `${this.name(save.server)}, whose log ends at index ${lastIndex(had)}, installs a snapshot up to index ${index}, but then has entries after that index`;
-      this.report("snapshot-replaces-its-prefix", save, [save.server], what, { index });
     } else if (own !== undefined && own !== term && lastIndex(has) > index) {
-      const did = `keeps entries after index ${index}, although its entry at that index has a different term than the snapshot`;
-      this.blame(save, did, index);
+      const what = `${this.name(save.server)} keeps entries after index ${index}, although its entry at that index has a different term than the snapshot`;
+      this.report("snapshot-replaces-its-prefix", save, [save.server], what, { index });
     }
-  }
-
-  private blame(save: EventOf<"save">, did: string, index: number): void {
-    this.report("snapshot-replaces-its-prefix", save, [save.server], `${this.name(save.server)} ${did}`, { index });
   }
 }
 

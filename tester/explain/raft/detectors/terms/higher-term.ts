@@ -5,7 +5,10 @@ import { isBehind, type AppendRequest, type RaftRequest } from "../../message";
 import { ownEnd, termOfTrigger, type Seen, type SeenCall } from "../../seen";
 import type { Scene, World } from "../../world";
 import { Detector, firstIn } from "../detector";
-import { PATIENCE_US, asksForVotes } from "./leadership";
+import { asksForVotes } from "./leadership";
+
+/** A server may time out on an RPC and ignore its reply, so a reply that takes longer than this proves nothing. */
+const PATIENCE_US = 100_000;
 
 /** A reply with a higher term that a leader received, and the message to report if the leader stays in its term. */
 interface HigherTermReply {

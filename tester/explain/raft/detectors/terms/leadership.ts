@@ -4,36 +4,16 @@ import { APPEND_ENTRIES } from "../../reading/names";
 import type { Scene } from "../../world";
 import { Detector } from "../detector";
 
-/** A server may time out on an RPC and ignore its reply, so a reply that takes longer than this proves nothing. */
-export const PATIENCE_US = 100_000;
-
 export class Leadership extends Detector {
-  /** The time of the last reply that a server received from a peer, keyed by `server peer`. */
-  private readonly answeredUs = new Map<string, number>();
   /** The turn in which each server last changed its term or role. */
   private readonly changedAt = new Map<NodeId, number>();
-
-  override begin({ turn: { trigger }, now }: Scene): void {
-    if (trigger.kind === "return") this.answeredUs.set(`${now.id} ${trigger.from}`, trigger.atUs);
-  }
 
   override end(scene: Scene): void {
     const { turn, now, before } = scene;
     if (turn.isCut) return;
     if (!before.isLeader) this.checkSends(scene);
     else if (now.term > before.term) this.checkNewTerm(scene);
-    else if (now.term === before.term && !now.isLeader && turn.trigger.kind === "fire") this.checkGivingUp(scene);
     if (now.term !== before.term || now.isLeader !== before.isLeader) this.changedAt.set(now.id, turn.trigger.n);
-  }
-
-  /** Checks a leader that steps down when a timer fires. That is allowed if it isn't hearing from a majority. */
-  private checkGivingUp({ turn: { trigger }, now, world }: Scene): void {
-    const sinceUs = trigger.atUs - PATIENCE_US;
-    const near = [...world.seen.keys()].filter((id) => (this.answeredUs.get(`${now.id} ${id}`) ?? -Infinity) > sinceUs);
-    if (near.length + 1 < world.majority.size) return;
-    const support = near.length === 0 ? "it is a majority by itself" : "a majority is replying to it";
-    const what = `${this.name(now.id)}, leader of term ${now.term}, steps down when one of its timers fires, although ${support}`;
-    this.report("leader-leads-on", trigger, [now.id], what, { term: now.term });
   }
 
   private checkNewTerm(scene: Scene): void {
