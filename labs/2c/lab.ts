@@ -37,7 +37,6 @@ export default lab({
   teaches: {
     "saved-before-answered": 2,
     "restored-as-saved": "build",
-    "confirmed-entries-survive": "build",
     "vote-survives-a-crash": "build",
   },
   scenarios: {

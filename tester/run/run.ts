@@ -22,7 +22,7 @@ import { Playthrough, type RunOptions } from "./playthrough";
 import { withUnfinishedAudit } from "./audit/stall-warnings";
 import { stallStory } from "./audit/stall-report";
 import { storyOf, printedBefore, withoutKitWarnings } from "./story";
-import { stuckClerk } from "../laws/stuck-clerk";
+import { stuckClerk } from "./order/stuck-clerk";
 import { verdictOfLawResult } from "./verdict";
 import { discard, withoutTimers } from "../engine/trace/timers";
 

@@ -152,7 +152,6 @@ export const RULE_LEADS: Partial<Record<RuleName, Locator>> = {
   "match-index-is-acknowledged": (lead) => lead.lastChange("match"),
   "applied-as-sent": (lead) => [lead.last(changes("log")), lead.last(APPLIES)],
   "command-stays-as-taken": (lead) => [lead.last(changes("log"))],
-  "confirmed-entries-survive": (lead) => [...unsaved(lead.earlier, "log"), ...restores(lead)],
   "applied-once-in-order": (lead) => lead.withCauses(lead.last(APPLIES)),
   "start-keeps-its-word": (lead) => [lead.first(changes("log")), lead.final(ANYTHING)],
   "saved-before-answered": notSaved,

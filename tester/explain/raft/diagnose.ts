@@ -13,7 +13,6 @@ import { messageWordsIn } from "./message-words";
 import { comparable, hasOwnIndices, OWN_INDICES } from "./own-indices";
 import { originsOf } from "./origins";
 import { RULES, type RuleName } from "./rule";
-import { withSuspectTurns } from "./suspect-turns";
 import { storyOf } from "../story";
 import { factsOf } from "./facts/facts";
 import { serviceHints } from "../service/hints";
@@ -37,7 +36,7 @@ export function diagnose(events: readonly TraceEvent[], violation: Violation): E
   const isCause = broken.some(({ isHint }) => isHint !== true);
   const facts = isCause && !isAboutProgress(violation) ? [] : factsOf(world, violation, isRenumbered);
   return {
-    broken: broken.map((each) => brokenFrom(RULES, withSuspectTurns(each, world))),
+    broken: broken.map((each) => brokenFrom(RULES, each)),
     facts,
     story: storyOf(world, broken[0], violation, messageWordsIn(world)),
     waiting: waitingAt(world, violation),

@@ -28,7 +28,9 @@ export const messageWordsIn = (world: World): MessageWords => ({
       return `${who} ${yes ? "would" : "wouldn't"} vote for ${whom}`;
     }
     if (request?.kind === "vote") {
-      return yes ? `${who} votes for ${whom} in term ${request.term}` : `${who} refuses to vote for ${whom}${inTerm}`;
+      const when =
+        (term ?? Infinity) < request.term ? ` in term ${request.term}, but replies with term ${term}` : inTerm;
+      return yes ? `${who} votes for ${whom} in term ${request.term}` : `${who} refuses to vote for ${whom}${when}`;
     }
     if (request?.kind !== "append") return undefined;
     const end = request.prevLogIndex + request.entries.length;

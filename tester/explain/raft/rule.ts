@@ -117,7 +117,6 @@ export const RULES = {
     "Raft §5.5, Figure 2 (Persistent state)",
     "a server saves its term, vote and log before it sends a message that depends on them",
   ),
-  "confirmed-entries-survive": rule("Raft §5.5", "after a restart, a server still has the entries that it confirmed"),
   "restored-as-saved": rule(
     "Raft §5.5, Figure 2 (Persistent state)",
     "after a restart, a server continues with the term, vote, log and snapshot that it saved, and reapplies the entries after its snapshot",

@@ -100,9 +100,11 @@ test("no write is named across a gap in the recording", () => {
 test("a step late in a long loop doesn't get the condition of an earlier pass", async () => {
   const members =
     "begin() {\nfor (let i = 0; i < 30; i++) {\nif (i % 7 === 0) {\nthis.kept = i;\n}\n}\nthis.missing();\n}";
-  const { events, states, code } = await inspected(members);
+  const { events, states, code, runReport } = await inspected(members);
   const long = new Recording(events, states, code);
-  const writes = long.lines.stepsOf(long.lastTurn(0, Infinity)!).filter(({ probe }) => probe.text === "this.kept");
+  const writes = long.lines
+    .stepsOf(long.lines.turnAt(runReport!.run.violation!.n)!)
+    .filter(({ probe }) => probe.text === "this.kept");
   const seen = writes.map((write) => readsOf(long, conditionsOf(long, write)[0]).map(({ result }) => result));
   expect(seen).toEqual([["0"], ["7"], ["14"], [], []]);
 });

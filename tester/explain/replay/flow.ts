@@ -125,12 +125,12 @@ export function validatorOf(run: Recording, step: Step): Step | undefined {
 
 /** Returns the step that chose the number of a write. A function that stores its argument leaves that to its caller. */
 export function chooserOf(run: Recording, write: Step | undefined): Step | undefined {
-  const isCopied = ({ probe, result }: Step): boolean =>
-    pathOf(probe).length === 1 &&
-    /^\d+$/.test(result) &&
-    (write!.result === "" || Number(write!.result) >= Number(result)) &&
-    !write!.probe.text.includes(`[${probe.text}]`);
-  const copied = write && readsOf(run, write).findLast(isCopied);
+  const reads = write === undefined ? [] : readsOf(run, write);
+  // A function that keeps the larger of two values computes nothing either.
+  const isComputed = write?.result !== "" && !reads.some(({ result }) => result === write?.result);
+  const isNumber = ({ probe, result }: Step): boolean =>
+    pathOf(probe).length === 1 && /^\d+$/.test(result) && !write!.probe.text.includes(`[${probe.text}]`);
+  const copied = isComputed ? undefined : reads.findLast(isNumber);
   const source = copied && sourceOf(run, copied);
   return source?.probe.kind === "call" ? chooserOf(run, { ...source, result: copied!.result }) : write;
 }

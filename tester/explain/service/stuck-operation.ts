@@ -4,7 +4,7 @@ import { brief } from "../../engine/trace/brief";
 import { secondsOf, type EventOf } from "../../engine/trace/event";
 import { fieldsOf } from "../../engine/trace/json-text";
 import type { Violation } from "../../laws/violation";
-import { SLOW_US } from "../../laws/stuck-clerk";
+import { SLOW_US } from "../../run/order/stuck-clerk";
 import type { Observation } from "../diagnosis";
 import { REFUSAL } from "./hints";
 import type { RpcAttempt, ServiceOperation, ServiceRun } from "./service-run";

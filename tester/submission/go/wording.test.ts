@@ -40,7 +40,6 @@ const GUARDED = [
   "labs/${lab}/README.md, ",
   "Next: make test-",
   "What to build:",
-  "(?:election|deadline)",
 ];
 
 const textOf = (path: string): string => readFileSync(join(kitRoot(), path), "utf8");

@@ -1,3 +1,4 @@
+/** The virtual clock of a realm. */
 import { EPOCH_MS } from "../wire";
 import { floor } from "./builtins";
 import { exhaustSteps } from "./steps";

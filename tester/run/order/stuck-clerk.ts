@@ -1,8 +1,8 @@
 /** Finds a clerk that has kept a run going. The run does this itself, because its trace may be too large to keep. */
-import { counted } from "../base/text/counted";
-import { groupBy } from "../base/group-by";
-import { brief } from "../engine/trace/brief";
-import { nameOf, secondsOf, type EventOf, type TraceEvent } from "../engine/trace/event";
+import { counted } from "../../base/text/counted";
+import { groupBy } from "../../base/group-by";
+import { brief } from "../../engine/trace/brief";
+import { nameOf, secondsOf, type EventOf, type TraceEvent } from "../../engine/trace/event";
 
 /** A healthy server replies much sooner than this. */
 export const SLOW_US = 3_000_000;
