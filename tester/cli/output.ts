@@ -40,6 +40,8 @@ export interface Screen {
   footer?: Shown | undefined;
   /** The number of lab parts that run. Each part after the first needs one more row, for its points. */
   parts: number;
+  /** The protocol that runs. A `todo` in its files may be mentioned above the failure. */
+  protocol: string;
 }
 
 const MAKES_LINE = line`make: *** [Makefile:56: test-2a] Error 1`;
@@ -65,7 +67,7 @@ export function terminalReport(
     ...(screen && {
       rowsTaken: () => rowsOf(takeAsides(), width) + rowsAfter(screen, width),
       rowsAfter: rowsAfter(screen, width),
-      gapIn: (lab) => firstGapIn(impl, lab),
+      gapIn: (lab) => firstGapIn(impl, lab, screen.protocol),
     }),
     testCount: (lab) => scenariosOf(lab).length,
     after: (lab) => nextLab(lab, edition),

@@ -115,7 +115,7 @@ export function lab(name: string): void {
   const { namePattern = "", isBare } = (Reflect.get(globalThis, Symbol.for(SELECTION)) ?? {}) as Partial<Selection>;
   // The tests that jest will skip mustn't run.
   const scenarios = asked.scenarios.filter(({ title }) => new RegExp(namePattern, "i").test(`lab ${name} ${title}`));
-  const suite = isBare && isUnwritten(asked.impl, name) ? describe.skip : describe;
+  const suite = isBare && isUnwritten(asked.impl, name, asked.protocol) ? describe.skip : describe;
   suite(`lab ${name}`, () => {
     let run: LabRun;
     beforeAll(() => void (run = new LabRun({ ...asked, scenarios })));

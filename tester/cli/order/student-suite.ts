@@ -45,7 +45,7 @@ export async function runForStudent(
   const early = startsWithLastFailure ? lastFailures(impl) : [];
   const compare = shrinks && !isOneScreen ? comparedForFirst(() => output.firstToFix) : undefined;
   const needsOnlyScore = (): boolean => isOneScreen && output.firstToFix !== undefined;
-  const chooseFirst = startsWithLastFailure ? chooserFor(impl, output) : undefined;
+  const chooseFirst = startsWithLastFailure ? chooserFor(options, output) : undefined;
   const asked = {
     ...options,
     early,
@@ -68,9 +68,9 @@ export async function runForStudent(
  * If the lab part still has a `todo`, the report waits for its first test, whose result decides whether to mention
  * that.
  */
-function chooserFor(impl: string, output: StudentOutput): Chooser {
+function chooserFor({ impl, protocol }: StudentSuite, output: StudentOutput): Chooser {
   return async (candidates) => {
-    const waits = output.firstToFix !== undefined || firstGapIn(impl, candidates.failure.lab) !== undefined;
+    const waits = output.firstToFix !== undefined || firstGapIn(impl, candidates.failure.lab, protocol) !== undefined;
     return waits ? undefined : firstAmong(candidates);
   };
 }

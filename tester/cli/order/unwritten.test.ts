@@ -1,3 +1,5 @@
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { ToyFolders } from "../../run/toy.fixture";
 import { firstGapIn, isUnwritten } from "./unwritten";
 
@@ -6,10 +8,20 @@ afterAll(() => folders.remove());
 
 test("an unwritten kill isn't blamed for a failure, but an unwritten persist is", () => {
   const impl = folders.add('todo("2b", "Raft.kill");\ntodo("2c", "Raft.persist");');
-  expect(["2b", "2c"].map((lab) => firstGapIn(impl, lab)?.todo?.what)).toEqual([undefined, "Raft.persist"]);
+  expect(["2b", "2c"].map((lab) => firstGapIn(impl, lab, "raft")?.todo?.what)).toEqual([undefined, "Raft.persist"]);
 });
 
 test("a lab part is unwritten if it has a gap, or depends on a part that has one", () => {
   const impl = folders.add('todo("2b", "Raft.start");');
-  expect(["2a", "2b", "2c"].map((lab) => isUnwritten(impl, lab))).toEqual([false, true, true]);
+  expect(["2a", "2b", "2c"].map((lab) => isUnwritten(impl, lab, "raft"))).toEqual([false, true, true]);
+});
+
+test.each([
+  ["without Raft", undefined],
+  ["next to an unwritten Raft", 'todo("2b", "Raft.start");'],
+])("only the gaps of the protocol that runs count, %s", (_, raft) => {
+  const impl = folders.add(raft);
+  writeFileSync(join(impl, "replica.ts"), 'todo("vr-2", "Replica.recover");');
+  expect(["vr-1", "vr-2", "3a"].map((lab) => isUnwritten(impl, lab, "vr"))).toEqual([false, true, false]);
+  expect(firstGapIn(impl, "vr-2", "vr")?.todo?.what).toBe("Replica.recover");
 });

@@ -6,6 +6,7 @@ import { dependenciesOf } from "../../course/lab-part";
 import { labPart } from "../../course/registry";
 import { serviceFiles } from "../../course/roles";
 import type { ReachedGap } from "../../report/terminal/not-started";
+import { interfaceOf } from "../../run/gate/compile";
 import { Sources } from "../../submission/sources";
 
 /**
@@ -14,8 +15,11 @@ import { Sources } from "../../submission/sources";
  */
 const TODO = /^(\s*(?:return )?)todo\("([\w-]+)", "(?!\w+\.kill")([^"]+)"\)/;
 
-function gapsIn(impl: string): ReachedGap[] {
-  return new Sources(impl, undefined, serviceFiles()).files.flatMap(({ name, text }) =>
+function gapsIn(impl: string, protocol: string | undefined): ReachedGap[] {
+  const main = interfaceOf(protocol).replica.file;
+  // An unwritten Raft may be in the same folder as another protocol's replica.
+  const files = new Sources(impl, main, serviceFiles()).files.filter(({ name }) => name === main || name !== "raft.ts");
+  return files.flatMap(({ name, text }) =>
     text.split(/\r\n?|\n/).flatMap((each, i) => {
       const [, before, lab, what] = TODO.exec(each) ?? [];
       return lab === undefined ? [] : { todo: { lab, what }, frames: [`at ${name}:${i + 1}:${before.length + 1}`] };
@@ -24,16 +28,22 @@ function gapsIn(impl: string): ReachedGap[] {
 }
 
 /** Returns the first `todo` of a lab part in the submission's text. */
-export function firstGapIn(impl: string, lab: string): ReachedGap | undefined {
+export function firstGapIn(impl: string, lab: string, protocol: string | undefined): ReachedGap | undefined {
   const { role } = labPart(lab);
   // A program's first lab part needs no search: until the student starts it, every run reaches the constructor's
   // `todo`.
   if (!dependenciesOf(labPart(lab)).some((part) => labPart(part).role === role)) return undefined;
-  return gapsIn(impl).find(({ todo }) => todo?.lab === lab);
+  return gapsIn(impl, protocol).find(({ todo }) => todo?.lab === lab);
 }
 
 /** Whether a `todo` remains in a lab part, or in one that it depends on. */
-export function isUnwritten(impl: string, lab: string, gaps = gapsIn(impl)): boolean {
-  const dependsOnGap = (): boolean => dependenciesOf(labPart(lab)).some((part) => isUnwritten(impl, part, gaps));
+export function isUnwritten(
+  impl: string,
+  lab: string,
+  protocol: string | undefined,
+  gaps = gapsIn(impl, protocol),
+): boolean {
+  const dependsOnGap = (): boolean =>
+    dependenciesOf(labPart(lab)).some((part) => isUnwritten(impl, part, protocol, gaps));
   return gaps.some(({ todo }) => todo?.lab === lab) || dependsOnGap();
 }

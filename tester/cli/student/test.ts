@@ -105,7 +105,7 @@ export async function test(what: readonly string[], options: TestOptions, watche
   const base = chooseSeed(options.base);
   const { confinement, notice } = confinementFrom(options.sandbox, options.memory);
   if (notice !== undefined) sayAside(shown(notice));
-  const screen = { footer: watched?.footer, parts: new Set(scenarios.map(({ lab }) => lab)).size };
+  const screen = { footer: watched?.footer, parts: new Set(scenarios.map(({ lab }) => lab)).size, protocol };
   const report = terminalReport(impl, { verbose: options.verbose === true, printsAll: options.all }, screen);
   const { warm = new WarmProcesses(confinement), signal = options.signal ?? interruptSignal() } = watched ?? {};
   const asked = { impl, protocol, scenarios, seeds, base, confinement, signal, ...howToRun(options) };
