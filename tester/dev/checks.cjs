@@ -59,6 +59,7 @@ function jestOptions(task) {
     // Many of the slower suites wait for timeouts, so three workers keep two cores busy.
     `--maxWorkers=${kinds.every((kind) => kind === "fast") ? 2 : 3}`,
     "--testSequencer=./.raftlab/slow-first.js",
+    "--workerGracefulExitTimeout=10000",
     "--watchman=false",
     "--json",
     `--outputFile=.raftlab/${task}-results.json`,

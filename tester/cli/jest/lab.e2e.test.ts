@@ -62,6 +62,7 @@ longTest("jest's own reporter shows a failure's text too", async () => {
   const env = { IMPL: folders.add(LEADER), TEST: "initial", SHRINK: "0" };
   const { stderr } = await runNode([...JEST, "--testPathPatterns", "labs/2a/"], { env });
   expect(stderr).toContain("not passed: 2a/initial-election: fail");
+  expect(stderr).toMatch(/^ +At \d+\.\d+ s, S\d/m);
   expect(stderr).toContain("Replay:    npx raftlab replay 2a/initial-election/1");
 });
 
@@ -69,6 +70,11 @@ test("a bare jest skips a lab part that isn't written yet", async () => {
   const { stderr, code } = await runNode([...JEST, "--roots", "labs/2b"]);
   expect(stderr).toMatch(/Tests: +(\d+) skipped, \1 total/);
   expect(code).toBe(0);
+});
+
+test("jest accepts the configuration of every project", async () => {
+  const { stderr } = await runNode(["node_modules/jest/bin/jest.js", "--showConfig"]);
+  expect(stderr).toBe("");
 });
 
 longTest("an untouched starter earns nothing", async () => {

@@ -86,9 +86,9 @@ function expectPass(answer: TestAnswer, impl: string): void {
       : run !== undefined
         ? reportOf(withRunReport(answer), impl)
         : "";
-  // Reword lines that start with "at": jest would take them for stack frames, and print the named file's lines
-  // unescaped.
-  throw failing(`${PREFIX} ${lab}/${scenario}: ${verdict}\n${text.replace(/^(\s+)at /gm, "$1in ")}`);
+  // Capitalize an "at" that starts a line. Otherwise jest would take the line for a stack frame, and print the named
+  // file's lines unescaped.
+  throw failing(`${PREFIX} ${lab}/${scenario}: ${verdict}\n${text.replace(/^(\s+)at /gm, "$1At ")}`);
 }
 
 function optionsOrError(name: string): LabOptions | UsageError {
