@@ -148,7 +148,7 @@ class ClientTrace {
   }
 
   private diagnosis(law: string): Explanation {
-    const overrun = { kind: "overrun", server: 0, budget: "calls", limit: 1, unit: "", hint: "" } as const;
+    const overrun = { kind: "overrun", server: 0, budget: "events", limit: 200_000, unit: "", hint: "" } as const;
     if (law === "budget") this.trace.record(this.trace.events.at(-1)!.atUs, overrun);
     if (law.startsWith("operation")) this.trace.record(this.trace.events.at(-1)!.atUs, UNMET);
     const { n, atUs } = this.trace.events.at(-1)!;

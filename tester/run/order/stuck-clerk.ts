@@ -3,23 +3,33 @@ import { counted } from "../../base/text/counted";
 import { groupBy } from "../../base/group-by";
 import { brief } from "../../engine/trace/brief";
 import { nameOf, secondsOf, type EventOf, type TraceEvent } from "../../engine/trace/event";
+import { isTrigger } from "../../engine/trace/turns";
 
 /** A healthy server replies much sooner than this. */
 export const SLOW_US = 3_000_000;
 /** A clerk that pauses between its rounds sends fewer requests in that time. */
 const MANY_REQUESTS = 200;
+/** These budgets count a whole run, so a clerk can use them up just by waiting. */
+const RUN_BUDGETS = ["events", "volume"];
+
+/** Whether a single turn used most of the exceeded budget. A clerk's retries can't cause that. */
+function isOfOneTurn(events: readonly TraceEvent[], { n, limit }: EventOf<"overrun">): boolean {
+  return n - events.findLastIndex((event) => event.n < n && isTrigger(event)) > limit / 2;
+}
 
 /** If a run ends at a limit, describes the overdue operation that has sent the most requests. */
 export function stuckClerk(events: readonly TraceEvent[]): { text: string; nodes: number[] } | undefined {
   const end = events.findLast(({ kind }) => kind === "overrun" || kind === "unmet");
   if (end === undefined || (end.kind === "unmet" && end.demand !== "operation")) return undefined;
+  if (end.kind === "overrun" && isOfOneTurn(events, end)) return undefined;
+  const slowUs = end.kind === "overrun" && !RUN_BUDGETS.includes(end.budget) ? Infinity : SLOW_US;
   const { servers } = events[0] as EventOf<"run">;
   const ofClerks = events.filter((event) => "server" in event).filter(({ server }) => server >= servers);
   const overdue = [...groupBy(ofClerks, ({ server }) => server).values()].flatMap((own) => {
     const invoke = own.findLast(({ kind }) => kind === "invoke" || kind === "ok" || kind === "crash");
     if (invoke?.kind !== "invoke") return [];
     const sends = own.filter((event) => event.kind === "send").filter(({ n }) => n > invoke.n);
-    return end.atUs - invoke.atUs > SLOW_US || sends.length > MANY_REQUESTS ? { invoke, sends } : [];
+    return end.atUs - invoke.atUs > slowUs || sends.length > MANY_REQUESTS ? { invoke, sends } : [];
   });
   const [{ invoke, sends = [] } = {}] = overdue.sort((a, b) => b.sends.length - a.sends.length);
   if (invoke === undefined || sends.length === 0) return undefined;
