@@ -214,7 +214,7 @@ test("reports a leader that repeatedly rejects a get", () => {
   clients.lead(0, true);
   clients.refusedGet(8);
   expect(clients.facts("operation")).toContain(
-    "C0 waits for its get. S0 received 4 of its last 4 requests as leader, applied 0 entries meanwhile, and last replied with {}.",
+    "C0 waits for its get. S0 received 4 of C0's last 4 requests as leader, applied 0 entries meanwhile, and last replied with {}.",
   );
 });
 
@@ -247,7 +247,7 @@ describe("a get is stuck", () => {
     const clients = grouped();
     clients.lead(0, true);
     clients.unansweredGet(0, 0, 2);
-    expect(clients.facts("operation").at(-1)).toMatch(/ S0 received 4 of its last 6 requests as leader/);
+    expect(clients.facts("operation").at(-1)).toMatch(/ S0 received 4 of C0's last 6 requests as leader/);
   });
 
   test("a client that polls one follower isn't told that it missed the leader", () => {

@@ -90,7 +90,7 @@ function serversAsked(run: ServiceRun, { invoke, attempts }: ServiceOperation): 
   }
   const leader = last.send.to;
   const own = recent.filter(({ send, isAtLeader }) => isAtLeader && send.to === leader);
-  const got = `${run.name(leader)} received ${own.length} of its last ${recent.length} requests as leader`;
+  const got = `${run.name(leader)} received ${own.length} of ${run.name(clerk)}'s last ${recent.length} requests as leader`;
   const successor = run.successorOf(leader, last.arrival!.n);
   const entries = counted(run.appliesBetween(leader, own[0].arrival!.n).length, "entry", "entries");
   const text = `${waits} ${got}, applied ${entries} meanwhile, and ${lastAnswer(own)}.`;
