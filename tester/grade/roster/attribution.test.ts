@@ -162,3 +162,14 @@ test.each([
   const roster = new Roster(`login,extension,submitted\nal1,5,${time}\n`, RULE);
   expect(attribute([], [{ ...held("al1"), isLate: true }], { late: RULE, roster }).disputes).toEqual(disputes);
 });
+
+test("a dispute names the download if its time counts", () => {
+  const roster = new Roster("login,submitted\nal1,\n", RULE);
+  const work = { ...held("al1", "2026-12-01 12:00"), gradebookMs: RULE.dueMs + 3_600_000 };
+  expect(attribute([], [work], { late: RULE, roster }).disputes).toEqual([
+    "al1: on time by the download, 1 day late by the gradebook.",
+  ]);
+  expect(attribute([], [{ ...work, isLate: true }], { late: RULE, roster }).disputes).toEqual([
+    "al1: on time by the download, late by its LATE flag.",
+  ]);
+});

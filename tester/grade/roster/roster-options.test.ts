@@ -101,7 +101,7 @@ test.each<[Partial<Attributed>, string[]]>([
   [{ absent: [ADA, BOB], undecided: new Map([["x", [BOB]]]) }, ["1 student submitted nothing: Ada.", "below: Bob."]],
   [{ strangers: ["x"] }, ["Not on the roster: x."]],
   [{ shared: ["x"] }, ["teammates: x."]],
-  [{ disputes: ["x: late."] }, ["belong to another attempt", "x: late."]],
+  [{ disputes: ["x: late."] }, ["the first one named counts", "x: late."]],
   [{ remote: ["x"] }, ["many months from the deadline: x."]],
   [{ unused: ["B2"] }, ["have no effect:", "  B2"]],
   [

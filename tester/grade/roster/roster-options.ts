@@ -114,7 +114,9 @@ function tellDoubles({ doubles }: Attributed, listener: Listener): void {
 
 function tellTimes({ disputes, remote, untimed }: Attributed, listener: Listener): void {
   if (disputes.length > 0)
-    listener.result(line`The roster's "submitted" time counts, but it may be missing, or belong to another attempt:`);
+    listener.result(
+      line`These times differ, and the first one named counts. It may be missing, or belong to another attempt:`,
+    );
   for (const sentence of disputes) listener.result(line`  ${shownLine(sentence)}`);
   if (remote.length > 0)
     listener.result(

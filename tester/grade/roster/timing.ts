@@ -64,7 +64,11 @@ function disputeOf(download: Dated, { submittedAtMs, extension }: Times, rule: L
   // The platform may not know of an extension or a grace period, so its flag is compared with the class's deadline.
   const said = isLate && (submittedAtMs ?? Infinity) <= rule.dueMs ? ["late"] : dated;
   const [own, newest] = [submittedAtMs, Math.max(submittedAtMs ?? 0, gradebookMs)].map(wordsAt);
-  const start = submittedAtMs === undefined ? "no time on the roster" : `${own} by the roster`;
-  if (said.length > 0 && !said.includes(own)) return `${start}, ${said[0]} by the download`;
+  const [source, other] =
+    submittedAtMs === platformMs && platformMs !== undefined
+      ? ["download", "its LATE flag"]
+      : ["roster", "the download"];
+  const start = submittedAtMs === undefined ? "no time on the roster" : `${own} by the ${source}`;
+  if (said.length > 0 && !said.includes(own)) return `${start}, ${said[0]} by ${other}`;
   return newest === own ? undefined : `${start}, ${newest} by the gradebook`;
 }

@@ -47,7 +47,7 @@ const CONCERNS: readonly Concern[] = [
   },
   {
     title: "Disputed time",
-    advice: "The download or the gradebook gives other late days than the roster. Each name links to both.",
+    advice: "The download or the gradebook gives other late days than the time that counts. Each name links to both.",
     applies: ({ timeDispute }) => timeDispute !== undefined,
   },
   {
