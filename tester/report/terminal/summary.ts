@@ -5,6 +5,8 @@ import type { ExplainedResult } from "../../explain/index";
 import type { ScenarioResult, SuiteResult } from "../../run/result";
 import { fixed, joined, line, paragraph, shownLine, type Shown } from "../../base/text/shown";
 import { isStuck } from "../../run/order/early-stop";
+import { parseEdits } from "../../engine/trace/edit";
+import { auditNote } from "../audit-note";
 import { replayCommand, testCommand } from "../run-commands";
 import { fitted } from "./fitted";
 import { notExercisedLines } from "./marks";
@@ -172,7 +174,9 @@ const NOTE_ROWS = 2;
 /** Returns the lines that go around the points after a failure: the test's name, and the command that repeats it. */
 function failureLines({ title, shown: run }: ExplainedResult, { impl, width = WIDTH }: SummaryOptions): Shown[] {
   const [replay, short] = [impl, "FOLDER"].map((folder) => line`Replay: ${replayCommand(run!.token, folder)}`);
-  return [...clipped([line`Failed: ${shownLine(title)}.`], 1, width), isCopyable(replay, width) ? replay : short];
+  const isExtra = auditNote(run!) !== undefined || parseEdits(run!.edits).some(({ kind }) => kind === "walk");
+  const name = isExtra ? line`an extra run after "${shownLine(title)}"` : shownLine(title);
+  return [...clipped([line`Failed: ${name}.`], 1, width), isCopyable(replay, width) ? replay : short];
 }
 
 /** Returns the least height of {@link briefSummary} for one lab part. */

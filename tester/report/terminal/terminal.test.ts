@@ -179,3 +179,12 @@ test("a full report says what its test does", () => {
     "(labs/2a/scenarios/re-election.ts)",
   );
 });
+
+test.each([
+  ["a walk", { edits: "g3.1" }],
+  ["an audit", { edits: "a20.0-1", auditedAtUs: 1_000 }],
+])("the last rows say that %s isn't the test's own run", (_, extra) => {
+  const run = { ...FAILED, ...extra };
+  const result = { ...resultWith([run], { title: "speed", verdict: "fail" }), runReport: runReportOf(run) };
+  expect(printedSuite([result])).toMatch(/^Failed: an extra run after "speed"\./m);
+});
