@@ -8,6 +8,8 @@ import { timelineReport } from "./timeline/page-content";
 import { paintFor } from "./terminal/paint";
 import { shown } from "../base/text/shown";
 import { RULES } from "../explain/raft/rule";
+import { FORGETFUL, inspected } from "../explain/replay/lines.fixture";
+import { codeContextOf } from "./code-context";
 import { FAILED, outcomeWith, VIOLATION } from "../run/result.fixture";
 
 const plain = { paint: paintFor(false), impl: "starter" };
@@ -190,4 +192,12 @@ test.each([
   expect(lines.filter((each) => each.endsWith("END"))).toHaveLength(whole);
   expect(lines).toContain(`  ${ending}`);
   expect(lines.length).toBeLessThanOrEqual(rows);
+});
+
+test("a full report repeats its best sentence below the code, where a small terminal still shows it", async () => {
+  const found = await inspected(FORGETFUL);
+  const text = failureText(found.runReport!, { ...plain, width: Infinity, codeContext: codeContextOf(found) });
+  const [above, sentence] = text.split(/\n\n {2}In short: (.+)\.\n/);
+  expect(above).toMatch(/> \d+ \|/);
+  expect(above).toContain(sentence);
 });

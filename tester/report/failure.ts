@@ -9,6 +9,7 @@ import { linkCommand, replayCommand } from "./run-commands";
 import type { CodeContext } from "./code-context";
 import { codeFrames } from "./code-frame";
 import { auditNote } from "./audit-note";
+import { bestSentences } from "./best-sentence";
 import { contrastLines } from "./contrast";
 import type { Paint } from "./terminal/paint";
 import { clipped, rowsOf, type ReportPart } from "./terminal/rows";
@@ -33,6 +34,8 @@ export interface FailureOptions {
 /** The number of lines to show from the end of the servers' output. The timeline has all of them. */
 const LOGS_MAX = 8;
 const LINE_MAX = 160;
+/** The most rows for the repeated sentence and the blank line above it. */
+const REMINDER_ROWS = 4;
 
 const EMPTY = line``;
 
@@ -149,14 +152,21 @@ export function codeSection(
   return lines.length === 0 ? [] : [EMPTY, ...lines];
 }
 
-function failureLines(failure: Failure, audit: Shown | undefined, options: FailureOptions): Shown[] {
+/** Repeats the best sentence if there is a code frame, which may scroll it off a small terminal. */
+function reminderLines(run: RunReport["run"], failure: Failure, { impl, codeContext }: FailureOptions): Shown[] {
+  if (codeContext?.site === undefined) return [];
+  const { source, sentences } = bestSentences({ run, failure }, codeContext);
+  return [line`  In short: ${withPaths(sentences[0], impl)}${source === "rule" ? "." : ""}`];
+}
+
+function failureLines(run: RunReport["run"], failure: Failure, options: FailureOptions): Shown[] {
   const { paint, width = WIDTH } = options;
   const { what, frames, compared } = violationLines(failure.violation, options);
   const { evidence, waiting, hidden, advice } = sharedParts(failure, options);
   const parts: ReportPart[] = [
     textPart([what, ...frames, ...compared], width),
     textPart(stormLines(failure, options), width),
-    textPart(indented([audit]), width),
+    textPart(indented([auditNote(run)]), width),
     textPart([...causeLines(failure), ...indented(factsOf(failure, options))], width),
     // This list can be long, so it comes after the first broken rule.
     evidence,
@@ -165,6 +175,7 @@ function failureLines(failure: Failure, audit: Shown | undefined, options: Failu
     hidden,
     () => logSection(failure.logs, paint, width),
     () => codeSection(options),
+    () => textPart(reminderLines(run, failure, options), width)(REMINDER_ROWS),
     advice,
   ];
   const heading = [paint.strong(fitted(line`  ${failure.title}`, width)), fitted(line`    ${failure.place}`, width)];
@@ -188,13 +199,13 @@ export function comparedLines({ failure }: RunReport, options: FailureOptions): 
 
 /**
  * Returns the full report of a failed run. The order is: law, time and servers, what happened, first broken rule,
- * events that led to it, server output, code, advice, replay command, timeline. The text starts with a blank line and
- * has no trailing newline.
+ * events that led to it, server output, code, best sentence, advice, replay command, timeline. The text starts with a
+ * blank line and has no trailing newline.
  */
 export function failureText(runReport: RunReport, options: FailureOptions): Shown {
   const { run, failure } = runReport;
   const { impl, timeline, isOnline } = options;
-  const lines = failure === undefined ? [] : failureLines(failure, auditNote(run), options);
+  const lines = failure === undefined ? [] : failureLines(run, failure, options);
   // Commands are never wrapped, because users copy them.
   lines.push(EMPTY, replayLine(run.token, impl));
   lines.push(...comparedLines(runReport, options));
