@@ -13,7 +13,7 @@ export interface Suspect {
 }
 
 /** The share of a step's suspicion that passes to each kind of step. The result hardly depends on the exact numbers. */
-export const SHARES = {
+const SHARES = {
   /** The step that a lead names after this one. */
   next: 0.7,
   /** The source of a value from a variable or a call, and that of one from a field. */

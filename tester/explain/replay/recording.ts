@@ -83,7 +83,7 @@ export class Recording {
   lastTurn(node: NodeId, n: number): LoggedTurn | undefined {
     for (let at = Math.min(n, this.events.length - 1); at >= 0; at--) {
       const turn = this.lines.turnAt(at);
-      if (turn?.server === node && !turn.isLost) return turn;
+      if (turn !== undefined && turn.server === node && !turn.isLost) return turn;
     }
     return undefined;
   }
