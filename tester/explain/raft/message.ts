@@ -28,14 +28,14 @@ export type RaftRequest =
       prevLogIndex: number;
       prevLogTerm: number;
       entries: SeenEntry[];
-      /** Undefined if the message has no commit index that can be read. */
-      leaderCommit: number | undefined;
+      /** Null if other messages carry the commit index. Undefined if this message's commit index can't be read. */
+      leaderCommit: number | null | undefined;
     }
   /**
    * A leader's message with no log position. `isLoaded` means that it may carry entries or a snapshot that we can't
    * read.
    */
-  | { kind: "heartbeat"; term: number; isLoaded: boolean; leaderCommit?: number | undefined }
+  | { kind: "heartbeat"; term: number; isLoaded: boolean; leaderCommit?: number | null | undefined }
   | { kind: "install"; term: number; lastIncludedIndex: number; lastIncludedTerm: number; texts: string[] };
 
 export type VoteRequest = Extract<RaftRequest, { kind: "vote" }>;

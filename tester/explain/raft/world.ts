@@ -87,6 +87,14 @@ export class World {
     return this.starts.get(command) ?? 0;
   }
 
+  /**
+   * Whether replies are sent as separate messages. If so, a server may reject by not replying, and late replies still
+   * arrive.
+   */
+  get isOneWay(): boolean {
+    return this.readings.isOneWay;
+  }
+
   get unconfirmed(): ReadonlySet<EncodedField> {
     return this.confirmed.unconfirmed;
   }
@@ -228,7 +236,7 @@ export class World {
 
   private takeAnswer(effect: EventOf<"answer">, now: Seen, turn: Turn): void {
     const call = this.calls.get(effect.call);
-    if (call !== undefined && call.isSettled !== true) {
+    if (call !== undefined && (call.isSettled !== true || this.isOneWay)) {
       const isAlone = call.answer === undefined || call.answer.reply === effect.reply;
       call.reply = isAlone ? this.replyOf(effect) : {};
       call.answer = effect;

@@ -91,7 +91,7 @@ function silence(end: Ending, link: FollowerCalls): Fact[] {
 function noMessages(end: Ending, { leader, follower, sent, lately }: FollowerCalls): Fact[] {
   const [from, to] = [end.name(leader.id), end.name(follower.id)];
   if (!sent.some(({ send }) => end.isLate(send))) return silence(end, { leader, follower, sent, lately });
-  if (lately.length < REPEATS_MIN || lately.some(({ answer }) => answer !== undefined)) return [];
+  if (lately.length < REPEATS_MIN || end.world.isOneWay || lately.some(({ answer }) => answer !== undefined)) return [];
   const text = `${to} received ${lately.length} requests from ${from} ${LATELY} and replied to none`;
   return fact("no-reply", text, [follower.id], { at: [end.violation.n, lately[0].delivery!.at.n] });
 }
@@ -243,5 +243,7 @@ export function confirmedBy({ request, reply }: SeenCall): number {
 }
 
 function commitIn({ request }: SeenCall): number {
-  return request?.kind === "install" || request?.kind === "vote" ? 0 : (request?.leaderCommit ?? NaN);
+  if (request === undefined) return NaN;
+  if (request.kind === "append") return request.leaderCommit === undefined ? NaN : (request.leaderCommit ?? 0);
+  return request.kind === "heartbeat" ? (request.leaderCommit ?? 0) : 0;
 }

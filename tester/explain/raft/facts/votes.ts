@@ -12,7 +12,7 @@ import { REPEATS_MIN, fact, LATELY, type Ending } from "./ending";
 export function voteFacts(end: Ending, asked: readonly SeenCall[]): Fact[] {
   const lately = asked.filter(({ send }) => end.isLate(send));
   const got = lately.filter(({ delivery }) => delivery !== undefined);
-  if (got.length >= REPEATS_MIN && got.every(({ answer }) => answer === undefined)) {
+  if (got.length >= REPEATS_MIN && !end.world.isOneWay && got.every(({ answer }) => answer === undefined)) {
     const { send, delivery } = got[0];
     const text = `${waitingIn(end, got[0])}. Servers received ${got.length} vote requests ${LATELY} and replied to none`;
     return fact("no-reply", text, [send.to], { at: [end.violation.n, delivery!.at.n] });

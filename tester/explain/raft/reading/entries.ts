@@ -1,18 +1,20 @@
 import { parseJson } from "../../../engine/trace/json-text";
 import type { SeenEntry } from "../message";
-import type { Evidence } from "./evidence";
+import { MOST, type Evidence } from "./evidence";
 import { commonest, isInteger, isObject, valueAt, type List } from "./json";
-import { LIKE_TERM, sole } from "./names";
 
-/** Common names for an entry's command, used when the run doesn't show which field holds it. */
+/** Common names for an entry's fields, used when the run doesn't show which field is the command or the term. */
 const COMMAND = /^(command|cmd|data|value|payload|op|operation|entry)$/i;
-const TERM = /^(term|t)$/i;
+const TERM = /^(.*term|t)$/i;
 
-/** The layout of a program's log entries: the paths of their fields. */
+/** The layout of a program's log entries: the paths of their fields, or positions in a tuple. */
 export interface EntryShape {
-  /** Undefined if the commands are encoded, so that they can't be compared. */
-  command: string | undefined;
+  command: string;
   term: string;
+  /**
+   * The encoding of commands: "text" for JSON in a string, or "unknown" if they can't be read and so can't be compared.
+   */
+  code?: "text" | "unknown" | undefined;
 }
 
 /** Lists an item's fields, followed by the fields of its nested objects, because a command may be inside a wrapper. */
@@ -27,34 +29,96 @@ function fieldsOf(item: unknown): [name: string, value: unknown][] {
   return [...own, ...nested];
 }
 
-/** Infers the layout of entries from items that may be some. Returns undefined if none has a term and a command. */
-export function entryShapeOf(items: List, evidence: Evidence): EntryShape | undefined {
+/**
+ * Infers the layout of entries from lists that may contain some. Returns undefined if no item has both a term and a
+ * command.
+ */
+export function entryShapeOf(lists: readonly List[], evidence: Evidence): EntryShape | undefined {
+  const items = lists.flatMap((list) => list.items.map(([, item]) => item));
   if (items.length === 0) return { command: "command", term: "term" };
-  const proven = items.flatMap((item) => fieldsOf(item).find(([, value]) => evidence.isCommand(value))?.[0] ?? []);
-  const names = [...new Set(items.flatMap((item) => Object.keys(item ?? {})))];
-  const command = commonest(proven)?.value ?? names.find((name) => COMMAND.test(name));
-  const term = names.find((name) => TERM.test(name)) ?? sole(names.filter((name) => LIKE_TERM.test(name)));
-  if (command === undefined || term === undefined) return undefined;
-  return { command: proven.length > 0 || !evidence.knowsCommands ? command : undefined, term };
+  const plain = provenBy(items, evidence, (value) => value);
+  const proven = plain.length > 0 ? plain : provenBy(items, evidence, decoded);
+  const names = new Set(items.flatMap((item) => fieldsOf(item).map(([name]) => name)));
+  const command =
+    commonest(proven.map(({ name }) => name))?.value ??
+    [...names].find((name) => COMMAND.test(name)) ??
+    startedIn(items, names, evidence);
+  if (command === undefined) return undefined;
+  const others = [...names].filter((name) => name !== command);
+  const term = termFieldOf(others, proven, evidence);
+  if (term === undefined) return undefined;
+  const isRead =
+    plain.length > 0 || !evidence.knowsCommands || startedIn(items, new Set([command]), evidence) !== undefined;
+  return { command, term, code: isRead ? undefined : proven.length > 0 ? "text" : "unknown" };
+}
+
+/** Chooses the field that holds an entry's term, from the fields that don't hold its command. */
+function termFieldOf(others: readonly string[], proven: readonly Proven[], evidence: Evidence): string | undefined {
+  const isTerm = (name: string): boolean => {
+    const matches = proven.flatMap(({ item, command: value, index }) => {
+      const term = index === undefined ? undefined : evidence.termOf(value, index);
+      return term === undefined ? [] : [valueAt(item, name) === term];
+    });
+    return matches.length === 0 ? TERM.test(name) : matches.filter(Boolean).length >= MOST * matches.length;
+  };
+  const sole = others.length === 1 && proven.length === 0 ? others[0] : undefined;
+  // A field called `term` is the term even if the program puts wrong values into it.
+  const named = others.find((name) => TERM.test(name) && isTerm(name)) ?? others.find((name) => /^term$/i.test(name));
+  return named ?? others.find(isTerm) ?? sole;
+}
+
+interface Proven {
+  item: unknown;
+  /** The field that holds the command. */
+  name: string;
+  index: number | undefined;
+  command: unknown;
+}
+
+/** Returns the items that have a field whose value, decoded with `read`, is a known command. */
+function provenBy(items: readonly unknown[], evidence: Evidence, read: (value: unknown) => unknown): Proven[] {
+  return items.flatMap((item) => {
+    const found = fieldsOf(item).find(([, value]) => evidence.isCommand(read(value)));
+    const command = found && read(found[1]);
+    return found === undefined ? [] : [{ item, name: found[0], index: evidence.indexOf(command), command }];
+  });
+}
+
+function decoded(value: unknown): unknown {
+  return typeof value === "string" ? parseJson(value) : undefined;
 }
 
 /** Returns an entry's command, or undefined if it can't be read. */
-export function commandOf(item: unknown, { command }: EntryShape): unknown {
-  const value = command && valueAt(item, command);
+export function commandOf(item: unknown, { command, code }: EntryShape): unknown {
+  const value = valueAt(item, command);
   // The kit itself adds the "json:" prefix when the program's language has no type for the command.
-  return typeof value === "string" && value.startsWith("json:") ? undefined : value;
+  if (code === "unknown" || (typeof value === "string" && value.startsWith("json:"))) return undefined;
+  return code === "text" ? decoded(value) : value;
+}
+
+/** Finds the field whose values were all passed to `start`. It must have at least two distinct values. */
+function startedIn(items: readonly unknown[], names: ReadonlySet<string>, evidence: Evidence): string | undefined {
+  const found = [...names].filter((name) => {
+    const values = items.map((item) => valueAt(item, name));
+    return (
+      values.every((value) => evidence.wasStarted(value)) &&
+      new Set(values.map((value) => JSON.stringify(value))).size > 1
+    );
+  });
+  return found.length === 1 ? found[0] : undefined;
 }
 
 /** Returns undefined if the item isn't an entry with this layout. */
 export function entryOf(item: unknown, shape: EntryShape): SeenEntry | undefined {
+  if (typeof item !== "object" || item === null) return undefined;
   const [own, value] = [valueAt(item, shape.term), commandOf(item, shape)];
   if (!isInteger(own) || own < 0) return undefined;
   return { term: own, command: value === undefined ? undefined : JSON.stringify(value) };
 }
 
 /** Returns the offset from a position in this list to its index, or undefined if no command shows it. */
-export function shiftOf(list: List, shape: EntryShape, evidence: Evidence): number | undefined {
-  const shifts = list.flatMap((item, position) => {
+export function shiftOf({ items }: List, shape: EntryShape, evidence: Evidence): number | undefined {
+  const shifts = items.flatMap(([position, item]) => {
     const index = evidence.indexOf(commandOf(item, shape));
     return index === undefined ? [] : [index - position];
   });

@@ -1,4 +1,4 @@
-import { canonical } from "../../../engine/trace/canonical";
+import { canonical, canonicalOf } from "../../../engine/trace/canonical";
 import type { EventOf, JsonText, NodeId, TraceEvent } from "../../../engine/trace/event";
 import type { Turn } from "../../../engine/trace/turns";
 import type { SeenEntry } from "../message";
@@ -20,6 +20,10 @@ interface TurnContext {
   /** The term and the role at the end of the turn. */
   term?: number | undefined;
   isLeader: boolean;
+  /** The term at the start of the turn. */
+  termBefore?: number | undefined;
+  /** Whether the term increased during the turn. */
+  hasRisen: boolean;
   /** Whether the message may be a reply, because its sender is handling a request from its receiver. */
   isAnswering: boolean;
   /** The highest applied index before the turn, and after it. */
@@ -31,11 +35,16 @@ interface TurnContext {
  * server's term. The readers use them to infer the layout of messages and saved states.
  */
 export class Evidence {
+  /** All commands passed to `start`, however short. */
+  private readonly started = new Set<string>();
   private readonly indices = new Map<string, Set<number>>();
+  private readonly terms = new Map<string, number>();
   private readonly termsOfIndices = new Map<number, Set<number>>();
   /** The last index of each snapshot. */
   readonly snapshots = new Set<number>();
   readonly snapshotTexts = new Set<string>();
+  /** The last index of each snapshot that a service made, keyed by the snapshot's content. */
+  readonly snapshotEnds = new Map<string, number>();
   private readonly labels = new Map<string, number[]>();
   /** The event in which the first command appears. Before it, all logs are empty. */
   readonly firstCommandAt: number;
@@ -48,7 +57,10 @@ export class Evidence {
     const first = events.find(({ kind }) => kind === "start" || kind === "apply" || kind === "invoke");
     this.firstCommandAt = first?.n ?? Infinity;
     for (const event of events) {
-      if (event.kind === "start") commands.set(event.server, event.command);
+      if (event.kind === "start") {
+        commands.set(event.server, event.command);
+        this.started.add(canonical(event.command));
+      }
       if (event.kind === "started" && event.isLeader) this.learn(commands.get(event.server), event);
       else if (event.kind === "apply") this.learn(event.command, event);
       else if ("snapshot" in event && event.snapshot !== undefined) this.learnSnapshot(event, event.snapshot);
@@ -62,6 +74,7 @@ export class Evidence {
 
   private learnSnapshot(event: EventOf<"snapshot" | "applySnapshot" | "save">, text: string): void {
     if (text !== "" && !this.snapshotAt.has(event.server)) this.snapshotAt.set(event.server, event.n);
+    if (event.kind === "snapshot") this.snapshotEnds.set(text, event.index);
     this.snapshotTexts.add(text);
     if (event.kind === "save") return;
     this.snapshots.add(event.index);
@@ -79,6 +92,7 @@ export class Evidence {
     const known = this.indices.get(key) ?? new Set();
     this.indices.set(key, known.add(index));
     if (term === undefined) return;
+    this.terms.set(`${index} ${key}`, term);
     this.termsOfIndices.set(index, (this.termsOfIndices.get(index) ?? new Set()).add(term));
   }
 
@@ -86,6 +100,7 @@ export class Evidence {
     const states = new Map<NodeId, { term: number; isLeader: boolean }>();
     const applied = new Map<NodeId, number>();
     for (const { server, trigger, waited, effects } of turns) {
+      const before = states.get(server)?.term ?? 0;
       const reported = effects.findLast((each): each is EventOf<"state"> => each.kind === "state");
       const after = reported ?? states.get(server);
       if (reported !== undefined) states.set(server, reported);
@@ -95,11 +110,11 @@ export class Evidence {
       const highest = trigger.kind === "boot" ? 0 : (applied.get(server) ?? 0);
       applied.set(server, Math.max(highest, ...indices));
       const { term, isLeader = false } = after ?? {};
-      const context = { term, isLeader, applied: [highest, applied.get(server)!] };
+      const context = { term, isLeader, hasRisen: (term ?? 0) > before, applied: [highest, applied.get(server)!] };
       for (const effect of effects) {
         const to = effect.kind === "send" ? effect.to : undefined;
         const isAnswering = [trigger, ...waited].some((each) => each.kind === "deliver" && each.from === to);
-        this.contexts.set(effect.n, { ...context, isAnswering });
+        this.contexts.set(effect.n, { ...context, termBefore: before, isAnswering });
       }
     }
   }
@@ -122,7 +137,7 @@ export class Evidence {
 
   /** Returns the context of a send, a reply or a save, given its event number. */
   at(n: number): TurnContext {
-    return this.contexts.get(n) ?? { isLeader: false, isAnswering: false, applied: [] };
+    return this.contexts.get(n) ?? { isLeader: false, hasRisen: false, isAnswering: false, applied: [] };
   }
 
   /** Returns the log index of a command, or undefined if the value isn't a command or appears at several indices. */
@@ -145,6 +160,11 @@ export class Evidence {
     return isPlaced;
   }
 
+  /** Whether this value was passed to `start`. That proves little for a short value such as a number. */
+  wasStarted(value: unknown): boolean {
+    return value !== undefined && this.started.has(canonicalOf(value));
+  }
+
   /** Whether the run has any command that is long enough to recognize. */
   get knowsCommands(): boolean {
     return this.indices.size > 0;
@@ -152,6 +172,11 @@ export class Evidence {
 
   isCommand(value: unknown): boolean {
     return this.indicesOf(value) !== undefined;
+  }
+
+  /** Returns the term of a command at an index, if a leader's `start` returned one. */
+  termOf(value: unknown, index: number): number | undefined {
+    return this.terms.get(`${index} ${canonicalOf(value)}`);
   }
 
   private indicesOf(value: unknown): ReadonlySet<number> | undefined {

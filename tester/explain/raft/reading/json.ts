@@ -1,10 +1,18 @@
 /** Finds numbers, strings and lists in JSON whose structure the submission chose. */
 
-/** The items of an array. */
-export type List = readonly unknown[];
+/** A list in a JSON value: an array, or an object whose keys are numbers. */
+export interface List {
+  /** The property names from the root, joined by dots. The root's path is `""`. */
+  path: string;
+  /** Whether each item has an explicit numeric key, as in an object or a Map, rather than a position in an array. */
+  isKeyed: boolean;
+  /** Each item with its position, which is its array index or its key. */
+  items: readonly (readonly [position: number, item: unknown])[];
+}
 
 /** The maximum nesting depth at which we look for lists and fields. */
 const DEPTH = 3;
+const WHOLE_NUMBER = /^\d+$/;
 
 export type Fields = { readonly [name: string]: unknown };
 
@@ -20,39 +28,47 @@ function below(path: string, name: string): string {
   return path === "" ? name : `${path}.${name}`;
 }
 
-const TUPLE_MAX = 8;
-
-/**
- * Whether a value is an object whose keys are numbers, or an array. A tuple such as `[term, votedFor, log]` doesn't
- * count, because its positions have different meanings.
- */
-function isCollection(value: object): boolean {
-  if (!Array.isArray(value)) return /^\d+$/.test(Object.keys(value)[0]);
-  return value.length > TUPLE_MAX || value.every((member) => typeof member === "object");
+/** Whether an array looks like a serialized Map: `[[1, entry], [2, entry]]`. */
+function isPairs(array: readonly unknown[]): array is readonly [number, object][] {
+  const isPair = (item: unknown): boolean =>
+    Array.isArray(item) && item.length === 2 && isInteger(item[0]) && typeof item[1] === "object";
+  return array.length > 0 && array.every(isPair);
 }
 
-/**
- * Returns the paths of the outermost collections in a value. A path is the property names from the root, joined by
- * dots. The root's path is `""`.
- */
-export function listPaths(value: unknown, path = "", depth = DEPTH): string[] {
+function listAt(path: string, value: object): List | undefined {
+  if (Array.isArray(value)) {
+    const array = value as unknown[];
+    if (isPairs(array)) return { path, isKeyed: true, items: array };
+    return { path, isKeyed: false, items: array.map((item, position) => [position, item] as const) };
+  }
+  const keys = Object.keys(value);
+  if (keys.length === 0 || !keys.every((key) => WHOLE_NUMBER.test(key))) return undefined;
+  return { path, isKeyed: true, items: keys.map((key) => [Number(key), (value as Fields)[key]] as const) };
+}
+
+/** Returns the outermost lists in a value. A list that is nested in another list isn't included. */
+export function listsIn(value: unknown, path = "", depth = DEPTH): List[] {
   if (typeof value !== "object" || value === null) return [];
-  if (isCollection(value)) return [path];
+  const own = isTuple(value) ? undefined : listAt(path, value);
+  if (own !== undefined) return [own];
   if (depth === 0) return [];
-  return Object.entries(value).flatMap(([name, member]) => listPaths(member, below(path, name), depth - 1));
+  return Object.entries(value).flatMap(([name, member]) => listsIn(member, below(path, name), depth - 1));
+}
+
+const TUPLE_MAX = 8;
+
+/** Whether an array is a tuple, whose positions have different meanings, rather than a list of entries. */
+function isTuple(value: unknown): value is readonly unknown[] {
+  return Array.isArray(value) && value.length <= TUPLE_MAX && value.some((member) => typeof member !== "object");
 }
 
 /** Returns the numbers, strings, booleans and nulls in a value, by path. It skips those inside lists. */
 export function scalarsIn(value: unknown, path = "", depth = DEPTH, found = new Map<string, unknown>()): typeof found {
   if (typeof value !== "object" || value === null) found.set(path, value);
-  else if (depth > 0 && !isCollection(value)) {
+  else if (depth > 0 && (isTuple(value) || listAt(path, value) === undefined)) {
     for (const [name, member] of Object.entries(value)) scalarsIn(member, below(path, name), depth - 1, found);
   }
   return found;
-}
-
-export function integerPaths(root: unknown): string[] {
-  return [...scalarsIn(root)].flatMap(([path, value]) => (isInteger(value) ? path : []));
 }
 
 export function scalarPaths(samples: readonly { root: unknown }[]): string[] {
@@ -67,10 +83,19 @@ export function valueAt(root: unknown, path: string): unknown {
   return value;
 }
 
-/** Returns the array at a path. Any other collection is unreadable. */
 export function listOf(root: unknown, path: string): List | undefined {
   const value = valueAt(root, path);
-  return Array.isArray(value) ? value : undefined;
+  if (isObject(value) && Object.keys(value).length === 0) return { path, isKeyed: true, items: [] };
+  return typeof value === "object" && value !== null ? listAt(path, value) : undefined;
+}
+
+/**
+ * Like {@link listOf}, but for messages, where `[1, command]` is an entry with term 1 rather than a pair from a Map.
+ */
+export function rowOf(root: unknown, path: string): List | undefined {
+  const value = valueAt(root, path);
+  if (!Array.isArray(value)) return listOf(root, path);
+  return { path, isKeyed: false, items: value.map((item: unknown, position) => [position, item] as const) };
 }
 
 export function nameAt(path: string): string {

@@ -114,13 +114,13 @@ test("a command may be inside a wrapper", () => {
   ]);
 });
 
-test("encoded commands count as unknown", () => {
+test("commands may be stored as JSON text or in an opaque encoding", () => {
   const commandsOf = (write: (command: string) => unknown): (string | undefined)[] => {
     const entry: EntryMaker = (index) => ({ term: 1, data: write(`command ${index}`) });
     const state = (first: number, last: number): object => ({ term: 1, vote: 0, log: row(entry, first, last) });
     return new World(leader(state).events).read(JSON.stringify(state(1, 1)))!.entries.map(({ command }) => command);
   };
-  expect(commandsOf((command) => JSON.stringify(command))).toEqual([undefined]);
+  expect(commandsOf((command) => JSON.stringify(command))).toEqual(['"command 1"']);
   expect(commandsOf((command) => [...command].reverse().join(""))).toEqual([undefined]);
 });
 

@@ -41,7 +41,7 @@ export interface IndexOffset {
 /** Returns the integer at a path in the state, or in the log's first item. */
 function numberAt(root: unknown, list: List, path: string): number | undefined {
   const isInFirst = path.startsWith(IN_FIRST);
-  const value = isInFirst ? valueAt(list[0], path.slice(1)) : valueAt(root, path);
+  const value = isInFirst ? valueAt(list.items[0]?.[1], path.slice(1)) : valueAt(root, path);
   return isInteger(value) ? value : undefined;
 }
 
@@ -92,8 +92,8 @@ export class IndexMapper {
     const shifts = early.flatMap(({ shift }) => (shift === undefined ? [] : [shift]));
     const proven = commonest(shifts.slice(0, EARLY));
     if (proven !== undefined) return proven.share >= MOST ? proven.value : undefined;
-    const filled = early.find(({ list }) => list.length > 0);
-    return filled !== undefined && isBlank(filled.list[0], this.entry) ? 0 : 1;
+    const filled = early.find(({ list }) => list.items.length > 0);
+    return filled !== undefined && !filled.list.isKeyed && isBlank(filled.list.items[0][1], this.entry) ? 0 : 1;
   }
 
   /**
@@ -101,9 +101,10 @@ export class IndexMapper {
    * log.
    */
   place(add: number): IndexOffset | undefined {
+    const isKeyed = this.known.every(({ list }) => list.isKeyed);
     const hasSnapshot = ({ sample }: (typeof this.known)[0]): boolean =>
       this.evidence.hasSnapshot(sample.server, sample.n);
-    if (!this.known.some(hasSnapshot)) return { add, whole: add };
+    if (isKeyed || !this.known.some(hasSnapshot)) return { add, whole: add };
     const proven = this.known.filter(({ shift }) => shift !== undefined);
     const moved = proven.filter(({ shift }) => shift !== add);
     const paths = [...new Set(this.known.flatMap(({ sample, list }) => pathsOfNumbers(sample.root, list)))];
@@ -116,7 +117,7 @@ export class IndexMapper {
       moved.length === 0 ? [] : paths.flatMap((path) => (isTerm(path) ? [] : (this.fitOf(path, proven) ?? [])));
     const best = fitting.find(({ path }) => path === usual) ?? fitting.sort((a, b) => b.share - a.share)[0];
     if (best !== undefined) return { path: best.path, add: best.add, whole: add };
-    const own = this.known.every(({ list }) => list.length > 0) ? this.ownIndex() : undefined;
+    const own = this.known.every(({ list }) => list.items.length > 0) ? this.ownIndex() : undefined;
     if (own !== undefined) return { path: IN_FIRST + own, add: 0, whole: add };
     const isUncut = moved.length === 0 && proven.some(hasSnapshot);
     // If a snapshot index advances but the log doesn't seem to be compacted, we can't tell where the log starts.
@@ -145,7 +146,7 @@ export class IndexMapper {
     const cut = this.known.flatMap(({ sample: { root, server }, list }) => {
       const base = numberAt(root, list, path) ?? 0;
       if (base <= 0) return [];
-      const fits = list.map((item, position) => {
+      const fits = list.items.map(([position, item]) => {
         const index = this.evidence.indexOf(commandOf(item, this.entry));
         return index === undefined ? undefined : index === base + position + 1 - add;
       });
@@ -169,7 +170,7 @@ export class IndexMapper {
   /** Returns the field in which entries store their own index, if there is one. */
   private ownIndex(): string | undefined {
     const indexed = this.known.flatMap(({ list }) => {
-      return list.flatMap((item) => {
+      return list.items.flatMap(([, item]) => {
         const index = isObject(item) ? this.evidence.indexOf(commandOf(item, this.entry)) : undefined;
         return index === undefined ? [] : [{ index, item: item as Fields }];
       });
@@ -191,7 +192,8 @@ export class IndexMapper {
   }
 }
 
-function pathsOfNumbers(root: unknown, [first]: List): string[] {
+function pathsOfNumbers(root: unknown, { items }: List): string[] {
+  const first = items[0]?.[1];
   const inFirst = isObject(first) ? [...scalarsIn(first).keys()].map((name) => IN_FIRST + name) : [];
   return [...scalarsIn(root).keys(), ...inFirst];
 }

@@ -1,16 +1,15 @@
-/** Parses the requests that the servers of one run send each other. */
+/** Parses the requests that the servers of one run send each other, whatever their fields are called. */
 import { groupBy } from "../../../base/group-by";
 import type { EventOf, NodeId, TraceEvent } from "../../../engine/trace/event";
 import { parseJson } from "../../../engine/trace/json-text";
-import type { RaftRequest, SeenEntry } from "../message";
+import type { LogEnd, RaftRequest, SeenEntry } from "../message";
+import type { SavedState } from "../saved-state";
 import { entryOf } from "./entries";
 import type { Evidence } from "./evidence";
+import { MessageForms } from "./message-forms";
 import { Ids } from "./ids";
-import { integerPaths, listOf, listPaths, scalarsIn, valueAt } from "./json";
+import { isInteger, isObject, listsIn, nameAt, rowOf, scalarsIn, valueAt } from "./json";
 import { RequestReader, type RequestSample, type RequestShape } from "./request-reader";
-
-/** Matches the paths of fields that give a message's kind, if one method carries several: `{ type: "vote", … }`. */
-const KIND = /(type|kind)$/i;
 
 export class Messages {
   private readonly shapes = new Map<string, RequestShape>();
@@ -29,18 +28,20 @@ export class Messages {
     events: readonly TraceEvent[],
     servers: number,
     private readonly evidence: Evidence,
+    read: (state: string) => SavedState | undefined,
   ) {
-    const sends = events.filter((event) => event.kind === "send").filter(({ server }) => server < servers);
-    const samples = sends.map((send) => ({ send, root: parseJson(send.args) }));
-    const byForm = groupBy(samples, (sample) => `${nameOf(sample)} ${integerPaths(sample.root).join()}`);
-    const readers = [...byForm].map(([form, own]) => {
+    const samples = samplesOf(events, servers, read);
+    const forms = new MessageForms(samples, events);
+    const byForm = groupBy(samples, ({ send, root }) => forms.formOf(send.method, root));
+    for (const [form, own] of byForm) {
       for (const { send } of own) this.forms.set(send.call, form);
       if (own.some(({ send }) => evidence.at(send.n).isLeader)) this.formsOfLeaders.add(form);
-      const reader = new RequestReader(nameOf(own[0]), own, evidence);
-      if (reader.shape !== undefined) this.shapes.set(form, reader.shape);
-      return reader;
-    });
-    this.shift = this.countFromOne(readers.filter(({ shape }) => shape));
+    }
+    const readers = [...byForm].map(([form, own]) => [form, new RequestReader(form, own, evidence)] as const);
+    for (const [form, reader] of readers) this.learn(form, reader.shape());
+    const known = [...this.shapes.values()].map(({ term }) => nameAt(term))[0] ?? commonTermName(readers);
+    for (const [form, reader] of readers) if (!this.shapes.has(form)) this.learn(form, reader.shape(known));
+    this.shift = this.countFromOne(readers);
     this.ids = new Ids(this.candidates(byForm));
     for (const { send, root } of samples) {
       const request = this.read(send, root);
@@ -48,31 +49,43 @@ export class Messages {
     }
   }
 
+  private learn(form: string, shape: RequestShape | undefined): void {
+    if (shape !== undefined) this.shapes.set(form, shape);
+  }
+
   /**
    * Returns the offset that makes indices count from 1. A program's first command may have index 1, index 0, or a
    * higher index if the log starts with a non-command entry. We assume that all of a program's messages count the same
    * way.
    */
-  private countFromOne(readers: readonly RequestReader[]): number {
-    const filledAt = Math.min(this.evidence.firstCommandAt, ...readers.map(({ firstEntryAt }) => firstEntryAt));
-    const ends = readers.map((reader) => ({ shape: reader.shape!, end: reader.emptyEndBefore(filledAt) }));
+  private countFromOne(readers: readonly (readonly [form: string, reader: RequestReader])[]): number {
+    const own = readers.flatMap(([form, reader]) => {
+      const shape = this.shapes.get(form);
+      return shape === undefined ? [] : [{ reader, shape }];
+    });
+    const proven = own.flatMap(({ reader, shape }) => reader.wireShift(shape) ?? []);
+    const filledAt = Math.min(
+      this.evidence.firstCommandAt,
+      ...own.map(({ reader, shape }) => reader.firstEntryAt(shape)),
+    );
+    const ends = own.map(({ reader, shape }) => ({ shape, end: reader.emptyEndBefore(filledAt, shape) }));
     const known = ends.filter(({ end }) => end !== undefined);
     const leading = known.filter(({ shape }) => shape.kind !== "vote");
-    // Empty logs end at index 0 even if a buggy program misnumbers its entries.
+    // Prefer the evidence from empty logs, which end at index 0 even if a buggy program misnumbers its entries.
     const ofEmptyLogs = (leading.length > 0 ? leading : known).map(({ end }) => end!);
-    const impliedShift = ofEmptyLogs.length > 0 ? 0 - Math.min(...ofEmptyLogs) : 0;
+    const impliedShift = ofEmptyLogs.length > 0 ? 0 - Math.min(...ofEmptyLogs) : (proven[0] ?? 0);
     // Indices often start at 0. Accept a first index above 1 only if all messages agree on it.
     const shift = impliedShift < 0 && known.some(({ end }) => end! + impliedShift !== 0) ? 0 : impliedShift;
     // If candidates count differently from leaders, we can't tell whether that is a bug, so we don't read their log
     // positions.
     for (const { shape, end } of known) if (shape.kind === "vote" && end! + shift !== 0) shape.index = undefined;
-    for (const reader of readers) reader.shape!.commitShift = reader.commitShift(shift);
+    for (const { reader, shape } of own) shape.commitShift = reader.commitShift(shape.commit, shift);
     return shift;
   }
 
   private candidates(byForm: ReadonlyMap<string, readonly RequestSample[]>): [id: unknown, node: NodeId][] {
-    return [...this.shapes].flatMap(([form, { candidate }]) => {
-      if (candidate === undefined) return [];
+    return [...this.shapes].flatMap(([form, { kind, candidate }]) => {
+      if (kind !== "vote" || candidate === undefined) return [];
       return byForm.get(form)!.map(({ root, send }): [unknown, NodeId] => [valueAt(root, candidate), send.server]);
     });
   }
@@ -84,9 +97,13 @@ export class Messages {
     return this.requests.get(call);
   }
 
-  /** Returns a call's form: its method, its kind if the method carries several, and the names of its numbers. */
+  /** Returns a call's form: its method, plus its kind if the method carries several. */
   formOf(call: number): string | undefined {
     return this.forms.get(call);
+  }
+
+  private get tellsCommits(): boolean {
+    return [...this.shapes.values()].some(({ commit }) => typeof commit === "string");
   }
 
   /** Whether leaders ever send this form of message. If they don't, it can't carry entries. */
@@ -106,55 +123,91 @@ export class Messages {
 
   private read({ call, server }: EventOf<"send">, root: unknown): RaftRequest | undefined {
     const shape = this.shapes.get(this.forms.get(call)!);
-    if (shape === undefined) return undefined;
-    // All requests of a form have the same numbers.
-    const numberAt = (path: string | undefined): number => (path === undefined ? NaN : (valueAt(root, path) as number));
-    const [term, index, indexTerm] = [
-      numberAt(shape.term),
-      numberAt(shape.index) + this.shift,
-      numberAt(shape.indexTerm),
-    ];
-    const leaderCommit =
-      shape.commit === undefined ? undefined : Math.max(0, numberAt(shape.commit) + shape.commitShift!);
+    const term = shape && valueAt(root, shape.term);
+    if (shape === undefined || !isInteger(term)) return undefined;
+    const [index, indexTerm] = [integerAt(root, shape.index), integerAt(root, shape.indexTerm)];
     switch (shape.kind) {
       case "heartbeat":
-        return { kind: "heartbeat", term, isLoaded: this.isLoaded(root), leaderCommit };
+        return { kind: "heartbeat", term, isLoaded: this.isLoaded(root), leaderCommit: this.commitIn(root, shape) };
       case "vote": {
         const asked = shape.candidate === undefined ? server : this.ids.nodeOf(valueAt(root, shape.candidate));
-        const log = shape.index === undefined ? undefined : { index, term: Math.max(0, indexTerm) };
+        const log = index === undefined || indexTerm === undefined ? undefined : lastOf(index + this.shift, indexTerm);
         return { kind: "vote", term, candidate: asked ?? server, log };
       }
       case "install": {
+        if (index === undefined || indexTerm === undefined) return undefined;
         const texts = [...scalarsIn(root).values()].filter((value) => typeof value === "string");
-        return { kind: "install", term, lastIncludedIndex: index, lastIncludedTerm: indexTerm, texts };
+        return { kind: "install", term, lastIncludedIndex: index + this.shift, lastIncludedTerm: indexTerm, texts };
       }
-      case "append": {
-        const entries = this.entriesIn(root, shape);
-        this.hasGaps ||= entries === undefined;
-        if (entries === undefined) return { kind: "heartbeat", term, isLoaded: this.isLoaded(root) };
-        return {
-          kind: "append",
-          term,
-          prevLogIndex: index,
-          prevLogTerm: Math.max(0, indexTerm),
-          entries,
-          leaderCommit,
-        };
-      }
+      case "append":
+        return this.readAppend(root, shape, term);
     }
   }
 
-  /** Returns undefined if the request may have entries that can't be read. */
-  private entriesIn(root: unknown, { entries: path, entry }: RequestShape): SeenEntry[] | undefined {
-    if (path === undefined) return this.isLoaded(root) ? undefined : [];
-    // Many heartbeats omit the list of entries.
-    if ((valueAt(root, path) ?? null) === null && listPaths(root).length === 0) return [];
-    const entries = listOf(root, path)?.map((item) => entryOf(item, entry!));
-    return entries?.every((each) => each !== undefined) ? entries : undefined;
+  private readAppend(root: unknown, shape: RequestShape, term: number): RaftRequest {
+    const [index, indexTerm] = [integerAt(root, shape.index), integerAt(root, shape.indexTerm)];
+    const { entries: path, entry } = shape;
+    const isBare = path === undefined || lacksList(root, path);
+    const entries = isBare ? [] : rowOf(root, path)?.items.map(([, item]) => entryOf(item, entry!));
+    if (index === undefined || indexTerm === undefined || entries === undefined || entries.includes(undefined)) {
+      this.hasGaps = true;
+      return { kind: "heartbeat", term, isLoaded: this.isLoaded(root) };
+    }
+    return {
+      kind: "append",
+      term,
+      prevLogIndex: index + this.shift,
+      prevLogTerm: Math.max(0, indexTerm),
+      entries: entries as SeenEntry[],
+      leaderCommit: this.commitIn(root, shape),
+    };
+  }
+
+  private commitIn(root: unknown, { commit, commitShift = 0 }: RequestShape): number | null | undefined {
+    // This form has no commit index. Unless another form has one, assume that we just failed to find the field.
+    if (commit === null) return this.tellsCommits ? null : undefined;
+    const sentCommit = integerAt(root, commit);
+    return sentCommit === undefined ? undefined : Math.max(0, sentCommit + commitShift);
   }
 }
 
-/** Returns a request's method, followed by its kind if it names one. */
-function nameOf({ send, root }: RequestSample): string {
-  return [send.method, ...[...scalarsIn(root)].flatMap(([path, value]) => (KIND.test(path) ? value : []))].join(" ");
+/** Returns the name of the term field that all forms share. This breaks the tie if several fields equal the term. */
+function commonTermName(readers: readonly (readonly [form: string, reader: RequestReader])[]): string | undefined {
+  const [first = [], ...others] = readers.map(([, reader]) => reader.termNames());
+  const common = [...new Set(first)].filter((name) => others.every((names) => names.includes(name)));
+  return others.length > 0 && common.length === 1 ? common[0] : undefined;
+}
+
+/** Whether a message omits the list of entries and has no other list, as many heartbeats do. */
+function lacksList(root: unknown, path: string): boolean {
+  return isObject(root) && (valueAt(root, path) ?? undefined) === undefined && listsIn(root).length === 0;
+}
+
+function lastOf(index: number, term: number): LogEnd {
+  return { index, term: Math.max(0, term) };
+}
+
+/** Lists the messages between servers, each with its sender's last save. */
+function samplesOf(
+  events: readonly TraceEvent[],
+  servers: number,
+  read: (state: string) => SavedState | undefined,
+): RequestSample[] {
+  const disks = new Map<NodeId, RequestSample["disk"]>();
+  return events.flatMap((event) => {
+    if (event.kind === "save") disks.set(event.server, lazily(read, event.state));
+    if (event.kind !== "send" || event.server >= servers) return [];
+    return [{ send: event, root: parseJson(event.args), disk: disks.get(event.server) ?? (() => undefined) }];
+  });
+}
+
+/** Defers parsing a saved state until it is first needed, because most never are. */
+function lazily(read: (state: string) => SavedState | undefined, state: string): RequestSample["disk"] {
+  let done: { value: SavedState | undefined } | undefined;
+  return () => (done ??= { value: read(state) }).value;
+}
+
+function integerAt(root: unknown, path: string | undefined): number | undefined {
+  const value = path === undefined ? undefined : valueAt(root, path);
+  return isInteger(value) ? value : undefined;
 }

@@ -1,8 +1,9 @@
-/** Checks that messages in a program's own format are read correctly, or not at all. */
+/** Checks that messages in a program's own format are interpreted from their effects. */
 import type { TraceEvent } from "../../../engine/trace/event";
 import { brokenRules } from "../diagnose";
 import { TraceBuilder } from "../trace-builder.fixture";
 import { World } from "../world";
+import { readingsOf } from "./readings";
 
 /** A candidate requests votes, receives these replies, and is elected. */
 function elect(stage: TraceBuilder, candidate: number, term: number, replies: ReadonlyMap<number, object>): void {
@@ -23,12 +24,10 @@ function ask(stage: TraceBuilder, who: number, to: number, epoch: number): numbe
 }
 
 test.each([
-  ["a flag with a usual name", (epoch: number, ok: boolean) => ({ epoch, ok }), true],
-  ["the only flag", (epoch: number, yours: boolean) => ({ epoch, yours }), true],
-  ["a flag that means no", (epoch: number, isYes: boolean) => ({ epoch, taken: !isYes }), false],
-  ["a number", (epoch: number, isYes: boolean) => ({ epoch, ok: isYes ? 1 : 0 }), false],
-  ["a word", (epoch: number, isYes: boolean) => ({ epoch, verdict: isYes ? "yours" : "taken" }), false],
-])("a second vote is found only if the verdict can be read: %s", (_, reply, isRead) => {
+  ["numbers", (epoch: number, isYes: boolean) => ({ epoch, ok: isYes ? 1 : 0 })],
+  ["words", (epoch: number, isYes: boolean) => ({ epoch, verdict: isYes ? "yours" : "taken" })],
+  ["arrays", (epoch: number, isYes: boolean) => [epoch, isYes]],
+])("detects a second vote expressed in %s", (_, reply) => {
   const stage = new TraceBuilder();
   elect(
     stage,
@@ -45,9 +44,29 @@ test.each([
   stage.state(2, 2);
   stage.deliver(second);
   stage.answer(second, reply(2, true));
-  expect(brokenRules(stage.events).map(({ what }) => what)).toEqual(
-    isRead ? ["S0 voted for S1 in term 2, but now votes for S2 in the same term"] : [],
-  );
+  expect(brokenRules(stage.events).map(({ rule, what }) => [rule, what])).toEqual([
+    ["one-vote-a-term", "S0 voted for S1 in term 2, but now votes for S2 in the same term"],
+  ]);
+});
+
+test("duplicate requests with different replies aren't used to infer what a reply means", () => {
+  const stage = new TraceBuilder();
+  stage.fire(1);
+  const call = ask(stage, 1, 0, 1);
+  stage.state(1, 1);
+  stage.deliver(call);
+  stage.answer(call, { epoch: 1, verdict: "yours" });
+  stage.state(0, 1);
+  stage.deliver(call);
+  stage.answer(call, { epoch: 1, verdict: "taken" });
+  stage.return(call);
+  stage.state(1, 1, "leader");
+  stage.fire(2);
+  const second = ask(stage, 2, 0, 1);
+  stage.state(2, 1);
+  stage.deliver(second);
+  stage.answer(second, { epoch: 1, verdict: "taken" });
+  expect(brokenRules(stage.events)).toEqual([]);
 });
 
 test("ids 0 and 1 in replies aren't mistaken for booleans", () => {
@@ -65,6 +84,32 @@ test("ids 0 and 1 in replies aren't mistaken for booleans", () => {
   const world = new World(stage.events);
   const answers = stage.events.filter((event) => event.kind === "answer");
   expect(answers.map((answer) => world.replyOf(answer).yes)).toEqual([undefined, undefined]);
+});
+
+test("a log that is saved as a Map, with a sentinel at index 0, holds what its leader sends", () => {
+  const stage = new TraceBuilder();
+  const [first, second] = [1, 2].map((index) => ({ t: 1, cmd: `command ${index}` }));
+  const state = JSON.stringify({
+    epoch: 1,
+    ballot: 0,
+    log: [
+      [0, { t: 0, cmd: null }],
+      [1, first],
+      [2, second],
+    ],
+  });
+  stage.state(0, 1, "leader");
+  for (const [i, { cmd }] of [first, second].entries()) {
+    stage.record({ kind: "start", server: 0, command: JSON.stringify(cmd) });
+    stage.record({ kind: "save", server: 0, state, sizeBytes: state.length });
+    stage.record({ kind: "started", server: 0, index: i + 1, term: 1, isLeader: true });
+  }
+  for (const after of [0, 1]) {
+    stage.fire(0);
+    const lines = [first, second].slice(after);
+    stage.call(0, 1, "Raft.feed", { epoch: 1, who: 0, after, afterEpoch: after, lines, safe: 0 });
+  }
+  expect(brokenRules(stage.events).map(({ what }) => what)).toEqual([]);
 });
 
 test("a heartbeat that omits its entries has none, but one with unparsable entries may have some", () => {
@@ -101,6 +146,26 @@ test("a follower's match index is recognized in a reply, whatever its name or ba
   }
 });
 
+test("a reply may say who the server voted for, and ids 0 and 1 aren't mistaken for booleans", () => {
+  const stage = new TraceBuilder();
+  const asks = (candidate: number, to: number, term: number, vote: number, wins: boolean): void => {
+    stage.fire(candidate);
+    const call = stage.send(candidate, to, "Raft.requestVote", { term, candidateId: candidate });
+    stage.state(candidate, term);
+    stage.deliver(call);
+    stage.answer(call, { term, vote });
+    stage.state(to, term);
+    stage.return(call);
+    if (wins) stage.state(candidate, term, "leader");
+  };
+  asks(0, 1, 1, 0, true);
+  asks(1, 2, 3, 1, true);
+  asks(2, 0, 3, 1, false);
+  const world = new World(stage.events);
+  const answers = stage.events.filter((event) => event.kind === "answer");
+  expect(answers.map((answer) => world.replyOf(answer).yes)).toEqual([true, true, false]);
+});
+
 test("indexes may include a sentinel entry, and messages may name both servers", () => {
   const stage = new TraceBuilder();
   const send = (to: number, type: string, body: object): number =>
@@ -129,6 +194,27 @@ function savedIn(events: readonly TraceEvent[]): string {
   return events.flatMap((event) => (event.kind === "save" ? event.state : [])).at(-1)!;
 }
 
+test("a message's kind may be split across two words, and saved state may contain nested JSON text", () => {
+  const stage = new TraceBuilder();
+  const send = (from: number, to: number, procedure: string, callType: string, body: object): number =>
+    stage.send(from, to, "Raft.receive", { endpoint: `n${from}`, message: { callType, procedure, ...body } });
+  const state = JSON.stringify({ currentTerm: "1", votedFor: "n0", log: JSON.stringify([{ command: null, term: 0 }]) });
+  stage.fire(0);
+  stage.record({ kind: "save", server: 0, state, sizeBytes: state.length });
+  const ask = { arguments: { term: 1, candidateId: "n0", lastLogIndex: 0, lastLogTerm: 0 } };
+  const calls = [1, 2].map((to) => send(0, to, "vote", "request", ask));
+  stage.state(0, 1);
+  for (const [i, call] of calls.entries()) {
+    stage.deliver(call);
+    send(i + 1, 0, "vote", "response", { results: { term: 1, voteGranted: true } });
+    stage.answer(call, {});
+    stage.state(i + 1, 1);
+  }
+  const world = new World(stage.events);
+  expect(world.requestOf({ call: calls[0] })).toMatchObject({ kind: "vote", candidate: 0, log: { index: 0 } });
+  expect(world.read(savedIn(world.events))).toMatchObject({ term: 1, votedFor: 0, entries: [] });
+});
+
 test("a server's own id in its saved state isn't mistaken for a vote", () => {
   const stage = new TraceBuilder();
   const save = (server: number, currentTerm: number): void => {
@@ -146,25 +232,103 @@ test("a server's own id in its saved state isn't mistaken for a vote", () => {
   expect(new World(stage.events).read(savedIn(stage.events))).toMatchObject({ term: 2, votedFor: undefined });
 });
 
-test("a field with an unusual name is read if no other number could be meant", () => {
-  const requestWith = (more: object): unknown => {
-    const stage = new TraceBuilder(3, "2d");
-    stage.state(1, 2, "leader");
-    const call = stage.send(1, 2, "Raft.install", { term: 2, from: 1, upTo: 10, upToTerm: 1, data: "x", ...more });
-    return new World(stage.events).requestOf({ call });
-  };
-  expect(requestWith({})).toMatchObject({ kind: "install", lastIncludedIndex: 10, lastIncludedTerm: 1 });
-  expect(requestWith({ offset: 0 })).not.toMatchObject({ kind: "install" });
+test("a message's kind may be a number, and equal numbers are told apart by their names", () => {
+  const stage = new TraceBuilder();
+  const send = (to: number, MsgType: number, Term: number, body: object): number =>
+    stage.send(0, to, "Raft.step", { MsgType, From: 1, To: to + 1, Term, ...body });
+  const votes = [0, 1].flatMap((last) => {
+    stage.save(0, last, { log: last === 0 ? [] : [1] });
+    stage.fire(0);
+    const calls = [1, 2].map((to) => send(to, 5, last + 1, { LogTerm: last, Index: last }));
+    stage.state(0, last + 1);
+    return calls;
+  });
+  stage.fire(0);
+  stage.state(0, 2, "leader");
+  stage.fire(0);
+  const [heartbeat] = [1, 2].map((to) => send(to, 8, 2, { Commit: 1 }));
+  const world = new World(stage.events);
+  expect(world.requestOf({ call: votes[3] })).toMatchObject({ kind: "vote", log: { index: 1, term: 1 } });
+  expect(world.requestOf({ call: heartbeat })).toMatchObject({ kind: "heartbeat", leaderCommit: 1 });
 });
 
-test("entries that aren't in an array make a request unreadable, not empty", () => {
-  const entry = { term: 1, command: "the first" };
-  for (const more of [{ entry }, { entries: { 1: entry } }]) {
-    const stage = new TraceBuilder();
-    stage.state(0, 1, "leader");
-    const call = stage.send(0, 1, "Raft.appendEntries", { term: 1, prevLogIndex: 0, prevLogTerm: 0, ...more });
-    expect(new World(stage.events).requestOf({ call })).toMatchObject({ kind: "heartbeat", isLoaded: true });
+test("a number that signals success or failure is ignored in a reply from a later term", () => {
+  const stage = new TraceBuilder();
+  stage.state(0, 1, "leader");
+  stage.fire(0);
+  const refused = stage.appendEntries(0, 1, 1, [1, 1], []);
+  stage.answer(refused, { term: 1, has: null, retryAt: 1 });
+  stage.return(refused);
+  const accepted = stage.appendEntries(0, 1, 1, [0, 0], [1]);
+  stage.answer(accepted, { term: 1, has: 1, retryAt: 0 });
+  stage.return(accepted);
+  stage.apply(0, 1);
+  stage.state(2, 2);
+  stage.fire(0);
+  const late = stage.appendEntries(0, 2, 1, [0, 0], [1]);
+  stage.answer(late, { term: 2, has: null, retryAt: 0 });
+  const world = new World(stage.events);
+  const answers = stage.events.filter((event) => event.kind === "answer");
+  expect(answers.map((answer) => world.replyOf(answer).yes)).toEqual([false, true, undefined]);
+});
+
+test.each([
+  [{ term: 2 }, { who: 1, base: 10, baseTerm: 2, data: "up to 10" }],
+  [{ mandato: 2 }, { lider: 1, hasta: 10, mandatoHasta: 2, datos: "up to 10" }],
+])("a sender's id isn't mistaken for a snapshot's last term, even if the values match", (heartbeat, install) => {
+  const stage = new TraceBuilder(3, "2d");
+  for (const [server, term] of [
+    [0, 1],
+    [1, 2],
+  ]) {
+    stage.state(server, term, "leader");
+    stage.record({ kind: "start", server, command: `"command of ${term}"` });
+    stage.record({ kind: "started", server, index: 10, term, isLeader: true });
   }
+  stage.record({ kind: "snapshot", server: 1, index: 10, snapshot: "up to 10" });
+  stage.fire(1);
+  stage.call(1, 2, "Raft.beat", heartbeat);
+  const call = stage.call(1, 2, "Raft.install", { ...heartbeat, ...install });
+  expect(new World(stage.events).requestOf({ call })).toMatchObject({ lastIncludedIndex: 10, lastIncludedTerm: 2 });
+});
+
+test("a snapshot ends where the service took it, even if the sender's id matches another snapshot's end", () => {
+  const stage = new TraceBuilder(3, "2d");
+  stage.state(1, 2, "leader");
+  for (const index of [1, 10]) stage.record({ kind: "snapshot", server: 1, index, snapshot: `up to ${index}` });
+  stage.fire(1);
+  stage.call(1, 2, "Raft.latido", { mandato: 2 });
+  const copy = { mandato: 2, lider: 1, hasta: 10, mandatoHasta: 1, datos: "up to 10" };
+  const call = stage.call(1, 2, "Raft.copia", copy);
+  expect(new World(stage.events).requestOf({ call })).toMatchObject({ lastIncludedIndex: 10, lastIncludedTerm: 1 });
+});
+
+test("a null match index in a follower's reply means rejection", () => {
+  const stage = new TraceBuilder();
+  stage.state(0, 1, "leader");
+  for (const [i, has] of [null, 2, null, null, 6].entries()) {
+    stage.fire(0);
+    const call = stage.appendEntries(0, 1, 1, [i, 1], has === null ? [] : Array<number>(has - i).fill(1));
+    stage.answer(call, { term: 1, has, goOnAt: has === null ? 5 + i : 0 });
+  }
+  const world = new World(stage.events);
+  const answers = stage.events.filter((event) => event.kind === "answer");
+  expect(answers.map((answer) => world.replyOf(answer).yes)).toEqual([false, true, false, false, true]);
+});
+
+test("0 in an AppendEntries reply may be an index rather than a rejection", () => {
+  const stage = new TraceBuilder();
+  stage.state(0, 1, "leader");
+  for (const end of [0, 1]) {
+    stage.fire(0);
+    const call = stage.appendEntries(0, 1, 1, [0, 0], Array<number>(end).fill(1));
+    stage.answer(call, { term: 1, place: end });
+    stage.return(call);
+    if (end > 0) stage.apply(0, end);
+  }
+  const world = new World(stage.events);
+  const answers = stage.events.filter((event) => event.kind === "answer");
+  expect(answers.map((answer) => world.replyOf(answer).yes)).toEqual([true, true]);
 });
 
 test("a term isn't mistaken for a follower's last index, even if the values match", () => {
@@ -178,6 +342,62 @@ test("a term isn't mistaken for a follower's last index, even if the values matc
   const world = new World(stage.events);
   const answers = stage.events.filter((event) => event.kind === "answer");
   expect(answers.map((answer) => world.replyOf(answer).upTo)).toEqual([undefined, undefined, undefined]);
+});
+
+test("a number that means rejection still does in a reply from a later term", () => {
+  const stage = new TraceBuilder();
+  const ask = (term: number, to: number, given: number, replyTerm = term): void => {
+    stage.fire(0);
+    const call = stage.requestVote(0, to, term);
+    stage.state(0, term);
+    stage.answer(call, { term: replyTerm, given });
+    stage.state(to, replyTerm);
+    stage.return(call);
+    if (given === 1) stage.state(0, term, "leader");
+  };
+  ask(1, 1, 1);
+  ask(2, 2, 1);
+  ask(3, 1, 0, 5);
+  const world = new World(stage.events);
+  const answers = stage.events.filter((event) => event.kind === "answer");
+  expect(answers.map((answer) => world.replyOf(answer).yes)).toEqual([true, true, false]);
+});
+
+test("a message's kind may end with punctuation", () => {
+  const stage = new TraceBuilder();
+  const base = { kind: "log?", epoch: 1, after: { at: 0, epoch: 0 } };
+  const vote = stage.send(1, 0, "Raft.handle", { kind: "vote?", epoch: 1, who: 1, tail: { at: 0, epoch: 0 } });
+  stage.state(1, 1, "leader");
+  const beat = stage.send(1, 0, "Raft.handle", { ...base, items: [] });
+  const world = new World(stage.events);
+  expect([vote, beat].map((call) => world.requestOf({ call })?.kind)).toEqual(["vote", "heartbeat"]);
+});
+
+test("in a single-term run, the term is the numeric field that all requests share", () => {
+  const stage = new TraceBuilder();
+  stage.fire(1);
+  const vote = stage.send(1, 0, "Raft.pedirVoto", { mandato: 1, candidato: 1, ultimoIndice: 0, ultimoMandato: 0 });
+  stage.state(1, 1);
+  stage.fire(1);
+  const beat = stage.send(1, 0, "Raft.latido", { lider: 1, mandato: 1 });
+  stage.state(1, 1, "leader");
+  const world = new World(stage.events);
+  expect([vote, beat].map((call) => world.requestOf({ call }))).toMatchObject([
+    { kind: "vote", term: 1 },
+    { kind: "heartbeat", term: 1 },
+  ]);
+});
+
+test("a short snapshot isn't mistaken for the message's kind", () => {
+  const stage = new TraceBuilder();
+  stage.state(2, 1, "leader");
+  const calls = [10, 20].map((index) => {
+    const snapshot = `up to ${index}`;
+    stage.record({ kind: "snapshot", server: 2, index, snapshot });
+    return stage.send(2, 0, "Raft.installSnapshot", [1, 2, index, 1, snapshot]);
+  });
+  const { messages } = readingsOf(stage.events, 3);
+  expect(calls.map((call) => messages.formOf(call))).toEqual(["Raft.installSnapshot", "Raft.installSnapshot"]);
 });
 
 test("an index that keeps pace with the term for a while isn't read as the term", () => {

@@ -1,14 +1,20 @@
 /** The formats of a program's messages and saved states, as inferred from one run. */
 import type { EventOf, NodeId, TraceEvent } from "../../../engine/trace/event";
 import { isTurn, turnsOf, type Turn } from "../../../engine/trace/turns";
+import { withAcknowledgements } from "./acknowledgements";
 import { Evidence } from "./evidence";
 import { Messages } from "./messages";
+import { withAnswers } from "./one-way";
 import { Replies } from "./replies";
 import { SavedStates } from "./saves";
+import { withNumbers } from "./text-numbers";
 import { together } from "./simultaneous-turns";
 
 export interface Readings {
+  /** The trace, rewritten as if all servers used RPCs with replies. */
   events: readonly TraceEvent[];
+  /** Whether replies are sent as separate messages. */
+  isOneWay: boolean;
   items: readonly (Turn | TraceEvent)[];
   evidence: Evidence;
   savesNothing: boolean;
@@ -17,12 +23,21 @@ export interface Readings {
   replies: Replies;
 }
 
-export function readingsOf(events: readonly TraceEvent[], servers: number): Readings {
+export function readingsOf(trace: readonly TraceEvent[], servers: number): Readings {
+  const numbered = withNumbers(trace);
+  const events = withAnswers(numbered, servers);
+  const readings = learn(events, servers);
+  const acknowledged = withAcknowledgements(events, servers, readings.messages, readings.evidence);
+  const isOneWay = acknowledged !== numbered;
+  return { ...(acknowledged === events ? readings : learn(acknowledged, servers)), isOneWay };
+}
+
+function learn(events: readonly TraceEvent[], servers: number): Omit<Readings, "isOneWay"> {
   const items = together(turnsOf(events));
   const evidence = new Evidence(events, items.filter(isTurn));
   const saves = events.filter((event): event is EventOf<"save"> => event.kind === "save");
   const savedStates = new SavedStates(saves, evidence);
-  const messages = new Messages(events, servers, evidence);
+  const messages = new Messages(events, servers, evidence, (state) => savedStates.read(state));
   savedStates.learnVotes(votesIn(items, messages), messages.ids);
   const replies = new Replies(events, messages, evidence);
   return { events, items, evidence, savesNothing: saves.length === 0, savedStates, messages, replies };

@@ -1,57 +1,120 @@
-/** Parses a reply's term, its verdict (yes or no), and the last index that a follower claims to have. */
-import { groupBy } from "../../../base/group-by";
-import type { EventOf, JsonText, TraceEvent } from "../../../engine/trace/event";
+/** Parses a reply's term and its verdict (yes or no), whatever the program calls these fields. */
+import type { EventOf, JsonText, NodeId, TraceEvent } from "../../../engine/trace/event";
 import { parseJson } from "../../../engine/trace/json-text";
-import { endOf, type RaftReply } from "../message";
+import { endOf, type RaftReply, type RaftRequest } from "../message";
 import { MOST, type Evidence } from "./evidence";
 import { commonest, isInteger, scalarsIn } from "./json";
 import type { Messages } from "./messages";
-import { IS_NO, LIKE_TERM, NAMES, pathBy } from "./names";
+import { IS_NO, NAMES, pathBy } from "./request-reader";
+import { provenAnswersIn } from "./proven-answers";
+import { sumBy } from "../../../base/sum";
 
-/** A path that no reply has. */
-const NONE = "?";
+/** Matches words that mean no. We rely on it only after another value of the same field is proven to mean yes. */
+const NO_WORD =
+  /^"(no|nope|false|nack|ko|.*(refus|reject|declin|den[iy]|fail|conflict|mismatch|stale|behind|old).*)"$/i;
+/** The maximum number of distinct values of a verdict. A field with more is an index or a term. */
+const VALUES_MAX = 8;
 
-type Answer = EventOf<"answer">;
+const FLAGS: readonly unknown[] = [true, false, 1, 0];
+const isFlag = (json: string): boolean => FLAGS.some((flag) => JSON.stringify(flag) === json);
 
 /** The numbers, strings, booleans and nulls in a reply, by JSON path. */
 type Scalars = ReadonlyMap<string, unknown>;
 
-/** The paths of the fields that have unusual names, in the replies to one form of request. */
-interface ReplyShape {
-  term?: string | undefined;
-  verdict?: string | undefined;
+/** The number of times that a value appeared in a reply, and how often it certainly meant yes or no. */
+interface Count {
+  all: number;
+  yes: number;
+  no: number;
 }
 
-export class Replies {
-  private readonly shapes = new Map<string | undefined, ReplyShape>();
-  private readonly texts = new Map<JsonText, Scalars>();
+/** The layout of the replies to one form of request. */
+interface ReplyShape {
+  term?: string | undefined;
+  /** The path of the verdict, and whether each of its values (as JSON) means yes. */
+  verdict?: { path: string; values: ReadonlyMap<string, boolean> } | undefined;
+  /**
+   * The paths of numbers that can't be flags: they have values other than 0 and 1, or were 0 in a reply that meant yes.
+   */
+  numbers?: ReadonlySet<string> | undefined;
+  /** The path of the ID that the server voted for. `above` is that ID minus the kit's number for the same server. */
+  voted?: { path: string; above: number } | undefined;
   /**
    * The path at which a follower reports its last matching index. `above` is the reported number minus the real index.
    */
-  private readonly upTo: { path: string; above: number } | undefined;
+  upTo?: { path: string; above: number } | undefined;
+}
+
+interface ReadReply {
+  server: NodeId;
+  scalars: Scalars;
+  isYes: boolean | undefined;
+  /** The term of the server that replied. */
+  term: number | undefined;
+  /** Its term when the request arrived. */
+  termBefore: number | undefined;
+  requestTerm: number;
+  /** The last log index that the request covers. */
+  end: number | undefined;
+  candidate: NodeId | undefined;
+}
+
+/** Finds the verdict field by its usual names, or from the replies whose meaning is proven (proven-answers.ts). */
+export class Replies {
+  private readonly shapes = new Map<string, ReplyShape>();
+  private readonly texts = new Map<JsonText, Scalars>();
 
   constructor(
     events: readonly TraceEvent[],
-    private readonly messages: Messages,
+    private readonly requests: Pick<Messages, "requestOf" | "formOf">,
     evidence: Evidence,
   ) {
-    const answers = events.filter((event) => event.kind === "answer").filter(({ call }) => messages.requestOf(call));
-    for (const [form, own] of groupBy(answers, ({ call }) => messages.formOf(call)))
-      this.shapes.set(form, this.shapeOf(own, evidence));
-    this.upTo = this.upToIn(answers.filter(({ call }) => messages.requestOf(call)!.kind === "append"));
+    const verdicts = provenAnswersIn(events, (call) => requests.requestOf(call), evidence);
+    const byForm = new Map<string, ReadReply[]>();
+    for (const event of events) {
+      const form = event.kind === "answer" ? requests.formOf(event.call) : undefined;
+      if (event.kind !== "answer" || form === undefined || requests.requestOf(event.call) === undefined) continue;
+      const observed = {
+        server: event.server,
+        scalars: this.scalarsOf(event.reply),
+        isYes: verdicts.get(event.call),
+        term: evidence.at(event.n).term,
+        termBefore: evidence.at(event.n).termBefore,
+        requestTerm: requests.requestOf(event.call)!.term,
+        end: endOf(requests.requestOf(event.call)),
+        candidate: candidateOf(requests.requestOf(event.call)),
+      };
+      byForm.set(form, byForm.get(form) ?? []);
+      byForm.get(form)!.push(observed);
+    }
+    const shapes = [...byForm].map(([form, observed]) => ({ form, observed, shape: shapeOf(observed) }));
+    for (const { form, observed, shape } of shapes) {
+      // Replies to another form of request may have revealed the meaning of the same field.
+      const verdict = shape.verdict ?? shapes.find((other) => fits(other.shape, observed))?.shape.verdict;
+      this.shapes.set(form, { ...shape, verdict, upTo: upToIn(observed, { ...shape, verdict }) });
+    }
+    // A reply to a heartbeat may also report the last matching index, under the same name.
+    const upTo = [...this.shapes.values()].find((shape) => shape.upTo !== undefined)?.upTo;
+    for (const { form, observed } of shapes) {
+      if (observed.every(({ end }) => end === undefined)) this.shapes.set(form, { ...this.shapes.get(form), upTo });
+    }
   }
 
-  read({ call, reply }: Pick<Answer, "call" | "reply">): RaftReply {
+  read({ call, reply }: Pick<EventOf<"answer">, "call" | "reply">): RaftReply {
     const scalars = this.scalarsOf(reply);
-    const shape = this.shapes.get(this.messages.formOf(call)) ?? {};
-    const term = scalars.get(pathBy([...scalars.keys()], NAMES.term) ?? shape.term ?? NONE);
-    const yes = scalars.get(pathBy(flagsIn(scalars), NAMES.yes) ?? shape.verdict ?? NONE);
-    const kind = this.messages.requestOf(call)?.kind;
-    const upTo = (kind === "append" || kind === "heartbeat") && scalars.get(this.upTo?.path ?? NONE);
+    const shape = this.shapes.get(this.requests.formOf(call) ?? "") ?? {};
+    const paths = [...scalars.keys()];
+    const termPath = pathBy(paths, NAMES.term) ?? shape.term ?? (paths[0] === "0" ? "0" : undefined);
+    const term = termPath === undefined ? undefined : scalars.get(termPath);
+    const request = this.requests.requestOf(call);
+    const isOfLaterTerm = isInteger(term) && request !== undefined && term > request.term;
     return {
       term: isInteger(term) && term >= 0 ? term : undefined,
-      yes: typeof yes === "boolean" ? yes : undefined,
-      upTo: isInteger(upTo) ? upTo - this.upTo!.above : undefined,
+      yes:
+        verdictOf(scalars, isOfLaterTerm ? certain(shape) : shape) ??
+        isVoteFor(candidateOf(request), scalars, shape) ??
+        hasAll(scalars, shape, request),
+      upTo: upToOf(scalars, shape),
     };
   }
 
@@ -60,47 +123,207 @@ export class Replies {
     if (scalars === undefined) this.texts.set(reply, (scalars = scalarsIn(parseJson(reply))));
     return scalars;
   }
-
-  /**
-   * The term is the field that usually holds its server's term. The verdict is the only flag, provided that it is true
-   * in the first reply: a fresh server has little reason to refuse.
-   */
-  private shapeOf(answers: readonly Answer[], evidence: Evidence): ReplyShape {
-    const first = this.scalarsOf(answers[0].reply);
-    const isTerm = (path: string): boolean =>
-      answers.filter(({ reply, n }) => this.scalarsOf(reply).get(path) === evidence.at(n).term).length >=
-      MOST * answers.length;
-    const flags = flagsIn(first);
-    return {
-      term: [...first.keys()].find((path) => LIKE_TERM.test(path) && isTerm(path)),
-      verdict: flags.length === 1 && first.get(flags[0]) ? flags[0] : undefined,
-    };
-  }
-
-  /**
-   * Finds the field that holds the request's last index when the reply is a yes, and usually something else when it is
-   * a no.
-   */
-  private upToIn(answers: readonly Answer[]): Replies["upTo"] {
-    const observed = answers.map((answer) => ({
-      scalars: this.scalarsOf(answer.reply),
-      isYes: this.read(answer).yes,
-      end: endOf(this.messages.requestOf(answer.call))!,
-    }));
-    const yesses = observed.filter(({ isYes }) => isYes);
-    const noes = observed.filter(({ isYes }) => !isYes);
-    for (const path of yesses[0]?.scalars.keys() ?? []) {
-      const { value: above, share } = commonest(yesses.map(({ scalars, end }) => Number(scalars.get(path)) - end))!;
-      if (LIKE_TERM.test(path) || (above !== 0 && above !== 1) || share < MOST) continue;
-      const isSame = ({ scalars, end }: (typeof observed)[0]): boolean => scalars.get(path) === end + above;
-      const isSeveral = new Set(yesses.filter(isSame).map(({ end }) => end)).size > 1;
-      if (isSeveral && noes.filter(isSame).length <= noes.length / 2) return { path, above };
-    }
-    return undefined;
-  }
 }
 
-/** Returns the paths of the flags for which true may mean yes. */
-function flagsIn(scalars: Scalars): string[] {
-  return [...scalars.keys()].filter((path) => typeof scalars.get(path) === "boolean" && !IS_NO.test(path));
+/**
+ * Whether a reply names the candidate as the server that it voted for. Returns undefined if replies have no such field.
+ */
+function isVoteFor(candidate: NodeId | undefined, scalars: Scalars, { voted }: ReplyShape): boolean | undefined {
+  if (voted === undefined || candidate === undefined) return undefined;
+  return scalars.get(voted.path) === candidate + voted.above;
+}
+
+function candidateOf(request: RaftRequest | undefined): NodeId | undefined {
+  return request?.kind === "vote" ? request.candidate : undefined;
+}
+
+/**
+ * Finds the field that holds the candidate's ID in every reply that was certainly a yes, for at least two candidates.
+ */
+function votedIn(all: readonly ReadReply[], term: string | undefined): ReplyShape["voted"] {
+  const yesses = all.filter(({ isYes, candidate }) => isYes === true && candidate !== undefined);
+  const paths = new Set(yesses.flatMap(({ scalars }) => [...scalars.keys()]));
+  for (const path of paths) {
+    if (isTermAt(path, term)) continue;
+    const aboves = new Set(yesses.map(({ scalars, candidate }) => (scalars.get(path) as number) - candidate!));
+    const [above] = aboves;
+    const isSeveral = new Set(yesses.map(({ candidate }) => candidate)).size > 1;
+    if (aboves.size === 1 && (above === 0 || above === 1) && isSeveral) return { path, above };
+  }
+  return undefined;
+}
+
+function isTermAt(path: string, term: string | undefined): boolean {
+  return path === term || pathBy([path], NAMES.term) !== undefined;
+}
+
+function numbersIn(all: readonly ReadReply[]): ReadonlySet<string> {
+  const found = new Set<string>();
+  for (const { scalars, isYes } of all) {
+    for (const [path, value] of scalars) {
+      if (typeof value === "number" && value !== 1 && (value !== 0 || isYes === true)) found.add(path);
+    }
+  }
+  return found;
+}
+
+function upToOf(scalars: Scalars, { upTo }: ReplyShape): number | undefined {
+  const value = upTo && scalars.get(upTo.path);
+  return upTo !== undefined && isInteger(value) ? value - upTo.above : undefined;
+}
+
+/** Infers the verdict from the reported index: the request's last index means yes, and null means no. */
+function hasAll(scalars: Scalars, shape: ReplyShape, request: RaftRequest | undefined): boolean | undefined {
+  if (shape.upTo !== undefined && scalars.get(shape.upTo.path) === null) return false;
+  const upTo = upToOf(scalars, shape);
+  return upTo !== undefined && upTo === endOf(request) ? true : undefined;
+}
+
+/**
+ * Finds the field that holds the request's last index when the reply is a yes, and usually something else when it is a
+ * no.
+ */
+function upToIn(all: readonly ReadReply[], shape: ReplyShape): ReplyShape["upTo"] {
+  const observed = all
+    .filter(({ end }) => end !== undefined)
+    .map((each) => ({ ...each, isYes: verdictOf(each.scalars, shape) ?? each.isYes }));
+  const yesses = observed.filter(({ isYes }) => isYes !== false);
+  const paths = new Set(yesses.flatMap(({ scalars }) => [...scalars.keys()]));
+  for (const path of paths) {
+    if (isTermAt(path, shape.term)) continue;
+    // Skip replies in which the field is null, because they mean that the request was rejected.
+    const filled = yesses.filter(({ scalars }) => scalars.get(path) !== null);
+    const differences = filled.map(({ scalars, end }) => (scalars.get(path) as number) - end!);
+    const best = commonest(differences);
+    if (best === undefined || !(best.value === 0 || best.value === 1) || best.share < MOST) continue;
+    const isSame = ({ scalars, end }: ReadReply): boolean => scalars.get(path) === end! + best.value;
+    const isSeveral = new Set(yesses.filter(isSame).map(({ end }) => end)).size > 1;
+    const noes = observed.filter(({ isYes }) => isYes === false);
+    if (isSeveral && noes.filter(isSame).length <= noes.length / 2) return { path, above: best.value };
+  }
+  return undefined;
+}
+
+/**
+ * Returns a shape in which no number counts as a yes. A numeric field may be a backtracking hint, which keeps its
+ * default value both on success and when a server in a later term rejects the request.
+ */
+function certain(shape: ReplyShape): ReplyShape {
+  if (shape.verdict === undefined) return shape;
+  const { path, values } = shape.verdict;
+  const left = [...values].filter(([value, isYes]) => !isYes || !/^\d/.test(value));
+  return { ...shape, verdict: { path, values: new Map(left) } };
+}
+
+function verdictOf(scalars: Scalars, { verdict, numbers }: ReplyShape): boolean | undefined {
+  const booleans = [...scalars.keys()].filter((path) => typeof scalars.get(path) === "boolean");
+  const flags = booleans.filter((path) => !IS_NO.test(path));
+  const named = pathBy(
+    [...scalars.keys()].filter((path) => {
+      return FLAGS.includes(scalars.get(path)) && !IS_NO.test(path) && numbers?.has(path) !== true;
+    }),
+    NAMES.yes,
+  );
+  if (named !== undefined) return Boolean(scalars.get(named));
+  if (verdict !== undefined) return verdict.values.get(JSON.stringify(scalars.get(verdict.path)));
+  if (flags.length === 1) return scalars.get(flags[0]) as boolean;
+  // A single negative flag, such as `{ reject: false }`.
+  return booleans.length === 1 ? scalars.get(booleans[0]) === false : undefined;
+}
+
+/** Whether a verdict field that was learned from other replies also fits all of these replies. */
+function fits({ verdict }: ReplyShape, all: readonly ReadReply[]): boolean {
+  return (
+    verdict !== undefined && all.every(({ scalars }) => verdict.values.has(JSON.stringify(scalars.get(verdict.path))))
+  );
+}
+
+function shapeOf(all: readonly ReadReply[]): ReplyShape {
+  const paths = [...new Set(all.flatMap(({ scalars }) => [...scalars.keys()]))];
+  const known = all.filter((each) => each.term !== undefined);
+  const shares = paths
+    .filter((path) => !outrunsTerm(path, known))
+    .map((path) => ({ path, count: known.filter((each) => each.scalars.get(path) === each.term).length }));
+  const [best] = shares.sort((a, b) => b.count - a.count);
+  const term = best !== undefined && best.count >= MOST * known.length ? best.path : undefined;
+  const telling = paths.filter((path) => path !== term && !mayBeTerm(path, all) && !isNameOfServer(path, all));
+  const verdicts = telling
+    .flatMap((path) => verdictAt(path, all) ?? [])
+    // A string that never changes is the verdict only if no other field qualifies.
+    .filter(
+      ({ path, values }) => values.size > 1 || typeof all[0].scalars.get(path) !== "string" || telling.length === 1,
+    );
+  // If several fields explain the verdicts equally well, choose the one that says yes least often.
+  const [verdict] = verdicts.sort((a, b) => b.explained - a.explained || a.yesses - b.yesses);
+  return { term, verdict, numbers: numbersIn(all), voted: votedIn(all, term) };
+}
+
+/**
+ * An index keeps pace with the term while each leader appends one entry. But no term is higher than any that its server
+ * knows.
+ */
+function outrunsTerm(path: string, known: readonly ReadReply[]): boolean {
+  return known.some(({ scalars, term, requestTerm }) => Number(scalars.get(path)) > Math.max(term!, requestTerm));
+}
+
+/** Terms 0 and 1 look like no and yes. A reply may hold the term that its server had before the request. */
+function mayBeTerm(path: string, all: readonly ReadReply[]): boolean {
+  return all.every(({ scalars, termBefore }) => scalars.get(path) === termBefore);
+}
+
+/**
+ * Whether a field may be the replying server's ID, which matters because IDs 0 and 1 look like no and yes. A field
+ * qualifies if it is named like an ID, or if it is constant for each server but differs between servers.
+ */
+function isNameOfServer(path: string, all: readonly ReadReply[]): boolean {
+  if (pathBy([path], NAMES.sender) !== undefined) return true;
+  const names = new Map<NodeId, unknown>();
+  const isSame = all.every(({ server, scalars }) => {
+    const name = scalars.get(path);
+    if (!names.has(server)) names.set(server, name);
+    return names.get(server) === name && typeof name !== "boolean";
+  });
+  return isSame && new Set(names.values()).size === names.size && names.size > 1;
+}
+
+type VerdictField = NonNullable<ReplyShape["verdict"]> & { explained: number; yesses: number };
+
+/** Infers what the values at a path mean. Returns undefined if they don't distinguish yes from no. */
+function verdictAt(path: string, all: readonly ReadReply[]): VerdictField | undefined {
+  const counts = countsAt(path, all);
+  if (counts === undefined) return undefined;
+  const values = new Map<string, boolean>();
+  for (const [value, { yes, no }] of counts) {
+    if (Math.max(yes, no) < MOST * (yes + no)) return undefined;
+    if (yes + no > 0) values.set(value, yes > no);
+  }
+  if (![...values.values()].includes(true)) return undefined;
+  const isOfFlags = [...counts.keys()].every(isFlag);
+  // Numbers other than 0 and 1 are indices or terms, which may correlate with the verdict by chance.
+  if (!isOfFlags && [...counts.keys()].some((value) => /^-?\d/.test(value))) return undefined;
+  // If the value is 0 only in replies to requests that end at index 0, the field may be an index rather than a flag.
+  const mayBeIndex = counts.has("0") && all.every(({ scalars, end }) => scalars.get(path) !== 0 || end === 0);
+  // If a flag has two values, one means yes and the other no. A string field may have a third value that we haven't
+  // seen yet.
+  const isBinary = counts.size === 2 && isOfFlags && !mayBeIndex;
+  const noes = [...counts.keys()].filter((value) => !values.has(value) && (isBinary || NO_WORD.test(value)));
+  for (const value of noes) values.set(value, false);
+  const isProven = [...values.values()].includes(false);
+  if (!isProven && ![...counts.keys()].every((value) => value.startsWith('"') || value === "true")) return undefined;
+  const yesses = sumBy([...counts], ([value, count]) => (values.get(value) === true ? count.all : 0));
+  return { path, values, explained: sumBy([...counts.values()], ({ yes, no }) => Math.max(yes, no)), yesses };
+}
+
+/** Counts how often each value at a path was a yes or a no. Returns undefined if there are too many values. */
+function countsAt(path: string, all: readonly ReadReply[]): Map<string, Count> | undefined {
+  const counts = new Map<string, Count>();
+  for (const { scalars, isYes } of all) {
+    const value = JSON.stringify(scalars.get(path)) ?? "";
+    const count = counts.get(value) ?? { yes: 0, no: 0, all: 0 };
+    counts.set(value, count);
+    count.all++;
+    if (isYes !== undefined) count[isYes ? "yes" : "no"]++;
+    if (counts.size > VALUES_MAX) return undefined;
+  }
+  return counts;
 }

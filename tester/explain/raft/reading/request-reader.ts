@@ -1,13 +1,17 @@
-/** Finds the layout of one form of request: which of Raft's requests it is, and where its fields are. */
-import type { EventOf } from "../../../engine/trace/event";
+/** Infers the layout of one form of request: which of Raft's requests it is, and where its fields are. */
+import type { EventOf, NodeId } from "../../../engine/trace/event";
 import type { RaftRequest } from "../message";
-import { entryShapeOf, type EntryShape } from "./entries";
+import { lastIndex, logEnd, type SavedState } from "../saved-state";
+import { entryShapeOf, shiftOf, type EntryShape } from "./entries";
 import { MOST, type Evidence } from "./evidence";
-import { integerPaths, listOf, listPaths, nameAt, scalarPaths, scalarsIn, valueAt } from "./json";
-import { APPEND_ENTRIES, IS_NO, LIKE_TERM, NAMES, pathBy, sole, withoutEntryTerms } from "./names";
+import { commonest, isInteger, listsIn, nameAt, rowOf, scalarPaths, scalarsIn, valueAt, type List } from "./json";
+import { KIND } from "./message-forms";
+import { namedLikeTerm, withoutEntryTerms } from "./term-names";
 
 /** The maximum number of requests to sample for each form, spread evenly over the run. */
 const SAMPLES = 200;
+/** The fraction of samples that must agree if we identify a field by its values alone, without help from its name. */
+const NEARLY_ALL = 0.98;
 
 /** The JSON paths of the fields in one form of request. A missing field has no path. */
 export interface RequestShape {
@@ -19,38 +23,82 @@ export interface RequestShape {
   indexTerm?: string | undefined;
   /** Absent if no request of this form carries entries. */
   entries?: string | undefined;
-  entry?: EntryShape;
-  commit?: string | undefined;
+  entry?: EntryShape | undefined;
+  /** The path of the commit index. Null if every field that could hold it is known to be something else. */
+  commit?: string | null | undefined;
   /** The number to add to the commit index to make it count from 1. */
   commitShift?: number;
 }
 
-/** A request and its parsed JSON. */
+/** A request, its parsed JSON, and its sender's saved state at the time. */
 export interface RequestSample {
   send: EventOf<"send">;
   root: unknown;
+  disk: () => SavedState | undefined;
 }
+
+/** Patterns for the name of each field, most reliable first. */
+export const NAMES = {
+  term: [/^term$/i, /^(current|my|leader|candidate)_?term$/i, /^t$/i],
+  candidate: [/candidate/i],
+  sender: [/^(from|id|me|sender|source|src|server|peer|node)(_?id)?$/i],
+  lastIndex: [/last.*(index|idx)/i],
+  lastTerm: [/last.*term/i],
+  prevIndex: [/prev.*(index|idx)/i],
+  prevTerm: [/prev.*term/i],
+  commit: [/commit/i],
+  entries: [/^(entries|logs?|log_?entries|new_?entries)$/i],
+  yes: [/^vote_?granted$/i, /^success$/i, /grant/i, /success|accept|^ok$|^yes$|^voted?$/i],
+} as const;
+
+/** Matches the names of flags for which true means no. */
+export const IS_NO = /refus|reject|den[iy]|fail|conflict|stale/i;
+
+/** Matches other words for "term". Such a name is only a hint. */
+const LIKE_TERM = /term|epoch|era|round|generation|^gen$|ballot|view/i;
 
 const IS_VOTE = /vote|elect|ballot/i;
 const IS_SNAPSHOT = /snap|install/i;
 const IS_APPEND = /append|replicat|heart_?beat|entries/i;
+export const APPEND_ENTRIES = /(^|\.)appendEntries$/i;
 const IS_PRE_VOTE = /^pre|pre_?vote/i;
-/** Matches the paths of terms that belong to an entry, not to the sender. */
-const OF_ENTRY = /pre|last|log|incl|snap/i;
-/** Matches the names of numbers that identify a server, a message or its kind. */
-const IS_LABEL = /(id|type|kind)$|^(from|to|me|sender|source|src|server|peer|node|leader|candidate)$/i;
 
-/** Identifies a request's fields by their names, which must resemble those in Figure 2. */
+/**
+ * In a short run, an index, its term and the commit index often have the same value, so only their names tell them
+ * apart.
+ */
+function mayBeIndex(path: string): boolean {
+  return !/term|commit/i.test(nameAt(path));
+}
+
+function mayBeId(path: string): boolean {
+  return !/term|last|log|commit/i.test(nameAt(path));
+}
+
+function mayBeTerm(path: string): boolean {
+  return !/index|idx/i.test(nameAt(path));
+}
+
+export function pathBy(paths: readonly string[], names: readonly RegExp[]): string | undefined {
+  for (const name of names) {
+    const found = paths.find((path) => name.test(nameAt(path)));
+    if (found !== undefined) return found;
+  }
+  return undefined;
+}
+
+/**
+ * Identifies a request's fields by the names in Figure 2 if it has them. Otherwise it uses evidence from the run: which
+ * term or entry a number matches, who sends the request, and when.
+ */
 export class RequestReader {
-  /** Undefined if the form isn't one of Raft's requests, or can't be identified with certainty. */
-  readonly shape: RequestShape | undefined;
   private readonly samples: readonly RequestSample[];
   private readonly scalars: readonly string[];
-  /** The paths of the integers, except for the term and the labels. */
-  private readonly numbers: readonly string[];
+  private readonly integers: readonly string[];
+  private knownTerm: string | undefined;
 
   constructor(
-    /** The form's method, plus its kind if the method has several. */
+    /** The form's name: its method, plus its kind if the method has several. */
     private readonly name: string,
     all: readonly RequestSample[],
     private readonly evidence: Evidence,
@@ -58,107 +106,302 @@ export class RequestReader {
     // Drop duplicates, because most messages are identical heartbeats.
     const news = [...new Map(all.map((sample) => [`${sample.send.server} ${sample.send.args}`, sample])).values()];
     const every = Math.ceil(news.length / SAMPLES);
-    this.samples = news.filter((_, i) => i % every === 0);
+    this.samples = news.filter(({ root }, i) => i % every === 0 && typeof root === "object" && root !== null);
     this.scalars = scalarPaths(this.samples);
-    const integers = integerPaths(all[0].root);
-    const term =
-      pathBy(withoutEntryTerms(integers), NAMES.term) ??
-      integers.find((path) => LIKE_TERM.test(path) && !OF_ENTRY.test(path) && this.shareOfOwnTerm(path) >= MOST);
-    this.numbers = integers.filter((path) => path !== term && !IS_LABEL.test(nameAt(path)));
-    if (term === undefined || this.hasVerdict() || IS_PRE_VOTE.test(name)) return;
-    const shape = this.snapshot(term) ?? this.append(term) ?? this.vote(term) ?? this.heartbeat(term);
-    if (shape !== undefined && this.isSupported(shape)) this.shape = shape;
+    this.integers = this.scalars.filter((path) =>
+      this.samples.every(({ root }) => isInteger(valueAt(root, path) ?? 0)),
+    );
   }
 
-  /** Whether this form has a yes-or-no flag, which makes it a reply that is sent as a request. */
+  /**
+   * Returns the form's layout, or undefined if it isn't one of Raft's requests or can't be identified with certainty.
+   *
+   * @param knownTerm the name of the term field in the program's other requests
+   */
+  shape(knownTerm?: string): RequestShape | undefined {
+    this.knownTerm = knownTerm;
+    if (this.hasVerdict() || IS_PRE_VOTE.test(this.name)) return undefined;
+    const term = this.termPath();
+    if (term === undefined) return undefined;
+    const shape = this.snapshot(term) ?? this.append(term) ?? this.vote(term) ?? this.heartbeat(term);
+    return shape && this.isSupported(shape) ? shape : undefined;
+  }
+
+  /**
+   * Whether this form has a yes-or-no flag, which makes it a reply rather than a request. A flag with an unknown name
+   * counts only if these messages usually go back to the sender of a request.
+   */
   private hasVerdict(): boolean {
     const flags = this.scalars.filter((path) =>
       this.samples.some(({ root }) => typeof valueAt(root, path) === "boolean" && !/pre|force|transfer/i.test(path)),
     );
-    return pathBy(flags, [IS_NO, ...NAMES.yes]) !== undefined;
-  }
-
-  /** Returns the fraction of the samples that pass a test. */
-  private shareOf(test: (sample: RequestSample) => boolean): number {
-    return this.samples.filter(test).length / this.samples.length;
-  }
-
-  /** Returns the fraction of the samples whose number at `path` doesn't contradict the sender's term. */
-  private shareOfOwnTerm(path: string): number {
-    return this.shareOf(({ root, send }) => [undefined, valueAt(root, path)].includes(this.evidence.at(send.n).term));
-  }
-
-  private shareOfLeaders(): number {
-    return this.shareOf(({ send }) => this.evidence.at(send.n).isLeader);
+    if (flags.some((path) => IS_NO.test(path) || pathBy([path], NAMES.yes) !== undefined)) return true;
+    return flags.length > 0 && this.shareOf(({ send }) => this.evidence.at(send.n).isAnswering) >= 0.5;
   }
 
   /**
-   * Finds the index and the term of a log position, such as `prevLogIndex` and `prevLogTerm` for the word `prev`. A
-   * field with another name counts if no other number could be meant.
-   *
-   * @param words the patterns for the start of both names, most reliable first
+   * Returns the fraction of samples that pass a test, or 0 if there are none. A result of undefined skips the sample.
    */
-  private position(...words: string[]): Pick<RequestShape, "index" | "indexTerm"> | undefined {
-    const find = (paths: readonly string[], ending: string): string | undefined => {
-      const names = words.map((word) => new RegExp(`${word}.*${ending}`, "i"));
-      return pathBy(paths, names) ?? sole(paths.filter((path) => new RegExp(ending, "i").test(path))) ?? sole(paths);
-    };
-    const terms = this.numbers.filter((path) => LIKE_TERM.test(nameAt(path)));
-    const others = this.numbers.filter((path) => !terms.includes(path) && !/commit/i.test(path));
-    const [index, indexTerm] = [find(others, "(index|idx)"), find(terms, "term")];
-    return index === undefined || indexTerm === undefined ? undefined : { index, indexTerm };
+  private shareOf(test: (sample: RequestSample) => boolean | undefined): number {
+    const outcomes = this.samples.flatMap((sample) => test(sample) ?? []);
+    return outcomes.length === 0 ? 0 : outcomes.filter(Boolean).length / outcomes.length;
+  }
+
+  /** Returns the path whose number passes the test in most samples. A number that never changes proves nothing. */
+  private provenPath(
+    paths: readonly string[],
+    test: (value: number, sample: RequestSample) => boolean | undefined,
+  ): string | undefined {
+    const shares = paths.map((path) => {
+      const values = new Set<number>();
+      const share = this.shareOf((sample) => {
+        const value = valueAt(sample.root, path) as number;
+        const isRight = test(value, sample);
+        if (isRight === true) values.add(value);
+        return isRight;
+      });
+      return { path, share: values.size > 1 ? share : 0 };
+    });
+    const [best] = shares.sort((a, b) => b.share - a.share);
+    return best !== undefined && best.share >= MOST ? best.path : undefined;
+  }
+
+  private termPath(): string | undefined {
+    const named = pathBy(withoutEntryTerms(this.integers), NAMES.term);
+    if (named !== undefined) return named;
+    const best = this.termsBySender();
+    const byName = best.find((path) => LIKE_TERM.test(nameAt(path)) || nameAt(path) === this.knownTerm);
+    return byName ?? best.find((path) => this.isNoConstant(path));
+  }
+
+  /** Returns the paths whose numbers match the sender's term most often, provided that they nearly always do. */
+  private termsBySender(): string[] {
+    const shares = this.integers.map((path) => ({
+      path,
+      share: this.shareOf(({ root, send: { n } }) => {
+        const term = this.evidence.at(n).term;
+        return term === undefined ? undefined : valueAt(root, path) === term;
+      }),
+    }));
+    const most = Math.max(NEARLY_ALL, ...shares.map(({ share }) => share));
+    return shares.filter(({ share }) => share === most).map(({ path }) => path);
+  }
+
+  /** Returns the possible names of the term field, judging by this form alone. */
+  termNames(): string[] {
+    return this.termsBySender()
+      .map(nameAt)
+      .filter((name) => pathBy([name], NAMES.sender) === undefined);
+  }
+
+  /** Whether a number varies, and isn't just the sender's ID. */
+  private isNoConstant(path: string): boolean {
+    const values = this.samples.map(({ root, send }) => ({
+      value: valueAt(root, path) as number,
+      server: send.server,
+    }));
+    const isSeveral = new Set(values.map(({ value }) => value)).size > 1;
+    return isSeveral && new Set(values.map(({ value, server }) => value - server)).size > 1;
+  }
+
+  /** Whether a field is the sender's or the receiver's ID: constant for each server, and different between servers. */
+  private isName(path: string, whose: "server" | "to"): boolean {
+    const ids = new Map<NodeId, Set<unknown>>();
+    for (const { root, send } of this.samples) {
+      ids.set(send[whose], (ids.get(send[whose]) ?? new Set()).add(valueAt(root, path)));
+    }
+    const all = [...ids.values()];
+    return all.length > 1 && all.every(({ size }) => size === 1) && new Set(all.map(([id]) => id)).size === all.length;
+  }
+
+  private isSender(path: string): boolean {
+    return this.isName(path, "server");
+  }
+
+  private isByLeaders(): boolean {
+    return this.shareOf(({ send: { n } }) => this.evidence.at(n).isLeader) >= MOST;
+  }
+
+  /**
+   * Whether these requests usually come from candidates: the sender has just increased its term, and isn't replying.
+   */
+  private isByCandidates(): boolean {
+    const { evidence } = this;
+    return this.shareOf(({ send: { n } }) => evidence.at(n).hasRisen && !evidence.at(n).isAnswering) >= MOST;
   }
 
   private vote(term: string): RequestShape | undefined {
-    const ids = this.scalars.filter((path) => !/term|last|log|commit/i.test(nameAt(path)));
-    const candidate = pathBy(ids, NAMES.candidate);
-    const isVote = IS_VOTE.test(this.name) || /candidate/i.test(candidate ?? "");
-    return isVote ? { kind: "vote", term, candidate, ...this.position("last") } : undefined;
+    const candidate = pathBy(this.scalars.filter(mayBeId), NAMES.candidate);
+    const isVote = IS_VOTE.test(this.name) || (!this.isByLeaders() && this.isByCandidates());
+    if (candidate === undefined && !isVote) return undefined;
+    const sender = (): string | undefined =>
+      pathBy(this.scalars, NAMES.sender) ?? this.scalars.find((path) => path !== term && this.isSender(path));
+    const own = candidate ?? sender();
+    const others = this.integers.filter((path) => path !== term && path !== own);
+    const index = pathBy(others, NAMES.lastIndex) ?? this.pathOnDisk(others.filter(mayBeIndex), lastIndex);
+    const rest = others.filter((path) => path !== index && mayBeTerm(path));
+    const indexTerm =
+      pathBy(rest, NAMES.lastTerm) ?? namedLikeTerm(term, rest) ?? this.pathOnDisk(rest, (saved) => logEnd(saved).term);
+    return { kind: "vote", term, candidate: own, index, indexTerm };
+  }
+
+  /** Returns the path whose number matches the value that `shown` reads from the sender's saved state. */
+  private pathOnDisk(paths: readonly string[], shown: (saved: SavedState) => number): string | undefined {
+    return this.provenPath(paths, (value, { disk }) => {
+      const saved = disk();
+      return saved && value === shown(saved);
+    });
   }
 
   private snapshot(term: string): RequestShape | undefined {
-    const position = this.position("includ", "snap", "last");
-    const isText = (value: unknown): boolean => value !== "" && this.evidence.snapshotTexts.has(value as string);
+    const named = pathBy(this.integers, [/includ.*(index|idx)/i, /snap.*(index|idx)/i, ...NAMES.lastIndex]);
+    const { snapshotTexts } = this.evidence;
+    const isText = (value: unknown): boolean => typeof value === "string" && snapshotTexts.has(value);
     const carriesOne = this.shareOf(({ root }) => [...scalarsIn(root).values()].some(isText)) >= MOST;
-    const isSnapshot = carriesOne || IS_SNAPSHOT.test(this.name) || /includ/i.test(position?.index ?? "");
-    return position && isSnapshot ? { kind: "install", term, ...position } : undefined;
+    if (!/includ/i.test(named ?? "") && !IS_SNAPSHOT.test(this.name) && !carriesOne) return undefined;
+    const others = this.integers.filter((path) => path !== term && !this.isSender(path));
+    const index = named ?? this.snapshotEnd(others);
+    const indexTerm =
+      pathBy(this.integers, [/includ.*term/i, /snap.*term/i, ...NAMES.lastTerm]) ??
+      namedLikeTerm(term, others) ??
+      this.termOfIndex(index, others);
+    if (index === undefined || indexTerm === undefined) return undefined;
+    return { kind: "install", term, index, indexTerm };
+  }
+
+  /** Returns the path that holds the last index of the snapshot being sent or, failing that, of any snapshot. */
+  private snapshotEnd(paths: readonly string[]): string | undefined {
+    const { snapshots, snapshotEnds } = this.evidence;
+    const endsAt = ({ root }: RequestSample, index: unknown): boolean =>
+      [...scalarsIn(root).values()].some((text) => snapshotEnds.get(text as string) === index);
+    const tests = [endsAt, (_: RequestSample, index: unknown) => snapshots.has(index as number)];
+    for (const test of tests) {
+      const end = paths.find((path) => this.shareOf((sample) => test(sample, valueAt(sample.root, path))) >= MOST);
+      if (end !== undefined) return end;
+    }
+    return undefined;
   }
 
   private append(term: string): RequestShape | undefined {
-    const position = this.position("pre");
-    if (position === undefined) return undefined;
-    const shape = { kind: "append", term, ...position, commit: pathBy(this.numbers, NAMES.commit) } as const;
-    const paths = this.samples.flatMap(({ root }) => listPaths(root));
-    // Without entries, only the name of its index tells this form from a vote request.
-    if (paths.length === 0) return /pre/i.test(position.index!) ? shape : undefined;
-    const entries = pathBy(paths, NAMES.entries) ?? paths[0];
-    const items = this.samples.flatMap(({ root }) => listOf(root, entries) ?? []);
-    const entry = entryShapeOf(items, this.evidence);
-    return entry && { ...shape, entries, entry };
+    const lists = this.samples.flatMap(({ root }) => listsIn(root).map(({ path }) => rowOf(root, path)!));
+    const entries = this.entriesPath(lists);
+    if (entries === undefined) return lists.length === 0 ? this.withoutEntries(term) : undefined;
+    const own = lists.filter(({ path }) => path === entries);
+    const entry = entryShapeOf(own, this.evidence);
+    if (entry === undefined) return undefined;
+    const others = this.integers.filter((path) => path !== term);
+    const index = pathBy(others, NAMES.prevIndex) ?? this.pathBefore(others.filter(mayBeIndex), entries, entry);
+    const indexTerm = pathBy(others, NAMES.prevTerm) ?? namedLikeTerm(term, others) ?? this.termOfIndex(index, others);
+    if (index === undefined || indexTerm === undefined) return undefined;
+    const explained = [term, index, indexTerm];
+    const commit = this.commitPath(others.filter((path) => !explained.includes(path)));
+    const hasMore = this.withoutNames(this.scalars).some((path) => !explained.includes(path));
+    return { kind: "append", term, index, indexTerm, entries, entry, commit: commit ?? (hasMore ? undefined : null) };
+  }
+
+  /** Recognizes a heartbeat that has a log position but never carries entries. */
+  private withoutEntries(term: string): RequestShape | undefined {
+    const index = pathBy(this.integers, NAMES.prevIndex);
+    const indexTerm = pathBy(this.integers, NAMES.prevTerm);
+    if (index === undefined || indexTerm === undefined) return undefined;
+    const commit = pathBy(this.integers, NAMES.commit);
+    return { kind: "append", term, index, indexTerm, commit };
+  }
+
+  /** Finds the list of entries by its name, by the method's name, or by the commands in it. */
+  private entriesPath(lists: readonly List[]): string | undefined {
+    const paths = [...new Set(lists.map(({ path }) => path))];
+    const named = pathBy(paths, NAMES.entries) ?? (IS_APPEND.test(this.name) ? paths[0] : undefined);
+    if (named !== undefined || !this.isByLeaders()) return named;
+    const holdsCommands = ({ items }: List): boolean =>
+      items.some(([, item]) => Object.values(item ?? {}).some((value) => this.evidence.isCommand(value)));
+    return lists.find(holdsCommands)?.path;
+  }
+
+  private commitPath(paths: readonly string[]): string | undefined {
+    const named = pathBy(paths, NAMES.commit);
+    return named ?? this.provenPath(paths, (value, { send: { n } }) => this.evidence.at(n).applied.includes(value));
+  }
+
+  /** Returns the path that holds the index just before the first entry, counting from 1 or from 0. */
+  private pathBefore(paths: readonly string[], entries: string, entry: EntryShape): string | undefined {
+    const pathWith = (shift: number): string | undefined =>
+      this.provenPath(paths, (value, { root }) => {
+        const list = rowOf(root, entries);
+        const first = list && shiftOf(list, entry, this.evidence);
+        return first === undefined ? undefined : first - 1 === value + shift;
+      });
+    return pathWith(0) ?? pathWith(1);
+  }
+
+  /**
+   * Returns the path that holds the term of the entry at `index`. Ties go to a field that is named like a term, and
+   * then to one in the same object as the index.
+   */
+  private termOfIndex(index: string | undefined, paths: readonly string[]): string | undefined {
+    if (index === undefined) return undefined;
+    const shares = paths
+      .filter((path) => path !== index && !this.isSender(path))
+      .map((path) => {
+        const likeness = 2 * Number(LIKE_TERM.test(nameAt(path))) + Number(above(path) === above(index));
+        const share = this.shareOf(({ root }) =>
+          this.evidence.hasTerm(valueAt(root, index) as number, valueAt(root, path)),
+        );
+        return { path, likeness, share };
+      })
+      .sort((a, b) => b.share - a.share || b.likeness - a.likeness);
+    return shares.length > 0 && shares[0].share >= MOST ? shares[0].path : undefined;
   }
 
   /** Recognizes a leader's message that has no log position. */
   private heartbeat(term: string): RequestShape | undefined {
-    if (!IS_APPEND.test(this.name) && this.shareOfLeaders() < MOST) return undefined;
+    if (!IS_APPEND.test(this.name) && !this.isByLeaders()) return undefined;
+    const others = this.withoutNames(this.integers).filter((path) => path !== term);
     // Look for the commit index only if it is the sole number besides the term. Other numbers may affect its meaning.
-    const commit = this.numbers.length === 1 ? pathBy(this.numbers, NAMES.commit) : undefined;
+    const commit = others.length === 1 ? this.commitPath(others) : undefined;
     return { kind: "heartbeat", term, commit };
   }
 
+  /** Drops the paths of server IDs and of the message's kind. */
+  private withoutNames(paths: readonly string[]): string[] {
+    return paths.filter((path) => {
+      const isNamed = pathBy([path], [...NAMES.sender, /^leader(_?id)?$/i, KIND]) !== undefined;
+      return !isNamed && !this.isSender(path) && !this.isName(path, "to");
+    });
+  }
+
   /**
-   * Whether the run supports a layout: a vote request usually isn't a response, and a leader's request usually comes
-   * from a leader and has its term.
+   * Whether the run supports a layout: the term is usually the sender's, and a leader's request usually comes from a
+   * leader.
    */
   private isSupported({ term, kind }: RequestShape): boolean {
-    if (kind === "vote") return this.shareOf(({ send }) => this.evidence.at(send.n).isAnswering) < 0.5;
+    const { evidence } = this;
+    if (kind === "vote") return this.shareOf(({ send }) => evidence.at(send.n).isAnswering) < 0.5;
+    const known = this.samples.filter(({ send }) => evidence.at(send.n).term !== undefined);
+    const isOwn = known.filter(({ send, root }) => valueAt(root, term) === evidence.at(send.n).term);
+    const byLeaders = known.filter(({ send }) => evidence.at(send.n).isLeader);
     // A method named appendEntries is a leader's request, even if a buggy program sends it from followers.
-    return (this.shareOfLeaders() >= 0.5 || APPEND_ENTRIES.test(this.name)) && this.shareOfOwnTerm(term) >= 0.5;
+    const isOfLeaders = 2 * byLeaders.length >= known.length || APPEND_ENTRIES.test(this.name);
+    return isOfLeaders && 2 * isOwn.length >= known.length;
+  }
+
+  /**
+   * Returns the offset from the indices in messages to the commands' real indices, or undefined if no command shows it.
+   */
+  wireShift({ index, entries, entry }: RequestShape): number | undefined {
+    if (index === undefined || entries === undefined || entry === undefined) return undefined;
+    const shifts = this.samples.flatMap(({ root }) => {
+      const list = rowOf(root, entries);
+      const first = list && shiftOf(list, entry, this.evidence);
+      return first === undefined ? [] : [first - 1 - (valueAt(root, index) as number)];
+    });
+    const best = commonest(shifts);
+    return best !== undefined && best.share >= MOST ? best.value : undefined;
   }
 
   /** Returns the number of the first sampled event that sends entries, or Infinity. */
-  get firstEntryAt(): number {
-    const entries = this.shape?.entries;
-    const filled = entries && this.samples.find(({ root }) => listOf(root, entries)?.length);
+  firstEntryAt({ entries }: RequestShape): number {
+    const filled = entries && this.samples.find(({ root }) => (rowOf(root, entries)?.items.length ?? 0) > 0);
     return filled ? filled.send.n : Infinity;
   }
 
@@ -166,21 +409,24 @@ export class RequestReader {
    * Returns the index that messages before event `n` use for an empty log, which we recognize by a last term of 0 or
    * less.
    */
-  emptyEndBefore(n: number): number | undefined {
-    const { index, indexTerm } = this.shape ?? {};
-    if (index === undefined) return undefined;
-    const ofNoTerm = this.samples.filter(({ send, root }) => send.n < n && (valueAt(root, indexTerm!) as number) <= 0);
-    return ofNoTerm.length === 0 ? undefined : Math.min(...ofNoTerm.map(({ root }) => valueAt(root, index) as number));
+  emptyEndBefore(n: number, { index, indexTerm }: RequestShape): number | undefined {
+    if (index === undefined || indexTerm === undefined) return undefined;
+    const ofNoTerm = this.samples.filter(({ send, root }) => send.n < n && !((valueAt(root, indexTerm) as number) > 0));
+    const values = ofNoTerm.flatMap(({ root }) => (valueAt(root, index) as number | undefined) ?? []);
+    return values.length === 0 ? undefined : Math.min(...values);
   }
 
   /** Returns the offset for the commit index: `shift` if the leader's applied entries support that, and otherwise 0. */
-  commitShift(shift: number): number {
-    const path = this.shape?.commit;
-    if (path === undefined) return 0;
+  commitShift(path: RequestShape["commit"], shift: number): number {
+    if (typeof path !== "string" || shift === 0) return 0;
     const values = this.samples.map(({ root, send: { n } }) => ({ value: valueAt(root, path) as number, n }));
     if (values.some(({ value }) => value < 0)) return shift;
     const appliedWith = (added: number): number =>
       values.filter(({ value, n }) => value + added > 0 && this.evidence.at(n).applied.includes(value + added)).length;
     return appliedWith(shift) > appliedWith(0) ? shift : 0;
   }
+}
+
+function above(path: string): string {
+  return path.slice(0, path.length - nameAt(path).length);
 }

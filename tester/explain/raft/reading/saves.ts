@@ -1,11 +1,13 @@
 import type { EventOf, NodeId } from "../../../engine/trace/event";
+import { bytesOf } from "../../../base/text/base64";
 import { parseJson } from "../../../engine/trace/json-text";
 import type { SavedState } from "../saved-state";
 import { entryOf, entryShapeOf, isSupported, type EntryShape } from "./entries";
 import { MOST, type Evidence } from "./evidence";
 import type { Ids } from "./ids";
-import { isInteger, listOf, listPaths, nameAt, scalarPaths, scalarsIn, valueAt } from "./json";
-import { LIKE_TERM, sole, withoutEntryTerms } from "./names";
+import { isInteger, isObject, listOf, listsIn, nameAt, scalarPaths, scalarsIn, valueAt, type List } from "./json";
+import { linesOf } from "./saved-text";
+import { namedLikeTerm, withoutEntryTerms } from "./term-names";
 import {
   BASE,
   EARLY,
@@ -47,11 +49,26 @@ interface LogShape {
 
 const UNKNOWN = "?";
 
+const BASE64 = /^(?:[A-Za-z0-9+/]{4})+(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$/;
+
+/**
+ * Parses a saved state, which may be JSON or lines of text, optionally in base64. Its fields may themselves be JSON
+ * strings.
+ */
+function rootOf(state: string): unknown {
+  const text = BASE64.test(state) ? new TextDecoder().decode(bytesOf(state)) : state;
+  const root = parseJson(text) ?? linesOf(text);
+  if (!isObject(root)) return root;
+  const packed = Object.entries(root).filter(([, part]) => typeof part === "string" && /^[[{]/.test(part));
+  const parts = packed.map(([name, part]) => [name, parseJson(part as string) ?? part] as const);
+  return parts.length === 0 ? root : { ...root, ...Object.fromEntries(parts) };
+}
+
 function samplesOf(saves: readonly EventOf<"save">[], evidence: Evidence): SaveSample[] {
   const every = Math.ceil(saves.length / SAMPLES);
   return saves.flatMap(({ n, server, state }, i) => {
     if (i % every !== 0 && i < saves.length - 5) return [];
-    const root = parseJson(state);
+    const root = rootOf(state);
     return typeof root === "object" && root !== null ? [{ server, n, root, term: evidence.at(n).term }] : [];
   });
 }
@@ -77,9 +94,10 @@ function termPathOf(samples: readonly SaveSample[]): string | undefined {
 function logPathOf(samples: readonly SaveSample[], evidence: Evidence): string | undefined {
   const hits = new Map<string, number>();
   for (const { root } of samples) {
-    for (const path of listPaths(root)) {
-      const isKnown = (item: unknown): boolean => Object.values(item ?? {}).some((value) => evidence.isCommand(value));
-      hits.set(path, (hits.get(path) ?? 0) + (listOf(root, path) ?? []).filter(isKnown).length);
+    for (const { path, items } of listsIn(root)) {
+      const isKnown = ([, item]: readonly [number, unknown]): boolean =>
+        typeof item === "object" && item !== null && Object.values(item).some((value) => evidence.isCommand(value));
+      hits.set(path, (hits.get(path) ?? 0) + items.filter(isKnown).length);
     }
   }
   const [best] = [...hits].sort((a, b) => b[1] - a[1]);
@@ -100,14 +118,14 @@ function shapeOf(
   const explained = [term, log?.place.path, log?.baseTerm];
   const isExplained = scalars.every((path) => explained.includes(path) || BASE.test(nameAt(path)));
   // A program may store its votes in a separate list, indexed by term.
-  const hasMore = samples.some(({ root }) => listPaths(root).some((path) => path !== log?.path));
+  const hasMore = samples.some(({ root }) => listsIn(root).some(({ path }) => path !== log?.path));
   return { term, vote: named ?? (isExplained && !hasMore ? undefined : UNKNOWN), log };
 }
 
 /** The log's entries in the sampled saves, before their indices are known. */
 interface SampledEntries {
   path: string;
-  isEverFilled: boolean;
+  lists: readonly List[];
   entry: EntryShape;
   placing: IndexMapper;
   /** The number to add to an item's position to get its log index, in saves from before the first snapshot. */
@@ -117,11 +135,11 @@ interface SampledEntries {
 function entriesIn(samples: readonly SaveSample[], evidence: Evidence): SampledEntries | undefined {
   const path = logPathOf(samples, evidence);
   if (path === undefined) return undefined;
-  const items = samples.flatMap(({ root }) => listOf(root, path) ?? []);
-  const entry = entryShapeOf(items, evidence);
+  const lists = samples.flatMap(({ root }) => listOf(root, path) ?? []);
+  const entry = entryShapeOf(lists, evidence);
   if (entry === undefined) return undefined;
   const placing = new IndexMapper(samples, path, entry, evidence);
-  return { path, isEverFilled: items.length > 0, entry, placing, add: placing.first() };
+  return { path, lists, entry, placing, add: placing.first() };
 }
 
 function logShapeOf(
@@ -132,13 +150,45 @@ function logShapeOf(
 ): LogShape | undefined {
   const place = found?.add === undefined ? undefined : found.placing.place(found.add);
   if (found?.add === undefined || place === undefined) return undefined;
-  const { path, isEverFilled, entry, add } = found;
+  const { path, lists, entry, add } = found;
   const others = scalarPaths(samples).filter((each) => each !== term && !VOTE.test(nameAt(each)));
-  const baseTerm = others.find((each) => BASE_TERM.test(each)) ?? sole(others.filter((each) => LIKE_TERM.test(each)));
+  const baseTerm =
+    others.find((each) => BASE_TERM.test(each)) ??
+    others.find((each) => each !== place.path && isTermBefore(each, samples, path, place, evidence)) ??
+    namedLikeTerm(term, others);
   const hasSentinel = place.changesNumbering
     ? place.add === 0
-    : add === 0 && isEverFilled && !dropsSentinel(samples, path, place, evidence);
+    : add === 0 && beginsWithSentinel(lists, evidence) && !dropsSentinel(samples, path, place, evidence);
   return { path, entry, place, hasSentinel, baseTerm };
+}
+
+/**
+ * Whether the number at `path` is the term of the entry just before the log, in every save where that term is known.
+ */
+function isTermBefore(
+  path: string,
+  samples: readonly SaveSample[],
+  log: string,
+  place: IndexOffset,
+  evidence: Evidence,
+): boolean {
+  const matches = samples.flatMap(({ root }) => {
+    const list = listOf(root, log);
+    const first = list && (list.items[0]?.[0] ?? 0) + shiftIn(root, list, place);
+    return first === undefined || first < 2 ? [] : (evidence.hasTerm(first - 1, valueAt(root, path)) ?? []);
+  });
+  return matches.length > 0 && matches.every((isRight) => isRight);
+}
+
+/**
+ * Whether the log starts with a dummy entry, for programs that store each entry at its log index. After a compaction, a
+ * keyed log may start with the snapshot's last entry, which acts as the dummy, or with the entry after it.
+ */
+function beginsWithSentinel(lists: readonly List[], { snapshots }: Evidence): boolean {
+  const firsts = lists.flatMap(({ isKeyed, items }) => (items.length === 0 ? [] : [{ isKeyed, first: items[0][0] }]));
+  const cut = snapshots.size === 0 ? [] : firsts.filter(({ isKeyed, first }) => isKeyed && first > 0);
+  if (cut.length > 0) return cut.filter(({ first }) => snapshots.has(first)).length >= MOST * cut.length;
+  return firsts.some(({ first }) => first === 0);
 }
 
 /**
@@ -152,8 +202,8 @@ function dropsSentinel(
 ): boolean {
   const cut = samples.flatMap(({ root }) => {
     const list = listOf(root, log);
-    const first = list === undefined ? 0 : shiftIn(root, list, place);
-    return first > 0 ? [{ first, isEmpty: list!.length === 0 }] : [];
+    const first = list === undefined || list.isKeyed ? 0 : shiftIn(root, list, place);
+    return first > 0 ? [{ first, isEmpty: list!.items.length === 0 }] : [];
   });
   // Skip ambiguous logs: if snapshots end at both `first` and `first - 1`, a non-empty log fits either layout.
   const telling = cut.filter(({ first, isEmpty }) => isEmpty || !snapshots.has(first) || !snapshots.has(first - 1));
@@ -171,6 +221,10 @@ function isPossible(
     const { base, entries } = (log && logIn(root, log)) ?? NO_LOG;
     return (base === 0 || n > firstCommandAt || !hasCommands) && entries.every(({ term }) => term > 0);
   });
+}
+
+function isGapless({ items }: List): boolean {
+  return items.every(([position], i) => position === items[0][0] + i);
 }
 
 /** Parses the states that the servers of one run save, whatever their fields are called. */
@@ -197,28 +251,36 @@ export class SavedStates {
   }
 
   /**
-   * Enables reading votes.
+   * Enables reading votes. If no field has a usual name, the vote is the field in which candidates saved their own ID.
    *
    * @param candidacies the states that servers saved when they started an election
    */
   learnVotes(candidacies: readonly { state: string; candidate: NodeId }[], ids: Ids): void {
     this.ids = ids;
-    const { shape } = this;
-    if (shape === undefined) return;
-    const others = candidacies.filter(
-      ({ state, candidate }) => (this.voteIn(parseJson(state)) ?? candidate) !== candidate,
-    );
+    const roots = candidacies.map(({ state, candidate }) => ({ root: rootOf(state), candidate }));
+    const isOthers = ({ root, candidate }: (typeof roots)[number]): boolean =>
+      (this.voteIn(root) ?? candidate) !== candidate;
     // If candidates seem to vote for others, then saves and messages use different server IDs.
-    if (2 * others.length > candidacies.length) shape.vote = UNKNOWN;
+    if (this.shape !== undefined && 2 * roots.filter(isOthers).length > roots.length) this.shape.vote = UNKNOWN;
+    if (this.shape?.vote !== UNKNOWN) return;
+    const paths = scalarPaths(roots);
+    const isVote = (path: string): boolean => {
+      const own = roots.filter(({ root, candidate }) => ids.nodeOf(valueAt(root, path)) === candidate);
+      return own.length >= MOST * roots.length && new Set(own.map(({ candidate }) => candidate)).size > 1;
+    };
+    // A server sometimes votes for others, so a field that always holds the saving server's ID isn't the vote.
+    const isOwnName = (path: string): boolean =>
+      this.samples.every(({ root, server }) => ids.nodeOf(valueAt(root, path)) === server);
+    const { term } = this.shape;
+    this.shape.vote = paths.find((path) => path !== term && isVote(path) && !isOwnName(path)) ?? UNKNOWN;
   }
 
-  /** Whether a state isn't JSON, or has an unidentified number that may be a commit index of at least `index`. */
+  /** Whether a state has an unidentified number that may be a saved commit index of at least `index`. */
   mayTellCommit(state: string, index: number): boolean {
-    const [{ shape }, root] = [this, parseJson(state)];
-    if (root === undefined) return true;
+    const { shape } = this;
     const known = [shape?.term, shape?.vote, shape?.log?.baseTerm, shape?.log?.place.path];
     // `index - 1` suffices, because the program may count from 0.
-    return [...scalarsIn(root)].some(
+    return [...scalarsIn(rootOf(state))].some(
       ([path, value]) => !known.includes(path) && isInteger(value) && value >= index - 1 && value > 0,
     );
   }
@@ -227,14 +289,14 @@ export class SavedStates {
   unreadNumbers(state: string): number[] {
     const { term, vote, log } = this.shape ?? {};
     const known = [term, vote, log?.place.path, log?.hasSentinel ? undefined : log?.baseTerm];
-    const unread = [...scalarsIn(parseJson(state))].filter(([path]) => !known.includes(path));
+    const unread = [...scalarsIn(rootOf(state))].filter(([path]) => !known.includes(path));
     return unread.flatMap(([, value]) => (isInteger(value) || typeof value === "boolean" ? Number(value) : []));
   }
 
   /** Returns undefined if the state can't be read. */
   read(state: string): SavedState | undefined {
     const { shape } = this;
-    const root = shape && parseJson(state);
+    const root = shape && rootOf(state);
     const term = shape && valueAt(root, shape.term);
     if (shape === undefined || !isInteger(term)) return undefined;
     const log = shape.log === undefined ? NO_LOG : logIn(root, shape.log);
@@ -270,13 +332,15 @@ const NO_LOG: SavedLog = { entries: [], base: 0, baseTerm: 0 };
 
 function logIn(root: unknown, { path, entry, place, hasSentinel, baseTerm }: LogShape): SavedLog | undefined {
   const list = listOf(root, path);
-  if (list === undefined) return undefined;
-  const first = shiftIn(root, list, place);
-  const isStanding = hasSentinel && list.length > 0 && !isBeforeFirstCut(root, list, place);
-  const entries = list.slice(isStanding ? 1 : Math.max(0, 1 - first)).map((item) => entryOf(item, entry));
-  if (!entries.every((each) => each !== undefined)) return undefined;
+  if (list === undefined || !isGapless(list)) return undefined;
+  const shift = shiftIn(root, list, place);
+  const isStanding = hasSentinel && list.items.length > 0 && !isBeforeFirstCut(root, list, place);
+  const items = isStanding ? list.items.slice(1) : list.items.filter(([position]) => position + shift > 0);
+  const entries = items.map(([, item]) => entryOf(item, entry));
+  if (!isInteger(shift) || !entries.every((each) => each !== undefined)) return undefined;
+  const first = firstIn(root, list, shift);
   const base = Math.max(0, isStanding ? first : first - 1);
-  const sentinel = isStanding ? entryOf(list[0], entry)?.term : undefined;
+  const sentinel = isStanding ? entryOf(list.items[0][1], entry)?.term : undefined;
   const termBefore = base === 0 ? 0 : termInUse(sentinel, valueAt(root, baseTerm ?? UNKNOWN));
   return isInteger(termBefore) ? { entries, base, baseTerm: termBefore } : undefined;
 }
@@ -284,4 +348,14 @@ function logIn(root: unknown, { path, entry, place, hasSentinel, baseTerm }: Log
 /** Returns the snapshot's term. A program that keeps it in a separate field may leave the dummy entry's term at 0. */
 function termInUse(ofSentinel: number | undefined, ofField: unknown): unknown {
   return ofSentinel === undefined || (ofSentinel === 0 && isInteger(ofField)) ? ofField : ofSentinel;
+}
+
+/**
+ * Returns the index of the log's first item. An empty keyed log has no keys to show it, so we use the saved snapshot
+ * index.
+ */
+function firstIn(root: unknown, { items, isKeyed }: List, shift: number): number {
+  if (items.length > 0 || !isKeyed) return (items[0]?.[0] ?? 0) + shift;
+  const named = [...scalarsIn(root)].find(([path]) => BASE.test(nameAt(path)));
+  return 1 + (isInteger(named?.[1]) ? named[1] : 0);
 }

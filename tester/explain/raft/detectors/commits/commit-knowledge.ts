@@ -63,9 +63,11 @@ export class CommitKnowledge {
     this.hearCommit(request.leaderCommit);
   }
 
-  private hearCommit(leaderCommit = 0): void {
-    this.hasHeardCommit ||= leaderCommit > 0;
-    this.leaderCommit = Math.max(this.leaderCommit, leaderCommit);
+  private hearCommit(leaderCommit: number | null = 0): void {
+    if (leaderCommit !== null) {
+      this.hasHeardCommit ||= leaderCommit > 0;
+      this.leaderCommit = Math.max(this.leaderCommit, leaderCommit);
+    }
     this.raise(Math.min(this.leaderCommit, this.matched));
   }
 

@@ -1,6 +1,6 @@
 /** Finds RequestVote handlers that never return, or that return nothing. */
 import { groupBy } from "../../../../base/group-by";
-import { methodName } from "../../../../engine/trace/event";
+import { methodName, type NodeId } from "../../../../engine/trace/event";
 import type { SeenCall } from "../../seen";
 import type { World } from "../../world";
 import { Detector } from "../detector";
@@ -12,19 +12,20 @@ const WAIT_MAX_US = 1_000_000;
 
 export class SilentHandlers extends Detector {
   override close(world: World): void {
-    const all = [...world.calls.values()];
-    // A handler that sends its caller a message may reply that way, so an empty return value is no mistake.
-    if (all.some(({ request, send }) => request === undefined && world.readings.evidence.at(send.n).isAnswering))
-      return;
-    const asked = all.filter(({ request, delivery }) => request?.kind === "vote" && delivery);
+    if (world.isOneWay) return;
+    const sent = new Set([...world.calls.values()].map(({ send }) => sentAs(send.server, send.to, send.atUs)));
+    const asked = [...world.calls.values()].filter(({ request, delivery }) => request?.kind === "vote" && delivery);
     const byHandler = groupBy(asked, ({ send }) => `${this.name(send.to)}'s ${methodName(send.method)}`);
-    for (const [handler, calls] of byHandler) this.check(handler, calls, world.events.at(-1)!.atUs);
+    for (const [handler, calls] of byHandler) this.check(handler, calls, sent, world.events.at(-1)!.atUs);
   }
 
-  private check(handler: string, calls: readonly SeenCall[], endUs: number): void {
+  private check(handler: string, calls: readonly SeenCall[], sent: ReadonlySet<string>, endUs: number): void {
     const [{ delivery, send }] = calls;
     const { at } = delivery!;
     if (calls.length < REPEATS_MIN || endUs - at.atUs < WAIT_MAX_US) return;
+    // If the handler sent the candidate a message, that message may be the reply, so an empty return value is no
+    // mistake.
+    if (calls.some((call) => sent.has(sentAs(call.send.to, call.send.server, call.delivery!.at.atUs)))) return;
     const answers = calls.flatMap(({ answer }) => answer ?? []);
     if (answers.length === 0) {
       const what = `${handler} is called ${calls.length} times from this point on, and never returns`;
@@ -34,4 +35,8 @@ export class SilentHandlers extends Detector {
       this.report("requests-are-answered", at, [send.to], what);
     }
   }
+}
+
+function sentAs(from: NodeId, to: NodeId, atUs: number): string {
+  return `${from} ${to} ${atUs}`;
 }

@@ -5,7 +5,7 @@
 import type { EventOf } from "../../../../engine/trace/event";
 import { parseJson } from "../../../../engine/trace/json-text";
 import type { InstallRequest } from "../../message";
-import { listPaths } from "../../reading/json";
+import { listsIn } from "../../reading/json";
 import { lastIndex, termOfEntry, type SavedState } from "../../saved-state";
 import type { Seen } from "../../seen";
 import type { Scene } from "../../world";
@@ -54,7 +54,7 @@ interface DiskChange {
   has: SavedState;
 }
 
-/** Whether a message that carries a snapshot may also carry the entries after it. */
+/** Whether a message that carries a snapshot also carries the entries after it. */
 function hasEntries({ args }: EventOf<"send">): boolean {
-  return listPaths(parseJson(args)).length > 0;
+  return listsIn(parseJson(args)).some(({ items }) => items.some(([, item]) => typeof item === "object"));
 }

@@ -1,0 +1,143 @@
+/** Some followers acknowledge entries later, in a separate message. This module treats that message as the reply. */
+import type { EventOf, TraceEvent } from "../../../engine/trace/event";
+import { parseJson } from "../../../engine/trace/json-text";
+import { isTurn, turnsOf } from "../../../engine/trace/turns";
+import { MOST, type Evidence } from "./evidence";
+import { isInteger, scalarsIn } from "./json";
+import { endOf, type RaftRequest } from "../message";
+import type { Messages } from "./messages";
+import { answeredBy, isNothing } from "./one-way";
+import { groupBy } from "../../../base/group-by";
+
+/** A message from a follower to its leader that may be an acknowledgment. */
+interface PossibleAcknowledgement {
+  call: number;
+  form: string;
+  /** The message's integers, by JSON path. */
+  numbers: ReadonlyMap<string, number>;
+  /**
+   * Maps the JSON path of each integer that equals an unanswered request's last index to that request's call number.
+   */
+  ends: ReadonlyMap<string, number>;
+  /** The leader's request with the highest last index. */
+  last: { end: number; call: number };
+}
+
+/**
+ * Returns the trace with acknowledgments turned into replies. Each replaces the empty reply to the last request that
+ * ends at the acknowledged index. A form of message counts as an acknowledgment if one of its fields usually equals a
+ * request's last index, and leaders commit up to that index when they receive the message.
+ */
+export function withAcknowledgements(
+  events: readonly TraceEvent[],
+  servers: number,
+  messages: Messages,
+  evidence: Evidence,
+): readonly TraceEvent[] {
+  const candidates = candidatesIn(events, servers, messages, evidence);
+  if (candidates.size === 0) return events;
+  const commits = commitsOn(events, candidates);
+  const answered = new Map<number, number>();
+  for (const own of groupBy(candidates.values(), ({ form }) => form).values()) {
+    const path = indexPathOf(own, commits);
+    if (path === undefined) continue;
+    for (const { call, numbers, ends, last } of own) {
+      // If a follower claims more entries than it was sent, treat the message as the reply to the request that went
+      // furthest.
+      const isBeyond = (numbers.get(path) ?? 0) > last.end;
+      const request = isBeyond ? last.call : ends.get(path);
+      if (request !== undefined) answered.set(call, request);
+    }
+  }
+  return answered.size === 0 ? events : answeredBy(events, answered, (call) => messages.formOf(call)!);
+}
+
+function candidatesIn(
+  events: readonly TraceEvent[],
+  servers: number,
+  messages: Messages,
+  evidence: Evidence,
+): ReadonlyMap<number, PossibleAcknowledgement> {
+  const replied = new Set(
+    events.flatMap((event) => (event.kind === "answer" && !isNothing(event.reply) ? [event.call] : [])),
+  );
+  /** Keyed by `leader follower`. */
+  const sent = new Map<string, Unanswered>();
+  const candidates = new Map<number, PossibleAcknowledgement>();
+  for (const event of events) {
+    if (event.kind === "deliver") noteDelivery(sent, event, messages.requestOf(event.call), replied.has(event.call));
+    if (event.kind !== "send" || event.server >= servers || messages.requestOf(event.call) !== undefined) continue;
+    const own = sent.get(`${event.to} ${event.server}`);
+    if (own === undefined || own.ends.size === 0 || own.term !== evidence.at(event.n).term) continue;
+    candidates.set(event.call, candidateOf(event, messages.formOf(event.call)!, own.ends));
+  }
+  return candidates;
+}
+
+/**
+ * The requests from a leader's latest term that a follower hasn't replied to. `ends` maps a last index to a call
+ * number.
+ */
+interface Unanswered {
+  term: number;
+  ends: Map<number, number>;
+}
+
+function noteDelivery(
+  sent: Map<string, Unanswered>,
+  { from, server, call }: EventOf<"deliver">,
+  request: RaftRequest | undefined,
+  isReplied: boolean,
+): void {
+  const end = endOf(request);
+  if (request === undefined || end === undefined) return;
+  const known = sent.get(`${from} ${server}`);
+  const own: Unanswered =
+    known !== undefined && known.term >= request.term ? known : { term: request.term, ends: new Map() };
+  sent.set(`${from} ${server}`, own);
+  if (own.term === request.term && !isReplied) own.ends.set(end, call);
+}
+
+function candidateOf(
+  { call, args }: EventOf<"send">,
+  form: string,
+  ends: ReadonlyMap<number, number>,
+): PossibleAcknowledgement {
+  const numbers = [...scalarsIn(parseJson(args))].filter((each): each is [string, number] => isInteger(each[1]));
+  const fitting = numbers.flatMap(([path, value]) => {
+    const request = ends.get(value);
+    return request === undefined ? [] : [[path, request] as const];
+  });
+  const end = Math.max(...ends.keys());
+  return { call, form, numbers: new Map(numbers), ends: new Map(fitting), last: { end, call: ends.get(end)! } };
+}
+
+/** Returns the JSON path at which these messages, all of one form, report the last index received from the leader. */
+function indexPathOf(
+  own: readonly PossibleAcknowledgement[],
+  commits: ReadonlyMap<number, number>,
+): string | undefined {
+  const committing = own.filter(({ call }) => commits.has(call));
+  return [...new Set(own.flatMap(({ ends }) => [...ends.keys()]))].find((path) => {
+    const fitting = own.filter(({ ends }) => ends.has(path));
+    const isSeveral = new Set(fitting.map(({ numbers }) => numbers.get(path))).size > 1;
+    // Leaders must commit on receiving such messages, and usually no further than the index in the message.
+    const explained = committing.filter(({ call, numbers }) => commits.get(call)! <= (numbers.get(path) ?? -1));
+    const isCommitted = explained.length > 0 && explained.length >= MOST * committing.length;
+    return isSeveral && fitting.length >= MOST * own.length && isCommitted;
+  });
+}
+
+/** Returns the highest index that a server applies when it receives each possible acknowledgment. */
+function commitsOn(
+  events: readonly TraceEvent[],
+  candidates: ReadonlyMap<number, PossibleAcknowledgement>,
+): ReadonlyMap<number, number> {
+  const commits = new Map<number, number>();
+  for (const item of turnsOf(events)) {
+    if (!isTurn(item) || item.trigger.kind !== "deliver" || !candidates.has(item.trigger.call)) continue;
+    const indices = item.effects.flatMap((each) => (each.kind === "apply" ? each.index : []));
+    if (indices.length > 0) commits.set(item.trigger.call, Math.max(...indices));
+  }
+  return commits;
+}

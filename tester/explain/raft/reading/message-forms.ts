@@ -1,0 +1,67 @@
+/**
+ * Classifies messages by form: the method, plus the kind if one method carries several, as in `{ type: "vote", … }`.
+ */
+import { groupBy } from "../../../base/group-by";
+import type { EventOf, TraceEvent } from "../../../engine/trace/event";
+import { isInteger, nameAt, scalarsIn, valueAt } from "./json";
+
+/** The nesting depth to search for the kind field, which may be in an envelope around the message. */
+const DEPTH = 2;
+/** The maximum number of distinct values in a field that names a message's kind. */
+const KINDS_MAX = 8;
+const WORD = /^(?=.*\p{L})[^"{}[\]]{1,30}$/u;
+/**
+ * Matches the names of fields that give the message kind. There may be several: `{ callType: "request", procedure:
+ * "vote" }`.
+ */
+export const KIND = /type|kind|method|procedure|action|rpc/i;
+
+/** Whether a number with this name may be a code for a message's kind, rather than a serial number such as `rpcId`. */
+function isCode(name: string): boolean {
+  return KIND.test(name) && !/(rpc|action)_?(id|seq|no|num|count|index)/i.test(name);
+}
+
+export class MessageForms {
+  private readonly paths = new Map<string, readonly string[]>();
+
+  constructor(sends: readonly { send: EventOf<"send">; root: unknown }[], events: readonly TraceEvent[]) {
+    // A short snapshot can look like a word, but it doesn't name a kind of message.
+    const snapshots = new Set<unknown>(events.flatMap((event) => ("snapshot" in event ? (event.snapshot ?? []) : [])));
+    for (const [method, own] of groupBy(sends, ({ send }) => send.method)) {
+      const holdsSnapshot = (path: string): boolean => own.some(({ root }) => snapshots.has(valueAt(root, path)));
+      this.paths.set(method, kindPaths(own, holdsSnapshot));
+    }
+  }
+
+  formOf(method: string, root: unknown): string {
+    const kinds = (this.paths.get(method) ?? []).map((path) => valueAt(root, path));
+    return [method, ...kinds.filter((kind) => typeof kind === "string" || typeof kind === "number")].join(" ");
+  }
+}
+
+/**
+ * Returns the paths of the fields that give the message kind: words or numeric codes that every message has, with few
+ * distinct values. A word that is constant on each link may just be a server's name, so it counts only if its field
+ * name matches `KIND`.
+ */
+function kindPaths(
+  sends: readonly { send: EventOf<"send">; root: unknown }[],
+  isData: (path: string) => boolean,
+): string[] {
+  const paths = [...scalarsIn(sends[0].root, "", DEPTH).keys()];
+  const changing = paths.filter((path) => {
+    const values = new Set<unknown>();
+    const byLink = new Map<string, unknown>();
+    let isChanged = false;
+    for (const { send, root } of sends) {
+      const value = valueAt(root, path);
+      if (typeof value === "string" ? !WORD.test(value) : !(isInteger(value) && isCode(nameAt(path)))) return false;
+      if (values.add(value).size > KINDS_MAX) return false;
+      const link = `${send.server} ${send.to}`;
+      isChanged ||= byLink.has(link) && byLink.get(link) !== value;
+      byLink.set(link, value);
+    }
+    return isChanged || (values.size > 1 && KIND.test(nameAt(path)));
+  });
+  return changing.filter((path) => !isData(path)).filter((path, i) => i === 0 || KIND.test(nameAt(path)));
+}
