@@ -1,10 +1,10 @@
 /** Says which steps to suspect for each rule and law of Raft. */
 import { fieldsOf } from "../../engine/trace/json-text";
 import type { RuleName } from "../raft/rule";
-import { conditionsOf, inputsOf, readsOf } from "../replay/flow";
+import { callerOf, conditionsOf, inputsOf, readsOf } from "../replay/flow";
 import type { Step } from "../replay/probed";
 import { timerOf } from "../stuck/timers";
-import { ANYTHING, APPLIES, builds, calls, changes, CHANGES, reads, TESTS } from "./actions";
+import { ANYTHING, APPENDS, APPLIES, builds, calls, changes, CHANGES, reads, TESTS } from "./actions";
 import type { Hits, Lead, Locator } from "./lead";
 import { timerResets, verdict, whyNotHere } from "./questions";
 import type { StatePart } from "./vocabulary";
@@ -34,7 +34,9 @@ export const restores: Locator = (lead) => {
 
 export const compacts: Locator = (lead) => [lead.last(changes("base")), lead.last(changes("log"))];
 
-const commits: Locator = (lead) => lead.lastChange("commit");
+/** A program without a commit index decides where it calls its applier. */
+const commits: Locator = (lead) =>
+  lead.probesOf(changes("commit")).length > 0 ? lead.lastChange("commit") : [callerOf(lead.run, lead.last(APPLIES))];
 
 const stores: Locator = (lead) => [
   lead.first(changes("log")) ?? whyNotHere(lead, changes("log")),
@@ -44,7 +46,8 @@ const stores: Locator = (lead) => [
 /** Suspects the count of the votes. If the last one was asked for in another term, the checks before it come first. */
 export function wins(lead: Lead): Hits {
   const { run, turn, event } = lead;
-  const won = lead.final(changes("role"));
+  // A new leader sends heartbeats at once, so they show where it won if no field holds its role.
+  const won = lead.final(changes("role")) ?? lead.first(APPENDS);
   const roles = lead.probesOf(reads("role"));
   const isOfRole = (all: Step[]): boolean => all.length <= 2 && all.some(({ probe }) => roles.includes(probe));
   const count = won
@@ -177,6 +180,7 @@ export function wrongSnapshot(lead: Lead): Hits {
 export const LAW_LEADS: Record<string, Locator> = {
   "elected-by-a-majority": wins,
   "one-leader-a-term": (lead) => wins(lead.on().back("state")),
+  leader: (lead) => [verdict(lead.on().back("deliver"))],
   "same-term": (lead) => [lead.back("deliver").first(TESTS)],
   submission: (lead) => (lead.turn?.trigger?.kind === "boot" ? restores(lead) : []),
   "snapshots-cover-what-was-applied": wrongSnapshot,

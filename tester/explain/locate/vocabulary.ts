@@ -65,7 +65,7 @@ export class Vocabulary {
           !this.sets("term", step) &&
           !this.sets("commit", step),
       ),
-    role: () => this.fieldSetBy("state", ({ result }, { isLeader }) => isLeader && /^("|true)/.test(result)),
+    role: () => this.fieldSetBy("state", ({ result }, { isLeader }) => isLeader && result.startsWith('"')),
     log: () =>
       [...this.namesOf("entries")]
         .filter((name) => this.run.outline.writersOf(name).length > 0)
