@@ -11,8 +11,8 @@ import { edit, written, WRONG } from "./programs";
 import { finished, raftlab, Timed } from "./timed";
 
 const SUMMARY = /(\d+) runs? of \d+ tests?/;
-/** Matches a complete failure message, which ends with the replay command. */
-const FAILURE = /^FAILED {2}[^]*?npx raftlab \w+ [^/]+\/[^/]+\/\d+/m;
+/** Matches a failure's message. The law is printed in one piece with the diagnosis and the code. */
+const FAILURE = /^FAILED {2}[^]*?Broken law/m;
 const POINTS = /^Lab \w+: (?:at least )?(\d+) of \d+ points/m;
 const ALL_POINTS = /: (\d+) of \1 points/;
 
