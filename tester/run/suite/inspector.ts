@@ -45,12 +45,18 @@ export class Inspector {
   }
 }
 
+/** Probes need stack too, so a stack overflows at another column of the same recursion. */
+function isSameRun(replay: RunOutcome, { traceHash, violation }: RunOutcome): boolean {
+  const isOverflow = violation?.what.includes("call stack size") === true && violation.what === replay.violation?.what;
+  return replay.traceHash === traceHash || (isOverflow && violation.n === replay.violation!.n);
+}
+
 async function replayed(run: RunOutcome, { program, runner }: Runnable): Promise<StatesAndCode | undefined> {
-  const { lab, scenario, seed, edits, traceHash } = run;
+  const { lab, scenario, seed, edits } = run;
   const { branches, probes, texts } = program;
   try {
     const { outcome, states } = await runner.run({ lab, scenario, seed, edits, trace: "never", inspects: true });
-    if (states === undefined || outcome.traceHash !== traceHash) return undefined;
+    if (states === undefined || !isSameRun(outcome, run)) return undefined;
     return { states, code: { branches, probes, texts } };
   } catch {
     // The run was canceled, or hit a machine error.
