@@ -102,10 +102,8 @@ class Search {
     });
     // A missing value in an accessor comes from its caller.
     const isMissing = /of undefined|out of range/.test(violation.what);
-    const isAccessor = ({ probe }: Hit): boolean =>
-      run.outline.isInShortFunction(probe) &&
-      (isMissing || run.outline.callersOf(run.outline.hostOf(probe)!).length > 1);
-    const hit = hits.find((each) => !isAccessor(each)) ?? hits.at(1) ?? hits.at(0);
+    const caller = hits.find(({ probe }) => !run.outline.isInShortFunction(probe)) ?? hits.at(1);
+    const hit = (isMissing ? caller : undefined) ?? hits.at(0);
     if (hit === undefined) return [];
     const causes = causesOf(run, hit).slice(0, 2);
     const checks = [hit, ...causes].flatMap((step) => validatorOf(run, step) ?? []);

@@ -1,4 +1,5 @@
 /** Says which steps to suspect for each fact about elections and replication that make no progress. */
+import type { Probe } from "../../engine/realm/program";
 import { chooserOf, conditionsOf } from "../replay/flow";
 import { timerOf } from "../stuck/timers";
 import { ANYTHING, APPENDS, APPLIES, ASKS_FOR_VOTES, builds, calls, changes, reads, TESTS } from "./actions";
@@ -14,7 +15,9 @@ function silent(lead: Lead): Hits {
   const message = reset && messageOf(lead, reset.turn);
   if (reset) return [{ ...reset, says: message && `The last time was for ${message}.` }, ...blockers];
   if (blockers.some(({ kind }) => kind !== "lapse" && kind !== "signal")) return [...blockers, role];
-  return [role, ...blockers, lead.back("boot").final(ANYTHING)];
+  const creates = (probe: Probe): boolean =>
+    ["constructor", "Make"].includes(lead.run.outline.hostOf(probe)?.name ?? "");
+  return [role, ...blockers, lead.back("boot").final([creates])];
 }
 
 /** Suspects the handler of the leader's last message, unless that handler did reset the timer. */

@@ -3,6 +3,12 @@ import type { MessageWords } from "../../engine/trace/event-describer";
 import type { RaftRequest } from "./message";
 import type { World } from "./world";
 
+/** A refusal's term is the voter's, unless the voter replied with one that it had already left. */
+function refusalTerms(asked: number, replied: number | undefined): string {
+  if (replied === undefined) return "";
+  return replied < asked ? ` in term ${asked}, but replies with term ${replied}` : ` in term ${replied}`;
+}
+
 export const messageWordsIn = (world: World): MessageWords => ({
   request(send, who, whom) {
     const request = world.requestOf(send);
@@ -28,9 +34,9 @@ export const messageWordsIn = (world: World): MessageWords => ({
       return `${who} ${yes ? "would" : "wouldn't"} vote for ${whom}`;
     }
     if (request?.kind === "vote") {
-      const when =
-        (term ?? Infinity) < request.term ? ` in term ${request.term}, but replies with term ${term}` : inTerm;
-      return yes ? `${who} votes for ${whom} in term ${request.term}` : `${who} refuses to vote for ${whom}${when}`;
+      return yes
+        ? `${who} votes for ${whom} in term ${request.term}`
+        : `${who} refuses to vote for ${whom}${refusalTerms(request.term, term)}`;
     }
     if (request?.kind !== "append") return undefined;
     const end = request.prevLogIndex + request.entries.length;

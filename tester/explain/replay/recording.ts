@@ -53,7 +53,7 @@ export class Recording {
     return isConstant || this.routines.has(outline.around(probe).at(-1)!);
   }
 
-  /** Returns the last recorded event like `n`: on its node, of its kind, and from its peer. That is usually `n` itself. */
+  /** Returns the last recorded event on the node, of the kind and from the peer of event `n`. That is usually `n`. */
   recordedLike(n: number): number {
     const isLost = (event: TraceEvent): boolean => this.lines.turnAt(event.n)?.isLost === true;
     const keyOf = (event: TraceEvent): string => `${event.kind} ${serverOf(event)} ${"from" in event && event.from}`;

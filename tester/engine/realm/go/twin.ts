@@ -20,7 +20,7 @@ interface Anchor {
 /** These effects hold addresses, which differ between the builds. */
 const WITH_ADDRESSES: readonly unknown[] = ["layout", "goroutines"];
 
-/** A server with more effects is in a storm, which only repeats itself. Following it further would double a long wait. */
+/** More effects are a storm, which only repeats itself. Following it further would double a long wait. */
 const EFFECTS_MAX = 25_000;
 
 /** What the graded instance got and did in one step, in order. */
