@@ -7,11 +7,11 @@ import { build } from "esbuild";
 import { OUTPUTS } from "../base/outputs";
 import { insideFiles } from "./inside-files";
 import type { KitHashes } from "../run/kit-identity";
-import { gradedScope, hasDefault, LAST_UNRECORDED } from "../course/defaults";
-import type { Bounds, DefaultsRelease, Scope, TestSettings } from "../settings";
+import type { Bounds, TestSettings } from "../settings";
 import { DECLARATIONS } from "../submission/type-check/declarations";
 import { CodeHasher, hashOf, tokensOf } from "./code-hash";
 import { findLabs, type LabFiles } from "./course/lab-files";
+import { type GivenDefaults, resolveDefaults } from "../course/defaults";
 
 /** Matches the modules that determine a verdict. */
 const JUDGING =
@@ -65,12 +65,10 @@ const EXPLAINERS = [
 ];
 
 /** The settings that a verdict depends on, before validation. */
-interface VerdictSettings {
+interface VerdictSettings extends GivenDefaults {
   bounds?: Partial<Bounds>;
   raft?: unknown;
-  defaults?: DefaultsRelease;
-  scope?: Scope;
-  continuations?: unknown;
+
   tests?: Record<string, TestSettings | undefined>;
 }
 
@@ -172,10 +170,10 @@ export async function hashKit(kit: string, parts: readonly LabFiles[] = findLabs
     settingsOf(kit),
     Promise.all(parts.map((part) => hasher.lab(part))),
   ]);
-  const { bounds = {}, raft, scope, tests } = settings;
-  const { defaults = LAST_UNRECORDED, continuations = hasDefault("continuations", defaults) } = settings;
+  const { bounds = {}, raft, tests } = settings;
+  const { defaults, continuations, gradedScope } = resolveDefaults(settings);
   const limits = Object.entries(bounds).map(([name, bound]) => `${name} ${bound?.is}`);
-  const engine = hashOf(code, limits.sort(), raft, gradedScope(scope, defaults), continuations, defaults);
+  const engine = hashOf(code, limits.sort(), raft, gradedScope, continuations, defaults);
   const labs = Object.fromEntries(
     parts.map(({ lab }, i) => [
       lab,

@@ -4,7 +4,6 @@
 import { UsageError } from "../base/usage-error";
 import type { ListedScenario } from "../course/choose-tests";
 import { currentCourse } from "../course/course";
-import { hasDefault } from "../course/defaults";
 import { testsBeyond, useScope } from "../course/registry";
 import { languageOfFiles } from "../submission/languages";
 import { filesAt } from "./course-numbers";
@@ -14,8 +13,8 @@ import type { SubmissionAsked } from "./submission";
  * Sets the scope. Call it before choosing tests. A submission from `--grades` keeps the scope that it was graded with.
  */
 export function chooseScope({ impl, grades }: SubmissionAsked): void {
-  const { scope = "auto" } = currentCourse();
-  const isByLanguage = scope === "auto" && (grades === undefined || hasDefault("same-tests"));
+  const { scope, gradedScope } = currentCourse();
+  const isByLanguage = (grades === undefined ? scope : gradedScope) === "auto";
   useScope(isByLanguage ? languageOfFiles(filesAt(impl))?.course.scope : undefined);
 }
 

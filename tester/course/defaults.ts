@@ -1,10 +1,10 @@
 /**
  * The defaults that each release changed. A course names a release in its setting `defaults`, and doesn't get the
- * changes of later ones. A new demand or a new way to score needs a row here. The correction of a false verdict
- * doesn't.
+ * changes of later ones. This file resolves that name into plain settings, and no other code compares releases. A new
+ * demand or a new way to score needs a row here. The correction of a false verdict doesn't.
  */
 import type { DefaultsRelease, Scope } from "../settings";
-import { currentCourse } from "./course";
+import type { ChosenRules } from "../score/rules";
 
 /** The releases that a course can name, oldest first. Course folders exist since 0.3. */
 export const RELEASES = ["0.3", "0.4", "0.5", "0.6", "0.7"] as const satisfies readonly DefaultsRelease[];
@@ -34,26 +34,50 @@ export const NEW_DEFAULTS = {
   "unchecked-laws": "0.7",
 } as const satisfies Record<string, DefaultsRelease>;
 
-export type NewDefault = keyof typeof NEW_DEFAULTS;
-
-/** Whether a default applies under a release's defaults. Without `release`, it answers for the current course. */
-export function hasDefault(
-  name: NewDefault,
-  release: DefaultsRelease = currentCourse().defaults ?? LAST_UNRECORDED,
-): boolean {
-  return RELEASES.indexOf(release) >= RELEASES.indexOf(NEW_DEFAULTS[name]);
+/** The settings that choose a release, or that override one of its defaults. */
+export interface GivenDefaults {
+  defaults?: DefaultsRelease | undefined;
+  /** Limits what the tests require. The default is `auto`. */
+  scope?: Scope | undefined;
+  continuations?: boolean | undefined;
+  /** Read the rules with `courseRules`. */
+  grading?: ChosenRules;
 }
 
-/** Returns the scope with which a course grades. With `auto`, the submission's language decides. */
-export function gradedScope(scope: Scope = "auto", release?: DefaultsRelease): Scope {
-  return scope === "auto" && !hasDefault("same-tests", release) ? "all" : scope;
-}
-
-/**
- * Returns what a broken safety law costs under a release's defaults. Without `release`, it answers for the current
- * course.
- */
-export function defaultSafetyCap(release?: DefaultsRelease): number | "scale" | "none" {
-  if (hasDefault("scale", release)) return "scale";
-  return hasDefault("safety-cap", release) ? 80 : "none";
+/** Returns the plain settings that a course's release stands for. */
+export function resolveDefaults({ defaults = LAST_UNRECORDED, scope = "auto", ...given }: GivenDefaults) {
+  const laterRows = Object.entries(NEW_DEFAULTS)
+    .filter(([, since]) => RELEASES.indexOf(since) > RELEASES.indexOf(defaults))
+    .map(([row]) => row);
+  const has = (row: keyof typeof NEW_DEFAULTS): boolean => !laterRows.includes(row);
+  const { continuations = has("continuations"), grading = {} } = given;
+  const { safetyCap = has("scale") ? "scale" : has("safety-cap") ? 80 : "none" } = grading;
+  return {
+    defaults,
+    scope,
+    continuations,
+    safetyCap,
+    /** The rows that the course doesn't get. A lab part leaves out its additions for them. */
+    laterRows,
+    /** The scope of grades and handouts. With `auto`, the submission's language decides. */
+    gradedScope: scope === "auto" && !has("same-tests") ? "all" : scope,
+    /** Whether a failure with stalls costs points, if the scope and the continuations allow that. */
+    chargesStalls: has("stalls"),
+    /** Whether the late penalty of the settings also applies to a deadline that only `--due` gives. */
+    penalizesAnyDeadline: has("late-penalty"),
+    /** Whether a new handout leaves out the tester's sources. */
+    packsHandouts: has("packed"),
+    /** Whether a platform, a gradebook and `grade-one` get the same numbers as `grade`. */
+    routesAgree: has("one-grade"),
+    /** Whether a test with 0 points keeps its audits. */
+    auditsDroppedTests: has("dropped-tests"),
+    /** Whether the runs test the ends of the handouts' ranges. */
+    hasRanges: has("ranges"),
+    /** Whether a submission in another language is built against its course's skeleton. */
+    holdsToSkeleton: has("skeleton"),
+    /** Whether a bundle refuses another compiler version than the course's. */
+    pinsCompilers: has("same-tests"),
+    /** Whether a law that the course's own tests don't check costs a lab part only once. */
+    listsUnchecked: has("unchecked-laws"),
+  } as const;
 }

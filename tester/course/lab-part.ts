@@ -200,13 +200,10 @@ export function withPoints(points: number, story: ScenarioDefinition): ScenarioD
   return { ...story, points };
 }
 
-interface ScenarioPlacement {
+interface ScenarioPlacement extends Pick<Abilities, "stallsCount" | "hasRanges" | "hasLoads"> {
   name?: string;
   scope?: LabScope;
   continuations?: boolean | undefined;
-  stallsCount?: boolean | undefined;
-  hasRanges?: boolean | undefined;
-  hasLoads?: boolean | undefined;
 }
 
 /** Audits use the service's clerk, so a test that replaces the service's server has none. */
@@ -220,7 +217,7 @@ function raceIn({ races = {} }: LabPart, name: string): Race | undefined {
 
 function abilitiesIn(
   part: LabPart,
-  { name = "", scope = {}, continuations, stallsCount, hasRanges, hasLoads }: ScenarioPlacement,
+  { name = "", scope = {}, continuations, ...demands }: ScenarioPlacement,
 ): Abilities {
   const { service, search, walks = {} } = part;
   return {
@@ -228,9 +225,7 @@ function abilitiesIn(
     mayStart: service === undefined && search?.mayStart === true,
     mayCrash: search?.mayCrash === true,
     continuationRounds: continuations ? (renamedField(part, "continuationRounds") ?? 1) : 0,
-    stallsCount,
-    hasRanges,
-    hasLoads,
+    ...demands,
     race: raceIn(part, name),
     walkEvents: Object.hasOwn(walks, name) ? walks[name] : 0,
     servers: scope.servers,

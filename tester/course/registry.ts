@@ -5,7 +5,6 @@ import { dependenciesOf, fieldsFromPart, type Addition, type LabPart } from "./l
 import { withSharedPoints } from "./added";
 import { byHandIn } from "./by-hand";
 import { currentCourse, type Course } from "./course";
-import { defaultSafetyCap, hasDefault, type NewDefault } from "./defaults";
 import { explored } from "./explored";
 import { ownTest } from "./own-scenario";
 import type { Scenario } from "./scenario";
@@ -35,7 +34,7 @@ export function isLab(name: string): boolean {
  * Applies an addition if the course has its default. The course's own tests stay last, and win if a name is the same.
  */
 function withAddition(part: LabPart, { since, service = part.service, scenarios }: Addition): LabPart {
-  if (!hasDefault(since as NewDefault)) return part;
+  if (currentCourse().laterRows.includes(since)) return part;
   const own = Object.fromEntries(Object.entries(part.scenarios).filter(([, { isAdded }]) => isAdded));
   const listed = Object.fromEntries(Object.entries(part.scenarios).filter(([, { isAdded }]) => !isAdded));
   return { ...part, ...(service && { service }), scenarios: { ...listed, ...scenarios, ...own } };
@@ -105,8 +104,8 @@ export function useScope(name: string | undefined): void {
 
 /** @param usual the scope of the usual course of a submission's language, which applies if the language decides */
 export function currentScope(usual = "all"): string {
-  const { scope = "auto" } = currentCourse();
-  return chosenScope ?? (scope === "auto" && hasDefault("same-tests") ? usual : scope);
+  const { scope, gradedScope } = currentCourse();
+  return chosenScope ?? (gradedScope === "auto" ? usual : scope);
 }
 
 /** Calls `work` under another scope. It must not be asynchronous. */
@@ -134,10 +133,9 @@ export function allowsServers(lab: string, servers: number): boolean {
  * Returns everything that a scenario inherits from its lab part, the scope and the course. A run needs nothing else.
  */
 export function inheritedFields(lab: string, name: string, part = labPart(lab)) {
-  const { continuations = hasDefault("continuations"), scope } = currentCourse();
+  const { continuations, scope, chargesStalls, hasRanges } = currentCourse();
   // This uses the setting, not the active scope: with "auto", stalls count.
-  const stallsCount = continuations && hasDefault("stalls") && scope !== "go-labs";
-  const hasRanges = hasDefault("ranges");
+  const stallsCount = continuations && chargesStalls && scope !== "go-labs";
   const hasLoads = hasRanges && currentScope() !== "go-labs";
   const placing = { name, scope: scopeIn(lab), continuations, stallsCount, hasRanges, hasLoads };
   return { ...fieldsFromPart(part, placing), lab, name, labProtocol: protocolOfLab(lab) };
@@ -200,7 +198,7 @@ function definedTestsOf(lab: string): Scenario[] {
   return Object.entries({ ...labPart(lab).scenarios, ...scenarios })
     .filter(([name, { points }]) => points > 0 && !Object.hasOwn(beyond, name))
     .flatMap(([name]) => tests.get(name) ?? [])
-    .filter(({ points }) => points > 0 || hasDefault("dropped-tests"));
+    .filter(({ points }) => points > 0 || currentCourse().auditsDroppedTests);
 }
 
 /** A cache, keyed by course and then by `scope lab`. */
@@ -235,8 +233,7 @@ export function everyTestOf(lab: string): readonly Scenario[] {
 
 /** Returns the rules by which the course scores a lab part. */
 export function courseRules(): PartRules {
-  const { grading } = currentCourse();
-  const { safetyCap = defaultSafetyCap() } = grading ?? {};
+  const { grading, safetyCap } = currentCourse();
   return partRulesOf({ ...grading, safetyCap });
 }
 

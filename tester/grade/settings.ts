@@ -13,12 +13,13 @@ import { exportsOfSource } from "./course-code";
 import { kitRoot, SETTINGS_FILE } from "../base/kit-root";
 import { dialects } from "../protocols/protocols";
 import { courseRules, everyTestOf, isLab, labNames, scenariosOf } from "../course/registry";
-import { hasDefault, RELEASES } from "../course/defaults";
+import { RELEASES } from "../course/defaults";
 import { SCOPES } from "../course/scope";
 import type { Bounds, DefaultsRelease, Grading, RaftRules, Scope, TestSettings } from "../settings";
 import { chooseScenarios } from "../course/choose-tests";
 import { nearest, UsageError } from "../base/usage-error";
 import { LAB_POINTS } from "../score/rules";
+import { currentCourse } from "../course/course";
 
 export interface Settings {
   bounds: Bounds;
@@ -160,7 +161,7 @@ export function withSettings<T extends Choices>(options: T, zone?: Zone): T & De
   const labsDue = options.hunt === undefined ? chooseScenarios(labs) : [];
   const times = labsDue.flatMap(({ lab }) => late.due[lab] ?? []);
   const due = times.sort((a, b) => momentFrom(b, { zone })! - momentFrom(a, { zone })!).at(0);
-  const hasPenalty = due !== undefined || (options.due !== undefined && hasDefault("late-penalty"));
+  const hasPenalty = due !== undefined || (options.due !== undefined && currentCourse().penalizesAnyDeadline);
   return {
     labs,
     credit,

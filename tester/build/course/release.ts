@@ -3,7 +3,6 @@ import type { Plugin } from "esbuild";
 import { sumBy } from "../../base/sum";
 import { UsageError } from "../../base/usage-error";
 import { partsNamed, type ListedScenario } from "../../course/choose-tests";
-import { gradedScope, hasDefault, LAST_UNRECORDED } from "../../course/defaults";
 import { ELSEWHERE, everyTestOf, labNames, scenariosOf } from "../../course/registry";
 import { courseSettings, type Settings } from "../../grade/settings";
 import type { TestSettings } from "../../settings";
@@ -11,6 +10,7 @@ import { findLabs, type LabFiles } from "./lab-files";
 import { LAB_LIST, labList, withTexts } from "./lab-list";
 import { settingsText } from "./settings-text";
 import { only } from "../lock-part.cjs";
+import { resolveDefaults } from "../../course/defaults";
 
 export interface Release {
   root: string;
@@ -53,8 +53,8 @@ function openTests(parts: readonly LabFiles[]): string[] {
  * points.
  */
 function settingsFor(parts: readonly LabFiles[], settings: Settings): Settings {
-  const { bounds, raft, scope, tests, grading, playground } = settings;
-  const { defaults = LAST_UNRECORDED, continuations = hasDefault("continuations", defaults) } = settings;
+  const { bounds, raft, tests, grading, playground } = settings;
+  const { defaults, continuations, gradedScope } = resolveDefaults(settings);
   const labs = parts.map(({ lab }) => lab);
   const isReleased = (lab: string): boolean => labs.includes(lab);
   const open = openTests(parts).flatMap((key) => (key in tests ? [[key, tests[key]] as const] : []));
@@ -68,7 +68,7 @@ function settingsFor(parts: readonly LabFiles[], settings: Settings): Settings {
     bounds,
     raft,
     defaults,
-    scope: gradedScope(scope, defaults),
+    scope: gradedScope,
     continuations,
     tests: Object.fromEntries<TestSettings>([...open, ...reserved]),
     grading: { ...grading, labs: only(grading.labs, isReleased), late },

@@ -4,7 +4,6 @@ import { join } from "node:path";
 import { zipSync, type Zippable, type ZippableFile } from "fflate";
 import { builtPath, outputsOf, packagesFor } from "../../base/outputs";
 import { UsageError } from "../../base/usage-error";
-import { hasDefault } from "../../course/defaults";
 import { kitVersion } from "../../run/kit-identity";
 import { insideFiles } from "../inside-files";
 import { versionDifference } from "../../submission/course-version";
@@ -15,6 +14,7 @@ import { shippedPath } from "../bundling";
 import { LICENSES, licenseSection } from "../licenses";
 import { kitLock, manifestFiles, runtimeManifests } from "../runtime-lock";
 import { DECLARATIONS } from "../../submission/type-check/declarations";
+import { currentCourse } from "../../course/course";
 
 const SCRIPTS = ["setup.sh", "run_autograder"];
 const PROGRAMS = [
@@ -49,7 +49,7 @@ export function gradescopeBundle(kit: string, { args, salt, compilers = {}, repl
     const release = language.release(compilers[language.id]!);
     const advice = `Pass the course's version, or change ${language.versionFile}.`;
     const difference = versionDifference(language, release.version, `The folder of --${language.id}`, advice);
-    if (difference !== undefined && hasDefault("same-tests")) throw new UsageError(difference);
+    if (difference !== undefined && currentCourse().pinsCompilers) throw new UsageError(difference);
     for (const name of insideFiles(kit)) files.set(name, read(name));
     for (const [name, content] of release.files) files.set(`${language.id}/${name}`, content);
     const license = licenseSection(`${language.name}, in the folder ${language.id}/`, release.license);

@@ -4,9 +4,9 @@ import { join } from "node:path";
 import { parsedJson } from "../../base/text/json";
 import { UsageError } from "../../base/usage-error";
 import { SUMS } from "../../base/written-folder";
-import { hasDefault } from "../../course/defaults";
 import { labNames } from "../../course/registry";
 import { labsFrom } from "../course/release";
+import { currentCourse } from "../../course/course";
 
 export interface HandoutOptions {
   labs?: string;
@@ -46,7 +46,7 @@ export function withEarlier(out: string, { labs, force, packed, hints }: Handout
   return {
     before,
     asked: labs === undefined && force && before.length > 0 ? before : labsFrom(labs),
-    packed: packed ?? (isHandout ? !/ {2}tester\//.test(sums) : hasDefault("packed")),
+    packed: packed ?? (isHandout ? !/ {2}tester\//.test(sums) : currentCourse().packsHandouts),
     hints: hints ?? (!isHandout || hadHints(out)),
   };
 }

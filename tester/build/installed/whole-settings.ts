@@ -6,12 +6,12 @@ import { SETTINGS_FILE } from "../../base/kit-root";
 import { builtPath } from "../../base/outputs";
 import type { UsageError } from "../../base/usage-error";
 import { mistakeAt } from "../../base/mistake";
-import { defaultSafetyCap, hasDefault } from "../../course/defaults";
 import { exportsOfSource } from "../../grade/course-code";
 import type { Settings } from "../../grade/settings";
 import type { CourseSettings, DefaultsRelease } from "../../settings";
 import { SETTING_NAMES, settingsText } from "../course/settings-text";
 import { inferredRelease } from "./inferred-release";
+import { resolveDefaults } from "../../course/defaults";
 
 type Values = Record<string, unknown>;
 
@@ -44,12 +44,8 @@ export function mistakeInSettings(course: string, words: readonly string[], text
 function defaultSettings(kit: string, release: DefaultsRelease): Settings {
   const built = join(kit, builtPath("settings.js"));
   const newest = createRequire(built)(built) as Settings;
-  return {
-    ...newest,
-    defaults: release,
-    continuations: hasDefault("continuations", release),
-    grading: { ...newest.grading, safetyCap: defaultSafetyCap(release) },
-  };
+  const { continuations, safetyCap } = resolveDefaults({ defaults: release });
+  return { ...newest, defaults: release, continuations, grading: { ...newest.grading, safetyCap } };
 }
 
 /**
@@ -70,13 +66,15 @@ export function wholeSettings(kit: string, course: string, note?: (text: string)
       `The export "${strange}" is not a setting. The settings are ${SETTING_NAMES.join(", ")}`,
     );
   const release = given.defaults ?? inferredRelease(course, given);
+  const settings = defaultSettings(kit, release);
   // A course from 0.3 looks the same after it has run under 0.4.
-  const caution = hasDefault("safety-cap", release)
-    ? ""
-    : ' They have no safety cap: if you have graded with the cap, write "0.4" as the release.';
+  const caution =
+    settings.grading.safetyCap !== "none"
+      ? ""
+      : ' They have no safety cap: if you have graded with the cap, write "0.4" as the release.';
   if (given.defaults === undefined)
     note?.(
       `This course seems to be from raftlab ${release}, so it keeps that release's defaults.${caution} To confirm, add this line to ${SETTINGS_FILE}: export const defaults = "${release}";`,
     );
-  return settingsText(completed(given, defaultSettings(kit, release)) as Settings);
+  return settingsText(completed(given, settings) as Settings);
 }

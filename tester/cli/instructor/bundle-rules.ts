@@ -1,7 +1,6 @@
 /** Passes the rules to a bundle's grader, and says which of them its platform can't carry. */
 import { line, shownLine, type Shown } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
-import { hasDefault } from "../../course/defaults";
 import { argumentsOf, choicesAmong } from "../../grade/folder/choice-texts";
 import type { Listener } from "../../grade/listener";
 import { noteOlderDefaults } from "../../grade/older-defaults";
@@ -10,6 +9,7 @@ import { lateRuleFrom } from "../../grade/roster/roster-options";
 import { machineZoneName, zoneNamed } from "../../grade/roster/time/zone";
 import { pinned, RULES, type Rules } from "../../grade/rules";
 import { isWeighted } from "../../grade/settings";
+import { currentCourse } from "../../course/course";
 
 export interface Platform {
   title: string;
@@ -58,10 +58,10 @@ export function ruleArguments(
   const timeZone = options.timeZone ?? machineZoneName();
   const zone = zoneNamed(timeZone);
   const rules = pinned(choicesAmong(options, RULES), lateRuleFrom(options, zone).dueMs, zone, timeZone);
-  const isLateLeftOut =
-    Boolean(rules.latePenalty) && platform.hasTime && !options.isPenaltyTyped && !hasDefault("one-grade");
+  const { routesAgree } = currentCourse();
+  const isLateLeftOut = Boolean(rules.latePenalty) && platform.hasTime && !options.isPenaltyTyped && !routesAgree;
   const leftOut = [
-    ...(isWeighted(plan.labs) && !hasDefault("one-grade") ? ["the weights"] : []),
+    ...(isWeighted(plan.labs) && !routesAgree ? ["the weights"] : []),
     ...(isLateLeftOut ? ["the late penalty"] : []),
   ];
   if (leftOut.length > 0)

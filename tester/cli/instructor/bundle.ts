@@ -23,8 +23,8 @@ import { say } from "../say";
 import { UsageError } from "../../base/usage-error";
 import { printer } from "./grade/printer";
 import { checkTimeout, PLATFORMS, ruleArguments, type Platform } from "./bundle-rules";
-import { hasDefault } from "../../course/defaults";
 import { noteOlderDefaults } from "../../grade/older-defaults";
+import { currentCourse } from "../../course/course";
 
 /** The raw command-line options of `raftlab bundle`. */
 type BundleAsked = ChoiceTexts & Others;
@@ -148,7 +148,7 @@ function gradescopeArgs(options: BundleFlags, plan: GradingPlan, isSalted: boole
   const { hiddenTests = "visible", showHiddenRuns } = options;
   const hasSecrets = isSalted || hasHiddenTests;
   // Without a preview, a skipped lab part would reveal a failure on hidden seeds or tests.
-  const mustRunAll = hasSecrets && hiddenTests !== "visible" && !hasDefault("one-grade");
+  const mustRunAll = hasSecrets && hiddenTests !== "visible" && !currentCourse().routesAgree;
   if (mustRunAll && !options.runAll && plan.labs.length > 1)
     noteOlderDefaults(
       "This bundle runs every lab part, but raftlab grade skips those that depend on a failed one.",

@@ -15,7 +15,7 @@ import { TableError } from "../roster/table/sheet";
 import { Table, type TableSource } from "../roster/table/table";
 import { writeTyped } from "../../base/typed-path";
 import type { Listener } from "../listener";
-import { hasDefault } from "../../course/defaults";
+import { currentCourse } from "../../course/course";
 
 export interface GradebookAsked extends Pick<
   GradebookOptions,
@@ -40,7 +40,7 @@ export function contextFor(
   env: NodeJS.ProcessEnv,
 ): FormatContext {
   const { hiddenTests: visibility = "visible" } = asked;
-  const preview = hasDefault("one-grade") && { showsPreview: true, hasHiddenTests };
+  const preview = currentCourse().routesAgree && { showsPreview: true, hasHiddenTests };
   return {
     gradescope: { hiddenTests: visibility, ...preview, ...(hasHidden && { hidden: { visibility } }) },
     classroom50: classroom50Context(env),

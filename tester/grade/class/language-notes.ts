@@ -4,7 +4,6 @@ import { groupBy } from "../../base/group-by";
 import { counted } from "../../base/text/counted";
 import { line, shown } from "../../base/text/shown";
 import { currentCourse } from "../../course/course";
-import { hasDefault } from "../../course/defaults";
 import { isInEdition } from "../../course/editions";
 import { versionDifference } from "../../submission/course-version";
 import { languageOfFiles, LANGUAGES, type ByLanguage } from "../../submission/languages";
@@ -62,9 +61,10 @@ export function noteOwnReplicas(candidates: readonly Candidate[], listener: List
 /** Says so if older defaults count tests that the author of a submission in another language doesn't run. */
 export function noteOpenScope(candidates: readonly Candidate[], listener: Listener): void {
   const other = LANGUAGES.find(({ id }) => candidates.some(({ language }) => language === id));
-  if (other === undefined || hasDefault("same-tests") || (currentCourse().scope ?? "auto") !== "auto") return;
+  const { scope: asked, gradedScope, chargesStalls } = currentCourse();
+  if (other === undefined || gradedScope === asked) return;
   const { title, scope } = other.course;
   listener.note(line`These grades also count tests that go beyond ${shown(title)}.`);
   listener.note(line`To decide whether they count, set scope to "${shown(scope)}" or "all" in raftlab.config.ts.`);
-  if (hasDefault("stalls")) listener.note(line`With "${shown(scope)}", failures with stalls also cost no points.`);
+  if (chargesStalls) listener.note(line`With "${shown(scope)}", failures with stalls also cost no points.`);
 }

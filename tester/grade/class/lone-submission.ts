@@ -3,7 +3,6 @@
  * the sum.
  */
 import { line } from "../../base/text/shown";
-import { hasDefault } from "../../course/defaults";
 import { objectionToOnly } from "../intake/newest-attempt";
 import { collectSubmission } from "../intake/submission";
 import type { Listener } from "../listener";
@@ -18,6 +17,7 @@ import type { Rules } from "../rules";
 import { courseSettings, isWeighted } from "../settings";
 import { submissionTimeFrom } from "./submission-time";
 import type { Lateness } from "../../score/corrections";
+import { currentCourse } from "../../course/course";
 
 /**
  * Returns why `grade` would leave this upload open. The sentence concerns only the upload, so its author may see it.
@@ -25,7 +25,7 @@ import type { Lateness } from "../../score/corrections";
 export function objectionToUpload(path: string, protocol: string | undefined, listener: Listener): string | undefined {
   const contents = collectSubmission(path, protocol, { looksForRivals: true });
   const objection = objectionToOnly(contents);
-  if (objection === undefined || contents.problem !== undefined || hasDefault("one-grade")) return objection;
+  if (objection === undefined || contents.problem !== undefined || currentCourse().routesAgree) return objection;
   noteOlderDefaults(`This submission is graded, although raftlab grade would leave it open: ${objection}`, listener);
   return undefined;
 }
@@ -37,8 +37,9 @@ export function circumstancesFrom(
   listener: Listener,
 ): (grade: Grade) => Grade {
   const lateness = latenessFrom(options, listener);
-  const worth = hasDefault("one-grade") ? courseSettings().grading.labs : {};
-  if (!hasDefault("one-grade") && isWeighted(labs))
+  const { routesAgree } = currentCourse();
+  const worth = routesAgree ? courseSettings().grading.labs : {};
+  if (!routesAgree && isWeighted(labs))
     noteOlderDefaults("This total leaves out the weights that raftlab grade applies.", listener);
   return (grade) => withCircumstances(grade, lateness, worth);
 }

@@ -8,9 +8,9 @@ import { saltFrom } from "./salt-option";
 import type { Choices } from "../folder/choices";
 import type { Listener } from "../listener";
 import { partRulesOf } from "../../score/rules";
-import { hasDefault } from "../../course/defaults";
 import { noteOlderDefaults } from "../older-defaults";
 import type { Rules } from "../rules";
+import { currentCourse } from "../../course/course";
 
 export interface PlanOptions extends Rules, Pick<Choices, "replica" | "hiddenTests" | "format"> {
   salt?: string | undefined;
@@ -22,7 +22,7 @@ export function planFrom(options: PlanOptions, listener: Listener): GradingPlan 
   const { key, phrase } = saltFrom(salt, listener);
   const count = seeds === "grade" ? undefined : seeds;
   const isWithheld = hiddenTests !== "visible" && (key !== undefined || scenarios.some(({ isHidden }) => isHidden));
-  const runsPublicSeed = isWithheld && !hasDefault("one-grade");
+  const runsPublicSeed = isWithheld && !currentCourse().routesAgree;
   const labPlans = inEachScope(() =>
     planLabs(chooseScenarios(labs), { key, phrase, count, runsPublicSeed }, partRulesOf(options)),
   );

@@ -5,7 +5,6 @@ import type { SuiteOptions } from "../../run/suite/options";
 import { runSuite } from "../../run/suite-in-children";
 import type { Program } from "../../engine/realm/program";
 import { GivenUp, KitFault } from "../../base/fault";
-import { hasDefault } from "../../course/defaults";
 import { languageOf } from "../../submission/languages";
 import { compiledHash } from "../../run/gate/compiled-hash";
 import { freshRuns } from "../../run/fresh-runs";
@@ -23,6 +22,7 @@ import type { Candidate } from "../intake/candidate";
 import { controlReasonForTests, type ControlReason } from "./control-runs";
 import { scorePart, type NamedTestScore } from "../../score/part-score";
 import type { PartRules } from "../../score/rules";
+import { currentCourse } from "../../course/course";
 
 /** The maximum number of attempts at a lab part before a machine or kit error is reported as a fault. */
 const ATTEMPTS_MAX = 3;
@@ -160,7 +160,7 @@ async function labGrade(suite: SuiteResult, plan: LabPlan, repetition: Repetitio
 
 /** Withholds a service's grade if the kit may have caused a failure that costs points. A replica alone needs no ids. */
 function unlessInDoubt(grade: LabGrade, plan: LabPlan, program: Program): LabGrade {
-  const language = hasDefault("skeleton") && program.service !== undefined ? languageOf(program) : undefined;
+  const language = currentCourse().holdsToSkeleton && program.service !== undefined ? languageOf(program) : undefined;
   const counted = grade.tests.filter(({ points }) => points > 0);
   const [doubt] = counted.flatMap(({ failure }) => (failure && language?.doubtAbout(failure.violation.what)) ?? []);
   return doubt === undefined ? grade : { ...unsupportedGrade(plan, doubt), isInDoubt: true };

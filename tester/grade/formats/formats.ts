@@ -10,8 +10,8 @@ import { gradescope, type GradescopeOptions, visibilityOf } from "./gradescope";
 import { junit } from "./junit";
 import { prairielearn } from "./prairielearn";
 import { sheetOf, type GradeSheet } from "../sheet";
-import { hasDefault } from "../../course/defaults";
 import { sheetWithoutWeights, withPointsSoFar } from "./older-sheets";
+import { currentCourse } from "../../course/course";
 
 export interface FormatContext {
   gradescope: GradescopeOptions;
@@ -79,13 +79,15 @@ export function chargesLateness(name: FormatName): boolean {
 export function canWrite(name: FormatName, grade: Grade): boolean {
   const { isAlwaysAScore }: GradeFormat = FORMATS[name];
   const { certainty, earned } = sheetOf(withPointsSoFar(grade));
-  return !isAlwaysAScore || certainty === "final" || (certainty === "bound" && earned > 0 && !hasDefault("one-grade"));
+  return (
+    !isAlwaysAScore || certainty === "final" || (certainty === "bound" && earned > 0 && !currentCourse().routesAgree)
+  );
 }
 
 /** Whether this file differs from the grade, because the course has older defaults. */
 export function lacksWeights(name: FormatName, grade: Grade, context: FormatContext): boolean {
   const format: GradeFormat = FORMATS[name];
-  return grade.worth !== undefined && !hasDefault("one-grade") && (format.hadNoWeights?.(grade, context) ?? false);
+  return grade.worth !== undefined && !currentCourse().routesAgree && (format.hadNoWeights?.(grade, context) ?? false);
 }
 
 export function formatted(name: FormatName, grade: Grade, context: FormatContext): string {

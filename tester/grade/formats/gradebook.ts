@@ -1,5 +1,4 @@
 /** Fills in one column of a gradebook that a platform exported, so that it can be imported again. */
-import { hasDefault } from "../../course/defaults";
 import type { Grade } from "../result";
 import { IDENTITY } from "../roster/table/columns";
 import { csvText } from "../roster/table/csv";
@@ -11,6 +10,7 @@ import { withSheet } from "./gradebook-feedback";
 import { Worksheet } from "./gradebook-moodle";
 import { ColumnPoints } from "./gradebook-points";
 import { assign, opened, teamNotes, whyNoGrade, type GradebookEntry, type MatchOptions } from "./gradebook-students";
+import { currentCourse } from "../../course/course";
 
 export { studentsIn } from "./gradebook-students";
 
@@ -59,7 +59,7 @@ export function fillGradebook(
   grades: readonly Grade[],
   options: GradebookOptions = {},
 ): FilledGradebook {
-  const { gradebookColumn, isScaled = hasDefault("one-grade") } = options;
+  const { gradebookColumn, isScaled = currentCourse().routesAgree } = options;
   const { table, student, entries } = opened(exported, options);
   const column = columnToFill(table, gradebookColumn, student);
   const worksheet = Worksheet.in(table, column, student);

@@ -2,7 +2,6 @@ import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { few } from "../../base/text/few";
 import { machineSentence, systemCode } from "../../base/machine-error";
-import { hasDefault } from "../../course/defaults";
 import { changedFilesFault, verifyChecksum, fileNamesUnder } from "../../run/gate/checksum";
 import { languageOfFiles } from "../../submission/languages";
 import { asOwn, type LentReplica } from "../../submission/lent";
@@ -11,6 +10,7 @@ import type { Candidate } from "./candidate";
 import type { HandedIn } from "./handed-in";
 import { stage } from "./staging";
 import { collectSubmission, hashOf, type SubmittedFile } from "./submission";
+import { currentCourse } from "../../course/course";
 
 /** Empties `staging`, copies each submission's graded files into its own folder there, and returns the candidates. */
 export function candidatesOf(
@@ -49,7 +49,7 @@ export function candidateOf(
   const unstaged = stagingFault(files, impl);
   const left = ignored.length === 0 ? [] : [`Ignored: ${few(ignored, IGNORED_MAX).join(", ")}.`];
   const language = languageOfFiles(files);
-  const replaced = language === undefined ? [] : [language.replacedIn(files, hasDefault("skeleton"))];
+  const replaced = language === undefined ? [] : [language.replacedIn(files, currentCourse().holdsToSkeleton)];
   return {
     name,
     hash: hashOf(files),

@@ -9,10 +9,10 @@ import { filesIn } from "../../submission/sources";
 import { compileCommand } from "../sandbox/child-command";
 import type { Sandbox } from "../sandbox/sandbox";
 import { verifiedAnswer, verifyChecksum } from "./checksum";
-import { hasDefault } from "../../course/defaults";
 import { roleInterface } from "../../course/roles";
 import type { RoleInterface } from "../../engine/realm/entries";
 import { SandboxedToolRunner } from "./tool-runner";
+import { currentCourse } from "../../course/course";
 
 /** Matches the error from esbuild when it crashes on code that is nested too deeply. */
 const STACK_OVERFLOW = /stack overflow|stack exceeds|service (was stopped|is no longer running)/i;
@@ -55,8 +55,8 @@ export async function buildInOtherLanguage(
     protocol: interfaceOf(options.protocol),
     environment: options.environment,
     isInstrumented: options.isInstrumented,
-    holdsToSkeleton: hasDefault("skeleton"),
-    listsUnchecked: hasDefault("unchecked-laws"),
+    holdsToSkeleton: currentCourse().holdsToSkeleton,
+    listsUnchecked: currentCourse().listsUnchecked,
   };
   return language?.build(files, order, new SandboxedToolRunner(`${language.name}'s build`, sandbox, options));
 }
