@@ -1,6 +1,6 @@
 /**
  * Defines a story: a sequence of faults that checks one property, using none of the program's fields
- * (docs/internals/audits.md).
+ * (docs/internals/search.md#stories).
  */
 import type { NodeId } from "../engine/trace/event";
 import type { Goal } from "../laws/goals/goal";

@@ -1,6 +1,6 @@
 /**
  * Stalls: a thread is held at a scheduling point while the rest of its server keeps running
- * (docs/internals/audits.md#stalls). This file decides which threads are held, and when they are released.
+ * (docs/internals/search.md#stalls). This file decides which threads are held, and when they are released.
  */
 import type { Effect, EventIn, Window } from "../realm/mailbox";
 import type { Stream } from "../sim/random";

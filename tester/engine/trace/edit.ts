@@ -41,7 +41,7 @@ export type Range = readonly [first: number, last?: number];
 /** A kind of step that shrinking can leave out of a scenario. */
 export type ScenarioPart = "fault" | "command" | "wait" | "step";
 
-/** An alternative way to continue a run from one of its events (docs/internals/audits.md). */
+/** An alternative way to continue a run from one of its events (docs/internals/search.md#audits). */
 export interface Audit {
   /** A power cut crashes all servers. An isolation only disconnects `members` from the other servers. */
   kind: "powerCut" | "isolation";
