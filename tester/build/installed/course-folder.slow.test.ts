@@ -241,7 +241,8 @@ describe("in a course", () => {
     folderWith({ "package-lock.json": lock() }, course);
     rmSync(join(course, "node_modules", "raftlab"), { recursive: true });
     symlinkSync(kitRoot(), join(top, "raftlab"), "junction");
-    const [, commands] = /^## Upgrade$[^]*?^```sh\n([^]*?)\n```/m.exec(textOf(kitRoot(), "docs/instructors/start.md"))!;
+    const page = textOf(kitRoot(), "docs/instructors/complaints-and-upgrades.md");
+    const [, commands] = /^## Upgrade$[^]*?^```sh\n([^]*?)\n```/m.exec(page)!;
     // The checkout is already built, and other suites are using that build.
     for (const command of commands.split("\n"))
       shell(course, command.replace("VERSION", version!), { npm_config_ignore_scripts: "true" });

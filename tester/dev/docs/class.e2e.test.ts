@@ -1,76 +1,118 @@
 /**
- * Runs the commands on the instructors' pages for a class of two, in which one student submitted a copy of the handout.
+ * Follows docs/instructors/start.md from an empty folder, for a class of two in which one student submitted a copy of
+ * the handout. Then runs the commands of the other instructors' pages in that course.
  */
 import { spawnSync } from "node:child_process";
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
 import { builtPath } from "../../base/outputs";
-import { sampleOf } from "../sample.fixture";
-import { isShown, shellBlocksOf } from "./shell-block";
+import { extraTest } from "../sample.fixture";
+import { isShown, type ShellBlock, shellBlocksOf } from "./shell-block";
 import { badSubmission } from "../../run/bad-submissions.fixture";
 
 jest.setTimeout(300_000);
 
+const WORDS_MOST = 2000;
+const BUG = "RangeError: three ticks are enough";
+
 const scratch = mkdtempSync(join(tmpdir(), "class-"));
+const course = join(scratch, "course");
 afterAll(() => rmSync(scratch, { recursive: true }));
 
 const read = (page: string): string => readFileSync(join(kitRoot(), "docs", "instructors", page), "utf8");
-const blocksOf = (page: string) =>
+const readInCourse = (path: string): string => readFileSync(join(course, path), "utf8");
+const tablesOf = (page: string): string[] => [...read(page).matchAll(/^```csv\n([^`]+)/gm)].map(([, table]) => table);
+const blocksOf = (page: string): ShellBlock[] =>
   shellBlocksOf(read(page)).filter(({ notRun }) => notRun === "tester/dev/docs/class.e2e.test.ts tests it");
-const tableOf = (page: string): string => /^```csv\n([^`]+)/m.exec(read(page))![1];
 
-const [grading, ...restOfGrading] = blocksOf("grading.md");
-const [complaint, ...upgrade] = blocksOf("complaints-and-upgrades.md");
-const others = [
-  ...["rosters.md", "dialects-and-hunts.md", "platforms.md"].flatMap(blocksOf),
-  ...restOfGrading,
-  ...upgrade,
-];
+/**
+ * Stand-ins that link to this checkout, because npm takes minutes to install raftlab.
+ * tester/build/installed/course-folder.slow.test.ts really installs it.
+ */
+const NPM = `
+npx() {
+  if [ "$1" = raftlab ]; then shift; node "node_modules/raftlab/$CLI" "$@"; return; fi
+  while [ "$1" != raftlab ]; do if [ "$1" = --package ]; then source=$2; fi; shift; done
+  shift; node "$KIT/$CLI" "$@" --kit "$source"
+}
+npm() { [ "$*" = install ] && mkdir node_modules && ln -s "$KIT" node_modules/raftlab; }`;
 
-let salt = "";
+/** The page's placeholders, and the variable that a terminal would keep from one block to the next. */
+const reader = { SOURCE: `git+file://${kitRoot()}`, TOKEN: "", salt: "" };
 
-/** Runs commands until one fails. For speed, a single test with one seed stands in for all of Lab 2A. */
-function run(commands: readonly string[]) {
-  const script = commands.join("\n").replaceAll("--labs 2a", "--labs 2a/re-election --seeds 1 --sandbox none");
-  return spawnSync("bash", ["-ec", `npx() { shift; node "$CLI" "$@"; }\n${script}`], {
-    cwd: join(scratch, "course"),
+/**
+ * Runs a block until a command fails, and checks its exit code and its output. For speed, one test stands in for Lab
+ * 2A.
+ */
+function run({ commands, output }: ShellBlock, code = 0, cwd = course): string {
+  const script = commands
+    .join("\n")
+    .replace(/\b(SOURCE|TOKEN)\b/g, (name) => reader[name as keyof typeof reader])
+    .replace(/( grade .*--labs 2a)/g, "$1/re-election --seeds 1 --sandbox none");
+  const { status, stdout, stderr } = spawnSync("bash", ["-ec", `${NPM}\n${script}`], {
+    cwd,
     encoding: "utf8",
-    env: { ...process.env, NO_COLOR: "1", RAFTLAB_SALT: salt, CLI: join(kitRoot(), builtPath("cli.js")) },
+    env: { ...process.env, NO_COLOR: "1", RAFTLAB_SALT: reader.salt, KIT: kitRoot(), CLI: builtPath("cli.js") },
   });
+  expect(status === code || stderr).toBe(true);
+  if (output !== undefined && !isShown(output, stdout)) expect(stdout).toBe(output);
+  return stdout;
 }
 
-beforeAll(() => {
-  mkdirSync(join(scratch, "course"));
-  const handedIn = join(scratch, "class", "grace", "starter");
-  cpSync(join(kitRoot(), "starter"), handedIn, { recursive: true });
-  cpSync(join(badSubmission("throw-in-timer"), "raft.ts"), join(handedIn, "raft.ts"));
-  cpSync(handedIn, join(scratch, "class", "ada"), { recursive: true });
-  writeFileSync(join(scratch, "class.csv"), tableOf("rosters.md"));
-});
+describe("start.md", () => {
+  const [create, handOut, grade, replay, regrade] = blocksOf("start.md");
+  const [gradebook, adjustments] = tablesOf("start.md");
+  const importedRows = (): string[] => readInCourse("grades/gradebook.csv").trim().split(/\r?\n/).slice(2);
 
-test("the class is graded, as the page shows", () => {
-  const { status, stdout, stderr } = run([...grading.commands, `printf %s "$RAFTLAB_SALT" > ../salt`]);
-  expect(status === 0 || stderr).toBe(true);
-  if (!isShown(grading.output!, stdout)) expect(stdout).toBe(grading.output);
-  salt = readFileSync(join(scratch, "salt"), "utf8");
-});
-
-test.each(sampleOf([...complaint.commands].reverse(), 3))("%s", (command) => {
-  const { status, stdout, stderr } = run([command]);
-  expect({ status, stderr }).toEqual({
-    status: 1,
-    stderr: expect.not.stringMatching(/raftlab: (?!In the grading, \S+ failed)/),
+  test(`has at most ${WORDS_MOST} words, and no commands but those that run here`, () => {
+    expect(read("start.md").split(/\s+/).length).toBeLessThanOrEqual(WORDS_MOST);
+    expect(shellBlocksOf(read("start.md"))).toEqual([create, handOut, grade, replay, regrade]);
   });
-  expect(stdout).toContain("RangeError: three ticks are enough");
-  if (!command.includes("--verbose")) return;
-  const [, hash] = /^submission +(\w{12})/m.exec(stdout)!;
-  expect(readFileSync(join(scratch, "grades", "grades.csv"), "utf8")).toContain(hash);
+
+  test("an empty folder gets a course and a handout", () => {
+    run(create, 0, scratch);
+    run(handOut);
+    expect(existsSync(join(scratch, "raft-labs/labs/2a/scenarios/leader-away-twice.ts"))).toBe(true);
+  });
+
+  test("the gradebook is filled in", () => {
+    const handedIn = join(course, "class/grace/starter");
+    cpSync(join(scratch, "raft-labs/starter"), handedIn, { recursive: true });
+    cpSync(join(badSubmission("throw-in-timer"), "raft.ts"), join(handedIn, "raft.ts"));
+    cpSync(handedIn, join(course, "class/ada"), { recursive: true });
+    writeFileSync(join(course, "export.csv"), gradebook);
+    run(grade);
+    reader.salt = readInCourse("salt.txt").trim();
+    expect(importedRows()).toEqual(['"Lovelace, Ada",5012,ada,Monday,0', '"Hopper, Grace",5013,grace,Monday,0']);
+  });
+
+  test("a token on the instructor's page replays the student's failure", () => {
+    [reader.TOKEN] = /2a\/re-election\/\d{3,}/.exec(readInCourse("grades/instructor/grace/index.html"))!;
+    expect(run(replay, 1)).toContain(BUG);
+    expect(readInCourse("grades/students/grace/index.html")).not.toContain(reader.TOKEN);
+  });
+
+  test("an adjustment reaches the gradebook and the student's page", () => {
+    writeFileSync(join(course, "grades/adjustments.csv"), adjustments);
+    run(regrade);
+    expect(importedRows().map((row) => Number(row.split(",").at(-1)) > 0)).toEqual([false, true]);
+    expect(readInCourse("grades/students/grace/index.html")).toContain("Found a mistake in the handout");
+  });
 });
 
-test.each(sampleOf(others, others.length))("$commands", ({ commands }) => {
-  writeFileSync(join(scratch, "grades", "adjustments.csv"), tableOf("complaints-and-upgrades.md"));
-  const { status, stderr } = run(commands);
-  expect(status === 0 || stderr).toBe(true);
+const [replayOfFiles, ...upgrade] = blocksOf("complaints-and-upgrades.md");
+const others = [...["rosters.md", "dialects-and-hunts.md", "platforms.md", "grading.md"].flatMap(blocksOf), ...upgrade];
+
+extraTest("a replay of the student's own files shows the hash that was graded", () => {
+  const printed = run(replayOfFiles, 1);
+  expect(printed).toContain(BUG);
+  const [, hash] = /^submission +(\w{12})/m.exec(printed)!;
+  expect(readInCourse("grades/grades.csv")).toContain(hash);
+});
+
+extraTest.each(others)("$commands", (block) => {
+  writeFileSync(join(course, "class.csv"), tablesOf("rosters.md")[0]);
+  run(block);
 });
