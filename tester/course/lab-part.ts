@@ -57,7 +57,7 @@ export interface LabDefinition {
    */
   isAudited?: boolean;
   /**
-   * The tests whose passing runs are followed by short runs with random faults, and each test's budget in events.
+   * The tests whose passing runs are followed by walks (short generated runs), and each test's budget in events.
    * Requires `search`, or a service with a `walk`.
    */
   walks?: Readonly<Record<string, number>>;

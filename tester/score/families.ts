@@ -6,7 +6,10 @@
 /** The family of all runs that break only laws that the program's own course doesn't check, even a test's own runs. */
 export const UNCHECKED = "unchecked laws";
 
-/** Each name but the last completes "an extra run with". Grades store these names. */
+/** The family of walks and their audits. Messages say "a walk", because some tests have random faults too. */
+export const WALKS = "random faults";
+
+/** Each name but the last two completes "an extra run with". Grades store these names. */
 export const FAMILIES = [
   "old messages",
   "lost messages",
@@ -15,7 +18,7 @@ export const FAMILIES = [
   "changes of leader",
   "delays",
   "heavy loads",
-  "random faults",
+  WALKS,
   UNCHECKED,
 ] as const;
 

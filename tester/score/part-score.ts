@@ -92,7 +92,7 @@ export function areAuditsMoot(tests: readonly TestScore[], rules: PartRules, poi
 
 const CAPPED_BECAUSE: Readonly<Record<CappingRun["because"], string>> = {
   safety: "a run broke a safety law",
-  "follow-up": "an audit or a run with random faults failed",
+  "follow-up": "an audit or a walk failed",
 };
 
 export function whyCapped({ because }: Pick<CappingRun, "because">): string {

@@ -52,6 +52,13 @@ test("a deduction gives its arithmetic, and names no hidden test and none of its
   ]);
 });
 
+test("a failed walk is called a walk, although its family keeps the stored name", () => {
+  const walked = { ...audited(100, "random faults"), scenario: "churn", title: "churn" };
+  expect(scorePart([walked], SCALE).deductions).toMatchObject([
+    { name: "random faults", reason: expect.stringMatching(/^A walk failed in "churn"/) },
+  ]);
+});
+
 test("a score without spare seeds is final only if nothing failed", () => {
   const quick = (test: NamedTestScore): NamedTestScore => ({ ...test, lacks: "spare seeds" });
   const bounds = [earning(4), earning(0, 4), audited(4, "delays")].map(
