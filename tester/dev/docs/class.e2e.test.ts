@@ -1,6 +1,9 @@
 /**
  * Follows docs/instructors/start.md from an empty folder, for a class of two in which one student submitted a copy of
  * the handout. Then runs the commands of the other instructors' pages in that course.
+ *
+ * Building a course and its handout takes half a minute, so the short form starts at the submissions, and uses this
+ * checkout as the course. tester/build/installed/course-folder.slow.test.ts has those two steps too.
  */
 import { spawnSync } from "node:child_process";
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -8,7 +11,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
 import { builtPath } from "../../base/outputs";
-import { extraTest } from "../sample.fixture";
+import { extraTest, IS_LONG } from "../sample.fixture";
 import { isShown, type ShellBlock, shellBlocksOf } from "./shell-block";
 import { badSubmission } from "../../run/bad-submissions.fixture";
 
@@ -27,13 +30,10 @@ const tablesOf = (page: string): string[] => [...read(page).matchAll(/^```csv\n(
 const blocksOf = (page: string): ShellBlock[] =>
   shellBlocksOf(read(page)).filter(({ notRun }) => notRun === "tester/dev/docs/class.e2e.test.ts tests it");
 
-/**
- * Stand-ins that link to this checkout, because npm takes minutes to install raftlab.
- * tester/build/installed/course-folder.slow.test.ts really installs it.
- */
+/** Stand-ins that link to this checkout, because npm takes minutes to install raftlab. */
 const NPM = `
 npx() {
-  if [ "$1" = raftlab ]; then shift; node "node_modules/raftlab/$CLI" "$@"; return; fi
+  if [ "$1" = raftlab ]; then shift; node "${IS_LONG ? "node_modules/raftlab" : "$KIT"}/$CLI" "$@"; return; fi
   while [ "$1" != raftlab ]; do if [ "$1" = --package ]; then source=$2; fi; shift; done
   shift; node "$KIT/$CLI" "$@" --kit "$source"
 }
@@ -71,7 +71,7 @@ describe("start.md", () => {
     expect(shellBlocksOf(read("start.md"))).toEqual([create, handOut, grade, replay, regrade]);
   });
 
-  test("an empty folder gets a course and a handout", () => {
+  extraTest("an empty folder gets a course and a handout", () => {
     run(create, 0, scratch);
     run(handOut);
     expect(existsSync(join(scratch, "raft-labs/labs/2a/scenarios/leader-away-twice.ts"))).toBe(true);
@@ -79,7 +79,7 @@ describe("start.md", () => {
 
   test("the gradebook is filled in", () => {
     const handedIn = join(course, "class/grace/starter");
-    cpSync(join(scratch, "raft-labs/starter"), handedIn, { recursive: true });
+    cpSync(join(kitRoot(), "starter"), handedIn, { recursive: true });
     cpSync(join(badSubmission("throw-in-timer"), "raft.ts"), join(handedIn, "raft.ts"));
     cpSync(handedIn, join(course, "class/ada"), { recursive: true });
     writeFileSync(join(course, "export.csv"), gradebook);
