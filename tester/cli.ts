@@ -25,7 +25,7 @@ import { printAside } from "./cli/say";
 import { UsageError } from "./base/usage-error";
 import { optionsIn, VARIABLES } from "./cli/make-variables";
 import { shownLines } from "./base/text/shown";
-import { LANGUAGE_NAMES } from "./submission/languages";
+import { LANGUAGES } from "./submission/language-list";
 
 /* oxlint-disable typescript/no-require-imports -- lazily, see above; import() would be asynchronous ESM */
 const load = {
@@ -54,6 +54,8 @@ const load = {
   liveTorture: () => require("./cli/live/torture") as typeof import("./cli/live/torture"),
 };
 /* oxlint-enable typescript/no-require-imports */
+
+const LANGUAGE_NAMES = LANGUAGES.map(({ name }) => name).join(" or ");
 
 const EXIT_CODES = `
 Exit codes: 0 passed; 1 failed, not started or bad usage; 2 unknown or

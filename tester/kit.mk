@@ -58,7 +58,7 @@ test-long: build ## run the tests that are too slow for CI
 	@$(CHECKS) long
 
 check-judge: build ## run the fast tests of the code that decides a grade
-	@$(CHECKS) fast 'tester/(score|engine|laws|protocols|stories|course|submission|run|grade)/' 'solutions-private/(laws|tools/judge)/'
+	@$(CHECKS) fast 'tester/(score|engine|laws|protocols|stories|course|submission|run|go|grade)/' 'solutions-private/(laws|tools/judge)/'
 
 golden: build ## rewrite the trace hashes that check-judge compares
 	@GOLDEN=write $(CHECKS) fast tools/judge/golden

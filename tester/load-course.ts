@@ -1,6 +1,7 @@
 /** Registers this build's course with the kit. Only entry points import this file, and they import it first. */
 import * as settings from "../raftlab.config";
 import { useCourse } from "./course/course";
+import "./load-languages";
 
 useCourse(() => {
   // oxlint-disable-next-line typescript/no-require-imports -- the labs load only when a command needs them

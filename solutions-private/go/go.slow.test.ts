@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { raftlab } from "../../tester/cli/command.fixture";
 import { findScenario, inScope, labPart } from "../../tester/course/registry";
-import { recordedVersion } from "../../tester/submission/go/recorded-version";
+import { recordedVersion } from "../../tester/go/recorded-version";
 import { loadProgram } from "../../tester/submission/load";
 import type { Bootable } from "../../tester/engine/realm/mailbox";
 import type { Inspected } from "../../tester/engine/trace/inspected";

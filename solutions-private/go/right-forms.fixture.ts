@@ -4,7 +4,7 @@
  */
 import { readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { courseNamesIn } from "../../tester/submission/go/course-names";
+import { courseNamesIn } from "../../tester/go/course-names";
 import { GO_REFERENCE } from "./forms.fixture";
 import type { GoChange } from "./wrong-forms";
 

@@ -1,5 +1,5 @@
 import { findScenario } from "../../tester/course/registry";
-import type { GoProgram } from "../../tester/engine/realm/go/program";
+import type { GoProgram } from "../../tester/go/realm/program";
 import { Trace } from "../../tester/engine/trace/trace";
 import { followUp } from "../../tester/run/follow-up";
 import { runOnce, type Run } from "../../tester/run/run";

@@ -5,7 +5,7 @@ import { kitRoot } from "../../tester/base/kit-root";
 import { findScenario, labPart } from "../../tester/course/registry";
 import { extraTest, sampleOf, shareOf } from "../../tester/dev/sample.fixture";
 import { loadProgram } from "../../tester/submission/load";
-import type { GoProgram } from "../../tester/engine/realm/go/program";
+import type { GoProgram } from "../../tester/go/realm/program";
 import type { Program } from "../../tester/engine/realm/program";
 import { brokenRules, diagnose } from "../../tester/explain/raft/diagnose";
 import { OWN_INDICES } from "../../tester/explain/raft/own-indices";

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { raftlab } from "../../tester/cli/command.fixture";
-import { recordedVersion } from "../../tester/submission/go/recorded-version";
+import { recordedVersion } from "../../tester/go/recorded-version";
 import { HAS_GO, writeForm } from "./forms.fixture";
 
 const scratch = mkdtempSync(join(tmpdir(), "raftlab-version-"));

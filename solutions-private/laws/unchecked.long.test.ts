@@ -3,7 +3,7 @@ import { labPart, scenariosOf } from "../../tester/course/registry";
 import { LoadedProgram } from "../../tester/engine/realm/realm";
 import { runOnce } from "../../tester/run/run";
 import { breaksOnlyUnchecked } from "../../tester/score/run";
-import { UNCHECKED_AT_MIT } from "../../tester/submission/go/skeletons/skeleton";
+import { UNCHECKED_AT_MIT } from "../../tester/go/skeletons/skeleton";
 import { buildProgram } from "../programs/build";
 import { fakes } from "../programs/fakes/fakes";
 

@@ -11,8 +11,8 @@ import { runOnce } from "../../tester/run/run";
 import { scorePart } from "../../tester/score/part-score";
 import { partRulesOf } from "../../tester/score/rules";
 import { scoreTest } from "../../tester/score/test-score";
-import { UNCHECKED_AT_MIT } from "../../tester/submission/go/skeletons/skeleton";
-import { SKELETONS } from "../../tester/submission/go/skeletons/skeletons";
+import { UNCHECKED_AT_MIT } from "../../tester/go/skeletons/skeleton";
+import { SKELETONS } from "../../tester/go/skeletons/skeletons";
 import { buildProgram } from "../programs/build";
 import type { Change } from "../programs/change";
 

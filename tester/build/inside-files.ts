@@ -1,14 +1,17 @@
 /** Lists the kit's non-TypeScript sources, which are compiled together with a submission. */
 import { readdirSync } from "node:fs";
 import { join, sep } from "node:path";
+import { LANGUAGES } from "../submission/language-list";
 
-const REALMS = "tester/engine/realm";
+/** Matches a file that isn't a test. */
+const SOURCE = /\/[\w-]+(?<!_test)\.\w+$/;
 
-/** Matches the files in each language's `inside/` folder. Finding them by path avoids loading the language's code. */
-const INSIDE = /^[^/]+\/inside\/(.+\/)?[\w-]+(?<!_test)\.\w+$/;
-
+/** Returns the files in each language's `inside/` folder. Finding them by path avoids loading the language's code. */
 export function insideFiles(kit: string): string[] {
-  const names = readdirSync(join(kit, REALMS), { recursive: true, encoding: "utf8" });
-  const paths = names.map((name) => name.split(sep).join("/")).filter((name) => INSIDE.test(name));
-  return paths.map((name) => `${REALMS}/${name}`).sort();
+  return LANGUAGES.flatMap(({ id }) => {
+    const folder = `tester/${id}/inside`;
+    const names = readdirSync(join(kit, folder), { recursive: true, encoding: "utf8" });
+    const paths = names.map((name) => `${folder}/${name.split(sep).join("/")}`);
+    return paths.filter((path) => SOURCE.test(path)).sort();
+  });
 }

@@ -8,6 +8,7 @@ import { OUTPUTS } from "../base/outputs";
 import { insideFiles } from "./inside-files";
 import type { KitHashes } from "../run/kit-identity";
 import type { Bounds, TestSettings } from "../settings";
+import { LANGUAGES } from "../submission/language-list";
 import { DECLARATIONS } from "../submission/type-check/declarations";
 import { CodeHasher, hashOf, tokensOf } from "./code-hash";
 import { findLabs, type LabFiles } from "./course/lab-files";
@@ -15,7 +16,7 @@ import { type GivenDefaults, resolveDefaults } from "../course/defaults";
 
 /** Matches the modules that determine a verdict. */
 const JUDGING =
-  /^tester\/((api|kit|load-course)\.ts$|(base|score|engine|submission|laws|protocols|stories|course|run)\/)/;
+  /^tester\/((api|kit|load-course|load-languages)\.ts$|(base|score|engine|submission|laws|protocols|stories|course|run)\/)/;
 
 /** Excluded from the code hash, because they only locate files. */
 const LEFT_OUT = ["tester/base/outputs.ts", "tester/base/kit-root.ts"];
@@ -33,7 +34,10 @@ const NOT_AFFECTING_GRADES = [
 
 function isJudging(path: string): boolean {
   const isOwnTest = path.startsWith("tester/run/own/");
-  return JUDGING.test(path) && !isOwnTest && !LEFT_OUT.includes(path) && !NOT_AFFECTING_GRADES.includes(path);
+  const isLanguage = LANGUAGES.some(({ id }) => path.startsWith(`tester/${id}/`));
+  return (
+    (JUDGING.test(path) || isLanguage) && !isOwnTest && !LEFT_OUT.includes(path) && !NOT_AFFECTING_GRADES.includes(path)
+  );
 }
 
 const RUN_PROGRAMS = [

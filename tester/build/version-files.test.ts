@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { kitRoot } from "../base/kit-root";
 import { inScratchFolder } from "../base/platform/scratch-folder";
 import { versionDifference } from "../submission/course-version";
-import { go } from "../submission/go/language";
+import { go } from "../go/index";
 import { releaseOf } from "./course/release";
 import { readableFilesOf } from "./handout/contents";
 import { newCourse } from "./installed/new-course";

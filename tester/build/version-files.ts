@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { jsonFile } from "../base/text/json";
-import { LANGUAGES } from "../submission/languages";
+import { loadLanguages } from "../submission/languages";
 
 const DEV_CONTAINER = ".devcontainer/devcontainer.json";
 
@@ -14,7 +14,7 @@ type TextFile = [path: string, text: string];
  * @throws UsageError if a file is invalid
  */
 export function versionFiles(...roots: string[]): TextFile[] {
-  return LANGUAGES.flatMap((language): TextFile[] => {
+  return loadLanguages().flatMap((language): TextFile[] => {
     const version = roots.flatMap((root) => language.recordedVersion(root) ?? []).at(0);
     return version === undefined ? [] : [[language.versionFile, `${version}\n`]];
   });
@@ -22,7 +22,7 @@ export function versionFiles(...roots: string[]): TextFile[] {
 
 /** Returns the kit's dev container, with exactly the compilers that the course records. */
 export function devContainerOf(kit: string, course: string): TextFile {
-  const features = LANGUAGES.flatMap((language) => {
+  const features = loadLanguages().flatMap((language) => {
     const version = language.recordedVersion(course);
     return version === undefined ? [] : [[language.containerFeature, { version }] as const];
   });

@@ -4,8 +4,16 @@ import { isBuiltin } from "node:module";
 import { join } from "node:path";
 import type { BuildOptions, Plugin } from "esbuild";
 import { packageFolder } from "../base/packages";
+import { LANGUAGES } from "../submission/language-list";
 
 const NODES = "node";
+
+/** Matches the list of languages, and the entry of each. */
+const LANGUAGE_FILES = new RegExp(
+  ["submission.language-list", ...LANGUAGES.map(({ id }) => `tester.${id}.index`)]
+    .map((path) => `${path}.ts$`)
+    .join("|"),
+);
 
 export function withoutNode(kit: string, typescript?: "with TypeScript") {
   const playground = join(kit, "tester", "playground");
@@ -21,8 +29,8 @@ export function withoutNode(kit: string, typescript?: "with TypeScript") {
         return { path: path.replace("node:", ""), namespace: NODES };
       });
       // Support for other languages needs Node and a compiler, so the browser build leaves it out.
-      build.onLoad({ filter: /submission[\\/]language-list\.ts$/ }, () => ({
-        contents: "export const LANGUAGE_LIST = [];",
+      build.onLoad({ filter: LANGUAGE_FILES }, () => ({
+        contents: "export const LANGUAGES = [];",
       }));
       // Use CommonJS, so that the stub doesn't have to export names that are imported but never used.
       build.onLoad({ filter: /.*/, namespace: NODES }, ({ path }) => {

@@ -10,7 +10,7 @@ import { labNames } from "../course/registry";
 import { collectSubmission, type SubmittedFile } from "../grade/intake/submission";
 import { quoted } from "../report/run-commands";
 import type { CourseEdition } from "../submission/language";
-import { languageOfFiles, LANGUAGES } from "../submission/languages";
+import { languageOfFiles, loadLanguages } from "../submission/languages";
 
 /**
  * Returns the files of the submission at `impl`. If the path names one package of a submission, the whole submission is
@@ -19,7 +19,11 @@ import { languageOfFiles, LANGUAGES } from "../submission/languages";
 export function filesAt(impl: string | undefined): SubmittedFile[] {
   if (impl === undefined || !existsSync(impl)) return [];
   const real = realpathSync(impl);
-  return collectSubmission(LANGUAGES.flatMap((language) => language.folderAround(real) ?? []).at(0) ?? real).files;
+  return collectSubmission(
+    loadLanguages()
+      .flatMap((language) => language.folderAround(real) ?? [])
+      .at(0) ?? real,
+  ).files;
 }
 
 /** Returns the course edition that the submission was written for, or undefined for TypeScript. */

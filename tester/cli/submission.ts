@@ -15,7 +15,7 @@ import { serviceFiles } from "../course/roles";
 import { line, shown } from "../base/text/shown";
 import { fitted } from "../report/terminal/fitted";
 import { widthOf } from "../report/terminal/width";
-import { languageOfFiles, LANGUAGES } from "../submission/languages";
+import { languageOfFiles, loadLanguages } from "../submission/languages";
 import { sayAside } from "./say";
 
 /** The options that name a submission: `--impl PATH`, or `--grades DIR NAME`. */
@@ -64,7 +64,9 @@ export function checkImpl(impl: string, protocol = defaultProtocol()): string {
   checkExists(impl);
   // Follow a symlink that the user typed, as submit-check does.
   const real = realpathSync(impl);
-  const whole = LANGUAGES.flatMap((language) => language.folderAround(real) ?? []).at(0);
+  const whole = loadLanguages()
+    .flatMap((language) => language.folderAround(real) ?? [])
+    .at(0);
   if (whole !== undefined) return relative(process.cwd(), whole) || ".";
   const { files, notes, routineNote, folder, problem } = collectSubmission(real, protocol);
   const language = languageOfFiles(files);

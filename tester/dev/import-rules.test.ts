@@ -13,14 +13,14 @@ test("the kit follows the import rules", () => {
   expect(violationsIn(imports)).toEqual([]);
 });
 
-test("clusters, protocols, explanations and timelines reach Node only through platform/ and the list of languages", async () => {
+test("clusters, protocols, explanations and timelines reach Node only through platform/", async () => {
   const entries = ["engine/cluster/cluster", "protocols/protocols", "explain/explain", "report/timeline/html"];
   const bundled = build({
     stdin: { contents: entries.map((entry) => `import "./tester/${entry}";`).join("\n"), resolveDir: kitRoot() },
     plugins: [
       {
         name: "platform",
-        setup: (on) => on.onResolve({ filter: /\/platform\/|\/language-list$/ }, () => ({ external: true })),
+        setup: (on) => on.onResolve({ filter: /\/platform\// }, () => ({ external: true })),
       },
     ],
     bundle: true,

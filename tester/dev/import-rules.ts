@@ -17,13 +17,15 @@ export const MODULES: Readonly<Record<string, string>> = {
   "base/": "text, files, errors, the journal and the checkpoint; `platform/` wraps Node's APIs",
   "score/": "turns results and rules into a score sheet",
   "engine/": "virtual time, the trace, the network, the realms, the cluster and its faults",
-  "submission/": "selects, compiles and type-checks a submission's files; supports other languages",
+  "submission/": "selects, compiles and type-checks a submission's files",
   "laws/": "the laws, one per file, and the linearizability checker",
   "protocols/": "the checks that are specific to Raft, VR and Paxos",
   "stories/": "the generator of walks, and the stories that audits and stalls play",
   "course/": "the course, its lab parts and scenarios; tokens and tiers",
   "run/": "one run, a suite of runs, child processes and their sandboxes",
   "kit.ts": "`raftlab/kit`: the API for labs",
+  "go/": "takes, builds and runs a submission in Go",
+  "load-languages.ts": "registers the languages with `submission/`",
   "load-course.ts": "registers the labs and the settings with `course/`",
   "explain/": "the diagnosis: finds the first mistake in a trace, and its place in the code",
   "search/": "searches for smaller, passing or failing runs",
@@ -41,7 +43,7 @@ export const MODULES: Readonly<Record<string, string>> = {
 
 const ORDER = Object.keys(MODULES);
 
-const LOADER = "tester/load-course.ts";
+const LOADER = /^tester\/load-(course|languages)\.ts$/;
 const SETTINGS = "raftlab.config.ts";
 const BOUNDS = "tester/engine/cluster/bounds.ts";
 const CURRENT_COURSE = "tester/course/course.ts";
@@ -113,7 +115,7 @@ function rankOf(file: string): number | undefined {
 
 const modulesInOrder: ImportRule = (file, target) => {
   const [from, to] = [rankOf(file), rankOf(target)];
-  if (isTest(file) || from === undefined || to === undefined || target === LOADER) return undefined;
+  if (isTest(file) || from === undefined || to === undefined || LOADER.test(target)) return undefined;
   if (from < 0) return "its module isn't listed in tester/dev/import-rules.ts";
   return to > from ? "a module may import only from modules listed above it" : undefined;
 };
@@ -135,8 +137,8 @@ const nothingHides: ImportRule = (file, target) =>
     : undefined;
 
 const onlyEntriesKnowTheCourse: ImportRule = (file, target) => {
-  if (!file.startsWith("tester/") || isTest(file) || file === LOADER || ENTRIES.includes(file)) return undefined;
-  if (target === LOADER) return "only entry points may load the course";
+  if (!file.startsWith("tester/") || isTest(file) || LOADER.test(file) || ENTRIES.includes(file)) return undefined;
+  if (LOADER.test(target)) return "only entry points may load the course";
   const isCourse = target.startsWith("labs/") || (target === SETTINGS && file !== BOUNDS);
   return isCourse ? "the kit gets its course from the registry" : undefined;
 };

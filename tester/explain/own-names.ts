@@ -1,6 +1,6 @@
 /** Gives the methods in a failure's texts the names that they have in the submission's language. */
 import type { RunOutcome } from "../run/outcome";
-import { LANGUAGES } from "../submission/languages";
+import { languageWithId } from "../submission/languages";
 import type { Diagnosis } from "./diagnosis";
 
 interface RunTexts {
@@ -9,7 +9,7 @@ interface RunTexts {
 }
 
 export function withOwnNames({ run, diagnosis }: RunTexts): RunTexts {
-  const rename = LANGUAGES.find(({ id }) => id === run.language)?.withOwnNames;
+  const rename = languageWithId(run.language)?.withOwnNames;
   if (rename === undefined || run.violation === undefined) return { run, diagnosis };
   const renamed = <Key extends string, T extends Record<Key, string>>(value: T, ...keys: Key[]): T => ({
     ...value,

@@ -7,7 +7,7 @@ import { ATTEMPTS, endsAtGoals, seedCountOf, SEEDS_MAX, type SeedSchedule, sched
 import type { PartRules } from "../score/rules";
 import { groupBy } from "../base/group-by";
 import { sumBy } from "../base/sum";
-import { LANGUAGES, type ByLanguage } from "../submission/languages";
+import { loadLanguages, type ByLanguage } from "../submission/languages";
 import type { Candidate } from "./intake/candidate";
 import { rounded } from "../score/rounded";
 
@@ -176,7 +176,7 @@ export function planPreview(scenarios: readonly Omit<PlannedTest, "seeds">[]): L
 
 /** Calls `plan` under the course's scope, and again for each language whose scope differs. */
 export function inEachScope(plan: () => LabPlan[]): LabPlan[] {
-  const others = LANGUAGES.flatMap(({ id, course }) => {
+  const others = loadLanguages().flatMap(({ id, course }) => {
     const scope = currentScope(course.scope);
     return scope === currentScope() ? [] : [{ id, labs: inScope(scope, plan) }];
   });

@@ -2,7 +2,7 @@
 import { sumBy } from "../base/sum";
 import { sha256 } from "../base/platform/sha256";
 import * as z from "zod";
-import { LANGUAGES } from "../submission/languages";
+import { LANGUAGES } from "../submission/language-list";
 import type { Candidate } from "./intake/candidate";
 import type { LateRule } from "./roster/lateness";
 import { planHash, type LabPlan, type GradingPlan } from "./plan";

@@ -1,5 +1,5 @@
 import { zipSync } from "fflate";
-import { go } from "../submission/go/language";
+import { go } from "../go/index";
 import { filesIn } from "./chosen-files";
 
 test("a zip of Go code gets a note that the playground supports only TypeScript", () => {

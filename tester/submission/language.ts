@@ -1,4 +1,4 @@
-/** The interface for a language other than TypeScript. language-list.ts lists the implementations. */
+/** The interface for a language other than TypeScript. tester/load-languages.ts registers the implementations. */
 import type { ProtocolInterface, RoleInterface } from "../engine/realm/entries";
 import type { Bootable } from "../engine/realm/mailbox";
 import type { Program } from "../engine/realm/program";

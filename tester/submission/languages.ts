@@ -1,27 +1,43 @@
 /** Detects the language of a file, a submission or a program. Each function returns undefined for TypeScript. */
 import type { SubmittedFile } from "./taken";
 import type { Language } from "./language";
-import { LANGUAGE_LIST } from "./language-list";
-
-export type LanguageId = (typeof LANGUAGE_LIST)[number]["id"];
-
-export const LANGUAGES: readonly Language<LanguageId>[] = LANGUAGE_LIST;
-
-export const LANGUAGE_NAMES = LANGUAGES.map(({ name }) => name).join(" or ");
+import { LANGUAGES, type LanguageId } from "./language-list";
 
 /** An optional value for each language, keyed by its id. */
 export type ByLanguage<T> = { [id in LanguageId]?: T | undefined };
 
+let loaders: Readonly<Record<LanguageId, () => Language<LanguageId>>> | undefined;
+
+/** Sets the implementation of each language. A loader runs only when a command needs its language. */
+export function useLanguages(given: typeof loaders): void {
+  loaders = given;
+}
+
+/** @throws Error if the entry point hasn't set the languages */
+function load(id: LanguageId): Language<LanguageId> {
+  if (loaders === undefined) throw new Error("the entry point has set no languages");
+  return loaders[id]();
+}
+
+export function loadLanguages(): Language<LanguageId>[] {
+  return LANGUAGES.map(({ id }) => load(id));
+}
+
+export function languageWithId(wanted: string | undefined): Language<LanguageId> | undefined {
+  const named = LANGUAGES.find(({ id }) => id === wanted);
+  return named && load(named.id);
+}
+
 export function languageOfFile(name: string): Language<LanguageId> | undefined {
-  return LANGUAGES.find(({ ending }) => name.endsWith(ending));
+  return languageOfFiles([{ name }]);
 }
 
 export function languageOfFiles(files: readonly { name: string }[]): Language<LanguageId> | undefined {
-  return files.map(({ name }) => languageOfFile(name)).find((language) => language !== undefined);
+  return languageWithId(LANGUAGES.find(({ ending }) => files.some(({ name }) => name.endsWith(ending)))?.id);
 }
 
 export function languageOf(program: { protocol: string } & ByLanguage<object>): Language | undefined {
-  return LANGUAGES.find(({ id }) => program[id] !== undefined);
+  return languageWithId(LANGUAGES.find(({ id }) => program[id] !== undefined)?.id);
 }
 
 /** Returns a submission's files without the course's tester. */

@@ -4,7 +4,7 @@
  */
 import { few } from "../base/text/few";
 import { archiveEnding, folded, isSystemFile, OWN_FOLDER, showName } from "./file-name";
-import { languageOfFile, LANGUAGES } from "./languages";
+import { languageOfFile, loadLanguages } from "./languages";
 import { surveyOf } from "./survey";
 import { isEntryFile, isMainFile, takeFiles } from "./take";
 import type { SourceLocation } from "./taken";
@@ -128,7 +128,10 @@ function searched(tree: Tree, usual: SourceLocation, protocol: string, entries: 
 }
 
 function placeOfOther(tree: Tree): SourceLocation | undefined {
-  return LANGUAGES.reduce<SourceLocation | undefined>((found, language) => found ?? language.place(tree), undefined);
+  return loadLanguages().reduce<SourceLocation | undefined>(
+    (found, language) => found ?? language.place(tree),
+    undefined,
+  );
 }
 
 function placeOfTypeScript(tree: Tree, protocol: string, entries: readonly string[]): SourceLocation {

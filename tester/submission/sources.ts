@@ -2,7 +2,7 @@
 import { folded } from "./file-name";
 import { FolderTree } from "./folder-tree";
 import { lookupAmong, meantBy, type Lookup, type LookupPurpose } from "./imports";
-import { languageOfFiles, type LANGUAGES } from "./languages";
+import { languageOfFiles } from "./languages";
 import { takeFiles, type SubmittedFile } from "./take";
 import type { Tree } from "./tree";
 
@@ -50,6 +50,6 @@ export function filesIn(folder: string): readonly SubmittedFile[] {
 }
 
 /** Returns the language of the submission in a folder, or undefined for TypeScript. */
-export function languageIn(folder: string): (typeof LANGUAGES)[number] | undefined {
+export function languageIn(folder: string): ReturnType<typeof languageOfFiles> {
   return languageOfFiles(filesIn(folder));
 }

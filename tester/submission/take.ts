@@ -5,7 +5,8 @@
  */
 import { archiveEnding, folded, isPortable, isSimple, isTestFile, showName } from "./file-name";
 import { IMPORTABLE, meantBy, ownPath, specifiersIn } from "./imports";
-import { languageOfFiles, LANGUAGES } from "./languages";
+import { LANGUAGES } from "./language-list";
+import { languageOfFiles, loadLanguages } from "./languages";
 import { Listing, type ListedItem } from "./listing";
 import { bytesIn, FILE_BYTES_MAX, sourceText } from "./source-text";
 import { surveyOf } from "./survey";
@@ -94,7 +95,10 @@ class FileSelector {
   }
 
   private inOtherLanguage(): Taken | undefined {
-    return LANGUAGES.reduce<Taken | undefined>((found, each) => found ?? each.take(this.tree, this.folder), undefined);
+    return loadLanguages().reduce<Taken | undefined>(
+      (found, each) => found ?? each.take(this.tree, this.folder),
+      undefined,
+    );
   }
 
   /** Adds an entry file in a subfolder. If it can't be used, only the labs that need it fail. */

@@ -4,4 +4,4 @@ go 1.24
 
 require raftlab v0.0.0
 
-replace raftlab => ../../../tester/engine/realm/go/inside
+replace raftlab => ../../../tester/go/inside

@@ -8,8 +8,8 @@ import { kitRoot } from "../../base/kit-root";
 import { inScratchFolder } from "../../base/platform/scratch-folder";
 import { stage } from "../../grade/intake/staging";
 import { gradescopeBundle } from "./bundle";
-import { recordedVersion } from "../../submission/go/recorded-version";
-import { GO_PROGRAMS, releaseAt } from "../../submission/go/release";
+import { recordedVersion } from "../../go/recorded-version";
+import { GO_PROGRAMS, releaseAt } from "../../go/release";
 import { BUNDLED_NODE, withNode } from "./node";
 import { runtimeManifests } from "../runtime-lock";
 

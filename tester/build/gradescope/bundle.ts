@@ -7,7 +7,7 @@ import { UsageError } from "../../base/usage-error";
 import { kitVersion } from "../../run/kit-identity";
 import { insideFiles } from "../inside-files";
 import { versionDifference } from "../../submission/course-version";
-import { LANGUAGES, type ByLanguage } from "../../submission/languages";
+import { loadLanguages, type ByLanguage } from "../../submission/languages";
 import type { LentReplica } from "../../submission/lent";
 import { BUNDLED_NODE, withNode } from "./node";
 import { shippedPath } from "../bundling";
@@ -19,7 +19,7 @@ import { currentCourse } from "../../course/course";
 const SCRIPTS = ["setup.sh", "run_autograder"];
 const PROGRAMS = [
   ...SCRIPTS,
-  ...LANGUAGES.flatMap(({ id, releasePrograms }) => releasePrograms.map((path) => `${id}/${path}`)),
+  ...loadLanguages().flatMap(({ id, releasePrograms }) => releasePrograms.map((path) => `${id}/${path}`)),
 ];
 
 export interface BundleOptions {
@@ -45,7 +45,7 @@ export function gradescopeBundle(kit: string, { args, salt, compilers = {}, repl
     ...outputsOf("gradescope").map((name) => [shippedPath(name), read(builtPath(name))] as const),
     ...["LICENSE", ...DECLARATIONS].map((path) => [path, read(path)] as const),
   ]);
-  for (const language of LANGUAGES.filter(({ id }) => compilers[id] !== undefined)) {
+  for (const language of loadLanguages().filter(({ id }) => compilers[id] !== undefined)) {
     const release = language.release(compilers[language.id]!);
     const advice = `Pass the course's version, or change ${language.versionFile}.`;
     const difference = versionDifference(language, release.version, `The folder of --${language.id}`, advice);
@@ -81,7 +81,7 @@ function scriptOf(kit: string, name: string): Buffer {
  */
 function entry(name: string, content: Buffer): ZippableFile {
   const mode = PROGRAMS.includes(name) || name.endsWith("-run.sh") ? 0o100755 : name === "salt" ? 0o100600 : 0o100644;
-  const level = LANGUAGES.some(({ id }) => name.startsWith(`${id}/`)) ? 4 : 9;
+  const level = loadLanguages().some(({ id }) => name.startsWith(`${id}/`)) ? 4 : 9;
   // The upper 16 bits hold the Unix mode. `>>> 0` keeps the number unsigned.
   return [content, { mtime: new Date(1980, 0, 1), os: 3, attrs: (mode << 16) >>> 0, level }];
 }

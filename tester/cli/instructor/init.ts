@@ -11,7 +11,7 @@ import { newCourse, pathOfSpec } from "../../build/installed/new-course";
 import { quoted } from "../../report/run-commands";
 import { EXIT } from "../../run/outcome";
 import type { Scope } from "../../settings";
-import { LANGUAGES } from "../../submission/languages";
+import { loadLanguages } from "../../submission/languages";
 import { say } from "../say";
 
 interface InitOptions {
@@ -42,7 +42,7 @@ function filesFor(folder: string, options: InitOptions): { files: Map<string, st
   const files = new Map<string, string | Buffer>(newCourse(kitRoot(), vendored.spec, options.scope));
   const isInstalled = options.kit === undefined && "raftlab" in wantedBy(manifestIn(folder));
   if (isInstalled) files.delete("package.json");
-  for (const kept of [".npmrc", ...LANGUAGES.map(({ versionFile }) => versionFile)])
+  for (const kept of [".npmrc", ...loadLanguages().map(({ versionFile }) => versionFile)])
     if (existsSync(join(folder, kept))) files.delete(kept);
   const isInside = pathOfSpec(...source)?.startsWith(resolve(folder) + sep) ?? true;
   if (isInstalled && isInside) return { files, install: "npm install" };

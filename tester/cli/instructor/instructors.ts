@@ -7,7 +7,7 @@ import { Option, type Command } from "commander";
 import { FORMAT_NAMES } from "../../grade/formats/formats";
 import { addOldOptions } from "./grade/old-options";
 import { SCOPES } from "../../course/scope";
-import { LANGUAGES } from "../../submission/languages";
+import { LANGUAGES } from "../../submission/language-list";
 import { collect, exitsWith, jobsOf, MEMORY, SANDBOX } from "../shared-options";
 import type { SubmissionAsked } from "../submission";
 import { newSalt } from "../../grade/salt";

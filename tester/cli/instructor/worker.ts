@@ -5,7 +5,7 @@ import { queueAddress } from "../../grade/execute/queue/address";
 import { work } from "../../grade/execute/queue/worker";
 import { EXIT } from "../../run/outcome";
 import { shown, shownLine } from "../../base/text/shown";
-import { LANGUAGES } from "../../submission/languages";
+import { loadLanguages } from "../../submission/languages";
 import { resourcesFrom, type ResourceOptions } from "./grade/options";
 import { interruptSignal } from "../interrupt";
 import { say } from "../say";
@@ -16,7 +16,7 @@ export async function worker({ queue, ...asked }: ResourceOptions & { queue: str
   const { confinement, notice } = confined;
   if (notice !== undefined) say(shown(notice));
   await work(queueAddress(queue, process.env.RAFTLAB_QUEUE_PASSWORD), {
-    kit: graderKit(await Promise.all(LANGUAGES.map(installed))),
+    kit: graderKit(await Promise.all(loadLanguages().map(installed))),
     atOnce,
     executorFor: (signal) => new LocalExecutor({ jobs: 1, timeoutMs, confinement, signal }),
     signal: interruptSignal(),

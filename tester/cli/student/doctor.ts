@@ -13,7 +13,7 @@ import { findStrict } from "../../run/sandbox/self-test";
 import { line, shown, shownLine } from "../../base/text/shown";
 import { versionDifference } from "../../submission/course-version";
 import type { Language } from "../../submission/language";
-import { LANGUAGES } from "../../submission/languages";
+import { loadLanguages } from "../../submission/languages";
 import { interruptSignal } from "../interrupt";
 import { say } from "../say";
 
@@ -92,7 +92,7 @@ export async function doctor({ memory }: { memory?: string }): Promise<number> {
   for (const sandbox of sandboxes) if (await checkSandbox({ sandbox, limits }, signal)) working.push(sandbox.kind);
   if (signal.aborted) return EXIT.unknown;
   let isHealthy = working.length === sandboxes.length;
-  for (const language of LANGUAGES)
+  for (const language of loadLanguages())
     if (!(await checkLanguage(language, { sandbox: sandboxes.at(-1)!, limits }, signal))) isHealthy = false;
   if ("missing" in strict) printRow("strict", `not available: ${strict.missing}`);
   say(

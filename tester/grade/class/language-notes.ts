@@ -6,7 +6,7 @@ import { line, shown } from "../../base/text/shown";
 import { currentCourse } from "../../course/course";
 import { isInEdition } from "../../course/editions";
 import { versionDifference } from "../../submission/course-version";
-import { languageOfFiles, LANGUAGES, type ByLanguage } from "../../submission/languages";
+import { languageOfFiles, loadLanguages, type ByLanguage } from "../../submission/languages";
 import { filesIn } from "../../submission/sources";
 import type { Candidate } from "../intake/candidate";
 import type { Listener } from "../listener";
@@ -41,7 +41,7 @@ export function noteEditions(candidates: readonly Candidate[], labs: readonly st
 
 /** Reports each compiler that grades here although the course has recorded another version. */
 export function noteOtherVersions(used: ByLanguage<string>, listener: Listener): void {
-  for (const language of LANGUAGES) {
+  for (const language of loadLanguages()) {
     const version = used[language.id];
     const difference = version && versionDifference(language, version, "This grading");
     if (difference) listener.note(shown(difference));
@@ -60,7 +60,7 @@ export function noteOwnReplicas(candidates: readonly Candidate[], listener: List
 
 /** Says so if older defaults count tests that the author of a submission in another language doesn't run. */
 export function noteOpenScope(candidates: readonly Candidate[], listener: Listener): void {
-  const other = LANGUAGES.find(({ id }) => candidates.some(({ language }) => language === id));
+  const other = loadLanguages().find(({ id }) => candidates.some(({ language }) => language === id));
   const { scope: asked, gradedScope, chargesStalls } = currentCourse();
   if (other === undefined || gradedScope === asked) return;
   const { title, scope } = other.course;

@@ -5,7 +5,7 @@ import { labPart, protocolOfLab } from "../../course/registry";
 import { protocolOf } from "../../protocols/protocols";
 import { specifiersIn } from "../../submission/imports";
 import { FILE_BYTES_MAX } from "../../submission/source-text";
-import { languageOfFiles, LANGUAGES } from "../../submission/languages";
+import { languageOfFiles, loadLanguages } from "../../submission/languages";
 import { withLent, type LentReplica } from "../../submission/lent";
 import type { GradingPlan } from "../plan";
 
@@ -19,7 +19,11 @@ export function replicaFrom(path: string | undefined, { labs }: GradingPlan): Le
     throw new UsageError(
       `Lab ${own.lab} tests the student's own replica, so it can't be graded with --replica. Choose other lab parts with --labs.`,
     );
-  return LANGUAGES.flatMap((language) => language.lentReplicaAt(path) ?? []).at(0) ?? inTypeScript(path, labs[0].lab);
+  return (
+    loadLanguages()
+      .flatMap((language) => language.lentReplicaAt(path) ?? [])
+      .at(0) ?? inTypeScript(path, labs[0].lab)
+  );
 }
 
 function inTypeScript(path: string, lab: string): LentReplica {

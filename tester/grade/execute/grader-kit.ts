@@ -3,7 +3,8 @@
  */
 import { kitHashes, kitIdentity, labHashes } from "../../run/kit-identity";
 import type { KitIdentity } from "../../run/result";
-import { LANGUAGES, type ByLanguage } from "../../submission/languages";
+import { LANGUAGES } from "../../submission/language-list";
+import type { ByLanguage } from "../../submission/languages";
 
 /**
  * The kit's hashes, and the compiler version of each language other than TypeScript that a submission uses. The hashes

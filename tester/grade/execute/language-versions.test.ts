@@ -1,6 +1,6 @@
 import { MachineFault } from "../../base/fault";
 import { folderWith } from "../../build/course/course.fixture";
-import { go } from "../../submission/go/language";
+import { go } from "../../go/index";
 import { withVersions } from "./language-versions";
 
 const CLASS = [{ "raft.ts": "export class Raft {}" }, go.control].map((files) => ({

@@ -1,4 +1,4 @@
-import type { GoProgram } from "../../engine/realm/go/program";
+import type { GoProgram } from "../../go/realm/program";
 import { FAILED_TEST, labWith, testWith } from "../grade.fixture";
 import { planLabs } from "../plan";
 import { programOf, reuseFor, withRest, type EarlierResult } from "./reuse";

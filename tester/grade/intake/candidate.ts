@@ -1,4 +1,5 @@
-import type { ByLanguage, LanguageId } from "../../submission/languages";
+import type { LanguageId } from "../../submission/language-list";
+import type { ByLanguage } from "../../submission/languages";
 import type { OpenKind } from "./ledger";
 
 /** A submission that is ready to run. If it isn't in TypeScript, it includes its compiler's version. */

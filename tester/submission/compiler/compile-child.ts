@@ -2,6 +2,7 @@
  * `node compile-child.js ROLE PROTOCOL CHECKSUM DIR` prints one line of JSON: the compiled submission, its problems, or
  * how its files have changed. With `self-test` as the role, it compiles a fixed line to check that the machine works.
  */
+import "../../load-languages";
 import { transform } from "esbuild";
 import { compile } from "./compile";
 import type { ProtocolInterface, RoleInterface } from "../../engine/realm/entries";

@@ -5,6 +5,7 @@
  *
  * `node typecheck-child.js serve` reads one request per line, and prints one such result for each.
  */
+import "../../load-languages";
 import { createInterface } from "node:readline";
 import type { ProtocolInterface, RoleInterface } from "../../engine/realm/entries";
 import { endIfOrphaned } from "../../engine/realm/orphan";

@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from "node:util";
 import { SETTINGS_FILE } from "../../../base/kit-root";
 import type { GraderKit } from "../../../grade/execute/grader-kit";
 import { shortHash } from "../../../grade/intake/submission";
-import { LANGUAGES } from "../../../submission/languages";
+import { LANGUAGES } from "../../../submission/language-list";
 
 interface Conditions {
   kit: GraderKit;

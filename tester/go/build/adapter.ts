@@ -1,0 +1,88 @@
+/**
+ * Runs the adapter, the kit's Go program that reads and rewrites a submission with go/parser and go/types
+ * (inside/adapter/).
+ */
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { MachineFault } from "../../base/fault";
+import type { InstrumentedPoint } from "../realm/points";
+import type { GoProbe } from "../realm/program";
+import type { Branch } from "../../engine/realm/program";
+import { asLent, isLent } from "../../submission/lent";
+import type { SubmittedFile } from "../../submission/taken";
+import { courseNamesIn, MISSING_NAMES } from "../course-names";
+import { headerOf } from "../header";
+import type { GoOutline } from "../outline";
+import { isCourseFile } from "../packages";
+import type { GoPlan } from "../plan";
+import { runTool, type BuildSite } from "./site";
+import { builtAdapter } from "./toolchain";
+
+interface AdapterLine {
+  file: string;
+  line: number;
+}
+
+export interface Rewritten {
+  /** The new text of each file, by name. A file that the build doesn't need is absent. */
+  texts: Record<string, string>;
+  loops: AdapterLine[];
+  points: InstrumentedPoint[];
+  /** The lines on which code for the course's tester has a mistake of its own. */
+  mistakes: AdapterLine[];
+  /** Only an instrumented rewrite has these two. */
+  branches?: Branch[];
+  probes?: GoProbe[];
+  /** The names that this Go's standard library lacks, each with the members that its package or type does have. */
+  unknown: (AdapterLine & { name: string; known: string[] })[];
+}
+
+export async function outlinesOf(files: readonly SubmittedFile[], site: BuildSite): Promise<GoOutline[]> {
+  const sources = files
+    .filter(({ name }) => name.endsWith(".go"))
+    .map((file) => ({
+      name: file.name,
+      text: file.text.replace(/^\ufeff/, ""),
+      course: isCourseFile(file) ? courseNamesIn(headerOf(file.text).package) : undefined,
+    }));
+  const outlines = await ask<GoOutline[]>("outline", sources, site);
+  // A file that is reduced to its additions loses its comments, but must stay secret if it is lent.
+  const lent = new Set(files.filter(({ text }) => isLent(text)).map(({ name }) => name));
+  return outlines.map((each) =>
+    lent.has(each.name) && !isLent(each.text) ? { ...each, text: asLent(each.text) } : each,
+  );
+}
+
+/**
+ * @param compiled the import configuration of the packages that are already compiled
+ * @param how a `plain` rewrite only redirects imports and drops test code. If it compiles and the `full` one doesn't,
+ *   the kit is at fault. An `instrumented` one is a full one in which the student's own files report what they do.
+ */
+export function rewrite(
+  plan: GoPlan,
+  compiled: string,
+  how: "plain" | "full" | "instrumented",
+  site: BuildSite,
+): Promise<Rewritten> {
+  const { packages, isService } = plan;
+  // A student can copy the marker. A course lends only the Raft under a service, so the marker exempts no other file
+  // from stalls.
+  const lendable = packages.flatMap(({ isRaft, files }) => (isService && isRaft ? files : []));
+  const lent = lendable.filter(({ text }) => isLent(text)).map(({ name }) => name);
+  const own = how === "instrumented" ? plan.sources.filter((file) => !isLent(file.text) && !isCourseFile(file)) : [];
+  const noted = own.map(({ name }) => name);
+  const testerNames = [...MISSING_NAMES, ...plan.testerNames];
+  return ask("rewrite", { packages, lent, noted, testerNames, compiled, isService, isPlain: how === "plain" }, site);
+}
+
+/** @throws MachineFault if the adapter fails. It tolerates errors in the code, so the cause may be a full disk. */
+async function ask<Answer>(command: string, request: object, site: BuildSite): Promise<Answer> {
+  const [from, to] = ["request.json", "answer.json"].map((name) => join(site.scratch, name));
+  writeFileSync(from, JSON.stringify(request));
+  const failure = await runTool(site, await builtAdapter(site.go), [command, from, to]);
+  if (failure === undefined) return JSON.parse(readFileSync(to, "utf8")) as Answer;
+  const [reason] = failure.trim().split("\n");
+  throw new MachineFault(
+    `raftlab couldn't read this Go code (${reason}), so there is no grade yet. If it fails again, tell your instructor.`,
+  );
+}

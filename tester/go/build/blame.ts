@@ -1,0 +1,103 @@
+/** Parses the Go compiler's errors, and decides whether the student or the kit caused them. */
+import { ADDED } from "../course-files";
+import { isCourseName } from "../course-names";
+import { gapSentence, missingIn } from "../gaps";
+import { headerOf } from "../header";
+import { RAFT_FOLDERS } from "../packages";
+import type { Problem } from "../../submission/compiler/problem";
+import { isLent } from "../../submission/lent";
+import type { SubmittedFile } from "../../submission/taken";
+
+export interface FailedBuild {
+  files: readonly SubmittedFile[];
+  hasOwnPersister?: boolean;
+  /** See `GoPlan`. */
+  testerNames?: readonly string[];
+  /** Whether Go's package syscall has this name on Linux. */
+  isOnLinux(name: string): boolean;
+}
+
+/** Parses the compiler's output, whose paths are relative to the submission's folder. */
+export function errorsIn(printed: string): Problem[] {
+  return printed
+    .trim()
+    .split(/\r?\n(?!\t)/)
+    .map((error) => {
+      const [, path, line, column = "1", words] =
+        /^[/\\]?(.+?\.go):(\d+)(?::(\d+))?(?:\[.*?\])?: ([^]*)/.exec(error) ?? [];
+      const text = (words ?? error).replace(/\s*\n\s*/g, "; ").replace(/RaftlabCall(?:(\()".*?", \d+, )?/g, "Call$1");
+      if (path === undefined) return { text };
+      return { file: path.replaceAll("\\", "/"), line: Number(line), column: Number(column), text };
+    });
+}
+
+/** Whether the error is in a file that the kit added. */
+function isAdded({ file }: Problem): boolean {
+  return file?.endsWith(ADDED) ?? false;
+}
+
+/** Returns the message for the first error that is the kit's fault, if any. */
+export function gapAmong(errors: readonly Problem[], build: FailedBuild): string | undefined {
+  const misfit = errors.map((error) => misfitOf(error, build)).find((each) => each !== undefined);
+  if (misfit !== undefined) return `The course's Raft doesn't build with this code (${misfit}), so there is no grade.`;
+  const gap = errors.map((error) => gapOf(error, build)).find((each) => each !== undefined);
+  return gap && gapSentence(gap);
+}
+
+/**
+ * Describes a mismatch between the course's Raft and the submission. The compiler's message may quote that Raft, so
+ * only a name is reported.
+ */
+function misfitOf({ file, line, text }: Problem, { files }: FailedBuild): string | undefined {
+  const source = files.find(({ name }) => name === file)?.text;
+  if (source === undefined || !files.some((each) => isLent(each.text))) return undefined;
+  const missing = missingIn(text, source);
+  if (!isLent(source) && !RAFT_FOLDERS.includes(missing?.pkg ?? "")) return undefined;
+  const name = missing?.name ?? /\(missing method (\w+)\)/.exec(text)?.[1];
+  return name === undefined ? `an error at ${file}:${line}` : `${file}:${line} needs ${name}, which is missing`;
+}
+
+function gapOf(error: Problem, build: FailedBuild): string | undefined {
+  const { file, line, text } = error;
+  const unbuilt = /^could not import (\S+)/.exec(text)?.[1];
+  if (unbuilt !== undefined && build.testerNames?.includes(unbuilt))
+    return `lacks the course's package ${unbuilt}, which ${file}:${line} imports`;
+  if (unbuilt !== undefined) return `can't build the package ${unbuilt} here`;
+  const twice = /^(?:method )?(\S+) (?:redeclared|already declared)/.exec(text)?.[1];
+  if (twice !== undefined && (isAdded(error) || text.includes(ADDED)))
+    return `also declares ${twice}, which conflicts with this code`;
+  return lackingName(error, build);
+}
+
+function lackingName(
+  { file, line, text }: Problem,
+  { files, hasOwnPersister, testerNames, isOnLinux }: FailedBuild,
+): string | undefined {
+  const source = files.find(({ name }) => name === file)?.text;
+  const { pkg, name } = (source === undefined ? undefined : missingIn(text, source)) ?? {};
+  if (pkg === undefined || name === undefined) return undefined;
+  // The build used the student's own persister, so the name is missing on their laptop too.
+  if (name.startsWith("Persister.") && hasOwnPersister) return undefined;
+  const missing = `lacks ${pkg}.${name}, which ${file}:${line} uses`;
+  if (pkg === "uuid") return `${missing}, although the real module may have it`;
+  if (isCourseName(pkg, name)) return `${missing} and the course provides`;
+  if (pkg === headerOf(source!).package && testerNames?.includes(name)) return `${missing} and the tests declare`;
+  return pkg === "syscall" && isOnLinux(name) ? `${missing} and Linux provides` : undefined;
+}
+
+/** Returns an error's text without the import paths that the build has made up. */
+export function plainText({ text }: Problem): string {
+  return text.replace(/"?\b(submission|raftlab)\/(\w+\/)*/g, (found) => (found[0] === '"' ? '"' : ""));
+}
+
+/**
+ * Formats the errors for the student. Errors in the kit's files are shown only if the student's own files have none.
+ */
+export function problemsAmong(errors: readonly Problem[]): Problem[] {
+  const own = errors.filter((error) => error.file !== undefined && !isAdded(error));
+  return (own.length > 0 ? own : errors).map((error) => {
+    const text = plainText(error);
+    if (error.file === undefined) return { text: `Go can't build this code: ${text}` };
+    return isAdded(error) ? { text: `The code doesn't have the course's interface: ${text}` } : { ...error, text };
+  });
+}

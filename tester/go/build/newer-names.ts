@@ -1,0 +1,109 @@
+/** Decides whether a name or a syntax that this Go lacks is a mistake, or may exist in a newer Go. */
+import { existsSync, readdirSync, statSync } from "node:fs";
+import { join, posix } from "node:path";
+import { KitGap, MachineFault, type KitFault } from "../../base/fault";
+import { distance } from "../../base/usage-error";
+import type { Problem } from "../../submission/compiler/problem";
+import type { SubmittedFile } from "../../submission/taken";
+import type { Use } from "../plan";
+import { isPublicPath, type Toolchain } from "./toolchain";
+
+/**
+ * The names that Go 1.25 and 1.26 add, and that look like typos of older ones. Go lists its additions in its `api`
+ * folder.
+ */
+const LOOKALIKES =
+  /^(reflect\.(Type|Value)\.(Fields|Methods)|reflect\.Type\.(Ins|Outs)|(fs|fstest\.MapFS)\.Lstat|types\.FieldVar|unicode\.(Cn|LC))$/;
+
+/**
+ * The language's additions since Go 1.24, each with the error of an older compiler. The adapter finds promoted fields.
+ */
+const SYNTAX = [
+  { since: 26, name: "new with a value", error: /is not a type/, code: /\bnew\(/ },
+  {
+    since: 26,
+    name: "a constraint that refers to its own type",
+    error: /^invalid recursive type/,
+    code: /\w\[\w+ \w+\[/,
+  },
+  { since: 27, name: "a generic method", error: /method must have no type parameters/, code: /./ },
+  { since: 27, name: "type inference in this place", error: /generic function \S+ without instantiation/, code: /./ },
+];
+
+/** The newest Go whose additions are in the table. */
+const MINOR_KNOWN = Math.max(...SYNTAX.map(({ since }) => since));
+
+/** Errors that no new syntax explains. Names in the library are judged separately. */
+const MISTAKE = /^undefined: |^missing return|(declared|imported( as \S+)?) and not used|^too many errors/;
+
+/**
+ * If go.mod names a Go that is newer than both the compiler and the table, returns the first error that it may accept.
+ */
+export function unknownSyntaxIn(
+  errors: readonly Problem[],
+  language: number | undefined,
+  { minor }: Pick<Toolchain, "minor">,
+): Use | undefined {
+  if (language === undefined || language <= Math.max(minor, MINOR_KNOWN)) return undefined;
+  const { file, line = 0, text } = errors.find((error) => !MISTAKE.test(error.text)) ?? {};
+  return file === undefined ? undefined : { file, line, name: `what may be a feature of Go 1.${language} (${text})` };
+}
+
+/** Returns the first of these errors that a newer Go may accept. */
+export function newerSyntaxIn(
+  errors: readonly Problem[],
+  files: readonly SubmittedFile[],
+  { minor }: Pick<Toolchain, "minor">,
+): Use | undefined {
+  for (const { file = "", line = 0, text } of errors) {
+    const source = files.find(({ name }) => name === file)?.text.split("\n")[line - 1] ?? "";
+    const found = SYNTAX.find(({ since, error, code }) => minor < since && error.test(text) && code.test(source));
+    if (found !== undefined) return { file, line, name: found.name };
+  }
+  return undefined;
+}
+
+/** Whether two names differ only in case, and in one missing, extra or wrong letter or two swapped ones. */
+function isTypo(name: string, known: string): boolean {
+  const [typed, meant] = [name.toLowerCase(), known.toLowerCase()];
+  if (Math.abs(typed.length - meant.length) > 1) return false;
+  const swappedAt = (i: number): string => meant.slice(0, i) + meant.charAt(i + 1) + meant[i] + meant.slice(i + 2);
+  return distance(typed, meant) <= 1 || [...meant].some((_, i) => swappedAt(i) === typed);
+}
+
+/** Takes a name such as `sync.WaitGroup.Go`, and the members that its package or type does have. */
+export function mayBeNewer({ name, known }: { name: string; known: readonly string[] }): boolean {
+  return LOOKALIKES.test(name) || !known.some((each) => isTypo(name.split(".").at(-1)!, each));
+}
+
+/**
+ * Whether a newer Go may have this package: a new folder in an existing one, unlike `fmtt`, or `rand` for `math/rand`.
+ */
+export function mayBecomeStandard({ root }: Pick<Toolchain, "root">, path: string): boolean {
+  const [parent, name] = [join(root, "src", path, ".."), posix.basename(path)];
+  if (!isPublicPath(path) || !existsSync(parent) || !statSync(parent).isDirectory()) return false;
+  const siblings = readdirSync(parent).filter(isPublicPath);
+  // A number makes a new version, as in math/rand/v2 and crypto/sha3.
+  const isVersionOf = (known: string): boolean => /\d$/.test(name) && /\d$/.test(known) && name !== known;
+  return !siblings.some((each) => !isVersionOf(each) && (isTypo(name, each) || existsSync(join(parent, each, name))));
+}
+
+/**
+ * Returns the error for code that may compile on the student's machine. Another attempt helps only if the course's Go
+ * is newer.
+ *
+ * @param course the version that the course has recorded, such as `1.26.3`
+ */
+export function notInThisGo(
+  { file, line, name }: Use,
+  { version, minor }: Pick<Toolchain, "version" | "minor">,
+  course: string | undefined,
+): KitFault {
+  const lacks = (go: string): string => `${file}:${line} uses ${name}, which ${go} doesn't have, so there is no grade`;
+  const installed = `this machine's ${version}`;
+  if (Number(course?.split(".")[1]) > minor)
+    return new MachineFault(`${lacks(installed)} yet. Install the course's Go ${course}, and run the command again.`);
+  return new KitGap(
+    `${lacks(course === undefined ? installed : `the course's Go ${course}`)}. The code must avoid this feature.`,
+  );
+}

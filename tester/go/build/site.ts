@@ -1,0 +1,27 @@
+/** Runs the tools of one Go build, which share its sandbox, its limits and its folder. */
+import type { Problem } from "../../submission/compiler/problem";
+import type { ToolRunner } from "../../submission/language";
+import { TARGET, type Toolchain } from "./toolchain";
+
+export interface BuildSite {
+  go: Toolchain;
+  /** The only folder that the tools write to. */
+  scratch: string;
+  runner: ToolRunner;
+}
+
+/** The build has exceeded its limit on time or memory. */
+export class OverLimit extends Error {
+  constructor(readonly problem: Problem) {
+    super(problem.text);
+  }
+}
+
+/** Returns undefined if the tool succeeds, and its output if it fails. @throws OverLimit */
+export async function runTool(site: BuildSite, program: string, args: readonly string[]): Promise<string | undefined> {
+  const { go, scratch, runner } = site;
+  const env = { ...TARGET, GOMAXPROCS: "2" };
+  const end = await runner.run({ line: [program, ...args], env, reads: [go.tools, go.cache], scratch });
+  if (end.kind === "excess") throw new OverLimit(end.problem);
+  return end.kind === "done" ? undefined : end.printed;
+}

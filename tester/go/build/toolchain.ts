@@ -1,0 +1,163 @@
+/** Finds the installed Go toolchain. The `go` command builds only the standard library and the kit's packages. */
+import { execFile } from "node:child_process";
+import { randomUUID } from "node:crypto";
+import { existsSync, readdirSync, readFileSync, realpathSync, renameSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { MachineFault } from "../../base/fault";
+import { kitRoot, projectRoot } from "../../base/kit-root";
+import { BUILT } from "../../base/outputs";
+import { checksumOf } from "../../submission/compiler/checksum";
+import { MINOR_MIN } from "../constraints";
+import { recordedVersion } from "../recorded-version";
+
+/** The kit's own Go module, relative to the kit. It replaces the course's packages, and runs a submission. */
+export const GO_INSIDE = "tester/go/inside";
+
+function advice(): string {
+  return `install Go ${recordedVersion() ?? `1.${MINOR_MIN} or later`} from https://go.dev/dl/ and add it to your PATH`;
+}
+
+export const TARGET = { GOOS: "wasip1", GOARCH: "wasm" } as const;
+
+/** Overrides the user's environment, so that no setting changes the build and nothing is ever downloaded. */
+const SETTINGS = {
+  ...TARGET,
+  CGO_ENABLED: "0",
+  GO111MODULE: "on",
+  GOENV: "off",
+  GOEXPERIMENT: "",
+  GOFLAGS: "",
+  GOWASM: "",
+  GOPROXY: "off",
+  GOWORK: "off",
+};
+
+/** The value of `GOTOOLCHAIN` that selects the Go on the PATH. */
+const LOCAL = "local";
+
+export interface Toolchain {
+  /** The Go version, such as `go1.26.3`. */
+  version: string;
+  minor: number;
+  /** The value of `GOTOOLCHAIN` that selects this Go. */
+  pin: string;
+  root: string;
+  /** The folder of the compiler and the linker. */
+  tools: string;
+  /** The folder of Go's compiled packages. */
+  cache: string;
+}
+
+/** Runs `go` in the course's folder, because a version manager such as goenv obeys the nearest `.go-version`. */
+async function go(args: readonly string[], settings: NodeJS.ProcessEnv): Promise<string> {
+  const options = { cwd: projectRoot(), env: { ...process.env, ...settings }, windowsHide: true };
+  try {
+    return (await promisify(execFile)("go", args, options)).stdout;
+  } catch (error) {
+    const { code, stderr, message } = error as NodeJS.ErrnoException & { stderr?: string };
+    if (code === "ENOENT") throw new MachineFault(`This submission is written in Go: ${advice()}.`);
+    const { GOTOOLCHAIN: pin = LOCAL } = settings;
+    const reason = (stderr || message)
+      .trim()
+      .split("\n")
+      .at(pin === LOCAL ? 0 : -1);
+    if (pin === LOCAL) throw new MachineFault(`Go doesn't work here (${reason}): ${advice()}.`);
+    throw new MachineFault(
+      `GOTOOLCHAIN selects ${pin}, which doesn't work here (${reason}). raftlab never downloads Go. Run go version to download it, or set GOTOOLCHAIN=local.`,
+    );
+  }
+}
+
+function minorOf(version: string): number {
+  return Number(/go1\.(\d+)/.exec(version)?.[1] ?? 0);
+}
+
+/**
+ * Returns the release that the user has pinned with `GOTOOLCHAIN`, without a suffix that would let a go.mod choose
+ * another. A release that is too old for the kit serves other projects, so it is ignored.
+ */
+async function pinned(): Promise<string> {
+  // Go answers exactly this command itself, without switching to another release.
+  const [release] = (await go(["env", "GOTOOLCHAIN"], {})).trim().split("+");
+  return minorOf(release) >= MINOR_MIN ? release : LOCAL;
+}
+
+function settingsOf({ pin, cache }: Toolchain): NodeJS.ProcessEnv {
+  return { ...SETTINGS, GOTOOLCHAIN: pin, GOCACHE: cache };
+}
+
+let found: Toolchain | undefined;
+
+/** @throws MachineFault if Go is missing or too old */
+export async function toolchain(): Promise<Toolchain> {
+  if (found !== undefined) return found;
+  const pin = await pinned();
+  const printed = await go(["env", "GOVERSION", "GOROOT", "GOTOOLDIR", "GOCACHE"], { ...SETTINGS, GOTOOLCHAIN: pin });
+  const [version, root, tools, cache] = printed.split(/\r?\n/);
+  const minor = minorOf(version);
+  if (minor < MINOR_MIN) throw new MachineFault(`This machine's version of Go is too old: ${advice()}.`);
+  // Go has no cache for a user without a home directory.
+  const own = cache === "off" ? join(projectRoot(), BUILT, "go", "cache") : cache;
+  return (found = { version, minor, pin, root, tools: realpathSync(tools), cache: own });
+}
+
+export function isPublicPath(path: string): boolean {
+  return /^[a-z][a-z0-9]*(\/[a-z0-9]+)*$/.test(path) && !/(^|\/)(cmd|internal|vendor|testdata|cgo)(\/|$)/.test(path);
+}
+
+/**
+ * Whether a path is a standard library package that a submission may import. A folder such as `container` is not a
+ * package.
+ */
+export function isStandard({ root }: Pick<Toolchain, "root">, path: string): boolean {
+  const folder = join(root, "src", path);
+  return isPublicPath(path) && existsSync(folder) && readdirSync(folder).some((name) => name.endsWith(".go"));
+}
+
+/** Whether Go's package syscall declares this name for Linux. It has far fewer names for WebAssembly. */
+export function isOnLinux({ root }: Toolchain, name: string): boolean {
+  const folder = join(root, "src", "syscall");
+  const declaration = new RegExp(`^(func |type |\\t)${name}\\b`, "m");
+  const files = readdirSync(folder).filter((file) => /_(linux|linux_amd64|unix)\.go$/.test(file));
+  return files.some((file) => declaration.test(readFileSync(join(folder, file), "utf8")));
+}
+
+/**
+ * Compiles the kit's packages and these standard packages, unless they are in Go's cache.
+ *
+ * @returns the import configuration that tells the compiler and the linker where each package is
+ */
+export function compiledPackages(tools: Toolchain, standard: readonly string[]): Promise<string> {
+  const line = "{{if .Export}}packagefile {{.ImportPath}}={{.Export}}{{end}}";
+  const options = ["-e", "-deps", "-export", "-trimpath", "-buildvcs=false", "-p=2", "-f", line];
+  return go(["list", "-C", join(kitRoot(), GO_INSIDE), ...options, "./...", ...standard], settingsOf(tools));
+}
+
+/** The build in progress, which concurrent callers share. */
+let adapter: Promise<string> | undefined;
+
+/**
+ * Returns the path of the adapter. It is built once for each version of its sources and of Go, and kept in Go's cache.
+ */
+export function builtAdapter(tools: Toolchain): Promise<string> {
+  return (adapter ??= buildAdapter(tools).finally(() => (adapter = undefined)));
+}
+
+async function buildAdapter(chain: Toolchain): Promise<string> {
+  const { version, tools, cache } = chain;
+  const folder = join(kitRoot(), GO_INSIDE, "adapter");
+  const names = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter((name) => name.endsWith(".go"));
+  const sources = names.sort().map((name) => ({ name, contents: readFileSync(join(folder, name), "utf8") }));
+  const key = checksumOf([{ name: version, contents: tools }, ...sources]);
+  // Windows needs the extension, and other systems ignore it.
+  const program = join(cache, "raftlab", `adapter-${key.slice(0, 16)}.exe`);
+  if (existsSync(program)) return program;
+  const draft = `${program}.${randomUUID()}`;
+  const options = ["-trimpath", "-buildvcs=false", "-ldflags=-s", "-p=2", "-o", draft];
+  await go(["build", "-C", folder, ...options], { ...settingsOf(chain), GOOS: "", GOARCH: "" });
+  // Another process may have finished first, and Windows can't replace a running program.
+  if (existsSync(program)) rmSync(draft);
+  else renameSync(draft, program);
+  return program;
+}

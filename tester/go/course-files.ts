@@ -1,0 +1,54 @@
+/** Provides the kit's replacements for the course's files, which are compiled into the submission's packages. */
+import type { SubmittedFile } from "../submission/taken";
+
+/** The suffix of every file name that the kit adds. */
+export const ADDED = "raftlab.go";
+
+export interface PlannedFile extends SubmittedFile {
+  /**
+   * Only the submission's files are instrumented. A `fallback` keeps the declarations that the submission lacks, and an
+   * `on-demand` file those that it lacks and uses.
+   */
+  origin: "submission" | "kit" | "fallback" | "on-demand";
+  /** If set, a `fallback` supplies only these methods, in place of the submission's own with the same signature. */
+  replaces?: string[];
+  /** The path that replaces each of these imports. */
+  imports?: Record<string, string>;
+}
+
+export interface CoursePackage {
+  folder: string;
+  name: string;
+}
+
+export class CourseFiles {
+  /** @param kitFile returns the source of a file in the kit's Go module, given its path */
+  constructor(private readonly kitFile: (path: string) => string) {}
+
+  /** Returns the kit's persister. Unless it `copies`, it shares its slices with the caller. */
+  persister(into: CoursePackage, copies: boolean): PlannedFile {
+    const source = this.kitFile("tester1/persister.go").replace("raftlabShares = false", `raftlabShares = ${!copies}`);
+    return fallback(into, "persister", source);
+  }
+
+  /** Returns the kit's copy of a course package, rewritten to import the other packages with `prefix`. */
+  standIn(folder: string, path: string, prefix: string): SubmittedFile {
+    const text = this.kitFile(path).replace(/"raftlab\//g, `"${prefix}`);
+    return { name: `${folder}/stand-in-${ADDED}`, text: `//go:build go1.21\n\n${text}` };
+  }
+
+  /** Returns the files of package tester1, except for the persister. */
+  tester(into: CoursePackage): PlannedFile[] {
+    return ["annotations", "names", "clients"].map((file) => fallback(into, file, this.kitFile(`tester1/${file}.go`)));
+  }
+
+  /** Returns the names that the course's tester declares in a student's package. */
+  names(into: CoursePackage, of: string): PlannedFile {
+    return { ...fallback(into, "names", this.kitFile(`${of}/names.go`)), origin: "on-demand" };
+  }
+}
+
+function fallback(into: CoursePackage, file: string, source: string): PlannedFile {
+  const text = `//go:build go1.21\n\n${source.replace(/^package \w+/m, `package ${into.name}`)}`;
+  return { name: `${into.folder}/${file}-${ADDED}`, text, origin: "fallback" };
+}

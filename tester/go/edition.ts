@@ -1,0 +1,142 @@
+/** Detects which skeleton a submission was written for, and which lab parts the kit can test with it. */
+import { posix } from "node:path";
+import type { RoleInterface } from "../engine/realm/entries";
+import type { GoProgram, GoFeature } from "./realm/program";
+import type { CourseEdition, TestNeeds } from "../submission/language";
+import type { SubmittedFile } from "../submission/taken";
+import { gapOfExtension } from "./gaps";
+import { codeOf } from "./header";
+import { isCourseFile, KV_FOLDER, RAFT_FOLDERS, SERVICE_FOLDERS } from "./packages";
+import type { GoService } from "../submission/language-list";
+import { asksToInstall, takesSnapshots, type SkeletonClues, type Skeleton } from "./skeletons/skeleton";
+import { SKELETONS } from "./skeletons/skeletons";
+import { hasRaft, missingNames, unknownSkeleton } from "./unknown-skeleton";
+
+/** What to build: Raft alone, the key/value store of Lab 3, or a service whose Go packages a lab lists. */
+export type GoTarget = "raft" | "kv" | GoService;
+
+type TargetOrGap = { target: GoTarget } | { gap: string };
+
+/** A submission's files, and the skeleton that they show. */
+interface Edition {
+  files: readonly SubmittedFile[];
+  clues: SkeletonClues;
+  skeleton: Skeleton;
+}
+
+/** Each completes the sentence "The skeleton has no …". */
+const PARTS: Readonly<Record<GoFeature, string>> = {
+  persistence: "persister",
+  snapshots: "Snapshot method",
+  store: "package kvraft",
+  "store-snapshots": "snapshots in its store",
+  services: "package for this lab",
+};
+
+/** Returns the folder of the Raft package. If the submission has none, returns where it would be. */
+export function raftFolderIn(files: readonly SubmittedFile[]): string {
+  const folders = files.map(({ name }) => posix.dirname(name));
+  const rafts = folders.filter((_, i) => files[i].name.endsWith("/raft.go"));
+  const service = folders.find((folder) => SERVICE_FOLDERS.includes(posix.basename(folder)));
+  const older = service === undefined ? folders.find((folder) => posix.basename(folder) === KV_FOLDER) : undefined;
+  const usual = rafts.find((folder) => RAFT_FOLDERS.includes(posix.basename(folder)));
+  return usual ?? rafts[0] ?? posix.join(posix.dirname(service ?? older ?? ""), RAFT_FOLDERS[older ? 1 : 0]);
+}
+
+export function cluesIn(files: readonly SubmittedFile[]): SkeletonClues {
+  const folder = raftFolderIn(files);
+  const own = files.filter((file) => file.name.endsWith(".go") && !isCourseFile(file));
+  const raft = own.filter(({ name }) => posix.dirname(name) === folder);
+  const code = (among: readonly SubmittedFile[]): string => among.map(({ text }) => codeOf(text)).join("\n");
+  return {
+    folder: posix.basename(folder),
+    raft: code(raft),
+    all: code(own),
+    commented: raft.map(({ text }) => text).join("\n"),
+    tester: code(files.filter(isCourseFile)),
+  };
+}
+
+function editionOf(files: readonly SubmittedFile[]): Edition {
+  const clues = cluesIn(files);
+  return { files, clues, skeleton: closestSkeleton(clues) };
+}
+
+export function skeletonOf(files: readonly SubmittedFile[]): Skeleton {
+  return editionOf(files).skeleton;
+}
+
+/** A Raft that has the interface for snapshots can be tested with them, whatever its skeleton. */
+function closestSkeleton(clues: SkeletonClues): Skeleton {
+  const closest = SKELETONS.find((each) => each.fits(clues))!;
+  const skeleton = asksToInstall(clues) ? { ...closest, installsAtOnce: false } : closest;
+  const hasMore = takesSnapshots(clues) && skeleton.persister !== undefined;
+  return hasMore ? { ...skeleton, parts: [...skeleton.parts, "snapshots", "store-snapshots"] } : skeleton;
+}
+
+export function familyOf({ title, family = title }: Skeleton): string {
+  return family;
+}
+
+/** Returns why these tests can't run on a skeleton, if they can't. */
+function gapInParts(
+  skeleton: GoProgram["go"]["skeleton"],
+  role: string,
+  tests: readonly TestNeeds[],
+): string | undefined {
+  const needs: [GoFeature, boolean][] = [
+    ["services", role !== "raft" && role !== "kv"],
+    ["store", role === "kv"],
+    ["store-snapshots", role === "kv" && tests.some(({ maxRaftState = -1 }) => maxRaftState >= 0)],
+    ["snapshots", role === "raft" && tests.some(({ snapshotEvery }) => snapshotEvery !== undefined)],
+    ["persistence", tests.some(({ faults }) => faults?.includes("restart"))],
+  ];
+  const [part] = needs.find(([each, isNeeded]) => isNeeded && !skeleton.parts.includes(each)) ?? [];
+  return part && `The skeleton of ${skeleton.title} has no ${PARTS[part]}, so this lab part gets no grade.`;
+}
+
+/** Returns why a program that builds can't be graded with these tests, if it can't. */
+export function gapInProgram({ go, role, hasOwnMessages }: GoProgram, tests: readonly TestNeeds[]): string | undefined {
+  return hasOwnMessages ? undefined : gapInParts(go.skeleton, role, tests);
+}
+
+/** Returns the build target for a role, or a message that explains why the submission can't be graded in that role. */
+export function targetOf(role: RoleInterface, files: readonly SubmittedFile[]): TargetOrGap {
+  return targetIn(editionOf(files), role, []);
+}
+
+function targetIn({ files, clues, skeleton }: Edition, role: RoleInterface, tests: readonly TestNeeds[]): TargetOrGap {
+  const name = role === "raft" ? role : role.name;
+  const table = role === "raft" ? undefined : (role.languages?.go as GoService | undefined);
+  if (table !== undefined && skeleton.parts.includes("services")) {
+    const gap = gapOfExtension(files, table);
+    return gap === undefined ? { target: table } : { gap };
+  }
+  const missing = missingNames(skeleton, clues);
+  if (missing.length > 0) return { gap: unknownSkeleton(skeleton, clues, `this code lacks ${missing.join(", ")}`) };
+  if (table === undefined && name !== "raft" && name !== "kv")
+    return { gap: "raftlab doesn't support this lab in Go, so there is no grade." };
+  const gap = gapInParts(skeleton, name, tests);
+  if (gap !== undefined) return { gap: `${gap} ${skeleton.untaken}` };
+  return name === "raft" ? { target: name } : storeOf(skeleton, clues);
+}
+
+function storeOf({ allows }: Skeleton, clues: SkeletonClues): TargetOrGap {
+  const gap = "This store has no Raft, which its course allows, so there is no grade. Lend it one with --replica.";
+  return allows.includes("store-without-raft") && !hasRaft(clues) ? { gap } : { target: "kv" };
+}
+
+export function courseEditionOf(files: readonly SubmittedFile[]): CourseEdition {
+  const edition = editionOf(files);
+  const { clues, skeleton } = edition;
+  const isKnown = missingNames(skeleton, clues).length === 0;
+  return {
+    title: isKnown ? skeleton.title : "an unknown skeleton",
+    numbering: skeleton.numbering,
+    untaken: skeleton.untaken,
+    gapIn(role, tests) {
+      const found = targetIn(edition, role, tests);
+      return "gap" in found ? found.gap : undefined;
+    },
+  };
+}

@@ -1,0 +1,73 @@
+/**
+ * Detects gaps: things that a student's course or laptop has but the kit lacks. A gap results in no grade, never in a
+ * zero.
+ */
+import { posix } from "node:path";
+import { OWN_COPY } from "./realm/warnings";
+import type { SubmittedFile } from "../submission/taken";
+import { codeOf, headerOf } from "./header";
+import type { GoService } from "../submission/language-list";
+
+/** The course's packages for which the kit has no stand-in, matched by path suffix. */
+const OTHER_PACKAGES = /(^|\/)(models1?|porcupine|tester1\/\w+)$/;
+
+/** Returns the message for a gap. `what` completes the sentence "raftlab …". */
+export function gapSentence(what: string): string {
+  return `raftlab ${what}, so there is no grade. This is a limitation of raftlab.`;
+}
+
+export function isCoursePackage(folder: string): boolean {
+  return OTHER_PACKAGES.test(folder);
+}
+
+/** Goes into the platforms' files, so it quotes nothing of the run, which may have had a hidden seed. */
+const DOUBT = gapSentence(
+  "gives each client and server its own copy of the global variables. A test failed, and would be unfair if ids come from one of them",
+);
+
+/** Returns why there is no grade, if a text warns of a global whose ids may repeat. */
+export function doubtAbout(what: string): string | undefined {
+  return OWN_COPY.test(what) ? DOUBT : undefined;
+}
+
+/**
+ * An optional exercise in the Go course: students change the shard tester to keep the configuration in a replicated
+ * store.
+ */
+const EXTENDED = { tester: "shardkv1/test.go", line: /\bMakeConfig\(.*\bkvraft/ };
+
+function isExtended({ name, text }: SubmittedFile): boolean {
+  return name.endsWith(EXTENDED.tester) && EXTENDED.line.test(codeOf(text));
+}
+
+/** Returns why a service can't be graded, if its packages were written for the extended tester. */
+export function gapOfExtension(files: readonly SubmittedFile[], { classes }: GoService): string | undefined {
+  const folder = posix.dirname(EXTENDED.tester);
+  const isAffected = Object.values(classes).some((each) => "package" in each && each.package.startsWith(folder));
+  if (!isAffected || !files.some(isExtended)) return undefined;
+  return `${EXTENDED.tester} was changed to start a replicated store for the configuration. raftlab runs only the course's single-server store, so there is no grade. Use the version from before that extension.`;
+}
+
+/** A name that the compiler reports as undefined. A member is written `Type.Member`. */
+export interface UndefinedName {
+  /** The last element of the package's path, or the name of the file's own package. */
+  pkg: string;
+  name: string;
+}
+
+const UNDEFINED = /^undefined: (?:(\w+)\.)?(\w+)/;
+const NO_MEMBER = /\(type \*?(?:"?[\w/]*?(\w+)"?\.)?(\w+) has no (?:field or )?method (\w+)/;
+const NO_FIELD = /^unknown field (\w+) in struct literal of type (?:"?[\w/]*?(\w+)"?\.)?(\w+)/;
+
+/** Returns the name that a compiler error in this file reports as missing, if any. */
+export function missingIn(error: string, source: string): UndefinedName | undefined {
+  const header = headerOf(source);
+  const named = (alias: string | undefined, name: string): UndefinedName => {
+    const path = header.imports.find((each) => each.alias === alias)?.path;
+    return { pkg: path === undefined ? (alias ?? header.package) : posix.basename(path), name };
+  };
+  const [plain, member, field] = [UNDEFINED, NO_MEMBER, NO_FIELD].map((pattern) => pattern.exec(error));
+  if (plain !== null) return named(plain[1], plain[2]);
+  if (member !== null) return named(member[1], `${member[2]}.${member[3]}`);
+  return field === null ? undefined : named(field[2], `${field[3]}.${field[1]}`);
+}

@@ -1,0 +1,71 @@
+/** The entry of Go's support: the kit's `Language` interface, implemented for Go. */
+import type { GoProgram } from "./realm/program";
+import { LoadedGo } from "./realm/realm";
+import { withGoNames, withGoWarnings } from "./realm/warnings";
+import type { Language } from "../submission/language";
+import { GO } from "../submission/language-list";
+import { buildGo } from "./build/build";
+import { toolchain } from "./build/toolchain";
+import { GO_CONTROL_FILES } from "./control";
+import { courseEditionOf, gapInProgram } from "./edition";
+import { findGo, moduleAround } from "./find";
+import { doubtAbout } from "./gaps";
+import { lentReplicaAt } from "./lent-replica";
+import { isCourseFile, PERSISTER_FILE } from "./packages";
+import { placeOfGo } from "./place";
+import { recordedVersion, VERSION_FILE } from "./recorded-version";
+import { GO_PROGRAMS, releaseAt } from "./release";
+import { GO_SYNTAX } from "./syntax";
+import { takeGo } from "./take";
+
+export const go: Language<"go"> = {
+  ...GO,
+  course: { scope: "go-labs", title: "MIT's Go labs" },
+  editionOf: courseEditionOf,
+
+  place: placeOfGo,
+  take(tree, folder) {
+    const place = findGo(tree, folder);
+    return place && takeGo(tree, place);
+  },
+  isCourseFile,
+  replacedIn(files, holdsToSkeleton) {
+    const isRestored = holdsToSkeleton && files.some(({ name }) => name.endsWith(`/${PERSISTER_FILE}`));
+    const persister = isRestored ? `, and the original methods of ${PERSISTER_FILE}` : "";
+    return `The grader uses its own labrpc and labgob${persister}, so changes to those have no effect.`;
+  },
+  folderAround: moduleAround,
+  lentReplicaAt,
+
+  version: async () => (await toolchain()).version,
+  versionFile: VERSION_FILE,
+  recordedVersion,
+  containerFeature: "ghcr.io/devcontainers/features/go:1",
+  build: buildGo,
+  gapIn: gapInProgram,
+  identityOf: ({ go, liberties }: GoProgram) => [go.version, go.skeleton, liberties, go.environment],
+  control: GO_CONTROL_FILES,
+  release: releaseAt,
+  releasePrograms: GO_PROGRAMS,
+
+  load: (program: GoProgram) => new LoadedGo(program),
+  // Events are slower in Go, and a program that polls has ten times as many events.
+  cpuFactor: 12,
+  eventWeight: 5,
+  // One seed is enough, because its audits and walks add many runs.
+  quickSeeds: 1,
+  comparingShare: 0.25,
+  // Explaining a trace needs many times its size in memory.
+  traceMax: 16_000_000,
+  polls: true,
+  // A send on applyCh blocks until the service receives it.
+  waitsForService: true,
+  hasThreads: true,
+
+  syntax: GO_SYNTAX,
+  reword: withGoWarnings,
+  withOwnNames: withGoNames,
+  doubtAbout,
+  oftenRunsAway:
+    "a request that is retried forever, goroutines that keep starting each other, or a slice that only grows.",
+};

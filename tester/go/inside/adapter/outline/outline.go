@@ -1,0 +1,129 @@
+// Package outline lists what the planner of a build needs to know about each file. tester/go/outline.ts has the same types.
+package outline
+
+import (
+	"go/ast"
+	"go/types"
+	"path"
+	"strings"
+
+	"adapter/syntax"
+)
+
+// Source is one file of a submission.
+type Source struct {
+	Name, Text string
+	// Set if the file is part of the course's tester, or a test file.
+	Course *CourseNames
+}
+
+// Outline describes one file.
+type Outline struct {
+	Name       string     `json:"name"`
+	Text       string     `json:"text"`
+	Package    string     `json:"package"`
+	Imports    []Mention  `json:"imports"`
+	Directives []Mention  `json:"directives"`
+	Declared   []string   `json:"declared"`
+	Fields     []string   `json:"fields"`
+	Functions  []Function `json:"functions"`
+}
+
+// Mention is an import path or a directive, with its line.
+type Mention struct {
+	Text string `json:"text"`
+	Line int    `json:"line"`
+}
+
+// Function is a declared function or method.
+type Function struct {
+	Name       string `json:"name"`
+	IsVariadic bool   `json:"isVariadic"`
+	Request    string `json:"request"`
+}
+
+// Files outlines each file. It reduces a file of the course's tester to the student's additions, or omits it if there are none.
+func Files(sources []Source) []Outline {
+	trees, own, testers := map[string]*ast.File{}, map[string][]*ast.File{}, map[string][]*ast.File{}
+	for _, source := range sources {
+		trees[source.Name], _ = syntax.Parse(source.Name, source.Text)
+		if folder := path.Dir(source.Name); source.Course == nil {
+			own[folder] = append(own[folder], trees[source.Name])
+		} else {
+			testers[folder] = append(testers[folder], trees[source.Name])
+		}
+	}
+	outlines := []Outline{}
+	for _, source := range sources {
+		tree := trees[source.Name]
+		if folder := path.Dir(source.Name); source.Course != nil {
+			if source.Text = additions(source, tree, testers[folder], own[folder]); source.Text == "" {
+				continue
+			}
+			tree, _ = syntax.Parse(source.Name, source.Text)
+		}
+		outlines = append(outlines, Outline{
+			source.Name, source.Text, tree.Name.Name, imports(tree), directives(tree), declared(tree), fields(tree), functions(tree),
+		})
+	}
+	return outlines
+}
+
+func imports(tree *ast.File) []Mention {
+	found := []Mention{}
+	for _, spec := range tree.Imports {
+		if path := syntax.Path(spec); path != "" {
+			found = append(found, Mention{path, syntax.At(spec.Path.Pos()).Line})
+		}
+	}
+	return found
+}
+
+func directives(tree *ast.File) []Mention {
+	found := []Mention{}
+	for _, group := range tree.Comments {
+		for _, comment := range group.List {
+			if strings.HasPrefix(comment.Text, "//go:") {
+				found = append(found, Mention{strings.Fields(comment.Text)[0], syntax.At(comment.Pos()).Line})
+			}
+		}
+	}
+	return found
+}
+
+func declared(tree *ast.File) []string {
+	found := []string{}
+	for name := range syntax.Declared(tree.Decls...) {
+		found = append(found, name)
+	}
+	return found
+}
+
+func fields(tree *ast.File) []string {
+	found := []string{}
+	for spec := range syntax.All[*ast.TypeSpec](tree) {
+		if structure, is := spec.Type.(*ast.StructType); is {
+			for _, field := range structure.Fields.List {
+				for _, name := range field.Names {
+					found = append(found, spec.Name.Name+"."+name.Name)
+				}
+			}
+		}
+	}
+	return found
+}
+
+func functions(tree *ast.File) []Function {
+	found := []Function{}
+	for decl := range syntax.All[*ast.FuncDecl](tree) {
+		function := Function{Name: syntax.FunctionName(decl)}
+		for _, parameter := range decl.Type.Params.List {
+			_, function.IsVariadic = parameter.Type.(*ast.Ellipsis)
+		}
+		if decl.Recv != nil && decl.Name.IsExported() && decl.Type.Params.NumFields() == 2 && decl.Type.Results == nil {
+			function.Request = types.ExprString(decl.Type.Params.List[0].Type)
+		}
+		found = append(found, function)
+	}
+	return found
+}

@@ -1,0 +1,85 @@
+/** Reads the course's own Go Raft, and substitutes it for the student's package in a submission. */
+import { statSync } from "node:fs";
+import { posix } from "node:path";
+import { typedText } from "../base/typed-path";
+import { UsageError } from "../base/usage-error";
+import { FolderTree } from "../submission/folder-tree";
+import { asLent, type LentReplica } from "../submission/lent";
+import { MemoryTree } from "../submission/memory-tree";
+import { FILE_BYTES_MAX } from "../submission/source-text";
+import type { SubmittedFile } from "../submission/taken";
+import { byName, Refusal, type Tree } from "../submission/tree";
+import { familyOf, raftFolderIn, skeletonOf } from "./edition";
+import { FolderListings, RAFT_FILE } from "./find";
+import { headerOf } from "./header";
+import { API_FOLDER, importedBy, isCourseFile } from "./packages";
+import { takeGo } from "./take";
+
+/** The package's name, and its folder in a bundle. */
+const [PACKAGE, BUNDLED] = ["raft", "replica"];
+
+/** Reads the Raft at `path`, which is a .go file or the package's folder. @throws UsageError */
+export function lentReplicaAt(path: string): LentReplica | undefined {
+  const isFolder = statSync(path, { throwIfNoEntry: false })?.isDirectory() ?? false;
+  if (!isFolder && !path.endsWith(".go")) return undefined;
+  const tree = isFolder ? new FolderTree(path) : new MemoryTree({ [RAFT_FILE]: typedText(path, FILE_BYTES_MAX) });
+  const raft = packageIn(tree, path);
+  for (const file of raft) if (!isCourseFile(file)) checkImports(file, path);
+  const family = familyOf(skeletonOf(raft));
+  return {
+    title: `Raft in Go for ${family}`,
+    bundled: { path: BUNDLED, files: raft.map((file) => movedTo(BUNDLED, file)) },
+    into: (files) => withRaft(files, raft, family),
+  };
+}
+
+/** Reads the package with the same rules as a submission, which excludes the course's tests. */
+function packageIn(tree: Tree, path: string): SubmittedFile[] {
+  if (!new FolderListings(tree).has([], RAFT_FILE))
+    throw new UsageError(
+      `--replica needs a file or a folder that contains ${RAFT_FILE}, but ${path} has no ${RAFT_FILE}.`,
+    );
+  try {
+    const { files } = takeGo(tree, { root: [], raft: [], others: [] });
+    const raft = files.filter(({ name }) => posix.dirname(name) === PACKAGE);
+    if (raft.some(({ text }) => /^func\s+Make\s*\(/m.test(text))) return raft;
+    throw new Refusal(`It has no Make function in package ${PACKAGE}.`);
+  } catch (error) {
+    throw error instanceof Refusal ? new UsageError(`--replica can't use ${path}. ${error.message}`) : error;
+  }
+}
+
+/**
+ * Rejects imports of other local packages and embedded files, because only this package is copied into a submission.
+ */
+function checkImports({ text }: SubmittedFile, path: string): void {
+  for (const each of headerOf(text).imports) {
+    const imported = importedBy(each.path, PACKAGE, undefined);
+    const isOther = imported.kind === "outside" || (imported.kind === "own" && imported.folder !== API_FOLDER);
+    if (isOther || each.path === "embed")
+      throw new UsageError(`--replica accepts only a single package, but ${path} imports "${each.path}".`);
+  }
+}
+
+function movedTo(folder: string, { name, text }: SubmittedFile): SubmittedFile {
+  return { name: `${folder}/${posix.basename(name)}`, text };
+}
+
+/**
+ * Substitutes the course's Raft. The services determine the skeleton, since the student's Raft may be missing or
+ * unreadable.
+ */
+function withRaft(
+  files: readonly SubmittedFile[],
+  raft: readonly SubmittedFile[],
+  family: string,
+): SubmittedFile[] | undefined {
+  if (!files.some(({ name }) => name.endsWith(".go"))) return undefined;
+  const folder = raftFolderIn(files);
+  const others = files.filter(({ name }) => posix.dirname(name) !== folder);
+  if (familyOf(skeletonOf(raftFolderIn(others) === folder ? others : files)) !== family) return undefined;
+  // Drop the build constraints. They have already been checked, and Go rejects one after the comment that `asLent`
+  // adds.
+  const lent = raft.map(({ name, text }) => ({ name, text: asLent(text.replace(/^\/\/go:build .*/m, "")) }));
+  return [...others, ...lent.map((file) => movedTo(folder, file))].sort(byName);
+}

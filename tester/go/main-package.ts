@@ -1,0 +1,99 @@
+/** Generates package main, which connects a submission's constructors to the simulator. */
+import type { SubmittedFile } from "../submission/taken";
+import { ADDED } from "./course-files";
+import { codeOf } from "./header";
+import type { GoOutline } from "./outline";
+import type { GoClass, GoService } from "../submission/language-list";
+import type { Skeleton } from "./skeletons/skeleton";
+
+/** The kit's own files import a course package by this prefix plus its folder. */
+export const COURSE_PREFIX = "course/";
+
+/** The first line lets a file use generics, regardless of the version in go.mod. */
+const HEAD = "//go:build go1.21\npackage main\n";
+
+/** Builds the main file from the lines of an import block, the statements of `init`, and further declarations. */
+function mainFile(imports: readonly string[], init: string, more = ""): SubmittedFile {
+  return {
+    name: ADDED,
+    text: `${HEAD}import (${imports.join(";")})\nfunc init() {\n${init}\n}\nfunc main() {}\n${more}\n`,
+  };
+}
+
+/** The submission's folders, keyed by the names under which the main file imports them. */
+type ImportedFolders = Readonly<Record<string, string | undefined>>;
+
+/** Builds the main file for Lab 2 or 3. `server` is an expression that creates a server from `boot`. */
+function serverFile(skeleton: Skeleton, folders: ImportedFolders, server: string, statement: string): SubmittedFile {
+  const own = Object.entries(folders).flatMap(([alias, folder]) => (folder ? `${alias} "submission/${folder}"` : []));
+  const { make, start, message, index } = skeleton.names;
+  const init = `_, _, _ = raft.${make}, labrpc.Ends, codec.Encode
+realm.Skeleton.Start, realm.Skeleton.Message, realm.Skeleton.Index = "${start}", "${message}", "${index}"
+realm.Skeleton.AllowsNegativeTerms = ${skeleton.allows.includes("negative-terms")}
+realm.Skeleton.InstallsAtOnce = ${skeleton.installsAtOnce === true}
+realm.NewServer = func(boot realm.Boot) any { return ${server} }
+${statement}`;
+  return mainFile(['"raftlab/codec"', '"raftlab/labrpc"', '"raftlab/realm"', ...own], init, skeleton.adapter);
+}
+
+/** Returns the main file of Lab 2, given the files of the Raft package. */
+export function raftFile(skeleton: Skeleton, folders: ImportedFolders, raft: readonly GoOutline[]): SubmittedFile {
+  const { make } = skeleton.names;
+  const isVariadic = raft.some(({ functions }) => functions.some((each) => each.name === make && each.isVariadic));
+  const own = isVariadic ? `realm.Variadic(raft.${make})` : `raft.${make}`;
+  const persister = folders.disk === undefined ? "struct{}{}" : "disk.RaftlabPersister()";
+  const needsInts =
+    skeleton.allows.includes("int-commands") && raft.some(({ text }) => codeOf(text).includes(".(int)"));
+  const server = `realm.Raft(${skeleton.adapter === undefined ? own : "adapted"}, ${persister}, boot)`;
+  return serverFile(skeleton, folders, server, `codec.NumbersCommands = ${needsInts}`);
+}
+
+/** Returns the main file of Lab 3. */
+export function storeFile(skeleton: Skeleton, folders: ImportedFolders): SubmittedFile {
+  const server = "realm.KVServer(kvraft.StartKVServer(boot.Peers, boot.Me, disk.RaftlabPersister(), boot.Limit))";
+  const clerk = "realm.NewClerk = func(ends []*labrpc.ClientEnd) realm.Clerk { return kvraft.MakeClerk(ends) }";
+  return serverFile(skeleton, folders, server, clerk);
+}
+
+function pairsOf(names: Readonly<Record<string, string>>): string {
+  const pairs = Object.entries(names).map((pair) => `{${pair.map((name) => JSON.stringify(name)).join(", ")}}`);
+  return `labrpc.Pairs{${pairs.join(", ")}}`;
+}
+
+function classFile(name: string, each: GoClass, { declares }: SubmittedCode): SubmittedFile {
+  const file = `${name}-${ADDED}`;
+  if ("source" in each) return { name: file, text: HEAD + each.source };
+  const constructor = each.constructors.find((one) => declares(each.package, one)) ?? each.constructors.at(-1);
+  return {
+    name: file,
+    text: `${HEAD}import it "${COURSE_PREFIX}${each.package}"\nvar new${name} = it.${constructor}\n`,
+  };
+}
+
+interface SubmittedCode {
+  /** Whether the submission's package in a folder declares a name. */
+  declares: (folder: string, name: string) => boolean;
+  /** Whether the submission's edition of the course runs all servers in one process. */
+  serversShareGlobals: boolean;
+}
+
+/**
+ * Returns the files of package main, which create the service's servers and clients with the submission's constructors.
+ */
+export function serviceFiles(
+  { classes, receiver, methods, fields }: GoService,
+  submitted: SubmittedCode,
+): SubmittedFile[] {
+  const constructors = Object.keys(classes).map((name) => `{Class: "${name}", Function: new${name}}`);
+  const init = `labrpc.Names.Receiver = ${JSON.stringify(receiver)}
+labrpc.Names.Methods, labrpc.Names.Fields = ${pairsOf(methods)}, ${pairsOf(fields)}
+service.ServersShareGlobals = ${submitted.serversShareGlobals}
+service.Run([]service.Constructor{${constructors.join(", ")}}, func(self service.Node) []any {
+  tester.MaxRaftState = self.Limit
+  return []any{service.Peers(), tester.Tgid(self.Group), tester.RaftlabPersister(), self.Me, self.Limit}
+})`;
+  return [
+    ...Object.entries(classes).map(([name, each]) => classFile(name, each, submitted)),
+    mainFile(['"raftlab/labrpc"', '"raftlab/service"', `tester "${COURSE_PREFIX}tester1"`], init),
+  ];
+}

@@ -1,0 +1,33 @@
+/** What Go's parser finds in a submission's files. inside/adapter/outline/ has the same types. */
+import type { SubmittedFile } from "../submission/taken";
+
+export interface Mention {
+  text: string;
+  line: number;
+}
+
+/** One Go file. Its text has no byte order mark. A file of the course's tester has only the student's additions. */
+export interface GoOutline extends SubmittedFile {
+  /** The name in the package clause, or "" if there is none. */
+  package: string;
+  imports: Mention[];
+  /** The first word of each comment that starts with `//go:`. */
+  directives: Mention[];
+  /** The top-level names, such as `clone`, or `Persister.Save` for a method. */
+  declared: string[];
+  /** The fields of named structs, such as `Persister.snapshot`. */
+  fields: string[];
+  /**
+   * `request` is the type of a function's first parameter if it has the signature of an RPC handler, and otherwise "".
+   */
+  functions: { name: string; isVariadic: boolean; request: string }[];
+}
+
+export function declares(files: readonly GoOutline[], name: string): boolean {
+  return files.some(({ declared }) => declared.includes(name));
+}
+
+/** Whether a file declares a Persister with the course's fields, which the build can connect to the simulated disk. */
+export function hasCourseFields({ fields }: GoOutline): boolean {
+  return fields.includes("Persister.raftstate") && fields.includes("Persister.snapshot");
+}

@@ -1,0 +1,331 @@
+/** Plans the build of a Go submission: its packages in dependency order, with the files that the kit adds. */
+import { posix } from "node:path";
+import type { Problem } from "../submission/compiler/problem";
+import type { SubmittedFile } from "../submission/taken";
+import { ADDED, CourseFiles, type CoursePackage, type PlannedFile } from "./course-files";
+import { raftFolderIn, skeletonOf, type GoTarget } from "./edition";
+import { embedPatternsIn, isEmbedded } from "./embeds";
+import { isCoursePackage } from "./gaps";
+import { glueOf } from "./glue";
+import { declaredIn, headerOf } from "./header";
+import { COURSE_PREFIX, raftFile, serviceFiles, storeFile } from "./main-package";
+import { foldersFor, GO_MOD, languageIn } from "./module";
+import { declares, hasCourseFields, type Mention, type GoOutline } from "./outline";
+import {
+  API_FOLDER,
+  GIVEN_FILES,
+  importedBy,
+  isCourseFile,
+  KV_FOLDER,
+  moduleIn,
+  NAMES_FOLDERS,
+  PERSISTER_FILE,
+  TESTER_FOLDER,
+  type Imported,
+} from "./packages";
+import type { GoService } from "../submission/language-list";
+import { withOwnMethods } from "./service-table";
+import type { Skeleton } from "./skeletons/skeleton";
+
+export interface GoPackage {
+  /** The import path. */
+  path: string;
+  files: PlannedFile[];
+  isRaft?: boolean;
+  hasPersister?: boolean;
+  /** The files that each `//go:embed` pattern of the package matches. */
+  embedded?: [pattern: string, files: SubmittedFile[]][];
+}
+
+/** A place where a submission uses a name, a package or a syntax that this Go may lack. */
+export interface Use {
+  file: string;
+  line: number;
+  name: string;
+}
+
+export interface GoPlan {
+  /** Each package comes after those that it imports. The last is the kit's package main. */
+  packages: GoPackage[];
+  standard: string[];
+  /**
+   * The minor language version in go.mod, if there is one. It determines the semantics of loop variables and timers.
+   */
+  language: number | undefined;
+  isService: boolean;
+  /** The submission's Go files that are in the packages. */
+  sources: GoOutline[];
+  /** The submission's other files that the build uses: go.mod and the embedded files. */
+  data: SubmittedFile[];
+  problems: Problem[];
+  /** The imports that this Go's standard library lacks, but that a newer one may have. */
+  unknown: Use[];
+  /** The names in the submitted tester and test files, and the imported packages of the course that are missing. */
+  testerNames: string[];
+  /** Why the kit can't build this submission. It completes the sentence "raftlab …". */
+  gap?: string;
+  skeleton: Skeleton;
+}
+
+/** The planner's access to the kit and the Go toolchain. */
+export interface GoWorld {
+  /** Returns the text of a file in the kit's own module. */
+  kitFile(path: string): string;
+  isStandard(path: string): boolean;
+  mayBecomeStandard(path: string): boolean;
+  /** See `BuildRequest`. */
+  holdsToSkeleton?: boolean | undefined;
+}
+
+const RULE = "a submission may import only Go's standard library, the course's packages and its own packages";
+
+/** Forbidden directives, which could reach into the runtime or the host. */
+const REFUSED = /^\/\/go:(linkname|wasmimport|wasmexport|cgo_)/;
+
+const READS = ["ReadRaftState", "ReadSnapshot", "RaftStateSize", "SnapshotSize"];
+
+/** Whether a file is a persister that can't be connected to the simulated disk. The kit's persister replaces it. */
+function isReplaced(file: GoOutline): boolean {
+  const isPersister = declares([file], "Persister") || posix.basename(posix.dirname(file.name)) === TESTER_FOLDER;
+  return posix.basename(file.name) === PERSISTER_FILE && isPersister && !hasCourseFields(file);
+}
+
+class Planner {
+  readonly plan: GoPlan;
+  private readonly goMod: string | undefined;
+  private readonly raft: string;
+  private readonly begun = new Set<string>();
+  private readonly course: CourseFiles;
+
+  constructor(
+    private readonly files: readonly SubmittedFile[],
+    private readonly sources: readonly GoOutline[],
+    isService: boolean,
+    private readonly world: GoWorld,
+  ) {
+    const goMod = files.find(({ name }) => name === GO_MOD);
+    this.course = new CourseFiles((path) => world.kitFile(path));
+    this.raft = raftFolderIn(files);
+    this.goMod = goMod?.text;
+    const language = languageIn(this.goMod);
+    this.plan = {
+      packages: [],
+      standard: [],
+      language,
+      isService,
+      sources: [],
+      data: goMod ? [goMod] : [],
+      problems: [],
+      unknown: [],
+      testerNames: files.filter(isCourseFile).flatMap(({ text }) => declaredIn(text)),
+      skeleton: skeletonOf(files),
+    };
+  }
+
+  /** Returns the folder of one of the course's other packages. */
+  private besideRaft(name: string): string {
+    return posix.join(posix.dirname(this.raft), name);
+  }
+
+  /** The inverse of {@link besideRaft}. */
+  private fromRaft(folder: string): string {
+    return posix.relative(`/${posix.dirname(this.raft)}`, `/${folder}`);
+  }
+
+  /** Up to 2025, all servers share one process, so a Raft has a Kill method. */
+  private get hasKill(): boolean {
+    return this.filesIn(this.raft).some(({ declared }) => declared.some((name) => name.endsWith(".Kill")));
+  }
+
+  /**
+   * The stand-in for package raftapi. In 2025, a service returns its Raft through an interface that has a Kill method.
+   */
+  private get apiStandIn(): string {
+    return this.plan.isService && this.hasKill ? `${API_FOLDER}/killable` : API_FOLDER;
+  }
+
+  private get persisterFolder(): string | undefined {
+    const { persister } = this.plan.skeleton;
+    return persister && (persister.folder === undefined ? this.raft : this.besideRaft(persister.folder));
+  }
+
+  private filesIn(folder: string): GoOutline[] {
+    return this.sources.filter((file) => posix.dirname(file.name) === folder && !isReplaced(file));
+  }
+
+  addRaft(): void {
+    if (!this.addNeeded(this.raft)) return;
+    const folders = { raft: this.raft, disk: this.persisterFolder };
+    this.addMain([raftFile(this.plan.skeleton, folders, this.filesIn(this.raft))]);
+  }
+
+  addKeyValue(): void {
+    const folders = { raft: this.raft, disk: this.persisterFolder, kvraft: this.besideRaft(KV_FOLDER) };
+    if (this.addNeeded(this.raft) && this.addNeeded(folders.kvraft))
+      this.addMain([storeFile(this.plan.skeleton, folders)]);
+  }
+
+  addService(table: GoService): void {
+    const filesIn = (folder: string): GoOutline[] => this.filesIn(this.besideRaft(folder));
+    const named = this.world.holdsToSkeleton ? withOwnMethods(table, filesIn) : table;
+    if (typeof named === "string") return void (this.plan.gap ??= named);
+    const submitted = {
+      declares: (folder: string, name: string) => declares(filesIn(folder), name),
+      serversShareGlobals: this.hasKill,
+    };
+    this.addMain(serviceFiles(named, submitted));
+  }
+
+  /** Adds a package that the lab requires. Returns whether the submission has it. */
+  private addNeeded(folder: string): boolean {
+    const isThere = this.filesIn(folder).length > 0 || GIVEN_FILES.has(this.fromRaft(folder));
+    if (isThere || folder === this.persisterFolder) this.addPackage(folder);
+    else if (!this.begun.has(folder)) this.plan.problems.push({ text: `The submission has no package ${folder}.` });
+    this.begun.add(folder);
+    return isThere;
+  }
+
+  private addMain(files: readonly SubmittedFile[]): void {
+    const planned = files.map((file) => this.withImports(file));
+    this.plan.packages.push({ path: "main", files: planned });
+  }
+
+  /** Redirects the imports of one of the kit's own files, and adds the imported packages to the plan. */
+  private withImports(file: SubmittedFile): PlannedFile {
+    const imports: Record<string, string> = {};
+    for (const { path } of headerOf(file.text).imports) {
+      if (this.world.isStandard(path)) this.plan.standard.push(path);
+      if (!path.startsWith(COURSE_PREFIX)) continue;
+      const folder = this.besideRaft(path.slice(COURSE_PREFIX.length));
+      this.addNeeded(folder);
+      imports[path] = `submission/${folder}`;
+    }
+    return { ...file, origin: "kit", imports };
+  }
+
+  private addPackage(folder: string): void {
+    if (this.begun.has(folder)) return;
+    this.begun.add(folder);
+    const own = this.filesIn(folder);
+    const given = own.length === 0 ? GIVEN_FILES.get(this.fromRaft(folder)) : undefined;
+    if (given !== undefined) {
+      const files = [this.withImports(this.course.standIn(folder, given, COURSE_PREFIX))];
+      return void this.plan.packages.push({ path: `submission/${folder}`, files });
+    }
+    const name = own.length === 0 ? "tester" : own[0].package || "raft";
+    const [isRaft, hasPersister] = [folder === this.raft, folder === this.persisterFolder];
+    const files: PlannedFile[] = [
+      ...own.map((file) => this.submitted(file)),
+      { name: `${folder}/${ADDED}`, text: glueOf({ name, hasPersister }), origin: "kit" },
+      ...this.timeZones(folder, name),
+      ...this.courseFiles({ folder, name }),
+    ];
+    this.plan.sources.push(...own);
+    const embedded = this.embeddedIn(folder);
+    this.plan.packages.push({ path: `submission/${folder}`, files, isRaft, hasPersister, embedded });
+  }
+
+  /**
+   * Embeds the time zone database, which a laptop has but a module lacks. Only a package that loads a time zone gets
+   * it.
+   */
+  private timeZones(folder: string, name: string): PlannedFile[] {
+    if (!this.filesIn(folder).some(({ text }) => text.includes("LoadLocation"))) return [];
+    this.plan.standard.push("time/tzdata");
+    return [{ name: `${folder}/zones-${ADDED}`, text: `package ${name}\nimport _ "time/tzdata"\n`, origin: "kit" }];
+  }
+
+  private embeddedIn(folder: string): NonNullable<GoPackage["embedded"]> {
+    const inside = this.files.filter(({ name }) => name.startsWith(`${folder}/`) && !name.endsWith(".go"));
+    const patterns = this.filesIn(folder).flatMap(({ text }) => embedPatternsIn(text));
+    return patterns.flatMap((pattern) => {
+      const found = inside.filter(({ name }) => isEmbedded(pattern, name.slice(folder.length + 1)));
+      this.plan.data.push(...found.filter((file) => !this.plan.data.includes(file)));
+      // The compiler reports a pattern that matches no file.
+      return found.length === 0 ? [] : [[pattern, found]];
+    });
+  }
+
+  private courseFiles(into: CoursePackage): PlannedFile[] {
+    const { course } = this;
+    const names = into.folder === this.raft ? "raft" : NAMES_FOLDERS.get(this.fromRaft(into.folder));
+    return [
+      ...(into.folder === this.persisterFolder ? this.persister(into) : []),
+      ...(into.folder === this.besideRaft(TESTER_FOLDER) ? course.tester(into) : []),
+      ...(names === undefined ? [] : [course.names(into, names)]),
+    ];
+  }
+
+  /**
+   * Returns the kit's persister, or the course's methods for the student's own. The courses grade with their original
+   * file.
+   */
+  private persister(into: CoursePackage): PlannedFile[] {
+    const { saves, copies } = this.plan.skeleton.persister!;
+    const own = this.filesIn(into.folder).find((file) => declares([file], "Persister"));
+    if (own === undefined) return [this.course.persister(into, copies)];
+    if (!this.world.holdsToSkeleton || !hasCourseFields(own)) return [];
+    // Under another module name, MIT's edition of 2023 may pass for an older one.
+    const hasSaves = saves.some((method) => own.declared.includes(`Persister.${method}`));
+    const replaces = [...(hasSaves ? saves : ["Save"]), ...READS].map((method) => `Persister.${method}`);
+    // Other courses mix MIT's editions, so the file itself shows best whether its original copies.
+    return [{ ...this.course.persister(into, /\breturn clone\(/.test(own.text)), replaces }];
+  }
+
+  private submitted({ name, text, directives, imports }: GoOutline): PlannedFile {
+    for (const { text: directive, line } of directives.filter((each) => REFUSED.test(each.text)))
+      this.plan.problems.push({ file: name, line, text: `uses ${directive}, which isn't allowed in a submission` });
+    const paths = imports.map((each): [string, string] => [each.text, this.resolved(name, each)]);
+    return { name, text, origin: "submission", imports: Object.fromEntries(paths) };
+  }
+
+  /** Adds an imported package to the plan, and returns its path in the build. */
+  private resolved(file: string, { text: path, line }: Mention): string {
+    const imported = importedBy(path, posix.dirname(file), moduleIn(this.goMod));
+    if (imported.kind === "stand-in" && imported.name === TESTER_FOLDER) {
+      this.addPackage(this.besideRaft(TESTER_FOLDER));
+      return `submission/${this.besideRaft(TESTER_FOLDER)}`;
+    }
+    if (imported.kind === "stand-in") return `raftlab/${imported.name}`;
+    if (imported.kind === "standard" && this.world.isStandard(path)) {
+      this.plan.standard.push(path);
+      return path;
+    }
+    const folder = foldersFor(path, posix.dirname(file), this.goMod).find(
+      (each) => this.filesIn(each).length > 0 || GIVEN_FILES.has(this.fromRaft(each)),
+    );
+    if (folder !== undefined) {
+      this.addPackage(folder);
+      // A package is still unfinished at this point only if it imports the current one, directly or indirectly.
+      if (!this.plan.packages.some((each) => each.path === `submission/${folder}`))
+        this.plan.problems.push({ file, line, text: `imports "${path}", which creates an import cycle` });
+      return `submission/${folder}`;
+    }
+    if (imported.kind === "own" && posix.basename(imported.folder) === API_FOLDER) return `raftlab/${this.apiStandIn}`;
+    this.noteMissing(file, { text: path, line }, imported);
+    return path;
+  }
+
+  /** Records an import that the build can't resolve, as the fault of the kit, the machine or the student. */
+  private noteMissing(file: string, { text: path, line }: Mention, imported: Imported): void {
+    const why = imported.kind === "own" ? ", which doesn't exist" : `; ${RULE}`;
+    if (imported.kind === "own" && isCoursePackage(imported.folder)) this.plan.testerNames.push(path);
+    else if (imported.kind === "standard" && this.world.mayBecomeStandard(path))
+      this.plan.unknown.push({ file, line, name: `the package ${path}` });
+    else this.plan.problems.push({ file, line, text: `imports ${JSON.stringify(path)}${why}` });
+  }
+}
+
+/** @param sources the outlines of the Go files among `files` */
+export function planOf(
+  files: readonly SubmittedFile[],
+  sources: readonly GoOutline[],
+  target: GoTarget,
+  world: GoWorld,
+): GoPlan {
+  const planner = new Planner(files, sources, target !== "raft", world);
+  if (target === "raft") planner.addRaft();
+  else if (target === "kv") planner.addKeyValue();
+  else planner.addService(target);
+  return { ...planner.plan, standard: [...new Set(planner.plan.standard)].sort() };
+}

@@ -1,0 +1,41 @@
+/** Adapts a lab's table of its service in Go to one submission. */
+import type { GoService } from "../submission/language-list";
+import type { GoOutline } from "./outline";
+
+/** Returns the table with the submission's own names for its steps, or what the kit lacks, to complete "raftlab …". */
+export function withOwnMethods(
+  table: GoService,
+  filesIn: (folder: string) => readonly GoOutline[],
+): GoService | string {
+  if (table.steps === undefined) return table;
+  const files = filesIn(table.steps.package);
+  const handlers = files.flatMap(({ functions }) => functions).filter(({ request }) => request !== "");
+  // A package without handlers is unfinished, and fails the tests.
+  if (handlers.length === 0) return table;
+  const isCalled = (name: string): boolean => files.some(({ text }) => text.includes(`${name.split(".")[1]}"`));
+  const methods = { ...table.methods };
+  for (const [method, word] of Object.entries(table.steps.words)) {
+    const like = (key: "name" | "request"): string[] =>
+      handlers.filter((each) => each[key].toLowerCase().includes(word)).map(({ name }) => name);
+    const usual = `${table.receiver}.${method}`;
+    const found = [...like("name").filter((name) => name === usual), ...like("name"), ...like("request")];
+    const own = found.find(isCalled) ?? found.at(0);
+    if (own === undefined)
+      return `finds no RPC like ${usual} in ${table.steps.package}, which its tests delay and drop`;
+    if (own === usual) continue;
+    methods[own] = methods[method];
+    delete methods[method];
+  }
+  return { ...table, methods };
+}
+
+export function optionalClassesOf({ classes }: GoService): string[] {
+  return Object.keys(classes).filter((name) => "isOptional" in classes[name]);
+}
+
+export function withoutClasses(table: GoService, names: readonly string[]): GoService {
+  return {
+    ...table,
+    classes: Object.fromEntries(Object.entries(table.classes).filter(([name]) => !names.includes(name))),
+  };
+}

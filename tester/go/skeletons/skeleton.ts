@@ -1,0 +1,87 @@
+/** Describes the code that a course hands out, and what its own tester requires (docs/extending/a-go-skeleton.md). */
+import type { GoFeature } from "../realm/program";
+import type { Liberty, UncheckedLaws } from "../../engine/realm/program";
+
+/** What a submission's files show of their skeleton. */
+export interface SkeletonClues {
+  /** The name of the Raft package's folder. */
+  folder: string;
+  /** The student's code without its comments: in the Raft package, and in all packages. */
+  raft: string;
+  all: string;
+  /** The Raft package with its comments. */
+  commented: string;
+  /** The course's tester, if the submission includes it. */
+  tester: string;
+}
+
+export interface Skeleton {
+  title: string;
+  /**
+   * The skeletons of one family can run their services on each other's Raft. By default a skeleton is its own family.
+   */
+  family?: string;
+  /** Whether the submission was written for this skeleton. The first in skeletons.ts that fits is used. */
+  fits(clues: SkeletonClues): boolean;
+  /**
+   * The names in package raft: its constructor, its method for a new command, its message type, and that type's index
+   * field.
+   */
+  names: { make: string; start: string; message: string; index: string };
+  /** The import path of the RPC package, unless it ends in `labrpc`. */
+  rpc?: string;
+  /**
+   * Go code for a constructor or methods that differ from MIT's. It declares `adapted`, with the parameters of MIT's
+   * `Make`.
+   */
+  adapter?: string;
+  /**
+   * The persister's folder, unless it is in package raft, its methods that save, and whether it copies the caller's
+   * bytes.
+   */
+  persister?: { folder?: string; saves: readonly string[]; copies: boolean };
+  /** What the course's labs include besides elections and the log. The other lab parts get no grade. */
+  parts: readonly GoFeature[];
+  /** What the course's tester accepts, although raftlab's own labs don't. */
+  allows: readonly Liberty[];
+  /** The laws that the course's tester doesn't check. By default it checks all. */
+  unchecked?: UncheckedLaws;
+  /** True if the course's tester never calls `CondInstallSnapshot`, even if a Raft has that method. */
+  installsAtOnce?: boolean;
+  /** The key of the course's lab numbers in each lab part's scope, if they differ from raftlab's. */
+  numbering?: number;
+  /** A message about the course's labs that raftlab doesn't test. */
+  untaken: string;
+}
+
+/**
+ * What MIT's tester doesn't check, nor those that derive from it. They read `applyCh` only in the Raft labs, and look
+ * for repeats only if they take snapshots. They try again if `Start` returns another term than `GetState`. They
+ * compare terms only between servers, and notice an early commit only if the leader is cut off from the majority.
+ *
+ * Students choose their skeleton with their files, so all that share a lab part must list the same laws for it. That is
+ * why repeats count in 2D even for the edition of 2021, whose tester skips them.
+ */
+export const UNCHECKED_AT_MIT: UncheckedLaws = {
+  log: ["repeated-entry", "term-of-start", "lower-term", "early-commit"],
+  snapshots: ["old-snapshot", "term-of-start", "lower-term", "early-commit"],
+  service: ["repeated-entry", "old-snapshot", "gap"],
+};
+
+/** Returns the words in the declaration of a struct, which include the names of its fields. */
+export function wordsOfStruct(code: string, name: string): string[] {
+  return new RegExp(`\\b${name}\\s+struct\\s*\\{((?:[^{}]|\\{[^{}]*\\})*)`).exec(code)?.[1].match(/\w+/g) ?? [];
+}
+
+/** Whether a Raft has the interface for snapshots that MIT introduced in 2021, or the submitted tester demands it. */
+export function takesSnapshots({ raft, tester }: SkeletonClues): boolean {
+  const isDeclared = /\)\s*Snapshot\s*\(/.test(raft) && /\bSnapshotValid\b/.test(raft);
+  return isDeclared || (/\.Snapshot\(/.test(tester) && /\.SnapshotValid\b/.test(tester));
+}
+
+/**
+ * Whether the submitted tester asks Raft before it installs a snapshot. Some students add that call to a later edition.
+ */
+export function asksToInstall({ tester }: SkeletonClues): boolean {
+  return /\bCondInstallSnapshot\b/.test(tester);
+}

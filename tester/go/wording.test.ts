@@ -1,0 +1,125 @@
+/** Students who write Go must get no advice about TypeScript. These tests read every sentence that may reach them. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import ts from "typescript";
+import { kitRoot } from "../base/kit-root";
+import { sourcesUnder } from "../dev/import-rules";
+import { inGoWords, withGoNames, withGoWarnings } from "./realm/warnings";
+import type { TraceEvent } from "../engine/trace/event";
+import { violationIn } from "../laws/made-trace.fixture";
+import { MemoryTree } from "../submission/memory-tree";
+import { takeFiles } from "../submission/take";
+import { doubtAbout } from "./gaps";
+
+const ABOUT_TYPESCRIPT =
+  /set(Interval|Timeout|Immediate)|\bawait\b|\basync\b|\b(a|resolved) promise|unhandled rejection|console\.|(Type|Java)Script|\.ts\b|starter\b|README\.md|(interface|debugging|raft-in-typescript)\.md/;
+
+/** Code that only instructors use, that works only for TypeScript, or that is about another protocol. */
+const NEVER_FOR_GO = new RegExp(
+  [
+    "\\.(test|fixture|d)\\.ts$",
+    "/(px|vr)[-/]",
+    "^tester/(build|dev|released|playground|live|history|realm)/",
+    "^tester/cli/(instructor|live|own|library)/",
+    "^tester/course/(added|course|lab-law|service)\\.ts",
+    "^tester/engine/realm/(inside|node-modules)/",
+    "^tester/grade/(class/|folder/|formats/gradebook|older-defaults|provenance|settings)",
+    "^tester/grade/pages/sections/",
+    "^tester/protocols/raft/dialects/",
+    "^tester/run/(own/|debugger/|control/|gate/typecheck)",
+    "^tester/submission/(compiler/|type-check/|import-advice|place|take)",
+  ].join("|"),
+);
+
+/** The starts of the remaining texts about TypeScript. Each is a pattern, or its code first rules out Go. */
+const GUARDED = [
+  "also replay the run in another JavaScript engine",
+  "A debugger can stop at the failure",
+  "`await sleep(…)`; awaiting",
+  "has an unhandled rejection",
+  "labs/${lab}/README.md, ",
+  "Next: make test-",
+  "What to build:",
+];
+
+const textOf = (path: string): string => readFileSync(join(kitRoot(), path), "utf8");
+
+/** Returns the string literals of a source file that have at least three words. */
+function sentencesIn(file: string): string[] {
+  const source = ts.createSourceFile(file, textOf(file), ts.ScriptTarget.Latest);
+  const found: string[] = [];
+  const visit = (node: ts.Node): void => {
+    if (ts.isStringLiteralLike(node) || ts.isTemplateExpression(node)) found.push(node.getText(source).slice(1, -1));
+    else ts.forEachChild(node, visit);
+  };
+  visit(source);
+  return found.filter((text) => / .* /.test(text));
+}
+
+test("no message that a Go student can get speaks of TypeScript", () => {
+  const files = ["tester", "labs"].flatMap((folder) => sourcesUnder(kitRoot(), folder));
+  const speaking = files
+    .filter((file) => !NEVER_FOR_GO.test(file))
+    .flatMap((file) => {
+      // Only a violation's usual cause is translated, and these files hold such causes.
+      const isTranslated = /(laws\/endless-event|go\/warnings)\.ts$/.test(file);
+      return sentencesIn(file).map((text) => ({ file, text: isTranslated ? inGoWords(text) : text }));
+    })
+    .filter(({ text }) => ABOUT_TYPESCRIPT.test(text));
+  expect(speaking.filter(({ text }) => !GUARDED.some((start) => text.startsWith(start)))).toEqual([]);
+  expect(GUARDED.filter((start) => !speaking.some(({ text }) => text.startsWith(start)))).toEqual([]);
+});
+
+test("a panic isn't said to be thrown", () => {
+  const violation = { law: "", what: "S0 threw panic: no", expected: "", often: "" };
+  expect(withGoWarnings(violation, []).what).toBe("S0: panic: no");
+});
+
+test.each([
+  [
+    "S0's start() reports that it leads, but getState disagrees",
+    "S0's Start() reports that it leads, but GetState disagrees",
+  ],
+  ['start returned index 2 for "start(1)"', 'Start returned index 2 for "start(1)"'],
+  ["a command that was passed to start, after kill()", "a command that was passed to Start, after Kill()"],
+  ["S1 waits to start an election, and saves a snapshot", "S1 waits to start an election, and saves a snapshot"],
+])("methods get their Go names in: %s", (text, translated) => {
+  expect(withGoNames(text)).toBe(translated);
+});
+
+test("the grader finds the warning about a global after any number of others", () => {
+  const texts = ["a", "b", "c", "Each client has its own copy of the global next (client.go:3)."];
+  const events = texts.map((text) => ({ kind: "log", level: "warn", text }) as TraceEvent);
+  const { what } = withGoWarnings({ law: "", what: "A write is lost.", expected: "", often: "" }, events);
+  expect(doubtAbout(what)).toContain("there is no grade");
+});
+
+test("the reason for a doubt quotes nothing of the run, and is recognized as a doubt", () => {
+  const reason = doubtAbout("Each client has its own copy of the global seed4711.")!;
+  expect(reason).not.toContain("4711");
+  expect(doubtAbout(reason)).toBe(reason);
+});
+
+test.each(["endless", "busy-wait"] as const)("the advice for a loop that is %s mentions the lock", (how) => {
+  const violation = violationIn([{ kind: "throw", server: 1, error: { how, text: "for {", frames: [] } }])!;
+  expect(withGoWarnings(violation, []).often).toContain("holds the lock");
+});
+
+test("the page for Go students, and the pages that it links to, use nothing of TypeScript", () => {
+  const [page] = textOf("docs/students/go.md").split("## What works only for TypeScript");
+  const linked = [...page.matchAll(/\]\(([\w-]+\.md)/g)].map(([, name]) => name);
+  expect(linked).toContain("limits.md");
+  const usesTypeScript = (text: string): boolean => /set(Interval|Timeout)|\bawait\b|\basync\b|Promise/.test(text);
+  expect([usesTypeScript(page), linked.filter((name) => usesTypeScript(textOf(`docs/students/${name}`)))]).toEqual([
+    false,
+    [],
+  ]);
+});
+
+test.each([
+  ["raft.go", ["src/raft/node.go"]],
+  ["raft.ts", ["src/raft/node.go", "node.ts"]],
+])("the missing file is %s among %j", (missing, names) => {
+  const tree = new MemoryTree(Object.fromEntries(names.map((name) => [name, "package raft"])));
+  expect(takeFiles(tree).problem).toContain(`There is no ${missing}`);
+});
