@@ -411,3 +411,20 @@ test("an index that keeps pace with the term for a while isn't read as the term"
   }
   expect(brokenRules(stage.events).map(({ rule }) => rule)).not.toContain("one-current-term");
 });
+
+test.each([
+  ["an address", (epoch: number, to: number) => ({ epoch, to, kind: "outdated" })],
+  ["a flag with an unknown name", (epoch: number) => ({ epoch, outdated: true })],
+])("a reply isn't a yes just because it has %s", (_, outdated) => {
+  const stage = new TraceBuilder();
+  elect(stage, 0, 1, new Map([[1, { epoch: 1, to: 0, kind: "ballot" }]]));
+  elect(stage, 2, 2, new Map([[1, { epoch: 2, to: 2, kind: "ballot" }]]));
+  stage.fire(0);
+  stage.state(0, 1);
+  stage.fire(0);
+  const call = ask(stage, 0, 1, 2);
+  stage.state(0, 2);
+  stage.deliver(call);
+  stage.answer(call, outdated(2, 0));
+  expect(brokenRules(stage.events)).toEqual([]);
+});

@@ -130,7 +130,7 @@ export class Replies {
  */
 function isVoteFor(candidate: NodeId | undefined, scalars: Scalars, { voted }: ReplyShape): boolean | undefined {
   if (voted === undefined || candidate === undefined) return undefined;
-  return scalars.get(voted.path) === candidate + voted.above;
+  return scalars.has(voted.path) ? scalars.get(voted.path) === candidate + voted.above : undefined;
 }
 
 function candidateOf(request: RaftRequest | undefined): NodeId | undefined {
@@ -139,6 +139,7 @@ function candidateOf(request: RaftRequest | undefined): NodeId | undefined {
 
 /**
  * Finds the field that holds the candidate's ID in every reply that was certainly a yes, for at least two candidates.
+ * A field that holds it in all replies may just be their address.
  */
 function votedIn(all: readonly ReadReply[], term: string | undefined): ReplyShape["voted"] {
   const yesses = all.filter(({ isYes, candidate }) => isYes === true && candidate !== undefined);
@@ -148,7 +149,8 @@ function votedIn(all: readonly ReadReply[], term: string | undefined): ReplyShap
     const aboves = new Set(yesses.map(({ scalars, candidate }) => (scalars.get(path) as number) - candidate!));
     const [above] = aboves;
     const isSeveral = new Set(yesses.map(({ candidate }) => candidate)).size > 1;
-    if (aboves.size === 1 && (above === 0 || above === 1) && isSeveral) return { path, above };
+    const isAddress = all.every(({ scalars, candidate }) => scalars.get(path) === candidate! + above);
+    if (aboves.size === 1 && (above === 0 || above === 1) && isSeveral && !isAddress) return { path, above };
   }
   return undefined;
 }
@@ -215,9 +217,8 @@ function certain(shape: ReplyShape): ReplyShape {
   return { ...shape, verdict: { path, values: new Map(left) } };
 }
 
+/** Reads a flag with a usual name, or a value whose meaning the run proves. Any other reply is unreadable. */
 function verdictOf(scalars: Scalars, { verdict, numbers }: ReplyShape): boolean | undefined {
-  const booleans = [...scalars.keys()].filter((path) => typeof scalars.get(path) === "boolean");
-  const flags = booleans.filter((path) => !IS_NO.test(path));
   const named = pathBy(
     [...scalars.keys()].filter((path) => {
       return FLAGS.includes(scalars.get(path)) && !IS_NO.test(path) && numbers?.has(path) !== true;
@@ -225,10 +226,11 @@ function verdictOf(scalars: Scalars, { verdict, numbers }: ReplyShape): boolean 
     NAMES.yes,
   );
   if (named !== undefined) return Boolean(scalars.get(named));
-  if (verdict !== undefined) return verdict.values.get(JSON.stringify(scalars.get(verdict.path)));
-  if (flags.length === 1) return scalars.get(flags[0]) as boolean;
-  // A single negative flag, such as `{ reject: false }`.
-  return booleans.length === 1 ? scalars.get(booleans[0]) === false : undefined;
+  // A flag that is named like a no, such as `{ reject: false }`.
+  const refusal = [...scalars].find(([path, value]) => typeof value === "boolean" && IS_NO.test(path));
+  const isOnlyFlag = [...scalars.values()].filter((value) => typeof value === "boolean").length === 1;
+  if (verdict === undefined) return refusal && isOnlyFlag ? !refusal[1] : undefined;
+  return verdict.values.get(JSON.stringify(scalars.get(verdict.path)));
 }
 
 /** Whether a verdict field that was learned from other replies also fits all of these replies. */
