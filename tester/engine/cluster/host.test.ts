@@ -499,24 +499,21 @@ test.each([
     { fields: '{"a":1}', printedAt: ["raft.ts:1:1"] },
     ",7",
   ],
-])(
-  "an inspection follows each turn, and after a crash shows only the code that ran: %#",
-  async (mailbox, seen, ran) => {
-    const inspected = jest.fn();
-    await playExactly(
-      planned({ 0: [[1, apply(1, "a")]] }),
-      (cluster) => {
-        cluster.crashWithin(0, () => 0);
-        return cluster.sleep(9);
-      },
-      { servers: 1, mailbox, inspected },
-    );
-    expect(inspected.mock.calls.flat()).toEqual([
-      { server: 0, ...seen, ran },
-      { server: 0, fields: "{}", ran },
-    ]);
-  },
-);
+])("an inspection follows each turn, also one that ends in a crash: %#", async (mailbox, seen, ran) => {
+  const inspected = jest.fn();
+  await playExactly(
+    planned({ 0: [[1, apply(1, "a")]] }),
+    (cluster) => {
+      cluster.crashWithin(0, () => 0);
+      return cluster.sleep(9);
+    },
+    { servers: 1, mailbox, inspected },
+  );
+  expect(inspected.mock.calls.flat()).toEqual([
+    { server: 0, ...seen, ran },
+    { server: 0, ...seen, ran },
+  ]);
+});
 
 test("a turn's effects are collected after its microtasks, even if the turn begins in a microtask", async () => {
   const applying: Behaviour = () => () => {

@@ -359,12 +359,12 @@ export class Host implements Nodes {
 
   private endTurn(server: Process, realm: Mailbox, event: EventIn): void | Promise<void> {
     const effects = realm.collect();
-    // Collect coverage before performing the effects, because they may end in a crash that discards the realm.
-    const path = this.options.inspected && { ran: realm.ran?.(), probed: realm.probed?.() || undefined };
+    // Inspect the realm before performing the effects, because they may end in a crash that discards it.
+    const seen = this.options.inspected && inspect(realm);
     if (this.isIdle(server, effects)) this.effect(server, effects[0]);
     else if (effects.length > 0) this.perform(server, event, effects);
     if (this.stalls.isOn) this.stalls.afterTurn(server, event, effects);
-    if (path !== undefined) this.inspect(server.id, server.realm === realm ? realm : undefined, path);
+    if (seen !== undefined) this.options.inspected!({ server: server.id, ...seen });
     return this.options.afterEvent();
   }
 
@@ -376,12 +376,6 @@ export class Host implements Nodes {
     if (effects.length !== 1 || crashPlan !== undefined || this.stopped) return false;
     const effect = effects[0];
     return effect[0] === "arm" && effect[1] > lastTimer;
-  }
-
-  private inspect(server: NodeId, realm: Mailbox | undefined, path: Pick<Inspected, "ran" | "probed">): void {
-    const fields = realm?.inspect?.() || "{}";
-    const printedAt = realm?.printedAt?.() ?? [];
-    this.options.inspected!({ server, fields, ...path, ...(printedAt.length > 0 && { printedAt }) });
   }
 
   private perform(server: Process, event: EventIn, effects: readonly Effect[]): void {
@@ -570,4 +564,11 @@ export class Host implements Nodes {
     server.uncommitted = 0;
     this.options.record({ kind: "applySnapshot", server: server.id, index, term, snapshot });
   }
+}
+
+function inspect(realm: Mailbox): Omit<Inspected, "n" | "server"> {
+  const path = { ran: realm.ran?.(), probed: realm.probed?.() || undefined };
+  const fields = realm.inspect?.() || "{}";
+  const printedAt = realm.printedAt?.() ?? [];
+  return { fields, ...path, ...(printedAt.length > 0 && { printedAt }) };
 }

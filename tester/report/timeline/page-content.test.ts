@@ -9,6 +9,8 @@ import { FORGETFUL, inspected } from "../../explain/replay/lines.fixture";
 import { line } from "../../base/text/shown";
 import { raftWith } from "../../engine/realm/lone-server.fixture";
 import { asLent } from "../../submission/lent";
+import { TraceBuilder } from "../../explain/raft/trace-builder.fixture";
+import { Film } from "../cluster-view/film";
 import { AllFields } from "./all-fields";
 import { timelinePage } from "./html";
 import { unpacked } from "./packing";
@@ -141,4 +143,19 @@ test("the server's saved log is shown only if the cause involves persistence", (
   };
   expect(disksFor("saved-before-answered")).toEqual([{ server: 2, first: 1, terms: [1] }]);
   expect(disksFor("one-vote-a-term")).toEqual([]);
+});
+
+test("a server that crashes in the middle of an event shows the state that it had reached", () => {
+  const stage = new TraceBuilder();
+  stage.fire(0);
+  stage.send(0, 1, "Raft.requestVote", { term: 4, candidateId: 0 });
+  const sent = stage.events.length - 1;
+  stage.record({ kind: "crash", server: 0, incarnation: 1, kept: 1, cut: 2 });
+  const fields = JSON.stringify({ currentTerm: 4, all: [["Raft.currentTerm", "4"]] });
+  const states = [{ n: sent + 1, server: 0, fields }];
+  const passed = runReportOf({ ...outcome, verdict: "pass", violation: undefined });
+  const { data } = timelineReport({ runReport: passed, events: stage.events, states, impl: "starter" });
+  expect(Film.of(data.events, data.states).states.at(sent)[0]).toMatchObject({ isUp: true, term: { value: 4 } });
+  const all = new AllFields(data.events, data.states);
+  expect([sent, sent + 1].map((place) => [...all.at(0, place).values()])).toEqual([["4"], []]);
 });

@@ -6,7 +6,7 @@ import { savedAt, withSavedLogs, type Failure, type RunReport } from "../../expl
 import type { Contrast } from "../../run/result";
 import { cutShown, line, shown, type Shown } from "../../base/text/shown";
 import type { Code } from "../../engine/realm/program";
-import { type TraceEvent, placeIn } from "../../engine/trace/event";
+import { placeIn, type TraceEvent } from "../../engine/trace/event";
 import type { Inspected } from "../../engine/trace/inspected";
 import { auditNote } from "../audit-note";
 import { bestSentences } from "../best-sentence";
@@ -94,7 +94,8 @@ export function timelineReport(
   const { failure } = runReport;
   const protocol = protocolIn(events).name;
   const isRaft = familyOf(protocol) === "raft";
-  const known = isRaft ? withSavedLogs(events, states) : states;
+  const own = states.map((state) => beforeCrash(state, events));
+  const known = isRaft ? withSavedLogs(events, own) : own;
   const omitted = Math.max(0, events.length - eventsMax);
   const most = contrast?.parting === undefined ? STORY_MAX : STORY_MAX - 1;
   const kinds = new ClientKinds(stats.servers, events);
@@ -123,6 +124,12 @@ export function timelineReport(
       omitted,
     },
   };
+}
+
+/** A turn that ends in a crash is inspected at that crash, but the page shows its fields at the turn's last event. */
+function beforeCrash(state: Inspected, events: readonly TraceEvent[]): Inspected {
+  const event = events.at(state.n);
+  return event?.kind === "crash" && event.server === state.server ? { ...state, n: state.n - 1 } : state;
 }
 
 /** Returns positions such as `raft.ts:12:3` by event number. Printed output has a position only in an inspected run. */
