@@ -1,6 +1,6 @@
 /** Describes Raft's messages for the list of events that led to a failure. */
 import type { MessageWords } from "../../engine/trace/event-describer";
-import type { RaftRequest } from "./message";
+import { positionWords, previousWords, type AppendRequest } from "./message";
 import type { World } from "./world";
 
 /** A refusal's term is the voter's, unless the voter replied with one that it had already left. */
@@ -13,13 +13,14 @@ export const messageWordsIn = (world: World): MessageWords => ({
   request(send, who, whom) {
     const request = world.requestOf(send);
     if (request?.kind === "vote") {
-      const log = request.log && `, with a log that ends at index ${request.log.index} (term ${request.log.term})`;
+      const log = request.log && `, with a log that ends at index ${positionWords(request.log)}`;
       const asks = isProbe(world, send) ? `asks ${whom} for a pre-vote` : `asks ${whom} for its vote`;
       return `${who} ${asks} in term ${request.term}${log ?? ""}`;
     }
-    if (request?.kind === "append") return `${who}, in term ${request.term}, sends ${whom} ${appendWords(request)}`;
+    if (request?.kind === "append")
+      return `${who}, in term ${request.term}, sends ${whom} ${appendWords(request, world)}`;
     if (request?.kind === "install") {
-      return `${who}, in term ${request.term}, sends ${whom} a snapshot up to index ${request.lastIncludedIndex}`;
+      return `${who}, in term ${request.term}, sends ${whom} a snapshot up to index ${world.numberWords(request.lastIncludedIndex, "index")}`;
     }
     // A partly readable request may be a heartbeat or carry entries, so we don't describe it.
     return undefined;
@@ -42,7 +43,7 @@ export const messageWordsIn = (world: World): MessageWords => ({
     const end = request.prevLogIndex + request.entries.length;
     return yes
       ? `${who} accepts ${whom}'s entries up to index ${end}${inTerm}`
-      : `${who} rejects ${whom}'s AppendEntries after index ${request.prevLogIndex}${inTerm}`;
+      : `${who} rejects ${whom}'s AppendEntries after index ${world.numberWords(request.prevLogIndex, "index")}${inTerm}`;
   },
 });
 
@@ -50,9 +51,9 @@ function isProbe({ calls }: World, { call }: { call: number }): boolean {
   return calls.get(call)?.isProbe === true;
 }
 
-function appendWords(request: RaftRequest & { kind: "append" }): string {
-  const { prevLogIndex: prev, prevLogTerm, entries, leaderCommit } = request;
+function appendWords(request: AppendRequest, world: World): string {
+  const { prevLogIndex: prev, entries, leaderCommit } = request;
   const range = entries.length === 1 ? `entry ${prev + 1}` : `entries ${prev + 1} to ${prev + entries.length}`;
   const what = entries.length === 0 ? "an empty AppendEntries" : range;
-  return `${what} after index ${prev} (term ${prevLogTerm})${typeof leaderCommit === "number" ? `, leaderCommit ${leaderCommit}` : ""}`;
+  return `${what} after index ${previousWords(request)}${typeof leaderCommit === "number" ? `, leaderCommit ${world.numberWords(leaderCommit, "commit")}` : ""}`;
 }

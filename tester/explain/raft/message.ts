@@ -11,6 +11,18 @@ export interface SeenEntry {
 export interface LogEnd {
   index: number;
   term: number;
+  /** The message's own fields, if it counts differently: `LastLogIndex 0, LastLogTerm -1`. */
+  asSent?: string | undefined;
+}
+
+/** Describes a log position: `3 (term 2)`. If a message has other numbers for it, these are quoted. */
+export function positionWords({ index, term, asSent }: LogEnd): string {
+  return `${index} (${asSent === undefined ? `term ${term}` : `sent as ${asSent}`})`;
+}
+
+/** Describes the position after which an AppendEntries starts. */
+export function previousWords({ prevLogIndex: index, prevLogTerm: term, asSent }: AppendRequest): string {
+  return positionWords({ index, term, asSent });
 }
 
 /** Whether one log is less up to date than another (Raft §5.4.1). */
@@ -27,6 +39,7 @@ export type RaftRequest =
       term: number;
       prevLogIndex: number;
       prevLogTerm: number;
+      asSent?: LogEnd["asSent"];
       entries: SeenEntry[];
       /** Null if other messages carry the commit index. Undefined if this message's commit index can't be read. */
       leaderCommit: number | null | undefined;

@@ -83,6 +83,11 @@ export class World {
     return this.confirmed.replyOf(answer);
   }
 
+  /** Describes a leaderCommit, or another index from a request, so that a student finds it in her messages. */
+  numberWords(value: number, field: "index" | "commit"): string {
+    return this.readings.messages.numberWords(value, field);
+  }
+
   timesStarted(command: JsonText): number {
     return this.starts.get(command) ?? 0;
   }

@@ -19,7 +19,8 @@ export function trafficFacts(end: Ending): Fact[] {
   const [lately = []] = [...links.values()].sort((a, b) => b.length - a.length);
   if (lately.length < REPEATS_MIN) return [];
   const { server, to, method } = lately[0].send;
-  const refused = refusals(end, { follower: end.world.server(to), lately });
+  const onLink = end.calls.filter(({ send }) => send.server === server && send.to === to && send.method === method);
+  const refused = refusals(end, { follower: end.world.server(to), sent: onLink });
   const sent = `${end.name(server)} sent ${lately.length} ${methodName(method)} requests to ${end.name(to)} ${LATELY}`;
   const [count, what] = kindsOf(lately).find(([count]) => 2 * count >= lately.length) ?? [];
   const text = count === undefined ? sent : `${sent}, and ${count} of them ${what}`;

@@ -1,22 +1,22 @@
 /** Counts the AppendEntries that a follower rejected, and quotes what it has saved or confirmed at prevLogIndex. */
 import { fieldsOf } from "../../../engine/trace/json-text";
 import type { Fact, Observation } from "../../diagnosis";
-import { endOf, type AppendRequest } from "../message";
+import { endOf, previousWords, type AppendRequest } from "../message";
 import { lastIndex, termOfEntry } from "../saved-state";
 import type { Seen, SeenCall } from "../seen";
 import { REPEATS_MIN, fact, LATELY, type Ending } from "./ending";
 
 type Refused = SeenCall & { request: AppendRequest };
 
-/** @param link a follower, and the RPCs that its leader recently sent it */
-export function refusals(end: Ending, link: { follower: Seen; lately: readonly SeenCall[] }): Fact[] {
-  const { follower, lately } = link;
-  const refused = lately.filter(
-    (call): call is Refused => call.request?.kind === "append" && call.reply?.yes === false,
+/** @param link a follower, and the RPCs that its leader sent it */
+export function refusals(end: Ending, link: { follower: Seen; sent: readonly SeenCall[] }): Fact[] {
+  const { follower, sent } = link;
+  const refused = sent.filter(
+    (call): call is Refused => call.request?.kind === "append" && call.reply?.yes === false && end.isLate(call.answer!),
   );
   if (refused.length < REPEATS_MIN) return [];
   const { send, request, reply, delivery, answer } = refused.at(-1)!;
-  const { prevLogIndex: prev, prevLogTerm } = request;
+  const prev = request.prevLogIndex;
   const nodes = [follower.id, send.server];
   const at = [delivery!.at.n];
   const count = `${end.name(follower.id)} rejected ${refused.length} AppendEntries from ${end.name(send.server)} ${LATELY}`;
@@ -31,11 +31,11 @@ export function refusals(end: Ending, link: { follower: Seen; lately: readonly S
   if (same < REPEATS_MIN)
     return fact(
       "refusals",
-      `${count}, while prevLogIndex went from ${refused[0].request.prevLogIndex} to ${prev}`,
+      `${count}, while prevLogIndex went from ${end.world.numberWords(refused[0].request.prevLogIndex, "index")} to ${end.world.numberWords(prev, "index")}`,
       nodes,
       { at },
     );
-  const where = `${same === refused.length ? "all" : `${same} of them`} with prevLogIndex ${prev} (term ${prevLogTerm})`;
+  const where = `${same === refused.length ? "all" : `${same} of them`} with prevLogIndex ${previousWords(request)}`;
   const { text, variant } = ownEntry(end, follower, request);
   const hints = Object.entries(fieldsOf(answer!.reply)).filter(([name]) => !/term/i.test(name));
   const isSameHint = hints.some(([, value]) => typeof value === "number" && value > prev);

@@ -103,7 +103,7 @@ function sameSnapshot(end: Ending, { leader, follower, lately }: FollowerCalls):
   const to = end.name(follower.id);
   return fact(
     "same-snapshot",
-    `${end.name(leader.id)} sent ${to} the same snapshot (up to index ${index}) ${same.length} times ${LATELY}. ${to} has applied up to index ${appliedBy(follower)}`,
+    `${to} received the same snapshot (up to index ${index}) from ${end.name(leader.id)} ${same.length} times ${LATELY}. ${to} has applied up to index ${appliedBy(follower)}`,
     [leader.id],
   );
 }
@@ -124,7 +124,7 @@ function notSent(end: Ending, { id, term }: Seen, links: readonly FollowerCalls[
   const last = since.at(-1)!.request!;
   const form =
     last.kind === "append"
-      ? `. The last one has ${counted(last.entries.length, "entry", "entries")} after index ${last.prevLogIndex}`
+      ? `. The last one has ${counted(last.entries.length, "entry", "entries")} after index ${end.world.numberWords(last.prevLogIndex, "index")}`
       : "";
   return fact(
     "not-sent",
@@ -161,7 +161,9 @@ function notApplied(end: Ending, leader: Seen, links: readonly FollowerCalls[]):
   const firsts = links.flatMap(({ follower }) => confirmations.find(({ send }) => send.to === follower.id) ?? []);
   const [lastReply] = firsts.map((call) => end.returnOf(call)!).sort((a, b) => b.n - a.n);
   const sentCommit = highest(sent, commitIn);
-  const commit = Number.isNaN(sentCommit) ? "" : `, and its highest leaderCommit is ${sentCommit}`;
+  const commit = Number.isNaN(sentCommit)
+    ? ""
+    : `, and its highest leaderCommit is ${end.world.numberWords(sentCommit, "commit")}`;
   return fact(
     "not-committed",
     `${who.join(" and ")} confirmed index ${index} to ${name}, leader of term ${leader.term}. ${name} has applied up to index ${applied}${commit}`,
@@ -188,12 +190,16 @@ function notOffered(end: Ending, { leader, follower, sent, lately }: FollowerCal
   if (Math.max(offered, highest(sent, confirmedBy)) < due)
     return fact(
       "not-offered",
-      `${has} its ${lately.length} requests to ${to} ${LATELY} ${offered === 0 ? "had no entries" : `went only up to index ${offered}`}`,
+      `${has} its ${lately.length} requests that reached ${to} ${LATELY} ${offered === 0 ? "had no entries" : `went only up to index ${offered}`}`,
       [leader.id],
     );
   const sentCommit = highest(lately, commitIn);
   return sentCommit < due
-    ? fact("commit-not-told", `${has} ${LATELY} it never sent ${to} a leaderCommit above ${sentCommit}`, [leader.id])
+    ? fact(
+        "commit-not-told",
+        `${has} ${LATELY} ${to} received no leaderCommit above ${end.world.numberWords(sentCommit, "commit")}`,
+        [leader.id],
+      )
     : [];
 }
 
@@ -205,7 +211,7 @@ function followerBehind(end: Ending, { follower, lately }: FollowerCalls): Fact[
   if (accepted.length < REPEATS_MIN || !(Math.min(confirmed, sentCommit) > appliedBy(follower))) return [];
   return fact(
     "not-applied",
-    `${end.name(follower.id)} confirmed index ${confirmed} and received leaderCommit ${sentCommit}, but has applied only up to index ${appliedBy(follower)}`,
+    `${end.name(follower.id)} confirmed index ${confirmed} and received leaderCommit ${end.world.numberWords(sentCommit, "commit")}, but has applied only up to index ${appliedBy(follower)}`,
     [follower.id],
     { at: [accepted.at(-1)!.delivery!.at.n] },
   );

@@ -1,6 +1,5 @@
 /** Says what became of the requests for votes in a cluster that has no leader. */
 import { groupBy } from "../../../base/group-by";
-import { counted } from "../../../base/text/counted";
 import { listed } from "../../../base/text/shown";
 import { nameOf } from "../../../engine/trace/event";
 import type { Fact } from "../../diagnosis";
@@ -11,16 +10,19 @@ import { REPEATS_MIN, fact, LATELY, type Ending } from "./ending";
 
 export function voteFacts(end: Ending, asked: readonly SeenCall[]): Fact[] {
   const lately = asked.filter(({ send }) => end.isLate(send));
-  const got = lately.filter(({ delivery }) => delivery !== undefined);
+  const got = asked.filter(({ delivery }) => delivery !== undefined && end.isLate(delivery.at));
   if (got.length >= REPEATS_MIN && !end.world.isOneWay && got.every(({ answer }) => answer === undefined)) {
     const { send, delivery } = got[0];
     const text = `${waitingIn(end, got[0])}. Servers received ${got.length} vote requests ${LATELY} and replied to none`;
     return fact("no-reply", text, [send.to], { at: [end.violation.n, delivery!.at.n] });
   }
-  const answered = lately.filter(({ reply, isReturned }) => isReturned && reply?.yes !== undefined);
+  const returned = asked.filter((call) => call.isReturned && end.isLate(end.returnOf(call)!));
+  const answered = returned.filter(({ reply }) => reply?.yes !== undefined);
   if (answered.length < REPEATS_MIN) return [];
   const granted = answered.filter(({ reply }) => reply!.yes).length;
-  const count = `Candidates received ${counted(answered.length, "reply", "replies")} ${LATELY}, and ${granted === 0 ? "none" : granted} granted the vote`;
+  const [most, did] = 2 * granted > answered.length ? [granted, "granted"] : [answered.length - granted, "refused"];
+  const outcome = answered.length < returned.length ? `at least ${most} ${did}` : `${granted || "none"} granted`;
+  const count = `Candidates received ${returned.length} replies ${LATELY}, and ${outcome} the vote`;
   const found = [...ignoredVotes(end, answered), ...refusedVote(end, answered), ...splitVotes(end, lately)];
   const last = answered.findLast(({ reply }) => !reply!.yes) ?? answered.at(-1)!;
   if (found.length > 0) return [found[0], ...fact("votes", count)];

@@ -125,19 +125,19 @@ export class Messages {
     const shape = this.shapes.get(this.forms.get(call)!);
     const term = shape && valueAt(root, shape.term);
     if (shape === undefined || !isInteger(term)) return undefined;
-    const [index, indexTerm] = [integerAt(root, shape.index), integerAt(root, shape.indexTerm)];
+    const position = this.positionIn(root, shape);
     switch (shape.kind) {
       case "heartbeat":
         return { kind: "heartbeat", term, isLoaded: this.isLoaded(root), leaderCommit: this.commitIn(root, shape) };
       case "vote": {
         const asked = shape.candidate === undefined ? server : this.ids.nodeOf(valueAt(root, shape.candidate));
-        const log = index === undefined || indexTerm === undefined ? undefined : lastOf(index + this.shift, indexTerm);
-        return { kind: "vote", term, candidate: asked ?? server, log };
+
+        return { kind: "vote", term, candidate: asked ?? server, log: position };
       }
       case "install": {
-        if (index === undefined || indexTerm === undefined) return undefined;
+        if (position === undefined) return undefined;
         const texts = [...scalarsIn(root).values()].filter((value) => typeof value === "string");
-        return { kind: "install", term, lastIncludedIndex: index + this.shift, lastIncludedTerm: indexTerm, texts };
+        return { kind: "install", term, lastIncludedIndex: position.index, lastIncludedTerm: position.term, texts };
       }
       case "append":
         return this.readAppend(root, shape, term);
@@ -145,22 +145,37 @@ export class Messages {
   }
 
   private readAppend(root: unknown, shape: RequestShape, term: number): RaftRequest {
-    const [index, indexTerm] = [integerAt(root, shape.index), integerAt(root, shape.indexTerm)];
+    const position = this.positionIn(root, shape);
     const { entries: path, entry } = shape;
     const isBare = path === undefined || lacksList(root, path);
     const entries = isBare ? [] : rowOf(root, path)?.items.map(([, item]) => entryOf(item, entry!));
-    if (index === undefined || indexTerm === undefined || entries === undefined || entries.includes(undefined)) {
+    if (position === undefined || entries === undefined || entries.includes(undefined)) {
       this.hasGaps = true;
       return { kind: "heartbeat", term, isLoaded: this.isLoaded(root) };
     }
     return {
       kind: "append",
       term,
-      prevLogIndex: index + this.shift,
-      prevLogTerm: Math.max(0, indexTerm),
+      prevLogIndex: position.index,
+      prevLogTerm: position.term,
+      asSent: position.asSent,
       entries: entries as SeenEntry[],
       leaderCommit: this.commitIn(root, shape),
     };
+  }
+
+  /** Returns the log position in a request, with an index that counts from 1 and a term of at least 0. */
+  private positionIn(root: unknown, shape: RequestShape): LogEnd | undefined {
+    const [index, term] = [integerAt(root, shape.index), integerAt(root, shape.indexTerm)];
+    if (index === undefined || term === undefined) return undefined;
+    const asSent = this.shift === 0 && term >= 0 ? undefined : `${shape.index} ${index}, ${shape.indexTerm} ${term}`;
+    return { index: index + this.shift, term: Math.max(0, term), asSent };
+  }
+
+  /** Describes a number that was read from a request. If the program counts differently, it adds the number as sent. */
+  numberWords(value: number, field: "index" | "commit"): string {
+    const shift = field === "index" ? this.shift : [...this.shapes.values()].find(({ commit }) => commit)?.commitShift;
+    return shift ? `${value} (sent as ${value - shift})` : `${value}`;
   }
 
   private commitIn(root: unknown, { commit, commitShift = 0 }: RequestShape): number | null | undefined {
@@ -181,10 +196,6 @@ function commonTermName(readers: readonly (readonly [form: string, reader: Reque
 /** Whether a message omits the list of entries and has no other list, as many heartbeats do. */
 function lacksList(root: unknown, path: string): boolean {
   return isObject(root) && (valueAt(root, path) ?? undefined) === undefined && listsIn(root).length === 0;
-}
-
-function lastOf(index: number, term: number): LogEnd {
-  return { index, term: Math.max(0, term) };
 }
 
 /** Lists the messages between servers, each with its sender's last save. */

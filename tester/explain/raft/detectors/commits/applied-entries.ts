@@ -111,7 +111,7 @@ export class AppliedEntries extends Detector {
     if (known.lacking !== undefined) return this.reportMismatch(apply, known.lacking, scene);
     const reason =
       known.leaderCommit < index
-        ? `the highest leaderCommit it has received is ${known.leaderCommit}`
+        ? `the highest leaderCommit it has received is ${world.numberWords(known.leaderCommit, "commit")}`
         : `its leader has sent it entries only up to index ${known.matched}`;
     const what = `${this.name(now.id)} applies index ${index}, but in term ${known.term} ${reason}`;
     this.report("commit-to-the-last-new-entry", apply, [now.id], what, more);

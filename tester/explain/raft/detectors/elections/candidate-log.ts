@@ -1,10 +1,10 @@
 /** Checks that a RequestVote carries the index and term of the candidate's last entry (Raft §5.4.1). */
-import { isBehind, type LogEnd } from "../../message";
+import { isBehind, positionWords, type LogEnd } from "../../message";
 import { lastIndex, logEnd, type SavedState } from "../../saved-state";
 import { ownEnd, type Seen } from "../../seen";
 import type { Scene, World } from "../../world";
 import { Detector } from "../detector";
-import { candidacyIn, endWords, type VoteCall } from "./vote-calls";
+import { candidacyIn, type VoteCall } from "./vote-calls";
 
 export class CandidateLog extends Detector {
   /**
@@ -24,7 +24,7 @@ export class CandidateLog extends Detector {
 
   private check({ send, request: { term } }: VoteCall, end: LogEnd, { now, before, world }: Scene): void {
     const own = ownEnd(now);
-    const asks = `${this.name(now.id)} asks for votes in term ${term} with a log that ends at ${endWords(end)}`;
+    const asks = `${this.name(now.id)} asks for votes in term ${term} with a log that ends at index ${positionWords(end)}`;
     const blame = (what: string, ranAt?: number[]): void =>
       this.report("request-vote-tells-the-own-log", send, [now.id], what, { term, ranAt });
     if (end.term >= term && end.index > 0) return blame(`${asks}, but its last entry must be from an earlier term`);
@@ -32,7 +32,7 @@ export class CandidateLog extends Detector {
     const isSaved = own.how === "saved";
     // If the log was saved again in this turn, it may have changed after the request was built.
     if (isSaved && !endsAt(before.disk, own)) return;
-    const what = `${asks}, but it has ${own.how} entries up to ${endWords(own)}`;
+    const what = `${asks}, but it has ${own.how} entries up to index ${positionWords(own)}`;
     if (isSaved && isLostInRestart(now, end)) {
       const ranAt = [now.bootAt, send.n];
       this.report("restored-as-saved", send, [now.id], `After its restart, ${what}`, { term, ranAt });

@@ -1,13 +1,13 @@
 /** Checks that a server votes only for a candidate whose log is at least as up to date as its own (Raft §5.4.1). */
 import type { EventOf } from "../../../../engine/trace/event";
 import type { RaftFindings } from "../../findings";
-import { isBehind } from "../../message";
+import { isBehind, positionWords } from "../../message";
 import { logEnd } from "../../saved-state";
 import { isAnsweredAlone, ownEnd } from "../../seen";
 import type { Scene } from "../../world";
 import { Detector } from "../detector";
 import type { OneVote } from "./one-vote";
-import { endWords, voteCallOf } from "./vote-calls";
+import { voteCallOf } from "./vote-calls";
 
 export class VoteByLog extends Detector {
   constructor(
@@ -30,7 +30,7 @@ export class VoteByLog extends Detector {
     const isAlone = turn.waited.filter(({ kind }) => kind === "deliver").length <= 1;
     if (end === undefined || own === undefined || !isAlone || !isBehind(end, own)) return;
     if (own.how === "saved" && (before.disk === undefined || !isBehind(end, logEnd(before.disk)))) return;
-    const what = `${this.name(now.id)} has ${own.how} ${endWords(own)}, but votes in term ${term} for ${this.name(candidate)}, whose request says its log ends at ${endWords(end)}`;
+    const what = `${this.name(now.id)} has ${own.how} index ${positionWords(own)}, but votes in term ${term} for ${this.name(candidate)}, whose request says its log ends at index ${positionWords(end)}`;
     this.report("vote-for-up-to-date-logs", answer, [now.id, candidate], what, { term });
   }
 }

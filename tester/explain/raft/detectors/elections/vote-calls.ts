@@ -1,6 +1,6 @@
 /** Finds the real vote requests in a turn. Pre-votes don't count. */
 import type { EventOf } from "../../../../engine/trace/event";
-import type { LogEnd, VoteRequest } from "../../message";
+import type { VoteRequest } from "../../message";
 import type { SeenDelivery, SeenCall } from "../../seen";
 import type { Scene } from "../../world";
 
@@ -20,8 +20,4 @@ export function candidacyIn({ turn, world }: Scene): VoteCall | undefined {
 export function voteCallOf(answer: EventOf<"answer">, { world, now }: Scene): DeliveredVoteCall | undefined {
   const call = world.calls.get(answer.call);
   return isVoteCall(call) && call.delivery?.incarnation === now.incarnation ? (call as DeliveredVoteCall) : undefined;
-}
-
-export function endWords({ index, term }: LogEnd): string {
-  return `index ${index} (term ${term})`;
 }

@@ -3,7 +3,7 @@
  */
 import { brief } from "../../../../engine/trace/brief";
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
-import type { SeenEntry } from "../../message";
+import { previousWords, type SeenEntry } from "../../message";
 import { savedEntry, lastIndex, termOfEntry, type SavedState } from "../../saved-state";
 import { isAnsweredAlone, isSettled, type Seen } from "../../seen";
 import type { Scene } from "../../world";
@@ -39,8 +39,8 @@ export class AppendSuccess extends AppendDetector {
 
   private reportLackingPrevious(success: Success, now: Seen): void {
     const { call, request, answer, had } = success;
-    const { prevLogIndex: prev, prevLogTerm } = request;
-    const did = `replies with success to ${this.name(call.send.server)} for entries after index ${prev} (term ${prevLogTerm}), but ${savedInstead(had, prev)}`;
+    const prev = request.prevLogIndex;
+    const did = `replies with success to ${this.name(call.send.server)} for entries after index ${previousWords(request)}, but ${savedInstead(had, prev)}`;
     // If the server has applied that index or is busy with another request, it may have the entry in memory but not on
     // disk.
     const mayBeUnsaved = now.applied >= prev || !isSettled(now, answer.call);

@@ -5,6 +5,7 @@ import type { EventOf } from "../../../../engine/trace/event";
 import { isOfTurn, type Seen } from "../../seen";
 import type { Scene } from "../../world";
 import { AppendDetector, type AnsweredAppend } from "./append-detector";
+import { previousWords } from "../../message";
 
 export class ReportedLogs extends AppendDetector {
   protected override onAnswer(answer: EventOf<"answer">, { now, world, turn }: Scene): void {
@@ -27,7 +28,7 @@ export class ReportedLogs extends AppendDetector {
       own === undefined
         ? `entries only up to index ${reportedLog.end.index}`
         : `an entry with term ${own} at that index`;
-    const did = `replies with success to ${this.name(call.send.server)} for entries after index ${prev} (term ${prevLogTerm}), but has sent or confirmed ${has}`;
+    const did = `replies with success to ${this.name(call.send.server)} for entries after index ${previousWords(request)}, but has sent or confirmed ${has}`;
     this.blame("previous-entry-checked", append, did, prev);
   }
 
