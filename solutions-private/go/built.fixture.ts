@@ -2,7 +2,7 @@
 import { inScratchFolder } from "../../tester/base/platform/scratch-folder";
 import { labPart } from "../../tester/course/registry";
 import type { Bootable } from "../../tester/engine/realm/mailbox";
-import { stage } from "../../tester/grade/intake/staging";
+import { stage } from "../../tester/grade/candidate/candidates";
 import { compileIn } from "../../tester/run/gate/compile-in-child";
 import { loadProgram } from "../../tester/submission/load";
 

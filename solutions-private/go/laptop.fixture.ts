@@ -2,7 +2,7 @@
 import { cpSync } from "node:fs";
 import { join } from "node:path";
 import type { Trace } from "../../tester/engine/trace/trace";
-import { stage } from "../../tester/grade/intake/staging";
+import { stage } from "../../tester/grade/candidate/candidates";
 import { changedReference } from "./forms.fixture";
 import type { GoChange } from "./wrong-forms";
 

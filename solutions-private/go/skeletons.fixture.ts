@@ -1,5 +1,5 @@
 /** Writes the Go reference with the names and the folders of other courses' skeletons. */
-import { stage } from "../../tester/grade/intake/staging";
+import { stage } from "../../tester/grade/candidate/candidates";
 import { changed, changedReference } from "./forms.fixture";
 import type { GoChange } from "./wrong-forms";
 

@@ -6,7 +6,7 @@ import type { Browser, Page } from "playwright-core";
 import { serveFolder } from "./folder-server";
 import { buildSite, siteFolder } from "./site";
 import { raftlab, runNode } from "../cli/command.fixture";
-import { collectSubmission } from "../grade/intake/submission";
+import { collectSubmission } from "../grade/candidate/submission";
 import { KeyboardDriver } from "../playground/hand/driver.fixture";
 import { linkedIn } from "../playground/link";
 import { KitCopy } from "../dev/docs/kit-copy";

@@ -7,7 +7,7 @@ import { KitGap } from "../base/fault";
 import { UsageError } from "../base/usage-error";
 import { gapOfEdition, numbersIn } from "../course/editions";
 import { labNames } from "../course/registry";
-import { collectSubmission, type SubmittedFile } from "../grade/intake/submission";
+import { collectSubmission, type SubmittedFile } from "../grade/candidate/submission";
 import { quoted } from "../report/run-commands";
 import type { CourseEdition } from "../submission/language";
 import { languageOfFiles, loadLanguages } from "../submission/languages";

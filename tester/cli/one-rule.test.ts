@@ -3,7 +3,7 @@ import { zipSync } from "fflate";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { candidateOf, stagedFiles } from "../grade/intake/candidates";
+import { candidateOf, stagedFiles } from "../grade/candidate/candidates";
 import { filesIn } from "../playground/chosen-files";
 import { kitRoot } from "../base/kit-root";
 import { showProblem } from "../submission/compiler/problem";

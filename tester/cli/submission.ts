@@ -2,8 +2,8 @@
 import { existsSync, readdirSync, realpathSync } from "node:fs";
 import { join, relative } from "node:path";
 import { BUILT } from "../base/outputs";
-import { stage } from "../grade/intake/staging";
-import { collectSubmission, hashOf } from "../grade/intake/submission";
+import { stage } from "../grade/candidate/candidates";
+import { collectSubmission, hashOf } from "../grade/candidate/submission";
 import { kitRoot, projectRoot } from "../base/kit-root";
 import { DEFAULT_IMPL } from "../report/run-commands";
 import { defaultProtocol } from "../course/registry";

@@ -1,6 +1,6 @@
 /** Finds the totals that differ between two gradings, and explains why. */
 import { isHandGraded } from "./hand-graded";
-import { studentKey } from "./roster/student";
+import { studentKey } from "./student";
 import { hasTotal, isUnsettled, whyOpen, type Grade, type LabGrade, type TestGrade } from "./result";
 import { sheetOf, deductionsInWords, deductionsOf } from "./sheet";
 import { adjustmentInWords, latenessInWords } from "../score/corrections";

@@ -2,8 +2,7 @@
  * An adjusted total settles a submission that is open, or that the kit can't test, because the missing results no
  * longer matter.
  */
-import type { LedgerRow } from "./intake/ledger";
-import { whyOpen, type Grade, type GradesFile, type LabGrade } from "./result";
+import { type LedgerRow, whyOpen, type Grade, type GradesFile, type LabGrade } from "./result";
 
 const BY_HAND = "The instructor graded this submission by hand.";
 const WITHDRAWN = "Only its shard has a total for it. To settle this, enter a total in this folder's adjustments too.";

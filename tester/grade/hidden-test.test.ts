@@ -1,6 +1,5 @@
-import { classFiles, FORMAT_NAMES, formatted } from "./formats/formats";
+import { classFiles, FORMAT_NAMES, formatted, contextFor } from "./formats/formats";
 import type { Visibility } from "./formats/gradescope";
-import { contextFor } from "./class/format-options";
 import { faultGrade, gradeSoFar } from "./execute/unit";
 import { FAILED_TEST, gradeWith, labWith, testWith } from "./grade.fixture";
 import { withoutNames } from "./pages/anonymous";

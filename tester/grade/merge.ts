@@ -3,7 +3,7 @@ import { versionsIn } from "./execute/grader-kit";
 import { byEntry } from "./intake/ledger";
 import { differenceBetween, type Provenance } from "./provenance";
 import { type GradesFile, type Grade } from "./result";
-import { studentKey, type Student } from "./roster/student";
+import { studentKey, type Student } from "./student";
 
 /** The grades of one shard. Its `absent` list covers the whole class, not just the shard. */
 export type Share = Omit<GradesFile, "format"> & { folder: string };

@@ -8,7 +8,7 @@ import type { PartRules } from "../score/rules";
 import { groupBy } from "../base/group-by";
 import { sumBy } from "../base/sum";
 import { loadLanguages, type ByLanguage } from "../submission/languages";
-import type { Candidate } from "./intake/candidate";
+import type { Candidate } from "./candidate/candidate";
 import { rounded } from "../score/rounded";
 
 /** A test, with all seeds that it may run. */

@@ -3,10 +3,10 @@ import { sumBy } from "../base/sum";
 import { sha256 } from "../base/platform/sha256";
 import * as z from "zod";
 import { LANGUAGES } from "../submission/language-list";
-import type { Candidate } from "./intake/candidate";
-import type { LateRule } from "./roster/lateness";
+import type { Candidate } from "./candidate/candidate";
+import type { LateRule } from "./time/deadline";
 import { planHash, type LabPlan, type GradingPlan } from "./plan";
-import { DATE_ORDERS } from "./roster/time/day";
+import { DATE_ORDERS } from "./time/day";
 import type { GraderKit } from "./execute/grader-kit";
 
 const count = z.number().int().nonnegative();

@@ -5,15 +5,39 @@
 import * as z from "zod";
 import { sumBy } from "../base/sum";
 import { problemSchema, thoroughnessSchema, violationSchema, deductionSchema } from "../report/results-schema";
-import { adjustmentSchema } from "./adjustment";
-import { ledgerRowSchema, openKindSchema } from "./intake/ledger";
-import { latenessSchema } from "./roster/lateness";
 import { provenanceSchema } from "./provenance";
-import { studentSchema } from "./roster/student";
+import { studentSchema } from "./student";
 import { FAMILIES } from "../score/families";
 import { rounded } from "../score/rounded";
+import type { Adjustment, Lateness } from "../score/corrections";
+import { OPEN_KINDS } from "./candidate/candidate";
+import { EXIT } from "../run/outcome";
+
+export const adjustmentSchema = z.object({
+  kind: z.enum(["add", "total"]),
+  points: z.number(),
+  reason: z.string(),
+  madeFor: z.string().optional(),
+}) satisfies z.ZodType<Adjustment>;
 
 const count = z.number().int().nonnegative();
+
+export const ledgerRowSchema = z.strictObject({
+  entry: z.string(),
+  /** An open entry withholds a grade until the instructor settles it. */
+  state: z.enum(["graded", "replaced", "not a submission", "open"]),
+  /** The submission that the entry belongs to, or "". */
+  submission: z.string(),
+  /** Why the entry isn't graded. For an open entry, it also says how to settle it. */
+  reason: z.string(),
+});
+
+export type LedgerRow = z.infer<typeof ledgerRowSchema>;
+
+const latenessSchema = z.object({
+  days: z.number().int().positive().optional(),
+  percent: z.number().min(0).max(100),
+}) satisfies z.ZodType<Lateness>;
 
 const failureSchema = z.strictObject({
   token: z.string(),
@@ -136,7 +160,7 @@ const plainLabSchema = z.strictObject({
    */
   isOpen: z.literal(true).optional(),
   /** Set with `isOpen`. Absent in older grades. */
-  openKind: openKindSchema.optional(),
+  openKind: z.enum(OPEN_KINDS).optional(),
   problems: z.array(problemSchema),
   tests: z.array(testSchema),
   /** How much of the program's behavior the runs covered. Present only if all tests passed. */
@@ -273,4 +297,10 @@ export function unsupportedLabs({ labs }: Pick<Grade, "labs">): string[] {
 /** Returns the words to show in place of a missing grade. They omit "yet" if grading again won't help. */
 export function noGradeWords(grade: Pick<Grade, "labs">): "no grade" | "no grade yet" {
   return unsupportedLabs(grade).length > 0 ? "no grade" : "no grade yet";
+}
+
+export function exitCodeOf(grades: readonly Grade[]): number {
+  const hasFault = grades.some(({ labs }) => labs.some(({ status, isOpen }) => status === "fault" && !isOpen));
+  const hasDouble = grades.some(({ students = [] }) => students.some(({ submissions }) => submissions !== undefined));
+  return hasFault ? EXIT.testerError : !grades.every(isGraded) || hasDouble ? EXIT.unknown : EXIT.pass;
 }

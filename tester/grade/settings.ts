@@ -6,7 +6,7 @@ import type { Zone } from "luxon";
 import * as z from "zod";
 import { sumBy } from "../base/sum";
 import { builtPath } from "../base/outputs";
-import { momentFrom } from "./roster/parse-date";
+import { momentFrom } from "./time/parse-date";
 import { type Choices, choicesIn } from "./folder/choices";
 import { objectionIn } from "./result";
 import { exportsOfSource } from "./course-code";

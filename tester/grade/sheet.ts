@@ -2,11 +2,29 @@
 import { capDeductions, type Deduction } from "../score/part-score";
 import { scoreSheet, type PartResult, type PartSheet, type Sheet } from "../score/sheet";
 import { isGraded, isUnsettled, noGradeWords, type Grade, type LabGrade, type TestGrade } from "./result";
+import { type Lateness, latenessInWords } from "../score/corrections";
+import { LAB_POINTS } from "../score/rules";
 
 export type GradeSheet = Sheet<TestGrade>;
 export type LabSheet = PartSheet<TestGrade>;
 
 type Counted = Pick<Grade, "labs" | "lateness" | "worth" | "adjustments" | "students">;
+
+/**
+ * Adds the rest of the sum to the results of the tests: the lateness, and the weights that differ from the usual one.
+ */
+export function withCircumstances(
+  grade: Grade,
+  lateness: Lateness | undefined,
+  worth: Readonly<Record<string, number>>,
+): Grade {
+  const weighted = grade.labs.filter(({ lab }) => (worth[lab] ?? LAB_POINTS) !== LAB_POINTS);
+  return {
+    ...grade,
+    ...(lateness && { lateness, notes: [latenessInWords(lateness), ...grade.notes] }),
+    ...(weighted.length > 0 && { worth: Object.fromEntries(weighted.map(({ lab }) => [lab, worth[lab]])) }),
+  };
+}
 
 export function sheetOf(grade: Counted): GradeSheet {
   const { labs, lateness, adjustments, worth } = grade;

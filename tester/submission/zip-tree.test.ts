@@ -6,7 +6,7 @@ import { dirname, join } from "node:path";
 import { FILE_BYTES_MAX } from "./source-text";
 import { NAMES_MAX } from "./tree";
 import { anyText } from "../base/text/any-text.fixture";
-import { collectSubmission, type Submission } from "../grade/intake/submission";
+import { collectSubmission, type Submission } from "../grade/candidate/submission";
 
 const scratch = mkdtempSync(join(tmpdir(), "zips-"));
 afterAll(() => rmSync(scratch, { recursive: true }));

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../../tester/base/kit-root";
-import { stage } from "../../../tester/grade/intake/staging";
+import { stage } from "../../../tester/grade/candidate/candidates";
 import { changed, writeEdition } from "../forms.fixture";
 import type { GoChange } from "../wrong-forms";
 

@@ -9,7 +9,7 @@ import { explain } from "../../../tester/explain/explain";
 import { brokenRules } from "../../../tester/explain/explainers";
 import { planFrom } from "../../../tester/grade/class/plan-options";
 import { replicaFrom } from "../../../tester/grade/class/replica-option";
-import { candidateOf } from "../../../tester/grade/intake/candidates";
+import { candidateOf } from "../../../tester/grade/candidate/candidates";
 import { noListener } from "../../../tester/grade/listener";
 import { failureText } from "../../../tester/report/failure";
 import { paintFor } from "../../../tester/report/terminal/paint";

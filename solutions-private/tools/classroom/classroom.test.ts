@@ -1,7 +1,7 @@
 import { mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { collectSubmission } from "../../../tester/grade/intake/submission";
+import { collectSubmission } from "../../../tester/grade/candidate/submission";
 import { writeClass } from "./classroom";
 
 let folder: string;

@@ -1,6 +1,6 @@
 /** Assigns bugs to students. The assignment and each program's disguise are derived from the salt. */
 import { createHmac } from "node:crypto";
-import { studentKey, type Student } from "../../../tester/grade/roster/student";
+import { studentKey, type Student } from "../../../tester/grade/student";
 import type { Draw } from "./disguise";
 
 /** Returns a deterministic random number generator, seeded with the salt's `key` and with `words`. */

@@ -6,7 +6,7 @@ import { sayAside } from "../../../tester/cli/say";
 import { line } from "../../../tester/base/text/shown";
 import { huntKeyIn } from "../../../tester/grade/hunt/assignment";
 import type { Exercise, HuntKey } from "../../../tester/grade/hunt/hunt-key";
-import { studentKey } from "../../../tester/grade/roster/student";
+import { studentKey } from "../../../tester/grade/student";
 import { fingerprintOf } from "../../../tester/grade/salt";
 import { dealt } from "./deal";
 import { exerciseFor } from "./exercise";

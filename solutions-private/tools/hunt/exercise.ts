@@ -1,8 +1,8 @@
 /** Builds the files of a bug hunt: the students' exercises and the instructor's answer key. */
 import type { FolderContents } from "../../../tester/base/written-folder";
-import { folderName } from "../../../tester/grade/intake/folder-name";
+import { folderName } from "../../../tester/grade/candidate/folder-name";
 import type { Exercise, HuntKey } from "../../../tester/grade/hunt/hunt-key";
-import { studentKey } from "../../../tester/grade/roster/student";
+import { studentKey } from "../../../tester/grade/student";
 import { compile, HUNT_FILE } from "../../../tester/run/gate/compile";
 import { Pool } from "../../../tester/run/child/pool";
 import { parseToken } from "../../../tester/course/token";

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { unzipSync } from "fflate";
 import { kitRoot } from "../../base/kit-root";
 import { inScratchFolder } from "../../base/platform/scratch-folder";
-import { stage } from "../../grade/intake/staging";
+import { stage } from "../../grade/candidate/candidates";
 import { gradescopeBundle } from "./bundle";
 import { recordedVersion } from "../../go/recorded-version";
 import { GO_PROGRAMS, releaseAt } from "../../go/release";

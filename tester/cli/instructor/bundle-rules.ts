@@ -5,9 +5,8 @@ import { argumentsOf, choicesAmong } from "../../grade/folder/choice-texts";
 import type { Listener } from "../../grade/listener";
 import { noteOlderDefaults } from "../../grade/older-defaults";
 import type { GradingPlan } from "../../grade/plan";
-import { lateRuleFrom } from "../../grade/roster/roster-options";
-import { machineZoneName, zoneNamed } from "../../grade/roster/time/zone";
-import { pinned, RULES, type Rules } from "../../grade/rules";
+import { lateRuleFrom, pinned, RULES, type Rules } from "../../grade/rules";
+import { machineZoneName, zoneNamed } from "../../grade/time/zone";
 import { isWeighted } from "../../grade/settings";
 import { currentCourse } from "../../course/course";
 

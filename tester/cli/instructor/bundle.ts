@@ -10,7 +10,7 @@ import { prairielearnFiles } from "../../build/prairielearn/bundle";
 import { EXIT } from "../../run/outcome";
 import { checkSandboxKind, memoryFrom } from "../../run/sandbox/choose-confinement";
 import { joined, line, shown, shownLine } from "../../base/text/shown";
-import { writeWhole } from "../../grade/class/format-options";
+import { writeWhole } from "../../grade/class/result-files";
 import type { ChoiceTexts } from "../../grade/folder/choice-texts";
 import type { Choices } from "../../grade/folder/choices";
 import { secondsFrom, rulesFrom } from "./grade/options";

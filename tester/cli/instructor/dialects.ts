@@ -4,7 +4,7 @@
  */
 import { createHmac } from "node:crypto";
 import { stringify } from "csv-stringify/sync";
-import { studentKey, type Student } from "../../grade/roster/student";
+import { studentKey, type Student } from "../../grade/student";
 import { handleOf } from "../../grade/roster/match/spellings";
 import { dialects as all } from "../../protocols/protocols";
 import type { Dialect } from "../../protocols/raft/dialects/dialect";

@@ -1,6 +1,6 @@
 /** `raftlab hunt`: gives each student a buggy program from the bank to debug. */
 import { Roster } from "../../grade/roster/roster";
-import { studentKey, type Student } from "../../grade/roster/student";
+import { studentKey, type Student } from "../../grade/student";
 import { defaultProtocol } from "../../course/registry";
 import { chooseJobs } from "../../run/jobs";
 import { runBank } from "./mutants";

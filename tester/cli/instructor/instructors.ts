@@ -20,6 +20,7 @@ const load = {
   mutants: () => require("./mutants") as typeof import("./mutants"),
   bundle: () => require("./bundle") as typeof import("./bundle"),
   grade: () => require("./grade/grade") as typeof import("./grade/grade"),
+  gradeOne: () => require("./grade/grade-one") as typeof import("./grade/grade-one"),
   worker: () => require("./worker") as typeof import("./worker"),
   costs: () => require("./costs") as typeof import("./costs"),
   handout: () => require("./handout") as typeof import("./handout"),
@@ -224,7 +225,7 @@ function addGradeOneCommand(raftlab: Command): void {
     .option(...SANDBOX, "auto")
     .option(...MEMORY)
     .addHelpText("after", GRADE_EXIT_CODES)
-    .action(exitsWith(() => load.grade().gradeSubmission));
+    .action(exitsWith(() => load.gradeOne().gradeSubmission));
 }
 
 function addBundleCommand(raftlab: Command): void {

@@ -1,7 +1,7 @@
 /** `raftlab jplag-export`: copies each submission's graded files into the layout that JPlag 6 reads. */
 import { join } from "node:path";
 import { showName } from "../../submission/file-name";
-import { collectSubmission, type SubmittedFile } from "../../grade/intake/submission";
+import { collectSubmission, type SubmittedFile } from "../../grade/candidate/submission";
 import { languageOfFiles, studentsFiles } from "../../submission/languages";
 import { kitRoot } from "../../base/kit-root";
 import { EXIT } from "../../run/outcome";

@@ -1,5 +1,5 @@
 /** `raftlab replay TOKEN --engine quickjs`: repeats a run in a second JavaScript engine, and compares the traces. */
-import { collectSubmission } from "../../grade/intake/submission";
+import { collectSubmission } from "../../grade/candidate/submission";
 import { traceOf } from "../../explain/index";
 import { warningsText } from "../../report/problems";
 import { compile } from "../../run/gate/compile";

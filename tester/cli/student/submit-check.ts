@@ -17,7 +17,7 @@ import { starterFor } from "../submission";
 import { writeJson } from "../output";
 import { paintOfOutput, print, widthOfOutput } from "../say";
 import { acceptanceOf, type AcceptanceReport, type PartAcceptance } from "./submit-check/acceptance";
-import { hashOf, shortHash, type Submission } from "../../grade/intake/submission";
+import { hashOf, shortHash, type Submission } from "../../grade/candidate/submission";
 
 /** The raw command-line options of `raftlab submit-check`. */
 interface SubmitCheckOptions {

@@ -37,7 +37,7 @@ test("the page lists the messages by file, with those for students first", () =>
   const order = [
     "\n## tester/laws/demands.ts\n\n- A healthy majority elects a leader in time\n",
     "\n# Messages for instructors and maintainers\n",
-    "\n## tester/grade/roster/deadline.ts\n",
+    "\n## tester/grade/time/deadline.ts\n",
   ].map((text) => page.indexOf(text));
   expect(order[0]).toBeGreaterThan(0);
   expect(order).toEqual([...order].sort((a, b) => a - b));

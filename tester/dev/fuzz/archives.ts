@@ -4,7 +4,7 @@ import { dirname, join } from "node:path";
 import fc from "fast-check";
 import { zipSync, type Zippable } from "fflate";
 import { say } from "../../cli/say";
-import { candidateOf, stagedFiles } from "../../grade/intake/candidates";
+import { candidateOf, stagedFiles } from "../../grade/candidate/candidates";
 import { displayed } from "../../base/text/displayed";
 import { line, shown } from "../../base/text/shown";
 import type { Boundary } from "./boundary";

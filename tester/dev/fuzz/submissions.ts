@@ -3,7 +3,7 @@ import { cpSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import fc from "fast-check";
 import { print } from "../../cli/say";
-import { candidateOf } from "../../grade/intake/candidates";
+import { candidateOf } from "../../grade/candidate/candidates";
 import { kitRoot } from "../../base/kit-root";
 import { paintFor } from "../../report/terminal/paint";
 import { problemsText } from "../../report/problems";

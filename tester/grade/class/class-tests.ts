@@ -4,7 +4,7 @@ import { counted } from "../../base/text/counted";
 import type { RegradeOptions } from "../folder/regrading";
 import { JOURNAL_FILE } from "../folder/unlisted-outputs";
 import { doneBefore, gradeAll, groundHashOf, type GraderContext, withPreviews } from "../execute/grader";
-import { type Candidate } from "../intake/candidate";
+import { type Candidate } from "../candidate/candidate";
 import { graderKit } from "../execute/grader-kit";
 import { GradeJournal } from "../execute/journal";
 import { planFor, type GradingPlan } from "../plan";
@@ -13,7 +13,7 @@ import { sampleOf, verify } from "../execute/verification";
 import { labNames } from "../../course/registry";
 import { displayed } from "../../base/text/displayed";
 import { line } from "../../base/text/shown";
-import { executorFor, type ExecutorContext } from "../execute/executor";
+import { executorFor, type ExecutorContext } from "./executor";
 import type { Listener } from "../listener";
 
 /** Returns the grades before late penalties and adjustments, or undefined if the command was interrupted. */

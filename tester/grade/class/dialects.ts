@@ -1,6 +1,6 @@
 /** Assigns each submission its student's dialect of Raft, as listed on the roster. */
 import { defaultProtocol } from "../../course/registry";
-import type { Candidate } from "../intake/candidate";
+import type { Candidate } from "../candidate/candidate";
 import type { HandedIn } from "../intake/handed-in";
 import { type Roster } from "../roster/roster";
 import { Teams } from "../roster/teams";

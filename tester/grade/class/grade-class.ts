@@ -4,7 +4,7 @@ import { shown } from "../../base/text/shown";
 import { protocolBuiltIn } from "../../course/registry";
 import { EXIT } from "../../run/outcome";
 import type { Confined } from "../../run/sandbox/choose-confinement";
-import type { ExecutorContext, ExecutorOptions } from "../execute/executor";
+import type { ExecutorContext, ExecutorOptions } from "./executor";
 import { adjustmentsIn, tellUnusedAdjustments } from "../folder/folder-adjustments";
 import { HeldFolder, makeOut, saveFirstOptions } from "../folder/graded-folder";
 import { gradesFileIn } from "../folder/grades-file";

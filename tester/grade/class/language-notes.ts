@@ -8,7 +8,7 @@ import { isInEdition } from "../../course/editions";
 import { versionDifference } from "../../submission/course-version";
 import { languageOfFiles, loadLanguages, type ByLanguage } from "../../submission/languages";
 import { filesIn } from "../../submission/sources";
-import type { Candidate } from "../intake/candidate";
+import type { Candidate } from "../candidate/candidate";
 import type { Listener } from "../listener";
 
 function listOf(labs: readonly string[]): string {

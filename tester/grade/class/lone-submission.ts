@@ -3,17 +3,15 @@
  * the sum.
  */
 import { line } from "../../base/text/shown";
-import { objectionToOnly } from "../intake/newest-attempt";
-import { collectSubmission } from "../intake/submission";
+import { objectionToOnly, collectSubmission } from "../candidate/submission";
 import type { Listener } from "../listener";
 import { noteOlderDefaults } from "../older-defaults";
 import type { GradingPlan } from "../plan";
 import type { Grade } from "../result";
-import { withCircumstances } from "../roster/attribution";
-import { latenessOf } from "../roster/deadline";
-import { lateRuleFrom } from "../roster/roster-options";
-import { machineZoneName, zoneNamed } from "../roster/time/zone";
-import type { Rules } from "../rules";
+import { withCircumstances } from "../sheet";
+import { latenessOf } from "../time/deadline";
+import { lateRuleFrom, type Rules } from "../rules";
+import { machineZoneName, zoneNamed } from "../time/zone";
 import { courseSettings, isWeighted } from "../settings";
 import { submissionTimeFrom } from "./submission-time";
 import type { Lateness } from "../../score/corrections";

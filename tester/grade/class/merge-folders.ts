@@ -11,7 +11,7 @@ import { withHandGrades } from "../hand-graded";
 import { Confirmed, latestOf } from "../roster/match/confirmed";
 import { wantedTimelines } from "../pages/timelines";
 import { line, shown, shownLine } from "../../base/text/shown";
-import { contextFor } from "./format-options";
+import { contextFor } from "../formats/formats";
 import { adjustmentsIn, tellUnusedAdjustments } from "../folder/folder-adjustments";
 import { markOutdated, tellOutdated } from "../folder/resubmissions";
 import { AssignmentCheck, partsIn } from "../folder/one-assignment";

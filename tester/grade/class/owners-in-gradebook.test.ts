@@ -6,8 +6,9 @@ import { gradeOf, labWith, testWith } from "../grade.fixture";
 import { noListener } from "../listener";
 import { attribute } from "../roster/attribution";
 import { Roster } from "../roster/roster";
-import { lateRuleFrom, tellRoster } from "../roster/roster-options";
-import { filledGradebook, withGradebook } from "./format-options";
+import { lateRuleFrom } from "../rules";
+import { tellRoster } from "../roster/roster-options";
+import { filledGradebook, withGradebook } from "./gradebook-file";
 
 const gradebook = join(
   folderWith({

@@ -20,7 +20,7 @@ import { few } from "../../base/text/few";
 import { displayed } from "../../base/text/displayed";
 import { jsonFile } from "../../base/text/json";
 import { joined, line, shown, shownLine, type Shown } from "../../base/text/shown";
-import { filledGradebook, type GradebookAsked } from "./format-options";
+import { filledGradebook, type GradebookAsked } from "./gradebook-file";
 import type { EarlierGrading } from "../folder/graded-folder";
 import type { Listener } from "../listener";
 import { tellFormat } from "./format-notes";

@@ -2,7 +2,8 @@
 import { existsSync, lstatSync, rmSync } from "node:fs";
 import { canWrite, formatted, type FormatContext, type FormatName } from "../formats/formats";
 import type { Grade } from "../result";
-import { writeWhole } from "./format-options";
+import { writeTyped } from "../../base/typed-path";
+import { writeWholeFile } from "../../base/whole-file";
 
 /** A format and its destination: a file, or `-` for standard output. */
 export interface ResultTarget {
@@ -49,4 +50,9 @@ export class ResultFiles {
 /** The destination may also be a device or a pipe, which must stay. */
 function remove(file: string): void {
   if (lstatSync(file, { throwIfNoEntry: false })?.isFile()) rmSync(file);
+}
+
+/** Like {@link writeWholeFile}, for a path from the user. @throws UsageError if the path can't be written */
+export function writeWhole(file: string, text: string | Uint8Array): void {
+  writeTyped(file, () => writeWholeFile(file, text));
 }

@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { folderWith } from "../folder/files.fixture";
-import { zoneNamed } from "../roster/time/zone";
+import { zoneNamed } from "../time/zone";
 import { submissionTimeFrom } from "./submission-time";
 
 const RULE = { percentADay: 10, zone: zoneNamed("Europe/Berlin") };

@@ -4,8 +4,8 @@ import { parsedJson } from "../../base/text/json";
 import { typedText } from "../../base/typed-path";
 import { UsageError } from "../../base/usage-error";
 import { objectionIn } from "../result";
-import type { LateRule } from "../roster/lateness";
-import { momentFrom } from "../roster/parse-date";
+import type { LateRule } from "../time/deadline";
+import { momentFrom } from "../time/parse-date";
 
 export interface SubmissionTime {
   submittedAtMs: number;

@@ -16,8 +16,8 @@ import type { Confinement } from "../../run/sandbox/sandbox";
 import { gate } from "../../run/gate/gate";
 import type { Program } from "../../engine/realm/program";
 import type { Language } from "../../submission/language";
-import { stage } from "../intake/staging";
-import { collectSubmission, hashOf } from "../intake/submission";
+import { stage } from "../candidate/candidates";
+import { collectSubmission, hashOf } from "../candidate/submission";
 
 export interface ControlConditions {
   confinement: Confinement;

@@ -1,4 +1,4 @@
-import type { Candidate } from "../intake/candidate";
+import type { Candidate } from "../candidate/candidate";
 import type { GradingPlan } from "../plan";
 import type { Grade, LabGrade, TestGrade } from "../result";
 import { gradeSoFar } from "./unit";

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gradeAll, type GraderContext } from "./grader";
-import { type Candidate } from "../intake/candidate";
+import { type Candidate } from "../candidate/candidate";
 import { GradeJournal } from "./journal";
 import { planLabs, type GradingPlan } from "../plan";
 import { isGraded, unsupportedLabs } from "../result";

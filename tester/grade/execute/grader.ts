@@ -6,7 +6,7 @@ import { failedNeeds, planFor, planHash, type LabPlan, type GradingPlan, shareOf
 import { isGraded, type Grade, type LabGrade, type Unit } from "../result";
 import { faultGrade, ungraded, unsupportedGrade, withoutGrade } from "./unit";
 import type { ByLanguage } from "../../submission/languages";
-import type { Candidate } from "../intake/candidate";
+import type { Candidate } from "../candidate/candidate";
 import { groundOf, versionsIn, type GraderKit } from "./grader-kit";
 import { failingRuns, withMessages } from "./new-messages";
 import type { EarlierResult } from "./reuse";

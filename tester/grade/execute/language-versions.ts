@@ -3,7 +3,7 @@ import { faultText } from "../../run/suite/suite";
 import type { Language } from "../../submission/language";
 import type { ByLanguage } from "../../submission/languages";
 import { languageIn } from "../../submission/sources";
-import type { Candidate } from "../intake/candidate";
+import type { Candidate } from "../candidate/candidate";
 
 type Installed = ByLanguage<string> & Pick<Candidate, "fault">;
 

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { UNCONFINED } from "../../run/sandbox/sandbox";
 import { LONE, THREE, toyRaft } from "../../run/toy.fixture";
-import { candidateOf } from "../intake/candidates";
+import { candidateOf } from "../candidate/candidates";
 import { planLabs } from "../plan";
 import type { Unit } from "../result";
 import { gradeAll } from "./grader";

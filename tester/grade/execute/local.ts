@@ -7,7 +7,7 @@ import { faultText } from "../../run/suite/suite";
 import { gapInLab, gate, type Gated } from "../../run/gate/gate";
 import type { Program } from "../../engine/realm/program";
 import type { Done } from "./grader";
-import type { Candidate } from "../intake/candidate";
+import type { Candidate } from "../candidate/candidate";
 import type { LabPlan } from "../plan";
 import type { LabGrade } from "../result";
 import { programOf, reuseFor, withRest, type EarlierResult } from "./reuse";

@@ -18,7 +18,7 @@ import { afterRepetition, plannedSample, repeatSome, type Repetition } from "./r
 import type { LabGrade, TestGrade } from "../result";
 import { outOfTime, testGrade } from "./test-grade";
 import type { WaitingChildren } from "./waiting-children";
-import type { Candidate } from "../intake/candidate";
+import type { Candidate } from "../candidate/candidate";
 import { controlReasonForTests, type ControlReason } from "./control-runs";
 import { scorePart, type NamedTestScore } from "../../score/part-score";
 import type { PartRules } from "../../score/rules";

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import type { GraderContext } from "./grader";
-import { type Candidate } from "../intake/candidate";
+import { type Candidate } from "../candidate/candidate";
 import { planFor, type GradingPlan } from "../plan";
 import type { Grade, LabGrade, TestGrade } from "../result";
 

@@ -1,5 +1,5 @@
 import { gradeOf } from "../grade.fixture";
-import type { Student } from "../roster/student";
+import type { Student } from "../student";
 import { adjusted, adjustmentsOf, ADJUSTMENTS_FILES, AdjustmentsTable, type Adjustments } from "./adjustments-file";
 import { ClassList } from "./class-list";
 import { sheetOf } from "../sheet";

@@ -3,7 +3,7 @@ import * as z from "zod";
 import { UsageError } from "../../base/usage-error";
 import { FORMAT_NAMES, type FormatName } from "../formats/formats";
 import { VISIBILITIES } from "../formats/gradescope";
-import { DATE_ORDERS } from "../roster/time/day";
+import { DATE_ORDERS } from "../time/day";
 import { optionOf, type ChoiceName, type Choices } from "./choices";
 
 const [text, texts, flag] = [z.string(), z.array(z.string()), z.boolean()];

@@ -2,7 +2,7 @@
 import type { FormatName } from "../formats/formats";
 import type { Visibility } from "../formats/gradescope";
 import type { Grading } from "../../settings";
-import type { DateOrder } from "../roster/time/day";
+import type { DateOrder } from "../time/day";
 import type { Adjustment } from "../../score/corrections";
 import type { Rules } from "../rules";
 

@@ -1,9 +1,8 @@
 /** Copies the shards' timelines and submissions into the merged folder. Replays need the submissions. */
 import { copyFileSync, existsSync, lstatSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { folderName } from "../intake/folder-name";
+import { folderName, folderWithin, olderFolderName } from "../candidate/folder-name";
 import type { Merged } from "../merge";
-import { folderWithin, olderFolderName } from "./older-folders";
 import { TIMELINES } from "../pages/reports";
 import { BANNER, PAGE_FOLDERS } from "../pages/student-folder";
 import type { Grade } from "../result";

@@ -11,9 +11,9 @@ import {
   whyOpen,
   type Grade,
   type GradesFile,
+  exitCodeOf,
 } from "../result";
 import { MachineFault } from "../../base/fault";
-import { EXIT } from "../../run/outcome";
 import { line, shownLine, type Shown } from "../../base/text/shown";
 import { parseStored } from "../../base/text/stored";
 import { UsageError } from "../../base/usage-error";
@@ -49,12 +49,6 @@ export function tellGrades(grades: readonly Grade[], out: string, listener: List
   );
   for (const grade of ungraded) listener.result(whyUngraded(grade));
   return exitCodeOf(grades);
-}
-
-export function exitCodeOf(grades: readonly Grade[]): number {
-  const hasFault = grades.some(({ labs }) => labs.some(({ status, isOpen }) => status === "fault" && !isOpen));
-  const hasDouble = grades.some(({ students = [] }) => students.some(({ submissions }) => submissions !== undefined));
-  return hasFault ? EXIT.testerError : !grades.every(isGraded) || hasDouble ? EXIT.unknown : EXIT.pass;
 }
 
 function whyUngraded(grade: Grade): Shown {

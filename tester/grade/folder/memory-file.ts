@@ -6,8 +6,7 @@ import { MachineFault } from "../../base/fault";
 import { withFile } from "../../base/machine-error";
 import { jsonFile, parsedJson } from "../../base/text/json";
 import { UsageError } from "../../base/usage-error";
-import { adjustmentSchema } from "../adjustment";
-import { objectionIn } from "../result";
+import { adjustmentSchema, objectionIn } from "../result";
 import { CHOICES, textsOf, textsSchema, withValues } from "./choice-texts";
 import { FILE_CHOICES, optionOf, type Choices, type RememberedOptions } from "./choices";
 

@@ -19,8 +19,8 @@ import {
 } from "./choices";
 import { hasOtherHiddenSeeds, areHiddenSeedsUnknown } from "./inferred-memory";
 import { latestOf } from "../roster/match/confirmed";
-import { deadlineFrom, momentFrom } from "../roster/parse-date";
-import { machineZoneName, zoneNamed } from "../roster/time/zone";
+import { deadlineFrom, momentFrom, instantOf } from "../time/parse-date";
+import { machineZoneName, zoneNamed } from "../time/zone";
 import type { GradingPlan } from "../plan";
 import { line, shownLine } from "../../base/text/shown";
 import type { EarlierGrading } from "./graded-folder";
@@ -28,7 +28,7 @@ import { withSettings, type Defaults } from "../settings";
 import { UsageError } from "../../base/usage-error";
 import type { Listener } from "../listener";
 import { isFile } from "./unlisted-outputs";
-import { instantOf, pinned, RULES_IN_SETTINGS } from "../rules";
+import { pinned, RULES_IN_SETTINGS } from "../rules";
 
 export interface MemoryAsked extends Choices {
   out: string;

@@ -1,17 +1,19 @@
 /** The result formats of the grading platforms. */
-import { folderName } from "../intake/folder-name";
+import { folderName } from "../candidate/folder-name";
 import { forStudents } from "../hidden-run";
 import { withoutHiddenTests } from "../hidden-test";
 import type { Grade } from "../result";
 import { autolab } from "./autolab";
-import { classroom50, type Classroom50Context } from "./classroom50";
+import { classroom50, type Classroom50Context, classroom50Context } from "./classroom50";
 import { githubAnnotations, githubSummary } from "./github";
-import { gradescope, type GradescopeOptions, visibilityOf } from "./gradescope";
+import { gradescope, type GradescopeOptions, visibilityOf, type Visibility } from "./gradescope";
 import { junit } from "./junit";
 import { prairielearn } from "./prairielearn";
 import { sheetOf, type GradeSheet } from "../sheet";
 import { sheetWithoutWeights, withPointsSoFar } from "./older-sheets";
 import { currentCourse } from "../../course/course";
+import { type GradingPlan, isHiddenSeed } from "../plan";
+import { DEFAULT_IMPL } from "../../report/run-commands";
 
 export interface FormatContext {
   gradescope: GradescopeOptions;
@@ -20,6 +22,31 @@ export interface FormatContext {
   folder: string;
   /** Whether students may see runs with hidden seeds in full, including the seeds, the output and the errors. */
   showsHiddenRuns: boolean;
+}
+
+export type HiddenAsked = { hiddenTests?: Visibility; showHiddenRuns?: boolean };
+
+/** Returns the context that the formats need. Classroom 50 identifies the submission in environment variables. */
+export function contextFrom(plan: GradingPlan, asked: HiddenAsked, env: NodeJS.ProcessEnv): FormatContext {
+  const tests = plan.labs.flatMap((lab) => lab.tests);
+  const hasHidden = tests.some((test) => test.seeds.some((seed) => isHiddenSeed(test, seed)));
+  return contextFor({ hasHidden, hasHiddenTests: tests.some(({ isHidden }) => isHidden) }, asked, env);
+}
+
+/** Like {@link contextFrom}, but for merging existing grades, where there is no plan. */
+export function contextFor(
+  { hasHidden, hasHiddenTests }: { hasHidden: boolean; hasHiddenTests: boolean },
+  asked: HiddenAsked,
+  env: NodeJS.ProcessEnv,
+): FormatContext {
+  const { hiddenTests: visibility = "visible" } = asked;
+  const preview = currentCourse().routesAgree && { showsPreview: true, hasHiddenTests };
+  return {
+    gradescope: { hiddenTests: visibility, ...preview, ...(hasHidden && { hidden: { visibility } }) },
+    classroom50: classroom50Context(env),
+    folder: env.RAFTLAB_FOLDER ?? DEFAULT_IMPL,
+    showsHiddenRuns: asked.showHiddenRuns ?? false,
+  };
 }
 
 interface GradeFormat {

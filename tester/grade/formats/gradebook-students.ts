@@ -18,7 +18,7 @@ import {
 import { matchOf } from "../roster/match/owners";
 import { sameStudent } from "../roster/match/same-student";
 import { isSameName, mayBeOne } from "../roster/match/spellings";
-import type { Student } from "../roster/student";
+import type { Student } from "../student";
 import { noGradeWords, type Grade } from "../result";
 import { IDENTITY } from "../roster/table/columns";
 import { personIn, type Person } from "../roster/table/person";

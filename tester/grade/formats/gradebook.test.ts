@@ -4,7 +4,7 @@ import fc from "fast-check";
 import { handleOf } from "../roster/match/spellings";
 import { gradeWith, labWith, testWith, UNJUDGED_GRADE } from "../grade.fixture";
 import type { Grade } from "../result";
-import type { Student } from "../roster/student";
+import type { Student } from "../student";
 import { anyText } from "./any-grade.fixture";
 import { fillGradebook, type GradebookOptions } from "./gradebook";
 import { golden } from "./golden-file.fixture";

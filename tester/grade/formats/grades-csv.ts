@@ -14,8 +14,8 @@ import {
   type Grade,
   type LabGrade,
 } from "../result";
-import type { Student } from "../roster/student";
-import { shortHash } from "../intake/submission";
+import type { Student } from "../student";
+import { shortHash } from "../candidate/submission";
 import { sheetOf, deductionsInWords } from "../sheet";
 import { rounded } from "../../score/rounded";
 import { sumBy } from "../../base/sum";

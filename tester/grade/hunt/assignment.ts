@@ -1,7 +1,7 @@
 /** The two kinds of assignment: ordinary labs, and a bug hunt with its answer key. */
 import { exerciseOf, huntKeySchema, huntOf, rosterOf, type HuntKey } from "./hunt-key";
 import { huntGrade } from "./hunt-grade";
-import type { Candidate } from "../intake/candidate";
+import type { Candidate } from "../candidate/candidate";
 import type { HandedIn } from "../intake/handed-in";
 import { objectionIn, type Grade } from "../result";
 import type { Roster } from "../roster/roster";

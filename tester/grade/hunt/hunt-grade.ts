@@ -13,7 +13,7 @@ import { lookupAmong, withExactImports } from "../../submission/imports";
 import { Sources } from "../../submission/sources";
 import type { Exercise } from "./hunt-key";
 import type { Grade, LabGrade, TestGrade } from "../result";
-import { stage } from "../intake/staging";
+import { stage } from "../candidate/candidates";
 import { scoredLab } from "../execute/unit";
 import { earnedBySeeds } from "../../score/test-score";
 import type { PartRules } from "../../score/rules";

@@ -6,7 +6,7 @@ import { stringify } from "csv-stringify/sync";
 import * as z from "zod";
 import type { AuthorInfo } from "../intake/author-info";
 import { Roster } from "../roster/roster";
-import { studentSchema, type Student } from "../roster/student";
+import { studentSchema, type Student } from "../student";
 
 const exerciseSchema = z.strictObject({
   student: studentSchema,

@@ -7,15 +7,14 @@ import { textAt } from "../../submission/source-text";
 import { isMainFile } from "../../submission/take";
 import { ownNames } from "./canvas-versions";
 import type { DownloadEntry } from "./download";
-import { LooseFiles } from "./loose-files";
-import { declaresRaft, mainFileOf } from "./rivals";
-import { collectSubmission, type Submission } from "./submission";
+import { LooseFiles } from "../candidate/loose-files";
+import { declaresRaft, mainFileOf } from "../candidate/rivals";
+import { collectSubmission, type Submission, type UploadPath } from "../candidate/submission";
 
 export interface Attempt {
   /** A folder, an archive, or the newest upload of each separate file. Oldest first. */
   entries: readonly DownloadEntry[];
-  /** A folder or a file, or the paths of separately uploaded files by their original names. */
-  path: string | ReadonlyMap<string, string>;
+  path: UploadPath;
   /** Greater for a newer attempt. NaN if unknown. */
   order: number;
   contents: Submission;

@@ -1,5 +1,5 @@
 /** Information about a submission's author, besides the submission's name. */
-import type { Student } from "../roster/student";
+import type { Student } from "../student";
 import type { PlatformName } from "./platform-name";
 
 /** A field is empty if the platform doesn't provide it. */

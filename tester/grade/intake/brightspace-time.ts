@@ -3,7 +3,7 @@
  * 912`. They have no time zone, and follow the locale of whoever downloads. The formats are those of D2L's library
  * BrightspaceUI/intl.
  */
-import { DATE_ORDERS, daysFrom, type DateOrder, type Day } from "../roster/time/day";
+import { DATE_ORDERS, daysFrom, type DateOrder, type Day } from "../time/day";
 
 const BEFORE_NOON = "am fm öö sa ص पूर्वाह्न 午前 오전 上午 凌晨 清晨 早上".split(" ");
 const AFTER_NOON = "pm em ös ch م अपराह्न 午後 오후 下午 中午 傍晚 晚上".split(" ");

@@ -3,8 +3,8 @@
  * `-7`, and after that a UUID. But a suffix may be part of the original name, as in `figure-8.ts`, so the student's
  * imports decide.
  */
-import { LooseFiles } from "./loose-files";
-import { isEntryFile } from "./submission";
+import { LooseFiles } from "../candidate/loose-files";
+import { isEntryFile } from "../candidate/submission";
 import { isDraft } from "../../submission/file-name";
 import { languageOfFile } from "../../submission/languages";
 import { originalName } from "../../submission/restored-names";

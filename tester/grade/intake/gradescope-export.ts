@@ -5,7 +5,7 @@ import { parseDocument } from "yaml";
 import * as z from "zod";
 import { FileError, readTextFile } from "../../base/platform/text-file";
 import { withPlainLineEnds } from "../../base/text/decode";
-import { momentFrom } from "../roster/parse-date";
+import { momentFrom } from "../time/parse-date";
 import type { Submitter } from "./author-info";
 
 export const METADATA_FILE = "submission_metadata.yml";

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { listDownload } from "./download";
 import { handedIn, isUnlisted, type Inventory } from "./handed-in";
-import { collectSubmission } from "./submission";
+import { collectSubmission } from "../candidate/submission";
 
 let folder: string;
 beforeEach(() => (folder = mkdtempSync(join(tmpdir(), "handed-in-"))));

@@ -9,7 +9,9 @@ import { isLooseDocument, type Attempt } from "./attempts";
 import { sharedStart, type AuthorInfo } from "./author-info";
 import { entriesOf, type Download, type DownloadEntry } from "./download";
 import { isExportedName } from "./gradescope-export";
-import { byEntry, type LedgerRow, type OpenKind } from "./ledger";
+import { byEntry } from "./ledger";
+import type { LedgerRow } from "../result";
+import type { OpenKind } from "../candidate/candidate";
 import { chooseAttempt, type ChosenAttempt } from "./newest-attempt";
 
 export interface HandedIn extends AuthorInfo, Pick<DownloadEntry, "datesMs"> {

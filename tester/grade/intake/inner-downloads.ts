@@ -5,7 +5,7 @@ import { showName } from "../../submission/file-name";
 import type { Listener } from "../listener";
 import { isAssignmentName, matchOf } from "../roster/match/owners";
 import type { Enrolled, Roster } from "../roster/roster";
-import { studentKey } from "../roster/student";
+import { studentKey } from "../student";
 import { Teams } from "../roster/teams";
 import type { Submitter } from "./author-info";
 import { COMMON_NAME, isCollection, mayNameStudent } from "./folder-words";

@@ -15,7 +15,7 @@ import type { AuthorInfo } from "./author-info";
 import { isHousekeeping } from "./download";
 import { exportedIn, isExportedName, isMetadataFile, METADATA_BYTES_MAX } from "./gradescope-export";
 import { readNames } from "./platform";
-import { IN_REPOSITORY } from "./submission";
+import { IN_REPOSITORY } from "../candidate/submission";
 
 const DEPTH_MAX = 3;
 

@@ -8,9 +8,10 @@ import { lookupAmong, meantBy, ownPath, specifiersIn } from "../../submission/im
 import { isEntryFile } from "../../submission/take";
 import { attemptsOf, isLooseDocument, type Attempt } from "./attempts";
 import type { DownloadEntry } from "./download";
-import type { LedgerRow, OpenKind } from "./ledger";
-import { mainFileOf } from "./rivals";
-import { hashOf } from "./submission";
+import type { LedgerRow } from "../result";
+import type { OpenKind } from "../candidate/candidate";
+import { mainFileOf } from "../candidate/rivals";
+import { hashOf, objectionToOnly } from "../candidate/submission";
 
 const NAMES_SHOWN = 6;
 
@@ -59,11 +60,6 @@ function objectionTo(newest: Attempt, older: readonly Attempt[]): string | undef
   return (
     problem ?? newest.contents.doubt ?? (lacking && `It lacks ${showName(lacking)}, which an earlier attempt has.`)
   );
-}
-
-/** Returns why an upload can't be graded if it is its author's only one. */
-export function objectionToOnly({ problem, doubt, instead, fault }: Attempt["contents"]): string | undefined {
-  return fault !== undefined || instead !== undefined ? undefined : (problem ?? doubt);
 }
 
 /** A folder with this name takes the place of the attempt: it has the same owner and the same position. */

@@ -3,7 +3,7 @@ import { existsSync, statSync } from "node:fs";
 import { archiveEnding, showName } from "../../submission/file-name";
 import { METADATA_FILE } from "./gradescope-export";
 import { isHousekeeping, listDownload, type Download } from "./download";
-import type { LedgerRow } from "./ledger";
+import type { LedgerRow } from "../result";
 import { handedIn, isUnlisted, type Inventory } from "./handed-in";
 import { realPath } from "../../base/real-path";
 import { few } from "../../base/text/few";

@@ -4,7 +4,7 @@ import { showName } from "../../submission/file-name";
 import { labelOf, shellWord } from "../roster/match/match";
 import { matchOf } from "../roster/match/owners";
 import type { Enrolled, Roster } from "../roster/roster";
-import { studentKey } from "../roster/student";
+import { studentKey } from "../student";
 import { Teams } from "../roster/teams";
 import { isUnlisted, type HandedIn } from "./handed-in";
 

@@ -2,7 +2,7 @@
 import { documentOf, escape, type PageParts } from "../../report/markup";
 import { displayed } from "../../base/text/displayed";
 import type { Grade } from "../result";
-import type { Student } from "../roster/student";
+import type { Student } from "../student";
 import { absentSection } from "./sections/absent-section";
 import { adjustmentsSection } from "./sections/adjustments-section";
 import { attentionSection } from "./sections/attention-section";

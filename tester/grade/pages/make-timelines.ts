@@ -13,7 +13,7 @@ import type { PlannedScenario } from "../../run/order/tally";
 import { runSuite } from "../../run/suite-in-children";
 import { parseToken } from "../../course/token";
 import { GRADED_TRACE_MAX } from "../../run/limits";
-import { folderName } from "../intake/folder-name";
+import { folderName } from "../candidate/folder-name";
 import { codeFileFor, codeLine, codeTextOf } from "./timeline-code";
 import { BANNER } from "./student-folder";
 import { writeWholeFile } from "../../base/whole-file";

@@ -5,7 +5,7 @@ import { parseToken } from "../../course/token";
 import type { OutputName } from "../../base/outputs";
 import { builtFile } from "../../run/kit-identity";
 import { withoutHiddenTests } from "../hidden-test";
-import { folderName } from "../intake/folder-name";
+import { folderName } from "../candidate/folder-name";
 import type { Absent, Grade, TestGrade } from "../result";
 import { classPage } from "./class-page";
 import { PAGE_FOLDERS, pageFolder } from "./student-folder";

@@ -1,5 +1,5 @@
 /** The layout of the pages: each submission has one folder for the student and one for the instructor. */
-import { folderName } from "../intake/folder-name";
+import { folderName } from "../candidate/folder-name";
 
 /** The folders next to the class report, one for each audience. Only `students` may be shared. */
 export const PAGE_FOLDERS = ["students", "instructor"] as const;

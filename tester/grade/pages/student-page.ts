@@ -2,9 +2,9 @@
 import { documentOf, escape, isolated } from "../../report/markup";
 import { DEFAULT_IMPL } from "../../report/run-commands";
 import { forStudents } from "../hidden-run";
-import { shortHash } from "../intake/submission";
+import { shortHash } from "../candidate/submission";
 import { hasTotal, isUnsettled, noGradeWords, type Grade } from "../result";
-import { severalSubmissionsInWords } from "../roster/student";
+import { severalSubmissionsInWords } from "../student";
 import { sheetOf, type GradeSheet } from "../sheet";
 import { nameMarkup, visibleName } from "./markup";
 import { BANNER } from "./student-folder";

@@ -2,7 +2,7 @@ import { FixedOffsetZone } from "luxon";
 import { attribute } from "./attribution";
 import { gradeOf, labWith, testWith } from "../grade.fixture";
 import { gradesCsv } from "../formats/grades-csv";
-import { momentFrom } from "./parse-date";
+import { momentFrom } from "../time/parse-date";
 import { Roster } from "./roster";
 import { sheetOf } from "../sheet";
 

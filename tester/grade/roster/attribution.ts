@@ -1,18 +1,17 @@
 /** Adds each grade's students and lateness, from the roster and the platform. */
 import { showName } from "../../submission/file-name";
 import type { HandedIn } from "../intake/handed-in";
-import type { LateRule } from "./lateness";
-import { type Grade } from "../result";
+import type { LateRule } from "../time/deadline";
+import type { Grade } from "../result";
 import { isExact, matchInWords, overruledInWords } from "./match/match";
 import { matchOf } from "./match/owners";
 import type { Enrolled, Roster } from "./roster";
-import { type Student, severalSubmissionsInWords } from "./student";
+import { type Student, severalSubmissionsInWords } from "../student";
 import { NEAR_MS } from "./table/time-column";
 import { Teams, type Ownership } from "./teams";
 import { longestExtension, timesOf, timingOf } from "./timing";
 import { unusedCells } from "./unused-cells";
-import { latenessInWords, type Lateness } from "../../score/corrections";
-import { LAB_POINTS } from "../../score/rules";
+import { withCircumstances } from "../sheet";
 
 interface Double {
   student: Student;
@@ -153,20 +152,4 @@ function withStudents(grade: Grade, students: Student[]): Grade {
   const doubles = students.filter(({ submissions }) => submissions !== undefined);
   const notes = doubles.map(severalSubmissionsInWords);
   return students.length === 0 ? grade : { ...grade, students, notes: [...notes, ...grade.notes] };
-}
-
-/**
- * Adds the rest of the sum to the results of the tests: the lateness, and the weights that differ from the usual one.
- */
-export function withCircumstances(
-  grade: Grade,
-  lateness: Lateness | undefined,
-  worth: Readonly<Record<string, number>>,
-): Grade {
-  const weighted = grade.labs.filter(({ lab }) => (worth[lab] ?? LAB_POINTS) !== LAB_POINTS);
-  return {
-    ...grade,
-    ...(lateness && { lateness, notes: [latenessInWords(lateness), ...grade.notes] }),
-    ...(weighted.length > 0 && { worth: Object.fromEntries(weighted.map(({ lab }) => [lab, worth[lab]])) }),
-  };
 }

@@ -2,9 +2,10 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { attribute, type Attributed } from "./attribution";
-import { latenessOf } from "./deadline";
-import { lateRuleFrom, readTable, rosterFrom, tellRoster } from "./roster-options";
-import { zoneNamed } from "./time/zone";
+import { latenessOf } from "../time/deadline";
+import { lateRuleFrom } from "../rules";
+import { readTable, rosterFrom, tellRoster } from "./roster-options";
+import { zoneNamed } from "../time/zone";
 import { noListener } from "../listener";
 
 let file: string;

@@ -1,36 +1,17 @@
 /** Reads the roster and the late penalty from the options, and reports problems in matching submissions to students. */
-import type { Zone } from "luxon";
 import type { Attributed } from "./attribution";
 import { showName } from "../../submission/file-name";
-import type { LateRule } from "./lateness";
-import { deadlineFrom } from "./parse-date";
 import { Roster, type RosterOptions } from "./roster";
-import { studentKey, type Student } from "./student";
+import { studentKey, type Student } from "../student";
 import { spreadsheetIn } from "./spreadsheet";
 import { RowError, TableError } from "./table/sheet";
 import type { TableSource } from "./table/table";
-import type { Choices } from "../folder/choices";
 import { few } from "../../base/text/few";
 import { counted } from "../../base/text/counted";
 import { joined, line, shownLine, type Shown } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
 import type { Listener } from "../listener";
 import { labelOf } from "./match/match";
-import { OptionError } from "../option-error";
-
-/** @throws UsageError */
-export function lateRuleFrom({ due, latePenalty = 0, graceMinutes, dateOrder }: Choices, zone?: Zone): LateRule {
-  const dueMs = due === undefined ? undefined : deadlineFrom(due, { zone, dateOrder });
-  if (due !== undefined && dueMs === undefined)
-    throw new OptionError(
-      (nameOf) => `${nameOf("due")} takes a time, such as "2026-12-07 23:59" or 2026-12-07T23:59+01:00, not "${due}".`,
-    );
-  if (latePenalty > 0 && dueMs === undefined)
-    throw new OptionError(
-      (nameOf) => `${nameOf("latePenalty")} needs ${nameOf("due")}, the deadline from which late days are counted.`,
-    );
-  return { dueMs, percentADay: latePenalty, graceMinutes, dateOrder, zone };
-}
 
 /**
  * Reads a table from a file. The returned `summary` also warns if the encoding was guessed.

@@ -1,8 +1,8 @@
 import { fillGradebook } from "../formats/gradebook";
 import { gradeOf } from "../grade.fixture";
 import { attribute, type Attributed } from "./attribution";
-import type { LateRule } from "./lateness";
-import { momentFrom } from "./parse-date";
+import type { LateRule } from "../time/deadline";
+import { momentFrom } from "../time/parse-date";
 import { Roster } from "./roster";
 
 const RULE: LateRule = { dueMs: momentFrom("2026-12-07 23:59")!, percentADay: 10 };

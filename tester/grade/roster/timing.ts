@@ -2,10 +2,8 @@
 import { counted } from "../../base/text/counted";
 import type { HandedIn } from "../intake/handed-in";
 import type { Grade } from "../result";
-import { instantOf } from "../rules";
-import { deadlineWith, extendedTo, latenessOf } from "./deadline";
-import type { LateRule } from "./lateness";
-import { inZone } from "./parse-date";
+import { instantOf, inZone } from "../time/parse-date";
+import { deadlineWith, extendedTo, latenessOf, type LateRule } from "../time/deadline";
 import type { Times } from "./table/times";
 import type { Lateness } from "../../score/corrections";
 

@@ -5,7 +5,7 @@ import { withHandGrades } from "../hand-graded";
 import type { Assignment } from "../hunt/assignment";
 import type { GradesFile } from "../result";
 import { attribute, type Attributed } from "../roster/attribution";
-import type { LateRule } from "../roster/lateness";
+import type { LateRule } from "../time/deadline";
 import { recordOf, type Ledger } from "./ledger";
 import type { ClassResults } from "./results";
 

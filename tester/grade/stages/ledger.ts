@@ -1,12 +1,13 @@
 /**
  * The second stage of grading a class: decides what the submissions are, and gathers information about their authors.
  */
-import { withGradebook, type GradebookAsked } from "../class/format-options";
+import { withGradebook, type GradebookAsked } from "../class/gradebook-file";
 import { checkMatches, withMatches, type Matches } from "../class/match-options";
 import type { Download } from "../intake/download";
 import { handedIn, type HandedIn } from "../intake/handed-in";
 import { innerDownloadsIn } from "../intake/inner-downloads";
-import { reopened, type LedgerRow } from "../intake/ledger";
+import { reopened } from "../intake/ledger";
+import type { LedgerRow, GradesFile } from "../result";
 import { tellLeftOut } from "../intake/open-submissions";
 import { unclaimedIn, type Unclaimed } from "../intake/unclaimed";
 import type { Listener } from "../listener";
@@ -14,8 +15,7 @@ import type { Roster, RosterOptions } from "../roster/roster";
 import { Confirmed } from "../roster/match/confirmed";
 import type { Attributed } from "../roster/attribution";
 import { labelOf } from "../roster/match/match";
-import { studentKey } from "../roster/student";
-import type { GradesFile } from "../result";
+import { studentKey } from "../student";
 
 export interface Ledger {
   /** The whole class, even if only one shard is graded. */

@@ -1,14 +1,14 @@
 /** The last stage of grading a class: writes the tables, pages and timelines, and reports them. */
 import { drawTimelines } from "../class/draw-timelines";
 import { Publication, type WantedOutputs } from "../class/publication";
-import type { ExecutorContext } from "../execute/executor";
+import type { ExecutorContext } from "../class/executor";
 import { graderKit } from "../execute/grader-kit";
 import type { Copies } from "../folder/copies";
 import type { EarlierGrading } from "../folder/graded-folder";
 import { tellGrades } from "../folder/grades-file";
 import { wantedTimelines } from "../pages/timelines";
 import { tellRoster } from "../roster/roster-options";
-import { studentKey } from "../roster/student";
+import { studentKey } from "../student";
 import type { Defaults } from "../settings";
 import type { ClassGrades } from "./grades";
 

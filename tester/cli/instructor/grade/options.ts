@@ -1,15 +1,13 @@
 /** Parses the options of the grading commands. */
 import { IANAZone } from "luxon";
 import { nearest, UsageError } from "../../../base/usage-error";
-import type { ResultTarget } from "../../../grade/class/result-files";
-import { CHOICES, countFrom, formatFrom, withValues, type ChoiceTexts } from "../../../grade/folder/choice-texts";
+import { CHOICES, countFrom, withValues, type ChoiceTexts } from "../../../grade/folder/choice-texts";
 import { optionOf, type Forgettable, type ChoiceName, type Choices } from "../../../grade/folder/choices";
 import { chooseJobs } from "../../../run/jobs";
 import { confinementFrom } from "../../../run/sandbox/choose-confinement";
-import { readFileUpTo, STANDARD_INPUT, textIn } from "../../../base/platform/text-file";
 import { OptionError } from "../../../grade/option-error";
 import { withSettings, type Defaults } from "../../../grade/settings";
-import { machineZoneName, zoneNamed } from "../../../grade/roster/time/zone";
+import { machineZoneName, zoneNamed } from "../../../grade/time/zone";
 
 export interface ResourceOptions {
   jobs?: string;
@@ -62,21 +60,4 @@ export function valuesFrom<T extends ChoiceTexts>(asked: T): Omit<T, ChoiceName>
 export function rulesFrom<T extends ChoiceTexts>(asked: T): Omit<T, ChoiceName> & Choices & Defaults {
   const options = valuesFrom(asked);
   return withSettings(options, zoneNamed(options.timeZone ?? machineZoneName()));
-}
-
-/** Reads `--write`. @throws UsageError */
-export function targetFrom(text: string): ResultTarget {
-  const [, format, file] = /^([^=]*)=(.+)$/s.exec(text) ?? [];
-  if (file === undefined)
-    throw new UsageError(`--write takes a format and a file, such as gradescope=results.json, not "${text}".`);
-  return { format: formatFrom(format), file };
-}
-
-const SALT_FILE_BYTES_MAX = 64 * 1024;
-
-/** Reads the salt from a file, or from standard input for `-`. @throws UsageError */
-export function saltIn(file: string | undefined): string | undefined {
-  if (file === undefined) return undefined;
-  const bytes = readFileUpTo(file === "-" ? STANDARD_INPUT : file, SALT_FILE_BYTES_MAX);
-  return textIn(bytes, file).text.trim();
 }

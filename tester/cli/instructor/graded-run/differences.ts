@@ -2,8 +2,8 @@
 import { isDeepStrictEqual } from "node:util";
 import { SETTINGS_FILE } from "../../../base/kit-root";
 import type { GraderKit } from "../../../grade/execute/grader-kit";
-import { shortHash } from "../../../grade/intake/submission";
 import { LANGUAGES } from "../../../submission/language-list";
+import { shortHash } from "../../../grade/candidate/submission";
 
 interface Conditions {
   kit: GraderKit;

@@ -1,6 +1,6 @@
 /** `raftlab link TOKEN`: prints a URL that opens a submission and one of its runs in the course's playground. */
 import { currentCourse } from "../../../course/course";
-import { collectSubmission } from "../../../grade/intake/submission";
+import { collectSubmission } from "../../../grade/candidate/submission";
 import { fragmentOf } from "../../../playground/link";
 import { EXIT } from "../../../run/outcome";
 import { tokenOf } from "../../../course/token";

@@ -1,7 +1,7 @@
 /** Determines, for each lab part, whether the grader will accept a submission. */
 import { realpathSync } from "node:fs";
-import { stage } from "../../../grade/intake/staging";
-import { collectSubmission, type Submission, type SubmittedFile } from "../../../grade/intake/submission";
+import { stage } from "../../../grade/candidate/candidates";
+import { collectSubmission, type Submission, type SubmittedFile } from "../../../grade/candidate/submission";
 import { inScratchFolder } from "../../../base/platform/scratch-folder";
 import type { Problem } from "../../../submission/compiler/problem";
 import { Typecheck } from "../../../run/gate/typecheck";

@@ -7,7 +7,7 @@ import { MachineFault } from "../../../base/fault";
 import { machineSentence } from "../../../base/machine-error";
 import type { Done } from "../grader";
 import type { LocalExecutor } from "../local";
-import { stage } from "../../intake/staging";
+import { stage } from "../../candidate/candidates";
 import type { QueueAddress } from "./address";
 import { queuesOf, type GradingJob } from "./job";
 import { briefly, connect, inMinutes, limitOutages, packages, PATIENCE_MS, refusalReporter, type Tell } from "./redis";

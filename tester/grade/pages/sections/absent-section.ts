@@ -1,6 +1,6 @@
 /** The class report's list of students who submitted nothing. */
 import { isolated, table } from "../../../report/markup";
-import type { Student } from "../../roster/student";
+import type { Student } from "../../student";
 
 const COLUMNS = ["name", "id", "login", "section"] as const;
 

@@ -5,7 +5,7 @@ import { isRounding } from "../../../score/scale";
 import { dependsOnMachine } from "../../execute/repetition";
 import { hasOutdatedAdjustment } from "../../folder/resubmissions";
 import { hasTotal, isGraded, unsupportedLabs, whyOpen, type Grade } from "../../result";
-import type { Student } from "../../roster/student";
+import type { Student } from "../../student";
 import { nameLink } from "../markup";
 import { sheetOf, deductionsOf } from "../../sheet";
 

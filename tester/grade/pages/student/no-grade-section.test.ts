@@ -1,7 +1,7 @@
 import { FAULT_LAB, FULL_GRADE, gradeWith, labWith, UNKNOWN_TEST } from "../../grade.fixture";
 import { withoutHiddenTests } from "../../hidden-test";
 import type { Grade, LabGrade } from "../../result";
-import { severalSubmissionsInWords } from "../../roster/student";
+import { severalSubmissionsInWords } from "../../student";
 import { studentPage } from "../student-page";
 import { visibleLines } from "./visible-text.fixture";
 

@@ -6,7 +6,7 @@
 import { groupBy } from "../../../base/group-by";
 import { few } from "../../../base/text/few";
 import { escape, isolated } from "../../../report/markup";
-import type { OpenKind } from "../../intake/ledger";
+import type { OpenKind } from "../../candidate/candidate";
 import { hasTotal, isUnsettled, noGradeWords, type Grade, type LabGrade } from "../../result";
 import { isAwaited } from "./losses";
 import { labsInWords, NO_GRADE_ANCHOR } from "./words";

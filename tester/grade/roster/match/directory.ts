@@ -1,5 +1,5 @@
 /** Indexes the people of one table, for matching against rosters, gradebooks, adjustments and typed names. */
-import type { Student } from "../student";
+import type { Student } from "../../student";
 import type { Person } from "../table/person";
 import { handleOf, mailboxOf, plainSpellingsOf, squeezed, teamOf, rotationsOf, wordsOf } from "./spellings";
 

@@ -1,7 +1,7 @@
 /**
  * Reads extensions from the Status column of Moodle's worksheet: `Submitted for grading - Extension granted until: …`.
  */
-import { readingsOf } from "../time/readings";
+import { readingsOf } from "../../time/readings";
 import { keyOf } from "./columns";
 import { isParticipant } from "./person";
 import type { Row } from "./sheet";

@@ -1,9 +1,9 @@
 /** Reads the times in one column. All cells use the same order of day and month, and the header may give their zone. */
 import type { Zone } from "luxon";
-import type { DateLocale } from "../parse-date";
-import type { DateOrder } from "../time/day";
-import { readingsOf, TimeError, type TimeReading } from "../time/readings";
-import { isAmbiguousZone, zoneFrom } from "../time/zone";
+import type { DateLocale } from "../../time/parse-date";
+import type { DateOrder } from "../../time/day";
+import { readingsOf, TimeError, type TimeReading } from "../../time/readings";
+import { isAmbiguousZone, zoneFrom } from "../../time/zone";
 import { remarkIn } from "./columns";
 import type { Labs } from "./lab-columns";
 import { inQuotes, TableError, type Row } from "./sheet";

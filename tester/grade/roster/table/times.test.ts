@@ -1,7 +1,7 @@
 import { IANAZone } from "luxon";
-import { latenessOf } from "../deadline";
+import { latenessOf } from "../../time/deadline";
 import { Roster } from "../roster";
-import type { DateOrder } from "../time/day";
+import type { DateOrder } from "../../time/day";
 
 const RULE = { dueMs: new Date(2026, 11, 7, 23, 59).getTime(), percentADay: 10 };
 

@@ -1,8 +1,8 @@
 /** Reads a roster's extensions and submission times. An unreadable cell is an error, and never counts as empty. */
 import { SystemZone, type DateTime } from "luxon";
 import { few } from "../../../base/text/few";
-import { extendedTo, latenessOf } from "../deadline";
-import { deadlineOf } from "../time/readings";
+import { extendedTo, latenessOf } from "../../time/deadline";
+import { deadlineOf } from "../../time/readings";
 import { assignmentIn, keyOf, remarkIn, type Meaning } from "./columns";
 import { LabNames, type LabColumns } from "./lab-columns";
 import { OddDates } from "./odd-dates";

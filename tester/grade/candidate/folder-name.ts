@@ -1,4 +1,7 @@
+/** The name of a submission's folder in a graded folder, today and in version 0.1. */
 import { sha256 } from "../../base/platform/sha256";
+import { existsSync } from "node:fs";
+import { join } from "node:path";
 
 /** The maximum length of a file name made from a submission's name. Some file systems allow only 255 bytes. */
 const NAME_MAX = 80;
@@ -25,4 +28,21 @@ export function folderName(name: string): string {
   if (isPlain) return name;
   const tail = sha256([name]).slice(0, 8);
   return `${kept.replace(/^\.+|\.+$/g, "_").toLowerCase()}-${tail}`;
+}
+
+/**
+ * Returns a submission's folder name in version 0.1, which replaced all non-ASCII letters. ASCII names haven't changed.
+ */
+export function olderFolderName(name: string): string {
+  if (/^[ -~]*$/.test(name)) return folderName(name);
+  const kept = name.replace(/[^A-Za-z0-9._-]/g, "_").slice(0, 80);
+  const tail = sha256([name]).slice(0, 8);
+  return `${kept.replace(/^\.+|\.+$/g, "_").toLowerCase()}-${tail}`;
+}
+
+/** Returns a submission's folder in `parent`, under its current or its old name, or undefined if there is none. */
+export function folderWithin(parent: string, submission: string): string | undefined {
+  return [folderName(submission), olderFolderName(submission)]
+    .map((name) => join(parent, name))
+    .find((folder) => existsSync(folder));
 }

@@ -1,20 +1,20 @@
-import { readFileSync, rmSync } from "node:fs";
-import { join } from "node:path";
+/** Copies a submission's graded files into a folder of the grader's own, where the tests run them. */
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
+import { join, dirname } from "node:path";
 import { few } from "../../base/text/few";
-import { machineSentence, systemCode } from "../../base/machine-error";
+import { machineSentence, systemCode, withFile } from "../../base/machine-error";
 import { changedFilesFault, verifyChecksum, fileNamesUnder } from "../../run/gate/checksum";
 import { languageOfFiles } from "../../submission/languages";
 import { asOwn, type LentReplica } from "../../submission/lent";
 import { folderName } from "./folder-name";
 import type { Candidate } from "./candidate";
-import type { HandedIn } from "./handed-in";
-import { stage } from "./staging";
-import { collectSubmission, hashOf, type SubmittedFile } from "./submission";
+import { collectSubmission, hashOf, type SubmittedFile, type UploadPath } from "./submission";
 import { currentCourse } from "../../course/course";
+import { makeFolder } from "../../base/make-folder";
 
 /** Empties `staging`, copies each submission's graded files into its own folder there, and returns the candidates. */
 export function candidatesOf(
-  submissions: readonly Pick<HandedIn, "name" | "path" | "open" | "openKind">[],
+  submissions: readonly (Pick<Candidate, "name" | "open" | "openKind"> & { path: UploadPath })[],
   staging: string,
   protocol?: string,
   lent?: LentReplica,
@@ -36,7 +36,7 @@ const IGNORED_MAX = 50;
  */
 export function candidateOf(
   name: string,
-  path: HandedIn["path"],
+  path: UploadPath,
   impl: string,
   protocol?: string,
   lent?: LentReplica,
@@ -96,4 +96,14 @@ function stagingFault(files: readonly SubmittedFile[], impl: string): string | u
 export function stagedFiles({ impl, hash }: Candidate): SubmittedFile[] {
   verifyChecksum(impl, hash);
   return fileNamesUnder(impl).map((name) => ({ name, text: readFileSync(join(impl, name), "utf8") }));
+}
+
+/** Writes a submission's files to the folder in which they are run, which no other submission may share. */
+export function stage(files: readonly SubmittedFile[], folder: string): void {
+  makeFolder(folder);
+  for (const { name, text } of files) {
+    const file = join(folder, name);
+    if (name.includes("/")) makeFolder(dirname(file));
+    withFile(file, () => writeFileSync(file, text));
+  }
 }

@@ -1,6 +1,9 @@
 import type { LanguageId } from "../../submission/language-list";
 import type { ByLanguage } from "../../submission/languages";
-import type { OpenKind } from "./ledger";
+
+/** What is in doubt about an open submission. Unlike the reason, this is safe to tell the student. */
+export const OPEN_KINDS = ["unreadable", "files", "attempts", "author"] as const;
+export type OpenKind = (typeof OPEN_KINDS)[number];
 
 /** A submission that is ready to run. If it isn't in TypeScript, it includes its compiler's version. */
 export interface Candidate extends ByLanguage<string> {

@@ -43,6 +43,9 @@ export function shortHash(hash: string): string {
   return hash.slice(0, 12);
 }
 
+/** A folder or an archive, or the paths of separately uploaded files by their original names. */
+export type UploadPath = string | ReadonlyMap<string, string>;
+
 export interface Submission extends Taken {
   /** The one of the notes that states only the obvious, if any. */
   routineNote?: string | undefined;
@@ -101,7 +104,7 @@ class Collector {
     private readonly looksForRivals: boolean,
   ) {}
 
-  at(path: string | ReadonlyMap<string, string>): Submission {
+  at(path: UploadPath): Submission {
     if (typeof path !== "string") return this.from(new LooseFiles(path), 0);
     const found = lstatSync(pathOnDisk(path), { throwIfNoEntry: false });
     if (found === undefined) throw new Refusal("The path doesn't exist.");
@@ -208,13 +211,17 @@ function mayBeMeant(name: string): string {
  * used. If the submission is a copy of the handout, only starter/ is used. It runs nothing, writes nothing and never
  * follows a link. Problems with the submission are returned, not thrown.
  *
- * @param path a folder or an archive, or the paths of separate files by their names
  * @param protocol the protocol of the labs that are being graded
  */
 export function collectSubmission(
-  path: string | ReadonlyMap<string, string>,
+  path: UploadPath,
   protocol: string = defaultProtocol(),
   { looksForRivals = false } = {},
 ): Submission {
   return caught(() => new Collector(protocol, looksForRivals).at(path));
+}
+
+/** Returns why an upload can't be graded if it is its author's only one. */
+export function objectionToOnly({ problem, doubt, instead, fault }: Submission): string | undefined {
+  return fault !== undefined || instead !== undefined ? undefined : (problem ?? doubt);
 }

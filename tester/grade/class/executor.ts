@@ -1,12 +1,12 @@
 /** Chooses where lab parts run: in child processes, or on the workers of a queue. */
 import { hostname } from "node:os";
 import { resolve } from "node:path";
-import type { GraderContext } from "./grader";
-import type { Candidate } from "../intake/candidate";
-import { graderKit, type GraderKit } from "./grader-kit";
-import { LocalExecutor } from "./local";
-import { queueAddress } from "./queue/address";
-import { patienceFor, QueueExecutor } from "./queue/executor";
+import type { GraderContext } from "../execute/grader";
+import type { Candidate } from "../candidate/candidate";
+import { graderKit, type GraderKit } from "../execute/grader-kit";
+import { LocalExecutor } from "../execute/local";
+import { queueAddress } from "../execute/queue/address";
+import { patienceFor, QueueExecutor } from "../execute/queue/executor";
 import type { Confinement } from "../../run/sandbox/sandbox";
 import { shownLine } from "../../base/text/shown";
 import type { Listener } from "../listener";

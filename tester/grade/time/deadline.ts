@@ -1,8 +1,15 @@
-/** Computes a student's individual deadline, and how many days late a submission is. */
+/** The late rule: a student's individual deadline, and how many days late a submission is. */
 import type { Zone } from "luxon";
-import type { LateRule } from "./lateness";
-import { daysAfter, momentFrom } from "./parse-date";
+import { daysAfter, momentFrom, type DateLocale } from "./parse-date";
 import type { Lateness } from "../../score/corrections";
+
+export interface LateRule extends DateLocale {
+  dueMs?: number | undefined;
+  /** The penalty for each day or part of a day, as a percentage of the points earned. */
+  percentADay: number;
+  /** A submission counts as this much earlier than it was. */
+  graceMinutes?: number | undefined;
+}
 
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;

@@ -1,57 +1,19 @@
-/** Prepares the files that `grade` and `grade-one` write for grading platforms. */
+/** Reads the file that `--gradebook` names: once to check it before the grading, and once to fill it in. */
 import { fillGradebook, studentsIn, type FilledGradebook, type GradebookOptions } from "../formats/gradebook";
-import { classroom50Context } from "../formats/classroom50";
-import type { FormatContext } from "../formats/formats";
-import type { Choices } from "../folder/choices";
 import type { HandedIn } from "../intake/handed-in";
-import { isHiddenSeed, type GradingPlan } from "../plan";
 import type { Grade } from "../result";
-import { writeWholeFile } from "../../base/whole-file";
-import { DEFAULT_IMPL } from "../../report/run-commands";
 import { line, shownLine } from "../../base/text/shown";
 import { readTable, tellSummary } from "../roster/roster-options";
 import { Roster, type RosterOptions } from "../roster/roster";
 import { TableError } from "../roster/table/sheet";
 import { Table, type TableSource } from "../roster/table/table";
-import { writeTyped } from "../../base/typed-path";
 import type { Listener } from "../listener";
-import { currentCourse } from "../../course/course";
 
 export interface GradebookAsked extends Pick<
   GradebookOptions,
   "gradebookColumn" | "gradebookStudent" | "gradebookMatch"
 > {
   file: string | undefined;
-}
-
-export type HiddenAsked = Pick<Choices, "hiddenTests" | "showHiddenRuns">;
-
-/** Returns the context that the formats need. Classroom 50 identifies the submission in environment variables. */
-export function contextFrom(plan: GradingPlan, asked: HiddenAsked, env: NodeJS.ProcessEnv): FormatContext {
-  const tests = plan.labs.flatMap((lab) => lab.tests);
-  const hasHidden = tests.some((test) => test.seeds.some((seed) => isHiddenSeed(test, seed)));
-  return contextFor({ hasHidden, hasHiddenTests: tests.some(({ isHidden }) => isHidden) }, asked, env);
-}
-
-/** Like {@link contextFrom}, but for merging existing grades, where there is no plan. */
-export function contextFor(
-  { hasHidden, hasHiddenTests }: { hasHidden: boolean; hasHiddenTests: boolean },
-  asked: HiddenAsked,
-  env: NodeJS.ProcessEnv,
-): FormatContext {
-  const { hiddenTests: visibility = "visible" } = asked;
-  const preview = currentCourse().routesAgree && { showsPreview: true, hasHiddenTests };
-  return {
-    gradescope: { hiddenTests: visibility, ...preview, ...(hasHidden && { hidden: { visibility } }) },
-    classroom50: classroom50Context(env),
-    folder: env.RAFTLAB_FOLDER ?? DEFAULT_IMPL,
-    showsHiddenRuns: asked.showHiddenRuns ?? false,
-  };
-}
-
-/** Like {@link writeWholeFile}, for a path from the user. @throws UsageError if the path can't be written */
-export function writeWhole(file: string, text: string | Uint8Array): void {
-  writeTyped(file, () => writeWholeFile(file, text));
 }
 
 /**

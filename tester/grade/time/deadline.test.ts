@@ -1,7 +1,6 @@
-import { latenessOf } from "./deadline";
-import { latenessSchema, type LateRule } from "./lateness";
+import { latenessOf, latenessSchema, type LateRule } from "./deadline";
 import { deadlineFrom, momentFrom } from "./parse-date";
-import { zoneNamed } from "./time/zone";
+import { zoneNamed } from "./zone";
 import { latenessInWords } from "../../score/corrections";
 
 const DUE = momentFrom("2026-12-07 23:59")!;

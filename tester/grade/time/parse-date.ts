@@ -1,7 +1,7 @@
 /** Parses deadlines such as `2026-12-07 23:59`, `2026-12-07T23:59+01:00` and `7 December 2026, 11:59 PM PST`. */
 import { DateTime, type Zone } from "luxon";
-import type { DateOrder } from "./time/day";
-import { deadlineOf, readingsOf, TimeError, type TimeReading } from "./time/readings";
+import type { DateOrder } from "./day";
+import { deadlineOf, readingsOf, TimeError, type TimeReading } from "./readings";
 
 /** A class's conventions for dates and times. */
 export interface DateLocale {
@@ -47,4 +47,8 @@ export function daysAfter(ms: number, days: number, zone?: Zone): number {
   return DateTime.fromMillis(ms, { zone: zone ?? "system" })
     .plus({ days })
     .toMillis();
+}
+
+export function instantOf(ms: number, zone: Zone | undefined): string {
+  return DateTime.fromMillis(ms, zone && { zone }).toISO({ suppressMilliseconds: true })!;
 }

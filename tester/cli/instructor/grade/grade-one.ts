@@ -1,0 +1,47 @@
+/** `raftlab grade-one`. It loads none of the code that takes in a class. */
+import { type ChoiceTexts, formatFrom } from "../../../grade/folder/choice-texts";
+import { type ResourceOptions, rulesFrom, resourcesFrom } from "./options";
+import { checkSubmission } from "../../choose";
+import type { Listener } from "../../../grade/listener";
+import { printer, lineOf } from "./printer";
+import { sayAside, printData } from "../../say";
+import { gradeOne } from "../../../grade/class/grade-one";
+import { interruptSignal } from "../../interrupt";
+import { line, shownLine } from "../../../base/text/shown";
+import { totalInWords } from "../../../grade/sheet";
+import type { ResultTarget } from "../../../grade/class/result-files";
+import { UsageError } from "../../../base/usage-error";
+import { readFileUpTo, STANDARD_INPUT, textIn } from "../../../base/platform/text-file";
+
+type GradeOneAsked = ChoiceTexts &
+  ResourceOptions & { write?: string[]; name?: string; submitted?: string; salt?: string; saltFile?: string };
+
+export async function gradeSubmission(submission: string, asked: GradeOneAsked): Promise<number> {
+  const path = checkSubmission(submission);
+  const salt = asked.salt ?? saltIn(asked.saltFile) ?? process.env.RAFTLAB_SALT;
+  const targets = (asked.write ?? []).map(targetFrom);
+  const options = { ...rulesFrom(asked), salt, targets, ...resourcesFrom(asked) };
+  const listener: Listener = { ...printer, graded: (unit) => sayAside(lineOf(unit)) };
+  const { grade, printed, exitCode } = await gradeOne(path, options, listener, interruptSignal());
+  sayAside(line`${shownLine(grade.submission)}: ${shownLine(totalInWords(grade))}`);
+  // Autolab reads the last line, so nothing may be printed after it.
+  printed.forEach(printData);
+  return exitCode;
+}
+
+/** Reads `--write`. @throws UsageError */
+function targetFrom(text: string): ResultTarget {
+  const [, format, file] = /^([^=]*)=(.+)$/s.exec(text) ?? [];
+  if (file === undefined)
+    throw new UsageError(`--write takes a format and a file, such as gradescope=results.json, not "${text}".`);
+  return { format: formatFrom(format), file };
+}
+
+const SALT_FILE_BYTES_MAX = 64 * 1024;
+
+/** Reads the salt from a file, or from standard input for `-`. @throws UsageError */
+function saltIn(file: string | undefined): string | undefined {
+  if (file === undefined) return undefined;
+  const bytes = readFileUpTo(file === "-" ? STANDARD_INPUT : file, SALT_FILE_BYTES_MAX);
+  return textIn(bytes, file).text.trim();
+}
