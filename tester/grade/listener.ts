@@ -1,5 +1,5 @@
 /** How the grader reports to its caller. Nothing in grade/ prints directly. */
-import type { Shown } from "../base/text/shown";
+import { type Shown, line, shownLine } from "../base/text/shown";
 import { noProgress, type Progress } from "../report/terminal/progress";
 import type { Unit } from "./result";
 
@@ -20,3 +20,8 @@ export const noListener: Listener = {
   progress: () => noProgress,
   graded: () => undefined,
 };
+
+export function tellSummary(heading: Shown, summary: readonly string[], listener: Listener): void {
+  listener.note(heading);
+  for (const sentence of summary) listener.note(line`  ${shownLine(sentence)}`);
+}

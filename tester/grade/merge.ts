@@ -128,6 +128,6 @@ export function namesOf(missing: readonly string[]): string {
  * Splits `all` into shards, and returns the one with this `number`, counting from 1. Each submission is in exactly one
  * shard.
  */
-export function shardOf<T>(all: readonly T[], { number, of }: { number: number; of: number }): T[] {
+export function shardOf<T>(all: readonly T[], { number, of } = { number: 1, of: 1 }): T[] {
   return all.filter((_, i) => i % of === number - 1);
 }

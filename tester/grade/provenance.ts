@@ -4,15 +4,11 @@ import { sha256 } from "../base/platform/sha256";
 import * as z from "zod";
 import { LANGUAGES } from "../submission/language-list";
 import type { Candidate } from "./candidate/candidate";
-import type { LateRule } from "./time/deadline";
+import { type LateRule, lateRuleSchema, lateInWords } from "./time/deadline";
 import { planHash, type LabPlan, type GradingPlan } from "./plan";
-import { DATE_ORDERS } from "./time/day";
 import type { GraderKit } from "./execute/grader-kit";
 
 const count = z.number().int().nonnegative();
-
-/** Milliseconds since 1970, within the range that a Date can hold. */
-const instantMs = z.number().min(-8.64e15).max(8.64e15);
 
 const labSchema = z.strictObject({
   lab: z.string(),
@@ -49,14 +45,7 @@ export const provenanceSchema = z.strictObject({
   runsAll: z.boolean(),
   labs: z.array(labSchema),
   /** The deadline and the late penalty. Absent in grades from an older kit. */
-  late: z
-    .strictObject({
-      dueMs: instantMs.optional(),
-      percentADay: z.number(),
-      graceMinutes: count.optional(),
-      dateOrder: z.enum(DATE_ORDERS).optional(),
-    })
-    .optional(),
+  late: lateRuleSchema.optional(),
   /** All settings from raftlab.config.ts. Absent in grades from an older kit. */
   settings: z.unknown().optional(),
   /** The fingerprint of the key, if a bug hunt was graded. */
@@ -89,12 +78,8 @@ export function provenanceOf(
     salt,
     runsAll,
     labs: labs.map(labOf),
-    late: late && {
-      dueMs: late.dueMs,
-      percentADay: late.percentADay,
-      graceMinutes: late.graceMinutes,
-      dateOrder: late.dateOrder,
-    },
+    // Grades record no zone.
+    late: late && lateRuleSchema.strip().parse(late),
     settings,
     shard,
     hunt,
@@ -178,11 +163,6 @@ function defaultsOf({ settings }: Provenance): string | undefined {
 
 function hashOfSettings(settings: unknown): string {
   return settings === undefined ? "none" : sha256([JSON.stringify(settings)]).slice(0, 12);
-}
-
-function lateInWords({ dueMs, percentADay, graceMinutes }: LateRule = { percentADay: 0 }): string {
-  const due = dueMs === undefined ? "no deadline" : `due ${new Date(dueMs).toISOString()}`;
-  return `${due}, ${percentADay} % a day${graceMinutes ? `, ${graceMinutes} minutes of grace` : ""}`;
 }
 
 function differenceOfClass(one: Provenance["submissions"], other: Provenance["submissions"]): string | undefined {

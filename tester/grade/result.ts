@@ -34,7 +34,7 @@ export const ledgerRowSchema = z.strictObject({
 
 export type LedgerRow = z.infer<typeof ledgerRowSchema>;
 
-const latenessSchema = z.object({
+export const latenessSchema = z.object({
   days: z.number().int().positive().optional(),
   percent: z.number().min(0).max(100),
 }) satisfies z.ZodType<Lateness>;

@@ -1,49 +1,35 @@
-/**
- * The rules of a grading: the options that decide a grade. A graded folder remembers them, `--compare` and `merge` take
- * them over, and a bundle passes them to its grader. These routes copy the whole list. A new rule needs its entries
- * here, and the type checker then asks for its text form and its option.
- */
+/** Completes the rules of a grading from the settings, and puts them in a form that a folder or a bundle can store. */
 import type { Zone } from "luxon";
-import type { ChosenRules } from "../score/rules";
-import type { Choices } from "./folder/choices";
+import { type Choices, OptionError, choicesIn, type Rules } from "./options";
 import type { LateRule } from "./time/deadline";
-import { deadlineFrom, instantOf } from "./time/parse-date";
-import { OptionError } from "./option-error";
+import { deadlineFrom, instantOf, momentFrom } from "./time/parse-date";
+import { courseSettings } from "./settings";
+import { chooseScenarios } from "../course/choose-tests";
+import { currentCourse } from "../course/course";
+import { courseRules } from "../course/registry";
 
-/** An unset rule is absent, not undefined, so that a spread never overrides a value. */
-export interface Rules extends Defined<ChosenRules> {
-  /** The lab parts and individual tests to grade. */
-  labs?: readonly string[];
-  seeds?: number | "grade";
-  runAll?: boolean;
-  /** The deadline stays a string until the time zone is known. Folders and bundles store it with its UTC offset. */
-  due?: string;
-  /** The time zone for reading the roster's times and for counting late days. */
-  timeZone?: string;
-  /** The late penalty, in percent per day. */
-  latePenalty?: number;
-  graceMinutes?: number;
+/** The choices that come from the settings unless an option overrides them. */
+export type Defaults = Required<Pick<Choices, "labs" | "credit" | "safetyCap" | "timelines" | "showHiddenRuns">>;
+
+/** Returns a grading command's options, with defaults from the course's settings. @throws UsageError */
+export function withSettings<T extends Choices>(options: T, zone?: Zone): T & Defaults {
+  const { labs: counted, credit, pages, late } = courseSettings(zone).grading;
+  const { labs = Object.keys(counted) } = options;
+  // A bug hunt takes place after its lab part's deadline, so that deadline doesn't apply.
+  const labsDue = options.hunt === undefined ? chooseScenarios(labs) : [];
+  const times = labsDue.flatMap(({ lab }) => late.due[lab] ?? []);
+  const due = times.sort((a, b) => momentFrom(b, { zone })! - momentFrom(a, { zone })!).at(0);
+  const hasPenalty = due !== undefined || (options.due !== undefined && currentCourse().penalizesAnyDeadline);
+  return {
+    labs,
+    credit,
+    safetyCap: courseRules().safetyCap ?? "none",
+    ...pages,
+    latePenalty: hasPenalty ? late.percentADay : 0,
+    ...choicesIn({ due, graceMinutes: late.graceMinutes }),
+    ...options,
+  };
 }
-
-type Defined<T> = { [K in keyof T]?: Exclude<T[K], undefined> };
-
-/** Where each rule comes from if no option gives it. */
-const SOURCES: Readonly<Record<keyof Rules, "settings" | "nowhere">> = {
-  credit: "settings",
-  safetyCap: "settings",
-  labs: "settings",
-  seeds: "nowhere",
-  runAll: "nowhere",
-  due: "settings",
-  timeZone: "nowhere",
-  latePenalty: "settings",
-  graceMinutes: "settings",
-};
-
-export const RULES = Object.keys(SOURCES) as readonly (keyof Rules)[];
-
-/** The rules that raftlab.config.ts can give. A folder keeps them when the settings move on to the next lab. */
-export const RULES_IN_SETTINGS = RULES.filter((name) => SOURCES[name] === "settings");
 
 /** @throws UsageError */
 export function lateRuleFrom({ due, latePenalty = 0, graceMinutes, dateOrder }: Choices, zone?: Zone): LateRule {

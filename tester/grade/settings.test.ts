@@ -1,6 +1,7 @@
 import { bounds, grading, playground, raft, tests } from "../../raftlab.config";
 import { scenariosOf } from "../course/registry";
-import { courseSettings, objectionToSettings, withSettings } from "./settings";
+import { courseSettings, objectionToSettings } from "./settings";
+import { withSettings } from "./rules";
 
 const SETTINGS = { bounds, raft, tests, grading, playground };
 

@@ -7,19 +7,16 @@ import * as z from "zod";
 import { sumBy } from "../base/sum";
 import { builtPath } from "../base/outputs";
 import { momentFrom } from "./time/parse-date";
-import { type Choices, choicesIn } from "./folder/choices";
 import { objectionIn } from "./result";
 import { exportsOfSource } from "./course-code";
 import { kitRoot, SETTINGS_FILE } from "../base/kit-root";
 import { dialects } from "../protocols/protocols";
-import { courseRules, everyTestOf, isLab, labNames, scenariosOf } from "../course/registry";
+import { everyTestOf, isLab, labNames, scenariosOf } from "../course/registry";
 import { RELEASES } from "../course/defaults";
 import { SCOPES } from "../course/scope";
 import type { Bounds, DefaultsRelease, Grading, RaftRules, Scope, TestSettings } from "../settings";
-import { chooseScenarios } from "../course/choose-tests";
 import { nearest, UsageError } from "../base/usage-error";
 import { LAB_POINTS } from "../score/rules";
-import { currentCourse } from "../course/course";
 
 export interface Settings {
   bounds: Bounds;
@@ -148,27 +145,4 @@ export function courseSettings(zone?: Zone): Settings {
 /** Whether the settings give one of these lab parts a weight other than its own points. */
 export function isWeighted(labs: readonly { lab: string }[]): boolean {
   return labs.some(({ lab }) => (courseSettings().grading.labs[lab] ?? LAB_POINTS) !== LAB_POINTS);
-}
-
-/** The choices that come from the settings unless an option overrides them. */
-export type Defaults = Required<Pick<Choices, "labs" | "credit" | "safetyCap" | "timelines" | "showHiddenRuns">>;
-
-/** Returns a grading command's options, with defaults from the course's settings. @throws UsageError */
-export function withSettings<T extends Choices>(options: T, zone?: Zone): T & Defaults {
-  const { labs: counted, credit, pages, late } = courseSettings(zone).grading;
-  const { labs = Object.keys(counted) } = options;
-  // A bug hunt takes place after its lab part's deadline, so that deadline doesn't apply.
-  const labsDue = options.hunt === undefined ? chooseScenarios(labs) : [];
-  const times = labsDue.flatMap(({ lab }) => late.due[lab] ?? []);
-  const due = times.sort((a, b) => momentFrom(b, { zone })! - momentFrom(a, { zone })!).at(0);
-  const hasPenalty = due !== undefined || (options.due !== undefined && currentCourse().penalizesAnyDeadline);
-  return {
-    labs,
-    credit,
-    safetyCap: courseRules().safetyCap ?? "none",
-    ...pages,
-    latePenalty: hasPenalty ? late.percentADay : 0,
-    ...choicesIn({ due, graceMinutes: late.graceMinutes }),
-    ...options,
-  };
 }

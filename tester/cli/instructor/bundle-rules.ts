@@ -1,11 +1,11 @@
 /** Passes the rules to a bundle's grader, and says which of them its platform can't carry. */
 import { line, shownLine, type Shown } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
-import { argumentsOf, choicesAmong } from "../../grade/folder/choice-texts";
+import { argumentsOf, type Rules, choicesIn, namesWith } from "../../grade/options";
 import type { Listener } from "../../grade/listener";
 import { noteOlderDefaults } from "../../grade/older-defaults";
 import type { GradingPlan } from "../../grade/plan";
-import { lateRuleFrom, pinned, RULES, type Rules } from "../../grade/rules";
+import { lateRuleFrom, pinned } from "../../grade/rules";
 import { machineZoneName, zoneNamed } from "../../grade/time/zone";
 import { isWeighted } from "../../grade/settings";
 import { currentCourse } from "../../course/course";
@@ -56,7 +56,7 @@ export function ruleArguments(
 ): string[] {
   const timeZone = options.timeZone ?? machineZoneName();
   const zone = zoneNamed(timeZone);
-  const rules = pinned(choicesAmong(options, RULES), lateRuleFrom(options, zone).dueMs, zone, timeZone);
+  const rules = pinned(choicesIn(options, namesWith("rule")), lateRuleFrom(options, zone).dueMs, zone, timeZone);
   const { routesAgree } = currentCourse();
   const isLateLeftOut = Boolean(rules.latePenalty) && platform.hasTime && !options.isPenaltyTyped && !routesAgree;
   const leftOut = [

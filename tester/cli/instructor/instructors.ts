@@ -4,16 +4,15 @@
  */
 import "../../load-course";
 import { Option, type Command } from "commander";
-import { FORMAT_NAMES } from "../../grade/formats/formats";
 import { addOldOptions } from "./grade/old-options";
 import { SCOPES } from "../../course/scope";
 import { LANGUAGES } from "../../submission/language-list";
-import { collect, exitsWith, jobsOf, MEMORY, SANDBOX } from "../shared-options";
+import { collect, exitsWith, jobsOf, MEMORY, SANDBOX, type Flag } from "../shared-options";
 import type { SubmissionAsked } from "../submission";
 import { newSalt } from "../../grade/salt";
 import { shown } from "../../base/text/shown";
 import { say } from "../say";
-import type { Rules } from "../../grade/rules";
+import { type ChoiceName, OPTIONS, optionOf, namesWith, CHOICES, HIDDEN_TESTS_HELP } from "../../grade/options";
 
 /* oxlint-disable typescript/no-require-imports -- lazily, see above; import() would be asynchronous ESM */
 const load = {
@@ -55,27 +54,10 @@ The programs are almost complete solutions to Lab 2, so hand them out after its
 last deadline. Grade the fixes with raftlab grade --hunt OUT/key.json.
 See docs/instructors/dialects-and-hunts.md.`;
 
-const HIDDEN_TESTS =
-  "when Gradescope shows the results of hidden seeds and hidden tests: visible, hidden, after_due_date, after_published";
-
-const LABS = "lab parts, separated by commas: 2a,2b (default: those in raftlab.config.ts)";
-
-const CREDIT =
-  "how a test earns points, unless --safety-cap is scale: all (every seed must pass) or fraction (in proportion to the seeds that pass) (default: raftlab.config.ts)";
-
-const SAFETY_CAP =
-  "how a broken safety law counts: scale (it costs 10 %), a maximum score such as 80, or none (default: raftlab.config.ts)";
-
-const REPLICA = "run the students' services on this Raft (a file or a package folder), which they never see";
-
-const SALT = "secret from raftlab salt that generates the hidden seeds (default: $RAFTLAB_SALT)";
-
-const GRADEBOOK = "fill in a gradebook exported from Canvas or Moodle, and write it to OUT/gradebook.csv";
-
-const TIMELINES =
-  "which failed tests get a timeline: first (one per lab part), all or none (default: raftlab.config.ts)";
-
-const SHOW_HIDDEN_RUNS = "show students the details of runs with hidden seeds: the seed, the output and exceptions";
+const SALT: Flag = [
+  "--salt <text>",
+  "secret from raftlab salt that generates the hidden seeds (default: $RAFTLAB_SALT)",
+];
 
 function addMutantsCommand(raftlab: Command): void {
   raftlab
@@ -132,38 +114,18 @@ function addMutantsCommand(raftlab: Command): void {
     .action(exitsWith(() => load.mutants().mutants));
 }
 
-/** The options of the rules, which every command that grades has. A bundle passes them on to its `grade-one`. */
-const RULE_OPTIONS: Readonly<Record<keyof Rules, [flags: string, description: string]>> = {
-  labs: ["--labs <labs>", LABS],
-  seeds: ["--seeds <n>", "seeds per test (default: as many as the test needs)"],
-  credit: ["--credit <what>", CREDIT],
-  safetyCap: ["--safety-cap <points>", SAFETY_CAP],
-  runAll: ["--run-all", "run a lab part even if one that it depends on failed"],
-  due: ["--due <time>", "the deadline, such as 2026-12-07T23:59+01:00; adds late days to the results"],
-  timeZone: ["--time-zone <name>", "time zone for times without one, such as Europe/Berlin (default: this machine's)"],
-  latePenalty: ["--late-penalty <percent>", "percentage of the earned points to deduct per late day"],
-  graceMinutes: ["--grace-minutes <n>", "count each submission as this many minutes earlier than it was"],
-};
-
-function withRuleOptions(command: Command): Command {
-  for (const option of Object.values(RULE_OPTIONS)) command.option(...option);
-  return command.option("--salt <text>", SALT).option("--replica <file>", REPLICA);
+/** Adds options from the table in grade/options.ts. */
+function withChoices(command: Command, names: readonly ChoiceName[]): Command {
+  for (const name of names) {
+    const { argument, help, traits } = OPTIONS[name];
+    const option = new Option(`--${optionOf(name)}${argument ? ` <${argument}>` : ""}`, help);
+    command.addOption(traits?.includes("list") ? option.argParser(collect) : option);
+  }
+  return command;
 }
 
-function withRosterOptions(grade: Command): Command {
-  return grade
-    .option(
-      "--roster <file>",
-      "class roster in CSV or .xlsx: your own table or a platform's export (docs/instructors/rosters.md)",
-    )
-    .option("--match <submission=student>", "assign a submission to a student in the roster; repeatable", collect)
-    .option("--date-order <order>", "day-first or month-first, for ambiguous roster dates such as 12/9/2026")
-    .option("--hunt <key>", "grade a bug hunt: the key.json that raftlab hunt wrote")
-    .option("--gradebook <csv>", GRADEBOOK)
-    .option("--gradebook-column <name>", "the column to fill, if there is more than one assignment")
-    .option("--gradebook-student <column>", "the column with the submissions' names, such as SIS Login ID")
-    .option("--gradebook-match <submission=student>", "like --match, but for the gradebook; repeatable", collect);
-}
+/** The options of a grading without a class. A bundle passes them on to its `grade-one`. */
+const WITHOUT_CLASS: readonly ChoiceName[] = [...namesWith("rule"), "replica", "showHiddenRuns"];
 
 function addGradeCommand(raftlab: Command): void {
   const grade = raftlab
@@ -178,7 +140,8 @@ function addGradeCommand(raftlab: Command): void {
       "clear options saved in the output folder: a list such as roster,due,salt, or all",
       collect,
     );
-  withRuleOptions(grade)
+  withChoices(grade, CHOICES)
+    .option(...SALT)
     .option(...jobsOf("runs"))
     .option("--timeout <seconds>", "time limit per lab part; unfinished tests get no grade", "900")
     .option(...SANDBOX, "auto")
@@ -192,14 +155,9 @@ function addGradeCommand(raftlab: Command): void {
     .option("--force", "regrade everything")
     .option("--compare <dir>", "show whose total differs from the grades in this folder, and why")
     .option("--verify <n>", "afterward, regrade n submissions and compare the results")
-    .option("--shard <i/n>", "split the class across n machines and grade part i; raftlab merge combines the parts")
+
     .option("--queue <url>", "redis://host:port; workers on any machine do the grading (see raftlab worker)")
-    .option("--format <formats>", `also write OUT/<format>, separated by commas: ${FORMAT_NAMES.join(", ")}`)
-    .option("--hidden-tests <when>", `${HIDDEN_TESTS} (default: visible)`)
-    .option("--timelines <which>", TIMELINES)
-    .option("--show-hidden-runs", SHOW_HIDDEN_RUNS)
-    .option("--anonymous", "also write OUT/anonymous: the report without names, messages or files");
-  withRosterOptions(grade)
+
     .addHelpText("after", `${GRADE_NOTES}\n${GRADE_EXIT_CODES}`)
     .action(exitsWith(() => load.grade().grade));
 }
@@ -216,10 +174,10 @@ function addGradeOneCommand(raftlab: Command): void {
     )
     .option("--name <name>", "name of the submission (default: the name of its folder or zip)")
     .option("--submitted <time>", "when it was submitted: a time, or Gradescope's submission_metadata.json");
-  withRuleOptions(gradeOne)
+  withChoices(gradeOne, [...WITHOUT_CLASS, "hiddenTests"])
+    .option(...SALT)
     .option("--salt-file <file>", "read the salt from this file; - for standard input")
-    .option("--hidden-tests <when>", HIDDEN_TESTS, "visible")
-    .option("--show-hidden-runs", SHOW_HIDDEN_RUNS)
+
     .option(...jobsOf("runs"))
     .option("--timeout <seconds>", "total time limit; unfinished tests get no grade", "900")
     .option(...SANDBOX, "auto")
@@ -234,9 +192,9 @@ function addBundleCommand(raftlab: Command): void {
     .description("build an autograder for a grading platform")
     .argument("<platform>", "gradescope, prairielearn, or classroom50 for a public image without hidden tests")
     .argument("<zip>", "file to write");
-  withRuleOptions(bundle)
-    .option("--hidden-tests <when>", HIDDEN_TESTS, "after_due_date")
-    .option("--show-hidden-runs", SHOW_HIDDEN_RUNS)
+  withChoices(bundle, WITHOUT_CLASS)
+    .option(...SALT)
+    .option("--hidden-tests <when>", HIDDEN_TESTS_HELP, "after_due_date")
     .option("--timeout <seconds>", "time limit for grading; keep it below the platform's own", "540");
   for (const { id, name } of LANGUAGES)
     bundle.option(
@@ -250,13 +208,13 @@ function addBundleCommand(raftlab: Command): void {
 }
 
 function addMergeCommand(raftlab: Command): void {
-  raftlab
+  const merge = raftlab
     .command("merge")
     .description("combine the grades from several machines")
     .argument("<grades...>", "folders that raftlab grade --shard wrote")
     .requiredOption("--out <dir>", "output folder for the combined grades")
-    .option("--allow-missing", "merge even if some students have no grades")
-    .option("--show-hidden-runs", SHOW_HIDDEN_RUNS)
+    .option("--allow-missing", "merge even if some students have no grades");
+  withChoices(merge, ["showHiddenRuns"])
     .addHelpText("after", GRADE_EXIT_CODES)
     .action(exitsWith(() => load.grade().merge));
 }

@@ -98,9 +98,9 @@ export async function verified(
   testing: ExecutorContext,
 ): Promise<boolean> {
   const { signal, listener } = testing;
-  const { out, jobs, timeoutMs, env } = testing.options;
+
   const sample = sampleOf(candidates, size);
-  const executor = await executorFor(sample, { ...testing, options: { out, jobs, timeoutMs, env } });
+  const executor = await executorFor(sample, { ...testing, options: { ...testing.options, queue: undefined } });
   const differing = await verify(sample, tested, plan, executor, signal);
   await executor.close();
   for (const { submission, lab, what } of displayed(differing)) listener.result(line`${submission} ${lab}: ${what}`);

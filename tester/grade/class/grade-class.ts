@@ -1,16 +1,15 @@
 /** Grades a class in six stages: download → ledger → plan → results → grades → outputs. */
 import { isWithin } from "../../base/real-path";
 import { shown } from "../../base/text/shown";
-import { protocolBuiltIn } from "../../course/registry";
 import { EXIT } from "../../run/outcome";
 import type { Confined } from "../../run/sandbox/choose-confinement";
-import type { ExecutorContext, ExecutorOptions } from "./executor";
+import type { ExecutorOptions } from "./executor";
 import { adjustmentsIn, tellUnusedAdjustments } from "../folder/folder-adjustments";
-import { HeldFolder, makeOut, saveFirstOptions } from "../folder/graded-folder";
+import { HeldFolder, makeOut } from "../folder/graded-folder";
 import { gradesFileIn } from "../folder/grades-file";
 import { tellOutdated } from "../folder/resubmissions";
 import { noListener, type Listener } from "../listener";
-import { OptionError } from "../option-error";
+import { OptionError } from "../options";
 import type { GradesFile } from "../result";
 import { downloadIn } from "../stages/download";
 import { gradesOf } from "../stages/grades";
@@ -55,28 +54,26 @@ export async function gradeClass(
   listener: Listener = noListener,
   signal: AbortSignal = new AbortController().signal,
 ): Promise<GradedClass> {
-  const { out, force, failed, only, compare, verify: sample } = options;
+  const { out, compare, confined, verify: sample } = options;
   const download = downloadIn(folder);
   checkOut(folder, out);
   const compared = compare === undefined ? undefined : gradesFileIn(compare);
-  const terms = termsOf(options, listener);
-  const { past, assignment, tests, lent, shard, roster, matches, late, worth, timelines } = terms;
-  const protocol = protocolBuiltIn(tests.labs.map(({ lab }) => lab));
-  const ledger = ledgerOf(download, { roster, matches, gradebook: terms.wanted.gradebook, protocol, late }, listener);
-  const plan = planOf(ledger, { tests, shard, again: { force, failed, only, compare } }, listener);
-  const { adjustments, memory } = adjustmentsIn(terms.wanted, plan.list, terms.check, listener);
-  const wanted = { ...terms.wanted, memory };
+  const asked = termsOf(options, listener);
+  const { past, assignment, tests } = asked;
+  const ledger = ledgerOf(download, { ...asked, typed: options }, listener);
+  const plan = planOf(ledger, { tests, shard: asked.options.shard, again: options }, listener);
+  const { adjustments, memory } = adjustmentsIn({ out, memory: asked.memory }, plan.list, asked.check, listener);
+  const terms = { ...asked, memory };
   makeOut(out);
-  const context = meansFrom(options, listener, signal);
+  if (confined.notice !== undefined) listener.note(shown(confined.notice));
+  const context = { options, confinement: confined.confinement, signal, listener };
   const held = new HeldFolder(out, listener);
   try {
-    const onStart = (): void => saveFirstOptions(out, memory);
-    const testing = { staging: held.copies.path, lent, before: past.before, late, hunt: assignment.hunt, onStart };
-    const results = await resultsOf(plan, testing, context);
+    const results = await resultsOf(plan, { ...terms, staging: held.copies.path }, context);
     if (results === undefined) return { graded: undefined, exitCode: EXIT.unknown };
     const earlier = [past.before, compared];
-    const grades = gradesOf(results, { judged: assignment.judged, worth, late, adjustments, earlier });
-    const codes = await writeOutputs(grades, { wanted, timelines, past, copies: held.copies }, context);
+    const grades = gradesOf(results, { ...terms, judged: assignment.judged, adjustments, earlier });
+    const codes = await writeOutputs(grades, terms, held.copies, context);
     tellUnusedAdjustments(adjustments, grades.graded.grades, listener);
     if (compared !== undefined) tellComparison(compared, grades.graded, listener);
     tellOutdated(grades.graded.grades, past.before ?? compared, listener);
@@ -85,15 +82,6 @@ export async function gradeClass(
   } finally {
     held.release();
   }
-}
-
-function meansFrom(
-  { out, jobs, timeoutMs, queue, env, confined }: GradeOptions,
-  listener: Listener,
-  signal: AbortSignal,
-): ExecutorContext {
-  if (confined.notice !== undefined) listener.note(shown(confined.notice));
-  return { options: { out, jobs, timeoutMs, queue, env }, confinement: confined.confinement, signal, listener };
 }
 
 /** Returns the worst exit code. From worst to best, the codes are 3, 1, 2 and 0. */

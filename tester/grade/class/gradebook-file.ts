@@ -3,18 +3,12 @@ import { fillGradebook, studentsIn, type FilledGradebook, type GradebookOptions 
 import type { HandedIn } from "../intake/handed-in";
 import type { Grade } from "../result";
 import { line, shownLine } from "../../base/text/shown";
-import { readTable, tellSummary } from "../roster/roster-options";
+import { readTable } from "../roster/roster-options";
+import { tellSummary, type Listener } from "../listener";
 import { Roster, type RosterOptions } from "../roster/roster";
 import { TableError } from "../roster/table/sheet";
 import { Table, type TableSource } from "../roster/table/table";
-import type { Listener } from "../listener";
-
-export interface GradebookAsked extends Pick<
-  GradebookOptions,
-  "gradebookColumn" | "gradebookStudent" | "gradebookMatch"
-> {
-  file: string | undefined;
-}
+import type { Choices } from "../options";
 
 /**
  * Checks that a gradebook can be filled in, before anything is graded.
@@ -24,18 +18,18 @@ export interface GradebookAsked extends Pick<
  */
 export function withGradebook(
   held: HandedIn[],
-  asked: GradebookAsked,
+  asked: Choices,
   listener: Listener,
   timeOptions: RosterOptions = {},
 ): HandedIn[] {
-  if (asked.file === undefined) return held;
+  if (asked.gradebook === undefined) return held;
   const options = { ...asked, held };
-  const { table, summary } = readTable(asked.file, "gradebook", (source) => ({
+  const { table, summary } = readTable(asked.gradebook, "gradebook", (source) => ({
     summary: fillGradebook(source, [], options).summary,
     students: studentsIn(source, options),
     ...timesIn(source, asked, timeOptions),
   }));
-  tellSummary(line`Gradebook ${shownLine(asked.file)}:`, [...summary, ...table.notes], listener);
+  tellSummary(line`Gradebook ${shownLine(asked.gradebook)}:`, [...summary, ...table.notes], listener);
   return held.map((each) => {
     const known = { ...each, inGradebook: table.students.get(each.name) };
     const times = table.timed?.ownersOf(each.name, known).flatMap(({ submittedAtMs }) => submittedAtMs ?? []) ?? [];
@@ -46,7 +40,7 @@ export function withGradebook(
 /** Reads a gradebook as a roster, if it has submission times. They never count, so a bad one doesn't stop a grade. */
 function timesIn(
   source: TableSource,
-  { gradebookStudent = "" }: GradebookAsked,
+  { gradebookStudent = "" }: Choices,
   options: RosterOptions,
 ): { timed?: Roster; notes: string[] } {
   if (options.dueMs === undefined || new Table(source, [gradebookStudent]).columnsOf("submitted").length === 0)

@@ -10,8 +10,9 @@ import type { GradingPlan } from "../plan";
 import type { Grade } from "../result";
 import { withCircumstances } from "../sheet";
 import { latenessOf } from "../time/deadline";
-import { lateRuleFrom, type Rules } from "../rules";
-import { machineZoneName, zoneNamed } from "../time/zone";
+import { lateRuleFrom } from "../rules";
+import type { Rules } from "../options";
+import { zoneNamed } from "../time/zone";
 import { courseSettings, isWeighted } from "../settings";
 import { submissionTimeFrom } from "./submission-time";
 import type { Lateness } from "../../score/corrections";
@@ -43,7 +44,7 @@ export function circumstancesFrom(
 }
 
 function latenessFrom(options: Rules & { submitted?: string | undefined }, listener: Listener): Lateness | undefined {
-  const late = lateRuleFrom(options, zoneNamed(options.timeZone ?? machineZoneName()));
+  const late = lateRuleFrom(options, zoneNamed(options.timeZone));
   if (late.dueMs === undefined) return undefined;
   if (options.submitted === undefined) {
     if (late.percentADay > 0) listener.note(line`Without --submitted, no late days are counted.`);

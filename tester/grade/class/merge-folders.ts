@@ -2,13 +2,14 @@
 import { join } from "node:path";
 import { realPath } from "../../base/real-path";
 import { adjusted } from "../folder/adjustments-file";
-import { choicesIn, LIST_CHOICES, type Choices, type RememberedOptions } from "../folder/choices";
+import { choicesIn } from "../options";
+import type { RememberedOptions } from "../folder/memory-file";
 import { ClassList } from "../folder/class-list";
 import { gatherSubmissions, gatherTimelines, ungradedIn } from "../folder/gather-shards";
 import { graderKit } from "../execute/grader-kit";
 import { mergeGrades, namesOf, type Merged } from "../merge";
 import { withHandGrades } from "../hand-graded";
-import { Confirmed, latestOf } from "../roster/match/confirmed";
+import { Confirmed } from "../roster/match/confirmed";
 import { wantedTimelines } from "../pages/timelines";
 import { line, shown, shownLine } from "../../base/text/shown";
 import { contextFor } from "../formats/formats";
@@ -24,6 +25,7 @@ import { UsageError } from "../../base/usage-error";
 import { noListener, type Listener } from "../listener";
 import { GradeJournal } from "../execute/journal";
 import type { Grade } from "../result";
+import { joinLists } from "../folder/saved-options";
 
 export interface MergeOptions {
   showHiddenRuns?: boolean;
@@ -53,7 +55,7 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
   );
   const wanted = wantedBy(memory, grades, options, listener);
   const names = [...grades.map(({ submission }) => submission), ...found.missing];
-  const named = new Confirmed("--match", wanted.memory.choices.match).addedTo(names.map((name) => ({ name })));
+  const named = new Confirmed("--match", memory.choices.match).addedTo(names.map((name) => ({ name })));
   makeOut(out);
   const held = new HeldFolder(out, listener);
   try {
@@ -82,36 +84,30 @@ function classListOf({ grades, missing, absent }: Merged): ClassList {
 /** The merged folder remembers the first shard's options, and the matches of all shards. */
 function memoryOf(shards: readonly Shard[]): RememberedOptions {
   const first = shards[0].memory!;
-  const lists = LIST_CHOICES.map(
-    (name) => [name, latestOf(shards.flatMap(({ memory }) => memory!.choices[name] ?? []))] as const,
-  );
-  const matches: Choices = Object.fromEntries(lists.filter(([, texts]) => texts.length > 0));
-  const choices = choicesIn({ ...first.choices, ...matches, shard: undefined, showHiddenRuns: undefined });
-  return { ...first, choices };
+  const matches = joinLists(shards.map(({ memory }) => memory!.choices));
+  return {
+    ...first,
+    choices: choicesIn({ ...first.choices, ...matches, shard: undefined, showHiddenRuns: undefined }),
+  };
 }
 
 /** The merged folder has the same outputs as its shards. */
 function wantedBy(
   memory: RememberedOptions,
   grades: readonly Grade[],
-  options: MergeOptions,
+  { out, showHiddenRuns = false, env = {} }: MergeOptions,
   listener: Listener,
 ): WantedOutputs {
-  const { out, showHiddenRuns = false, env = {} } = options;
-  const { choices } = memory;
-  const { anonymous, format, gradebook, gradebookColumn, gradebookStudent, gradebookMatch } = choices;
+  const options = { ...memory.choices, out, showHiddenRuns };
+  if (options.gradebook !== undefined && !isFile(options.gradebook)) {
+    listener.note(line`${shownLine(options.gradebook)} doesn't exist, so no gradebook is filled in.`);
+    delete options.gradebook;
+  }
   const hasHiddenTests = grades.some(({ labs }) => labs.some(({ tests }) => tests.some(({ hidden }) => hidden)));
-  const isHere = gradebook !== undefined && isFile(gradebook);
-  if (gradebook !== undefined && !isHere)
-    listener.note(line`${shownLine(gradebook)} doesn't exist, so no gradebook is filled in.`);
   return {
-    out,
-    anonymous,
-    format,
+    options,
     memory,
-    showHiddenRuns,
-    context: contextFor({ hasHidden: memory.salt !== undefined, hasHiddenTests }, { ...choices, showHiddenRuns }, env),
-    gradebook: { file: isHere ? gradebook : undefined, gradebookColumn, gradebookStudent, gradebookMatch },
+    context: contextFor({ hasHidden: memory.salt !== undefined, hasHiddenTests }, options, env),
   };
 }
 

@@ -31,7 +31,7 @@ function graded(name: string, rows: string, { match = "", gradebookMatch = "", l
   const roster = new Roster(`name,id,login,submitted\n${rows}`, late);
   const asked = { gradebook, gradebookMatch: gradebookMatch ? [`${name}=${gradebookMatch}`] : [] };
   const handedIn = { name, path: name, isLate: false, platform: "Canvas" as const, confirmed: match || undefined };
-  const held = withGradebook([handedIn], { ...asked, file: asked.gradebook }, noListener);
+  const held = withGradebook([handedIn], asked, noListener);
   const attributed = attribute([gradeOf(name, [labWith([testWith()])])], held, { late, roster });
   const said: string[] = [];
   tellRoster(attributed, { ...noListener, result: (text) => void said.push(text) });

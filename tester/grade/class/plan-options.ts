@@ -5,11 +5,10 @@ import { inEachScope, openSeedsOf, planLabs, type LabPlan, type GradingPlan, pla
 import { fingerprintOf } from "../salt";
 import { chooseScenarios } from "../../course/choose-tests";
 import { saltFrom } from "./salt-option";
-import type { Choices } from "../folder/choices";
+import type { Choices, Rules } from "../options";
 import type { Listener } from "../listener";
 import { partRulesOf } from "../../score/rules";
 import { noteOlderDefaults } from "../older-defaults";
-import type { Rules } from "../rules";
 import { currentCourse } from "../../course/course";
 
 export interface PlanOptions extends Rules, Pick<Choices, "replica" | "hiddenTests" | "format"> {

@@ -3,12 +3,11 @@ import { join } from "node:path";
 import type { FilledGradebook, GradebookOptions } from "../formats/gradebook";
 import { counted } from "../../base/text/counted";
 import { compare, paired, type ChangedTotal } from "../comparison";
-import { FILE_CHOICES, type RememberedOptions } from "../folder/choices";
+import { type RememberedOptions, MEMORY_FILE, memoryText } from "../folder/memory-file";
 import type { Copies } from "../folder/copies";
 import { Backup } from "../folder/backup";
-import { MEMORY_FILE, memoryText } from "../folder/memory-file";
 import { CANVAS_FILE, GRADEBOOK_FILE, GRADES_FILE, Outputs } from "../folder/outputs";
-import { classFiles, type FormatContext, type FormatName } from "../formats/formats";
+import { classFiles, type FormatContext } from "../formats/formats";
 import { gradesCsv } from "../formats/grades-csv";
 import { LEDGER_FILE, ledgerCsv } from "../intake/ledger";
 import { waysToDiffer } from "../provenance";
@@ -20,10 +19,11 @@ import { few } from "../../base/text/few";
 import { displayed } from "../../base/text/displayed";
 import { jsonFile } from "../../base/text/json";
 import { joined, line, shown, shownLine, type Shown } from "../../base/text/shown";
-import { filledGradebook, type GradebookAsked } from "./gradebook-file";
+import { filledGradebook } from "./gradebook-file";
 import type { EarlierGrading } from "../folder/graded-folder";
 import type { Listener } from "../listener";
 import { tellFormat } from "./format-notes";
+import { type Choices, namesWith } from "../options";
 
 interface PublishedContents extends Pick<GradebookOptions, "held" | "undecided"> {
   graded: GradesFile;
@@ -31,15 +31,10 @@ interface PublishedContents extends Pick<GradebookOptions, "held" | "undecided">
 }
 
 export interface WantedOutputs {
-  out: string;
+  /** `canvas` is set if the user typed the old --canvas option, which also writes canvas.csv. */
+  options: Choices & { out: string; showHiddenRuns: boolean; canvas?: string };
   memory: RememberedOptions;
-  showHiddenRuns: boolean;
-  anonymous?: boolean | undefined;
-  format?: readonly FormatName[] | undefined;
   context: FormatContext;
-  gradebook: GradebookAsked;
-  /** Set if the user typed the old --canvas option, which also writes canvas.csv. */
-  canvas?: string | undefined;
 }
 
 const ANONYMOUS = "anonymous";
@@ -49,6 +44,8 @@ const SHOWN_MAX = 10;
 export class Publication {
   private readonly graded: GradesFile;
   private readonly timelines: readonly WantedTimeline[];
+  private readonly options: WantedOutputs["options"];
+  private readonly context: FormatContext;
   private readonly backup: Backup;
   private readonly outputs: Outputs;
   private readonly gradebook: FilledGradebook | undefined;
@@ -60,21 +57,23 @@ export class Publication {
   /** Prepares the outputs without writing them. @throws UsageError if the gradebook can't be filled in */
   constructor(
     { graded, timelines, held, undecided }: PublishedContents,
-    private readonly wanted: WantedOutputs,
+    { options, memory, context }: WantedOutputs,
     private readonly past: EarlierGrading,
     private readonly listener: Listener,
   ) {
-    const { out, memory, gradebook } = wanted;
-    const inputs = FILE_CHOICES.flatMap((name) => memory.choices[name] ?? []);
+    const { out } = options;
+    this.options = options;
+    const inputs = namesWith("file").flatMap((name) => memory.choices[name] ?? []);
+    this.context = context;
     this.graded = graded;
     this.timelines = timelines;
     this.backup = new Backup(out);
     this.outputs = new Outputs(out, past.written, this.backup, inputs);
     const hasLateRoster = graded.absent !== undefined && (graded.provenance?.late?.percentADay ?? 0) > 0;
     this.gradebook =
-      gradebook.file === undefined
+      options.gradebook === undefined
         ? undefined
-        : filledGradebook(gradebook.file, graded.grades, { ...gradebook, held, undecided, hasLateRoster });
+        : filledGradebook(options.gradebook, graded.grades, { ...options, held, undecided, hasLateRoster });
     this.files = new Map([
       [MEMORY_FILE, memoryText(memory, out)],
       [GRADES_FILE, jsonFile(graded)],
@@ -90,7 +89,7 @@ export class Publication {
   write(copies: Copies): void {
     this.tellNewTotals();
     copies.settle(this.backup, this.past.isOfSubmission);
-    removeOtherTimelines(this.timelines, this.wanted.out);
+    removeOtherTimelines(this.timelines, this.options.out);
     const edited = this.writeOutputs();
     if (this.backup.path !== undefined)
       this.listener.note(line`The previous files are saved in ${shownLine(this.backup.path)}.`);
@@ -108,7 +107,7 @@ export class Publication {
 
   /** Reports missed goals, and where the optional outputs are. */
   tell(): void {
-    const { out, anonymous, format: formats = [] } = this.wanted;
+    const { out, anonymous, format: formats = [] } = this.options;
     const missed = this.graded.grades.filter(({ labs }) =>
       labs.some(({ tests }) => tests.some((each) => each.notExercised)),
     );
@@ -118,7 +117,7 @@ export class Publication {
       );
     if (anonymous)
       this.listener.result(line`The report without names: ${shownLine(join(out, ANONYMOUS, "report.html"))}`);
-    for (const name of formats) tellFormat(name, this.graded.grades, this.wanted, this.listener);
+    for (const name of formats) tellFormat(name, this.graded.grades, { out, context: this.context }, this.listener);
     if (this.gradebook === undefined) return;
     for (const note of this.gradebook.notes) this.listener.result(line`gradebook: ${shown(note)}`);
     for (const each of this.gradebook.guesses) this.listener.result(line`gradebook: ${shownLine(each)}`);
@@ -132,22 +131,22 @@ export class Publication {
   writeOutputs(): string[] {
     const { grades, absent, provenance } = this.graded;
     const facts = { gradebook: this.gradebook && GRADEBOOK_FILE, shard: provenance?.shard };
-    const options = { showHidden: this.wanted.showHiddenRuns, absent, facts, version: provenance?.kit.version };
-    const pages = reportFiles(grades, this.wanted.out, options);
+    const options = { showHidden: this.options.showHiddenRuns, absent, facts, version: provenance?.kit.version };
+    const pages = reportFiles(grades, this.options.out, options);
     return this.outputs.replace(new Map([...this.files, ...pages]));
   }
 
   private gradebookFiles(): [string, string][] {
-    const { gradebook, wanted, past } = this;
-    const hasOldName = wanted.canvas !== undefined || past.written.has(CANVAS_FILE);
+    const { gradebook, options, past } = this;
+    const hasOldName = options.canvas !== undefined || past.written.has(CANVAS_FILE);
     const names = [GRADEBOOK_FILE, ...(hasOldName ? [CANVAS_FILE] : [])];
     return gradebook === undefined ? [] : names.map((name) => [name, gradebook.csv]);
   }
 
   private formatFiles(): [string, string][] {
-    const { format: formats = [], context } = this.wanted;
+    const { format: formats = [] } = this.options;
     return formats.flatMap((format) =>
-      classFiles(format, this.graded.grades, context).map(({ name, text }): [string, string] => [
+      classFiles(format, this.graded.grades, this.context).map(({ name, text }): [string, string] => [
         `${format}/${name}`,
         text,
       ]),
@@ -155,10 +154,10 @@ export class Publication {
   }
 
   private anonymousFiles(): [string, string][] {
-    if (!this.wanted.anonymous) return [];
+    if (!this.options.anonymous) return [];
     const { grades, absent } = this.graded;
     const options = { showHidden: false, isAnonymous: true, absent };
-    const pages = reportFiles(withoutNames(grades), join(this.wanted.out, ANONYMOUS), options);
+    const pages = reportFiles(withoutNames(grades), join(this.options.out, ANONYMOUS), options);
     return [...pages].map(([path, text]) => [`${ANONYMOUS}/${path}`, text]);
   }
 

@@ -25,7 +25,7 @@ const listener = { ...noListener, note: hear, result: hear };
 function grade(out: string, labs: string, options: Partial<TermsAsked> = {}, submission = "ada") {
   said = "";
   const terms = termsOf({ out, env: {}, seeds: 1, ...(labs && { labs: labs.split(",") }), ...options }, listener);
-  const { adjustments, memory } = adjustmentsIn(terms.wanted, LIST, terms.check, listener);
+  const { adjustments, memory } = adjustmentsIn({ out, memory: terms.memory }, LIST, terms.check, listener);
   const parts = terms.tests.labs.map(({ lab }) => labWith([testWith()], { lab }));
   const grades = adjusted([gradeOf(submission, parts)], adjustments);
   tellUnusedAdjustments(adjustments, grades, listener);

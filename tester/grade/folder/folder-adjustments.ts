@@ -8,7 +8,7 @@ import type { Listener } from "../listener";
 import { hasTotal, type Grade } from "../result";
 import { listOf } from "../roster/table/table";
 import { areSame, type Adjustments } from "./adjustments-file";
-import type { RememberedOptions } from "./choices";
+import type { RememberedOptions } from "./memory-file";
 import type { ClassList } from "./class-list";
 import type { AssignmentCheck } from "./one-assignment";
 import { adjustmentsFileIn, adjustmentsFrom } from "./tables";

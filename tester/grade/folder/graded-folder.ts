@@ -1,10 +1,9 @@
 /** Opens a grades folder: loads the state from earlier commands, and takes the lock. */
 import { existsSync, statSync } from "node:fs";
 import { join } from "node:path";
-import type { RememberedOptions } from "./choices";
+import { type RememberedOptions, MEMORY_FILE, memoryIn, memoryText } from "./memory-file";
 import { Copies } from "./copies";
 import { inferredMemory } from "./inferred-memory";
-import { MEMORY_FILE, memoryIn, memoryText } from "./memory-file";
 import { listedOutputs, type WrittenHashes } from "./outputs";
 import { submissionsEverIn, unlistedOutputs, type IsOfSubmission } from "./unlisted-outputs";
 import { FolderLock } from "./folder-lock";
@@ -16,7 +15,7 @@ import { writeTyped } from "../../base/typed-path";
 import { writeWholeFile } from "../../base/whole-file";
 import { gradesFileIn, hasGrades } from "./grades-file";
 import type { Listener } from "../listener";
-import { OptionError } from "../option-error";
+import { OptionError } from "../options";
 
 export interface EarlierGrading {
   /** The previous grades. Absent if no grading has finished in the folder. */

@@ -1,7 +1,7 @@
 import { FAILED_TEST, gradeOf, labWith, provenanceWith, testWith, THREW_TEST } from "../grade.fixture";
 import type { GradingPlan } from "../plan";
 import type { GradesFile } from "../result";
-import { SOME_SALT, type RememberedOptions } from "./choices";
+import { SOME_SALT, type RememberedOptions } from "./memory-file";
 import { folderWith } from "./files.fixture";
 import { hasOtherHiddenSeeds, inferredMemory, areHiddenSeedsUnknown } from "./inferred-memory";
 import { submissionsEverIn, unlistedOutputs } from "./unlisted-outputs";

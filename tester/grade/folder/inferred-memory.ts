@@ -7,9 +7,9 @@ import { FORMAT_NAMES } from "../formats/formats";
 import { failedOnHiddenSeed } from "../hidden-run";
 import { failedNeeds, type GradingPlan } from "../plan";
 import type { Provenance } from "../provenance";
-import { type Grade, type GradesFile, type TestGrade } from "../result";
-import { withValues } from "./choice-texts";
-import { choicesIn, SOME_SALT, type Choices, type RememberedOptions } from "./choices";
+import type { Grade, GradesFile, TestGrade } from "../result";
+import { withValues, choicesIn, type Choices, namesWith } from "../options";
+import { SOME_SALT, type RememberedOptions } from "./memory-file";
 import { LAB_POINTS } from "../../score/rules";
 
 /** @param outputs the paths of the files that the grading left in the folder */
@@ -89,8 +89,10 @@ function ranDespiteFailedPart({ labs }: Grade): boolean {
 function deadlineOf(provenance: Provenance | undefined): Choices {
   const late = provenance?.late;
   if (late?.dueMs === undefined) return {};
-  const { dueMs, percentADay: latePenalty, graceMinutes } = late;
-  return choicesIn({ due: new Date(dueMs).toISOString(), latePenalty, graceMinutes });
+  return choicesIn(
+    { ...late, due: new Date(late.dueMs).toISOString(), latePenalty: late.percentADay },
+    namesWith("rule"),
+  );
 }
 
 function outputChoices(folder: string, outputs: readonly string[]): Choices {

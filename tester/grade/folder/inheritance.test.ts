@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { gradeOf, gradeWith, provenanceWith } from "../grade.fixture";
 import { assignmentFrom } from "../hunt/assignment";
 import { noListener } from "../listener";
-import type { Choices } from "./choices";
+import type { Choices } from "../options";
 import type { EarlierGrading } from "./graded-folder";
 import { inheritedFrom } from "./inheritance";
 import type { MemoryAsked } from "./saved-options";

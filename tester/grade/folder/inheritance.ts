@@ -6,18 +6,14 @@ import { assignmentFrom } from "../hunt/assignment";
 import { noListener, type Listener } from "../listener";
 import type { GradesFile } from "../result";
 import { adjustmentsOf, areSame } from "./adjustments-file";
-import { choicesAmong } from "./choice-texts";
-import type { ChoiceName, RememberedOptions } from "./choices";
+import type { RememberedOptions } from "./memory-file";
 import { ClassList } from "./class-list";
 import type { EarlierGrading } from "./graded-folder";
 import { partsIn, partsInWords, partsOf } from "./one-assignment";
 import { withOrigins } from "./resubmissions";
 import type { MemoryAsked, FolderOptions } from "./saved-options";
 import { adjustmentsFileIn, adjustmentsFrom } from "./tables";
-import { RULES } from "../rules";
-
-/** Besides the rules, these options can change a total. `hiddenTests` does so only with defaults before 0.6. */
-const INHERITED: readonly ChoiceName[] = [...RULES, "replica", "roster", "match", "dateOrder", "hiddenTests"];
+import { choicesIn, namesWith } from "../options";
 
 /** Returns undefined if the command grades another assignment than `folder` has. */
 export function inheritedFrom(
@@ -38,7 +34,7 @@ export function inheritedFrom(
     listener.note(
       line`The table of adjustments in ${shownLine(folder)} may have changed since that grading. To apply it as it is now, copy it into the new folder and add --forget adjustments.`,
     );
-  const choices = choicesAmong(memory.choices, INHERITED);
+  const choices = choicesIn(memory.choices, [...namesWith("rule"), ...namesWith("inherited")]);
   // Without a deadline, a roster that an old version didn't record can't change a total.
   const unnamed = choices.due === undefined ? [] : (memory.unnamed ?? []);
   return {

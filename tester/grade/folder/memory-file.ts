@@ -7,11 +7,29 @@ import { withFile } from "../../base/machine-error";
 import { jsonFile, parsedJson } from "../../base/text/json";
 import { UsageError } from "../../base/usage-error";
 import { adjustmentSchema, objectionIn } from "../result";
-import { CHOICES, textsOf, textsSchema, withValues } from "./choice-texts";
-import { FILE_CHOICES, optionOf, type Choices, type RememberedOptions } from "./choices";
+import { CHOICES, textsOf, withValues, optionOf, type Choices, type ChoiceName, namesWith } from "../options";
+import type { Adjustment } from "../../score/corrections";
 
 export const MEMORY_FILE = "grading.json";
 const FORMAT = "raftlab/grading/1";
+
+/** The placeholder fingerprint for grades that have hidden seeds but don't record their salt. */
+export const SOME_SALT = "unknown";
+
+/** The options that a folder was last graded with. */
+export interface RememberedOptions {
+  choices: Choices;
+  /** The choices that came from raftlab.config.ts. */
+  fromSettings: readonly ChoiceName[];
+  /** The salt's fingerprint, or {@link SOME_SALT}; absent if no seed was hidden. */
+  salt?: string | undefined;
+  /** File options, such as --roster, whose paths are unknown because an older version didn't save them. */
+  unnamed?: readonly ChoiceName[];
+  /** The lab parts that the assignment began with. Absent in a folder from an older version. */
+  firstParts?: readonly string[] | undefined;
+  /** The adjustments that `--compare` or `merge` took from other folders, by submission. */
+  carried?: ReadonlyMap<string, readonly Adjustment[]> | undefined;
+}
 
 const fileSchema = z.object({
   format: z.literal(FORMAT),
@@ -37,7 +55,7 @@ export function memoryText(
   { choices, fromSettings, salt, unnamed, firstParts, carried }: RememberedOptions,
   folder: string,
 ): string {
-  const paths = FILE_CHOICES.flatMap((name): [string, string][] =>
+  const paths = namesWith("file").flatMap((name): [string, string][] =>
     choices[name] === undefined ? [] : [[name, resolve(choices[name])]],
   );
   const nearby = paths.map(([name, path]): [string, string] => [
@@ -61,7 +79,7 @@ function storedChoices(texts: Record<string, unknown>, file: string, dropped: re
   const choices: Choices = {};
   for (const name of CHOICES) {
     try {
-      Object.assign(choices, withValues(textsSchema.parse({ [name]: texts[name] })));
+      Object.assign(choices, withValues({ [name]: texts[name] }));
     } catch (cause) {
       if (dropped.includes(name)) continue;
       const option = optionOf(name);
@@ -88,7 +106,7 @@ export function memoryIn(folder: string, dropped: readonly string[] = []): Remem
     );
   const { choices: texts, nearby, fromSettings, salt, unnamed = [], firstParts, carried } = read.data;
   const choices = storedChoices(texts, file, dropped);
-  const found = FILE_CHOICES.flatMap((name) => {
+  const found = namesWith("file").flatMap((name) => {
     const path = choices[name] && nearby[name] && resolve(realpathSync(folder), nearby[name]);
     return path && existsSync(path) ? [[name, path]] : [];
   });

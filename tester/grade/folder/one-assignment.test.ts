@@ -1,7 +1,7 @@
 /** Tests when a folder's options and adjustments may pass to other lab parts. */
 import { gradeOf, gradeWith, labWith, provenanceWith } from "../grade.fixture";
 import type { GradesFile } from "../result";
-import type { Choices } from "./choices";
+import type { Choices } from "../options";
 import { AssignmentCheck, partsIn, partsInWords, partsOf } from "./one-assignment";
 import type { Adjustment } from "../../score/corrections";
 

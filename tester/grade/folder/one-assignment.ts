@@ -2,36 +2,8 @@
 import { UsageError } from "../../base/usage-error";
 import type { GradesFile } from "../result";
 import { areSame, type Adjustments } from "./adjustments-file";
-import { optionOf, type ChoiceName, type Choices } from "./choices";
+import { optionOf, type ChoiceName, type Choices, OPTIONS, CHOICES } from "../options";
 import type { EarlierGrading } from "./graded-folder";
-
-/** Whether each option is chosen for one assignment or for the course. A roster depends on its columns. */
-const CHOSEN_FOR: Readonly<Record<ChoiceName, "assignment" | "course">> = {
-  labs: "course",
-  seeds: "course",
-  credit: "course",
-  safetyCap: "course",
-  runAll: "course",
-  replica: "assignment",
-  hunt: "assignment",
-  shard: "course",
-  roster: "course",
-  match: "assignment",
-  due: "assignment",
-  timeZone: "course",
-  dateOrder: "course",
-  latePenalty: "assignment",
-  graceMinutes: "course",
-  gradebook: "assignment",
-  gradebookColumn: "assignment",
-  gradebookStudent: "course",
-  gradebookMatch: "assignment",
-  format: "course",
-  hiddenTests: "course",
-  timelines: "course",
-  showHiddenRuns: "assignment",
-  anonymous: "course",
-};
 
 const HUNT = "hunt:";
 
@@ -75,9 +47,9 @@ export class AssignmentCheck {
    * @throws UsageError if one of them was chosen for another assignment
    */
   checkOptions(reused: Choices, roster: { hasGeneralTimes: boolean } | undefined): void {
-    const isBound = (name: ChoiceName): boolean =>
-      CHOSEN_FOR[name] === "assignment" || (name === "roster" && roster?.hasGeneralTimes === true);
-    const names = (Object.keys(reused) as ChoiceName[]).filter((name) => reused[name] && isBound(name)).map(optionOf);
+    const isBound = (name: ChoiceName): boolean | undefined =>
+      name === "roster" ? roster?.hasGeneralTimes : OPTIONS[name].traits?.includes("assignment");
+    const names = CHOICES.filter((name) => reused[name] && isBound(name)).map(optionOf);
     if (this.isSame || names.length === 0) return;
     const options = names.map((name) => `--${name}`).join(", ");
     throw this.refusal(

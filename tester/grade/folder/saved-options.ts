@@ -2,21 +2,18 @@
 import { existsSync } from "node:fs";
 import { isAbsolute, relative } from "node:path";
 import type { Zone } from "luxon";
-import { CHOICES, choicesAmong, textsOf, argumentsOf } from "./choice-texts";
 import {
+  CHOICES,
+  textsOf,
+  argumentsOf,
   choicesIn,
-  FILE_CHOICES,
-  LIST_CHOICES,
-  namesIn,
   optionOf,
-  reusedChoices,
-  saltObjection,
-  SOME_SALT,
   type ChoiceName,
   type Choices,
-  type Forgettable,
-  type RememberedOptions,
-} from "./choices";
+  namesWith,
+  OPTIONS,
+} from "../options";
+import { SOME_SALT, type RememberedOptions } from "./memory-file";
 import { hasOtherHiddenSeeds, areHiddenSeedsUnknown } from "./inferred-memory";
 import { latestOf } from "../roster/match/confirmed";
 import { deadlineFrom, momentFrom, instantOf } from "../time/parse-date";
@@ -24,11 +21,13 @@ import { machineZoneName, zoneNamed } from "../time/zone";
 import type { GradingPlan } from "../plan";
 import { line, shownLine } from "../../base/text/shown";
 import type { EarlierGrading } from "./graded-folder";
-import { withSettings, type Defaults } from "../settings";
+import { withSettings, type Defaults, pinned } from "../rules";
 import { UsageError } from "../../base/usage-error";
 import type { Listener } from "../listener";
 import { isFile } from "./unlisted-outputs";
-import { pinned, RULES_IN_SETTINGS } from "../rules";
+
+/** The things that `--forget` can drop. */
+export type Forgettable = ChoiceName | "salt" | "adjustments";
 
 export interface MemoryAsked extends Choices {
   out: string;
@@ -43,7 +42,6 @@ export interface FolderOptions {
   memory: RememberedOptions | undefined;
 }
 
-const SALT = "salt";
 const COLUMNS = 80;
 
 /**
@@ -65,9 +63,9 @@ export class SavedOptions<T extends MemoryAsked> {
     private readonly saved: FolderOptions = { folder: typed.out, memory: past.memory },
   ) {
     this.forgotten = typed.forget ?? [];
-    const dropped = CHOICES.filter((name) => this.forgotten.includes(name));
+
     this.remembered =
-      saved.memory === undefined ? {} : withShortPaths(reusedChoices(saved.memory, choicesAmong(typed), dropped));
+      saved.memory === undefined ? {} : withShortPaths(reusedChoices(saved.memory, typed, this.forgotten));
     this.checkFiles();
     this.tell();
     this.zoneName = typed.timeZone ?? this.remembered.timeZone ?? machineZoneName();
@@ -90,7 +88,7 @@ export class SavedOptions<T extends MemoryAsked> {
     const { typed, past } = this;
     const fingerprint = plan.salt;
     if (past.memory === undefined) return this.tellOtherSalt(fingerprint);
-    const isForgotten = this.forgotten.includes(SALT);
+    const isForgotten = this.forgotten.includes("salt");
     const given = { fingerprint, isTyped: typed.salt !== undefined, isForSome: typed.only !== undefined };
     const mayBeSame =
       past.memory.salt === SOME_SALT && past.before !== undefined && !hasOtherHiddenSeeds(past.before, plan);
@@ -119,13 +117,12 @@ export class SavedOptions<T extends MemoryAsked> {
 
   /** Returns the options that the folder should remember from this command. */
   memory(salt: string | undefined, dueMs: number | undefined): RememberedOptions {
-    const named = { ...this.remembered, ...choicesAmong(this.typed), ...this.lists() };
-    const all = pinned({ ...choicesAmong(this.options, RULES_IN_SETTINGS), ...named }, dueMs, this.zone, this.zoneName);
+    const named = { ...this.remembered, ...choicesIn(this.typed), ...this.lists() };
+    const all = pinned({ ...choicesIn(this.options, namesWith("setting")), ...named }, dueMs, this.zone, this.zoneName);
     // A hunt's key already names its lab part, so don't store --labs.
-    const choices = choicesIn({ ...all, ...(all.hunt === undefined ? {} : { labs: undefined }) });
-    const fromSettings = namesIn(choices).filter(
-      (name) =>
-        RULES_IN_SETTINGS.some((each) => each === name) && (named[name] === undefined || this.isOldSetting(name)),
+    const choices = choicesIn(all.hunt === undefined ? all : { ...all, labs: undefined });
+    const fromSettings = namesWith("setting").filter(
+      (name) => name in choices && (named[name] === undefined || this.isOldSetting(name)),
     );
     const carried = this.forgotten.includes("adjustments") ? undefined : this.saved.memory?.carried;
     return { choices, fromSettings, salt, carried };
@@ -133,7 +130,7 @@ export class SavedOptions<T extends MemoryAsked> {
 
   /** The saved options that apply although the command doesn't mention them. */
   get reused(): Choices {
-    const repeated = LIST_CHOICES.filter((name) =>
+    const repeated = namesWith("list").filter((name) =>
       this.lists()[name]?.every((text) => this.typed[name]?.includes(text)),
     );
     return choicesIn({ ...this.remembered, ...Object.fromEntries(repeated.map((name) => [name, undefined])) });
@@ -141,10 +138,7 @@ export class SavedOptions<T extends MemoryAsked> {
 
   /** Returns the values of --match and --gradebook-match: the remembered ones plus those from the command line. */
   private lists(): Choices {
-    const lists = LIST_CHOICES.map(
-      (name) => [name, latestOf([this.remembered[name] ?? [], this.typed[name] ?? []].flat())] as const,
-    );
-    return Object.fromEntries(lists.filter(([, texts]) => texts.length > 0));
+    return joinLists([this.remembered, this.typed]);
   }
 
   private isOldSetting(name: ChoiceName): boolean {
@@ -162,7 +156,7 @@ export class SavedOptions<T extends MemoryAsked> {
   }
 
   private checkFiles(): void {
-    for (const name of FILE_CHOICES) {
+    for (const name of namesWith("file")) {
       const file = this.remembered[name];
       if (file === undefined || (name === "replica" ? existsSync(file) : isFile(file))) continue;
       throw new UsageError(
@@ -183,9 +177,10 @@ export class SavedOptions<T extends MemoryAsked> {
   /** Warns if the settings have changed, because the folder keeps using the old values. */
   private tellOtherSettings(): void {
     const { zone } = this;
-    for (const name of RULES_IN_SETTINGS.filter((each) => this.isOldSetting(each))) {
-      const others = { ...this.remembered, [name]: undefined };
-      const set = textsOf(withSettings({ ...choicesIn(others), ...choicesAmong(this.typed) }, zone))[name];
+    for (const name of namesWith("setting").filter((each) => this.isOldSetting(each))) {
+      const set = textsOf(
+        withSettings(choicesIn({ ...this.remembered, [name]: undefined, ...choicesIn(this.typed) }), zone),
+      )[name];
       // Older versions stored a deadline of 23:59 as 23:59:00 instead of 23:59:59, so treat both as unchanged.
       const forms =
         name === "due" && typeof set === "string"
@@ -203,9 +198,17 @@ export class SavedOptions<T extends MemoryAsked> {
   }
 }
 
+/** Returns the list options with the values from all these commands. A later value replaces one for its submission. */
+export function joinLists(commands: readonly Choices[]): Choices {
+  const lists = namesWith("list").map(
+    (name) => [name, latestOf(commands.flatMap((each) => each[name] ?? []))] as const,
+  );
+  return Object.fromEntries(lists.filter(([, texts]) => texts.length > 0));
+}
+
 /** Returns the choices with paths relative to the working directory, where that is shorter. */
 function withShortPaths(choices: Choices): Choices {
-  const paths = FILE_CHOICES.flatMap((name) => {
+  const paths = namesWith("file").flatMap((name) => {
     const path = choices[name];
     const near = path !== undefined && isAbsolute(path) ? relative(process.cwd(), path) : undefined;
     return near !== undefined && near.length < path!.length ? [[name, near]] : [];
@@ -221,4 +224,47 @@ function inLines(words: readonly string[], width: number): string[] {
     else lines.push(word);
   }
   return lines;
+}
+
+/** Returns the remembered choices that still apply: those that the command neither sets nor forgets. */
+export function reusedChoices(
+  { choices, fromSettings }: RememberedOptions,
+  typed: Choices,
+  forgotten: readonly string[],
+): Choices {
+  // The settings give each lab part its own deadline, so drop a deadline saved from them if the lab parts have changed.
+  const hasOtherLabs =
+    forgotten.includes("labs") || (typed.labs !== undefined && typed.labs.join() !== choices.labs?.join());
+  const isDropped = (name: ChoiceName): boolean =>
+    (typed[name] !== undefined && !OPTIONS[name].traits?.includes("list")) ||
+    forgotten.some((each) => each === name || each === OPTIONS[name].needs) ||
+    (hasOtherLabs && fromSettings.includes(name) && (name === "due" || name === "latePenalty"));
+  return choicesIn(
+    choices,
+    CHOICES.filter((name) => !isDropped(name)),
+  );
+}
+
+export interface SaltGiven {
+  fingerprint: string | undefined;
+  /** The salt came from --salt, not from the environment. */
+  isTyped: boolean;
+  /** The command regrades only some submissions (--only). */
+  isForSome: boolean;
+}
+
+/**
+ * Returns why the command must not continue with its salt, or undefined if it may. The caller prefixes the folder's
+ * name.
+ */
+export function saltObjection(remembered: string | undefined, given: SaltGiven): string | undefined {
+  const { fingerprint, isTyped, isForSome } = given;
+  if (fingerprint === remembered) return undefined;
+  if (fingerprint === undefined)
+    return "was graded with hidden seeds, but the salt is missing: set RAFTLAB_SALT or use --salt, or add --forget salt to grade the whole class without hidden seeds.";
+  if (!isForSome && (isTyped || remembered === undefined)) return undefined;
+  const source = isTyped ? "--salt" : "RAFTLAB_SALT";
+  const advice = "add --forget salt to regrade the whole class with the new salt.";
+  if (remembered === undefined) return `was graded without a salt, but ${source} has one: leave it out, or ${advice}`;
+  return `was graded with a different salt from the one in ${source}: use the original salt, or ${advice}`;
 }

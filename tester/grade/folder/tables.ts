@@ -8,13 +8,13 @@ import { counted } from "../../base/text/counted";
 import { line, shownLine } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
 import { LEDGER_FILE } from "../intake/ledger";
-import type { Listener } from "../listener";
-import { readTable, tellSummary } from "../roster/roster-options";
+import { type Listener, tellSummary } from "../listener";
+import { readTable } from "../roster/roster-options";
 import { spreadsheetIn } from "../roster/spreadsheet";
 import { keyOf } from "../roster/table/columns";
 import { listOf, Table } from "../roster/table/table";
 import { ADJUSTMENTS_FILES, AdjustmentsTable, type Adjustments } from "./adjustments-file";
-import { FILE_CHOICES, type Choices } from "./choices";
+import { type Choices, namesWith } from "../options";
 import type { ClassList } from "./class-list";
 import { CANVAS_FILE, GRADEBOOK_FILE, listedOutputs } from "./outputs";
 import { isFile } from "./unlisted-outputs";
@@ -60,7 +60,8 @@ export function adjustmentsFrom(file: string | undefined, list: ClassList, liste
 
 function tablesIn(folder: string, choices: Choices): string[] {
   if (!existsSync(folder) || !statSync(folder).isDirectory()) return [];
-  const inputs = FILE_CHOICES.flatMap((name) => choices[name] ?? [])
+  const inputs = namesWith("file")
+    .flatMap((name) => choices[name] ?? [])
     .filter(isFile)
     .map((file) => realPath(file));
   const outputs = new Set([...OUTPUTS, ...(listedOutputs(folder)?.keys() ?? [])]);

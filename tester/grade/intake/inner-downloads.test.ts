@@ -16,12 +16,8 @@ const CLASS = { "leekim_5014_90001_raft.ts": CODE, "byronada_5015_90002_raft.ts"
 function ledgerFor(files: DownloadFiles, roster: Roster | undefined, listener = noListener): Ledger {
   const folder = folderWith();
   write(folder, files);
-  const matches = { all: undefined, typed: undefined, typedForGradebook: undefined };
-  return ledgerOf(
-    listDownload(folder),
-    { roster, matches, gradebook: { file: undefined }, protocol: "raft" },
-    listener,
-  );
+
+  return ledgerOf(listDownload(folder), { roster, options: {}, protocol: "raft" }, listener);
 }
 
 function openIn(files: DownloadFiles, roster: Roster | undefined): string[] {

@@ -10,7 +10,7 @@ import { few } from "../../base/text/few";
 import { counted } from "../../base/text/counted";
 import { joined, line, shownLine, type Shown } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
-import type { Listener } from "../listener";
+import { type Listener, tellSummary } from "../listener";
 import { labelOf } from "./match/match";
 
 /**
@@ -35,11 +35,6 @@ export function readTable<T extends { summary: readonly string[] }>(
     if (error instanceof TableError) throw new UsageError(`${file} can't be used as a ${kind}: ${error.message}.`);
     throw error;
   }
-}
-
-export function tellSummary(heading: Shown, summary: readonly string[], listener: Listener): void {
-  listener.note(heading);
-  for (const sentence of summary) listener.note(line`  ${shownLine(sentence)}`);
 }
 
 /** Reads the roster, if a file is given. @throws UsageError if the file isn't a valid roster */

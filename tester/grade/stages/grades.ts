@@ -5,9 +5,9 @@ import { withHandGrades } from "../hand-graded";
 import type { Assignment } from "../hunt/assignment";
 import type { GradesFile } from "../result";
 import { attribute, type Attributed } from "../roster/attribution";
-import type { LateRule } from "../time/deadline";
 import { recordOf, type Ledger } from "./ledger";
 import type { ClassResults } from "./results";
+import type { Terms } from "../class/terms";
 
 export interface ClassGrades {
   ledger: Ledger;
@@ -16,11 +16,8 @@ export interface ClassGrades {
   attributed: Attributed;
 }
 
-interface GradesOptions {
+interface GradesOptions extends Pick<Terms, "worth" | "late"> {
   judged: Assignment["judged"];
-  /** The weight of each lab part in the total. */
-  worth: Readonly<Record<string, number>>;
-  late: LateRule;
   adjustments: Adjustments;
   /** The gradings that show which files the adjustments were made for. */
   earlier?: readonly (GradesFile | undefined)[];

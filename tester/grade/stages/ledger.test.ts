@@ -13,17 +13,18 @@ import { noListener } from "../listener";
 import { Roster } from "../roster/roster";
 import { Teams } from "../roster/teams";
 import { ledgerOf, type Ledger } from "./ledger";
+import { choicesIn } from "../options";
 
 const scratch = join(folderWith(), "class");
 
 function ledgerFor(files: DownloadFiles, roster?: string, all?: string[]): Ledger {
   rmSync(scratch, { recursive: true, force: true });
   write(scratch, { ".keep": "", ...files });
-  const matches = { all, typed: all, typedForGradebook: undefined };
+  const typed = choicesIn({ match: all });
   const options = {
     roster: roster === undefined ? undefined : new Roster(roster),
-    matches,
-    gradebook: { file: undefined },
+    options: typed,
+    typed,
     protocol: "raft",
   };
   return ledgerOf(listDownload(scratch), options, noListener);

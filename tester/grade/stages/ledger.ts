@@ -1,8 +1,7 @@
 /**
  * The second stage of grading a class: decides what the submissions are, and gathers information about their authors.
  */
-import { withGradebook, type GradebookAsked } from "../class/gradebook-file";
-import { checkMatches, withMatches, type Matches } from "../class/match-options";
+import { withGradebook } from "../class/gradebook-file";
 import type { Download } from "../intake/download";
 import { handedIn, type HandedIn } from "../intake/handed-in";
 import { innerDownloadsIn } from "../intake/inner-downloads";
@@ -16,6 +15,9 @@ import { Confirmed } from "../roster/match/confirmed";
 import type { Attributed } from "../roster/attribution";
 import { labelOf } from "../roster/match/match";
 import { studentKey } from "../student";
+import type { Terms } from "../class/terms";
+import type { Choices } from "../options";
+import { UsageError } from "../../base/usage-error";
 
 export interface Ledger {
   /** The whole class, even if only one shard is graded. */
@@ -25,11 +27,10 @@ export interface Ledger {
   roster: Roster | undefined;
 }
 
-interface LedgerOptions {
-  roster: Roster | undefined;
-  matches: Matches;
-  protocol: string | undefined;
-  gradebook: GradebookAsked;
+interface LedgerOptions extends Pick<Terms, "roster" | "protocol"> {
+  options: Choices;
+  /** The options of this command alone. Only its matches are checked, as a saved one may name a submission that is gone. */
+  typed?: Choices;
   /** How to read the gradebook's times. */
   late?: RosterOptions;
 }
@@ -37,14 +38,20 @@ interface LedgerOptions {
 /** @throws UsageError if a match or the gradebook doesn't fit the class */
 export function ledgerOf(
   download: Download,
-  { roster, matches, gradebook, protocol, late }: LedgerOptions,
+  { roster, options, typed, protocol, late }: LedgerOptions,
   listener: Listener,
 ): Ledger {
   const held = handedIn(download, { roster: roster?.directory, protocol });
   tellLeftOut(held, listener);
-  const submissions = withGradebook(withMatches(held.submissions, matches), gradebook, listener, late);
-  checkMatches(submissions, matches.all, roster);
-  const settled = new Confirmed("--gradebook-match", gradebook.gradebookMatch);
+  const names = held.submissions.map(({ name }) => name);
+  new Confirmed("--match", typed?.match).checkSubmissions(names);
+  new Confirmed("--gradebook-match", typed?.gradebookMatch).checkSubmissions(names);
+  const matches = new Confirmed("--match", options.match);
+  const submissions = withGradebook(matches.addedTo(held.submissions), options, listener, late);
+  if (roster !== undefined) matches.checkStudents(names, roster.directory, "roster");
+  else if (options.match !== undefined)
+    throw new UsageError("--match needs --roster. For a gradebook, use --gradebook-match.");
+  const settled = new Confirmed("--gradebook-match", options.gradebookMatch);
   const unclaimed = unclaimedIn(
     submissions,
     roster,

@@ -1,34 +1,27 @@
 /** The last stage of grading a class: writes the tables, pages and timelines, and reports them. */
 import { drawTimelines } from "../class/draw-timelines";
-import { Publication, type WantedOutputs } from "../class/publication";
+import { Publication } from "../class/publication";
 import type { ExecutorContext } from "../class/executor";
 import { graderKit } from "../execute/grader-kit";
 import type { Copies } from "../folder/copies";
-import type { EarlierGrading } from "../folder/graded-folder";
 import { tellGrades } from "../folder/grades-file";
 import { wantedTimelines } from "../pages/timelines";
 import { tellRoster } from "../roster/roster-options";
 import { studentKey } from "../student";
-import type { Defaults } from "../settings";
 import type { ClassGrades } from "./grades";
-
-interface OutputsOptions {
-  wanted: WantedOutputs;
-  timelines: Defaults["timelines"];
-  past: EarlierGrading;
-  copies: Copies;
-}
+import type { Terms } from "../class/terms";
 
 /** Returns the exit codes for the grades and for the timelines. */
 export async function writeOutputs(
   { ledger, graded, attributed }: ClassGrades,
-  { wanted, timelines: choice, past, copies }: OutputsOptions,
+  terms: Terms,
+  copies: Copies,
   { options, confinement, signal, listener }: ExecutorContext,
 ): Promise<number[]> {
-  const { out, showHiddenRuns: showHidden } = wanted;
+  const { out, showHiddenRuns: showHidden, timelines: choice } = terms.options;
   const timelines = wantedTimelines(graded.grades, graderKit(), { choice, showHidden });
   const contents = { graded, timelines, held: ledger.submissions, undecided: [...attributed.undecided.keys()] };
-  const publication = new Publication(contents, wanted, past, listener);
+  const publication = new Publication(contents, terms, terms.past, listener);
   publication.write(copies);
   const code = tellGrades(graded.grades, out, listener);
   // A student who may be the author of an open entry isn't known to be absent.

@@ -1,7 +1,7 @@
 /** The third stage of grading a class: decides which submissions take which tests. */
 import { shownLine } from "../../base/text/shown";
 import { nearest, UsageError } from "../../base/usage-error";
-import type { Choices } from "../folder/choices";
+import type { Choices } from "../options";
 import { ClassList } from "../folder/class-list";
 import type { RegradeOptions } from "../folder/regrading";
 import type { HandedIn } from "../intake/handed-in";
@@ -13,7 +13,7 @@ import type { Ledger } from "./ledger";
 
 interface PlanStageOptions {
   tests: GradingPlan;
-  shard: Required<Choices>["shard"];
+  shard: Choices["shard"];
   again: RegradeOptions;
 }
 

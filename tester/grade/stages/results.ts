@@ -1,7 +1,5 @@
 /** The fourth stage of grading a class: copies the submissions and tests them. */
 import { line, shownLine } from "../../base/text/shown";
-import { protocolBuiltIn } from "../../course/registry";
-import type { LentReplica } from "../../submission/lent";
 import { testClass } from "../class/class-tests";
 import { withDialects } from "../class/dialects";
 import { noteEditions, noteOpenScope, noteOtherVersions, noteOwnReplicas } from "../class/language-notes";
@@ -13,11 +11,14 @@ import type { Candidate } from "../candidate/candidate";
 import { candidatesOf } from "../candidate/candidates";
 import { shardOf } from "../merge";
 import { provenanceOf, type Provenance } from "../provenance";
-import type { Grade, GradesFile } from "../result";
-import type { LateRule } from "../time/deadline";
+import type { Grade } from "../result";
 import { courseSettings } from "../settings";
 import type { Ledger } from "./ledger";
 import type { ClassPlan } from "./plan";
+import type { Terms } from "../class/terms";
+import { textsOf, choicesIn } from "../options";
+import { tellSummary } from "../listener";
+import { saveFirstOptions } from "../folder/graded-folder";
 
 export interface ClassResults {
   ledger: Ledger;
@@ -28,44 +29,40 @@ export interface ClassResults {
   provenance: Provenance;
 }
 
-interface ResultsOptions {
+interface ResultsOptions extends Terms {
   /** The folder for the copies of the submissions. */
   staging: string;
-  lent: LentReplica | undefined;
-  /** The grades that the results will replace. */
-  before: GradesFile | undefined;
-  /** The late rule and the hunt are only recorded. */
-  late: LateRule;
-  hunt: string | undefined;
-  /** Called when all input has been accepted, before the first test. */
-  onStart: () => void;
 }
 
 /** Returns undefined if the command was interrupted. */
 export async function resultsOf(
   { ledger, tests, shard, again }: ClassPlan,
-  { staging, lent, before, late, hunt, onStart }: ResultsOptions,
+  { staging, lent, past: { before }, late, assignment: { hunt }, protocol, memory }: ResultsOptions,
   context: ExecutorContext,
 ): Promise<ClassResults | undefined> {
   const { submissions, roster } = ledger;
-  const labs = tests.labs.map(({ lab }) => lab);
-  const all = withDialects(candidatesOf(submissions, staging, protocolBuiltIn(labs), lent), roster, submissions);
+  const { listener, options } = context;
+  const all = withDialects(candidatesOf(submissions, staging, protocol, lent), roster, submissions);
   const candidates = await withVersions(shardOf(all, shard), before?.provenance?.kit);
-  const part = shard.of === 1 ? undefined : `${shard.number}/${shard.of}`;
+  const part = shard?.of === 1 ? undefined : textsOf(choicesIn({ shard })).shard;
   const circumstances = { late, shard: part, settings: courseSettings(), hunt };
   const provenance = provenanceOf(all, tests, graderKit(candidates), circumstances);
-  if (before !== undefined) tellReasons(reasonsToRegrade(before, provenance, again), context);
-  noteEditions(all, labs, context.listener);
-  noteOtherVersions(provenance.kit, context.listener);
-  noteOwnReplicas(all, context.listener);
-  noteOpenScope(all, context.listener);
-  onStart();
+  const reasons = before === undefined ? [] : reasonsToRegrade(before, provenance, again);
+  if (reasons.length > 0)
+    tellSummary(
+      line`Replacing grades in ${shownLine(options.out)}, with a backup of the old ones. Reasons:`,
+      reasons,
+      listener,
+    );
+  noteEditions(
+    all,
+    tests.labs.map(({ lab }) => lab),
+    listener,
+  );
+  noteOtherVersions(provenance.kit, listener);
+  noteOwnReplicas(all, listener);
+  noteOpenScope(all, listener);
+  saveFirstOptions(options.out, memory);
   const tested = await testClass(candidates, tests, again, context);
   return tested && { ledger, candidates, tested, provenance };
-}
-
-function tellReasons(reasons: readonly string[], { options, listener }: ExecutorContext): void {
-  if (reasons.length > 0)
-    listener.note(line`Replacing grades in ${shownLine(options.out)}, with a backup of the old ones. Reasons:`);
-  for (const reason of reasons) listener.note(line`  ${shownLine(reason)}`);
 }

@@ -1,4 +1,5 @@
-import { latenessOf, latenessSchema, type LateRule } from "./deadline";
+import { latenessSchema } from "../result";
+import { latenessOf, type LateRule } from "./deadline";
 import { deadlineFrom, momentFrom } from "./parse-date";
 import { zoneNamed } from "./zone";
 import { latenessInWords } from "../../score/corrections";

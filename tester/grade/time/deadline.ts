@@ -2,13 +2,25 @@
 import type { Zone } from "luxon";
 import { daysAfter, momentFrom, type DateLocale } from "./parse-date";
 import type { Lateness } from "../../score/corrections";
+import * as z from "zod";
+import { DATE_ORDERS } from "./day";
 
-export interface LateRule extends DateLocale {
-  dueMs?: number | undefined;
+/** The late rule, as grades.json stores it. */
+export const lateRuleSchema = z.strictObject({
+  /** Milliseconds since 1970, within the range that a Date can hold. */
+  dueMs: z.number().min(-8.64e15).max(8.64e15).optional(),
   /** The penalty for each day or part of a day, as a percentage of the points earned. */
-  percentADay: number;
+  percentADay: z.number(),
   /** A submission counts as this much earlier than it was. */
-  graceMinutes?: number | undefined;
+  graceMinutes: z.int().nonnegative().optional(),
+  dateOrder: z.enum(DATE_ORDERS).optional(),
+});
+
+export type LateRule = z.infer<typeof lateRuleSchema> & DateLocale;
+
+export function lateInWords({ dueMs, percentADay, graceMinutes }: LateRule = { percentADay: 0 }): string {
+  const due = dueMs === undefined ? "no deadline" : `due ${new Date(dueMs).toISOString()}`;
+  return `${due}, ${percentADay} % a day${graceMinutes ? `, ${graceMinutes} minutes of grace` : ""}`;
 }
 
 const MINUTE_MS = 60_000;

@@ -62,7 +62,7 @@ export function machineZoneName(): string {
 }
 
 /** Returns the named zone, interpreted as Node interprets TZ. In that notation, `CST-8` is 8 hours ahead of UTC. */
-export function zoneNamed(name: string): Zone {
+export function zoneNamed(name = machineZoneName()): Zone {
   if (name === machineZoneName()) return SystemZone.instance;
   const region = name.replace(/^(posix|right)\//, "");
   if (IANAZone.isValidZone(region)) return IANAZone.create(region);

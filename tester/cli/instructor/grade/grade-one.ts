@@ -1,5 +1,5 @@
 /** `raftlab grade-one`. It loads none of the code that takes in a class. */
-import { type ChoiceTexts, formatFrom } from "../../../grade/folder/choice-texts";
+import { type ChoiceTexts, formatFrom } from "../../../grade/options";
 import { type ResourceOptions, rulesFrom, resourcesFrom } from "./options";
 import { checkSubmission } from "../../choose";
 import type { Listener } from "../../../grade/listener";

@@ -1,13 +1,21 @@
 /** Parses the options of the grading commands. */
 import { IANAZone } from "luxon";
 import { nearest, UsageError } from "../../../base/usage-error";
-import { CHOICES, countFrom, withValues, type ChoiceTexts } from "../../../grade/folder/choice-texts";
-import { optionOf, type Forgettable, type ChoiceName, type Choices } from "../../../grade/folder/choices";
+import {
+  CHOICES,
+  countFrom,
+  withValues,
+  type ChoiceTexts,
+  optionOf,
+  type ChoiceName,
+  type Choices,
+  OptionError,
+} from "../../../grade/options";
+import type { Forgettable } from "../../../grade/folder/saved-options";
 import { chooseJobs } from "../../../run/jobs";
 import { confinementFrom } from "../../../run/sandbox/choose-confinement";
-import { OptionError } from "../../../grade/option-error";
-import { withSettings, type Defaults } from "../../../grade/settings";
-import { machineZoneName, zoneNamed } from "../../../grade/time/zone";
+import { withSettings, type Defaults } from "../../../grade/rules";
+import { zoneNamed } from "../../../grade/time/zone";
 
 export interface ResourceOptions {
   jobs?: string;
@@ -28,11 +36,7 @@ export function secondsFrom(text: string): number {
 
 /** Reads `--forget`. @throws UsageError */
 export function forgottenFrom(typed: readonly string[] = []): Forgettable[] {
-  const known = new Map<string, Forgettable>([
-    ...CHOICES.map((name) => [optionOf(name), name] as const),
-    ["salt", "salt"] as const,
-    ["adjustments", "adjustments"] as const,
-  ]);
+  const known = new Map([...CHOICES, "salt" as const, "adjustments" as const].map((name) => [optionOf(name), name]));
   const names = typed.flatMap((text) => text.split(",")).map((name) => name.trim().replace(/^--/, ""));
   const strange = names.find((name) => name !== "all" && !known.has(name));
   if (strange !== undefined)
@@ -59,5 +63,5 @@ export function valuesFrom<T extends ChoiceTexts>(asked: T): Omit<T, ChoiceName>
 /** Like {@link valuesFrom}, for a command without a graded folder: the course's settings give the other rules. */
 export function rulesFrom<T extends ChoiceTexts>(asked: T): Omit<T, ChoiceName> & Choices & Defaults {
   const options = valuesFrom(asked);
-  return withSettings(options, zoneNamed(options.timeZone ?? machineZoneName()));
+  return withSettings(options, zoneNamed(options.timeZone));
 }

@@ -1,6 +1,5 @@
 /** Reads the times in one column. All cells use the same order of day and month, and the header may give their zone. */
 import type { Zone } from "luxon";
-import type { DateLocale } from "../../time/parse-date";
 import type { DateOrder } from "../../time/day";
 import { readingsOf, TimeError, type TimeReading } from "../../time/readings";
 import { isAmbiguousZone, zoneFrom } from "../../time/zone";
@@ -8,6 +7,7 @@ import { remarkIn } from "./columns";
 import type { Labs } from "./lab-columns";
 import { inQuotes, TableError, type Row } from "./sheet";
 import type { Column, Table } from "./table";
+import type { LateRule } from "../../time/deadline";
 
 /**
  * The furthest that a plausible date is from the deadline. A date further away has the wrong year, or year and day
@@ -15,9 +15,7 @@ import type { Column, Table } from "./table";
  */
 export const NEAR_MS = 300 * 86_400_000;
 
-export interface TimeOptions extends DateLocale {
-  dueMs?: number | undefined;
-  graceMinutes?: number | undefined;
+export interface TimeOptions extends Partial<LateRule> {
   labs?: Labs;
   /** The current time. A submission time in the future gets a warning. */
   nowMs?: number;

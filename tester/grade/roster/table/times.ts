@@ -244,12 +244,9 @@ export class RosterTimes {
     if (reading === undefined) throw this.table.errorAt(row, times.column, "is not a time such as 2026-12-07 23:59");
     this.hasReadLocalTime ||= !reading.hasZone && times.zone === undefined;
     const { moment, hasTime } = reading;
-    const { dueMs, zone, graceMinutes, nowMs = Infinity } = this.options;
+    const { dueMs, zone, nowMs = Infinity } = this.options;
     const daysLate = (at: DateTime): number | undefined =>
-      latenessOf(
-        { isLate: false, submittedAtMs: at.toMillis(), extension },
-        { dueMs, zone, graceMinutes, percentADay: 0 },
-      )?.days;
+      latenessOf({ submittedAtMs: at.toMillis(), extension }, { ...this.options, percentADay: 0 })?.days;
     if (!hasTime && daysLate(moment.plus({ minutes: 1 })) !== daysLate(moment.set({ hour: 23, minute: 59 })))
       throw this.table.errorAt(row, times.column, "has no time of day, and the late days depend on it: add the time");
     // Don't warn about a time between the class deadline and the student's extended deadline.

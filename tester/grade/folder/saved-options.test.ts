@@ -1,9 +1,9 @@
 import { mkdirSync, mkdtempSync, realpathSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { reusedChoices, saltObjection, SOME_SALT, type RememberedOptions } from "./choices";
-import { textsOf, withValues } from "./choice-texts";
-import { MEMORY_FILE, memoryIn, memoryText } from "./memory-file";
+import { reusedChoices, saltObjection } from "./saved-options";
+import { SOME_SALT, type RememberedOptions, MEMORY_FILE, memoryIn, memoryText } from "./memory-file";
+import { textsOf, withValues } from "../options";
 
 const MEMORY: RememberedOptions = {
   choices: { labs: ["2a"], seeds: 4, due: "2026-12-07T23:59:00Z", timeZone: "UTC", latePenalty: 10, anonymous: true },

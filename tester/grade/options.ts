@@ -1,0 +1,312 @@
+/**
+ * The table of the grading options that a graded folder saves, called choices. Their types, their flags, their text
+ * form in grading.json and the rules for reusing them all come from it. A new option needs a row, and the code that
+ * uses its value.
+ */
+import * as z from "zod";
+import { FLAG, listOf, TEXT, type FieldRule } from "../course/definition";
+import { DATE_ORDERS } from "./time/day";
+import { FORMAT_NAMES, type FormatName } from "./formats/formats";
+import { VISIBILITIES } from "./formats/gradescope";
+import { UsageError } from "../base/usage-error";
+
+type Trait =
+  /** It decides a grade. Every command that grades has it, `--compare` takes it over, and a bundle passes it on. */
+  | "rule"
+  /** raftlab.config.ts can give this rule. A folder keeps it when the settings move on to the next lab. */
+  | "setting"
+  /** It is no rule, but it can change a total, so `--compare` takes it over. */
+  | "inherited"
+  /** It is chosen for one assignment, so it doesn't pass to another one in the same folder. */
+  | "assignment"
+  /** It names a file. */
+  | "file"
+  /** It may be repeated, and a later command adds its values to the saved ones. */
+  | "list";
+
+export interface OptionRow {
+  /** The placeholder for the value in the help. A flag has none. */
+  argument?: string;
+  help: string;
+  /** Checks the option as a user types it and grading.json stores it, and returns its value. */
+  text: z.ZodType;
+  traits?: readonly Trait[];
+  /** Forgetting that option forgets this one too. */
+  needs?: string;
+  /** What `gradeClass` of raftlab/kit accepts. Every rule has this. */
+  field?: FieldRule;
+}
+
+const [plain, list, flag] = [z.string(), z.array(z.string()), z.boolean()];
+
+/** Returns a reader of text that refuses whatever `parse` returns no value for. */
+function reader<const T>(wanted: string, parse: (typed: string) => T | false | undefined) {
+  return plain.transform((typed, context) => {
+    const value = parse(typed);
+    if (value !== false && value !== undefined) return value;
+    context.addIssue(`takes ${wanted}, not "${typed}".`);
+    return z.NEVER;
+  });
+}
+
+function oneOf<const T extends string>(words: readonly T[], wanted = words.join(", ")) {
+  return reader(wanted, (typed) => words.find((each) => each === typed));
+}
+
+function parseCount(typed: string): number | false {
+  return /^\d{1,6}$/.test(typed) && Number(typed) > 0 && Number(typed);
+}
+
+export function within(least: number, most: number): FieldRule {
+  const fits = (value: unknown) => Number.isInteger(value) && (value as number) >= least && (value as number) <= most;
+  return { wanted: `a whole number from ${least} to ${most}`, fits };
+}
+
+export const HIDDEN_TESTS_HELP =
+  "when Gradescope shows the results of hidden seeds and hidden tests: visible, hidden, after_due_date, after_published";
+
+const TABLE = {
+  labs: {
+    argument: "labs",
+    help: "lab parts, separated by commas: 2a,2b (default: those in raftlab.config.ts)",
+    text: plain.transform((typed): readonly string[] => typed.split(",")),
+    traits: ["rule", "setting"],
+    field: listOf("strings", TEXT.fits),
+  },
+  seeds: {
+    argument: "n",
+    help: "seeds per test (default: as many as the test needs)",
+    text: reader("a number, such as 20", (typed) => (typed === "grade" ? typed : parseCount(typed))),
+    traits: ["rule"],
+    field: within(1, 999_999),
+  },
+  credit: {
+    argument: "what",
+    help: "how a test earns points, unless --safety-cap is scale: all (every seed must pass) or fraction (in proportion to the seeds that pass) (default: raftlab.config.ts)",
+    text: oneOf(["all", "fraction"], '"all" (every seed must pass) or "fraction"'),
+    traits: ["rule", "setting"],
+    field: { wanted: '"all" or "fraction"', fits: (credit) => credit === "all" || credit === "fraction" },
+  },
+  safetyCap: {
+    argument: "points",
+    help: "how a broken safety law counts: scale (it costs 10 %), a maximum score such as 80, or none (default: raftlab.config.ts)",
+    text: reader('"scale", points from 0 to 99, such as 80, or "none"', (typed) =>
+      typed === "scale" || typed === "none" ? typed : /^\d{1,2}$/.test(typed) && Number(typed),
+    ),
+    traits: ["rule", "setting"],
+    field: {
+      wanted: '"scale", 0 to 99, or "none"',
+      fits: (cap) => cap === "scale" || cap === "none" || within(0, 99).fits(cap),
+    },
+  },
+  runAll: { help: "run a lab part even if one that it depends on failed", text: flag, traits: ["rule"], field: FLAG },
+  replica: {
+    argument: "file",
+    help: "run the students' services on this Raft (a file or a package folder), which they never see",
+    text: plain,
+    traits: ["inherited", "assignment", "file"],
+  },
+  hunt: {
+    argument: "key",
+    help: "grade a bug hunt: the key.json that raftlab hunt wrote",
+    text: plain,
+    traits: ["assignment", "file"],
+  },
+  shard: {
+    argument: "i/n",
+    help: "split the class across n machines and grade part i; raftlab merge combines the parts",
+    text: reader("a part of the class, such as 2/8", (typed) => {
+      const [, number, of] = (/^(\d{1,4})\/(\d{1,4})$/.exec(typed) ?? []).map(Number);
+      return number >= 1 && number <= of && { number, of };
+    }),
+  },
+  // Whether a roster is for one assignment depends on its columns.
+  roster: {
+    argument: "file",
+    help: "class roster in CSV or .xlsx: your own table or a platform's export (docs/instructors/rosters.md)",
+    text: plain,
+    traits: ["inherited", "file"],
+  },
+  match: {
+    argument: "submission=student",
+    help: "assign a submission to a student in the roster; repeatable",
+    text: list,
+    traits: ["inherited", "assignment", "list"],
+    needs: "roster",
+  },
+  // The deadline stays a string until the time zone is known. Folders and bundles store it with its UTC offset.
+  due: {
+    argument: "time",
+    help: "the deadline, such as 2026-12-07T23:59+01:00; adds late days to the results",
+    text: plain,
+    traits: ["rule", "setting", "assignment"],
+    field: {
+      wanted: "a valid Date or a string",
+      fits: (due) => TEXT.fits(due) || (due instanceof Date && !isNaN(+due)),
+    },
+  },
+  timeZone: {
+    argument: "name",
+    help: "time zone for times without one, such as Europe/Berlin (default: this machine's)",
+    text: plain,
+    traits: ["rule"],
+    needs: "due",
+    field: TEXT,
+  },
+  dateOrder: {
+    argument: "order",
+    help: "day-first or month-first, for ambiguous roster dates such as 12/9/2026",
+    text: oneOf(DATE_ORDERS, DATE_ORDERS.join(" or ")),
+    traits: ["inherited"],
+  },
+  latePenalty: {
+    argument: "percent",
+    help: "percentage of the earned points to deduct per late day",
+    text: reader(
+      "a percentage, such as 10",
+      (typed) => /^\d{1,3}(\.\d+)?$/.test(typed) && Number(typed) <= 100 && Number(typed),
+    ),
+    traits: ["rule", "setting", "assignment"],
+    needs: "due",
+    field: { wanted: "a percentage", fits: (each) => typeof each === "number" && each >= 0 && each <= 100 },
+  },
+  graceMinutes: {
+    argument: "n",
+    help: "count each submission as this many minutes earlier than it was",
+    text: reader("a number of minutes, such as 15", (typed) => /^\d{1,4}$/.test(typed) && Number(typed)),
+    traits: ["rule", "setting"],
+    needs: "due",
+    field: within(0, 9_999),
+  },
+  gradebook: {
+    argument: "csv",
+    help: "fill in a gradebook exported from Canvas or Moodle, and write it to OUT/gradebook.csv",
+    text: plain,
+    traits: ["assignment", "file"],
+  },
+  gradebookColumn: {
+    argument: "name",
+    help: "the column to fill, if there is more than one assignment",
+    text: plain,
+    traits: ["assignment"],
+    needs: "gradebook",
+  },
+  gradebookStudent: {
+    argument: "column",
+    help: "the column with the submissions' names, such as SIS Login ID",
+    text: plain,
+    needs: "gradebook",
+  },
+  gradebookMatch: {
+    argument: "submission=student",
+    help: "like --match, but for the gradebook; repeatable",
+    text: list,
+    traits: ["assignment", "list"],
+    needs: "gradebook",
+  },
+  format: {
+    argument: "formats",
+    help: `also write OUT/<format>, separated by commas: ${FORMAT_NAMES.join(", ")}`,
+    text: plain.transform((typed) => typed.split(",").map(formatFrom)),
+  },
+  // It changes a total only with defaults before 0.6.
+  hiddenTests: {
+    argument: "when",
+    help: `${HIDDEN_TESTS_HELP} (default: visible)`,
+    text: oneOf(VISIBILITIES),
+    traits: ["inherited"],
+  },
+  timelines: {
+    argument: "which",
+    help: "which failed tests get a timeline: first (one per lab part), all or none (default: raftlab.config.ts)",
+    text: oneOf(["first", "all", "none"]),
+  },
+  showHiddenRuns: {
+    help: "show students the details of runs with hidden seeds: the seed, the output and exceptions",
+    text: flag,
+    traits: ["assignment"],
+  },
+  anonymous: { help: "also write OUT/anonymous: the report without names, messages or files", text: flag },
+} as const satisfies Record<string, OptionRow>;
+
+type Table = typeof TABLE;
+export type ChoiceName = keyof Table;
+type NameWith<T extends Trait> = {
+  [K in ChoiceName]: Table[K] extends { traits: readonly (infer Own)[] } ? (T extends Own ? K : never) : never;
+}[ChoiceName];
+
+/** The options' values. An unset option is absent, not undefined, so that a spread never overrides a value. */
+export type Choices = { -readonly [K in ChoiceName]?: z.output<Table[K]["text"]> };
+export type ChoiceTexts = { [K in ChoiceName]?: z.input<Table[K]["text"]> | undefined };
+export type Rules = Pick<Choices, NameWith<"rule">>;
+
+export const OPTIONS: Readonly<Record<ChoiceName, OptionRow>> = TABLE;
+export const CHOICES = Object.keys(TABLE) as readonly ChoiceName[];
+
+export function namesWith<T extends Trait>(trait: T): NameWith<T>[] {
+  return CHOICES.filter((name) => OPTIONS[name].traits?.includes(trait)) as NameWith<T>[];
+}
+
+/** Returns the options among `wanted` that have a value. */
+export function choicesIn(options: { [K in ChoiceName]?: Choices[K] | undefined }, wanted = CHOICES): Choices {
+  return Object.fromEntries(wanted.flatMap((name) => (options[name] === undefined ? [] : [[name, options[name]]])));
+}
+
+/** Returns an option's command-line name, such as `late-penalty` for `latePenalty`. */
+export function optionOf(name: string): string {
+  return name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
+}
+
+/** @throws UsageError */
+function parseText<T>(name: string, text: z.ZodType<T>, typed: unknown): T {
+  const read = text.safeParse(typed);
+  if (read.success) return read.data;
+  throw new UsageError(`--${optionOf(name)} ${read.error.issues[0].message}`);
+}
+
+/** Parses a positive integer. @throws UsageError */
+export function countFrom(typed: string, option: string, wanted = "a number, such as 20"): number {
+  return parseText(option, reader(wanted, parseCount), typed);
+}
+
+/** @throws UsageError */
+export function formatFrom(typed: string): FormatName {
+  const found = FORMAT_NAMES.find((name) => name === typed);
+  if (found !== undefined) return found;
+  throw new UsageError(`There is no format "${typed}". The formats are ${FORMAT_NAMES.join(", ")}.`);
+}
+
+/** Returns a command's options with the values of its choices parsed. @throws UsageError */
+export function withValues<T extends ChoiceTexts>(options: T): Omit<T, ChoiceName> & Choices {
+  const given = Object.entries(options).filter(([, typed]) => typed !== undefined);
+  const read = given.map(([name, typed]) => [
+    name,
+    name in TABLE ? parseText(name, OPTIONS[name as ChoiceName].text, typed) : typed,
+  ]);
+  return Object.fromEntries(read) as Omit<T, ChoiceName> & Choices;
+}
+
+/** The inverse of {@link withValues}. An empty list of formats has no text form, so it is left out. */
+export function textsOf({ shard, format, ...choices }: Choices): ChoiceTexts {
+  const values = { ...choices, shard: shard && `${shard.number}/${shard.of}`, format: format?.join() || undefined };
+  const texts = CHOICES.filter((name) => values[name] !== undefined).map((name) => [
+    name,
+    OPTIONS[name].text instanceof z.ZodPipe ? String(values[name]) : values[name],
+  ]);
+  return Object.fromEntries(texts) as ChoiceTexts;
+}
+
+/** Returns each option with its value, as a user would type them. */
+export function argumentsOf(choices: Choices): string[][] {
+  return Object.entries(textsOf(choices)).flatMap(([name, texts]) => {
+    const option = `--${optionOf(name)}`;
+    return [texts].flat().flatMap((each) => (typeof each === "string" ? [[option, each]] : each ? [[option]] : []));
+  });
+}
+
+/** The message names command-line flags, such as `--late-penalty`. The library calls `sentence` with its own names. */
+export class OptionError extends UsageError {
+  constructor(readonly sentence: (nameOf: (option: ChoiceName | "out") => string) => string) {
+    super(sentence((option) => `--${optionOf(option)}`));
+  }
+}
