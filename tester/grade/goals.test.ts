@@ -2,7 +2,7 @@
 import { planMismatch } from "./execute/plan-mismatch";
 import { itemsOf } from "./formats/item";
 import { gradeWith } from "./grade.fixture";
-import { failedOnHiddenSeed, forStudents } from "./hidden-run";
+import { failedOnHiddenSeed, forStudents } from "./hidden";
 import { withoutNames } from "./pages/anonymous";
 import { goalsSection } from "./pages/sections/goals-section";
 import { planHash, planLabs, type SeedPlan } from "./plan";

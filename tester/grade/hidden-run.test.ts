@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { FAILED, resultWith, VIOLATION } from "../run/result.fixture";
 import { failureOf } from "./execute/failure";
 import { classFiles, FORMAT_NAMES, type FormatContext } from "./formats/formats";
-import { forStudents, failedOnHiddenSeed } from "./hidden-run";
+import { forStudents, failedOnHiddenSeed } from "./hidden";
 import { studentPage } from "./pages/student-page";
 import type { Grade, TestGrade } from "./result";
 import { gradeWith, labWith, testWith } from "./grade.fixture";

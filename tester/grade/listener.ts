@@ -25,3 +25,8 @@ export function tellSummary(heading: Shown, summary: readonly string[], listener
   listener.note(heading);
   for (const sentence of summary) listener.note(line`  ${shownLine(sentence)}`);
 }
+
+/** A course with defaults before 0.6 keeps its numbers, even where two routes differ. Each such place says so. */
+export function noteOlderDefaults(difference: string, listener: Listener): void {
+  listener.note(line`${shownLine(difference)} With defaults = "0.6" in raftlab.config.ts, they agree.`);
+}

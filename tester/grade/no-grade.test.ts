@@ -3,7 +3,7 @@ import { githubSummary } from "./formats/github";
 import { fillGradebook } from "./formats/gradebook";
 import { FAULT_LAB, gradeOf } from "./grade.fixture";
 import { studentPage } from "./pages/student-page";
-import { classDataOf } from "./pages/submission-data";
+import { classDataOf } from "./pages/test-column";
 import type { Grade } from "./result";
 
 test.each<[string, (grade: Grade) => string]>([

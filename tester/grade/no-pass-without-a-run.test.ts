@@ -5,7 +5,7 @@ import { FORMAT_NAMES, formatted, type FormatContext } from "./formats/formats";
 import { VISIBILITIES } from "./formats/gradescope";
 import { gradesCsv } from "./formats/grades-csv";
 import { gradeWith, labWith, testWith } from "./grade.fixture";
-import { withoutHiddenTests } from "./hidden-test";
+import { withoutHiddenTests } from "./hidden";
 import { noListener } from "./listener";
 import { studentPage } from "./pages/student-page";
 import { planLabs, type LabPlan } from "./plan";

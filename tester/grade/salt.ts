@@ -1,5 +1,9 @@
 /** The salt of a class: the secret from which hidden seeds are derived. */
 import { createHash, createHmac, randomBytes, scryptSync } from "node:crypto";
+import { shown } from "../base/text/shown";
+import { UsageError } from "../base/usage-error";
+import type { Listener } from "./listener";
+import type { SeedPlan } from "./plan";
 
 const SECRET_BYTES = 16;
 /** The number of hex digits in the checksum, which detects typos. */
@@ -56,4 +60,29 @@ export function keyOf(salt: string): Buffer {
 /** Returns 16 hex digits that identify a key without revealing it. */
 export function fingerprintOf(key: Buffer): string {
   return createHmac("sha256", key).update("fingerprint").digest("hex").slice(0, 16);
+}
+
+const WARNINGS: Readonly<Record<Weakness, string>> = {
+  guessable:
+    "Warning: students could guess this salt, and from it the hidden seeds. For the next assignment, generate one with raftlab salt.",
+  mistyped:
+    "Warning: this salt looks like one from raftlab salt, but its checksum is wrong. A typo would give different hidden seeds.",
+};
+
+/**
+ * Derives the key for a salt, which takes a third of a second, and warns if the salt is weak.
+ *
+ * @throws UsageError if the salt is empty
+ */
+export function saltFrom(text: string | undefined, listener: Listener): Pick<SeedPlan, "key" | "phrase"> {
+  if (text === undefined) return {};
+  // An editor or an email may add a newline or change the case, so undo both. The salt's checksum catches other
+  // changes.
+  const plain = text.trim().toLowerCase();
+  if (isSalt(plain)) return { key: keyOf(plain) };
+  if (plain === "")
+    throw new UsageError("The salt is empty, perhaps because a variable isn't set. Generate one with raftlab salt.");
+  const weakness = weaknessOf(text);
+  if (weakness !== undefined) listener.note(shown(WARNINGS[weakness]));
+  return { key: keyOf(text), phrase: text };
 }

@@ -5,7 +5,7 @@ import { planMismatch } from "./execute/plan-mismatch";
 import { formatted, type FormatContext } from "./formats/formats";
 import { gradesCsv } from "./formats/grades-csv";
 import { gradeWith } from "./grade.fixture";
-import { forStudents } from "./hidden-run";
+import { forStudents } from "./hidden";
 import { studentPage } from "./pages/student-page";
 import { planLabs, type LabPlan } from "./plan";
 import { played, type PlayedEnding } from "./played.fixture";

@@ -10,7 +10,7 @@ import { huntKeyIn } from "../grade/hunt/assignment";
 import { failuresFolder, keptFailure } from "../cli/kept-failure";
 import { LATEST_FILE, latestResults } from "../cli/latest-results";
 import { mergeFolders } from "../grade/class/merge-folders";
-import { saltFrom } from "../grade/class/salt-option";
+import { saltFrom } from "../grade/salt";
 import { takeHint } from "../cli/student/failure/taken-hints";
 import { GradeJournal } from "../grade/execute/journal";
 import { sheetOf } from "../grade/sheet";

@@ -2,8 +2,7 @@
 import { line, shownLine, type Shown } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
 import { argumentsOf, type Rules, choicesIn, namesWith } from "../../grade/options";
-import type { Listener } from "../../grade/listener";
-import { noteOlderDefaults } from "../../grade/older-defaults";
+import { type Listener, noteOlderDefaults } from "../../grade/listener";
 import type { GradingPlan } from "../../grade/plan";
 import { lateRuleFrom, pinned } from "../../grade/rules";
 import { machineZoneName, zoneNamed } from "../../grade/time/zone";

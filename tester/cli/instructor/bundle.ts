@@ -23,7 +23,7 @@ import { say } from "../say";
 import { UsageError } from "../../base/usage-error";
 import { printer } from "./grade/printer";
 import { checkTimeout, PLATFORMS, ruleArguments, type Platform } from "./bundle-rules";
-import { noteOlderDefaults } from "../../grade/older-defaults";
+import { noteOlderDefaults } from "../../grade/listener";
 import { currentCourse } from "../../course/course";
 
 /** The raw command-line options of `raftlab bundle`. */

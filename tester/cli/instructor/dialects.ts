@@ -10,7 +10,7 @@ import { dialects as all } from "../../protocols/protocols";
 import type { Dialect } from "../../protocols/raft/dialects/dialect";
 import { EXIT } from "../../run/outcome";
 import { rosterFrom } from "../../grade/roster/roster-options";
-import { saltFrom } from "../../grade/class/salt-option";
+import { saltFrom } from "../../grade/salt";
 import { printData } from "../say";
 import { UsageError } from "../../base/usage-error";
 import { dialectNamed } from "../../grade/class/dialects";

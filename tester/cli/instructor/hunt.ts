@@ -5,7 +5,7 @@ import { defaultProtocol } from "../../course/registry";
 import { chooseJobs } from "../../run/jobs";
 import { runBank } from "./mutants";
 import { rosterFrom } from "../../grade/roster/roster-options";
-import { saltFrom } from "../../grade/class/salt-option";
+import { saltFrom } from "../../grade/salt";
 import { UsageError } from "../../base/usage-error";
 import { checkFree } from "../../base/written-folder";
 import { printer } from "./grade/printer";

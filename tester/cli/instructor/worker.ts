@@ -1,7 +1,7 @@
 import { installed } from "../../grade/execute/language-versions";
 import { graderKit } from "../../grade/execute/grader-kit";
 import { LocalExecutor } from "../../grade/execute/local";
-import { queueAddress } from "../../grade/execute/queue/address";
+import { queueAddress } from "../../grade/execute/queue/redis";
 import { work } from "../../grade/execute/queue/worker";
 import { EXIT } from "../../run/outcome";
 import { shown, shownLine } from "../../base/text/shown";

@@ -13,7 +13,7 @@ import { LocalExecutor } from "../execute/local";
 import { planLabs } from "../plan";
 import type { LabGrade } from "../result";
 import { candidateOf, candidatesOf } from "./candidates";
-import { ControlRuns } from "../execute/control-runs";
+import { ControlRuns } from "../execute/control";
 import { onUnix } from "../../base/platform/systems.fixture";
 
 jest.setTimeout(240_000);

@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { counted } from "../../base/text/counted";
 import type { RegradeOptions } from "../folder/regrading";
-import { JOURNAL_FILE } from "../folder/unlisted-outputs";
+import { JOURNAL_FILE } from "../folder/outputs";
 import { doneBefore, gradeAll, groundHashOf, type GraderContext, withPreviews } from "../execute/grader";
 import { type Candidate } from "../candidate/candidate";
 import { graderKit } from "../execute/grader-kit";

@@ -1,14 +1,30 @@
-/** Draws the timelines of a class's failed runs, and reports the outcome. */
+/** Draws the timelines of a class's failed runs by repeating those runs, and reports the outcome. */
 import { existsSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { counted } from "../../base/text/counted";
 import { showName } from "../../submission/file-name";
-import { makeTimelines, type TimelineContext } from "../pages/make-timelines";
-import { missingTimelines, type WantedTimeline } from "../pages/timelines";
+import { missingTimelines, type WantedTimeline, codeFileFor, codeLine, codeTextOf, lastLine } from "../pages/timelines";
 import { fixed, line, shown, shownLine, type Shown } from "../../base/text/shown";
 import { EXIT } from "../../run/outcome";
 import { pageParts } from "../../report/page-parts";
 import type { Listener } from "../listener";
+import pLimit from "p-limit";
+import { DEFAULT_IMPL } from "../../report/run-commands";
+import type { PageParts } from "../../report/markup";
+import { pageOfRun } from "../../report/timeline/run-page";
+import { compileIn } from "../../run/gate/compile-in-child";
+import { KitFault } from "../../base/fault";
+import { machineSentence } from "../../base/machine-error";
+import { labPart, protocolOfLab } from "../../course/registry";
+import type { Confinement } from "../../run/sandbox/sandbox";
+import type { PlannedScenario } from "../../run/order/tally";
+import { runSuite } from "../../run/suite-in-children";
+import { parseToken } from "../../course/token";
+import { GRADED_TRACE_MAX } from "../../run/limits";
+import { folderName } from "../candidate/folder-name";
+import { BANNER } from "../pages/markup";
+import { writeWholeFile } from "../../base/whole-file";
+import { withRunReport } from "../../explain/index";
 
 export async function drawTimelines(
   wanted: readonly WantedTimeline[],
@@ -49,4 +65,101 @@ function summary(drawn: number, wanted: readonly WantedTimeline[], out: string):
   const bytes = wanted.reduce((sum, { file }) => sum + sizeOf(file), 0);
   const size = fixed(bytes / 1_048_576, 1);
   return line`${drawn} of ${counted(wanted.length, "timeline")} drawn, ${size} MB: ${shownLine(join(out, "report.html"))}`;
+}
+
+export interface TimelineContext {
+  /** The folder with the grades and the copies of the submissions. */
+  folder: string;
+  atOnce: number;
+  confinement: Confinement;
+  parts: PageParts;
+  signal: AbortSignal;
+  done(): void;
+}
+
+export interface MissedTimeline {
+  wanted: WantedTimeline;
+  /** The machine error, as a sentence. Absent if the problem was that the failure didn't reproduce. */
+  fault?: string;
+}
+
+/**
+ * Draws timelines. Each run is repeated under the same conditions, and must fail in the same way.
+ *
+ * @returns the timelines that couldn't be drawn, not counting canceled ones
+ */
+export async function makeTimelines(
+  all: readonly WantedTimeline[],
+  context: TimelineContext,
+): Promise<MissedTimeline[]> {
+  const limit = pLimit(context.atOnce);
+  const missed = await Promise.all(
+    all.map((wanted) =>
+      limit(async () => {
+        if (context.signal.aborted) return [];
+        const made = await makeTimeline(wanted, context);
+        context.done();
+        return made === "made" || context.signal.aborted ? [] : [{ wanted, ...made }];
+      }),
+    ),
+  );
+  return missed.flat();
+}
+
+async function makeTimeline(wanted: WantedTimeline, context: TimelineContext): Promise<"made" | { fault?: string }> {
+  try {
+    const page = await pageOf(wanted, context);
+    if (page === undefined) return {};
+    const file = page === "" ? codeFileFor(wanted.file) : wanted.file;
+    writeWholeFile(join(context.folder, file), `${page}${lastLine(wanted.key)}`);
+    return "made";
+  } catch (error) {
+    const fault = error instanceof KitFault ? error.message : machineSentence(error);
+    if (fault === undefined) throw error;
+    return { fault };
+  }
+}
+
+/** Returns "" if the trace is too large, and undefined if the run doesn't fail in the same way. */
+async function pageOf(wanted: WantedTimeline, context: TimelineContext): Promise<string | undefined> {
+  const { folder, confinement, signal, parts } = context;
+  const run = parseToken(wanted.token)!;
+  const { title, points, failure } = wanted.test;
+  const planned: PlannedScenario = { lab: wanted.lab, name: run.scenario, title, points };
+  const impl = join(folder, "submissions", folderName(wanted.submission));
+  const compiled = await compileIn(confinement.sandbox, impl, labPart(wanted.lab).role, {
+    protocol: run.protocol ?? protocolOfLab(wanted.lab),
+    checksum: wanted.hash,
+    signal,
+  });
+  if (!compiled.ok) return undefined;
+  const { scenarios, fault } = await runSuite({
+    impl,
+    gated: compiled.program,
+    scenarios: [planned],
+    jobs: 1,
+    seeds: { kind: "range", first: run.seed, last: run.seed },
+    base: run.seed,
+    edits: run.edits,
+    keepGoing: false,
+    inspects: "failed",
+    traceMax: GRADED_TRACE_MAX,
+    confinement,
+    signal,
+  });
+  if (fault !== undefined) throw new KitFault(fault);
+  const [result] = scenarios;
+  if (result?.shown?.violation?.what !== failure!.violation.what) return undefined;
+  if ((result.trace?.length ?? Infinity) > GRADED_TRACE_MAX) return "";
+  try {
+    const explained = withRunReport(result);
+    const code = codeLine(codeTextOf(explained));
+    if (wanted.isCodeOnly) return code;
+    // Timelines in a grades folder show no source code, because the run may be hidden.
+    const page = pageOfRun({ ...explained, code: undefined }, DEFAULT_IMPL, parts);
+    return page && (wanted.reader === "students" ? page : page.replace("<body>", () => `<body>\n${BANNER}`)) + code;
+  } catch {
+    // The trace is malformed, which can happen because it comes from an untrusted child process.
+    return undefined;
+  }
 }

@@ -5,7 +5,7 @@ import type { GraderContext } from "../execute/grader";
 import type { Candidate } from "../candidate/candidate";
 import { graderKit, type GraderKit } from "../execute/grader-kit";
 import { LocalExecutor } from "../execute/local";
-import { queueAddress } from "../execute/queue/address";
+import { queueAddress } from "../execute/queue/redis";
 import { patienceFor, QueueExecutor } from "../execute/queue/executor";
 import type { Confinement } from "../../run/sandbox/sandbox";
 import { shownLine } from "../../base/text/shown";

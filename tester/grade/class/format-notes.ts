@@ -3,8 +3,7 @@ import { join } from "node:path";
 import { line, shownLine } from "../../base/text/shown";
 import { canWrite, chargesLateness, lacksWeights, type FormatContext, type FormatName } from "../formats/formats";
 import { someNames } from "../intake/open-submissions";
-import type { Listener } from "../listener";
-import { noteOlderDefaults } from "../older-defaults";
+import { type Listener, noteOlderDefaults } from "../listener";
 import type { Grade } from "../result";
 import { visibilityOf, type GradescopeOptions } from "../formats/gradescope";
 

@@ -1,7 +1,7 @@
 /** Grades one submission, and updates the platform's result files as it goes. */
 import { statSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
-import { labWithoutHiddenTests } from "../hidden-test";
+import { labWithoutHiddenTests } from "../hidden";
 import { Draft } from "../execute/draft";
 import { gradeAll, withPreviews, type GraderContext } from "../execute/grader";
 import type { Candidate } from "../candidate/candidate";

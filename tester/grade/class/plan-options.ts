@@ -2,13 +2,11 @@
 import { counted } from "../../base/text/counted";
 import { line } from "../../base/text/shown";
 import { inEachScope, openSeedsOf, planLabs, type LabPlan, type GradingPlan, planPreview } from "../plan";
-import { fingerprintOf } from "../salt";
+import { fingerprintOf, saltFrom } from "../salt";
 import { chooseScenarios } from "../../course/choose-tests";
-import { saltFrom } from "./salt-option";
 import type { Choices, Rules } from "../options";
-import type { Listener } from "../listener";
+import { type Listener, noteOlderDefaults } from "../listener";
 import { partRulesOf } from "../../score/rules";
-import { noteOlderDefaults } from "../older-defaults";
 import { currentCourse } from "../../course/course";
 
 export interface PlanOptions extends Rules, Pick<Choices, "replica" | "hiddenTests" | "format"> {

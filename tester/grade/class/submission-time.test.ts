@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { folderWith } from "../folder/files.fixture";
 import { zoneNamed } from "../time/zone";
-import { submissionTimeFrom } from "./submission-time";
+import { submissionTimeFrom } from "./lone-submission";
 
 const RULE = { percentADay: 10, zone: zoneNamed("Europe/Berlin") };
 const CREATED = "2026-12-08T14:22:32.365935-08:00";

@@ -5,7 +5,7 @@ import { outcomeWith } from "../../run/result.fixture";
 import { crashedOutcome, runawayOutcome } from "../../run/child/runaway";
 import { UNCONFINED } from "../../run/sandbox/sandbox";
 import { REQUEST } from "../../run/child/stub.fixture";
-import { controlReasonForProblems, controlReasonForTests, ControlRuns } from "./control-runs";
+import { controlReasonForProblems, controlReasonForTests, ControlRuns } from "./control";
 
 const NOWHERE = { rewriteFrames: () => [] } as never;
 const reasonFor = (...runs: RunOutcome[]) => controlReasonForTests([{ runs } as ScenarioResult]);

@@ -1,9 +1,12 @@
-/** The control run checks that this machine can grade, by grading a correct program whose trace is known. */
+/**
+ * A control run checks that this machine can grade, by grading a correct program whose trace is known. One comes first,
+ * and another follows each failure that the machine may have caused.
+ */
 import { mkdtempSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { CONTROL_FILES, CONTROL_PROTOCOL, CONTROL_TRACE_HASH } from "../../run/control/program";
 import { CONTROL_REQUEST } from "../../run/control/scenario";
-import { KitFault } from "../../base/fault";
+import { KitFault, MachineFault } from "../../base/fault";
 import { freshRuns } from "../../run/fresh-runs";
 import { GATE_CPU_LIMIT_MS } from "../../run/gate/gate-child";
 import { makeFolder } from "../../base/make-folder";
@@ -18,6 +21,9 @@ import type { Program } from "../../engine/realm/program";
 import type { Language } from "../../submission/language";
 import { stage } from "../candidate/candidates";
 import { collectSubmission, hashOf } from "../candidate/submission";
+import pLimit from "p-limit";
+import type { Problem, ScenarioResult } from "../../run/result";
+import { isEndedFromOutside, isTimedOut } from "../../run/child/runaway";
 
 export interface ControlConditions {
   confinement: Confinement;
@@ -125,4 +131,62 @@ function causeIn(text: string): string {
     .map((part) => part.replace(/[.:]$/, ""))
     .join(": ")
     .slice(0, CAUSE_MAX);
+}
+
+/**
+ * The reason for a control run: a timeout, another failure that the machine may have caused, or `none` for the first
+ * check.
+ */
+export type ControlReason = "time" | "other" | "none";
+
+/**
+ * Every compile error needs a control run, because a broken compiler would also report errors in the student's code.
+ */
+export function controlReasonForProblems(problems: readonly Problem[]): ControlReason {
+  return problems.some(({ isOutOfTime }) => isOutOfTime) ? "time" : "other";
+}
+
+/** Returns why these results need a control run, if they do. The machine can be to blame only if a run was killed. */
+export function controlReasonForTests(results: readonly ScenarioResult[]): ControlReason | undefined {
+  const ended = results.flatMap(({ runs }) => runs).filter(isEndedFromOutside);
+  if (ended.length === 0) return undefined;
+  return ended.some(isTimedOut) ? "time" : "other";
+}
+
+/** The control runs of one grader or worker. Once one has failed, every later call throws the same error. */
+export class ControlRuns {
+  private readonly oneAtATime = pLimit(1);
+  /** The control runs that haven't started yet. Callers that arrive before a run starts share that run. */
+  private readonly waiting = new Map<ControlReason, Promise<void>>();
+  private first: Promise<void> | undefined;
+  private fault: Error | undefined;
+
+  constructor(
+    private readonly conditions: Pick<ControlConditions, "confinement" | "signal" | "language">,
+    private readonly control = runControl,
+  ) {}
+
+  /** Resolves once the first control run has passed. @throws MachineFault if any control run has failed */
+  async check(staging: string): Promise<void> {
+    await (this.first ??= this.recheck("none", staging));
+    if (this.fault !== undefined) throw this.fault;
+  }
+
+  /** Resolves once the machine has passed a control run that started after this call. @throws MachineFault */
+  recheck(reason: ControlReason, staging: string): Promise<void> {
+    const next = this.waiting.get(reason) ?? this.oneAtATime(() => this.run(reason, staging));
+    this.waiting.set(reason, next);
+    return next;
+  }
+
+  private async run(reason: ControlReason, staging: string): Promise<void> {
+    this.waiting.delete(reason);
+    if (this.fault !== undefined) throw this.fault;
+    const { confinement, signal, language } = this.conditions;
+    const failure = await this.control({ confinement, signal, staging, language, isAboutTime: reason === "time" });
+    if (failure === undefined) return;
+    const advice = "run npx raftlab doctor, and then run the same command again";
+    this.fault = new MachineFault(`No grades were given, because a correct control program ${failure}: ${advice}.`);
+    throw this.fault;
+  }
 }

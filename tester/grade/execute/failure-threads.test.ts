@@ -1,7 +1,6 @@
 import { Worker } from "node:worker_threads";
 import { FAILED, resultWith } from "../../run/result.fixture";
-import { failureOf } from "./failure";
-import { failureInThread } from "./failure-threads";
+import { failureOf, failureInThread } from "./failure";
 
 test("long traces are explained off the main thread, with identical output", async () => {
   const results = [1, 2].map((seed) => {

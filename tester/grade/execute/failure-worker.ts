@@ -1,4 +1,4 @@
-/** The worker thread that explains failed tests. See failure-threads.ts. */
+/** The worker thread that explains failed tests. See failure.ts. */
 import "../../load-course";
 import { parentPort } from "node:worker_threads";
 import { failureOf } from "./failure";

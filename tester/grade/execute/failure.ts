@@ -1,3 +1,7 @@
+/**
+ * Explains failed tests. Diagnosis takes an eighth of the CPU time needed to grade a class, so long traces go to worker
+ * threads. Otherwise every submission's child processes would sit idle while they waited for their next run.
+ */
 import { DEFAULT_IMPL } from "../../report/run-commands";
 import { explain, runReportOf, type RunReport } from "../../explain/index";
 import { failureText } from "../../report/failure";
@@ -10,6 +14,9 @@ import type { ScenarioResult } from "../../run/result";
 import { cutShown, paragraph, shown } from "../../base/text/shown";
 import type { TestGrade } from "../result";
 import { GRADED_TRACE_MAX } from "../../run/limits";
+import { once } from "node:events";
+import { Worker } from "node:worker_threads";
+import { builtFilePath } from "../../run/kit-identity";
 
 /** The maximum length of a line in a message. Some lines quote text from the submission. */
 const LINE_MAX = 500;
@@ -39,5 +46,31 @@ function runReportFrom(run: RunOutcome, { trace, traceExceeds }: ScenarioResult)
     return explain({ shown: run, trace, traceExceeds: isTooLong ? GRADED_TRACE_MAX : traceExceeds });
   } catch {
     return runReportOf(run);
+  }
+}
+
+/** A trace with fewer characters than this takes only milliseconds to explain, so it isn't worth a thread. */
+const LONG_TRACE = 50_000;
+
+/**
+ * The idle threads, which don't keep the process alive. There is at most one for each lab part being graded in
+ * parallel.
+ */
+const idle: Worker[] = [];
+
+/** Calls {@link failureOf}, in a worker thread if the trace is long. */
+export async function failureInThread(result: ScenarioResult, sources: string): Promise<TestGrade["failure"]> {
+  if ((result.trace?.length ?? 0) < LONG_TRACE) return failureOf(result, sources);
+  try {
+    const worker = idle.pop() ?? new Worker(builtFilePath("failure-worker.js"));
+    worker.postMessage([result, sources]);
+    worker.ref();
+    const [failure] = (await once(worker, "message")) as [TestGrade["failure"]];
+    worker.unref();
+    idle.push(worker);
+    return failure;
+  } catch {
+    // The machine may be out of threads, so fall back to the main thread.
+    return failureOf(result, sources);
   }
 }

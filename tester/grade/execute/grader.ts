@@ -8,8 +8,7 @@ import { faultGrade, ungraded, unsupportedGrade, withoutGrade } from "./unit";
 import type { ByLanguage } from "../../submission/languages";
 import type { Candidate } from "../candidate/candidate";
 import { groundOf, versionsIn, type GraderKit } from "./grader-kit";
-import { failingRuns, withMessages } from "./new-messages";
-import type { EarlierResult } from "./reuse";
+import { failingRuns, withMessages, type EarlierResult } from "./reuse";
 import { listed } from "../../base/text/shown";
 import { labName } from "../../report/terminal/test-lines";
 

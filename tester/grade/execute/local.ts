@@ -15,7 +15,7 @@ import { faultGrade, NO_COST, runUnit, ungraded, unsupportedGrade, type UnitCond
 import { WaitingChildren } from "./waiting-children";
 import type { Language } from "../../submission/language";
 import { languageIn } from "../../submission/sources";
-import { controlReasonForProblems, ControlRuns } from "./control-runs";
+import { controlReasonForProblems, ControlRuns } from "./control";
 
 type GradedLabPart = ReturnType<typeof labPart>;
 

@@ -1,7 +1,7 @@
 import { labWith, testWith } from "../grade.fixture";
 import { scheduleOf } from "../plan";
 import type { TestGrade } from "../result";
-import { failingRuns } from "./new-messages";
+import { failingRuns } from "./reuse";
 
 test("only the failing seed is repeated, even in a test that runs until its goals", () => {
   const schedule = { seeds: [1], retries: [2, 3] };

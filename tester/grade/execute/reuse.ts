@@ -1,9 +1,13 @@
-/** Avoids grading a program twice: an earlier result is also valid for other files that compile to the same program. */
+/**
+ * Avoids grading a program twice. An earlier result is also valid for other files that compile to the same program. If
+ * the kit's explanations have changed, only its failing runs are repeated, for their messages.
+ */
 import type { Program } from "../../engine/realm/program";
 import { compiledHash } from "../../run/gate/compiled-hash";
 import type { LabPlan } from "../plan";
-import { isGraded, type Unit } from "../result";
+import { isGraded, type Unit, type LabGrade, type TestGrade } from "../result";
 import { faultGrade, gradeSoFar, type UnitRun } from "./unit";
+import { parseToken } from "../../course/token";
 
 type KeptUnit = Pick<Unit, "result" | "program">;
 
@@ -64,4 +68,32 @@ export function reuseFor(
 export function withRest(lab: LabPlan, kept: KeptUnit, { result, program }: KeptUnit): KeptUnit {
   if (result.status !== "graded") return { result: faultGrade(lab, result.because!) };
   return { result: gradeSoFar(lab, [...kept.result.tests, ...result.tests]), program: program && kept.program };
+}
+
+/**
+ * False if the watchdog killed the run, which leaves no trace, or if the run depends on the machine and may not fail
+ * again.
+ */
+function hasDiagnosis({ failure, note }: TestGrade): boolean {
+  return failure !== undefined && failure.violation.n > 0 && note === undefined;
+}
+
+/** Returns a plan with only the runs that the result's messages describe. */
+export function failingRuns(result: LabGrade, plan: LabPlan): LabPlan {
+  const tests = plan.tests.flatMap(({ schedule, ...test }) => {
+    const failed = result.tests.find((each) => each.scenario === test.name && hasDiagnosis(each));
+    const run = failed && parseToken(failed.failure!.token);
+    return run === undefined ? [] : [{ ...test, seeds: [run.seed] }];
+  });
+  return { ...plan, tests };
+}
+
+/** Returns `kept`, with each failure replaced by the one in `again` if both are for the same run and the same law. */
+export function withMessages(kept: LabGrade, again: LabGrade): LabGrade {
+  const tests = kept.tests.map((test) => {
+    const failure = again.tests.find((each) => each.scenario === test.scenario && hasDiagnosis(each))?.failure;
+    const isSame = failure?.token === test.failure?.token && failure?.violation.law === test.failure?.violation.law;
+    return failure !== undefined && isSame ? { ...test, failure } : test;
+  });
+  return { ...kept, tests };
 }

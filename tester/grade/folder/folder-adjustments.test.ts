@@ -5,9 +5,8 @@ import { noListener } from "../listener";
 import { adjusted, type Adjustments } from "./adjustments-file";
 import { ClassList } from "./class-list";
 import { folderWith } from "./files.fixture";
-import { adjustmentsIn, tellUnusedAdjustments } from "./folder-adjustments";
+import { adjustmentsIn, tellUnusedAdjustments, adjustmentsOfShards, type Shard } from "./folder-adjustments";
 import { AssignmentCheck } from "./one-assignment";
-import { adjustmentsOfShards, type Shard } from "./shard-adjustments";
 import type { Adjustment } from "../../score/corrections";
 
 type Points = Record<string, number>;

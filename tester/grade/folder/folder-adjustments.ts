@@ -1,17 +1,19 @@
 /**
- * Combines a folder's table of adjustments with those carried over from other folders, and reports any that don't
- * count.
+ * Combines a folder's table of adjustments with those carried over from other folders or from shards, and reports any
+ * that don't count.
  */
 import { groupBy } from "../../base/group-by";
 import { line, shownLine } from "../../base/text/shown";
-import type { Listener } from "../listener";
+import { type Listener, noListener } from "../listener";
 import { hasTotal, type Grade } from "../result";
 import { listOf } from "../roster/table/table";
-import { areSame, type Adjustments } from "./adjustments-file";
+import { areSame, type Adjustments, adjustmentsOf } from "./adjustments-file";
 import type { RememberedOptions } from "./memory-file";
 import type { ClassList } from "./class-list";
 import type { AssignmentCheck } from "./one-assignment";
 import { adjustmentsFileIn, adjustmentsFrom } from "./tables";
+import { UsageError } from "../../base/usage-error";
+import type { EarlierGrading } from "./graded-folder";
 
 interface Folder {
   out: string;
@@ -61,4 +63,40 @@ export function tellUnusedAdjustments(adjustments: Adjustments, grades: readonly
 function whyUnused(grade: Grade | undefined): string | undefined {
   if (grade === undefined) return "the submission is in another shard, or no longer in the class";
   return hasTotal(grade) ? undefined : "the submission has no grade yet";
+}
+
+export interface Shard extends EarlierGrading {
+  folder: string;
+}
+
+/** If the shards disagree, the one that graded the submission wins, or else the last one. @throws UsageError */
+export function adjustmentsOfShards(shards: readonly Shard[], list: ClassList, listener: Listener): Adjustments {
+  const tables = shards.map((shard) => ({ shard, rows: [...currentIn(shard, list, listener)] }));
+  const own = tables.flatMap(({ shard, rows }) => {
+    const graded = new Set(shard.before?.grades.map(({ submission }) => submission));
+    return rows.filter(([name]) => graded.has(name));
+  });
+  const all = new Map([...tables.flatMap(({ rows }) => rows), ...own]);
+  for (const { shard, rows } of tables) {
+    const lost = rows.filter(([name, each]) => !areSame(all.get(name), each)).map(([name]) => name);
+    if (lost.length > 0)
+      listener.note(
+        line`These adjustments in ${shownLine(shard.folder)} have no effect, because another shard's replace them: ${shownLine(listOf(lost))}.`,
+      );
+  }
+  return all;
+}
+
+function currentIn({ folder, before, memory }: Shard, list: ClassList, listener: Listener): Adjustments {
+  const file = adjustmentsFileIn(folder, memory?.choices ?? {}, listener);
+  const stored = adjustmentsOf(before?.grades ?? []);
+  if (file === undefined) return stored;
+  try {
+    return new Map([...(memory?.carried ?? []), ...adjustmentsFrom(file, list, noListener)]);
+  } catch (error) {
+    // The table may be valid: it can name a student in a way that only the roster knows, and merging reads no roster.
+    if (!(error instanceof UsageError)) throw error;
+    listener.note(line`${shownLine(error.message)} The shard keeps the adjustments that it was graded with.`);
+    return stored;
+  }
 }

@@ -3,10 +3,9 @@ import { copyFileSync, existsSync, lstatSync, mkdirSync, readdirSync, readFileSy
 import { basename, dirname, join } from "node:path";
 import { folderName, folderWithin, olderFolderName } from "../candidate/folder-name";
 import type { Merged } from "../merge";
-import { TIMELINES } from "../pages/reports";
-import { BANNER, PAGE_FOLDERS } from "../pages/student-folder";
+import { TIMELINES, removeOtherTimelines, type WantedTimeline } from "../pages/timelines";
+import { BANNER, PAGE_FOLDERS } from "../pages/markup";
 import type { Grade } from "../result";
-import { removeOtherTimelines, type WantedTimeline } from "../pages/timelines";
 import { writeWholeFile } from "../../base/whole-file";
 
 export function gatherTimelines(

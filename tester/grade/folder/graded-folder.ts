@@ -1,11 +1,16 @@
 /** Opens a grades folder: loads the state from earlier commands, and takes the lock. */
-import { existsSync, statSync } from "node:fs";
+import { existsSync, statSync, lstatSync, readdirSync, readFileSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { type RememberedOptions, MEMORY_FILE, memoryIn, memoryText } from "./memory-file";
-import { Copies } from "./copies";
 import { inferredMemory } from "./inferred-memory";
-import { listedOutputs, type WrittenHashes } from "./outputs";
-import { submissionsEverIn, unlistedOutputs, type IsOfSubmission } from "./unlisted-outputs";
+import {
+  listedOutputs,
+  type WrittenHashes,
+  submissionsEverIn,
+  unlistedOutputs,
+  type IsOfSubmission,
+  type Backup,
+} from "./outputs";
 import { FolderLock } from "./folder-lock";
 import type { GradesFile } from "../result";
 import { MachineFault } from "../../base/fault";
@@ -16,6 +21,7 @@ import { writeWholeFile } from "../../base/whole-file";
 import { gradesFileIn, hasGrades } from "./grades-file";
 import type { Listener } from "../listener";
 import { OptionError } from "../options";
+import { withFile } from "../../base/machine-error";
 
 export interface EarlierGrading {
   /** The previous grades. Absent if no grading has finished in the folder. */
@@ -92,4 +98,56 @@ export class HeldFolder {
       this.lock.release();
     }
   }
+}
+
+const COPIES = "submissions";
+
+/** The grader's copies of the submissions. The old copies are set aside until the new grades are written. */
+export class Copies {
+  readonly path: string;
+  private readonly aside: string;
+
+  /**
+   * Sets the old copies aside. If an interrupted command already did so, keeps that backup and discards the newer
+   * copies.
+   */
+  constructor(folder: string) {
+    this.path = join(folder, COPIES);
+    this.aside = `${this.path}.before`;
+    if (existsSync(this.aside)) rmSync(this.path, { recursive: true, force: true });
+    else if (existsSync(this.path) && lstatSync(this.path).isDirectory())
+      withFile(this.path, () => renameSync(this.path, this.aside));
+  }
+
+  /** Restores the old copies, unless {@link settle} has been called. */
+  restore(): void {
+    if (!existsSync(this.aside)) return;
+    rmSync(this.path, { recursive: true, force: true });
+    renameSync(this.aside, this.path);
+  }
+
+  /**
+   * Moves the old copies that have changed to `backup`. Files that belong to no submission are put back where they
+   * were.
+   */
+  settle(backup: Backup, isOfSubmission: IsOfSubmission): void {
+    if (!existsSync(this.aside)) return;
+    makeFolder(this.path);
+    for (const name of readdirSync(this.aside)) {
+      const [old, now] = [join(this.aside, name), join(this.path, name)];
+      if (isContainedIn(old, now)) continue;
+      if (existsSync(now) || isOfSubmission(name)) backup.move(old, `${COPIES}/${name}`);
+      else renameSync(old, now);
+    }
+    rmSync(this.aside, { recursive: true });
+  }
+}
+
+/** Returns whether `other` contains an identical copy of every file in `one`. */
+function isContainedIn(one: string, other: string): boolean {
+  if (!existsSync(other)) return false;
+  const [first, second] = [lstatSync(one), lstatSync(other)];
+  if (first.isFile() && second.isFile()) return readFileSync(one).equals(readFileSync(other));
+  if (!first.isDirectory() || !second.isDirectory()) return false;
+  return readdirSync(one).every((name) => isContainedIn(join(one, name), join(other, name)));
 }

@@ -4,7 +4,7 @@ import type { GradesFile } from "../result";
 import { SOME_SALT, type RememberedOptions } from "./memory-file";
 import { folderWith } from "./files.fixture";
 import { hasOtherHiddenSeeds, inferredMemory, areHiddenSeedsUnknown } from "./inferred-memory";
-import { submissionsEverIn, unlistedOutputs } from "./unlisted-outputs";
+import { submissionsEverIn, unlistedOutputs } from "./outputs";
 
 const FORMAT = "raftlab/grades/1";
 const WHOLE = labWith([testWith({ points: 100, earned: 100 })]);

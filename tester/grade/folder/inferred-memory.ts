@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { isLab, scenariosOf } from "../../course/registry";
 import { parseToken } from "../../course/token";
 import { FORMAT_NAMES } from "../formats/formats";
-import { failedOnHiddenSeed } from "../hidden-run";
+import { failedOnHiddenSeed } from "../hidden";
 import { failedNeeds, type GradingPlan } from "../plan";
 import type { Provenance } from "../provenance";
 import type { Grade, GradesFile, TestGrade } from "../result";

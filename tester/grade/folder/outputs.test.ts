@@ -1,9 +1,8 @@
 import { existsSync, mkdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { Copies } from "./copies";
-import { Backup } from "./backup";
+import { Copies } from "./graded-folder";
+import { Backup, listedOutputs, Outputs } from "./outputs";
 import { filesIn, folderWith, put } from "./files.fixture";
-import { listedOutputs, Outputs } from "./outputs";
 
 const OLD = {
   "grades.json": "59",

@@ -1,16 +1,65 @@
 /**
  * Tracks the files that raftlab wrote into a grades folder. outputs.json lists them with their hashes, so that a later
- * command removes only its own files, and can detect edits.
+ * command removes only its own files, and can detect edits. In an older folder, their names identify them. Replaced
+ * files are backed up in `earlier/N`.
  */
-import { existsSync, lstatSync, readdirSync, readFileSync, rmdirSync, rmSync } from "node:fs";
+import {
+  existsSync,
+  lstatSync,
+  readdirSync,
+  readFileSync,
+  rmdirSync,
+  rmSync,
+  copyFileSync,
+  renameSync,
+  statSync,
+} from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import * as z from "zod";
 import { sha256 } from "../../base/platform/sha256";
 import { withFile } from "../../base/machine-error";
 import { jsonFile, parsedJson } from "../../base/text/json";
 import { writeWholeFile } from "../../base/whole-file";
-import type { Backup } from "./backup";
 import { MEMORY_FILE } from "./memory-file";
+import { makeFolder } from "../../base/make-folder";
+import { folderName, olderFolderName } from "../candidate/folder-name";
+import { endingOf, FORMAT_NAMES } from "../formats/formats";
+import { PAGE_FOLDERS } from "../pages/markup";
+import type { GradesFile } from "../result";
+
+const EARLIER = "earlier";
+
+/** One command's backup folder. It is created with the next free number when the first file is backed up. */
+export class Backup {
+  /** The backup folder, or undefined if nothing has been backed up. */
+  path: string | undefined;
+
+  constructor(private readonly folder: string) {}
+
+  copy(path: string): void {
+    const place = this.placeOf(path);
+    if (!existsSync(place)) withFile(place, () => copyFileSync(join(this.folder, path), place));
+  }
+
+  /** Moves a file or a folder into the backup, under `path`. */
+  move(from: string, path: string): void {
+    const place = this.placeOf(path);
+    withFile(place, () => renameSync(from, place));
+  }
+
+  private placeOf(path: string): string {
+    this.path ??= this.next();
+    const place = join(this.path, path);
+    makeFolder(dirname(place));
+    return place;
+  }
+
+  private next(): string {
+    const all = join(this.folder, EARLIER);
+    const numbers = (existsSync(all) ? readdirSync(all) : []).filter((name) => /^\d{1,9}$/.test(name)).map(Number);
+    return join(all, String(Math.max(0, ...numbers) + 1));
+  }
+}
 
 /** File contents by relative path, with forward slashes. */
 export type OutputFiles = ReadonlyMap<string, string>;
@@ -107,4 +156,55 @@ export class Outputs {
 
 export function removeIfEmpty(folder: string): void {
   if (existsSync(folder) && lstatSync(folder).isDirectory() && readdirSync(folder).length === 0) rmdirSync(folder);
+}
+
+export const JOURNAL_FILE = "journal.jsonl";
+
+/** Returns whether a file or folder name was derived from a submission's name. */
+export type IsOfSubmission = (name: string) => boolean;
+
+/** Returns a predicate that matches every submission that was ever graded into the folder. */
+export function submissionsEverIn(folder: string, before: GradesFile | undefined): IsOfSubmission {
+  const graded = before?.grades.map(({ submission }) => submission) ?? [];
+  const staged = before?.provenance?.submissions.map(({ name }) => name) ?? [];
+  const names = [...graded, ...staged, ...namesInJournal(join(folder, JOURNAL_FILE))];
+  const known = new Set([...names.map(folderName), ...names.map(olderFolderName)]);
+  return (name) => known.has(name);
+}
+
+const lineSchema = z.object({ submission: z.string() });
+
+function namesInJournal(file: string): string[] {
+  const lines = isFile(file) ? readFileSync(file, "utf8").split("\n") : [];
+  return lines.flatMap((line) => lineSchema.safeParse(parsedJson(line)).data?.submission ?? []);
+}
+
+/** Returns whether the path is a regular file. A pipe doesn't count, because it can be read only once. */
+export function isFile(path: string): boolean {
+  return existsSync(path) && statSync(path).isFile();
+}
+
+/** Returns the files that have the location and the name of one of raftlab's outputs. */
+export function unlistedOutputs(folder: string, before: GradesFile | undefined, isOurs: IsOfSubmission): WrittenHashes {
+  if (!existsSync(join(folder, GRADES_FILE))) return new Map();
+  const namesIn = (path: string): string[] =>
+    existsSync(join(folder, path)) && !isFile(join(folder, path)) ? readdirSync(join(folder, path)) : [];
+  const pages = (top: string, isPage: IsOfSubmission): string[] => [
+    `${top}report.html`,
+    ...PAGE_FOLDERS.flatMap((reader) =>
+      namesIn(`${top}${reader}`)
+        .filter(isPage)
+        .map((name) => `${top}${reader}/${name}/index.html`),
+    ),
+  ];
+  const formats = FORMAT_NAMES.flatMap((format) => {
+    const ending = `.${endingOf(format)}`;
+    const stems = namesIn(format).flatMap((name) => (name.endsWith(ending) ? [name.slice(0, -ending.length)] : []));
+    return stems.filter((stem) => stem === format || isOurs(stem)).map((stem) => `${format}/${stem}${ending}`);
+  });
+  // Grades without provenance data come from a version that used the gradebook's old file name.
+  const gradebook = before !== undefined && before.provenance === undefined ? CANVAS_FILE : GRADEBOOK_FILE;
+  const anonymous = pages("anonymous/", (name) => /^student-\d+$/.test(name));
+  const paths = [GRADES_FILE, "grades.csv", gradebook, ...pages("", isOurs), ...anonymous, ...formats];
+  return new Map(paths.filter((path) => isFile(join(folder, path))).map((path) => [path, null]));
 }

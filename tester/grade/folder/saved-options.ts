@@ -24,7 +24,7 @@ import type { EarlierGrading } from "./graded-folder";
 import { withSettings, type Defaults, pinned } from "../rules";
 import { UsageError } from "../../base/usage-error";
 import type { Listener } from "../listener";
-import { isFile } from "./unlisted-outputs";
+import { isFile } from "./outputs";
 
 /** The things that `--forget` can drop. */
 export type Forgettable = ChoiceName | "salt" | "adjustments";

@@ -16,8 +16,7 @@ import { listOf, Table } from "../roster/table/table";
 import { ADJUSTMENTS_FILES, AdjustmentsTable, type Adjustments } from "./adjustments-file";
 import { type Choices, namesWith } from "../options";
 import type { ClassList } from "./class-list";
-import { CANVAS_FILE, GRADEBOOK_FILE, listedOutputs } from "./outputs";
-import { isFile } from "./unlisted-outputs";
+import { CANVAS_FILE, GRADEBOOK_FILE, listedOutputs, isFile } from "./outputs";
 
 const TABLE = /\.(csv|tsv|xls[xmb]?|f?ods|numbers|gsheet)(\.txt)?$|^adjustments?(\.txt)?$/i;
 /** Matches hidden files, and the lock file of an open workbook. */

@@ -1,7 +1,6 @@
 /** The result formats of the grading platforms. */
 import { folderName } from "../candidate/folder-name";
-import { forStudents } from "../hidden-run";
-import { withoutHiddenTests } from "../hidden-test";
+import { forStudents, withoutHiddenTests } from "../hidden";
 import type { Grade } from "../result";
 import { autolab } from "./autolab";
 import { classroom50, type Classroom50Context, classroom50Context } from "./classroom50";
@@ -10,7 +9,7 @@ import { gradescope, type GradescopeOptions, visibilityOf, type Visibility } fro
 import { junit } from "./junit";
 import { prairielearn } from "./prairielearn";
 import { sheetOf, type GradeSheet } from "../sheet";
-import { sheetWithoutWeights, withPointsSoFar } from "./older-sheets";
+import { sheetWithoutWeights, withPointsSoFar } from "./lab-scores";
 import { currentCourse } from "../../course/course";
 import { type GradingPlan, isHiddenSeed } from "../plan";
 import { DEFAULT_IMPL } from "../../report/run-commands";

@@ -2,8 +2,7 @@
 import { displayed, type Displayed } from "../../base/text/displayed";
 import { dressed, joined, line, shown, shownLines, type Shown, paragraph } from "../../base/text/shown";
 import type { Grade, LabGrade, TestGrade } from "../result";
-import { itemsOf, type ScoreItem, notesOf } from "./item";
-import { cut, oneLine } from "./plain";
+import { itemsOf, type ScoreItem, notesOf, cut, oneLine } from "./item";
 import { labTitle } from "../../report/terminal/test-lines";
 import { sheetOf, sheetLines, totalInWords } from "../sheet";
 

@@ -8,6 +8,7 @@ import { assignmentIn, keyOf } from "../roster/table/columns";
 import { isParticipant } from "../roster/table/person";
 import type { Row } from "../roster/table/sheet";
 import type { Column, Table } from "../roster/table/table";
+import { escape } from "../../report/markup";
 
 const ENGLISH = { changeable: "gradecanbechanged", modified: "lastmodifiedgrade", feedback: "feedbackcomments" };
 
@@ -98,4 +99,20 @@ export class Worksheet {
 
 function isNo(text: string): boolean {
   return NO.has(text.toLowerCase());
+}
+
+/**
+ * Moodle removes all tags when it exports a comment, so plain words mark the sheet. Changing them would leave old
+ * sheets behind.
+ */
+const [START, END] = ["Score sheet:", "(End of the score sheet)"];
+
+/** Returns the comment with these lines in place of an earlier sheet, or else at its end. All other text is kept. */
+export function withSheet(comment: string, lines: readonly string[]): string {
+  // The export turns the end of a paragraph into spaces, but drops a line break.
+  const sheet = [START, ...lines.map((line) => escape(line.trim())), END].map((line) => `<p>${line}</p>`).join("");
+  const end = comment.lastIndexOf(END);
+  const start = end < 0 ? -1 : comment.lastIndexOf(START, end);
+  if (start < 0) return comment + sheet;
+  return comment.slice(0, start).replace(/<p>$/, "") + sheet + comment.slice(end + END.length).replace(/^<\/p>/, "");
 }

@@ -5,10 +5,8 @@ import { csvText } from "../roster/table/csv";
 import { inQuotes, type Cell, type Row } from "../roster/table/sheet";
 import { listOf, type Column, type TableSource, type Table } from "../roster/table/table";
 import { sheetLines, sheetOf } from "../sheet";
-import { columnToFill } from "./gradebook-column";
-import { withSheet } from "./gradebook-feedback";
-import { Worksheet } from "./gradebook-moodle";
-import { ColumnPoints } from "./gradebook-points";
+import { columnToFill, ColumnPoints } from "./gradebook-column";
+import { withSheet, Worksheet } from "./gradebook-moodle";
 import { assign, opened, teamNotes, whyNoGrade, type GradebookEntry, type MatchOptions } from "./gradebook-students";
 import { currentCourse } from "../../course/course";
 

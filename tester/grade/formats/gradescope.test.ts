@@ -9,7 +9,7 @@ import {
   UNJUDGED_GRADE,
   FAILED_TEST,
 } from "../grade.fixture";
-import { forStudents } from "../hidden-run";
+import { forStudents } from "../hidden";
 import { anyGrade } from "./any-grade.fixture";
 import { golden } from "./golden-file.fixture";
 import { gradescope, VISIBILITIES } from "./gradescope";

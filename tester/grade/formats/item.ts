@@ -1,11 +1,9 @@
 import { counted } from "../../base/text/counted";
 import { problemLine } from "../../report/problems";
 import { displayed, type Displayed } from "../../base/text/displayed";
-import { line, paragraph, shown, type Shown } from "../../base/text/shown";
-import { HIDDEN_TOKEN, failedOnHiddenSeed } from "../hidden-run";
-import { HIDDEN_TEST_WORDS } from "../hidden-test";
+import { line, paragraph, shown, type Shown, shownLine, shownLines } from "../../base/text/shown";
+import { HIDDEN_TOKEN, failedOnHiddenSeed, HIDDEN_TEST_WORDS } from "../hidden";
 import { type Grade, type LabGrade, type TestGrade, isUnsettled } from "../result";
-import { oneLine } from "./plain";
 import { labName, labTitle } from "../../report/terminal/test-lines";
 import { breaksOnlyUnchecked } from "../../score/run";
 import { keepsPoints, sheetOf, type GradeSheet, type LabSheet } from "../sheet";
@@ -175,4 +173,17 @@ function whatNext({ isOpen, isUnsupported }: Displayed<LabGrade>): Shown[] {
   return isUnsupported
     ? [line`Grading it again won't help. The instructor decides how it is graded.`]
     : [line`The submission isn't at fault: it must be graded again.`];
+}
+
+/** Converts text to a single trimmed, printable line. */
+export function oneLine(text: string): Shown {
+  return shownLine(text.trim());
+}
+
+/** Truncates text to `max` characters, and appends the number of characters removed. */
+export function cut(text: Shown, max: number): Shown {
+  if (text.length <= max) return text;
+  // Don't split a surrogate pair.
+  const kept = text.slice(0, max).replace(/[\uD800-\uDBFF]$/, "");
+  return line`${shownLines(kept)}\n… ${text.length - kept.length} more characters`;
 }

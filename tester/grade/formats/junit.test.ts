@@ -7,9 +7,8 @@ import { FULL_GRADE, MIXED_GRADE, UNJUDGED_GRADE } from "../grade.fixture";
 import { anyGrade } from "./any-grade.fixture";
 import { golden } from "./golden-file.fixture";
 import { displayed } from "../../base/text/displayed";
-import { itemsOf } from "./item";
+import { itemsOf, oneLine } from "./item";
 import { junit } from "./junit";
-import { oneLine } from "./plain";
 
 /** Set JUNIT_XSD to validate against another schema, such as Jenkins's junit-10.xsd. */
 const SCHEMA = process.env.JUNIT_XSD ?? join(__dirname, "junit.xsd");

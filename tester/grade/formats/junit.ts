@@ -1,9 +1,8 @@
 /** JUnit XML for CI servers, with one `testsuite` element for each lab part of each submission. */
 import { displayed } from "../../base/text/displayed";
 import { dressed, joined, line, shown, shownLines, type Shown } from "../../base/text/shown";
-import { type Grade } from "../result";
-import { itemsOf, type ScoreItem, type Status } from "./item";
-import { oneLine } from "./plain";
+import type { Grade } from "../result";
+import { itemsOf, type ScoreItem, type Status, oneLine } from "./item";
 import { labTitle } from "../../report/terminal/test-lines";
 import { sheetOf, sheetLines } from "../sheet";
 

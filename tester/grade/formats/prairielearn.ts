@@ -2,8 +2,7 @@
 import { displayed } from "../../base/text/displayed";
 import { line, paragraph, type Shown } from "../../base/text/shown";
 import type { Grade } from "../result";
-import { itemsOf, type ScoreItem, notesOf } from "./item";
-import { cut } from "./plain";
+import { itemsOf, type ScoreItem, notesOf, cut } from "./item";
 import { jsonFile } from "../../base/text/json";
 import { labTitle } from "../../report/terminal/test-lines";
 import { sheetOf, sheetLines, type GradeSheet } from "../sheet";

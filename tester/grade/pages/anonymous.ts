@@ -1,6 +1,5 @@
 /** Removes the names from a class's grades, so that the report can be shown in a lecture or to an outsider. */
-import { withholdRuns } from "../hidden-run";
-import { labWithoutHiddenTests } from "../hidden-test";
+import { withholdRuns, labWithoutHiddenTests } from "../hidden";
 import { isUnsettled, type Grade, type LabGrade } from "../result";
 import { sha256 } from "../../base/platform/sha256";
 

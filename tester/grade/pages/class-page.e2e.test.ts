@@ -2,15 +2,12 @@ import fc from "fast-check";
 import { anyText } from "../../base/text/any-text.fixture";
 import { folderName } from "../candidate/folder-name";
 import { isGraded, type Grade, type TestGrade } from "../result";
-import { classPage } from "./class-page";
-import type { ClassData } from "./class-data";
+import { classPage, headlineOf } from "./class-page";
+import { type ClassData, columnsBy, rowsBy, failureRate } from "./class-data";
 import { clustersOf, lawsOf } from "./failure-clusters";
 import { distributionOf, medianOf } from "./distribution";
-import { headlineOf } from "./headline";
-import { columnsBy, rowsBy, failureRate } from "./heat-order";
-import { classDataOf } from "./submission-data";
+import { classDataOf, columnsOf } from "./test-column";
 import { ODD_NAMES, sampleGrades } from "./class-grades.fixture";
-import { columnsOf } from "./test-column";
 import { visibleName } from "./markup";
 import { sheetOf } from "../sheet";
 

@@ -1,7 +1,7 @@
 /** Assembles the class report from its sections. */
 import { documentOf, escape, type PageParts } from "../../report/markup";
 import { displayed } from "../../base/text/displayed";
-import type { Grade } from "../result";
+import { type Grade, hasTotal } from "../result";
 import type { Student } from "../student";
 import { absentSection } from "./sections/absent-section";
 import { adjustmentsSection } from "./sections/adjustments-section";
@@ -9,17 +9,20 @@ import { attentionSection } from "./sections/attention-section";
 import { causesSection } from "./sections/causes-section";
 import { clustersOf, lawsOf } from "./failure-clusters";
 import { goalsSection } from "./sections/goals-section";
-import { headlineOf } from "./headline";
 import { heatSection } from "./sections/heat-section";
 import { leftOutSection } from "./sections/left-out-section";
 import { pointsSection } from "./sections/points-section";
-import { classDataOf } from "./submission-data";
-import { BANNER } from "./student-folder";
+import { classDataOf, columnsOf } from "./test-column";
+import { BANNER } from "./markup";
 import { submissionsSection } from "./sections/submissions-section";
-import { columnsOf } from "./test-column";
 import { lawsSection, testsSection } from "./sections/tests-section";
 import { thoroughnessSection } from "./sections/thoroughness-section";
 import { nextSection, type FolderFacts } from "./sections/next-section";
+import { counted } from "../../base/text/counted";
+import { statusOf } from "../formats/grades-csv";
+import { medianOf } from "./distribution";
+import { hasAllPoints, sheetOf } from "../sheet";
+import { rounded } from "../../score/rounded";
 
 export interface ClassPageOptions extends PageParts {
   /** Returns a submission's folder for use in commands, or undefined in an anonymous report. */
@@ -97,4 +100,22 @@ function navigation(main: string): string {
     .filter((each) => placeOf(each) >= 0)
     .sort((a, b) => placeOf(a) - placeOf(b));
   return `<nav aria-label="On this page">${links.map(([id, title]) => `<a href="#${id}">${title}</a>`).join(" ")}</nav>`;
+}
+
+/**
+ * Returns the title and the summary at the top of the class report.
+ *
+ * @param absent the number of students who submitted nothing
+ */
+export function headlineOf(grades: readonly Grade[], absent = 0): { title: string; sentences: string[] } {
+  const graded = grades.filter(hasTotal);
+  const median = medianOf(graded.map((grade) => sheetOf(grade).earned));
+  const said =
+    median === undefined ? "no grade yet" : `median ${rounded(median)} of ${sheetOf(grades[0]).points} points`;
+  const full = graded.filter((grade) => hasAllPoints(grade) && statusOf(grade) === "graded");
+  const sentences = [`${counted(full.length, "submission has", "submissions have")} full points.`];
+  const ungraded = grades.length - graded.length;
+  if (ungraded > 0) sentences.push(`The median leaves out ${counted(ungraded, "submission")} without a grade.`);
+  if (absent > 0) sentences.push(`${counted(absent, "student")} submitted nothing.`);
+  return { title: `${counted(grades.length, "submission")}: ${said}`, sentences };
 }

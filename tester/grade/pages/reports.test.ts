@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { FAILED_TEST, FULL_GRADE, gradeWith, labWith, THREW_TEST } from "../grade.fixture";
 import { reportFiles } from "./reports";
 import { writeReports } from "./reports.fixture";
-import { codeLine } from "./timeline-code";
+import { codeLine } from "./timelines";
 
 const folder = mkdtempSync(join(tmpdir(), "reports-"));
 afterAll(() => rmSync(folder, { recursive: true }));

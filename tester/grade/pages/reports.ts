@@ -1,16 +1,15 @@
 /** Builds the class report and the submissions' pages. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { parseToken } from "../../course/token";
 import type { OutputName } from "../../base/outputs";
 import { builtFile } from "../../run/kit-identity";
-import { withoutHiddenTests } from "../hidden-test";
+import { withoutHiddenTests } from "../hidden";
 import { folderName } from "../candidate/folder-name";
 import type { Absent, Grade, TestGrade } from "../result";
 import { classPage } from "./class-page";
-import { PAGE_FOLDERS, pageFolder } from "./student-folder";
+import { PAGE_FOLDERS, pageFolder } from "./markup";
 import { studentPage } from "./student-page";
-import { codeIn } from "./timeline-code";
+import { codeIn, timelineFile } from "./timelines";
 import type { FolderFacts } from "./sections/next-section";
 
 export interface ReportOptions {
@@ -24,9 +23,6 @@ export interface ReportOptions {
   /** The version of the kit that made the grades, if they record it. */
   version?: string | undefined;
 }
-
-/** The name of the folder that holds a submission's timelines, next to its page. */
-export const TIMELINES = "timelines";
 
 /**
  * Returns the pages by their path in `folder`. The class gets `report.html`. Each submission gets
@@ -67,12 +63,6 @@ export function reportFiles(
     }
   }
   return pages;
-}
-
-/** Returns the path of a run's timeline relative to the submission's page, or undefined for an invalid token. */
-export function timelineFile(token: string): string | undefined {
-  const name = parseToken(token);
-  return name && `${TIMELINES}/${name.lab}-${name.scenario}-${name.seed}.html`;
 }
 
 function codeOfTest(folder: string, { failure }: TestGrade): string | undefined {

@@ -1,8 +1,7 @@
 import fc from "fast-check";
 import { anyText } from "../../base/text/any-text.fixture";
 import { FAILED_TEST, FULL_GRADE, gradeWith, labWith, testWith } from "../grade.fixture";
-import { failedOnHiddenSeed } from "../hidden-run";
-import { withoutHiddenTests } from "../hidden-test";
+import { failedOnHiddenSeed, withoutHiddenTests } from "../hidden";
 import type { Grade, TestGrade } from "../result";
 import { ODD_NAMES, sampleGrades } from "./class-grades.fixture";
 import { studentPage } from "./student-page";

@@ -1,13 +1,12 @@
 /** Assembles the page with one submission's results. Its numbers come from the score sheet. */
 import { documentOf, escape, isolated } from "../../report/markup";
 import { DEFAULT_IMPL } from "../../report/run-commands";
-import { forStudents } from "../hidden-run";
+import { forStudents } from "../hidden";
 import { shortHash } from "../candidate/submission";
 import { hasTotal, isUnsettled, noGradeWords, type Grade } from "../result";
 import { severalSubmissionsInWords } from "../student";
 import { sheetOf, type GradeSheet } from "../sheet";
-import { nameMarkup, visibleName } from "./markup";
-import { BANNER } from "./student-folder";
+import { nameMarkup, visibleName, BANNER } from "./markup";
 import type { FailedTestOptions } from "./student/failed-tests";
 import { labSection } from "./student/lab-section";
 import { lossesSection } from "./student/losses-section";

@@ -1,6 +1,9 @@
-/** The class report's tests, with the class's results on each. */
-import type { Grade, LabGrade, TestGrade } from "../result";
-import type { GradeMark, TestColumn } from "./class-data";
+/** The class's results on each test, as columns of the class report and as data for its script. */
+import { type Grade, type LabGrade, type TestGrade, hasTotal, noGradeWords } from "../result";
+import type { GradeMark, TestColumn, ClassData, SubmissionData } from "./class-data";
+import type { FailureCluster } from "./failure-clusters";
+import { pageLink, visibleName } from "./markup";
+import { sheetOf } from "../sheet";
 
 const COUNTED = { pass: "passed", fail: "failed", "not-started": "notStarted", unknown: "unknown" } as const;
 
@@ -36,4 +39,36 @@ const OF_STATUS = { graded: "n", "not-run": "n", rejected: "r", fault: "x" } as 
 export function markOf(lab: LabGrade | undefined, scenario: string): GradeMark {
   const test = lab?.tests.find((each) => each.scenario === scenario);
   return test === undefined ? OF_STATUS[lab?.status ?? "not-run"] : OF_VERDICT[test.verdict];
+}
+
+/** Returns the data for the class report's script. It is compact, because it covers each test of each submission. */
+export function classDataOf(
+  grades: readonly Grade[],
+  tests: readonly TestColumn[],
+  clusters: readonly FailureCluster[],
+): ClassData {
+  const causes = clusters.map(({ cause }) => cause);
+  return {
+    tests: tests.map(({ lab, scenario, title, ran, passed }) => ({ lab, scenario, title, ran, passed })),
+    causes,
+    submissions: grades.map((grade) => submissionData(grade, tests, causes)),
+  };
+}
+
+function submissionData(grade: Grade, tests: readonly TestColumn[], causes: readonly string[]): SubmissionData {
+  const { submission: name, labs } = grade;
+  const labOf = (lab: string) => labs.find((each) => each.lab === lab);
+  const failures = tests.flatMap(({ lab, scenario }, number): SubmissionData["failures"] => {
+    const test = labOf(lab)?.tests.find((each) => each.scenario === scenario);
+    if (test?.verdict !== "fail" || test.failure === undefined) return [];
+    const run = test.failure.token.slice(`${lab}/${scenario}/`.length);
+    return [[number, causes.indexOf(test.failure.cause), run]];
+  });
+  return {
+    name: visibleName(name),
+    page: pageLink(name),
+    ...(hasTotal(grade) ? { points: sheetOf(grade).earned } : { points: null, noGrade: noGradeWords(grade) }),
+    failures,
+    marks: tests.map(({ lab, scenario }) => markOf(labOf(lab), scenario)).join(""),
+  };
 }

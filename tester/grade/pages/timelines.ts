@@ -1,17 +1,26 @@
-/** Chooses and finds the timelines of failed runs, which are stored next to the submissions' pages. */
+/**
+ * Chooses and finds the timelines of failed runs, which are stored next to the submissions' pages. A timeline's file
+ * also carries the code that a replay shows to the submission's page. Without timelines, a file with only the code
+ * takes its place.
+ */
 import { existsSync, readdirSync, rmSync, statSync } from "node:fs";
 import { basename, join } from "node:path";
 import { readPart } from "../../base/read-part";
 import { LONG_EVENTS } from "../../run/limits";
 import { removeIfEmpty } from "../folder/outputs";
-import { failedOnHiddenSeed } from "../hidden-run";
-import { TIMELINES, timelineFile } from "./reports";
-import { codeFileFor } from "./timeline-code";
-import { PAGE_FOLDERS, pageFolder, type PageAudience } from "./student-folder";
+import { failedOnHiddenSeed } from "../hidden";
+import { PAGE_FOLDERS, pageFolder, type PageAudience } from "./markup";
 import type { Grade, TestGrade } from "../result";
 import { groundOf, type GraderKit } from "../execute/grader-kit";
 import type { Grading } from "../../settings";
 import { sha256 } from "../../base/platform/sha256";
+import type { ExplainedResult } from "../../explain/index";
+import { codeContextOf } from "../../report/code-context";
+import { codeSection, itemLine } from "../../report/failure";
+import { DEFAULT_IMPL } from "../../report/run-commands";
+import { paintFor } from "../../report/terminal/paint";
+import { WIDTH } from "../../report/terminal/width";
+import { parseToken } from "../../course/token";
 
 type TimelineChoice = Grading["pages"]["timelines"];
 
@@ -30,6 +39,15 @@ export interface WantedTimeline {
   key: string;
   /** Set if the file holds only the code for the student's page. */
   isCodeOnly?: true;
+}
+
+/** The name of the folder that holds a submission's timelines, next to its page. */
+export const TIMELINES = "timelines";
+
+/** Returns the path of a run's timeline relative to the submission's page, or undefined for an invalid token. */
+export function timelineFile(token: string): string | undefined {
+  const name = parseToken(token);
+  return name && `${TIMELINES}/${name.lab}-${name.scenario}-${name.seed}.html`;
 }
 
 /**
@@ -118,4 +136,34 @@ export function removeOtherTimelines(all: readonly WantedTimeline[], folder: str
 
 export function missingTimelines(all: readonly WantedTimeline[], folder: string): WantedTimeline[] {
   return all.filter((each) => pathsOf(each, folder).every((path) => keyIn(path) !== each.key));
+}
+
+/** More than a code frame and the sentences above it can take. */
+const TAIL_BYTES = 32_768;
+
+/** Returns the name of the file that holds only the code, given that of the timeline. */
+export function codeFileFor(timeline: string): string {
+  return timeline.replace(/\.html$/, ".code");
+}
+
+/** Returns who is stuck where, and the code frame. The text is empty if the run points to no line. */
+export function codeTextOf(result: ExplainedResult): string {
+  const codeContext = codeContextOf(result);
+  const stuck = (codeContext.stuck ?? []).map((sentence) => itemLine(sentence, WIDTH));
+  const frame = codeSection({ codeContext, impl: DEFAULT_IMPL, paint: paintFor(false) });
+  return [...stuck, ...frame].join("\n").replace(/^\n/, "");
+}
+
+/** Returns a timeline's last line but one. Base64 keeps the submission's text from ending the comment. */
+export function codeLine(text: string): string {
+  return `<!-- raftlab code ${Buffer.from(text).toString("base64")} -->\n`;
+}
+
+/** Returns the code that is stored in a timeline or in its place, if any. */
+export function codeIn(timeline: string): string | undefined {
+  const path = [timeline, codeFileFor(timeline)].find((each) => statSync(each, { throwIfNoEntry: false })?.isFile());
+  if (path === undefined) return undefined;
+  const tail = readPart(path, -TAIL_BYTES).toString("utf8");
+  const encoded = /<!-- raftlab code ([\w+/=]+) -->\n[^\n]*\n$/.exec(tail)?.[1];
+  return encoded && Buffer.from(encoded, "base64").toString("utf8");
 }

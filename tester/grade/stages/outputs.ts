@@ -3,7 +3,7 @@ import { drawTimelines } from "../class/draw-timelines";
 import { Publication } from "../class/publication";
 import type { ExecutorContext } from "../class/executor";
 import { graderKit } from "../execute/grader-kit";
-import type { Copies } from "../folder/copies";
+import type { Copies } from "../folder/graded-folder";
 import { tellGrades } from "../folder/grades-file";
 import { wantedTimelines } from "../pages/timelines";
 import { tellRoster } from "../roster/roster-options";

@@ -1,4 +1,4 @@
-import { queueAddress, withoutPassword } from "./address";
+import { queueAddress, withoutPassword } from "./redis";
 
 test.each([
   ["redis://host:6379", "redis://host:6379", undefined],

@@ -14,9 +14,17 @@ import { planMismatch } from "../plan-mismatch";
 import type { EarlierResult } from "../reuse";
 import { doneSchema } from "../../result";
 import { faultGrade, withoutGrade } from "../unit";
-import type { QueueAddress } from "./address";
+import {
+  type QueueAddress,
+  briefly,
+  connect,
+  inMinutes,
+  packages,
+  PATIENCE_MS,
+  refusalReporter,
+  type Tell,
+} from "./redis";
 import { queueName, type GradingJob } from "./job";
-import { briefly, connect, inMinutes, packages, PATIENCE_MS, refusalReporter, type Tell } from "./redis";
 import { versionsIn, type GraderKit } from "../grader-kit";
 
 const POLL_EVERY_MS = 250;

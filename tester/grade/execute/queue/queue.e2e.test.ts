@@ -15,7 +15,7 @@ import type { Candidate } from "../../candidate/candidate";
 import type { LabPlan } from "../../plan";
 import type { EarlierResult } from "../reuse";
 import { ungraded } from "../unit";
-import { queueAddress, type QueueAddress } from "./address";
+import { queueAddress, type QueueAddress } from "./redis";
 import { QueueExecutor } from "./executor";
 import { work } from "./worker";
 

@@ -8,9 +8,18 @@ import { machineSentence } from "../../../base/machine-error";
 import type { Done } from "../grader";
 import type { LocalExecutor } from "../local";
 import { stage } from "../../candidate/candidates";
-import type { QueueAddress } from "./address";
+import {
+  type QueueAddress,
+  briefly,
+  connect,
+  inMinutes,
+  limitOutages,
+  packages,
+  PATIENCE_MS,
+  refusalReporter,
+  type Tell,
+} from "./redis";
 import { queuesOf, type GradingJob } from "./job";
-import { briefly, connect, inMinutes, limitOutages, packages, PATIENCE_MS, refusalReporter, type Tell } from "./redis";
 import type { GraderKit } from "../grader-kit";
 
 /** A worker that is silent for this long is presumed dead, and another worker gets its job. */

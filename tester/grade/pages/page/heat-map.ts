@@ -1,7 +1,14 @@
 /** The class report's heat map of submissions and tests: its order, scrolling and selection. */
 import { element, find } from "../../../report/element";
-import { MARKS, type ClassData, type GradeMark } from "../class-data";
-import { columnsBy, rowsBy, type ColumnOrder, type RowOrder } from "../heat-order";
+import {
+  MARKS,
+  type ClassData,
+  type GradeMark,
+  columnsBy,
+  rowsBy,
+  type ColumnOrder,
+  type RowOrder,
+} from "../class-data";
 import { cellAt, gridFor, type Grid, type GridSize } from "./grid";
 import { HeatPainter } from "./heat-painter";
 import { linkTo } from "./names";

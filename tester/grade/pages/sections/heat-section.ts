@@ -1,6 +1,6 @@
 import { counted } from "../../../base/text/counted";
 import { MARKS, type TestColumn } from "../class-data";
-import { foldedSection } from "./folded-section";
+import { foldedSection } from "./section";
 
 /** Returns the heat map's frame and controls. The script draws only the visible cells, so the class can be large. */
 export function heatSection(submissions: number, tests: readonly TestColumn[]): string {

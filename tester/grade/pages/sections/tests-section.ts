@@ -1,10 +1,9 @@
 import { escape, table } from "../../../report/markup";
 import type { LawCount } from "../failure-clusters";
 import { sortHead } from "./submissions-section";
-import type { TestColumn } from "../class-data";
-import { failureRate, mostFailedFirst } from "../heat-order";
+import { type TestColumn, failureRate, mostFailedFirst } from "../class-data";
 import { nameOfTest } from "../test-column";
-import { foldedSection } from "./folded-section";
+import { foldedSection } from "./section";
 
 /** Returns the table of tests, sorted by failure rate, and lists the tests that everyone or no one passed. */
 export function testsSection(tests: readonly TestColumn[]): string {

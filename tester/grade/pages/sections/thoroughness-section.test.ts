@@ -1,4 +1,4 @@
-import { forStudents } from "../../hidden-run";
+import { forStudents } from "../../hidden";
 import type { Grade } from "../../result";
 import { thoroughnessSection } from "./thoroughness-section";
 

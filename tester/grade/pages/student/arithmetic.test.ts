@@ -3,7 +3,7 @@ import { parse } from "csv-parse/sync";
 import fc from "fast-check";
 import { sumBy } from "../../../base/sum";
 import { gradesCsv } from "../../formats/grades-csv";
-import { withoutHiddenTests } from "../../hidden-test";
+import { withoutHiddenTests } from "../../hidden";
 import { gradesFileSchema, type Grade } from "../../result";
 import { studentPage } from "../student-page";
 import { anyScoredGrade } from "./scored-grades.fixture";

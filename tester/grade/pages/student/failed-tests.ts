@@ -2,8 +2,7 @@
 import { isOnline } from "../../../course/registry";
 import { escape, escapeLines, isolated } from "../../../report/markup";
 import { DEFAULT_IMPL, linkCommand } from "../../../report/run-commands";
-import { failedOnHiddenSeed, HIDDEN_TOKEN } from "../../hidden-run";
-import { HIDDEN_TEST_WORDS, isMasked } from "../../hidden-test";
+import { failedOnHiddenSeed, HIDDEN_TOKEN, HIDDEN_TEST_WORDS, isMasked } from "../../hidden";
 import type { LabGrade, TestGrade } from "../../result";
 import { keepsPoints } from "../../sheet";
 import { commandMarkup, replayMarkup } from "../markup";

@@ -1,13 +1,14 @@
 /** The section of a student's page that leads from a lab part's tests to its score. */
 import { escape, isolated } from "../../../report/markup";
-import { hiddenTitle, isMasked } from "../../hidden-test";
+import { hiddenTitle, isMasked } from "../../hidden";
 import type { LabGrade, TestGrade } from "../../result";
-import type { LabSheet } from "../../sheet";
+import { type LabSheet, keepsPoints } from "../../sheet";
 import { isAwaited } from "./losses";
-import { seedsInWords, whySeedsDiffer } from "./seeds";
-import { sumTable, type SumRow } from "./sum-table";
-import { amountWith } from "./total-table";
+import { sumTable, type SumRow, amountWith } from "./total-table";
 import { labAnchor, labsInWords, markFor, NO_GRADE_ANCHOR, testAnchor } from "./words";
+import { SEEDS_MAX } from "../../../course/tiers";
+import { breaksOnlyUnchecked } from "../../../score/run";
+import { isOutOfControl } from "../../../run/order/early-stop";
 
 /** Returns nothing for a lab part in which no test ran. */
 export function labSection(lab: LabGrade, part: LabSheet): string[] {
@@ -46,4 +47,38 @@ function closingRows({ tested, deductions, earned, points: of, certainty }: LabS
     points: -points,
   }));
   return [{ kind: "sum", label: "Sum of the tests", points: tested, of }, ...changes, score];
+}
+
+/** Says why the tests have different numbers of seeds, if the scale gave them spare ones. */
+export function whySeedsDiffer(tests: readonly TestGrade[]): string | undefined {
+  if (!tests.some(({ verdict, seedsMax }) => verdict === "fail" && seedsMax === SEEDS_MAX)) return undefined;
+  return "Each test earns the share of its seeds that pass, and after a failure the grader tries more seeds where the points are least certain.";
+}
+
+function whyPointsStay(test: TestGrade): string {
+  return breaksOnlyUnchecked(test)
+    ? "it passes without the laws that the course's own tests don't check"
+    : "only an audit or a run with random faults failed";
+}
+
+/** A test stops at the first failing seed, unless each seed earns a share of the points. */
+export function seedsInWords(test: TestGrade): string {
+  const { verdict, earned, seedsRun, seedsPassed, seedsPlanned } = test;
+  if (isMasked(test)) return "not shown";
+  if (test.notExercised !== undefined) return `${seedsPassed} passed; not exercised: ${test.notExercised.join("; ")}`;
+  if (verdict === "pass") return seedsPlanned === 1 ? "1 passed" : `all ${seedsPlanned} passed`;
+  if (keepsPoints(test)) return `${seedsRun} run; the test keeps its points, because ${whyPointsStay(test)}`;
+  if (seedsPassed === seedsRun) return `${seedsRun} of ${seedsPlanned} run`;
+  if (earned === 0 && seedsPassed === seedsRun - 1 && test.seedsMax === undefined)
+    return `stopped at seed ${seedsRun} of ${seedsPlanned}`;
+  return shareInWords(test);
+}
+
+function shareInWords(test: TestGrade): string {
+  const { verdict, seedsRun, seedsPassed, seedsPlanned } = test;
+  if (test.seedsMax === SEEDS_MAX && seedsPassed === 0 && test.failure !== undefined && isOutOfControl(test.failure))
+    return `0 of ${seedsPlanned} passed; a loop or a flood ends a test`;
+  const isShort = verdict !== "unknown" && seedsRun < seedsPlanned;
+  const rest = isShort ? `; the ${seedsPlanned - seedsRun} that didn't run count as failed` : "";
+  return `${seedsPassed} of ${seedsPlanned} passed${rest}`;
 }

@@ -1,5 +1,5 @@
 import { FAULT_LAB, FULL_GRADE, gradeWith, labWith, UNKNOWN_TEST } from "../../grade.fixture";
-import { withoutHiddenTests } from "../../hidden-test";
+import { withoutHiddenTests } from "../../hidden";
 import type { Grade, LabGrade } from "../../result";
 import { severalSubmissionsInWords } from "../../student";
 import { studentPage } from "../student-page";

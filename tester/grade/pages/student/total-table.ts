@@ -1,14 +1,59 @@
-/** The table at the top of a student's page, which leads from the lab parts' scores to the total. */
+/**
+ * Tables that lay out a sum like an invoice, with the decimal points aligned. The one at the top of a student's page
+ * leads from the lab parts' scores to the total.
+ */
 import { counted } from "../../../base/text/counted";
-import { escape, isolated } from "../../../report/markup";
+import { escape, isolated, table } from "../../../report/markup";
 import type { Correction } from "../../../score/corrections";
 import { rounded } from "../../../score/rounded";
 import type { Certainty } from "../../../score/sheet";
 import { isHandGraded } from "../../hand-graded";
 import { noGradeWords, type LabGrade } from "../../result";
 import type { GradeSheet, LabSheet } from "../../sheet";
-import { sumTable, type SumRow } from "./sum-table";
 import { labAnchor, labsInWords, weightInWords } from "./words";
+
+export interface SumRow {
+  /** `term` is added as it is. `change` is printed with its sign. `sum` is the sum of the rows above it. */
+  kind: "term" | "change" | "sum";
+  /** Markup. */
+  label: string;
+  /** Markup for the middle column. A row without it gives that room to its label. */
+  detail?: string | undefined;
+  /** Undefined if the amount isn't known. */
+  points: number | undefined;
+  /** True if `points` is only a lower bound. */
+  isBound?: boolean;
+  /** The most that the row could have. */
+  of?: number;
+}
+
+/** @param heads the headings of the labels and of the details */
+export function sumTable(name: string, heads: readonly [string, string], rows: readonly SumRow[]): string {
+  const decimals = Math.max(...rows.map(({ points = 0 }) => String(rounded(points)).split(".").at(1)?.length ?? 0));
+  const words = heads.map((head) => (head === "" ? "<td></td>" : `<th scope="col">${head}</th>`));
+  const head = `${words.join("")}<th scope="col" class="amount">points</th><td></td>`;
+  return table(
+    `class="arithmetic ${name}"`,
+    head,
+    rows.map((row) => rowMarkup(row, decimals)),
+  );
+}
+
+function rowMarkup(row: SumRow, decimals: number): string {
+  const { kind, label, detail, of } = row;
+  const words =
+    detail === undefined
+      ? `<th scope="row" colspan="2">${label}</th>`
+      : `<th scope="row">${label}</th><td class="detail">${detail}</td>`;
+  const most = of === undefined ? "" : `of ${of}`;
+  return `<tr class="${kind}">${words}<td class="amount">${amountOf(row, decimals)}</td><td class="most">${most}</td></tr>`;
+}
+
+function amountOf({ kind, points, isBound }: SumRow, decimals: number): string {
+  if (points === undefined) return "?";
+  const sign = points < 0 ? "−" : kind === "change" && points > 0 ? "+" : "";
+  return `${isBound ? "at least " : ""}${sign}${Math.abs(rounded(points)).toFixed(decimals)}`;
+}
 
 const ROUNDED = `<p class="faint">The points are rounded so that they add up, which can move a product by 0.01.</p>`;
 

@@ -5,9 +5,10 @@ import { readingsOf, TimeError, type TimeReading } from "../../time/readings";
 import { isAmbiguousZone, zoneFrom } from "../../time/zone";
 import { remarkIn } from "./columns";
 import type { Labs } from "./lab-columns";
-import { inQuotes, TableError, type Row } from "./sheet";
+import { inQuotes, TableError, type Row, RowError } from "./sheet";
 import type { Column, Table } from "./table";
 import type { LateRule } from "../../time/deadline";
+import { few } from "../../../base/text/few";
 
 /**
  * The furthest that a plausible date is from the deadline. A date further away has the wrong year, or year and day
@@ -109,5 +110,44 @@ export class TimeColumn {
       if (order !== undefined && other === undefined) return { is: order, source: `row ${row.number}` };
     }
     return undefined;
+  }
+}
+
+const DAY_MS = 86_400_000;
+/** A time further than this from the deadline gets a warning. A date further away than {@link NEAR_MS} is an error. */
+const USUAL_MS = 60 * DAY_MS;
+const ROWS_SHOWN = 20;
+
+/** Collects the roster's cells whose times are suspiciously far from the deadline. */
+export class OddDates {
+  private readonly wrong = new Set<string>();
+  private readonly odd = new Set<string>();
+
+  constructor(private readonly table: Table) {}
+
+  /** Warnings about cells that were used even though they look odd. */
+  get notes(): string[] {
+    return few([...this.odd], ROWS_SHOWN);
+  }
+
+  /** @param afterMs the cell's time minus the deadline @returns whether the distance is normal */
+  checkDistance(row: Row, column: Column, afterMs: number, { isDate = true } = {}): boolean {
+    if (Math.abs(afterMs) <= USUAL_MS) return true;
+    const clause = `is ${Math.round(Math.abs(afterMs) / DAY_MS)} days ${afterMs < 0 ? "before" : "after"} the deadline`;
+    if (isDate && Math.abs(afterMs) > NEAR_MS) this.wrong.add(this.table.sentenceAt(row, column, clause));
+    else this.note(row, column, clause);
+    return false;
+  }
+
+  note(row: Row, column: Column, clause: string): void {
+    this.odd.add(`Check ${this.table.sentenceAt(row, column, clause)}.`);
+  }
+
+  /** @throws RowError if any dates are clearly wrong; the message lists their cells */
+  refuseWrong(): void {
+    if (this.wrong.size > 0)
+      throw new RowError(
+        `${few([...this.wrong], ROWS_SHOWN).join(",\n")}: check the year in the roster and in the deadline`,
+      );
   }
 }

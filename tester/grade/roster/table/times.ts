@@ -5,11 +5,10 @@ import { extendedTo, latenessOf } from "../../time/deadline";
 import { deadlineOf } from "../../time/readings";
 import { assignmentIn, keyOf, remarkIn, type Meaning } from "./columns";
 import { LabNames, type LabColumns } from "./lab-columns";
-import { OddDates } from "./odd-dates";
+import { OddDates, TimeColumn, type TimeOptions } from "./time-column";
 import { inQuotes, RowError, TableError, type Row } from "./sheet";
 import { StatusColumn, statusExtensions } from "./status-column";
 import type { Column, Table } from "./table";
-import { TimeColumn, type TimeOptions } from "./time-column";
 
 /** Matches the ways in which users and platforms write "no value". */
 const NOTHING = /^([-–—]*|n\/?a|none|null|nan|no|false|keine|nein|not submitted|no submission|missing)$/i;
