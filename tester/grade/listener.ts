@@ -1,13 +1,16 @@
-/** How the grader reports to its caller. Nothing in grade/ prints directly. */
-import { type Shown, line, shownLine } from "../base/text/shown";
+/**
+ * How the grader reports to its caller. Nothing in grade/ prints directly. A sentence is one line, and may quote a
+ * submission or a table, so a listener escapes all of it with `shownLine` before anyone sees it.
+ */
 import { noProgress, type Progress } from "../report/terminal/progress";
 import type { Unit } from "./result";
+import { shown } from "../base/text/shown";
 
 export interface Listener {
   /** Reports an outcome, such as the number of grades, a missing grade, or the path of an output file. */
-  result(sentence: Shown): void;
+  result: (sentence: string) => void;
   /** Reports a minor detail, such as what was read, ignored or replaced. */
-  note(sentence: Shown): void;
+  note: (sentence: string) => void;
   /** Called when a long step starts. The step reports its progress to the returned object. */
   progress(what: "lab parts" | "previews" | "timelines"): Progress;
   /** Called when a lab part has been graded. `done` includes the parts that were already in the journal. */
@@ -21,12 +24,27 @@ export const noListener: Listener = {
   graded: () => undefined,
 };
 
-export function tellSummary(heading: Shown, summary: readonly string[], listener: Listener): void {
+export function tellSummary(heading: string, summary: readonly string[], listener: Listener): void {
   listener.note(heading);
-  for (const sentence of summary) listener.note(line`  ${shownLine(sentence)}`);
+  for (const sentence of summary) listener.note(`  ${sentence}`);
 }
 
 /** A course with defaults before 0.6 keeps its numbers, even where two routes differ. Each such place says so. */
 export function noteOlderDefaults(difference: string, listener: Listener): void {
-  listener.note(line`${shownLine(difference)} With defaults = "0.6" in raftlab.config.ts, they agree.`);
+  listener.note(`${difference} With defaults = "0.6" in raftlab.config.ts, they agree.`);
+}
+
+/** Notes a text that may have several lines, such as an error of the machine. */
+export function tellLines(text: string | undefined, listener: Listener): void {
+  if (text !== undefined) for (const each of shown(text).split("\n")) listener.note(each);
+}
+
+/** Returns `heading: list.` as a sentence, or no sentence if the list is empty. */
+export function listUnder(heading: string, list: string): string[] {
+  return list === "" ? [] : [`${heading}: ${list}.`];
+}
+
+/** Reports a list under its heading, unless it is empty. */
+export function tellList(tell: Listener["note"], heading: string, list: string): void {
+  for (const sentence of listUnder(heading, list)) tell(sentence);
 }

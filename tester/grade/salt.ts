@@ -1,6 +1,5 @@
 /** The salt of a class: the secret from which hidden seeds are derived. */
 import { createHash, createHmac, randomBytes, scryptSync } from "node:crypto";
-import { shown } from "../base/text/shown";
 import { UsageError } from "../base/usage-error";
 import type { Listener } from "./listener";
 import type { SeedPlan } from "./plan";
@@ -83,6 +82,6 @@ export function saltFrom(text: string | undefined, listener: Listener): Pick<See
   if (plain === "")
     throw new UsageError("The salt is empty, perhaps because a variable isn't set. Generate one with raftlab salt.");
   const weakness = weaknessOf(text);
-  if (weakness !== undefined) listener.note(shown(WARNINGS[weakness]));
+  if (weakness !== undefined) listener.note(WARNINGS[weakness]);
   return { key: keyOf(text), phrase: text };
 }

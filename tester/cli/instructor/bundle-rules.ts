@@ -1,5 +1,4 @@
 /** Passes the rules to a bundle's grader, and says which of them its platform can't carry. */
-import { line, shownLine, type Shown } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
 import { argumentsOf, type Rules, choicesIn, namesWith } from "../../grade/options";
 import { type Listener, noteOlderDefaults } from "../../grade/listener";
@@ -16,7 +15,7 @@ export interface Platform {
   /** Whether the platform tells the grader when the work was submitted. */
   hasTime: boolean;
   /** What the instructor must know about late work there. */
-  lateAdvice: Shown;
+  lateAdvice: string;
 }
 
 export const PLATFORMS = {
@@ -24,19 +23,20 @@ export const PLATFORMS = {
     title: "Gradescope",
     secondsMax: 2_400,
     hasTime: true,
-    lateAdvice: line`An extension counts here only if you enter it on Gradescope.`,
+    lateAdvice: "An extension counts here only if you enter it on Gradescope.",
   },
   classroom50: {
     title: "Classroom 50",
     secondsMax: 900,
     hasTime: true,
-    lateAdvice: line`Late days follow the commit's date, which students can set, and no extension counts here.`,
+    lateAdvice: "Late days follow the commit's date, which students can set, and no extension counts here.",
   },
   prairielearn: {
     title: "PrairieLearn",
     secondsMax: 600,
     hasTime: false,
-    lateAdvice: line`PrairieLearn gives its grader no submission time, so this bundle has no late penalty. Set the credit for late work in the assessment's access rules.`,
+    lateAdvice:
+      "PrairieLearn gives its grader no submission time, so this bundle has no late penalty. Set the credit for late work in the assessment's access rules.",
   },
 } as const satisfies Record<string, Platform>;
 
@@ -73,6 +73,6 @@ function tellLateRule(
   { hasTime, lateAdvice }: Platform,
   listener: Listener,
 ): void {
-  if (hasTime) listener.note(line`The deadline is ${shownLine(due)}, and each late day costs ${latePenalty} %.`);
+  if (hasTime) listener.note(`The deadline is ${due}, and each late day costs ${latePenalty} %.`);
   listener.note(lateAdvice);
 }

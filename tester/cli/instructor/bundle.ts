@@ -23,7 +23,7 @@ import { say } from "../say";
 import { UsageError } from "../../base/usage-error";
 import { printer } from "./grade/printer";
 import { checkTimeout, PLATFORMS, ruleArguments, type Platform } from "./bundle-rules";
-import { noteOlderDefaults } from "../../grade/listener";
+import { noteOlderDefaults, tellList } from "../../grade/listener";
 import { currentCourse } from "../../course/course";
 
 /** The raw command-line options of `raftlab bundle`. */
@@ -73,15 +73,17 @@ async function forPrairieLearn(zip: string, options: BundleFlags): Promise<numbe
 
 function tellUnsalted(): void {
   if (process.env.RAFTLAB_SALT !== undefined)
-    printer.note(line`This bundle can't carry your salt, so its scores may differ from those of raftlab grade.`);
+    printer.note("This bundle can't carry your salt, so its scores may differ from those of raftlab grade.");
 }
 
 function writeBundle(zip: string, bytes: Uint8Array): void {
   const dropped = existsSync(zip) && statSync(zip).isFile() ? droppedOptions(readFileSync(zip), bytes) : [];
   writeWhole(zip, bytes);
-  if (dropped.length === 0) return;
-  const named = joined(dropped.map(shownLine), ", ");
-  printer.note(line`Grades may change, because the new bundle doesn't keep these options of the old one: ${named}.`);
+  tellList(
+    printer.note,
+    "Grades may change, because the new bundle doesn't keep these options of the old one",
+    dropped.join(", "),
+  );
 }
 
 async function forClassroom50(zip: string, options: BundleFlags): Promise<number> {

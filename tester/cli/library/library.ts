@@ -13,6 +13,7 @@ import { timeZoneFrom } from "../instructor/grade/options";
 import { historyResults } from "../student/check-history";
 import { runInTurn } from "./one-run";
 import { sheetOf } from "../../grade/sheet";
+import { shownLine } from "../../base/text/shown";
 
 const CLASS_OPTIONS: Readonly<Record<Exclude<keyof ClassOptions, keyof Rules>, FieldRule>> = {
   out: TEXT,
@@ -45,8 +46,9 @@ function gradeOptions(options: ClassOptions): GradeOptions {
 
 async function gradeClass(submissions: string, options: ClassOptions): Promise<SubmissionGrade[]> {
   checkDefinition("the options of gradeClass", options, CLASS_OPTIONS);
-  const { onMessage = () => undefined, signal } = options;
-  const listener = { ...noListener, result: onMessage, note: onMessage };
+  const { onMessage, signal } = options;
+  const tell = (sentence: string): void => onMessage?.(shownLine(sentence));
+  const listener = { ...noListener, result: tell, note: tell };
   const { graded } = await gradeFolder(submissions, gradeOptions(options), listener, signal);
   if (graded === undefined)
     throw new UsageError(`Grading stopped before it finished. Grade into ${options.out} again to continue.`);

@@ -4,15 +4,13 @@ import { counted } from "../../base/text/counted";
 import type { RegradeOptions } from "../folder/regrading";
 import { JOURNAL_FILE } from "../folder/outputs";
 import { doneBefore, gradeAll, groundHashOf, type GraderContext, withPreviews } from "../execute/grader";
-import { type Candidate } from "../candidate/candidate";
+import type { Candidate } from "../candidate/candidate";
 import { graderKit } from "../execute/grader-kit";
 import { GradeJournal } from "../execute/journal";
 import { planFor, type GradingPlan } from "../plan";
 import { isGraded, type Grade, type LabGrade } from "../result";
 import { sampleOf, verify } from "../execute/verification";
 import { labNames } from "../../course/registry";
-import { displayed } from "../../base/text/displayed";
-import { line } from "../../base/text/shown";
 import { executorFor, type ExecutorContext } from "./executor";
 import type { Listener } from "../listener";
 
@@ -34,14 +32,14 @@ export async function testClass(
     if (!isOld) listener.graded(unit, count, parts);
   };
   const before = doneBefore(all, plan, context);
-  if (before > 0) listener.note(line`${before} of ${parts} lab parts were already graded. Continuing from there.`);
+  if (before > 0) listener.note(`${before} of ${parts} lab parts were already graded. Continuing from there.`);
   const graded = await testAll(all, plan, { ...context, ...executor, signal, done }, listener).finally(() => {
     progress.clear();
     return executor.close();
   });
   const grades = graded.filter((each) => each !== undefined);
   if (grades.length === all.length) return grades;
-  listener.note(line`Stopped after ${grades.length} of ${all.length} submissions. Run the same command to continue.`);
+  listener.note(`Stopped after ${grades.length} of ${all.length} submissions. Run the same command to continue.`);
   return undefined;
 }
 
@@ -103,9 +101,9 @@ export async function verified(
   const executor = await executorFor(sample, { ...testing, options: { ...testing.options, queue: undefined } });
   const differing = await verify(sample, tested, plan, executor, signal);
   await executor.close();
-  for (const { submission, lab, what } of displayed(differing)) listener.result(line`${submission} ${lab}: ${what}`);
+  for (const { submission, lab, what } of differing) listener.result(`${submission} ${lab}: ${what}`);
   const count = counted(differing.length, "result differs", "results differ");
-  const whole = line`${counted(sample.length, "submission")} graded again: ${count}.`;
-  listener.result(signal.aborted ? line`Verification was interrupted: ${count} so far.` : whole);
+  const whole = `${counted(sample.length, "submission")} graded again: ${count}.`;
+  listener.result(signal.aborted ? `Verification was interrupted: ${count} so far.` : whole);
   return differing.length === 0 && !signal.aborted;
 }

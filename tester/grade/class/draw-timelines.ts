@@ -4,10 +4,9 @@ import { join } from "node:path";
 import { counted } from "../../base/text/counted";
 import { showName } from "../../submission/file-name";
 import { missingTimelines, type WantedTimeline, codeFileFor, codeLine, codeTextOf, lastLine } from "../pages/timelines";
-import { fixed, line, shown, shownLine, type Shown } from "../../base/text/shown";
 import { EXIT } from "../../run/outcome";
 import { pageParts } from "../../report/page-parts";
-import type { Listener } from "../listener";
+import { type Listener, tellLines } from "../listener";
 import pLimit from "p-limit";
 import { DEFAULT_IMPL } from "../../report/run-commands";
 import type { PageParts } from "../../report/markup";
@@ -45,26 +44,24 @@ export async function drawTimelines(
   const drawn = wanted.filter(({ file }) => existsSync(join(out, file))).length;
   if (wanted.some(({ isCodeOnly }) => !isCodeOnly)) listener.result(summary(drawn, wanted, out));
   if (drawn < made)
-    listener.note(
-      line`${counted(made - drawn, "run is", "runs are")} too long to draw. A replay with --html draws one.`,
-    );
+    listener.note(`${counted(made - drawn, "run is", "runs are")} too long to draw. A replay with --html draws one.`);
   for (const { wanted, fault } of missed) {
-    const what = line`${shownLine(wanted.token)} of ${showName(wanted.submission)}`;
+    const what = `${wanted.token} of ${showName(wanted.submission)}`;
     if (fault === undefined && !wanted.isCodeOnly)
-      listener.note(line`There is no timeline for ${what}, because the run didn't fail in the same way again.`);
+      listener.note(`There is no timeline for ${what}, because the run didn't fail in the same way again.`);
   }
   const faults = new Set(missed.flatMap(({ fault }) => fault ?? []));
-  for (const fault of faults) listener.note(line`raftlab: ${shown(fault)}`);
+  for (const fault of faults) tellLines(`raftlab: ${fault}`, listener);
   const isWhole = made + missed.length === wanted.length && faults.size === 0;
-  if (!isWhole) listener.note(line`Stopped before all timelines were drawn. Run the same command to continue.`);
+  if (!isWhole) listener.note("Stopped before all timelines were drawn. Run the same command to continue.");
   return faults.size > 0 ? EXIT.testerError : isWhole ? EXIT.pass : EXIT.unknown;
 }
 
-function summary(drawn: number, wanted: readonly WantedTimeline[], out: string): Shown {
+function summary(drawn: number, wanted: readonly WantedTimeline[], out: string): string {
   const sizeOf = (file: string): number => statSync(join(out, file), { throwIfNoEntry: false })?.size ?? 0;
   const bytes = wanted.reduce((sum, { file }) => sum + sizeOf(file), 0);
-  const size = fixed(bytes / 1_048_576, 1);
-  return line`${drawn} of ${counted(wanted.length, "timeline")} drawn, ${size} MB: ${shownLine(join(out, "report.html"))}`;
+  const size = (bytes / 1_048_576).toFixed(1);
+  return `${drawn} of ${counted(wanted.length, "timeline")} drawn, ${size} MB: ${join(out, "report.html")}`;
 }
 
 export interface TimelineContext {

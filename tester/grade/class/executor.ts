@@ -8,7 +8,6 @@ import { LocalExecutor } from "../execute/local";
 import { queueAddress } from "../execute/queue/redis";
 import { patienceFor, QueueExecutor } from "../execute/queue/executor";
 import type { Confinement } from "../../run/sandbox/sandbox";
-import { shownLine } from "../../base/text/shown";
 import type { Listener } from "../listener";
 
 export interface ExecutorOptions {
@@ -52,8 +51,8 @@ async function queueExecutor(
   listener: Listener,
 ): Promise<Executor> {
   const address = queueAddress(url, env.RAFTLAB_QUEUE_PASSWORD);
-  const tell = (sentence: string): void => listener.note(shownLine(sentence));
-  const queue = await QueueExecutor.open(address, kit, signal, tell, patienceFor(timeoutMs));
+
+  const queue = await QueueExecutor.open(address, kit, signal, listener.note, patienceFor(timeoutMs));
   // Collecting a result removes it, so two graders must not share a job. Job keys therefore include the hostname and
   // folder.
   const grader = `${hostname()}\n${resolve(out)}`;

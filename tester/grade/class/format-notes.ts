@@ -1,6 +1,5 @@
 /** Says where a class's files for a platform are, and where the platform's numbers may differ from the grades. */
 import { join } from "node:path";
-import { line, shownLine } from "../../base/text/shown";
 import { canWrite, chargesLateness, lacksWeights, type FormatContext, type FormatName } from "../formats/formats";
 import { someNames } from "../intake/open-submissions";
 import { type Listener, noteOlderDefaults } from "../listener";
@@ -13,17 +12,17 @@ export function tellFormat(
   { out, context }: { out: string; context: FormatContext },
   listener: Listener,
 ): void {
-  listener.result(line`${name}: ${shownLine(join(out, name))}`);
+  listener.result(`${name}: ${join(out, name)}`);
   const unwritten = grades.filter((grade) => !canWrite(name, grade)).map(({ submission }) => submission);
   if (unwritten.length > 0)
     listener.result(
-      line`${name}: no file for ${someNames(unwritten)}, because it would record a missing grade as a score.`,
+      `${name}: no file for ${someNames(unwritten)}, because it would record a missing grade as a score.`,
     );
   if (chargesLateness(name) && grades.some(({ lateness }) => lateness?.percent))
-    listener.result(line`${name}: the scores include the late penalty, so turn off the platform's own.`);
+    listener.result(`${name}: the scores include the late penalty, so turn off the platform's own.`);
   if (name === "gradescope" && grades.some((grade) => revealsSkippedPart(grade, context.gradescope)))
     listener.result(
-      line`${name}: a skipped lab part shows students that withheld results were bad. Add --run-all to hide that.`,
+      `${name}: a skipped lab part shows students that withheld results were bad. Add --run-all to hide that.`,
     );
   if (grades.some((grade) => lacksWeights(name, grade, context)))
     noteOlderDefaults(`The files for ${name} leave out the weights that grades.csv applies.`, listener);

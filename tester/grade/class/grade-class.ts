@@ -1,6 +1,5 @@
 /** Grades a class in six stages: download → ledger → plan → results → grades → outputs. */
 import { isWithin } from "../../base/real-path";
-import { shown } from "../../base/text/shown";
 import { EXIT } from "../../run/outcome";
 import type { Confined } from "../../run/sandbox/choose-confinement";
 import type { ExecutorOptions } from "./executor";
@@ -8,7 +7,7 @@ import { adjustmentsIn, tellUnusedAdjustments } from "../folder/folder-adjustmen
 import { HeldFolder, makeOut } from "../folder/graded-folder";
 import { gradesFileIn } from "../folder/grades-file";
 import { tellOutdated } from "../folder/resubmissions";
-import { noListener, type Listener } from "../listener";
+import { noListener, type Listener, tellLines } from "../listener";
 import { OptionError } from "../options";
 import type { GradesFile } from "../result";
 import { downloadIn } from "../stages/download";
@@ -65,7 +64,7 @@ export async function gradeClass(
   const { adjustments, memory } = adjustmentsIn({ out, memory: asked.memory }, plan.list, asked.check, listener);
   const terms = { ...asked, memory };
   makeOut(out);
-  if (confined.notice !== undefined) listener.note(shown(confined.notice));
+  tellLines(confined.notice, listener);
   const context = { options, confinement: confined.confinement, signal, listener };
   const held = new HeldFolder(out, listener);
   try {

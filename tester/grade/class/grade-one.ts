@@ -16,13 +16,12 @@ import type { Confinement } from "../../run/sandbox/sandbox";
 import { graderKit } from "../execute/grader-kit";
 import { machineSentence } from "../../base/machine-error";
 import { protocolBuiltIn } from "../../course/registry";
-import { line, shown, shownLine } from "../../base/text/shown";
 import type { Confined } from "../../run/sandbox/choose-confinement";
 import { contextFrom, type HiddenAsked } from "../formats/formats";
 import { planFrom, type PlanOptions } from "./plan-options";
 import { replicaFrom } from "./replica-option";
 import { withoutArchiveEnding } from "../../submission/file-name";
-import type { Listener } from "../listener";
+import { type Listener, tellLines } from "../listener";
 import { ResultFiles, type ResultTarget } from "./result-files";
 import { circumstancesFrom, objectionToUpload } from "./lone-submission";
 
@@ -59,12 +58,12 @@ export async function gradeOne(
   const complete = circumstancesFrom(options, plan, listener);
   const files = new ResultFiles(targets, contextFrom(plan, options, env));
   const { confinement, notice } = options.confined;
-  if (notice !== undefined) listener.note(shown(notice));
+  tellLines(notice, listener);
   return inScratchFolder(async (scratch) => {
     const protocol = protocolBuiltIn(plan.labs.map(({ lab }) => lab));
     const staged = candidateOf(options.name ?? nameOf(path), path, join(scratch, "submission"), protocol, lent);
     const open = objectionToUpload(path, protocol, listener);
-    if (open !== undefined) listener.note(shownLine(open));
+    if (open !== undefined) listener.note(open);
     // No instructor stands between the platform and the student, so any file that can say "no grade" also says why.
     const candidate = open === undefined ? staged : { ...staged, open, notes: [open, ...staged.notes] };
     const own = { ...plan, labs: plan.labs.map((lab) => planFor(candidate, lab)) };
@@ -144,7 +143,7 @@ class SingleGrading {
   private tellFault(error: unknown): string {
     const fault = machineSentence(error);
     if (fault === undefined) throw error;
-    this.listener.note(line`raftlab: ${shown(fault)}`);
+    tellLines(`raftlab: ${fault}`, this.listener);
     return fault;
   }
 

@@ -2,7 +2,6 @@
 import { fillGradebook, studentsIn, type FilledGradebook, type GradebookOptions } from "../formats/gradebook";
 import type { HandedIn } from "../intake/handed-in";
 import type { Grade } from "../result";
-import { line, shownLine } from "../../base/text/shown";
 import { readTable } from "../roster/roster-options";
 import { tellSummary, type Listener } from "../listener";
 import { Roster, type RosterOptions } from "../roster/roster";
@@ -29,7 +28,7 @@ export function withGradebook(
     students: studentsIn(source, options),
     ...timesIn(source, asked, timeOptions),
   }));
-  tellSummary(line`Gradebook ${shownLine(asked.gradebook)}:`, [...summary, ...table.notes], listener);
+  tellSummary(`Gradebook ${asked.gradebook}:`, [...summary, ...table.notes], listener);
   return held.map((each) => {
     const known = { ...each, inGradebook: table.students.get(each.name) };
     const times = table.timed?.ownersOf(each.name, known).flatMap(({ submittedAtMs }) => submittedAtMs ?? []) ?? [];

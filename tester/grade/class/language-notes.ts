@@ -2,14 +2,13 @@
 import { someNames } from "../intake/open-submissions";
 import { groupBy } from "../../base/group-by";
 import { counted } from "../../base/text/counted";
-import { line, shown } from "../../base/text/shown";
 import { currentCourse } from "../../course/course";
 import { isInEdition } from "../../course/editions";
 import { versionDifference } from "../../submission/course-version";
 import { languageOfFiles, loadLanguages, type ByLanguage } from "../../submission/languages";
 import { filesIn } from "../../submission/sources";
 import type { Candidate } from "../candidate/candidate";
-import type { Listener } from "../listener";
+import { type Listener, tellList } from "../listener";
 
 function listOf(labs: readonly string[]): string {
   return labs.join(", ").toUpperCase();
@@ -30,11 +29,11 @@ export function noteEditions(candidates: readonly Candidate[], labs: readonly st
   });
   const groups = [...groupBy(notes, ({ note }) => note)].sort(([a], [b]) => (a < b ? -1 : 1));
   for (const [note, same] of groups) {
-    listener.note(line`${counted(same.length, "submission")} ${shown(note)}`);
+    listener.note(`${counted(same.length, "submission")} ${note}`);
     // A skeleton decides what the tests accept, so a student might pose as a more lenient one.
     if (groups.some(([, other]) => other.length > same.length))
       listener.note(
-        line`Check that your course allows this skeleton. It is used by ${someNames(same.map(({ name }) => name))}.`,
+        `Check that your course allows this skeleton. It is used by ${someNames(same.map(({ name }) => name))}.`,
       );
   }
 }
@@ -44,17 +43,17 @@ export function noteOtherVersions(used: ByLanguage<string>, listener: Listener):
   for (const language of loadLanguages()) {
     const version = used[language.id];
     const difference = version && versionDifference(language, version, "This grading");
-    if (difference) listener.note(shown(difference));
+    if (difference) listener.note(difference);
   }
 }
 
 /** Reports the submissions that can't use the Raft from `--replica`. */
 export function noteOwnReplicas(candidates: readonly Candidate[], listener: Listener): void {
   const names = candidates.filter(({ keepsOwnReplica }) => keepsOwnReplica).map(({ name }) => name);
-  if (names.length === 0) return;
-  const listed = someNames(names);
-  listener.note(
-    line`These submissions use their own Raft, because their language or edition doesn't match --replica: ${listed}.`,
+  tellList(
+    listener.note,
+    "These submissions use their own Raft, because their language or edition doesn't match --replica",
+    someNames(names),
   );
 }
 
@@ -64,7 +63,7 @@ export function noteOpenScope(candidates: readonly Candidate[], listener: Listen
   const { scope: asked, gradedScope, chargesStalls } = currentCourse();
   if (other === undefined || gradedScope === asked) return;
   const { title, scope } = other.course;
-  listener.note(line`These grades also count tests that go beyond ${shown(title)}.`);
-  listener.note(line`To decide whether they count, set scope to "${shown(scope)}" or "all" in raftlab.config.ts.`);
-  if (chargesStalls) listener.note(line`With "${shown(scope)}", failures with stalls also cost no points.`);
+  listener.note(`These grades also count tests that go beyond ${title}.`);
+  listener.note(`To decide whether they count, set scope to "${scope}" or "all" in raftlab.config.ts.`);
+  if (chargesStalls) listener.note(`With "${scope}", failures with stalls also cost no points.`);
 }

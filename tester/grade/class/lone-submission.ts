@@ -2,7 +2,6 @@
  * Gives `grade-one` what a class gets from its ledger and its roster: whether the upload can be judged, and the rest of
  * the sum.
  */
-import { line } from "../../base/text/shown";
 import { objectionToOnly, collectSubmission } from "../candidate/submission";
 import { type Listener, noteOlderDefaults } from "../listener";
 import type { GradingPlan } from "../plan";
@@ -50,7 +49,7 @@ function latenessFrom(options: Rules & { submitted?: string | undefined }, liste
   const late = lateRuleFrom(options, zoneNamed(options.timeZone));
   if (late.dueMs === undefined) return undefined;
   if (options.submitted === undefined) {
-    if (late.percentADay > 0) listener.note(line`Without --submitted, no late days are counted.`);
+    if (late.percentADay > 0) listener.note("Without --submitted, no late days are counted.");
     return undefined;
   }
   const { submittedAtMs, extendedToMs = late.dueMs } = submissionTimeFrom(options.submitted, late);

@@ -11,7 +11,6 @@ import { mergeGrades, namesOf, type Merged } from "../merge";
 import { withHandGrades } from "../hand-graded";
 import { Confirmed } from "../roster/match/confirmed";
 import { wantedTimelines } from "../pages/timelines";
-import { line, shown, shownLine } from "../../base/text/shown";
 import { contextFor } from "../formats/formats";
 import { adjustmentsIn, tellUnusedAdjustments, adjustmentsOfShards, type Shard } from "../folder/folder-adjustments";
 import { markOutdated, tellOutdated } from "../folder/resubmissions";
@@ -21,7 +20,7 @@ import { gradesFileIn, hasGrades, tellGrades } from "../folder/grades-file";
 import { isFile, JOURNAL_FILE } from "../folder/outputs";
 import { Publication, type WantedOutputs } from "./publication";
 import { UsageError } from "../../base/usage-error";
-import { noListener, type Listener } from "../listener";
+import { noListener, type Listener, tellList } from "../listener";
 import { GradeJournal } from "../execute/journal";
 import type { Grade } from "../result";
 import { joinLists } from "../folder/saved-options";
@@ -99,7 +98,7 @@ function wantedBy(
 ): WantedOutputs {
   const options = { ...memory.choices, out, showHiddenRuns };
   if (options.gradebook !== undefined && !isFile(options.gradebook)) {
-    listener.note(line`${shownLine(options.gradebook)} doesn't exist, so no gradebook is filled in.`);
+    listener.note(`${options.gradebook} doesn't exist, so no gradebook is filled in.`);
     delete options.gradebook;
   }
   const hasHiddenTests = grades.some(({ labs }) => labs.some(({ tests }) => tests.some(({ hidden }) => hidden)));
@@ -123,7 +122,7 @@ function merged(folders: readonly string[], { allowMissing = false }: MergeOptio
     throw new UsageError(
       `There are no grades for ${names}. Merge all shards of the class, or add --allow-missing to continue without them.`,
     );
-  if (names !== "") listener.note(line`No grades for: ${shown(names)}.`);
+  tellList(listener.note, "No grades for", names);
   if (found.provenance === undefined) warnOfOlder(namesOf(ungradedIn(folders, found.grades)), listener);
   return found;
 }
@@ -134,7 +133,7 @@ function merged(folders: readonly string[], { allowMissing = false }: MergeOptio
  */
 function warnOfOlder(ungraded: string, listener: Listener): void {
   listener.note(
-    line`These grades don't record how they were made, so raftlab can't check that all shards used the same salt and kit.`,
+    "These grades don't record how they were made, so raftlab can't check that all shards used the same salt and kit.",
   );
-  if (ungraded !== "") listener.note(line`No grades for: ${shown(ungraded)}. A shard may be missing.`);
+  if (ungraded !== "") listener.note(`No grades for: ${ungraded}. A shard may be missing.`);
 }

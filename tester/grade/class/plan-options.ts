@@ -1,6 +1,5 @@
 /** The options that determine the grading plan. */
 import { counted } from "../../base/text/counted";
-import { line } from "../../base/text/shown";
 import { inEachScope, openSeedsOf, planLabs, type LabPlan, type GradingPlan, planPreview } from "../plan";
 import { fingerprintOf, saltFrom } from "../salt";
 import { chooseScenarios } from "../../course/choose-tests";
@@ -42,14 +41,14 @@ function tellOfCountedPublicSeed({ labs, salt }: GradingPlan, listener: Listener
 function tellOfMissingOpenSeeds(labs: readonly LabPlan[], listener: Listener): void {
   const count = labs.flatMap(({ tests }) => tests).filter((test) => !test.isHidden && openSeedsOf(test) === 0).length;
   if (count === 0) return;
-  listener.note(line`The salt hides the only seed of ${counted(count, "test")}, so students can't see those runs.`);
-  listener.note(line`A test needs two or more seeds for students to see any of its runs.`);
+  listener.note(`The salt hides the only seed of ${counted(count, "test")}, so students can't see those runs.`);
+  listener.note("A test needs two or more seeds for students to see any of its runs.");
 }
 
 /** @param typed the value of --credit, if the command line has one */
 export function tellOfUnusedCredit(typed: string | undefined, { safetyCap }: Rules, listener: Listener): void {
   if (typed !== undefined && safetyCap === "scale")
     listener.note(
-      line`--credit has no effect: each test earns the share of its seeds that pass. To choose, add --safety-cap 80.`,
+      "--credit has no effect: each test earns the share of its seeds that pass. To choose, add --safety-cap 80.",
     );
 }

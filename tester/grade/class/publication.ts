@@ -15,11 +15,9 @@ import { reportFiles } from "../pages/reports";
 import type { GradesFile } from "../result";
 import { removeOtherTimelines, type WantedTimeline } from "../pages/timelines";
 import { few } from "../../base/text/few";
-import { displayed } from "../../base/text/displayed";
 import { jsonFile } from "../../base/text/json";
-import { joined, line, shown, shownLine, type Shown } from "../../base/text/shown";
 import { filledGradebook } from "./gradebook-file";
-import type { Listener } from "../listener";
+import { type Listener, tellList } from "../listener";
 import { tellFormat } from "./format-notes";
 import { type Choices, namesWith } from "../options";
 
@@ -89,18 +87,18 @@ export class Publication {
     copies.settle(this.backup, this.past.isOfSubmission);
     removeOtherTimelines(this.timelines, this.options.out);
     const edited = this.writeOutputs();
-    if (this.backup.path !== undefined)
-      this.listener.note(line`The previous files are saved in ${shownLine(this.backup.path)}.`);
-    if (edited.length > 0)
-      this.listener.note(
-        line`They include files that were edited or added by hand: ${joined(few(edited.map(shownLine), SHOWN_MAX), ", ")}.`,
-      );
+    if (this.backup.path !== undefined) this.listener.note(`The previous files are saved in ${this.backup.path}.`);
+    tellList(
+      this.listener.note,
+      "They include files that were edited or added by hand",
+      few(edited, SHOWN_MAX).join(", "),
+    );
     if (edited.some((path) => path.endsWith(".csv") || path === GRADES_FILE))
       this.listener.note(
-        line`Those edits change no grade, because each command rewrites its tables. Enter them in adjustments.csv.`,
+        "Those edits change no grade, because each command rewrites its tables. Enter them in adjustments.csv.",
       );
     if (this.gradebook === undefined && [GRADEBOOK_FILE, CANVAS_FILE].some((path) => this.past.written.has(path)))
-      this.listener.note(line`The old gradebook was removed, because this command has no --gradebook.`);
+      this.listener.note("The old gradebook was removed, because this command has no --gradebook.");
   }
 
   /** Reports missed goals, and where the optional outputs are. */
@@ -111,17 +109,16 @@ export class Publication {
     );
     if (missed.length > 0)
       this.listener.note(
-        line`Some situations weren't exercised in ${counted(missed.length, "submission")}. See the report.`,
+        `Some situations weren't exercised in ${counted(missed.length, "submission")}. See the report.`,
       );
-    if (anonymous)
-      this.listener.result(line`The report without names: ${shownLine(join(out, ANONYMOUS, "report.html"))}`);
+    if (anonymous) this.listener.result(`The report without names: ${join(out, ANONYMOUS, "report.html")}`);
     for (const name of formats) tellFormat(name, this.graded.grades, { out, context: this.context }, this.listener);
     if (this.gradebook === undefined) return;
-    for (const note of this.gradebook.notes) this.listener.result(line`gradebook: ${shown(note)}`);
-    for (const each of this.gradebook.guesses) this.listener.result(line`gradebook: ${shownLine(each)}`);
-    const file = shownLine(join(out, GRADEBOOK_FILE));
+    for (const note of this.gradebook.notes) this.listener.result(`gradebook: ${note}`);
+    for (const each of this.gradebook.guesses) this.listener.result(`gradebook: ${each}`);
+    const file = join(out, GRADEBOOK_FILE);
     this.listener.result(
-      line`gradebook: ${this.gradebook.filled} of ${counted(this.graded.grades.length, "grade")} filled in: ${file}`,
+      `gradebook: ${this.gradebook.filled} of ${counted(this.graded.grades.length, "grade")} filled in: ${file}`,
     );
   }
 
@@ -162,28 +159,28 @@ export class Publication {
   private tellNewTotals(): void {
     const changes = this.past.before === undefined ? [] : compare(this.past.before.grades, this.graded.grades);
     if (changes.length === 0) return;
-    this.listener.note(line`The total has changed for ${counted(changes.length, "submission")}:`);
+    this.listener.note(`The total has changed for ${counted(changes.length, "submission")}:`);
     const lines = changes.map((change) => {
       const [first = "", ...more] = change.because;
-      return line`${totalsOf(change)}. ${shownLine(first)}${more.length === 0 ? "" : line` (and ${more.length} more)`}`;
+      return `${totalsOf(change)}. ${first}${more.length === 0 ? "" : ` (and ${more.length} more)`}`;
     });
-    for (const each of few(lines, SHOWN_MAX)) this.listener.note(line`  ${each}`);
+    for (const each of few(lines, SHOWN_MAX)) this.listener.note(`  ${each}`);
   }
 }
 
-function totalsOf({ submission, before, after }: ChangedTotal): Shown {
-  return line`${shownLine(submission)}: ${before ?? "no grade"} → ${after ?? "no grade"}`;
+function totalsOf({ submission, before, after }: ChangedTotal): string {
+  return `${submission}: ${before ?? "no grade"} → ${after ?? "no grade"}`;
 }
 
 /** For `--compare`: reports how two gradings differ, which totals changed, and why. */
 export function tellComparison(before: GradesFile, after: GradesFile, listener: Listener): void {
   const ways = before.provenance && after.provenance ? waysToDiffer(before.provenance, after.provenance) : [];
-  for (const way of ways) listener.result(line`Graded with ${shown(way)}.`);
+  for (const way of ways) listener.result(`Graded with ${way}.`);
   const changes = compare(before.grades, after.grades);
   for (const change of changes) {
     listener.result(totalsOf(change));
-    for (const sentence of displayed(change.because)) listener.result(line`    ${sentence}`);
+    for (const sentence of change.because) listener.result(`    ${sentence}`);
   }
   const all = paired(before.grades, after.grades);
-  listener.result(line`${changes.length} of ${counted(all.length, "grade")} changed.`);
+  listener.result(`${changes.length} of ${counted(all.length, "grade")} changed.`);
 }

@@ -3,8 +3,7 @@
  * that don't count.
  */
 import { groupBy } from "../../base/group-by";
-import { line, shownLine } from "../../base/text/shown";
-import { type Listener, noListener } from "../listener";
+import { type Listener, noListener, tellList } from "../listener";
 import { hasTotal, type Grade } from "../result";
 import { listOf } from "../roster/table/table";
 import { areSame, type Adjustments, adjustmentsOf } from "./adjustments-file";
@@ -42,11 +41,8 @@ export function adjustmentsIn(
   if (fromShards === undefined) check.checkAdjustments(carried, "add --forget adjustments");
   const replaced = old.filter(([name, each]) => own.has(name) && !areSame(own.get(name), each)).map(([name]) => name);
   if (carried.size > 0)
-    listener.note(
-      line`Adjustments are carried over from another folder for ${shownLine(listOf([...carried.keys()]))}.`,
-    );
-  if (replaced.length > 0)
-    listener.note(line`The table replaces another folder's adjustments for ${shownLine(listOf(replaced))}.`);
+    listener.note(`Adjustments are carried over from another folder for ${listOf([...carried.keys()])}.`);
+  if (replaced.length > 0) listener.note(`The table replaces another folder's adjustments for ${listOf(replaced)}.`);
   return { adjustments: new Map([...carried, ...own]), memory: { ...memory, carried } };
 }
 
@@ -54,10 +50,7 @@ export function adjustmentsIn(
 export function tellUnusedAdjustments(adjustments: Adjustments, grades: readonly Grade[], listener: Listener): void {
   const byName = new Map(grades.map((grade) => [grade.submission, grade]));
   for (const [reason, names] of groupBy([...adjustments.keys()], (name) => whyUnused(byName.get(name))))
-    if (reason !== undefined)
-      listener.result(
-        line`These adjustments have no effect, because ${shownLine(reason)}: ${shownLine(listOf(names))}.`,
-      );
+    if (reason !== undefined) listener.result(`These adjustments have no effect, because ${reason}: ${listOf(names)}.`);
 }
 
 function whyUnused(grade: Grade | undefined): string | undefined {
@@ -79,10 +72,11 @@ export function adjustmentsOfShards(shards: readonly Shard[], list: ClassList, l
   const all = new Map([...tables.flatMap(({ rows }) => rows), ...own]);
   for (const { shard, rows } of tables) {
     const lost = rows.filter(([name, each]) => !areSame(all.get(name), each)).map(([name]) => name);
-    if (lost.length > 0)
-      listener.note(
-        line`These adjustments in ${shownLine(shard.folder)} have no effect, because another shard's replace them: ${shownLine(listOf(lost))}.`,
-      );
+    tellList(
+      listener.note,
+      `These adjustments in ${shard.folder} have no effect, because another shard's replace them`,
+      listOf(lost),
+    );
   }
   return all;
 }
@@ -96,7 +90,7 @@ function currentIn({ folder, before, memory }: Shard, list: ClassList, listener:
   } catch (error) {
     // The table may be valid: it can name a student in a way that only the roster knows, and merging reads no roster.
     if (!(error instanceof UsageError)) throw error;
-    listener.note(line`${shownLine(error.message)} The shard keeps the adjustments that it was graded with.`);
+    listener.note(`${error.message} The shard keeps the adjustments that it was graded with.`);
     return stored;
   }
 }

@@ -15,7 +15,6 @@ import { FolderLock } from "./folder-lock";
 import type { GradesFile } from "../result";
 import { MachineFault } from "../../base/fault";
 import { makeFolder } from "../../base/make-folder";
-import { line, shown, shownLine } from "../../base/text/shown";
 import { writeTyped } from "../../base/typed-path";
 import { writeWholeFile } from "../../base/whole-file";
 import { gradesFileIn, hasGrades } from "./grades-file";
@@ -52,9 +51,9 @@ function oldGradesIn(out: string, hasMemory: boolean, listener: Listener): Grade
     return hasGrades(out) ? gradesFileIn(out) : undefined;
   } catch (error) {
     if (!(error instanceof MachineFault)) throw error;
-    listener.note(line`The grades.json in ${shownLine(out)} is damaged. It will be backed up and replaced.`);
+    listener.note(`The grades.json in ${out} is damaged. It will be backed up and replaced.`);
     if (!hasMemory)
-      listener.note(line`The folder has no other record of its options, so only those on the command line apply.`);
+      listener.note("The folder has no other record of its options, so only those on the command line apply.");
     return undefined;
   }
 }
@@ -82,7 +81,7 @@ export class HeldFolder {
   constructor(out: string, listener: Listener) {
     this.lock = FolderLock.take(join(out, "lock"));
     try {
-      if (this.lock.notice !== undefined) listener.note(shown(this.lock.notice));
+      if (this.lock.notice !== undefined) listener.note(this.lock.notice);
       this.copies = new Copies(out);
     } catch (error) {
       this.lock.release();

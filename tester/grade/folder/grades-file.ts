@@ -14,7 +14,6 @@ import {
   exitCodeOf,
 } from "../result";
 import { MachineFault } from "../../base/fault";
-import { line, shownLine, type Shown } from "../../base/text/shown";
 import { parseStored } from "../../base/text/stored";
 import { UsageError } from "../../base/usage-error";
 import { parsedJson } from "../../base/text/json";
@@ -43,22 +42,22 @@ export function gradesFileIn(folder: string): GradesFile {
 export function tellGrades(grades: readonly Grade[], out: string, listener: Listener): number {
   const ungraded = grades.filter((each) => !isGraded(each));
   const full = grades.filter(hasAllPoints);
-  const file = shownLine(join(out, "grades.csv"));
+  const file = join(out, "grades.csv");
   listener.result(
-    line`${counted(grades.filter(hasTotal).length, "submission")} graded, ${full.length} with full points: ${file}`,
+    `${counted(grades.filter(hasTotal).length, "submission")} graded, ${full.length} with full points: ${file}`,
   );
   for (const grade of ungraded) listener.result(whyUngraded(grade));
   return exitCodeOf(grades);
 }
 
-function whyUngraded(grade: Grade): Shown {
-  const name = shownLine(grade.submission);
+function whyUngraded(grade: Grade): string {
+  const name = grade.submission;
   const open = whyOpen(grade);
-  if (open !== undefined) return line`${name} has no grade yet. ${shownLine(open)}`;
-  const labs = shownLine(unsupportedLabs(grade).join(", "));
+  if (open !== undefined) return `${name} has no grade yet. ${open}`;
+  const labs = unsupportedLabs(grade).join(", ");
   const reason = grade.labs.flatMap(({ tests }) => tests).find(({ verdict }) => verdict === "unknown")?.reason;
   if (labs === "" && reason !== undefined)
-    return line`${name} has no grade yet. Run the same command again once this is resolved: ${shownLine(reason)}`;
-  if (labs === "") return line`${name} has no grade yet. Run the same command again to retry.`;
-  return line`${name} has no grade: raftlab can't test Lab ${labs} in this submission. Grading again won't help. grades.csv has the reason. ${shownLine(UNSUPPORTED_ADVICE)}`;
+    return `${name} has no grade yet. Run the same command again once this is resolved: ${reason}`;
+  if (labs === "") return `${name} has no grade yet. Run the same command again to retry.`;
+  return `${name} has no grade: raftlab can't test Lab ${labs} in this submission. Grading again won't help. grades.csv has the reason. ${UNSUPPORTED_ADVICE}`;
 }

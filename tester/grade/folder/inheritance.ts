@@ -1,5 +1,4 @@
 /** What a new folder takes over from the one that `--compare` names, so that only the tests can change a total. */
-import { line, shownLine } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
 import { chooseScenarios } from "../../course/choose-tests";
 import { assignmentFrom } from "../hunt/assignment";
@@ -25,14 +24,12 @@ export function inheritedFrom(
   if (before === undefined || memory === undefined) return undefined;
   const parts = partsIn(before);
   if (!asksFor(typed, parts, before.provenance?.hunt)) {
-    listener.note(
-      line`${shownLine(folder)} is the folder of ${shownLine(partsInWords(parts))}, so no deadline or adjustment is taken from it.`,
-    );
+    listener.note(`${folder} is the folder of ${partsInWords(parts)}, so no deadline or adjustment is taken from it.`);
     return undefined;
   }
   if (!isTableApplied(folder, before, memory))
     listener.note(
-      line`The table of adjustments in ${shownLine(folder)} may have changed since that grading. To apply it as it is now, copy it into the new folder and add --forget adjustments.`,
+      `The table of adjustments in ${folder} may have changed since that grading. To apply it as it is now, copy it into the new folder and add --forget adjustments.`,
     );
   const choices = choicesIn(memory.choices, [...namesWith("rule"), ...namesWith("inherited")]);
   // Without a deadline, a roster that an old version didn't record can't change a total.

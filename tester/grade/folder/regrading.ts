@@ -3,6 +3,7 @@ import { few } from "../../base/text/few";
 import { waysChanged, type Provenance } from "../provenance";
 import type { GradesFile } from "../result";
 import { groundOf } from "../execute/grader-kit";
+import { listUnder } from "../listener";
 
 export interface RegradeOptions {
   force?: boolean | undefined;
@@ -16,7 +17,7 @@ export interface RegradeOptions {
 const NAMES_SHOWN = 10;
 
 function listed(heading: string, names: readonly string[]): string[] {
-  return names.length === 0 ? [] : [`${heading}: ${few(names, NAMES_SHOWN).join(", ")}.`];
+  return listUnder(heading, few(names, NAMES_SHOWN).join(", "));
 }
 
 /** Returns the reasons as sentences. The list is empty if the command grades the same class in the same way. */

@@ -1,10 +1,9 @@
 /** Finds the adjustments and the submission times that have outlived the files that they were entered for. */
 import { sha256 } from "../../base/platform/sha256";
-import { line, shownLine } from "../../base/text/shown";
 import { adjustmentInWords, type Adjustment } from "../../score/corrections";
 import { paired } from "../comparison";
 import { isHandGraded } from "../hand-graded";
-import type { Listener } from "../listener";
+import { type Listener, tellList } from "../listener";
 import { hasTotal, whyOpen, type Grade, type GradesFile } from "../result";
 import { listOf } from "../roster/table/table";
 import { sheetOf } from "../sheet";
@@ -67,24 +66,23 @@ export function tellOutdated(grades: readonly Grade[], before: Graded | undefine
       was.times.submitted === is?.times?.submitted &&
       was.submissionHash !== is.submissionHash,
   );
-  const names = shownLine(listOf(untimely.map(({ submission }) => submission)));
-  if (untimely.length > 0)
-    listener.result(
-      line`These submissions have new files but their old "submitted" time, so check if they are late: ${names}.`,
-    );
+  const names = listOf(untimely.map(({ submission }) => submission));
+  tellList(
+    listener.result,
+    'These submissions have new files but their old "submitted" time, so check if they are late',
+    names,
+  );
   for (const { submission } of grades.filter(isUnsettled))
     listener.result(
-      line`The total of ${shownLine(submission)} was set for earlier files, so it doesn't settle the new ones. To confirm it, give it a new reason in adjustments.csv.`,
+      `The total of ${submission} was set for earlier files, so it doesn't settle the new ones. To confirm it, give it a new reason in adjustments.csv.`,
     );
   const outdated = grades.filter(hasOutdatedAdjustment);
   if (outdated.length === 0) return;
-  listener.result(line`These adjustments were made for earlier files, and still count:`);
+  listener.result("These adjustments were made for earlier files, and still count:");
   for (const grade of outdated) {
     const { earned, points } = sheetOf(grade);
     const plain = sheetOf({ ...grade, adjustments: [] }).earned;
-    listener.result(
-      line`  ${shownLine(grade.submission)} has ${earned} of ${points} points, or ${plain} without adjustments.`,
-    );
+    listener.result(`  ${grade.submission} has ${earned} of ${points} points, or ${plain} without adjustments.`);
   }
-  listener.result(shownLine(OUTDATED_ADVICE));
+  listener.result(OUTDATED_ADVICE);
 }

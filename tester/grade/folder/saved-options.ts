@@ -19,7 +19,6 @@ import { latestOf } from "../roster/match/confirmed";
 import { deadlineFrom, momentFrom, instantOf } from "../time/parse-date";
 import { machineZoneName, zoneNamed } from "../time/zone";
 import type { GradingPlan } from "../plan";
-import { line, shownLine } from "../../base/text/shown";
 import type { EarlierGrading } from "./graded-folder";
 import { withSettings, type Defaults, pinned } from "../rules";
 import { UsageError } from "../../base/usage-error";
@@ -80,7 +79,7 @@ export class SavedOptions<T extends MemoryAsked> {
     this.checkUnnamed();
     if (this.remembered.due !== undefined && this.saved.memory!.choices.timeZone === undefined && !this.typed.timeZone)
       this.listener.note(
-        line`The old grades don't record their time zone. If it wasn't ${shownLine(this.zoneName)}, use --time-zone.`,
+        `The old grades don't record their time zone. If it wasn't ${this.zoneName}, use --time-zone.`,
       );
   }
 
@@ -97,21 +96,21 @@ export class SavedOptions<T extends MemoryAsked> {
     if (objection !== undefined) throw new UsageError(`${typed.out} ${objection}`);
     if (fingerprint === undefined && !isForgotten && past.before !== undefined && areHiddenSeedsUnknown(past.before))
       this.listener.note(
-        line`The old grades don't record whether they used hidden seeds. This command has no salt, so it uses none.`,
+        "The old grades don't record whether they used hidden seeds. This command has no salt, so it uses none.",
       );
     if (this.remembered.showHiddenRuns && fingerprint !== past.memory.salt) {
       delete this.remembered.showHiddenRuns;
       this.options = withSettings({ ...typed, ...this.remembered, ...this.lists() }, this.zone);
-      this.listener.note(line`--show-hidden-runs no longer applies, because the salt has changed.`);
+      this.listener.note("--show-hidden-runs no longer applies, because the salt has changed.");
     }
   }
 
   /** A salt is never stored, so --compare can't take it over. */
   private tellOtherSalt(fingerprint: string | undefined): void {
     if (this.saved.memory?.salt === undefined || fingerprint !== undefined) return;
-    const folder = shownLine(this.saved.folder);
+    const folder = this.saved.folder;
     this.listener.note(
-      line`${folder} was graded with a salt. Without it, totals may change: set RAFTLAB_SALT or use --salt.`,
+      `${folder} was graded with a salt. Without it, totals may change: set RAFTLAB_SALT or use --salt.`,
     );
   }
 
@@ -170,8 +169,8 @@ export class SavedOptions<T extends MemoryAsked> {
       each.map((word) => (/\s/.test(word) ? `"${word}"` : word)).join(" "),
     );
     if (words.length === 0) return;
-    this.listener.note(line`Reusing the options saved in ${shownLine(this.saved.folder)} (--forget clears them):`);
-    for (const each of inLines(words, COLUMNS - 2)) this.listener.note(line`  ${shownLine(each)}`);
+    this.listener.note(`Reusing the options saved in ${this.saved.folder} (--forget clears them):`);
+    for (const each of inLines(words, COLUMNS - 2)) this.listener.note(`  ${each}`);
   }
 
   /** Warns if the settings have changed, because the folder keeps using the old values. */
@@ -187,13 +186,13 @@ export class SavedOptions<T extends MemoryAsked> {
           ? [deadlineFrom, momentFrom].map((read) => instantOf(read(set, { zone })!, zone))
           : [set];
       const isSame = forms.includes(textsOf(this.remembered)[name]);
-      const option = shownLine(optionOf(name));
+      const option = optionOf(name);
       if (isSame) continue;
       const change =
         name === "safetyCap" && this.remembered[name] === "none"
-          ? line`The folder was graded without a safety cap, but the course's settings now have one.`
-          : line`The course's settings now give --${option} a different value.`;
-      this.listener.note(line`${change} To use it, add --forget ${option}.`);
+          ? "The folder was graded without a safety cap, but the course's settings now have one."
+          : `The course's settings now give --${option} a different value.`;
+      this.listener.note(`${change} To use it, add --forget ${option}.`);
     }
   }
 }

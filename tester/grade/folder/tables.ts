@@ -5,10 +5,9 @@ import { existsSync, readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { realPath } from "../../base/real-path";
 import { counted } from "../../base/text/counted";
-import { line, shownLine } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
 import { LEDGER_FILE } from "../intake/ledger";
-import { type Listener, tellSummary } from "../listener";
+import { type Listener, tellSummary, tellList } from "../listener";
 import { readTable } from "../roster/roster-options";
 import { spreadsheetIn } from "../roster/spreadsheet";
 import { keyOf } from "../roster/table/columns";
@@ -42,10 +41,11 @@ export function adjustmentsFileIn(folder: string, choices: Choices, listener: Li
       `${join(folder, suspect)} seems to hold adjustments: ${advice} if they count, and move it out of the folder.`,
     );
   }
-  if (others.length > 0)
-    listener.note(
-      line`These tables in ${shownLine(folder)} change no grade, because they are not adjustments.csv, the --roster or the --gradebook: ${shownLine(listOf(others))}.`,
-    );
+  tellList(
+    listener.note,
+    `These tables in ${folder} change no grade, because they are not adjustments.csv, the --roster or the --gradebook`,
+    listOf(others),
+  );
   return name && join(folder, name);
 }
 
@@ -53,7 +53,7 @@ export function adjustmentsFileIn(folder: string, choices: Choices, listener: Li
 export function adjustmentsFrom(file: string | undefined, list: ClassList, listener: Listener): Adjustments {
   if (file === undefined || (isFile(file) && statSync(file).size === 0)) return new Map();
   const { table, summary } = readTable(file, "table of adjustments", (source) => new AdjustmentsTable(source, list));
-  tellSummary(line`Adjustments ${shownLine(file)}: ${counted(table.adjustments.size, "grade")}.`, summary, listener);
+  tellSummary(`Adjustments ${file}: ${counted(table.adjustments.size, "grade")}.`, summary, listener);
   return table.adjustments;
 }
 

@@ -1,6 +1,5 @@
 /** Finds a download inside the class folder, such as `late/` or `submissions.zip`, which may hold newer attempts. */
 import { basename } from "node:path";
-import { joined, line } from "../../base/text/shown";
 import { showName } from "../../submission/file-name";
 import type { Listener } from "../listener";
 import { isAssignmentName, matchOf } from "../roster/match/owners";
@@ -133,11 +132,11 @@ export function innerDownloadsIn(all: readonly HandedIn[], roster: Roster | unde
   const strangers = graded.flatMap((each) => downloads.strangersIn(each));
   if (strangers.length > 0)
     listener.note(
-      line`These count as part of the submission around them: ${joined(strangers.map(showName), ", ")}. If one is another student's work, move it directly into the class folder.`,
+      `These count as part of the submission around them: ${strangers.map(showName).join(", ")}. If one is another student's work, move it directly into the class folder.`,
     );
   for (const { name } of graded.filter((each) => isCollection(each.name) && !downloads.hasAuthor(each)))
     listener.note(
-      line`${showName(name)} is graded as one submission, but its name isn't a student's. Give each student whose work it holds a folder in the class folder.`,
+      `${showName(name)} is graded as one submission, but its name isn't a student's. Give each student whose work it holds a folder in the class folder.`,
     );
   return found;
 }

@@ -7,14 +7,13 @@ import type { LedgerRow } from "../result";
 import { handedIn, isUnlisted, type Inventory } from "./handed-in";
 import { realPath } from "../../base/real-path";
 import { few } from "../../base/text/few";
-import { joined, line, shownLine, type Shown } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
-import type { Listener } from "../listener";
+import { type Listener, tellList } from "../listener";
 
 const NAMES_SHOWN = 5;
 
-export function someNames(names: readonly string[]): Shown {
-  return joined(few(names.map(showName), NAMES_SHOWN), ", ");
+export function someNames(names: readonly string[]): string {
+  return few(names.map(showName), NAMES_SHOWN).join(", ");
 }
 
 /** @throws UsageError if the folder is missing, or if a platform's metadata is unreadable */
@@ -28,16 +27,19 @@ export function openDownload(folder: string): Download {
 
 /** Reports the entries that aren't graded although nothing is wrong, and those without a known author. */
 export function tellLeftOut({ rows, submissions }: Inventory, listener: Listener): void {
-  const entries = (wanted: LedgerRow["state"]): string[] =>
-    rows.filter(({ entry, state }) => state === wanted && !isHousekeeping(entry)).map(({ entry }) => entry);
-  const tell = (what: Shown, names: readonly string[]): void => {
-    if (names.length > 0) listener.note(line`${what}: ${someNames(names)}.`);
-  };
-  tell(line`These entries were ignored, because they have no uploaded code`, entries("not a submission"));
-  tell(line`These entries were replaced by a newer or identical attempt`, entries("replaced"));
-  tell(
-    line`These submissions have no entry in ${shownLine(METADATA_FILE)}, so their authors are unknown`,
-    submissions.filter(isUnlisted).map(({ name }) => name),
+  const entries = (wanted: LedgerRow["state"]): string =>
+    someNames(rows.filter(({ entry, state }) => state === wanted && !isHousekeeping(entry)).map(({ entry }) => entry));
+  tellList(
+    listener.note,
+    "These entries were ignored, because they have no uploaded code",
+    entries("not a submission"),
+  );
+  tellList(listener.note, "These entries were replaced by a newer or identical attempt", entries("replaced"));
+  const unlisted = someNames(submissions.filter(isUnlisted).map(({ name }) => name));
+  tellList(
+    listener.note,
+    `These submissions have no entry in ${METADATA_FILE}, so their authors are unknown`,
+    unlisted,
   );
 }
 

@@ -8,9 +8,8 @@ import { RowError, TableError } from "./table/sheet";
 import type { TableSource } from "./table/table";
 import { few } from "../../base/text/few";
 import { counted } from "../../base/text/counted";
-import { joined, line, shownLine, type Shown } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
-import { type Listener, tellSummary } from "../listener";
+import { type Listener, tellSummary, tellList } from "../listener";
 import { labelOf } from "./match/match";
 
 /**
@@ -43,14 +42,14 @@ export function rosterFrom(file: string | undefined, options: RosterOptions, lis
   // oxlint-disable-next-line raftlab/deterministic -- the clock is used only to warn about submission times in the future
   const nowMs = Date.now();
   const { table: roster, summary } = readTable(file, "roster", (source) => new Roster(source, { nowMs, ...options }));
-  tellSummary(line`Roster ${shownLine(file)}: ${counted(roster.students.length, "student")}.`, summary, listener);
+  tellSummary(`Roster ${file}: ${counted(roster.students.length, "student")}.`, summary, listener);
   return roster;
 }
 
 const NAMES_SHOWN = 10;
 
-function listOf(names: readonly string[]): Shown {
-  return joined(few(names.map(shownLine), NAMES_SHOWN), "; ");
+function listOf(names: readonly string[]): string {
+  return few(names, NAMES_SHOWN).join("; ");
 }
 
 /** Reports missing and duplicate submissions, guessed matches, missing or suspicious times, and unused cells. */
@@ -60,46 +59,47 @@ export function tellRoster(attributed: Attributed, listener: Listener): void {
   const isSuggested = (student: Student): boolean => suggested.has(studentKey(student));
   const absent = attributed.absent?.filter((student) => !isSuggested(student)) ?? [];
   const waiting = attributed.absent?.filter(isSuggested) ?? [];
-  if (absent.length > 0)
-    listener.result(line`${counted(absent.length, "student")} submitted nothing: ${listOf(absent.map(labelOf))}.`);
-  if (waiting.length > 0)
-    listener.result(
-      line`These students have no submission unless you confirm a match below: ${listOf(waiting.map(labelOf))}.`,
-    );
-  if (strangers.length > 0) listener.result(line`Not on the roster: ${listOf(strangers.map(showName))}.`);
-  for (const each of guesses) listener.result(shownLine(each));
-  if (shared.length > 0)
-    listener.result(line`These submissions also count for their authors' teammates: ${listOf(shared.map(showName))}.`);
+  tellList(listener.result, `${counted(absent.length, "student")} submitted nothing`, listOf(absent.map(labelOf)));
+  tellList(
+    listener.result,
+    "These students have no submission unless you confirm a match below",
+    listOf(waiting.map(labelOf)),
+  );
+  tellList(listener.result, "Not on the roster", listOf(strangers.map(showName)));
+  for (const each of guesses) listener.result(each);
+  tellList(listener.result, "These submissions also count for their authors' teammates", listOf(shared.map(showName)));
   tellDoubles(attributed, listener);
   tellTimes(attributed, listener);
-  if (attributed.unused.length > 0) listener.result(line`These cells of the roster have no effect:`);
-  for (const sentence of attributed.unused) listener.result(line`  ${shownLine(sentence)}`);
+  if (attributed.unused.length > 0) listener.result("These cells of the roster have no effect:");
+  for (const sentence of attributed.unused) listener.result(`  ${sentence}`);
 }
 
 function tellDoubles({ doubles }: Attributed, listener: Listener): void {
   for (const { student, submissions } of doubles) {
-    const many = submissions.length === 2 ? line`two` : submissions.length;
+    const many = submissions.length === 2 ? "two" : submissions.length;
     listener.result(
-      line`${shownLine(labelOf(student))} has ${many} submissions, so there is no grade: ${listOf(submissions.map(showName))}.`,
+      `${labelOf(student)} has ${many} submissions, so there is no grade: ${listOf(submissions.map(showName))}.`,
     );
   }
-  if (doubles.length > 0) listener.result(line`Remove the submissions that don't count, and run the command again.`);
+  if (doubles.length > 0) listener.result("Remove the submissions that don't count, and run the command again.");
   if (doubles.some(({ isByTeam }) => isByTeam))
-    listener.result(line`A team shares one submission. If its members worked alone, clear their team on the roster.`);
+    listener.result("A team shares one submission. If its members worked alone, clear their team on the roster.");
 }
 
 function tellTimes({ disputes, remote, untimed }: Attributed, listener: Listener): void {
   if (disputes.length > 0)
     listener.result(
-      line`These times differ, and the first one named counts. It may be missing, or belong to another attempt:`,
+      "These times differ, and the first one named counts. It may be missing, or belong to another attempt:",
     );
-  for (const sentence of disputes) listener.result(line`  ${shownLine(sentence)}`);
-  if (remote.length > 0)
-    listener.result(
-      line`Check the deadline's year. These submissions are dated many months from the deadline: ${listOf(remote.map(showName))}.`,
-    );
-  if (untimed.length > 0)
-    listener.result(
-      line`These submissions have no "submitted" time, so no late days are counted: ${listOf(untimed.map(showName))}.`,
-    );
+  for (const sentence of disputes) listener.result(`  ${sentence}`);
+  tellList(
+    listener.result,
+    "Check the deadline's year. These submissions are dated many months from the deadline",
+    listOf(remote.map(showName)),
+  );
+  tellList(
+    listener.result,
+    'These submissions have no "submitted" time, so no late days are counted',
+    listOf(untimed.map(showName)),
+  );
 }

@@ -8,6 +8,7 @@ import { inQuotes, RowError, TableError, type Row } from "./table/sheet";
 import { listOf, Table, type TableSource } from "./table/table";
 import type { TimeOptions } from "./table/time-column";
 import { RosterTimes, type Times, type UnreadColumn } from "./table/times";
+import { listUnder } from "../listener";
 
 export interface Enrolled extends Person, Times {
   /** The student's dialect of Raft, or "" for the course's default. */
@@ -59,8 +60,8 @@ export class Roster {
     const staff = table.rows.filter(isStaff).flatMap((row) => personIn(table, row) ?? []);
     this.summary = [
       ...table.summary([...used, ...times.columns]),
-      ...(staff.length === 0 ? [] : [`Left out as staff: ${listOf(staff.map((each) => each.name || each.login))}.`]),
-      ...(comments.length === 0 ? [] : [`Left out as comments: ${listOf(comments.map(markedHandleOf))}.`]),
+      ...listUnder("Left out as staff", listOf(staff.map((each) => each.name || each.login))),
+      ...listUnder("Left out as comments", listOf(comments.map(markedHandleOf))),
       ...ownerlessCells(table),
       ...times.end(),
     ];
@@ -92,7 +93,7 @@ function ownerlessCells(table: Table): string[] {
   const columns = [...table.columnsOf("team"), ...table.columnsOf("dialect")];
   const textsIn = (row: Row): string[] => columns.map((column) => table.peek(row, column)).filter(Boolean);
   const texts = table.rows.filter((row) => textsIn(row).length > 0 && !personIn(table, row)).flatMap(textsIn);
-  return texts.length === 0 ? [] : [`Cells ignored, because their rows have no student: ${listOf(texts)}.`];
+  return listUnder("Cells ignored, because their rows have no student", listOf(texts));
 }
 
 function listedIn(table: Table, row: Row, times: RosterTimes): RosterRow[] {

@@ -1,5 +1,4 @@
 /** The third stage of grading a class: decides which submissions take which tests. */
-import { shownLine } from "../../base/text/shown";
 import { nearest, UsageError } from "../../base/usage-error";
 import type { Choices } from "../options";
 import { ClassList } from "../folder/class-list";
@@ -27,7 +26,7 @@ export interface ClassPlan extends PlanStageOptions {
 export function planOf(ledger: Ledger, { tests, shard, again }: PlanStageOptions, listener: Listener): ClassPlan {
   const list = classListOf(ledger);
   const only = again.only?.flatMap((name) => submissionsNamed(name, list, shardOf(ledger.submissions, shard)));
-  for (const caution of again.only?.flatMap((name) => list.cautionFor(name)) ?? []) listener.note(shownLine(caution));
+  for (const caution of again.only?.flatMap((name) => list.cautionFor(name)) ?? []) listener.note(caution);
   return { ledger, list, tests, shard, again: { ...again, only } };
 }
 

@@ -1,5 +1,4 @@
 /** The fourth stage of grading a class: copies the submissions and tests them. */
-import { line, shownLine } from "../../base/text/shown";
 import { testClass } from "../class/class-tests";
 import { withDialects } from "../class/dialects";
 import { noteEditions, noteOpenScope, noteOtherVersions, noteOwnReplicas } from "../class/language-notes";
@@ -49,11 +48,7 @@ export async function resultsOf(
   const provenance = provenanceOf(all, tests, graderKit(candidates), circumstances);
   const reasons = before === undefined ? [] : reasonsToRegrade(before, provenance, again);
   if (reasons.length > 0)
-    tellSummary(
-      line`Replacing grades in ${shownLine(options.out)}, with a backup of the old ones. Reasons:`,
-      reasons,
-      listener,
-    );
+    tellSummary(`Replacing grades in ${options.out}, with a backup of the old ones. Reasons:`, reasons, listener);
   noteEditions(
     all,
     tests.labs.map(({ lab }) => lab),

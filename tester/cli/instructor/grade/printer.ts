@@ -10,8 +10,8 @@ import { say, sayAside } from "../../say";
 
 /** Shows progress as a bar on a terminal, and otherwise as one line per lab part. */
 export const printer: Listener = {
-  result: (text) => say(fittedTo(process.stdout, text)),
-  note: (text) => sayAside(fittedTo(process.stderr, text)),
+  result: (text) => say(fittedTo(process.stdout, shownLine(text))),
+  note: (text) => sayAside(fittedTo(process.stderr, shownLine(text))),
   progress: (what) => progressOn(process.stderr, what),
   graded: (unit, done, total) => {
     if (!process.stderr.isTTY) sayAside(line`${done}/${total} ${lineOf(unit)}`);

@@ -16,6 +16,7 @@ import {
   type Row,
   type TableSheet,
 } from "./sheet";
+import { listUnder } from "../../listener";
 
 /** The text of a CSV file, or the sheets of a workbook. */
 export type TableSource = string | readonly TableSheet[];
@@ -184,11 +185,9 @@ export class Table {
     const sheets = this.otherSheets.map(({ name = "" }) => name);
     return [
       `Columns used${sheet}: ${listOf(taken.map(nameOf))}.`,
-      ...(ignored.length === 0 ? [] : [`Columns ignored: ${listOf(ignored.map(nameOf))}.`]),
-      ...(skipped.length === 0 ? [] : [`Rows skipped: ${listOf(skipped)}.`]),
-      ...(sheets.length === 0
-        ? []
-        : [`Sheets ignored, because they have no column "name", "id" or "login": ${listOf(sheets)}.`]),
+      ...listUnder("Columns ignored", listOf(ignored.map(nameOf))),
+      ...listUnder("Rows skipped", listOf(skipped)),
+      ...listUnder('Sheets ignored, because they have no column "name", "id" or "login"', listOf(sheets)),
     ];
   }
 
