@@ -1,21 +1,15 @@
 import { few } from "../base/text/few";
 import { versionsIn } from "./execute/grader-kit";
 import { byEntry } from "./intake/ledger";
-import { differenceBetween, type Provenance } from "./provenance";
-import { type GradesFile, type Grade } from "./result";
+import { differenceBetween } from "./provenance";
+import type { GradesFile, Grade } from "./result";
 import { studentKey, type Student } from "./student";
 
 /** The grades of one shard. Its `absent` list covers the whole class, not just the shard. */
 export type Share = Omit<GradesFile, "format"> & { folder: string };
 
 /** Several shards, combined into one class. */
-export interface Merged {
-  /** Sorted by name. */
-  grades: Grade[];
-  /** Absent if the shards have no provenance data. */
-  provenance?: Provenance | undefined;
-  absent: Student[] | undefined;
-  ledger?: GradesFile["ledger"];
+export interface Merged extends Omit<GradesFile, "format"> {
   /**
    * The submissions that no shard has graded. Empty without provenance data, which holds the only list of the whole
    * class.
@@ -45,7 +39,7 @@ export function mergeGrades(shares: readonly Share[]): Merged | { conflict: stri
   }
   const { shard, ...provenance } = first.provenance;
   const missing = provenance.submissions.map(({ name }) => name).filter((name) => !known.has(name));
-  return { grades, provenance, absent, missing, ledger: ledgerIn(shares) };
+  return { provenance, grades, absent, ledger: ledgerIn(shares), missing };
 }
 
 /** Every shard lists the whole download, but an entry may be settled only in the shard that grades it. */

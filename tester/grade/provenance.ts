@@ -103,7 +103,14 @@ function labOf(plan: LabPlan): Provenance["labs"][number] {
  * Returns a phrase for the first difference between two gradings, or undefined if their options and submissions match.
  */
 export function differenceBetween(one: Provenance, other: Provenance): string | undefined {
-  return waysToDiffer(one, other).at(0) ?? differenceOfClass(one.submissions, other.submissions);
+  const { added, changed, moved, gone } = compareClasses(one.submissions, other.submissions);
+  return [
+    ...waysToDiffer(one, other),
+    ...added.map((name) => `a class that also includes ${name}`),
+    ...changed.map((name) => `different files for ${name}`),
+    ...moved.map((name) => `a different dialect for ${name}`),
+    ...gone.map((name) => `a class without ${name}`),
+  ].at(0);
 }
 
 /** Returns a phrase for each difference in how two gradings were made. It ignores their submissions. */
@@ -165,15 +172,17 @@ function hashOfSettings(settings: unknown): string {
   return settings === undefined ? "none" : sha256([JSON.stringify(settings)]).slice(0, 12);
 }
 
-function differenceOfClass(one: Provenance["submissions"], other: Provenance["submissions"]): string | undefined {
-  const known = new Map(one.map((each) => [each.name, each]));
-  const added = other.find(({ name }) => !known.has(name));
-  const changed = other.find(({ name, hash }) => known.has(name) && known.get(name)!.hash !== hash);
-  const moved = other.find(({ name, dialect }) => known.has(name) && known.get(name)!.dialect !== dialect);
-  if (added !== undefined) return `a class that also includes ${added.name}`;
-  if (changed !== undefined) return `different files for ${changed.name}`;
-  if (moved !== undefined) return `a different dialect for ${moved.name}`;
-  const names = new Set(other.map(({ name }) => name));
-  const gone = one.find(({ name }) => !names.has(name));
-  return gone && `a class without ${gone.name}`;
+type Listed = Provenance["submissions"];
+
+/** Returns the names of the submissions in which a class differs from an earlier one. */
+export function compareClasses(before: Listed, now: Listed): Record<"added" | "changed" | "moved" | "gone", string[]> {
+  const [was, is] = [before, now].map((all) => new Map(all.map((each) => [each.name, each])));
+  const differing = (field: "hash" | "dialect"): string[] =>
+    [...is.keys()].filter((name) => was.has(name) && was.get(name)![field] !== is.get(name)![field]);
+  return {
+    added: [...is.keys()].filter((name) => !was.has(name)),
+    changed: differing("hash"),
+    moved: differing("dialect"),
+    gone: [...was.keys()].filter((name) => !is.has(name)),
+  };
 }

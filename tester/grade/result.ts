@@ -181,11 +181,8 @@ function objectionToLab({ status, points, earned, cap = points, deductions, test
 
 const labSchema = plainLabSchema.superRefine((lab, context) => addIssue(objectionToLab(lab), context));
 
-function addIssue(
-  message: string | undefined,
-  context: { addIssue(issue: { code: "custom"; message: string }): void },
-): void {
-  if (message !== undefined) context.addIssue({ code: "custom", message });
+function addIssue(message: string | undefined, context: z.RefinementCtx): void {
+  if (message !== undefined) context.addIssue(message);
 }
 
 /** Returns the first validation error, with the path of the field. */
@@ -267,8 +264,26 @@ export type GradesFile = z.infer<typeof gradesFileSchema>;
 
 /** Returns whether the submission has a grade. It has none after a fault, or if a test with points has no verdict. */
 export function isGraded({ labs }: Pick<Grade, "labs">): boolean {
-  const isKnown = ({ verdict, points }: TestGrade): boolean => verdict !== "unknown" || points === 0;
-  return labs.every(({ status, tests }) => status !== "fault" && tests.every(isKnown));
+  return labs.every(isLabGraded);
+}
+
+export function isLabGraded({ status, tests }: LabGrade): boolean {
+  return status !== "fault" && !tests.some(isAwaited);
+}
+
+/** Whether the grade waits for this test. It has then lost nothing yet. */
+export function isAwaited({ verdict, points }: TestGrade): boolean {
+  return verdict === "unknown" && points > 0;
+}
+
+/** Returns the tests of all lab parts. */
+export function testsOf({ labs }: Pick<Grade, "labs">): TestGrade[] {
+  return labs.flatMap(({ tests }) => tests);
+}
+
+/** Whether one of the submission's students also has another submission. */
+export function hasRival({ students = [] }: Pick<Grade, "students">): boolean {
+  return students.some(({ submissions }) => submissions !== undefined);
 }
 
 /**
@@ -301,6 +316,6 @@ export function noGradeWords(grade: Pick<Grade, "labs">): "no grade" | "no grade
 
 export function exitCodeOf(grades: readonly Grade[]): number {
   const hasFault = grades.some(({ labs }) => labs.some(({ status, isOpen }) => status === "fault" && !isOpen));
-  const hasDouble = grades.some(({ students = [] }) => students.some(({ submissions }) => submissions !== undefined));
-  return hasFault ? EXIT.testerError : !grades.every(isGraded) || hasDouble ? EXIT.unknown : EXIT.pass;
+
+  return hasFault ? EXIT.testerError : !grades.every(isGraded) || grades.some(hasRival) ? EXIT.unknown : EXIT.pass;
 }

@@ -1,7 +1,7 @@
 /** The score sheet of a stored grade, and its sum in words. */
 import { capDeductions, type Deduction } from "../score/part-score";
 import { scoreSheet, type PartResult, type PartSheet, type Sheet } from "../score/sheet";
-import { isGraded, isUnsettled, noGradeWords, type Grade, type LabGrade, type TestGrade } from "./result";
+import { isUnsettled, noGradeWords, type Grade, type LabGrade, type TestGrade, isLabGraded } from "./result";
 import { type Lateness, latenessInWords } from "../score/corrections";
 import { LAB_POINTS } from "../score/rules";
 
@@ -34,7 +34,7 @@ export function sheetOf(grade: Counted): GradeSheet {
 /** Grades of versions up to 0.5 record no bound for a lab part with an unknown test. */
 function partOf(lab: LabGrade): PartResult<TestGrade> {
   const { lab: name, tests, points, earned, atLeast } = lab;
-  const isMissing = atLeast === undefined && !isGraded({ labs: [lab] });
+  const isMissing = atLeast === undefined && !isLabGraded(lab);
   return {
     lab: name,
     tests,

@@ -30,7 +30,7 @@ import { LoadedProgram } from "../engine/realm/realm";
 import { exportsOfSource } from "../grade/course-code";
 import { adjustmentsFileIn, adjustmentsFrom } from "../grade/folder/tables";
 import { pastOf } from "../grade/folder/graded-folder";
-import { classListIn } from "../grade/folder/graded-names";
+import { classListOf } from "../grade/folder/class-list";
 import { memoryText } from "../grade/folder/memory-file";
 import { latenessOf } from "../grade/time/deadline";
 import { lateRuleFrom } from "../grade/rules";
@@ -134,9 +134,9 @@ test("a graded folder from version 0.3 keeps its options, outputs, late days and
   const lateness = [ada, bob].map((student) => latenessOf({ ...student, isLate: false }, late));
   expect(lateness).toEqual([{ days: 1, percent: 10 }, undefined]);
   expect(before!.grades.map((grade) => grade.lateness)).toEqual(lateness);
-  expect([...adjustmentsFrom(adjustmentsFileIn(out, {}, noListener), classListIn(out), noListener).keys()]).toEqual([
-    "bob",
-  ]);
+  expect([
+    ...adjustmentsFrom(adjustmentsFileIn(out, {}, noListener), classListOf(gradesFileIn(out)), noListener).keys(),
+  ]).toEqual(["bob"]);
   expect(new GradeJournal(join(out, "journal.jsonl")).all()).toHaveLength(2);
 });
 
@@ -184,9 +184,9 @@ describe("version 0.4", () => {
     });
     expect(before!.grades.map((grade) => sheetOf(grade).earned)).toEqual([1.8, 2]);
     expect(new GradeJournal(join(out, "journal.jsonl")).all()).toMatchObject(units);
-    expect([...adjustmentsFrom(adjustmentsFileIn(out, {}, noListener), classListIn(out), noListener).keys()]).toEqual([
-      "bob",
-    ]);
+    expect([
+      ...adjustmentsFrom(adjustmentsFileIn(out, {}, noListener), classListOf(gradesFileIn(out)), noListener).keys(),
+    ]).toEqual(["bob"]);
   });
 
   test("merged shards keep their grades", () => {

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, statSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { kitRoot } from "../../base/kit-root";
 import { counted } from "../../base/text/counted";
 import { classroom50Files } from "../../build/classroom50/bundle";
@@ -25,6 +25,7 @@ import { printer } from "./grade/printer";
 import { checkTimeout, PLATFORMS, ruleArguments, type Platform } from "./bundle-rules";
 import { noteOlderDefaults, tellList } from "../../grade/listener";
 import { currentCourse } from "../../course/course";
+import { isFile } from "../../grade/folder/files";
 
 /** The raw command-line options of `raftlab bundle`. */
 type BundleAsked = ChoiceTexts & Others;
@@ -47,16 +48,17 @@ export async function bundle(platform: string, zip: string, asked: BundleAsked):
   throw new UsageError(`There is no bundle for "${platform}". Use gradescope, classroom50 or prairielearn.`);
 }
 
-function checkNoCompilers(options: BundleFlags): void {
+/** Plans a bundle that is an image with its own compilers, and can carry no secret. @throws UsageError */
+function planImage(options: BundleFlags, refusal: (option: string) => string): GradingPlan {
+  const secret = (["salt", "replica"] as const).find((name) => options[name] !== undefined);
+  if (secret !== undefined) throw new UsageError(refusal(secret));
   for (const { id, name } of LANGUAGES)
     if (options[id] !== undefined) throw new UsageError(`--${id} is for Gradescope. This image already has ${name}.`);
+  return planFrom(options, printer);
 }
 
 async function forPrairieLearn(zip: string, options: BundleFlags): Promise<number> {
-  const secret = (["salt", "replica"] as const).find((name) => options[name] !== undefined);
-  if (secret !== undefined) throw new UsageError(`Only the bundle for Gradescope takes --${secret}.`);
-  checkNoCompilers(options);
-  const plan = planFrom(options, printer);
+  const plan = planImage(options, (secret) => `Only the bundle for Gradescope takes --${secret}.`);
   const labs = plan.labs.map(({ lab }) => lab);
   const args = [
     ...graderArgs(options, plan, PLATFORMS.prairielearn),
@@ -77,7 +79,7 @@ function tellUnsalted(): void {
 }
 
 function writeBundle(zip: string, bytes: Uint8Array): void {
-  const dropped = existsSync(zip) && statSync(zip).isFile() ? droppedOptions(readFileSync(zip), bytes) : [];
+  const dropped = isFile(zip) ? droppedOptions(readFileSync(zip), bytes) : [];
   writeWhole(zip, bytes);
   tellList(
     printer.note,
@@ -87,10 +89,7 @@ function writeBundle(zip: string, bytes: Uint8Array): void {
 }
 
 async function forClassroom50(zip: string, options: BundleFlags): Promise<number> {
-  const secret = (["salt", "replica"] as const).find((name) => options[name] !== undefined);
-  if (secret !== undefined) throw new UsageError(`The image for Classroom 50 is public, so you can't use --${secret}.`);
-  checkNoCompilers(options);
-  const plan = planFrom(options, printer);
+  const plan = planImage(options, (secret) => `The image for Classroom 50 is public, so you can't use --${secret}.`);
   const labs = plan.labs.map(({ lab }) => lab);
   const hidden = plan.labs.flatMap(({ tests }) => tests.filter(({ isHidden }) => isHidden)).length;
   const open = hidden > 0 ? { ...options, labs: plan.labs.flatMap(openNamesIn) } : options;

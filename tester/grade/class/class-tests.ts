@@ -8,7 +8,7 @@ import type { Candidate } from "../candidate/candidate";
 import { graderKit } from "../execute/grader-kit";
 import { GradeJournal } from "../execute/journal";
 import { planFor, type GradingPlan } from "../plan";
-import { isGraded, type Grade, type LabGrade } from "../result";
+import { type Grade, type LabGrade, isLabGraded } from "../result";
 import { sampleOf, verify } from "../execute/verification";
 import { labNames } from "../../course/registry";
 import { executorFor, type ExecutorContext } from "./executor";
@@ -79,7 +79,7 @@ function meansFrom(
  * retried.
  */
 function isWantedAgain(name: string, lab: LabGrade, { force = false, failed = false, only }: RegradeOptions): boolean {
-  if (!isGraded({ labs: [lab] })) return true;
+  if (!isLabGraded(lab)) return true;
   if (only !== undefined && !only.includes(name)) return false;
   return force || (failed ? lab.earned < lab.points : only !== undefined);
 }

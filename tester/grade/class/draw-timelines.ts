@@ -9,7 +9,6 @@ import { pageParts } from "../../report/page-parts";
 import { type Listener, tellLines } from "../listener";
 import pLimit from "p-limit";
 import { DEFAULT_IMPL } from "../../report/run-commands";
-import type { PageParts } from "../../report/markup";
 import { pageOfRun } from "../../report/timeline/run-page";
 import { compileIn } from "../../run/gate/compile-in-child";
 import { KitFault } from "../../base/fault";
@@ -25,20 +24,20 @@ import { BANNER } from "../pages/markup";
 import { writeWholeFile } from "../../base/whole-file";
 import { withRunReport } from "../../explain/index";
 
-export async function drawTimelines(
-  wanted: readonly WantedTimeline[],
-  {
-    out,
-    listener,
-    ...context
-  }: { out: string; listener: Listener } & Pick<TimelineContext, "atOnce" | "confinement" | "signal">,
-): Promise<number> {
+/** Draws the missing timelines. Each run is repeated under the same conditions, and must fail in the same way. */
+export async function drawTimelines(wanted: readonly WantedTimeline[], context: TimelineContext): Promise<number> {
+  const { out, listener, signal } = context;
   const missing = missingTimelines(wanted, out);
   const progress = listener.progress("timelines");
+  const limit = pLimit(context.atOnce);
   let count = 0;
-  const done = (): void => progress.update(++count, missing.length);
-  const parts = pageParts("timeline-page");
-  const missed = await makeTimelines(missing, { ...context, folder: out, parts, done });
+  const draw = async (timeline: WantedTimeline) => {
+    if (signal.aborted) return [];
+    const made = await makeTimeline(timeline, context);
+    progress.update(++count, missing.length);
+    return made === "made" || signal.aborted ? [] : [{ wanted: timeline, ...made }];
+  };
+  const missed = (await Promise.all(missing.map((each) => limit(draw, each)))).flat();
   progress.clear();
   const made = wanted.length - missingTimelines(wanted, out).length;
   const drawn = wanted.filter(({ file }) => existsSync(join(out, file))).length;
@@ -64,51 +63,22 @@ function summary(drawn: number, wanted: readonly WantedTimeline[], out: string):
   return `${drawn} of ${counted(wanted.length, "timeline")} drawn, ${size} MB: ${join(out, "report.html")}`;
 }
 
-export interface TimelineContext {
+interface TimelineContext {
   /** The folder with the grades and the copies of the submissions. */
-  folder: string;
+  out: string;
   atOnce: number;
   confinement: Confinement;
-  parts: PageParts;
   signal: AbortSignal;
-  done(): void;
+  listener: Listener;
 }
 
-export interface MissedTimeline {
-  wanted: WantedTimeline;
-  /** The machine error, as a sentence. Absent if the problem was that the failure didn't reproduce. */
-  fault?: string;
-}
-
-/**
- * Draws timelines. Each run is repeated under the same conditions, and must fail in the same way.
- *
- * @returns the timelines that couldn't be drawn, not counting canceled ones
- */
-export async function makeTimelines(
-  all: readonly WantedTimeline[],
-  context: TimelineContext,
-): Promise<MissedTimeline[]> {
-  const limit = pLimit(context.atOnce);
-  const missed = await Promise.all(
-    all.map((wanted) =>
-      limit(async () => {
-        if (context.signal.aborted) return [];
-        const made = await makeTimeline(wanted, context);
-        context.done();
-        return made === "made" || context.signal.aborted ? [] : [{ wanted, ...made }];
-      }),
-    ),
-  );
-  return missed.flat();
-}
-
+/** Returns the machine's error, if that is why the timeline is missing. Otherwise the failure didn't reproduce. */
 async function makeTimeline(wanted: WantedTimeline, context: TimelineContext): Promise<"made" | { fault?: string }> {
   try {
     const page = await pageOf(wanted, context);
     if (page === undefined) return {};
     const file = page === "" ? codeFileFor(wanted.file) : wanted.file;
-    writeWholeFile(join(context.folder, file), `${page}${lastLine(wanted.key)}`);
+    writeWholeFile(join(context.out, file), `${page}${lastLine(wanted.key)}`);
     return "made";
   } catch (error) {
     const fault = error instanceof KitFault ? error.message : machineSentence(error);
@@ -119,11 +89,11 @@ async function makeTimeline(wanted: WantedTimeline, context: TimelineContext): P
 
 /** Returns "" if the trace is too large, and undefined if the run doesn't fail in the same way. */
 async function pageOf(wanted: WantedTimeline, context: TimelineContext): Promise<string | undefined> {
-  const { folder, confinement, signal, parts } = context;
+  const { out, confinement, signal } = context;
   const run = parseToken(wanted.token)!;
   const { title, points, failure } = wanted.test;
   const planned: PlannedScenario = { lab: wanted.lab, name: run.scenario, title, points };
-  const impl = join(folder, "submissions", folderName(wanted.submission));
+  const impl = join(out, "submissions", folderName(wanted.submission));
   const compiled = await compileIn(confinement.sandbox, impl, labPart(wanted.lab).role, {
     protocol: run.protocol ?? protocolOfLab(wanted.lab),
     checksum: wanted.hash,
@@ -148,6 +118,7 @@ async function pageOf(wanted: WantedTimeline, context: TimelineContext): Promise
   const [result] = scenarios;
   if (result?.shown?.violation?.what !== failure!.violation.what) return undefined;
   if ((result.trace?.length ?? Infinity) > GRADED_TRACE_MAX) return "";
+  const parts = pageParts("timeline-page");
   try {
     const explained = withRunReport(result);
     const code = codeLine(codeTextOf(explained));

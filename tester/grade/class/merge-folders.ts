@@ -4,7 +4,6 @@ import { realPath } from "../../base/real-path";
 import { adjusted } from "../folder/adjustments-file";
 import { choicesIn } from "../options";
 import type { RememberedOptions } from "../folder/memory-file";
-import { ClassList } from "../folder/class-list";
 import { gatherSubmissions, gatherTimelines, ungradedIn } from "../folder/gather-shards";
 import { graderKit } from "../execute/grader-kit";
 import { mergeGrades, namesOf, type Merged } from "../merge";
@@ -17,13 +16,15 @@ import { markOutdated, tellOutdated } from "../folder/resubmissions";
 import { AssignmentCheck, partsIn } from "../folder/one-assignment";
 import { HeldFolder, makeOut, pastOf } from "../folder/graded-folder";
 import { gradesFileIn, hasGrades, tellGrades } from "../folder/grades-file";
-import { isFile, JOURNAL_FILE } from "../folder/outputs";
+import { isFile } from "../folder/files";
+import { JOURNAL_FILE } from "../folder/outputs";
 import { Publication, type WantedOutputs } from "./publication";
 import { UsageError } from "../../base/usage-error";
 import { noListener, type Listener, tellList } from "../listener";
 import { GradeJournal } from "../execute/journal";
-import type { Grade } from "../result";
+import { type Grade, testsOf } from "../result";
 import { joinLists } from "../folder/saved-options";
+import { classListOf } from "../folder/class-list";
 
 export interface MergeOptions {
   showHiddenRuns?: boolean;
@@ -37,22 +38,22 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
   const found = merged(folders, options, listener);
   if (folders.some((folder) => realPath(folder) === realPath(out)))
     throw new UsageError(`--out ${out} is one of the folders to merge. Choose a different output folder.`);
-  const { provenance, absent, ledger } = found;
+  const { missing, ...stored } = found;
   const shards = folders.filter(hasGrades).map((folder) => ({ folder, ...pastOf(folder, listener) }));
-  const list = classListOf(found);
+  const list = classListOf(found, missing);
   const fromShards = adjustmentsOfShards(shards, list, listener);
   const past = pastOf(out, noListener);
   const check = new AssignmentCheck(out, past, partsIn(found));
   const { adjustments, memory } = adjustmentsIn({ out, memory: memoryOf(shards), fromShards }, list, check, listener);
-  const file = { provenance, grades: adjusted(found.grades, adjustments), absent, ledger };
+  const file = { ...stored, grades: adjusted(found.grades, adjustments) };
   const graded = withHandGrades(markOutdated({ format: "raftlab/grades/1", ...file }, [past.before, found]));
   const { grades } = graded;
   // Identify the timelines by the kit that graded the shards, because `merge` may be running a different version.
   const timelines = (["all", "none"] as const).flatMap((choice) =>
-    wantedTimelines(grades, provenance?.kit ?? graderKit(), { choice, showHidden }),
+    wantedTimelines(grades, found.provenance?.kit ?? graderKit(), { choice, showHidden }),
   );
   const wanted = wantedBy(memory, grades, options, listener);
-  const names = [...grades.map(({ submission }) => submission), ...found.missing];
+  const names = [...grades.map(({ submission }) => submission), ...missing];
   const named = new Confirmed("--match", memory.choices.match).addedTo(names.map((name) => ({ name })));
   makeOut(out);
   const held = new HeldFolder(out, listener);
@@ -72,11 +73,6 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
   } finally {
     held.release();
   }
-}
-
-function classListOf({ grades, missing, absent }: Merged): ClassList {
-  const graded = grades.map(({ submission, students = [] }) => ({ submission, students }));
-  return new ClassList([...graded, ...missing.map((submission) => ({ submission, students: [] }))], absent);
 }
 
 /** The merged folder remembers the first shard's options, and the matches of all shards. */
@@ -101,7 +97,7 @@ function wantedBy(
     listener.note(`${options.gradebook} doesn't exist, so no gradebook is filled in.`);
     delete options.gradebook;
   }
-  const hasHiddenTests = grades.some(({ labs }) => labs.some(({ tests }) => tests.some(({ hidden }) => hidden)));
+  const hasHiddenTests = grades.flatMap(testsOf).some(({ hidden }) => hidden);
   return {
     options,
     memory,

@@ -12,7 +12,7 @@ import { LEDGER_FILE, ledgerCsv } from "../intake/ledger";
 import { waysToDiffer } from "../provenance";
 import { withoutNames } from "../pages/anonymous";
 import { reportFiles } from "../pages/reports";
-import type { GradesFile } from "../result";
+import { type GradesFile, testsOf } from "../result";
 import { removeOtherTimelines, type WantedTimeline } from "../pages/timelines";
 import { few } from "../../base/text/few";
 import { jsonFile } from "../../base/text/json";
@@ -104,9 +104,7 @@ export class Publication {
   /** Reports missed goals, and where the optional outputs are. */
   tell(): void {
     const { out, anonymous, format: formats = [] } = this.options;
-    const missed = this.graded.grades.filter(({ labs }) =>
-      labs.some(({ tests }) => tests.some((each) => each.notExercised)),
-    );
+    const missed = this.graded.grades.filter((grade) => testsOf(grade).some((each) => each.notExercised));
     if (missed.length > 0)
       this.listener.note(
         `Some situations weren't exercised in ${counted(missed.length, "submission")}. See the report.`,

@@ -3,7 +3,7 @@ import { sha256 } from "../../base/platform/sha256";
 import pLimit from "p-limit";
 import type { GradeJournal } from "./journal";
 import { failedNeeds, planFor, planHash, type LabPlan, type GradingPlan, shareOfPrerequisite } from "../plan";
-import { isGraded, type Grade, type LabGrade, type Unit } from "../result";
+import { type Grade, type LabGrade, type Unit, isLabGraded } from "../result";
 import { faultGrade, ungraded, unsupportedGrade, withoutGrade } from "./unit";
 import type { ByLanguage } from "../../submission/languages";
 import type { Candidate } from "../candidate/candidate";
@@ -180,7 +180,7 @@ class GradingState {
     const again = await this.context.execute(this.candidate, failing, key, []);
     if (again === undefined) return undefined;
     // If the rerun has no verdict, keep the old messages. The next command will retry.
-    if (!isGraded({ labs: [again.result] })) return known;
+    if (!isLabGraded(again.result)) return known;
     return journal.add({ ...known, explanations: kit.explanations, result: withMessages(known.result, again.result) });
   }
 }

@@ -5,7 +5,7 @@
 import type { Program } from "../../engine/realm/program";
 import { compiledHash } from "../../run/gate/compiled-hash";
 import type { LabPlan } from "../plan";
-import { isGraded, type Unit, type LabGrade, type TestGrade } from "../result";
+import { type Unit, type LabGrade, type TestGrade, isLabGraded } from "../result";
 import { faultGrade, gradeSoFar, type UnitRun } from "./unit";
 import { parseToken } from "../../course/token";
 
@@ -27,7 +27,7 @@ export interface EarlierResult extends KeptUnit {
  * result.
  */
 export function programOf({ result, controlReason, logsLines }: UnitRun, program: Program): Unit["program"] {
-  const isFinal = controlReason === undefined && isGraded({ labs: [result] });
+  const isFinal = controlReason === undefined && isLabGraded(result);
   return isFinal ? { compiled: compiledHash(program), sources: program.hash, logsLines } : undefined;
 }
 

@@ -14,7 +14,7 @@ import { withFirstTraces } from "./first-traces";
 import { FURTHER_TRACE_MAX } from "../../run/limits";
 import { scheduleOf, type LabPlan, type PlannedTest } from "../plan";
 import { afterRepetition, plannedSample, repeatSome, type Repetition } from "./repetition";
-import type { LabGrade, TestGrade } from "../result";
+import { type LabGrade, type TestGrade, type Unit, isAwaited } from "../result";
 import { outOfTime, testGrade } from "./test-grade";
 import type { WaitingChildren } from "./waiting-children";
 import type { Candidate } from "../candidate/candidate";
@@ -42,7 +42,7 @@ export interface UnitConditions {
 
 export interface UnitRun {
   result: LabGrade;
-  cost: { cpuMs: number; wallMs: number; attempts: number };
+  cost: Unit["cost"];
   /** Set if the machine may have caused lost points. The result then counts only after a control run has passed. */
   controlReason?: ControlReason | undefined;
   /** True if a passing run printed a file name and line number, so that its trace depends on the source's layout. */
@@ -178,7 +178,7 @@ export function gradeSoFar(plan: LabPlan, ended: readonly TestGrade[]): LabGrade
 /** Returns the result of a lab part whose tests have run. */
 export function scoredLab(lab: string, tests: TestGrade[], rules: PartRules): LabGrade {
   // A missing run may fail, and the scale then gives spare seeds to the other tests.
-  const isOpen = tests.some(({ verdict, points }) => verdict === "unknown" && points > 0);
+  const isOpen = tests.some(isAwaited);
   const scores = tests.map((test): NamedTestScore => {
     if (test.verdict === "unknown") return { ...test, lacks: "runs" };
     return isOpen && test.seedsMax !== undefined ? { ...test, lacks: "spare seeds" } : test;

@@ -3,6 +3,7 @@ import { groupBy } from "../../base/group-by";
 import { Directory, type KnownStudent } from "../roster/match/directory";
 import { fullLabelOf } from "../roster/match/match";
 import { handleOf } from "../roster/match/spellings";
+import type { GradesFile, Grade } from "../result";
 
 export interface ClassEntry {
   submission: string;
@@ -85,4 +86,14 @@ export class ClassList {
     if (alike.length === 1) return { entries: alike, isByStudent: false };
     return { objection: "matches no submission and no student on the roster", isUnknown: true };
   }
+}
+
+/** @param ungraded further submissions, whose students are unknown */
+export function classListOf(
+  { grades, absent }: Pick<GradesFile, "grades" | "absent">,
+  ungraded: readonly string[] = [],
+): ClassList {
+  const all: Pick<Grade, "submission" | "students">[] = [...grades, ...ungraded.map((submission) => ({ submission }))];
+  const entries = all.map(({ submission, students = [] }) => ({ submission, students }));
+  return new ClassList(entries, absent);
 }

@@ -7,6 +7,7 @@ import { TIMELINES, removeOtherTimelines, type WantedTimeline } from "../pages/t
 import { BANNER, PAGE_FOLDERS } from "../pages/markup";
 import type { Grade } from "../result";
 import { writeWholeFile } from "../../base/whole-file";
+import { namesIn } from "./files";
 
 export function gatherTimelines(
   shards: readonly string[],
@@ -19,10 +20,6 @@ export function gatherTimelines(
     else for (const pages of PAGE_FOLDERS) copyTimelines(join(shard, pages), join(out, pages));
   }
   if (provenance !== undefined) removeOtherTimelines(wanted, out);
-}
-
-function namesIn(folder: string): string[] {
-  return existsSync(folder) ? readdirSync(folder) : [];
 }
 
 /** Copies a file or a folder. It avoids `cpSync`, which garbles non-ASCII folder names on Windows in Node 22. */

@@ -1,5 +1,5 @@
 /** Opens a grades folder: loads the state from earlier commands, and takes the lock. */
-import { existsSync, statSync, lstatSync, readdirSync, readFileSync, renameSync, rmSync } from "node:fs";
+import { existsSync, lstatSync, readdirSync, readFileSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { type RememberedOptions, MEMORY_FILE, memoryIn, memoryText } from "./memory-file";
 import { inferredMemory } from "./inferred-memory";
@@ -21,6 +21,7 @@ import { gradesFileIn, hasGrades } from "./grades-file";
 import type { Listener } from "../listener";
 import { OptionError } from "../options";
 import { withFile } from "../../base/machine-error";
+import { isFolder } from "./files";
 
 export interface EarlierGrading {
   /** The previous grades. Absent if no grading has finished in the folder. */
@@ -60,7 +61,7 @@ function oldGradesIn(out: string, hasMemory: boolean, listener: Listener): Grade
 
 /** Creates the grades folder. @throws UsageError if the path is a file, or if the folder can't be created */
 export function makeOut(out: string): void {
-  if (existsSync(out) && !statSync(out).isDirectory())
+  if (existsSync(out) && !isFolder(out))
     throw new OptionError((nameOf) => `${nameOf("out")} ${out} is a file. Choose an empty or new folder.`);
   writeTyped(out, () => makeFolder(out));
 }

@@ -12,6 +12,7 @@ import {
   type Grade,
   type GradesFile,
   exitCodeOf,
+  testsOf,
 } from "../result";
 import { MachineFault } from "../../base/fault";
 import { parseStored } from "../../base/text/stored";
@@ -55,7 +56,7 @@ function whyUngraded(grade: Grade): string {
   const open = whyOpen(grade);
   if (open !== undefined) return `${name} has no grade yet. ${open}`;
   const labs = unsupportedLabs(grade).join(", ");
-  const reason = grade.labs.flatMap(({ tests }) => tests).find(({ verdict }) => verdict === "unknown")?.reason;
+  const reason = testsOf(grade).find(({ verdict }) => verdict === "unknown")?.reason;
   if (labs === "" && reason !== undefined)
     return `${name} has no grade yet. Run the same command again once this is resolved: ${reason}`;
   if (labs === "") return `${name} has no grade yet. Run the same command again to retry.`;

@@ -7,7 +7,7 @@ import { FORMAT_NAMES } from "../formats/formats";
 import { failedOnHiddenSeed } from "../hidden";
 import { failedNeeds, type GradingPlan } from "../plan";
 import type { Provenance } from "../provenance";
-import type { Grade, GradesFile, TestGrade } from "../result";
+import { type Grade, type GradesFile, type TestGrade, testsOf } from "../result";
 import { withValues, choicesIn, type Choices, namesWith } from "../options";
 import { SOME_SALT, type RememberedOptions } from "./memory-file";
 import { LAB_POINTS } from "../../score/rules";
@@ -17,7 +17,7 @@ export function inferredMemory(file: GradesFile, folder: string, outputs: readon
   const { grades, provenance, absent } = file;
   const isHunt = provenance?.hunt !== undefined;
   const hasRoster = absent !== undefined || grades.some(({ students }) => students !== undefined);
-  const tests = testsIn(grades);
+  const tests = grades.flatMap(testsOf);
   const choices = choicesIn({
     labs: isHunt ? undefined : labsOf(grades),
     // A hunt's grade merges all tests into one, so take the number of seeds per test from the provenance.
@@ -38,14 +38,10 @@ export function inferredMemory(file: GradesFile, folder: string, outputs: readon
 /** Returns the scoring options from the provenance, or infers them from the grades if there is none. */
 function scoringOf({ grades, provenance }: GradesFile): Choices {
   return choicesIn({
-    credit: provenance?.labs.at(0)?.credit ?? (testsIn(grades).some(showsPartialCredit) ? "fraction" : "all"),
+    credit: provenance?.labs.at(0)?.credit ?? (grades.flatMap(testsOf).some(showsPartialCredit) ? "fraction" : "all"),
     safetyCap: provenance?.labs.at(0)?.safetyCap ?? "none",
     runAll: (provenance?.runsAll ?? grades.some(ranDespiteFailedPart)) || undefined,
   });
-}
-
-function testsIn(grades: readonly Grade[]): TestGrade[] {
-  return grades.flatMap(({ labs }) => labs.flatMap(({ tests }) => tests));
 }
 
 /** Infers --labs. If a lab part is worth fewer points than usual, only some of its tests were selected. */
@@ -112,7 +108,7 @@ function outputChoices(folder: string, outputs: readonly string[]): Choices {
  * seeds.
  */
 export function areHiddenSeedsUnknown({ grades, provenance }: GradesFile): boolean {
-  const tests = testsIn(grades);
+  const tests = grades.flatMap(testsOf);
   return (
     provenance === undefined && tests.some(({ seedsPlanned }) => seedsPlanned > 1) && !tests.some(failedOnHiddenSeed)
   );
@@ -124,7 +120,8 @@ export function areHiddenSeedsUnknown({ grades, provenance }: GradesFile): boole
  */
 export function hasOtherHiddenSeeds({ grades }: GradesFile, plan: GradingPlan): boolean {
   const planned = plan.labs.flatMap(({ tests }) => tests);
-  const matches = testsIn(grades)
+  const matches = grades
+    .flatMap(testsOf)
     .filter(failedOnHiddenSeed)
     .flatMap(({ failure, seedsRun }) => {
       const run = parseToken(failure!.token);

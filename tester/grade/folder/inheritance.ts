@@ -6,13 +6,13 @@ import { noListener, type Listener } from "../listener";
 import type { GradesFile } from "../result";
 import { adjustmentsOf, areSame } from "./adjustments-file";
 import type { RememberedOptions } from "./memory-file";
-import { ClassList } from "./class-list";
 import type { EarlierGrading } from "./graded-folder";
 import { partsIn, partsInWords, partsOf } from "./one-assignment";
 import { withOrigins } from "./resubmissions";
 import type { MemoryAsked, FolderOptions } from "./saved-options";
 import { adjustmentsFileIn, adjustmentsFrom } from "./tables";
 import { choicesIn, namesWith } from "../options";
+import { classListOf } from "./class-list";
 
 /** Returns undefined if the command grades another assignment than `folder` has. */
 export function inheritedFrom(
@@ -47,20 +47,12 @@ export function inheritedFrom(
 }
 
 /** Whether the folder's grades have the adjustments that its table has now. */
-function isTableApplied(
-  folder: string,
-  { grades, absent }: GradesFile,
-  { choices, carried }: RememberedOptions,
-): boolean {
-  const list = new ClassList(
-    grades.map(({ submission, students = [] }) => ({ submission, students })),
-    absent,
-  );
+function isTableApplied(folder: string, before: GradesFile, { choices, carried }: RememberedOptions): boolean {
   try {
     const file = adjustmentsFileIn(folder, choices, noListener);
     if (file === undefined) return true;
-    const rows = adjustmentsFrom(file, list, noListener);
-    return grades.every(({ submission, adjustments }) =>
+    const rows = adjustmentsFrom(file, classListOf(before), noListener);
+    return before.grades.every(({ submission, adjustments }) =>
       areSame(adjustments, rows.get(submission) ?? carried?.get(submission)),
     );
   } catch (error) {

@@ -3,17 +3,7 @@
  * command removes only its own files, and can detect edits. In an older folder, their names identify them. Replaced
  * files are backed up in `earlier/N`.
  */
-import {
-  existsSync,
-  lstatSync,
-  readdirSync,
-  readFileSync,
-  rmdirSync,
-  rmSync,
-  copyFileSync,
-  renameSync,
-  statSync,
-} from "node:fs";
+import { existsSync, lstatSync, readdirSync, readFileSync, rmdirSync, rmSync, copyFileSync, renameSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import * as z from "zod";
 import { sha256 } from "../../base/platform/sha256";
@@ -26,6 +16,7 @@ import { folderName, olderFolderName } from "../candidate/folder-name";
 import { endingOf, FORMAT_NAMES } from "../formats/formats";
 import { PAGE_FOLDERS } from "../pages/markup";
 import type { GradesFile } from "../result";
+import { namesIn, isFile } from "./files";
 
 const EARLIER = "earlier";
 
@@ -56,7 +47,9 @@ export class Backup {
 
   private next(): string {
     const all = join(this.folder, EARLIER);
-    const numbers = (existsSync(all) ? readdirSync(all) : []).filter((name) => /^\d{1,9}$/.test(name)).map(Number);
+    const numbers = namesIn(all)
+      .filter((name) => /^\d{1,9}$/.test(name))
+      .map(Number);
     return join(all, String(Math.max(0, ...numbers) + 1));
   }
 }
@@ -179,27 +172,23 @@ function namesInJournal(file: string): string[] {
   return lines.flatMap((line) => lineSchema.safeParse(parsedJson(line)).data?.submission ?? []);
 }
 
-/** Returns whether the path is a regular file. A pipe doesn't count, because it can be read only once. */
-export function isFile(path: string): boolean {
-  return existsSync(path) && statSync(path).isFile();
-}
-
 /** Returns the files that have the location and the name of one of raftlab's outputs. */
 export function unlistedOutputs(folder: string, before: GradesFile | undefined, isOurs: IsOfSubmission): WrittenHashes {
   if (!existsSync(join(folder, GRADES_FILE))) return new Map();
-  const namesIn = (path: string): string[] =>
-    existsSync(join(folder, path)) && !isFile(join(folder, path)) ? readdirSync(join(folder, path)) : [];
+
   const pages = (top: string, isPage: IsOfSubmission): string[] => [
     `${top}report.html`,
     ...PAGE_FOLDERS.flatMap((reader) =>
-      namesIn(`${top}${reader}`)
+      namesIn(join(folder, top, reader))
         .filter(isPage)
         .map((name) => `${top}${reader}/${name}/index.html`),
     ),
   ];
   const formats = FORMAT_NAMES.flatMap((format) => {
     const ending = `.${endingOf(format)}`;
-    const stems = namesIn(format).flatMap((name) => (name.endsWith(ending) ? [name.slice(0, -ending.length)] : []));
+    const stems = namesIn(join(folder, format)).flatMap((name) =>
+      name.endsWith(ending) ? [name.slice(0, -ending.length)] : [],
+    );
     return stems.filter((stem) => stem === format || isOurs(stem)).map((stem) => `${format}/${stem}${ending}`);
   });
   // Grades without provenance data come from a version that used the gradebook's old file name.

@@ -1,6 +1,6 @@
 /** Explains why a command is about to replace a folder's grades. */
 import { few } from "../../base/text/few";
-import { waysChanged, type Provenance } from "../provenance";
+import { waysChanged, type Provenance, compareClasses } from "../provenance";
 import type { GradesFile } from "../result";
 import { groundOf } from "../execute/grader-kit";
 import { listUnder } from "../listener";
@@ -43,22 +43,15 @@ function hasSameGround(one: Provenance, other: Provenance): boolean {
 }
 
 function changesOfClass({ grades, provenance }: GradesFile, now: Provenance, { only }: RegradeOptions): string[] {
-  const old: Provenance["submissions"] =
+  const old =
     provenance?.submissions ??
     grades.map(({ submission, submissionHash }) => ({ name: submission, hash: submissionHash }));
-  const [was, is] = [old, now.submissions].map((all) => new Map(all.map((each) => [each.name, each])));
-  const both = [...is.keys()].filter((name) => was.has(name));
-  const differing = (field: "hash" | "dialect"): string[] =>
-    both.filter((name) => was.get(name)![field] !== is.get(name)![field]);
-  const [added, gone] = [
-    [...is.keys()].filter((name) => !was.has(name)),
-    [...was.keys()].filter((name) => !is.has(name)),
-  ];
-  const unasked = differing("hash").filter((name) => only?.includes(name) === false);
+  const { added, changed, moved, gone } = compareClasses(old, now.submissions);
+  const unasked = changed.filter((name) => only?.includes(name) === false);
   return [
-    ...listed("Changed files", differing("hash")),
+    ...listed("Changed files", changed),
     ...listed("Also regraded despite --only, because the old results are for other files", unasked),
-    ...listed("Changed dialect", differing("dialect")),
+    ...listed("Changed dialect", moved),
     ...listed("New in the class", added),
     ...listed("Removed from the class", gone),
   ];

@@ -23,7 +23,7 @@ import type { EarlierGrading } from "./graded-folder";
 import { withSettings, type Defaults, pinned } from "../rules";
 import { UsageError } from "../../base/usage-error";
 import type { Listener } from "../listener";
-import { isFile } from "./outputs";
+import { isFile } from "./files";
 
 /** The things that `--forget` can drop. */
 export type Forgettable = ChoiceName | "salt" | "adjustments";

@@ -1,7 +1,7 @@
 /**
  * Accounts for the tables in a graded folder: each one is an output, an input, the table of adjustments, or reported.
  */
-import { existsSync, readdirSync, statSync } from "node:fs";
+import { statSync } from "node:fs";
 import { join } from "node:path";
 import { realPath } from "../../base/real-path";
 import { counted } from "../../base/text/counted";
@@ -15,7 +15,8 @@ import { listOf, Table } from "../roster/table/table";
 import { ADJUSTMENTS_FILES, AdjustmentsTable, type Adjustments } from "./adjustments-file";
 import { type Choices, namesWith } from "../options";
 import type { ClassList } from "./class-list";
-import { CANVAS_FILE, GRADEBOOK_FILE, listedOutputs, isFile } from "./outputs";
+import { CANVAS_FILE, GRADEBOOK_FILE, listedOutputs } from "./outputs";
+import { isFile, namesIn } from "./files";
 
 const TABLE = /\.(csv|tsv|xls[xmb]?|f?ods|numbers|gsheet)(\.txt)?$|^adjustments?(\.txt)?$/i;
 /** Matches hidden files, and the lock file of an open workbook. */
@@ -58,7 +59,6 @@ export function adjustmentsFrom(file: string | undefined, list: ClassList, liste
 }
 
 function tablesIn(folder: string, choices: Choices): string[] {
-  if (!existsSync(folder) || !statSync(folder).isDirectory()) return [];
   const inputs = namesWith("file")
     .flatMap((name) => choices[name] ?? [])
     .filter(isFile)
@@ -67,7 +67,7 @@ function tablesIn(folder: string, choices: Choices): string[] {
   const isAccounted = (name: string): boolean =>
     outputs.has(name) ||
     (!ADJUSTMENTS_FILES.includes(name.toLowerCase()) && inputs.includes(realPath(join(folder, name))));
-  return readdirSync(folder)
+  return namesIn(folder)
     .filter((name) => TABLE.test(name) && !HIDDEN.test(name) && !isAccounted(name))
     .sort();
 }

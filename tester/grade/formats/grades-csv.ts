@@ -13,6 +13,7 @@ import {
   type Absent,
   type Grade,
   type LabGrade,
+  isLabGraded,
 } from "../result";
 import type { Student } from "../student";
 import { shortHash } from "../candidate/submission";
@@ -108,7 +109,7 @@ export function gradesCsv(grades: readonly Grade[], absent: readonly Absent[] = 
       isUnsettled(grade) ? "several submissions" : statusOf(grade),
       hasTotal(grade) ? String(earned) : "",
       points,
-      ...grade.labs.map((lab) => (isGraded({ labs: [lab] }) ? String(lab.earned) : "")),
+      ...grade.labs.map((lab) => (isLabGraded(lab) ? String(lab.earned) : "")),
       grade.labs.flatMap(lostIn).join(" "),
       grade.labs.flatMap(unknownIn).join(" "),
       reasonsIn(grade),

@@ -1,5 +1,4 @@
 /** Opens the folder of submissions that the user named. */
-import { existsSync, statSync } from "node:fs";
 import { archiveEnding, showName } from "../../submission/file-name";
 import { METADATA_FILE } from "./gradescope-export";
 import { isHousekeeping, listDownload, type Download } from "./download";
@@ -9,6 +8,7 @@ import { realPath } from "../../base/real-path";
 import { few } from "../../base/text/few";
 import { UsageError } from "../../base/usage-error";
 import { type Listener, tellList } from "../listener";
+import { isFile, isFolder } from "../folder/files";
 
 const NAMES_SHOWN = 5;
 
@@ -18,9 +18,9 @@ export function someNames(names: readonly string[]): string {
 
 /** @throws UsageError if the folder is missing, or if a platform's metadata is unreadable */
 export function openDownload(folder: string): Download {
-  if (archiveEnding(folder) !== undefined && existsSync(folder) && statSync(folder).isFile())
+  if (archiveEnding(folder) !== undefined && isFile(folder))
     throw new UsageError(`${folder} is an archive. Unpack it, and name the folder.`);
-  if (!existsSync(folder) || !statSync(folder).isDirectory())
+  if (!isFolder(folder))
     throw new UsageError(`There is no folder ${folder}. Name a folder that has a folder or a zip for each submission.`);
   return listDownload(realPath(folder));
 }

@@ -4,7 +4,7 @@ import { folderName } from "../candidate/folder-name";
 import { isGraded, type Grade, type TestGrade } from "../result";
 import { classPage, headlineOf } from "./class-page";
 import { type ClassData, columnsBy, rowsBy, failureRate } from "./class-data";
-import { clustersOf, lawsOf } from "./failure-clusters";
+import { clustersOf } from "./failure-clusters";
 import { distributionOf, medianOf } from "./distribution";
 import { classDataOf, columnsOf } from "./test-column";
 import { ODD_NAMES, sampleGrades } from "./class-grades.fixture";
@@ -78,7 +78,9 @@ describe("tests, laws and causes", () => {
   test("every failure is in one cluster, and in one law", () => {
     const failed = allTests(CLASS).filter(({ verdict }) => verdict === "fail").length;
     expect(clustersOf(CLASS).reduce((sum, { failures }) => sum + failures, 0)).toBe(failed);
-    expect(lawsOf(CLASS).reduce((sum, { failures }) => sum + failures, 0)).toBe(failed);
+    expect(clustersOf(CLASS, ({ violation }) => violation.title).reduce((sum, { failures }) => sum + failures, 0)).toBe(
+      failed,
+    );
   });
 
   test("a cluster lists each affected submission once, and shows the run of the highest-scoring one", () => {

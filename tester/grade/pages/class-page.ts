@@ -7,7 +7,7 @@ import { absentSection } from "./sections/absent-section";
 import { adjustmentsSection } from "./sections/adjustments-section";
 import { attentionSection } from "./sections/attention-section";
 import { causesSection } from "./sections/causes-section";
-import { clustersOf, lawsOf } from "./failure-clusters";
+import { clustersOf } from "./failure-clusters";
 import { goalsSection } from "./sections/goals-section";
 import { heatSection } from "./sections/heat-section";
 import { leftOutSection } from "./sections/left-out-section";
@@ -34,20 +34,8 @@ export interface ClassPageOptions extends PageParts {
   facts?: FolderFacts;
 }
 
-const SECTIONS = {
-  attention: "Attention",
-  points: "Points",
-  causes: "Mistakes",
-  tests: "Tests",
-  laws: "Laws",
-  goals: "Not exercised",
-  heat: "Heat map",
-  submissions: "Submissions",
-  "left-out": "Missing results",
-  absent: "No submission",
-  adjustments: "Adjustments",
-  next: "Next step",
-};
+/** A section without markup is left out. One without a label gets no link in the navigation. */
+type Listed = [id: string, label: string, markup: string];
 
 /**
  * Returns report.html, the instructor's overview. It shows who needs attention, how the points are distributed, what
@@ -62,44 +50,38 @@ export function classPage(
   const clusters = clustersOf(grades);
   const { title, sentences } = headlineOf(grades, absent.length);
   const named = isAnonymous ? [] : absent;
-  const histograms = pointsSection(grades);
-  const submissions = grades.length === 0 ? "" : submissionsSection(grades);
+  const points: Listed = ["points", "Points", pointsSection(grades)];
+  const submissions: Listed = ["submissions", "Submissions", grades.length === 0 ? "" : submissionsSection(grades)];
   // A small class gets no histograms, so the table of submissions moves up to take their place.
-  const [distribution, reference] = histograms === "" ? [submissions, ""] : [histograms, submissions];
-  const sections = [
-    grades.length === 0 ? "" : attentionSection(grades, named),
+  const [distribution, reference] = points[2] === "" ? [submissions, points] : [points, submissions];
+  const all: Listed[] = [
+    ["attention", "Attention", grades.length === 0 ? "" : attentionSection(grades, named)],
     distribution,
-    causesSection(clusters, { grades, implOf }),
-    testsSection(tests),
-    lawsSection(lawsOf(grades)),
-    heatSection(grades.length, tests),
-    goalsSection(grades),
+    ["causes", "Mistakes", causesSection(clusters, { grades, implOf })],
+    ["tests", "Tests", testsSection(tests)],
+    ["laws", "Laws", lawsSection(grades)],
+    ["heat", "Heat map", heatSection(grades.length, tests)],
+    ["goals", "Not exercised", goalsSection(grades)],
     reference,
-    leftOutSection(grades),
-    absentSection(named),
-    adjustmentsSection(grades),
+    ["left-out", "Missing results", leftOutSection(grades)],
+    ["absent", "No submission", absentSection(named)],
+    ["adjustments", "Adjustments", adjustmentsSection(grades)],
     // Students may see the anonymous report, and a program could leak a hidden seed through these statistics.
-    isAnonymous ? "" : thoroughnessSection(grades),
-    isAnonymous ? "" : nextSection(grades, facts),
+    ["thoroughness", "", isAnonymous ? "" : thoroughnessSection(grades)],
+    ["next", "Next step", isAnonymous ? "" : nextSection(grades, facts)],
   ];
-  const main = sections.filter((section) => section !== "").join("\n");
+  const sections = all.filter(([, , markup]) => markup !== "");
+  const links = sections.flatMap(([id, label]) => (label === "" ? [] : `<a href="#${id}">${label}</a>`));
+  const main = sections.map(([, , markup]) => markup).join("\n");
   const body = `${isAnonymous ? "" : `${BANNER}\n`}<header>
 <h1>${escape(title)}</h1>
 <p>${escape(sentences.join(" "))}</p>
-${navigation(main)}
+<nav aria-label="On this page">${links.join(" ")}</nav>
 </header>
 <main>
 ${main}
 </main>`;
   return documentOf({ title, style, script, body, data: displayed(classDataOf(grades, tests, clusters)) });
-}
-
-function navigation(main: string): string {
-  const placeOf = ([id]: [string, string]): number => main.indexOf(`<section id="${id}">`);
-  const links = Object.entries(SECTIONS)
-    .filter((each) => placeOf(each) >= 0)
-    .sort((a, b) => placeOf(a) - placeOf(b));
-  return `<nav aria-label="On this page">${links.map(([id, title]) => `<a href="#${id}">${title}</a>`).join(" ")}</nav>`;
 }
 
 /**

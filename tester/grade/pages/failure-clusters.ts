@@ -30,14 +30,6 @@ export interface FailureCluster {
   tests: TestCluster[];
 }
 
-export interface LawCount {
-  title: string;
-  source: string;
-  submissions: number;
-  failures: number;
-  tests: number;
-}
-
 interface FailedSubmissionTest {
   submission: number;
   /** The submission's total. */
@@ -68,8 +60,11 @@ function unique<T>(all: readonly T[]): T[] {
  * Groups the failures by cause, and then by test. Causes are sorted by number of submissions, then by number of
  * failures.
  */
-export function clustersOf(grades: readonly Grade[]): FailureCluster[] {
-  const clusters = [...groupBy(failuresOf(grades), ({ failure }) => failure.cause)].map(
+export function clustersOf(
+  grades: readonly Grade[],
+  causeOf = (failure: FailedSubmissionTest["failure"]) => failure.cause,
+): FailureCluster[] {
+  const clusters = [...groupBy(failuresOf(grades), ({ failure }) => causeOf(failure))].map(
     ([cause, own]): FailureCluster => ({
       cause,
       sources: unique(
@@ -95,17 +90,4 @@ function testCluster(own: readonly FailedSubmissionTest[]): TestCluster {
     submissions: own.map(({ submission }) => submission),
     example: { submission: best.submission, token: best.failure.token },
   };
-}
-
-/** Returns the broken laws, sorted by the number of submissions that broke them. */
-export function lawsOf(grades: readonly Grade[]): LawCount[] {
-  const byTitle = groupBy(failuresOf(grades), ({ failure }) => failure.violation.title);
-  const laws = [...byTitle].map(([title, own]): LawCount => ({
-    title,
-    source: own[0].failure.violation.source,
-    submissions: unique(own.map(({ submission }) => submission)).length,
-    failures: own.length,
-    tests: unique(own.map(({ lab, test }) => `${lab}/${test.scenario}`)).length,
-  }));
-  return laws.sort((a, b) => b.submissions - a.submissions || b.failures - a.failures);
 }

@@ -49,3 +49,13 @@ export function commandMarkup(command: string): string {
 export function replayMarkup(token: string, impl: string): string {
   return commandMarkup(replayCommand(token, impl));
 }
+
+/** @param parts markup */
+export function section(id: string, heading: string, ...parts: string[]): string {
+  return `<section id="${id}">\n<h2>${heading}</h2>\n${parts.join("\n")}\n</section>`;
+}
+
+/** Returns a text as markup that stands back. */
+export function faint(text: string): string {
+  return `<span class="faint">${escape(text)}</span>`;
+}

@@ -3,7 +3,7 @@
  * also carries the code that a replay shows to the submission's page. Without timelines, a file with only the code
  * takes its place.
  */
-import { existsSync, readdirSync, rmSync, statSync } from "node:fs";
+import { rmSync } from "node:fs";
 import { basename, join } from "node:path";
 import { readPart } from "../../base/read-part";
 import { LONG_EVENTS } from "../../run/limits";
@@ -21,6 +21,7 @@ import { DEFAULT_IMPL } from "../../report/run-commands";
 import { paintFor } from "../../report/terminal/paint";
 import { WIDTH } from "../../report/terminal/width";
 import { parseToken } from "../../course/token";
+import { isFile, namesIn } from "../folder/files";
 
 type TimelineChoice = Grading["pages"]["timelines"];
 
@@ -109,7 +110,7 @@ export function lastLine(key: string): string {
 
 /** Returns the key in a file's last line, or undefined if the file isn't a complete timeline. */
 function keyIn(path: string): string | undefined {
-  if (!existsSync(path) || !statSync(path).isFile()) return undefined;
+  if (!isFile(path)) return undefined;
   const end = readPart(path, -lastLine("0".repeat(64)).length).toString("utf8");
   return /^<!-- raftlab timeline ([0-9a-f]{64}) -->\n$/.exec(end)?.[1];
 }
@@ -121,8 +122,7 @@ const TIMELINE_NAME = /^[a-z0-9-]+-\d+\.(html|code)(\.new)?$/;
 export function removeOtherTimelines(all: readonly WantedTimeline[], folder: string): void {
   const known = new Set(all.map(({ file }) => join(folder, file)));
   const current = new Set(all.flatMap((each) => pathsOf(each, folder).map((path) => `${path} ${each.key}`)));
-  const within = (path: string): string[] =>
-    existsSync(path) && statSync(path).isDirectory() ? readdirSync(path).map((name) => join(path, name)) : [];
+  const within = (path: string): string[] => namesIn(path).map((name) => join(path, name));
   for (const page of PAGE_FOLDERS.flatMap((name) => within(join(folder, name)))) {
     for (const file of within(join(page, TIMELINES)).filter((each) => TIMELINE_NAME.test(basename(each)))) {
       const key = keyIn(file);
@@ -161,7 +161,7 @@ export function codeLine(text: string): string {
 
 /** Returns the code that is stored in a timeline or in its place, if any. */
 export function codeIn(timeline: string): string | undefined {
-  const path = [timeline, codeFileFor(timeline)].find((each) => statSync(each, { throwIfNoEntry: false })?.isFile());
+  const path = [timeline, codeFileFor(timeline)].find(isFile);
   if (path === undefined) return undefined;
   const tail = readPart(path, -TAIL_BYTES).toString("utf8");
   const encoded = /<!-- raftlab code ([\w+/=]+) -->\n[^\n]*\n$/.exec(tail)?.[1];

@@ -1,7 +1,7 @@
 /** Prints a grading's results to standard output, and its notes and progress to standard error. */
 import { fixed, line, shown, shownLine, type Shown } from "../../../base/text/shown";
 import type { Listener } from "../../../grade/listener";
-import { isGraded, type Unit } from "../../../grade/result";
+import { type Unit, isLabGraded } from "../../../grade/result";
 import { counted } from "../../../base/text/counted";
 import { fitted } from "../../../report/terminal/fitted";
 import { widthOf } from "../../../report/terminal/width";
@@ -27,7 +27,7 @@ export function fittedTo(stream: { isTTY?: boolean; columns?: number }, text: Sh
 
 export function lineOf({ submission, result, cost }: Unit): Shown {
   const { lab, status, earned, points, because = "" } = result;
-  const score = isGraded({ labs: [result] }) ? line`${earned} of ${points} points` : line`no grade yet`;
+  const score = isLabGraded(result) ? line`${earned} of ${points} points` : line`no grade yet`;
   const what = status === "graded" ? score : line`${result.isUnsupported ? "no grade" : status}: ${shown(because)}`;
   const noted = result.tests.filter(({ note }) => note !== undefined).length;
   const also = noted === 0 ? "" : line`, ${counted(noted, "test depends", "tests depend")} on the machine`;

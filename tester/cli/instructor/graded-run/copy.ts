@@ -1,5 +1,4 @@
 /** Finds the files that were graded, by the hash in their grade. */
-import { existsSync, readdirSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { nearest, UsageError } from "../../../base/usage-error";
 import { protocolBuiltIn, isLab } from "../../../course/registry";
@@ -8,15 +7,12 @@ import { collectSubmission, hashOf, shortHash } from "../../../grade/candidate/s
 import { whyOpen, type Grade } from "../../../grade/result";
 import { mismatchOf } from "../../../submission/compiler/checksum";
 import { showName } from "../../../submission/file-name";
+import { namesIn } from "../../../grade/folder/files";
 
 interface Copy {
   impl: string;
   /** Says how the folder's own copy differs from the graded files, if it does. */
   warning?: string;
-}
-
-function namesIn(folder: string): string[] {
-  return existsSync(folder) ? readdirSync(folder) : [];
 }
 
 /**

@@ -11,7 +11,7 @@ import { defaultProtocol, isLab, protocolOfLab } from "../../../course/registry"
 import { parseToken } from "../../../course/token";
 import { graderKit } from "../../../grade/execute/grader-kit";
 import { installed } from "../../../grade/execute/language-versions";
-import { classListIn } from "../../../grade/folder/graded-names";
+import { classListOf, type ClassList } from "../../../grade/folder/class-list";
 import { gradesFileIn, hasGrades } from "../../../grade/folder/grades-file";
 import { folderWithin, folderName } from "../../../grade/candidate/folder-name";
 import type { Provenance } from "../../../grade/provenance";
@@ -46,8 +46,8 @@ export async function useGradedRun(command: Command): Promise<void> {
   if (command.registeredArguments[0].name() === "token" && command.processedArgs[0] === undefined)
     throw new UsageError("With --grades, add the token of a run, such as 2a/initial-election/7.");
   if (command.getOptionValueSource("impl") === "cli") tell(["--grades chooses the files, so --impl is ignored."]);
-  const name = submissionCalled(folder, called);
-  const { grades = [], provenance } = readableGrades(folder) ?? {};
+  const { grades = [], provenance, absent } = readableGrades(folder) ?? {};
+  const name = submissionCalled(folder, called, classListOf({ grades, absent }));
   const grade = grades.find(({ submission }) => submission === name || folderName(submission) === name);
   const { impl, warning } = grade === undefined ? ungradedCopy(folder, name, grades) : gradedCopy(folder, grade);
   command.setOptionValue("impl", impl);
@@ -121,9 +121,9 @@ function comparerFor(command: Command, grade: Grade): SubmissionAsked["compareWi
  * Returns the submission of the student with this name, id or login, or `name` unchanged if there is none. @throws
  * UsageError
  */
-function submissionCalled(grades: string, name: string): string {
+function submissionCalled(grades: string, name: string, list: ClassList): string {
   const all = join(grades, "submissions");
-  const list = classListIn(grades);
+
   for (const caution of list.cautionFor(name)) sayAside(shownLine(caution));
   if (folderWithin(all, name) !== undefined) return name;
   const meant = list.meantBy(name);

@@ -1,21 +1,17 @@
 /** The class report's list of totals that the instructor adjusted. */
 import { isolated, table } from "../../../report/markup";
 import { hasTotal, type Grade } from "../../result";
-import { nameLink } from "../markup";
+import { nameLink, section } from "../markup";
 import { sheetOf } from "../../sheet";
 import { adjustmentInWords } from "../../../score/corrections";
+import { headCells, scrollable } from "./section";
 
-const HEAD = `<th scope="col">submission</th><th scope="col" class="number">before</th><th scope="col" class="number">after</th><th scope="col">why</th>`;
+const HEAD = headCells(["submission", "before", "after", "why"], ["before", "after"]);
 
 export function adjustmentsSection(grades: readonly Grade[]): string {
   const rows = grades.filter(({ adjustments }) => adjustments !== undefined).map(rowOf);
   if (rows.length === 0) return "";
-  return `<section id="adjustments">
-<h2>Adjustments</h2>
-<div class="frame" tabindex="0" role="region" aria-label="Adjustments">
-${table('class="lines"', HEAD, rows)}
-</div>
-</section>`;
+  return section("adjustments", "Adjustments", scrollable("Adjustments", table('class="lines"', HEAD, rows)));
 }
 
 function rowOf(grade: Grade): string {

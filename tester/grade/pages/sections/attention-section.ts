@@ -4,10 +4,11 @@ import { isolated, table } from "../../../report/markup";
 import { isRounding } from "../../../score/scale";
 import { dependsOnMachine } from "../../execute/repetition";
 import { hasOutdatedAdjustment } from "../../folder/resubmissions";
-import { hasTotal, isGraded, unsupportedLabs, whyOpen, type Grade } from "../../result";
+import { hasTotal, isGraded, unsupportedLabs, whyOpen, type Grade, hasRival, testsOf } from "../../result";
 import type { Student } from "../../student";
-import { nameLink } from "../markup";
+import { nameLink, section } from "../markup";
 import { sheetOf, deductionsOf } from "../../sheet";
+import { headCells } from "./section";
 
 interface Concern {
   title: string;
@@ -38,7 +39,7 @@ const CONCERNS: readonly Concern[] = [
   {
     title: "Several submissions",
     advice: "Remove the ones that don’t count, and grade again.",
-    applies: ({ students = [] }) => students.some(({ submissions }) => submissions !== undefined),
+    applies: hasRival,
   },
   {
     title: "Adjusted for earlier files",
@@ -58,7 +59,7 @@ const CONCERNS: readonly Concern[] = [
   {
     title: "Not repeatable",
     advice: `The same run gave two different results. ${DETAILS}`,
-    applies: ({ labs }) => labs.some(({ tests }) => tests.some(dependsOnMachine)),
+    applies: (grade) => testsOf(grade).some(dependsOnMachine),
   },
   {
     title: "Less than half the points",
@@ -75,7 +76,7 @@ const CONCERNS: readonly Concern[] = [
 /** Longer lists of names are collapsed after this many. */
 const NAMES_SHOWN = 8;
 
-const HEAD = ["why", "who", "note"].map((title) => `<th scope="col">${title}</th>`).join("");
+const HEAD = headCells(["why", "who", "note"]);
 
 /** @param absent the students who submitted nothing, if the page may name them */
 export function attentionSection(grades: readonly Grade[], absent: readonly Student[]): string {
@@ -89,10 +90,11 @@ export function attentionSection(grades: readonly Grade[], absent: readonly Stud
   );
   const all = [...rows, ...missing];
   const none = "<p>Every submission has a grade, and at least half the points.</p>";
-  return `<section id="attention">
-<h2>Who needs your attention</h2>
-${all.length === 0 ? none : table('class="lines attention"', HEAD, all)}
-</section>`;
+  return section(
+    "attention",
+    "Who needs your attention",
+    all.length === 0 ? none : table('class="lines attention"', HEAD, all),
+  );
 }
 
 function nameWithPoints(grade: Grade): string {

@@ -4,7 +4,8 @@ import type { Grade } from "../../result";
 import type { FailureCluster, TestCluster } from "../failure-clusters";
 import { testMarkup } from "./tests-section";
 import { nameOfTest } from "../test-column";
-import { nameLink, replayMarkup } from "../markup";
+import { nameLink, replayMarkup, section, faint } from "../markup";
+import { headCells } from "./section";
 
 /** The number of names shown before an "and N more" button. */
 const NAMES_SHOWN = 4;
@@ -27,18 +28,15 @@ export function causesSection(clusters: readonly FailureCluster[], context: Caus
   const rest = clusters.length - shown.length;
   const more = rest === 0 ? "" : `\n<p>The list leaves out ${counted(rest, "more mistake")}.</p>`;
   const introduction = clusters.length === 0 ? "No test failed." : INTRODUCTION;
-  return `<section id="causes">
-<h2>What the class got wrong</h2>
-<p class="faint">${introduction}</p>
-${shown.map((cluster, number) => clusterMarkup(cluster, number, context)).join("\n")}${more}
-</section>`;
+  const list = shown.map((cluster, number) => clusterMarkup(cluster, number, context)).join("\n");
+  return section("causes", "What the class got wrong", `<p class="faint">${introduction}</p>`, list + more);
 }
 
-const TEST_HEADS = `<th scope="col">Test</th><th scope="col" class="number">Submissions</th><th scope="col">Who</th><th scope="col">Example run</th>`;
+const TEST_HEADS = headCells(["Test", "Submissions", "Who", "Example run"], ["Submissions"]);
 
 function clusterMarkup(cluster: FailureCluster, number: number, context: CausesContext): string {
   const { cause, sources, submissions, failures, tests } = cluster;
-  const source = sources.length === 1 ? ` <span class="faint">${escape(sources[0])}</span>` : "";
+  const source = sources.length === 1 ? ` ${faint(sources[0])}` : "";
   const share = ((submissions.length / context.grades.length) * 100).toFixed(1);
   const count = `<span class="count">${counted(submissions.length, "submission")}<span class="bar" style="width:${share}%"></span></span>`;
   const rows = tests.slice(0, TESTS_SHOWN).map((test) => testRow(test, number, context));

@@ -2,7 +2,8 @@
 import { groupBy } from "../../../base/group-by";
 import { escape, isolated, table } from "../../../report/markup";
 import type { Grade } from "../../result";
-import { nameMarkup } from "../markup";
+import { nameMarkup, section } from "../markup";
+import { scrollable, headCells } from "./section";
 
 /** A row names this many submissions, and counts the rest. */
 const NAMES_MAX = 5;
@@ -31,12 +32,14 @@ function rowOf(misses: readonly Miss[]): string {
 export function goalsSection(grades: readonly Grade[]): string {
   const groups = [...groupBy(grades.flatMap(missesOf), ({ test, goal }) => `${test} ${goal}`).values()];
   if (groups.length === 0) return "";
-  const heads = ["test", "situation", "submissions"].map((title) => `<th scope="col">${title}</th>`).join("");
-  return `<section id="goals">
-<h2>Not exercised</h2>
-<p>These tests passed, but couldn’t bring the program into the situation that they check. That costs no points, and a bug in that situation would go unnoticed.</p>
-<div class="frame" tabindex="0" role="region" aria-label="Situations that weren’t exercised">
-${table('class="lines"', heads, groups.sort((a, b) => b.length - a.length).map(rowOf))}
-</div>
-</section>`;
+  const rows = groups.sort((a, b) => b.length - a.length).map(rowOf);
+  return section(
+    "goals",
+    "Not exercised",
+    "<p>These tests passed, but couldn’t bring the program into the situation that they check. That costs no points, and a bug in that situation would go unnoticed.</p>",
+    scrollable(
+      "Situations that weren’t exercised",
+      table('class="lines"', headCells(["test", "situation", "submissions"]), rows),
+    ),
+  );
 }

@@ -5,7 +5,8 @@ import { escape, table } from "../../../report/markup";
 import { problemLine } from "../../../report/problems";
 import { dependsOnMachine } from "../../execute/repetition";
 import type { Grade, LabGrade } from "../../result";
-import { nameLink } from "../markup";
+import { nameLink, section } from "../markup";
+import { headCells } from "./section";
 
 interface LeftOutLine {
   submission: string;
@@ -28,11 +29,7 @@ export function leftOutSection(grades: readonly Grade[]): string {
     list("Rejected: no test could run", "These lab parts earn 0 points.", linesOf(grades, "rejected")),
     list("Not run: an earlier lab part failed", "These lab parts earn 0 points.", linesOf(grades, "not-run")),
   ].filter((markup) => markup !== "");
-  if (lists.length === 0) return "";
-  return `<section id="left-out">
-<h2>Why some results are missing</h2>
-${lists.join("\n")}
-</section>`;
+  return lists.length === 0 ? "" : section("left-out", "Why some results are missing", ...lists);
 }
 
 /** Returns a row for each submission's lab parts with this status. Parts with the same reason share a row. */
@@ -86,6 +83,6 @@ function list(title: string, consequence: string, lines: readonly LeftOutLine[])
   const submissions = new Set(lines.map(({ submission }) => submission)).size;
   return `<details${lines.length <= OPEN_MAX ? " open" : ""}>
 <summary><b>${title}</b> <span class="counts">${counted(submissions, "submission")}. ${consequence}</span></summary>
-${table('class="lines"', `<th scope="col">submission</th><th scope="col">lab or test</th><th scope="col">why</th>`, rows)}
+${table('class="lines"', headCells(["submission", "lab or test", "why"]), rows)}
 </details>`;
 }

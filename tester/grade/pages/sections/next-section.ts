@@ -5,7 +5,8 @@ import { escape } from "../../../report/markup";
 import { hasOutdatedAdjustment, OUTDATED_ADVICE } from "../../folder/resubmissions";
 import { UNSUPPORTED_ADVICE } from "../../hand-graded";
 import { LEDGER_FILE } from "../../intake/ledger";
-import { isGraded, unsupportedLabs, whyOpen, type Grade } from "../../result";
+import { isGraded, unsupportedLabs, whyOpen, type Grade, hasRival } from "../../result";
+import { section } from "../markup";
 
 /** The facts about a graded folder that its grades don't show. */
 export interface FolderFacts {
@@ -21,10 +22,8 @@ export interface FolderFacts {
 export function nextSection(grades: readonly Grade[], facts: FolderFacts): string {
   const unfinished = stepsToFinish(grades, facts);
   const steps = unfinished.length > 0 ? unfinished : stepsToPublish(facts);
-  return `<section id="next">
-<h2>What to do next</h2>
-${steps.length === 1 ? `<p>${steps[0]}</p>` : `<ol>\n${steps.map((step) => `<li>${step}</li>`).join("\n")}\n</ol>`}
-</section>`;
+  const items = steps.map((step) => `<li>${step}</li>`).join("\n");
+  return section("next", "What to do next", steps.length === 1 ? `<p>${steps[0]}</p>` : `<ol>\n${items}\n</ol>`);
 }
 
 function stepsToFinish(grades: readonly Grade[], { shard, waiting = 0 }: FolderFacts): string[] {
@@ -59,8 +58,7 @@ function settleOpen(grades: readonly Grade[], waiting: number): string[] {
 }
 
 function chooseAmongSeveral(grades: readonly Grade[]): string[] {
-  const rivals = grades.filter(({ students = [] }) => students.some(({ submissions }) => submissions !== undefined));
-  if (rivals.length === 0) return [];
+  if (!grades.some(hasRival)) return [];
   return [
     `<b>Keep one submission for each student.</b> <code>${LEDGER_FILE}</code> lists the students who have several.`,
   ];

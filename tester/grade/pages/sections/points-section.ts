@@ -1,10 +1,11 @@
 /** The class report's histograms of points. */
 import { escape } from "../../../report/markup";
 import { counted } from "../../../base/text/counted";
-import { hasTotal, isGraded, type Grade } from "../../result";
+import { hasTotal, type Grade, isLabGraded } from "../../result";
 import { distributionOf, medianOf, type Bin } from "../distribution";
 import { sheetOf } from "../../sheet";
 import { rounded } from "../../../score/rounded";
+import { section } from "../markup";
 
 interface PointsPanel {
   title: string;
@@ -28,7 +29,7 @@ function panelsOf(grades: readonly Grade[]): PointsPanel[] {
       const found = own.filter((each) => each.status === status).length;
       return found === 0 ? [] : [`${found} ${status.replace("-", " ")}`];
     });
-    const values = own.filter((each) => isGraded({ labs: [each] })).map(({ earned }) => earned);
+    const values = own.filter(isLabGraded).map(({ earned }) => earned);
     return { title: `Lab ${lab.toUpperCase()}`, values, most: points, idle };
   });
   if (labs.length > 1) return [total, ...labs];
@@ -43,12 +44,13 @@ const SUBMISSIONS_MIN = 12;
 export function pointsSection(grades: readonly Grade[]): string {
   if (grades.length < SUBMISSIONS_MIN) return "";
   const panels = panelsOf(grades).filter(({ most }) => most > 0);
-  return `<section id="points">
-<h2>How the points are distributed</h2>
-<div class="panels">
-${panels.map(panelMarkup).join("\n")}
-</div>
-</section>`;
+  return section(
+    "points",
+    "How the points are distributed",
+    '<div class="panels">',
+    ...panels.map(panelMarkup),
+    "</div>",
+  );
 }
 
 function panelMarkup({ title, values, most, idle }: PointsPanel): string {

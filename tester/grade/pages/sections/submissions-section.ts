@@ -2,9 +2,10 @@
 import { escape, table } from "../../../report/markup";
 import { statusOf } from "../../formats/grades-csv";
 import { TOGETHER } from "../../intake/gradescope-export";
-import { hasTotal, isGraded, noGradeWords, type Grade, type LabGrade } from "../../result";
-import { nameLink, visibleName } from "../markup";
+import { hasTotal, noGradeWords, type Grade, type LabGrade, isLabGraded } from "../../result";
+import { nameLink, visibleName, section, faint } from "../markup";
 import { hasAllPoints, sheetOf } from "../../sheet";
+import { sortHead, scrollable, numberCell } from "./section";
 
 export function submissionsSection(grades: readonly Grade[]): string {
   const labs = grades[0].labs.map(({ lab, points }) => ({ title: lab, most: points }));
@@ -17,27 +18,18 @@ export function submissionsSection(grades: readonly Grade[]): string {
     ...(hasSections ? [sortHead("section", "")] : []),
     ...(hasLate ? [sortHead("days late", "number")] : []),
   ];
-  return `<section id="submissions">
-<h2>Points per submission</h2>
-<div class="controls">
+  const controls = `<div class="controls">
 <label>Search by name <input type="search" id="filter-name" autocomplete="off" spellcheck="false"></label>
 <label>Show <select id="filter-status">${filterOptions(grades)}</select></label>
 <span id="filter-count" class="faint" aria-live="polite"></span>
-</div>
-<div class="frame" tabindex="0" role="region" aria-label="Submissions">
-${table(
-  'class="sortable lines" id="submissions-table"',
-  `${sortHead("name", "", "", "ascending")}${heads.join("")}${sortHead("status", "")}${moreHeads.join("")}`,
-  grades.map((grade) => rowOf(grade, more)),
-)}
-</div>
-</section>`;
-}
-
-/** Returns a column header that the page's script turns into a sort button. */
-export function sortHead(title: string, kind: "number" | "", below = "", order = "none"): string {
-  const more = below === "" ? "" : ` <span class="faint">${escape(below)}</span>`;
-  return `<th scope="col" class="${kind}" aria-sort="${order}"><button type="button">${escape(title)}${more}</button></th>`;
+</div>`;
+  const head = [sortHead("name", "", "", "ascending"), ...heads, sortHead("status", ""), ...moreHeads].join("");
+  const rows = table(
+    'class="sortable lines" id="submissions-table"',
+    head,
+    grades.map((grade) => rowOf(grade, more)),
+  );
+  return section("submissions", "Points per submission", controls, scrollable("Submissions", rows));
 }
 
 function filterOptions(grades: readonly Grade[]): string {
@@ -77,18 +69,13 @@ function rowOf(grade: Grade, more: readonly ((grade: Grade) => string)[]): strin
     ? numberCell(earned, hasAllPoints(grade) ? `<b>${earned}</b> ✓` : String(earned))
     : numberCell(-1, "?");
   const student = studentsOf(grade);
-  const name = `<td class="name" data-value="${escape(`${visibleName(grade.submission)} ${student}`.trim())}">${nameLink(grade.submission)}${student === "" ? "" : ` <span class="faint">${escape(student)}</span>`}</td>`;
+  const name = `<td class="name" data-value="${escape(`${visibleName(grade.submission)} ${student}`.trim())}">${nameLink(grade.submission)}${student === "" ? "" : ` ${faint(student)}`}</td>`;
   return `<tr data-kinds="${kinds.join(",")}">${name}${total}${grade.labs.map(labCell).join("")}<td>${kinds[0]}${grade.adjustments === undefined ? "" : ", adjusted"}</td>${more.map((cell) => cell(grade)).join("")}</tr>`;
 }
 
 function labCell(lab: LabGrade): string {
-  if (!isGraded({ labs: [lab] })) return numberCell(-1, "?", lab.because ?? "A test has no verdict.");
+  if (!isLabGraded(lab)) return numberCell(-1, "?", lab.because ?? "A test has no verdict.");
   if (lab.status === "graded") return numberCell(lab.earned, String(lab.earned));
   const word = lab.status === "rejected" ? "rejected" : "not run";
   return numberCell(0, `<span class="faint">${word}</span>`, lab.because);
-}
-
-function numberCell(value: number, markup: string, because?: string): string {
-  const title = because === undefined ? "" : ` title="${escape(because)}"`;
-  return `<td class="number" data-value="${value}"${title}>${markup}</td>`;
 }

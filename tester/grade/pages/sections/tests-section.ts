@@ -1,9 +1,10 @@
 import { escape, table } from "../../../report/markup";
-import type { LawCount } from "../failure-clusters";
-import { sortHead } from "./submissions-section";
+import { sortHead, foldedSection, scrollable, numberCell } from "./section";
 import { type TestColumn, failureRate, mostFailedFirst } from "../class-data";
 import { nameOfTest } from "../test-column";
-import { foldedSection } from "./section";
+import { faint } from "../markup";
+import type { Grade } from "../../result";
+import { clustersOf } from "../failure-clusters";
 
 /** Returns the table of tests, sorted by failure rate, and lists the tests that everyone or no one passed. */
 export function testsSection(tests: readonly TestColumn[]): string {
@@ -11,12 +12,17 @@ export function testsSection(tests: readonly TestColumn[]): string {
   const heads = ["points", "run", "passed", "failed", "not started", "unknown"].map((title) =>
     sortHead(title, "number"),
   );
-  const body = `<p class="faint">Each row counts only the submissions that the test ran on.</p>
-${extremes(tests)}
-<div class="frame" tabindex="0" role="region" aria-label="Tests">
-${table('class="sortable lines"', `${sortHead("not passed", "number", "", "descending")}${sortHead("test", "")}${heads.join("")}`, mostFailedFirst(tests).map(rowOf))}
-</div>`;
+  const head = [sortHead("not passed", "number", "", "descending"), sortHead("test", ""), ...heads].join("");
+  const body = [
+    '<p class="faint">Each row counts only the submissions that the test ran on.</p>',
+    extremes(tests),
+    scrollable("Tests", table('class="sortable lines"', head, mostFailedFirst(tests).map(rowOf))),
+  ].join("\n");
   return foldedSection("tests", "Failures by test", body);
+}
+
+function countCells(counts: readonly number[]): string {
+  return counts.map((each) => numberCell(each, String(each))).join("");
 }
 
 function rowOf(test: TestColumn): string {
@@ -24,12 +30,12 @@ function rowOf(test: TestColumn): string {
   const share = `${Math.round(rate * 100)} %`;
   const counts = [test.points, test.ran, test.passed, test.failed, test.notStarted, test.unknown];
   const bar = rate === 0 ? "" : `<span class="bar" style="width:${(rate * 100).toFixed(1)}%"></span>`;
-  return `<tr><td class="rate" data-value="${rate.toFixed(4)}"><span class="track">${bar}<span class="value">${share}</span></span></td><td>${testMarkup(test)}</td>${counts.map((each) => `<td class="number" data-value="${each}">${each}</td>`).join("")}</tr>`;
+  return `<tr><td class="rate" data-value="${rate.toFixed(4)}"><span class="track">${bar}<span class="value">${share}</span></span></td><td>${testMarkup(test)}</td>${countCells(counts)}</tr>`;
 }
 
 /** Returns a test's name, such as `2b/backup`, and its title. */
 export function testMarkup(test: Pick<TestColumn, "lab" | "scenario" | "title">): string {
-  return `<span class="test">${escape(nameOfTest(test))}</span> <span class="faint">${escape(test.title)}</span>`;
+  return `<span class="test">${escape(nameOfTest(test))}</span> ${faint(test.title)}`;
 }
 
 function extremes(tests: readonly TestColumn[]): string {
@@ -53,11 +59,12 @@ function listed(title: string, tests: readonly TestColumn[]): string {
     : `<p>${head}: ${said}</p>`;
 }
 
-export function lawsSection(laws: readonly LawCount[]): string {
+export function lawsSection(grades: readonly Grade[]): string {
+  const laws = clustersOf(grades, ({ violation }) => violation.title);
   if (laws.length === 0) return "";
   const rows = laws.map(
-    ({ title, source, submissions, failures, tests }) =>
-      `<tr><td>${escape(title)} <span class="faint">${escape(source)}</span></td>${[submissions, failures, tests].map((each) => `<td class="number" data-value="${each}">${each}</td>`).join("")}</tr>`,
+    ({ cause, sources: [source = ""], submissions, failures, tests }) =>
+      `<tr><td>${escape(cause)} ${faint(source)}</td>${countCells([submissions.length, failures, tests.length])}</tr>`,
   );
   const heads = [
     sortHead("law", ""),

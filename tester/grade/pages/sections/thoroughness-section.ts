@@ -6,6 +6,11 @@ import { escape, table } from "../../../report/markup";
 import { unseenText, type Thoroughness } from "../../../run/thoroughness";
 import type { Grade } from "../../result";
 import { medianOf } from "../distribution";
+import { scrollable, headCells } from "./section";
+import { section } from "../markup";
+
+const EXPLANATION =
+  "<p>A situation is a summary of the cluster’s state: which servers are up, which one leads, which ones lag, and which messages are late. “New” estimates what share of the next run’s situations would be seen for the first time. The numbers are medians over the submissions with full points. They don’t give the probability of a bug. To test further, use <code>raftlab search</code>.</p>";
 
 const HEADS = ["submissions", "runs", "situations", "seen once", "new (median)", "new (highest)"];
 
@@ -20,15 +25,9 @@ export function thoroughnessSection(grades: readonly Grade[]): string {
     return own.length === 0 ? [] : [rowOf(lab, own)];
   });
   if (rows.length === 0) return "";
-  const heads = HEADS.map((title) => `<th class="number">${title}</th>`).join("");
-  return `<p class="aside"><a href="#thoroughness">How thoroughly were the passing submissions tested?</a></p>
-<section id="thoroughness">
-<h2>How thoroughly the passing submissions were tested</h2>
-<p>A situation is a summary of the cluster’s state: which servers are up, which one leads, which ones lag, and which messages are late. “New” estimates what share of the next run’s situations would be seen for the first time. The numbers are medians over the submissions with full points. They don’t give the probability of a bug. To test further, use <code>raftlab search</code>.</p>
-<div class="frame" tabindex="0" role="region" aria-label="Thoroughness">
-${table('class="lines"', `<th>lab</th>${heads}`, rows)}
-</div>
-</section>`;
+  const link = '<p class="aside"><a href="#thoroughness">How thoroughly were the passing submissions tested?</a></p>';
+  const numbers = scrollable("Thoroughness", table('class="lines"', headCells(["lab", ...HEADS], HEADS), rows));
+  return `${link}\n${section("thoroughness", "How thoroughly the passing submissions were tested", EXPLANATION, numbers)}`;
 }
 
 function rowOf(lab: string, all: readonly Thoroughness[]): string {

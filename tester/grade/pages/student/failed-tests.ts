@@ -5,7 +5,7 @@ import { DEFAULT_IMPL, linkCommand } from "../../../report/run-commands";
 import { failedOnHiddenSeed, HIDDEN_TOKEN, HIDDEN_TEST_WORDS, isMasked } from "../../hidden";
 import type { LabGrade, TestGrade } from "../../result";
 import { keepsPoints } from "../../sheet";
-import { commandMarkup, replayMarkup } from "../markup";
+import { commandMarkup, replayMarkup, faint } from "../markup";
 import type { FailedTests } from "./losses";
 import { labsInWords, markFor, testAnchor } from "./words";
 
@@ -33,7 +33,7 @@ export function explained(
   const [anchor, parts] = [testAnchor(lab.lab, shown), testParts(lab, shown, options)];
   if (others.length === 0) return { anchor, heading: testHeading(lab, shown), body: parts };
   const body = [
-    `<p>For example: <b>${escape(shown.title)}</b> <span class="faint">${escape(`${lab.lab}/${shown.scenario}`)}</span></p>`,
+    `<p>For example: <b>${escape(shown.title)}</b> ${faint(`${lab.lab}/${shown.scenario}`)}</p>`,
     ...parts,
     `<details><summary>The ${others.length === 1 ? "other test" : `other ${others.length} tests`}</summary>`,
     `<ul>\n${others.map((test) => otherTest(lab, test, options)).join("\n")}\n</ul>\n</details>`,

@@ -1,25 +1,28 @@
 /** The section of a student's page that leads from a lab part's tests to its score. */
 import { escape, isolated } from "../../../report/markup";
 import { hiddenTitle, isMasked } from "../../hidden";
-import type { LabGrade, TestGrade } from "../../result";
+import { type LabGrade, type TestGrade, isAwaited } from "../../result";
 import { type LabSheet, keepsPoints } from "../../sheet";
-import { isAwaited } from "./losses";
 import { sumTable, type SumRow, amountWith } from "./total-table";
 import { labAnchor, labsInWords, markFor, NO_GRADE_ANCHOR, testAnchor } from "./words";
 import { SEEDS_MAX } from "../../../course/tiers";
 import { breaksOnlyUnchecked } from "../../../score/run";
 import { isOutOfControl } from "../../../run/order/early-stop";
+import { section } from "../markup";
 
 /** Returns nothing for a lab part in which no test ran. */
 export function labSection(lab: LabGrade, part: LabSheet): string[] {
   if (lab.status !== "graded") return [];
   const rows = [...part.tests.map((test) => testRow(lab, test)), ...closingRows(part)];
   const why = whySeedsDiffer(part.tests);
+  const remark = why === undefined ? [] : [`<p>${why}</p>`];
   return [
-    `<section id="${escape(labAnchor(lab.lab))}">
-<h2>${escape(labsInWords([lab]))}</h2>
-${sumTable("tests", ["test", "seeds"], rows)}${why === undefined ? "" : `\n<p>${why}</p>`}
-</section>`,
+    section(
+      escape(labAnchor(lab.lab)),
+      escape(labsInWords([lab])),
+      sumTable("tests", ["test", "seeds"], rows),
+      ...remark,
+    ),
   ];
 }
 

@@ -10,6 +10,7 @@ import { explained, type FailedTestOptions } from "./failed-tests";
 import { lossesOf, type FailedTests, type LoneDeduction, type Loss, type UntestedLabs } from "./losses";
 import { shownCorrections } from "./total-table";
 import { labAnchor, labsInWords, pointsInWords, testAnchor, weightInWords } from "./words";
+import { section } from "../markup";
 
 /** Returns nothing if nothing went wrong. */
 export function lossesSection(grade: Grade, sheet: GradeSheet, options: FailedTestOptions): string[] {
@@ -24,7 +25,7 @@ export function lossesSection(grade: Grade, sheet: GradeSheet, options: FailedTe
   ];
   const introduction = remarks.length === 0 ? [] : [`<p class="faint">${remarks.join(" ")}</p>`];
   const articles = losses.map((loss) => articleOf(loss, options));
-  return [`<section id="failed">\n<h2>What went wrong</h2>\n${[...introduction, ...articles].join("\n")}\n</section>`];
+  return [section("failed", "What went wrong", ...introduction, ...articles)];
 }
 
 function isByRounding(loss: Loss): boolean {

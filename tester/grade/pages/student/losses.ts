@@ -3,7 +3,7 @@ import { groupBy } from "../../../base/group-by";
 import { sumBy } from "../../../base/sum";
 import type { Deduction } from "../../../score/part-score";
 import { isHandGraded } from "../../hand-graded";
-import type { LabGrade, TestGrade } from "../../result";
+import { type LabGrade, type TestGrade, isAwaited } from "../../result";
 import type { GradeSheet, LabSheet } from "../../sheet";
 
 /** The failed tests of one lab part that have the same cause. */
@@ -43,11 +43,6 @@ export type Loss = FailedTests | LoneDeduction | UntestedLabs;
 export function lossesOf(labs: readonly LabGrade[], { parts }: GradeSheet): Loss[] {
   const tested = parts.flatMap((part, i) => lossesIn(labs[i], part));
   return [...tested, ...untestedLabs(labs, parts)].sort((a, b) => b.cost - a.cost);
-}
-
-/** Whether the grade waits for this test. It has then lost nothing yet. */
-export function isAwaited({ verdict, points }: TestGrade): boolean {
-  return verdict === "unknown" && points > 0;
 }
 
 /**

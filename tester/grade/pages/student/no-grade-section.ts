@@ -7,9 +7,9 @@ import { groupBy } from "../../../base/group-by";
 import { few } from "../../../base/text/few";
 import { escape, isolated } from "../../../report/markup";
 import type { OpenKind } from "../../candidate/candidate";
-import { hasTotal, isUnsettled, noGradeWords, type Grade, type LabGrade } from "../../result";
-import { isAwaited } from "./losses";
+import { hasTotal, isUnsettled, noGradeWords, type Grade, type LabGrade, isAwaited } from "../../result";
 import { labsInWords, NO_GRADE_ANCHOR } from "./words";
+import { section } from "../markup";
 
 /** Both fields are markup. */
 interface Cause {
@@ -59,12 +59,8 @@ export function noGradeSection(grade: Grade, reader: { isInstructor: boolean }):
     ...same.map(({ why }) => `<p>${why}</p>`),
     `<p><b>What happens next:</b> ${next}</p>`,
   ]);
-  return [
-    `<section id="${NO_GRADE_ANCHOR}">
-<h2>Why there is ${noGradeWords(grade)}</h2>
-${[...paragraphs, ...(reader.isInstructor ? ownReasons(grade.labs) : [])].join("\n")}
-</section>`,
-  ];
+  const reasons = reader.isInstructor ? ownReasons(grade.labs) : [];
+  return [section(NO_GRADE_ANCHOR, `Why there is ${noGradeWords(grade)}`, ...paragraphs, ...reasons)];
 }
 
 function faultCauses(labs: readonly LabGrade[]): Cause[] {
