@@ -154,7 +154,7 @@ const HOSTILE: [what: string, write: (path: string) => void][] = [
   ["a program that doesn't compile", (path) => writeFileSync(join(path, "raft.ts"), "export class Raft {")],
   [
     "an import of a pipe",
-    (path) => (writeFileSync(join(path, "raft.ts"), 'import "../intake/more";'), mkfifo(join(path, "more.ts"))),
+    (path) => (writeFileSync(join(path, "raft.ts"), 'import "./more";'), mkfifo(join(path, "more.ts"))),
   ],
 ];
 

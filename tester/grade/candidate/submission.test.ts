@@ -104,7 +104,7 @@ describe("file selection", () => {
   });
 
   test("restores the names that a browser or an editor changed, if the code needs them", () => {
-    const submission = collected({ "raft.ts.txt": 'import "../intake/log";', "log (1).ts": "", "spare (1).ts": "" });
+    const submission = collected({ "raft.ts.txt": 'import "./log";', "log (1).ts": "", "spare (1).ts": "" });
     expect(namesOf(submission)).toEqual(["log.ts", "raft.ts"]);
     expect(submission.notes).toContain("raft.ts.txt is treated as raft.ts.");
     expect(submission.folder).toBeUndefined();
@@ -129,8 +129,8 @@ describe("file selection", () => {
   });
 
   test("a clean submission has the same hash as in released versions, regardless of extra files", () => {
-    const files = { "raft.ts": 'import "../intake/log";\r\n', "log.ts": "\uFEFFexport {};\n" };
-    const tests = { "raft.test.ts": 'import "../intake/x.json";' };
+    const files = { "raft.ts": 'import "./log";\r\n', "log.ts": "\uFEFFexport {};\n" };
+    const tests = { "raft.test.ts": 'import "./x.json";' };
     const beside = { "px/replica.ts": "", "x.json": "1", "tsconfig.json": "{}", "raft copy.ts": "", "._raft.ts": "\0" };
     expect(hashOf(collected({ ...files, ...tests, ...beside }).files)).toBe(
       "1639b2a4dad0ca1d46ce1767e4ee1bfe76435e2118e746b8faeae6e7fcd3e0ea",
