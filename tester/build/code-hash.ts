@@ -6,6 +6,7 @@ import { tokenizer } from "acorn";
 import { transform, type Loader } from "esbuild";
 import { packagePath } from "../base/packages";
 import { sha256 } from "../base/platform/sha256";
+import { readSource } from "./entries";
 
 interface HashedModule {
   /** The SHA-256, in hex, of the code without its import paths. */
@@ -38,7 +39,10 @@ export class CodeHasher {
   private readonly modules = new Map<string, Promise<HashedModule>>();
 
   /** @param aliases maps names such as `raftlab/kit` to files */
-  constructor(private readonly aliases: ReadonlyMap<string, string>) {}
+  constructor(
+    private readonly kit: string,
+    private readonly aliases: ReadonlyMap<string, string>,
+  ) {}
 
   /**
    * Hashes `roots` and all their direct and indirect imports. A package is represented by its version.
@@ -69,7 +73,7 @@ export class CodeHasher {
   private async read(file: string): Promise<HashedModule> {
     const loader = LOADERS[extname(file)] ?? "ts";
     const options = { loader, sourcefile: file, minifyWhitespace: true, legalComments: "none" } as const;
-    const { code } = await transform(readFileSync(file, "utf8").replaceAll("\r\n", "\n"), options);
+    const { code } = await transform(readSource(this.kit, file).replaceAll("\r\n", "\n"), options);
     const imports: string[] = [];
     const withoutPaths = code.replace(IMPORT, (whole, keyword: string, name: string) => {
       const imported = this.aliases.get(name) ?? fileNamed(name, file);

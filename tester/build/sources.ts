@@ -1,10 +1,11 @@
 /** Finds the files and packages that source files import. */
-import { readFileSync, statSync } from "node:fs";
+import { statSync } from "node:fs";
 import { isBuiltin } from "node:module";
 import { join, posix } from "node:path";
 import ts from "typescript";
 import { UsageError } from "../base/usage-error";
 import { isSecret, secretImport } from "./course/lab-files";
+import { readSource } from "./entries";
 
 /** Caches the imports of each scanned source, because building a handout scans most files twice. */
 const scanned = new Map<string, readonly string[]>();
@@ -35,7 +36,7 @@ function importedFile(root: string, importer: string, imported: string): string 
 type SourceTexts = ReadonlyMap<string, string>;
 
 function importsIn(root: string, file: string, texts?: SourceTexts): string[] {
-  return file.endsWith(".ts") ? importsOf(texts?.get(file) ?? readFileSync(join(root, file), "utf8")) : [];
+  return file.endsWith(".ts") ? importsOf(texts?.get(file) ?? readSource(root, join(root, file))) : [];
 }
 
 /**

@@ -1,5 +1,6 @@
 import { build } from "esbuild";
 import { kitRoot } from "../base/kit-root";
+import { withoutEntries } from "../build/entries";
 import { violationsIn, importsIn, RUNS, targetsOf } from "./import-rules";
 
 function violationsOf(texts: Readonly<Record<string, string>>): string[] {
@@ -22,6 +23,7 @@ test("clusters, protocols, explanations and timelines reach Node only through pl
         name: "platform",
         setup: (on) => on.onResolve({ filter: /\/platform\// }, () => ({ external: true })),
       },
+      withoutEntries(kitRoot()),
     ],
     bundle: true,
     platform: "browser",

@@ -9,6 +9,7 @@ import { DECLARATIONS } from "../../submission/type-check/declarations";
 import { filesAt } from "../course/lab-files";
 import { LAB_LIST } from "../course/lab-list";
 import type { Release } from "../course/release";
+import { readSource } from "../entries";
 import { insideFiles } from "../inside-files";
 import { LAUNCHER } from "../lab-scripts";
 import { closureOf } from "../sources";
@@ -82,7 +83,9 @@ function labSources({ root, texts }: Release): string[] {
 function testerSourcesOf({ root, texts }: Release): HandoutFile[] {
   const programs = outputsOf("package").filter((name) => OUTPUTS[name].runner !== "build");
   const sources = closureOf(root, [...programs.map((name) => OUTPUTS[name].entry), ...DECLARATIONS], texts);
-  return [...copiesOf(root, [...sources, ...insideFiles(root), LAUNCHER, FORWARDER]), ...texts];
+  // The entries also list files that students don't get, so these copies import each file directly.
+  const direct = [...sources].map((path): HandoutFile => [path, readSource(root, join(root, path))]);
+  return [...direct, ...copiesOf(root, [...insideFiles(root), LAUNCHER, FORWARDER]), ...texts];
 }
 
 function contentsOf(files: readonly HandoutFile[]): Map<string, Buffer> {
