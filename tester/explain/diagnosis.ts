@@ -16,8 +16,7 @@ export function rule(source: string, words: string): Rule {
 /** Tells apart the cases of one rule or one kind of fact, where they point to different code. */
 export type Variant =
   | `unsaved-${"term" | "vote" | "snapshot"}`
-  // A leader sends the wrong thing, or miscounts confirmations.
-  | "wrong-term"
+  // A leader miscounts confirmations.
   | "unfit-reply"
   | "earlier-term"
   // A follower rejects AppendEntries.
@@ -31,8 +30,7 @@ export type Variant =
   | "commit-announced"
   | "resent-entries"
   | "timer-cleared"
-  | "no-timer"
-  | "candidate-without-timer"
+
   // A service mishandles an operation.
   | "repeated"
   | "bypasses-log"

@@ -2,7 +2,7 @@
 import type { Violation } from "../laws/violation";
 import type { Broken, Explanation, Explainer } from "./diagnosis";
 import { isAboutProgress } from "./ranking";
-import { viewOf } from "./run-view";
+import { RunView } from "./run-view";
 import { storyOf } from "./story";
 import type { TraceEvent } from "../engine/trace/event";
 import { groupsIn, GroupView } from "../engine/trace/groups";
@@ -20,7 +20,7 @@ const EXPLAINERS: Readonly<Partial<Record<string, Explainer>>> = { raft, vr, px 
 const PLAIN: Explainer = {
   diagnose: (events, violation) => ({
     broken: [],
-    story: storyOf(viewOf(events), undefined, violation),
+    story: storyOf(new RunView(events), undefined, violation),
     waiting: [],
     hidden: [],
   }),

@@ -1,5 +1,6 @@
 import { nameOf, type NodeId, type TraceEvent } from "../engine/trace/event";
 import type { Broken, Rule as RuleWords } from "./diagnosis";
+import type { NodeEvent } from "./run-view";
 
 /** A broken rule, identified by its key in the protocol's table. */
 export interface Finding<Rule extends string = string> extends Omit<Broken, "words" | "source"> {
@@ -40,6 +41,8 @@ export function brokenFrom<Rule extends string>(
 const FIRST_MAX = 25;
 const LAST_MAX = 25;
 
+type Details = Omit<Finding, "rule" | "servers" | "n" | "atUs" | "what">;
+
 /** Collects the detectors' findings before they are ranked. */
 export class Findings<Rule extends string = string> {
   /** In trace order. */
@@ -56,12 +59,22 @@ export class Findings<Rule extends string = string> {
     return nameOf(node, this.servers);
   }
 
+  /**
+   * Records that the server of an event broke a rule. `did` continues a sentence that starts with the server's name,
+   * and `peer` is another server that was involved.
+   */
+  blame(rule: Rule, at: NodeEvent, did: string, { peer, ...more }: Details & { peer?: NodeId } = {}): void {
+    const what = `${this.name(at.server)}${/^\w/.test(did) ? " " : ""}${did}`;
+    this.add(rule, at, peer === undefined ? [at.server] : [at.server, peer], what, more);
+  }
+
+  /** The server at fault must come first in `servers`. */
   add(
     rule: Rule,
     { n, atUs }: Pick<TraceEvent, "n" | "atUs">,
     servers: NodeId[],
     what: string,
-    more: Omit<Finding, "rule" | "servers" | "n" | "atUs" | "what"> = {},
+    more: Details = {},
   ): void {
     const key = `${rule} ${servers[0]}`;
     const own = this.byRuleAndServer.get(key) ?? [];

@@ -1,21 +1,21 @@
 /** Counts the messages at the end of a stuck VR or Paxos run. */
 import { groupBy } from "../base/group-by";
 import { brief } from "../engine/trace/brief";
-import { methodName, nameOf, secondsOf } from "../engine/trace/event";
+import { methodName, secondsOf } from "../engine/trace/event";
 import type { Violation } from "../laws/violation";
 import type { Fact } from "./diagnosis";
-import { RECENT_US, type TraceView } from "./run-view";
+import { RECENT_US, type RunView } from "./run-view";
 
 /** The requests whose handlers return nothing in the starter code. */
 const UNANSWERED: readonly string[] = ["commit", "startViewChange", "doViewChange"];
 
-export function messageFacts(run: TraceView, violation: Violation): Fact[] {
+export function messageFacts(run: RunView, violation: Violation): Fact[] {
   if (violation.law === "calm") return lastHeard(run);
   return ["leader", "same-term", "agreement", "recovery"].includes(violation.law) ? recentCalls(run, violation) : [];
 }
 
 /** Counts the recent requests by method, and quotes the last reply for the most frequent method. */
-function recentCalls({ calls, servers }: TraceView, { atUs }: Violation): Fact[] {
+function recentCalls({ calls, servers, name }: RunView, { atUs }: Violation): Fact[] {
   const recent = [...calls.values()].filter(({ send }) => send.server < servers && send.atUs > atUs - RECENT_US);
   const groups = [...groupBy(recent, ({ send }) => send.method).values()];
   groups.sort((a, b) => b.length - a.length);
@@ -26,20 +26,18 @@ function recentCalls({ calls, servers }: TraceView, { atUs }: Violation): Fact[]
   if (last === undefined) return [sent];
   const { send, answer } = last;
   const request = `${methodName(send.method)} ${brief(send.args, 60)}`;
-  const text = `${nameOf(send.to, servers)} replied to ${request} with ${brief(answer!.reply, 40)}.`;
+  const text = `${name(send.to)} replied to ${request} with ${brief(answer!.reply, 40)}.`;
   return [sent, { kind: "last-answer", text }];
 }
 
 /** Finds the first follower that moved on to a later term, and reports when it had last heard from its old leader. */
-function lastHeard({ events, servers }: TraceView): Fact[] {
-  const states = events.filter((event) => event.kind === "state");
+function lastHeard(run: RunView): Fact[] {
+  const states = run.eventsOf("state");
   const leader = states.findLast(({ isLeader, term }) => isLeader && states.some((other) => other.term > term));
   const left = leader && states.find(({ n, term }) => n > leader.n && term > leader.term);
   if (leader === undefined || left === undefined || left.server === leader.server) return [];
-  const heard = events
-    .slice(leader.n, left.n)
-    .filter((event) => event.kind === "deliver" && event.server === left.server && event.from === leader.server);
-  const [who, whom] = [left.server, leader.server].map((id) => nameOf(id, servers));
+  const heard = run.eventsOf("deliver", left.server, leader.n, left.n).filter(({ from }) => from === leader.server);
+  const [who, whom] = [left.server, leader.server].map(run.name);
   const last =
     heard.length === 0
       ? `It had received no request from ${whom}.`

@@ -5,8 +5,8 @@ import { endlessEvent } from "../laws/endless-event";
 import { showsItsPoint } from "../laws/shows-its-point";
 import { isSafetyLaw } from "./law-words";
 import type { Finding } from "./finding";
-import type { TraceView } from "./run-view";
-import type { NodeId } from "../engine/trace/event";
+import type { RunView } from "./run-view";
+import { serverOf, type NodeId } from "../engine/trace/event";
 
 const BROKEN_MAX = 6;
 
@@ -32,7 +32,7 @@ export function isAboutProgress(violation: Pick<Violation, "law"> & Partial<Pick
  * Hints come last, in their given order (strongest first). A finding that no chain of messages links to the violation
  * is dropped, unless progress stopped: a missing message may then be the link.
  */
-export function ranked<F extends Finding>(found: readonly F[], run: TraceView, violation: Violation): F[] {
+export function ranked<F extends Finding>(found: readonly F[], run: RunView, violation: Violation): F[] {
   const past = causalPast(run, violation);
   const rank = ({ isHint, servers, n }: Finding): number => {
     if (isHint === true) return 2;
@@ -48,18 +48,17 @@ export function ranked<F extends Finding>(found: readonly F[], run: TraceView, v
  * Returns each server's last event that can have caused a violation (Lamport's "happened before"). It follows messages
  * backward from the violation's servers. If the violation names no server, all earlier events count.
  */
-function causalPast({ events, calls }: TraceView, { servers, n }: Violation): ReadonlyMap<NodeId, number> {
+function causalPast(run: RunView, { servers, n }: Violation): ReadonlyMap<NodeId, number> {
+  const { events } = run;
   const end = Math.min(n, events.length - 1);
   const last = events[end];
   const own = servers.length > 0 && "server" in last ? [...servers, last.server] : servers;
   const ids = own.length > 0 ? own : events.flatMap((event) => (event.kind === "boot" ? [event.server] : []));
   const until = new Map(ids.map((id) => [id, end]));
   for (let i = end; i >= 0; i--) {
-    const event = events[i];
-    if ((event.kind !== "deliver" && event.kind !== "return") || i > (until.get(event.server) ?? -1)) continue;
-    const call = calls.get(event.call);
-    const cause = event.kind === "deliver" ? call?.send : call?.answer;
-    if (cause !== undefined) until.set(cause.server, Math.max(until.get(cause.server) ?? -1, cause.n));
+    const cause = run.sendingOf(events[i]);
+    if (cause !== undefined && i <= (until.get(serverOf(events[i])) ?? -1))
+      until.set(cause.server, Math.max(until.get(cause.server) ?? -1, cause.n));
   }
   return until;
 }

@@ -1,24 +1,67 @@
 /** A protocol-independent view of a trace: the servers' turns, and the request and reply of each RPC. */
-import type { EventOf, TraceEvent, NodeId } from "../engine/trace/event";
-import { turnsOf, type Turn } from "../engine/trace/turns";
+import { nameOf, serverOf, type EventOf, type TraceEvent, type NodeId } from "../engine/trace/event";
+import { turnsOf, isTurn, type Turn } from "../engine/trace/turns";
+import { groupBy } from "../base/group-by";
 
-export interface TraceView {
-  readonly events: readonly TraceEvent[];
-  /** The number of servers, not counting clerks. */
+export type NodeEvent = TraceEvent & { server: NodeId };
+
+export class RunView {
+  readonly run: EventOf<"run">;
+  /** The number of servers, not counting clerks, and their IDs. */
   readonly servers: number;
-  readonly items: readonly (Turn | TraceEvent)[];
+  readonly ids: readonly NodeId[];
+  readonly turns: readonly Turn[];
   /** The RPCs by call number. If a request arrived more than once, `answer` is the last reply. */
-  readonly calls: ReadonlyMap<number, { send: EventOf<"send">; answer?: EventOf<"answer"> }>;
-}
+  readonly calls = new Map<number, { send: EventOf<"send">; answer?: EventOf<"answer"> }>();
+  private readonly byNode: ReadonlyMap<NodeId, NodeEvent[]>;
+  private readonly turnsByEvent: Turn[] = [];
 
-export function viewOf(events: readonly TraceEvent[]): TraceView {
-  const calls = new Map<number, { send: EventOf<"send">; answer?: EventOf<"answer"> }>();
-  for (const event of events) {
-    if (event.kind === "send") calls.set(event.call, { send: event });
-    const call = event.kind === "answer" ? calls.get(event.call) : undefined;
-    if (call !== undefined) call.answer = event as EventOf<"answer">;
+  constructor(
+    readonly events: readonly TraceEvent[],
+    readonly items: readonly (Turn | TraceEvent)[] = turnsOf(events),
+  ) {
+    this.run = events[0] as EventOf<"run">;
+    this.servers = this.run.servers;
+    this.ids = [...Array(this.servers).keys()];
+    this.turns = items.filter(isTurn);
+    this.byNode = groupBy(
+      events.filter((event) => "server" in event),
+      ({ server }) => server,
+    );
+    for (const turn of this.turns) for (const { n } of [turn.trigger, ...turn.effects]) this.turnsByEvent[n] = turn;
+    for (const event of events) {
+      if (event.kind === "send") this.calls.set(event.call, { send: event });
+      if (event.kind === "answer" && this.calls.has(event.call)) this.calls.get(event.call)!.answer = event;
+    }
   }
-  return { events, servers: (events[0] as EventOf<"run">).servers, items: turnsOf(events), calls };
+
+  readonly name = (node: NodeId): string => nameOf(node, this.servers);
+
+  /** Returns a node's events after event `from` and before event `to`. */
+  between(node: NodeId, from = -1, to = Infinity): NodeEvent[] {
+    return (this.byNode.get(node) ?? []).filter(({ n }) => n > from && n < to);
+  }
+
+  /** Returns the events of one kind, of one node or else of all servers. */
+  eventsOf<Kind extends NodeEvent["kind"]>(kind: Kind, node?: NodeId, from?: number, to?: number): EventOf<Kind>[] {
+    const all =
+      node === undefined ? this.events.filter((event) => serverOf(event) < this.servers) : this.between(node, from, to);
+    return all.filter((event): event is EventOf<Kind> => event.kind === kind);
+  }
+
+  last(node: NodeId, ...kinds: NodeEvent["kind"][]): NodeEvent | undefined {
+    return this.byNode.get(node)?.findLast(({ kind }) => kinds.includes(kind));
+  }
+
+  turnOf({ n }: Pick<TraceEvent, "n">): Turn | undefined {
+    return this.turnsByEvent[n];
+  }
+
+  /** If an event is the arrival of a request or a reply, returns the event that sent it. */
+  sendingOf(arrival: TraceEvent | undefined): EventOf<"send" | "answer"> | undefined {
+    if (arrival?.kind === "deliver") return this.calls.get(arrival.call)?.send;
+    return arrival?.kind === "return" ? this.calls.get(arrival.call)?.answer : undefined;
+  }
 }
 
 /** Facts and hints look only at this final part of a stuck run. Their texts hard-code the value as "the last 2 s". */
@@ -32,4 +75,15 @@ export function leadersAtEnd(events: readonly TraceEvent[]): EventOf<"state">[] 
     else if (event.kind === "state" || event.kind === "crash") leaders.delete(event.server);
   }
   return [...leaders.values()];
+}
+
+/** Returns the timers that are pending after these events of one node. */
+export function pendingTimers(own: readonly TraceEvent[]): EventOf<"arm">[] {
+  const pending = new Map<number, EventOf<"arm">>();
+  for (const event of own) {
+    if (event.kind === "boot") pending.clear();
+    if (event.kind === "arm") pending.set(event.timer, event);
+    if (event.kind === "disarm" || event.kind === "fire") pending.delete(event.timer);
+  }
+  return [...pending.values()];
 }

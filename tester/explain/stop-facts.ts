@@ -4,7 +4,7 @@ import { methodName, nameOf, type EventOf, type TraceEvent } from "../engine/tra
 import { isTrigger } from "../engine/trace/turns";
 import type { Violation } from "../laws/violation";
 import type { Fact } from "./diagnosis";
-import { pendingTimers } from "./pending-timers";
+import { pendingTimers } from "./run-view";
 
 /** A server that only has an election timer and a timer for each peer stays below this. */
 const PENDING_MIN = 20;
@@ -17,7 +17,7 @@ export function stopFacts(events: readonly TraceEvent[], { n }: Violation): Fact
   const name = nameOf(last.server, servers);
   if (last.kind === "throw") return failedCall(own, servers);
   if (["bytes", "volume"].includes(last.budget)) return sizes(own, name);
-  return manyTimers(pendingTimers(own, last.server), name);
+  return manyTimers(pendingTimers(own), name);
 }
 
 function failedCall(own: readonly TraceEvent[], servers: number): Fact[] {

@@ -1,9 +1,9 @@
 import type { Violation } from "../laws/violation";
 import { isIdle, EventDescriber, type MessageWords } from "../engine/trace/event-describer";
-import { isTurn, type Turn } from "../engine/trace/turns";
 import type { StoryLine } from "./diagnosis";
 import type { Finding } from "./finding";
-import type { TraceView } from "./run-view";
+import type { RunView } from "./run-view";
+import type { NodeId } from "../engine/trace/event";
 
 /** The maximum length of a story, which is the list of events under "What led to this". */
 const LINES_MAX = 12;
@@ -16,7 +16,7 @@ const STEPS_MAX = 4;
  * describe what happened; the finding explains what was wrong.
  */
 export function storyOf(
-  run: TraceView,
+  run: RunView,
   first: Finding | undefined,
   violation: Violation,
   words?: MessageWords,
@@ -48,15 +48,14 @@ export function folded(lines: readonly StoryLine[]): StoryLine[] {
 class StoryBuilder {
   /** The priority of each candidate event, by event number. 0 is the highest. */
   private readonly marks = new Map<number, number>();
-  private readonly turnOf = new Map<number, Turn>();
+
   private readonly describer: EventDescriber;
 
   constructor(
-    private readonly run: TraceView,
+    private readonly run: RunView,
     words?: MessageWords,
   ) {
     this.describer = new EventDescriber(run.events, run.servers, words);
-    for (const item of run.items) if (isTurn(item)) for (const { n } of item.effects) this.turnOf.set(n, item);
   }
 
   mark(n: number, weight: number): void {
@@ -74,16 +73,14 @@ class StoryBuilder {
 
   private causeOf(n: number): number | undefined {
     const event = this.run.events[n];
-    const trigger = event.kind === "deliver" || event.kind === "return" ? event : this.turnOf.get(n)?.trigger;
-    if (trigger === undefined) return undefined;
-    if (trigger.kind === "deliver") return this.run.calls.get(trigger.call)?.send.n;
-    if (trigger.kind === "return") return this.run.calls.get(trigger.call)?.answer?.n;
-    return trigger.kind === "boot" || trigger.kind === "start" ? trigger.n : undefined;
+    const trigger = event.kind === "deliver" || event.kind === "return" ? event : this.run.turnOf(event)?.trigger;
+    if (trigger?.kind === "boot" || trigger?.kind === "start") return trigger.n;
+    return this.run.sendingOf(trigger)?.n;
   }
 
   /** Marks the next crash and restart of the server that broke the rule. They are often what exposed the mistake. */
-  addRestart(server: number | undefined, from: number, until: number): void {
-    const own = this.run.events.slice(from, until).filter((event) => "server" in event && event.server === server);
+  addRestart(server: NodeId, from: number, until: number): void {
+    const own = this.run.between(server, from - 1, until);
     for (const kind of ["crash", "boot"]) {
       const next = own.find((event) => event.kind === kind);
       if (next !== undefined) this.mark(next.n, 3);

@@ -10,7 +10,7 @@ import type { Explainer, Rule, ServerWait } from "./diagnosis";
 import { brokenFrom, type Finding, type Findings } from "./finding";
 import { messageFacts } from "./message-facts";
 import { isAboutProgress, ranked } from "./ranking";
-import { viewOf, type TraceView } from "./run-view";
+import { RunView } from "./run-view";
 import { storyOf } from "./story";
 
 /** Records each rule that a server provably breaks. */
@@ -25,7 +25,7 @@ interface WatchedProtocol<Name extends string, Watch extends Watching<Name>> {
   /** @param others the number of peers that a server needs for a majority */
   Watch: new (servers: number, others: number) => Watch;
   /** Returns guesses: rules that the run suggests were broken, but doesn't prove. */
-  hints(run: TraceView, violation: Violation, watch: Watch): Finding<Name>[];
+  hints(run: RunView, violation: Violation, watch: Watch): Finding<Name>[];
   /** Returns a sentence for each kind of message that the tester can't read. */
   hidden(watch: Watch): string[];
   /** Describes the state of a running server at the end of a run. */
@@ -43,11 +43,11 @@ export function watchExplainer<Name extends string, Watch extends Watching<Name>
   };
   return {
     diagnose(events, violation) {
-      const [run, watch] = [viewOf(events), watchOf(events)];
+      const [run, watch] = [new RunView(events), watchOf(events)];
       const found = [...watch.findings.all, ...protocol.hints(run, violation, watch)];
       const broken = ranked(found, run, violation);
-      const waiting = [...Array(isAboutProgress(violation) ? run.servers : 0).keys()].map((server) => {
-        const life = lastLifeOf(server, events);
+      const waiting = (isAboutProgress(violation) ? run.ids : []).map((server) => {
+        const life = lastLifeOf(server, run);
         const standing = life.change?.kind === "crash" ? { text: "down" } : protocol.standing(life);
         return { server, sinceUs: life.change?.atUs ?? 0, ...standing };
       });
@@ -75,8 +75,8 @@ interface LastLife {
   applied: number;
 }
 
-export function lastLifeOf(id: NodeId, all: readonly TraceEvent[]): LastLife {
-  const own = all.filter((event) => "server" in event && event.server === id);
+export function lastLifeOf(id: NodeId, run: RunView): LastLife {
+  const own = run.between(id);
   const events = own.slice(own.findLastIndex(({ kind }) => kind === "boot"));
   const change = events.findLast((event) => event.kind === "boot" || event.kind === "crash" || event.kind === "state");
   const last = events.findLast((event) => event.kind === "apply" || event.kind === "applySnapshot");

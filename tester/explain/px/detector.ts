@@ -8,7 +8,14 @@ import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import { Findings } from "../finding";
 import { Acceptor } from "./acceptor";
 import { Candidacy } from "./candidacy";
-import { replyOf, requestOf, type Promised, type PaxosReply, type PaxosRequest } from "../../protocols/px/message";
+import {
+  replyOf,
+  requestOf,
+  type Promised,
+  type PaxosReply,
+  type PaxosRequest,
+  type SlotCommand,
+} from "../../protocols/px/message";
 import type { PaxosRuleName } from "./rule";
 
 interface PaxosCall {
@@ -20,6 +27,12 @@ interface PaxosCall {
    * The events at which the request arrived. A handler that replies later is bound only by promises made before then.
    */
   arrivals: number[];
+}
+
+interface Proposal extends SlotCommand {
+  proposer: NodeId;
+  /** The servers that are known to have accepted it. */
+  acceptors: Set<NodeId>;
 }
 
 interface SeenPaxosServer {
@@ -39,8 +52,7 @@ interface SeenPaxosServer {
 export class PaxosWatch {
   readonly findings: Findings<PaxosRuleName>;
   readonly calls = new Map<number, PaxosCall>();
-  /** The servers known to have accepted each proposal, keyed by `ballot slot`. */
-  private readonly acceptors = new Map<string, Set<NodeId>>();
+
   /** The first apply event for each slot. */
   private readonly applied = new Map<number, EventOf<"apply">>();
   /** Each leader's last rejected ballot, and the higher ballot that the acceptor had promised. */
@@ -48,15 +60,14 @@ export class PaxosWatch {
   /** The number of replica messages that can't be read. */
   unread = 0;
   private readonly seen: SeenPaxosServer[];
-  /** The proposed commands, keyed by `ballot slot`. */
-  private readonly proposals = new Map<string, string>();
-  private readonly proposers = new Map<string, NodeId>();
+  /** The first proposal for each ballot and slot, keyed by `ballot slot`. */
+  private readonly proposals = new Map<string, Proposal>();
   /** The last slot of each of the service's snapshots. */
   private readonly snapshots = new Set<number>();
 
   /** @param needed the number of other servers that form a majority together with the leader */
   constructor(
-    readonly servers: number,
+    private readonly servers: number,
     private readonly needed: number,
   ) {
     this.findings = new Findings(servers);
@@ -111,19 +122,18 @@ export class PaxosWatch {
   private proposes(event: EventOf<"send">, { ballot, proposals }: PaxosRequest & { kind: "accept" }): void {
     const { server } = event;
     const { acceptor, candidacy } = this.seen[server];
-    const who = this.findings.name(server);
+
     for (const { slot, command } of proposals) {
       const key = `${ballot} ${slot}`;
       const before = this.proposals.get(key);
-      if (before !== undefined && before !== command) {
-        const first = this.proposers.get(key)!;
-        const what = `${who} proposes ${command} for slot ${slot} with ballot ${ballot}, but ${first === server ? "it" : this.findings.name(first)} had already proposed ${before}`;
+      if (before !== undefined && before.command !== command) {
+        const first = before.proposer;
+        const what = `proposes ${command} for slot ${slot} with ballot ${ballot}, but ${first === server ? "it" : this.findings.name(first)} had already proposed ${before.command}`;
         const rule = first === server ? "one-command-for-ballot-and-slot" : "ballots-are-unique";
-        this.findings.add(rule, event, [server], what, { index: slot });
+        this.findings.blame(rule, event, what, { index: slot });
       }
       if (before !== undefined) continue;
-      this.proposals.set(key, command);
-      this.proposers.set(key, server);
+      this.proposals.set(key, { slot, command, proposer: server, acceptors: new Set() });
       if (candidacy?.ballot === ballot) this.takesOver(event, candidacy, slot, command);
       acceptor.proposed.set(slot, ballot);
     }
@@ -135,20 +145,28 @@ export class PaxosWatch {
    */
   private takesOver(event: EventOf<"send">, candidacy: Candidacy, slot: number, command: string): void {
     const { server } = event;
-    const who = this.findings.name(server);
-    const proposal = `${who} proposes ${command} for slot ${slot} with ballot ${candidacy.ballot}`;
+
+    const proposal = `proposes ${command} for slot ${slot} with ballot ${candidacy.ballot}`;
     const owed = candidacy.owedAt(slot);
     if (owed.length > 0 && !owed.includes(command)) {
-      const what = `${proposal}, but the promises reported ${owed[0]} for that slot`;
-      this.findings.add("highest-ballot-wins", event, [server], what, { index: slot });
+      this.findings.blame(
+        "highest-ballot-wins",
+        event,
+        `${proposal}, but the promises reported ${owed[0]} for that slot`,
+        { index: slot },
+      );
     }
     const own = candidacy.ownAt(slot);
     if (own === undefined || own.command === command) return;
     const isForgotten = own.incarnation !== this.seen[server].incarnation;
-    const what = `${proposal}, but it had ${own.verb} ${own.command} for that slot with ballot ${own.ballot}${isForgotten ? " before it crashed" : ""}`;
-    this.findings.add(isForgotten ? "saved-before-answered" : "highest-ballot-wins", event, [server], what, {
-      index: slot,
-    });
+    this.findings.blame(
+      isForgotten ? "saved-before-answered" : "highest-ballot-wins",
+      event,
+      `${proposal}, but it had ${own.verb} ${own.command} for that slot with ballot ${own.ballot}${isForgotten ? " before it crashed" : ""}`,
+      {
+        index: slot,
+      },
+    );
   }
 
   private answer(event: EventOf<"answer">): void {
@@ -179,24 +197,32 @@ export class PaxosWatch {
   ): void {
     const { server } = event;
     const { acceptor, incarnation } = this.seen[server];
-    const [who, whom] = [this.findings.name(server), this.findings.name(candidate)];
+    const whom = this.findings.name(candidate);
     if (acceptor.promised.ballot > ballot && acceptor.promised.n < arrival) {
       const rule =
         acceptor.promised.incarnation === incarnation ? "promise-only-higher-ballots" : "saved-before-answered";
-      const what = `${who}, which has promised ballot ${acceptor.promised.ballot}, promises ballot ${ballot} to ${whom}`;
-      this.findings.add(rule, event, [server], what, { term: ballot, ranAt: this.lostAt(server, acceptor.promised) });
+      this.findings.blame(
+        rule,
+        event,
+        `, which has promised ballot ${acceptor.promised.ballot}, promises ballot ${ballot} to ${whom}`,
+        { term: ballot, ranAt: this.lostAt(server, acceptor.promised) },
+      );
     }
     const other = acceptor.promisedTo.get(ballot);
     if (other !== undefined && other !== candidate) {
-      const what = `${whom} and ${this.findings.name(other)} both run for leader with ballot ${ballot}, and ${who} promises it to both`;
+      const what = `${whom} and ${this.findings.name(other)} both run for leader with ballot ${ballot}, and ${this.findings.name(server)} promises it to both`;
       this.findings.add("ballots-are-unique", event, [candidate, other], what, { term: ballot });
     }
     acceptor.promisedTo.set(ballot, candidate);
     const omitted = acceptor.omittedIn(promise, from, arrival);
     if (omitted === undefined) return;
     const rule = omitted.incarnation === incarnation ? "promise-tells-what-was-accepted" : "saved-before-answered";
-    const what = `${who} promises ballot ${ballot} to ${whom}, but doesn't report that it has ${omitted.verb} ${omitted.command} for slot ${omitted.slot} with ballot ${omitted.ballot}`;
-    this.findings.add(rule, event, [server], what, { index: omitted.slot, ranAt: this.lostAt(server, omitted) });
+    this.findings.blame(
+      rule,
+      event,
+      `promises ballot ${ballot} to ${whom}, but doesn't report that it has ${omitted.verb} ${omitted.command} for slot ${omitted.slot} with ballot ${omitted.ballot}`,
+      { index: omitted.slot, ranAt: this.lostAt(server, omitted) },
+    );
   }
 
   private accepts(event: EventOf<"answer">, ballot: number, reply: PaxosReply): void {
@@ -205,8 +231,12 @@ export class PaxosWatch {
     if (acceptor.promised.ballot <= ballot) return;
     const isSameLife = acceptor.promised.incarnation === incarnation;
     const rule = isSameLife ? "accept-at-the-promise-or-above" : "saved-before-answered";
-    const what = `${this.findings.name(server)}, which has promised ballot ${acceptor.promised.ballot}, replies to a proposal with ballot ${ballot}, and its reply says promised: ${reply.promised}`;
-    this.findings.add(rule, event, [server], what, { term: ballot, ranAt: this.lostAt(server, acceptor.promised) });
+    this.findings.blame(
+      rule,
+      event,
+      `, which has promised ballot ${acceptor.promised.ballot}, replies to a proposal with ballot ${ballot}, and its reply says promised: ${reply.promised}`,
+      { term: ballot, ranAt: this.lostAt(server, acceptor.promised) },
+    );
   }
 
   private return(event: EventOf<"return">): void {
@@ -230,7 +260,7 @@ export class PaxosWatch {
       this.refused.set(call.send.server, { ballot, higher: Math.max(...call.answers.map(({ promised }) => promised)) });
       return;
     }
-    for (const { slot } of proposals) this.acceptorsOf(ballot, slot).add(from);
+    for (const { slot } of proposals) this.proposals.get(`${ballot} ${slot}`)!.acceptors.add(from);
   }
 
   /**
@@ -241,23 +271,20 @@ export class PaxosWatch {
     return incarnation === seen.incarnation ? undefined : [n, seen.bootedAt];
   }
 
-  private acceptorsOf(ballot: number, slot: number): Set<NodeId> {
-    const key = `${ballot} ${slot}`;
-    const known = this.acceptors.get(key) ?? new Set<NodeId>();
-    this.acceptors.set(key, known);
-    return known;
-  }
-
   private apply(event: EventOf<"apply">): void {
     const { server, index: slot } = event;
     const command = canonical(event.command);
     const { leads, decided } = this.seen[server];
     const knowsDecision = slot <= decided || leads !== undefined || this.servers === 1 || this.hasMajority(event);
     if (!knowsDecision && this.unread === 0) {
-      const what = `${this.findings.name(server)} applies slot ${slot}, but no server has told it that the slot is decided`;
-      this.findings.add("only-decided-is-applied", event, [server], what, { index: slot });
+      this.findings.blame(
+        "only-decided-is-applied",
+        event,
+        `applies slot ${slot}, but no server has told it that the slot is decided`,
+        { index: slot },
+      );
     }
-    if (leads !== undefined && slot > decided && this.proposals.get(`${leads} ${slot}`) === command)
+    if (leads !== undefined && slot > decided && this.proposals.get(`${leads} ${slot}`)?.command === command)
       this.decides(event, leads);
     const first = this.applied.get(slot);
     if (first === undefined) this.applied.set(slot, event);
@@ -268,14 +295,18 @@ export class PaxosWatch {
   private decides(event: EventOf<"apply">, ballot: number): void {
     const { server, index: slot, n } = event;
     const { acceptor, incarnation } = this.seen[server];
-    const others = [...this.acceptorsOf(ballot, slot)].filter((id) => id !== server).length;
+    const others = [...this.proposals.get(`${ballot} ${slot}`)!.acceptors].filter((id) => id !== server).length;
     const { needed } = this;
     // If the other servers alone are one short of a majority, the leader must have accepted its own proposal.
     if (others === needed)
       acceptor.accepts(ballot, [{ slot, command: canonical(event.command) }], { incarnation, n, verb: "decided" });
     if (others >= needed || this.unread > 0 || this.hasMajority(event)) return;
-    const what = `${this.findings.name(server)} applies slot ${slot} after ${counted(others, "other server")} accepted it with ballot ${ballot}, but a majority needs ${counted(needed, "other server")}`;
-    this.findings.add("majority-decides", event, [server], what, { index: slot });
+    this.findings.blame(
+      "majority-decides",
+      event,
+      `applies slot ${slot} after ${counted(others, "other server")} accepted it with ballot ${ballot}, but a majority needs ${counted(needed, "other server")}`,
+      { index: slot },
+    );
   }
 
   /**
@@ -284,33 +315,31 @@ export class PaxosWatch {
   private differ(first: EventOf<"apply">, second: EventOf<"apply">): void {
     const [isFirst, isSecond] = [first, second].map((event) => this.hasMajority(event));
     if (isFirst === isSecond) return;
-    const { server, index, command, n, atUs } = isFirst ? second : first;
-    const place = this.placeOf(canonical(command));
+    const event = isFirst ? second : first;
+    const { index, command } = event;
+    const place = Math.min(...this.proposalsOf(command).map(({ slot }) => slot));
     if (place > index && place < Infinity) {
       const isForgotten = this.snapshots.has(place - 1);
       const rule = isForgotten ? "decisions-reach-everybody" : "applied-once-in-order";
-      const what = `${this.findings.name(server)} applies the command from slot ${place} at slot ${index}`;
+      const what = `applies the command from slot ${place} at slot ${index}`;
       const why = isForgotten ? `, and a snapshot ends at slot ${place - 1}` : "";
-      return this.findings.add(rule, { n, atUs }, [server], `${what}${why}`, { index, isHint: true });
+      return this.findings.blame(rule, event, `${what}${why}`, { index, isHint: true });
     }
-    const what = `${this.findings.name(server)} applies ${command} at slot ${index}, but no leader has seen a majority accept that command`;
-    this.findings.add("only-decided-is-applied", { n, atUs }, [server], what, { index, isHint: true });
+    this.findings.blame(
+      "only-decided-is-applied",
+      event,
+      `applies ${command} at slot ${index}, but no leader has seen a majority accept that command`,
+      { index, isHint: true },
+    );
   }
 
-  /** Returns the lowest slot for which any server proposed this command. */
-  private placeOf(command: string): number {
-    const slots = [...this.proposals].flatMap(([key, proposed]) =>
-      proposed === command ? [Number(key.split(" ")[1])] : [],
-    );
-    return Math.min(...slots);
+  private proposalsOf(command: string): Proposal[] {
+    return [...this.proposals.values()].filter((each) => each.command === canonical(command));
   }
 
   /** Whether a majority is known to have accepted this command with one ballot. The proposer counts as accepting it. */
   private hasMajority({ index, command }: EventOf<"apply">): boolean {
-    return [...this.proposals].some(([key, proposed]) => {
-      const isIt = key.endsWith(` ${index}`) && proposed === canonical(command);
-      return isIt && (this.acceptors.get(key)?.size ?? 0) >= this.needed;
-    });
+    return this.proposalsOf(command).some(({ slot, acceptors }) => slot === index && acceptors.size >= this.needed);
   }
 
   private state(event: EventOf<"state">): void {
@@ -326,8 +355,12 @@ export class PaxosWatch {
       ballot === term
         ? `${counted(promisers, "other server has", "other servers have")} promised that ballot`
         : `its last Prepare had ballot ${ballot}`;
-    const what = `${this.findings.name(server)} reports in getState that it leads with ballot ${term}, but ${but}`;
-    this.findings.add("majority-promises", event, [server], what, { term });
+    this.findings.blame(
+      "majority-promises",
+      event,
+      `reports in getState that it leads with ballot ${term}, but ${but}`,
+      { term },
+    );
   }
 }
 

@@ -2,9 +2,9 @@
 import type { Violation } from "../../laws/violation";
 import type { Finding } from "../finding";
 import { COMMAND_DEMANDS, isAboutProgress } from "../ranking";
-import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
+import type { EventOf, NodeId } from "../../engine/trace/event";
 import { behaviors } from "../../protocols/px/behaviors";
-import { leadersAtEnd, RECENT_US, type TraceView } from "../run-view";
+import { leadersAtEnd, RECENT_US, type RunView } from "../run-view";
 import { serviceHints } from "../service/hints";
 import { sentForeignSnapshot } from "../foreign-snapshot";
 import { lastLifeOf } from "../watch-explainer";
@@ -28,8 +28,7 @@ const LAWS: { readonly [law: string]: PaxosRuleName } = {
 /** We suspect dueling proposers if a run ends without a leader, and this many ballots began in its last `RECENT_US`. */
 const DUEL = 5;
 
-export function suspicions(run: TraceView, violation: Violation, watch: PaxosWatch): Finding<PaxosRuleName>[] {
-  const { events } = run;
+export function suspicions(run: RunView, violation: Violation, watch: PaxosWatch): Finding<PaxosRuleName>[] {
   const { n, atUs, servers, what } = violation;
   const law = what === behaviors.compaction.what ? "state-size" : violation.law;
   const hint = (rule: PaxosRuleName, who: NodeId[], words: string): Finding<PaxosRuleName>[] => {
@@ -42,20 +41,20 @@ export function suspicions(run: TraceView, violation: Violation, watch: PaxosWat
   const known = LAWS[law];
   if (known !== undefined) return hint(known, servers, what.replace(/\.$/, ""));
   if (!isAboutProgress(violation) || watch.unread > 0) return [];
-  const leader = lastLeader(events, watch, atUs);
-  if (leader !== undefined) return stuckUnder(leader, events, watch, violation, hint);
+  const leader = lastLeader(run, watch, atUs);
+  if (leader !== undefined) return stuckUnder(leader, run, watch, violation, hint);
   const prepares = [...watch.calls.values()].flatMap(({ send, request }) =>
     request.kind === "prepare" && send.atUs > atUs - RECENT_US ? send : [],
   );
   if (prepares.length === 0) {
-    const misled = followsOldBallots(events, watch, atUs);
+    const misled = followsOldBallots(run, watch, atUs);
     if (misled !== undefined) return hint("accept-at-the-promise-or-above", [misled.server], misled.what);
     return hint("leadership-is-sought", [], "there is no leader, and no server has run for leader recently");
   }
   const runners = [...new Set(prepares.map(({ server }) => server))];
   const ballots = new Set(prepares.map(({ args }) => args));
   if (runners.length < 2 || ballots.size < DUEL) return [];
-  const names = runners.map((id) => watch.findings.name(id)).join(" and ");
+  const names = runners.map(run.name).join(" and ");
   return hint(
     "duels-end",
     runners,
@@ -67,14 +66,14 @@ export function suspicions(run: TraceView, violation: Violation, watch: PaxosWat
  * Finds a server that doesn't run for leader, although every request that it receives has a ballot below its promise.
  */
 function followsOldBallots(
-  events: readonly TraceEvent[],
+  run: RunView,
   watch: PaxosWatch,
   untilUs: number,
 ): { server: NodeId; what: string } | undefined {
-  const promised = new Map(events.flatMap((event) => (event.kind === "state" ? [[event.server, event.term]] : [])));
+  const promised = new Map(run.eventsOf("state").map(({ server, term }) => [server, term]));
   const heard = new Map<NodeId, number>();
-  for (const event of events) {
-    if (event.kind !== "deliver" || event.atUs <= untilUs - RECENT_US) continue;
+  for (const event of run.eventsOf("deliver")) {
+    if (event.atUs <= untilUs - RECENT_US) continue;
     const request = watch.calls.get(event.call)?.request;
     if (request !== undefined) heard.set(event.server, Math.max(request.ballot, heard.get(event.server) ?? 0));
   }
@@ -84,18 +83,18 @@ function followsOldBallots(
   const hears = `now receives only requests with ballot ${ballot} or lower, but doesn't run for leader`;
   return {
     server,
-    what: `${watch.findings.name(server)}, which has promised ballot ${promised.get(server)}, ${hears}`,
+    what: `${run.name(server)}, which has promised ballot ${promised.get(server)}, ${hears}`,
   };
 }
 
 /**
  * Returns the server that claims to be leader at the end. A server whose recent messages reached no one doesn't count.
  */
-function lastLeader(events: readonly TraceEvent[], watch: PaxosWatch, untilUs: number): EventOf<"state"> | undefined {
-  const heard = events.filter((event) => event.kind === "deliver" && event.atUs > untilUs - RECENT_US);
+function lastLeader(run: RunView, watch: PaxosWatch, untilUs: number): EventOf<"state"> | undefined {
+  const heard = run.eventsOf("deliver").filter(({ atUs }) => atUs > untilUs - RECENT_US);
   const isHeard = ({ server }: EventOf<"state">): boolean =>
-    heard.some((event) => event.kind === "deliver" && watch.calls.get(event.call)?.send.server === server);
-  return leadersAtEnd(events)
+    heard.some(({ call }) => watch.calls.get(call)?.send.server === server);
+  return leadersAtEnd(run.events)
     .filter(isHeard)
     .sort((a, b) => b.term - a.term)[0];
 }
@@ -105,29 +104,27 @@ function lastLeader(events: readonly TraceEvent[], watch: PaxosWatch, untilUs: n
  */
 function stuckUnder(
   leader: EventOf<"state">,
-  events: readonly TraceEvent[],
+  run: RunView,
   watch: PaxosWatch,
   { law, servers }: Violation,
   hint: (rule: PaxosRuleName, who: NodeId[], words: string) => Finding<PaxosRuleName>[],
 ): Finding<PaxosRuleName>[] {
   const { server, term } = leader;
-  const leads = `${watch.findings.name(server)} leads with ballot ${term}`;
+  const leads = `${run.name(server)} leads with ballot ${term}`;
   const refused = watch.refused.get(server);
   if (refused?.ballot === term) {
     const words = `${leads}, but was told that an acceptor has promised ballot ${refused.higher}`;
     return hint("pre-empted-leader-steps-down", [server], words);
   }
   if (!COMMAND_DEMANDS.includes(law)) return [];
-  const next = lastLifeOf(server, events).applied + 1;
+  const next = lastLifeOf(server, run).applied + 1;
   const slots = slotsOf(leader, watch);
   if (slots.includes(next)) {
     return hint("proposals-are-driven-on", [server], `${leads}, but its proposal for slot ${next} isn't decided`);
   }
   if (slots.some((slot) => slot > next))
     return hint("holes-are-filled", [server], `${leads}, but has proposed nothing for slot ${next}`);
-  const isSomebodyBehind = servers.some(
-    (other) => other < watch.servers && lastLifeOf(other, events).applied < next - 1,
-  );
+  const isSomebodyBehind = servers.some((other) => other < run.servers && lastLifeOf(other, run).applied < next - 1);
   if (!isSomebodyBehind) return [];
   return hint(
     "decisions-reach-everybody",

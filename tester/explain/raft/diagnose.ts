@@ -5,14 +5,13 @@ import { leadersAtEnd } from "../run-view";
 import { withoutHabits } from "./confirming/habits";
 import { detectorsFor } from "./detectors/detectors";
 import type { Broken, Explanation } from "../diagnosis";
-import { brokenFrom } from "../finding";
-import { RaftFindings, type RaftFinding } from "./findings";
+import { brokenFrom, Findings } from "../finding";
 import { hiddenIn } from "./unreadable-parts";
 import { COMMAND_DEMANDS, isAboutProgress, ranked } from "../ranking";
 import { messageWordsIn } from "./message-words";
 import { comparable, hasOwnIndices, OWN_INDICES } from "./own-indices";
 import { originsOf } from "./origins";
-import { RULES, type RuleName } from "./rule";
+import { RULES, type RuleName, type RaftFinding, type RaftFindings } from "./rule";
 import { storyOf } from "../story";
 import { factsOf } from "./facts/facts";
 import { serviceHints } from "../service/hints";
@@ -114,7 +113,7 @@ function isMissed(events: readonly TraceEvent[], server: NodeId, n: number): boo
 
 function look(events: readonly TraceEvent[]): { world: World; findings: RaftFindings } {
   const world = new World(events);
-  const findings = new RaftFindings(world.servers);
+  const findings = new Findings<RuleName>(world.servers);
   world.show(detectorsFor(findings));
   return { world, findings };
 }

@@ -1,4 +1,4 @@
-import type { RaftFinding } from "./findings";
+import type { RaftFinding } from "./rule";
 import { originsOf } from "./origins";
 import type { RuleName } from "./rule";
 import { TraceBuilder } from "./trace-builder.fixture";

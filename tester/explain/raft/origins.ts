@@ -1,7 +1,6 @@
 import type { Violation } from "../../laws/violation";
 import { isAboutProgress } from "../ranking";
-import type { RaftFinding } from "./findings";
-import type { RuleName } from "./rule";
+import type { RaftFinding, RuleName } from "./rule";
 import type { World } from "./world";
 
 /** Breaking these rules can make a server lose its term or adopt a lower one. */

@@ -4,9 +4,8 @@
  */
 import { canonical } from "../../engine/trace/canonical";
 import type { EventOf, NodeId } from "../../engine/trace/event";
-import type { RaftFinding } from "./findings";
+import type { RaftFinding, RuleName } from "./rule";
 import type { SeenEntry } from "./message";
-import type { RuleName } from "./rule";
 import type { World } from "./world";
 
 export const OWN_INDICES =

@@ -1,5 +1,6 @@
 /** The Raft rules that a program can break. They come from Figure 2 and the sections that it cites. */
 import { rule, type Rule } from "../diagnosis";
+import { Findings, type Finding } from "../finding";
 
 export const RULES = {
   // Elections
@@ -162,3 +163,6 @@ export const RULES = {
 } satisfies Record<string, Rule>;
 
 export type RuleName = keyof typeof RULES;
+
+export type RaftFinding = Finding<RuleName>;
+export type RaftFindings = Findings<RuleName>;

@@ -83,6 +83,8 @@ export class Seen extends VolatileNode implements ServerSummary {
   /** The last save, and the snapshot on disk. */
   save?: EventOf<"save">;
   snapshot?: string;
+  /** The event in which the server last received a snapshot, from its service or from a leader. */
+  snapshotAt?: number;
   /**
    * The last term in which the server received an unreadable message as leader. That message may have been an
    * acknowledgment.
@@ -98,9 +100,15 @@ export class Seen extends VolatileNode implements ServerSummary {
   /** @param savesNothing true if no server saves in this run, as is common before Lab 2C; `disk` is then meaningless */
   constructor(
     readonly id: NodeId,
+    readonly name: string,
     readonly savesNothing: boolean,
   ) {
     super(NOTHING);
+  }
+
+  /** The saved state, if it shows the server's log. */
+  get savedLog(): SavedState | undefined {
+    return this.savesNothing ? undefined : this.disk;
   }
 
   boot({ incarnation, n }: EventOf<"boot">): void {
@@ -131,8 +139,8 @@ export function isSettledAround(server: Seen, { delivery, send }: SeenCall): boo
 
 /** Returns a lower bound on the end of a server's log, from its saved state or else from its own messages. */
 export function ownEnd(server: Seen): (LogEnd & { how: "saved" | "sent or confirmed" }) | undefined {
-  const { disk, savesNothing, reportedLog } = server;
-  if (disk === undefined || savesNothing) return reportedLog.end && { ...reportedLog.end, how: "sent or confirmed" };
+  const { savedLog: disk, reportedLog } = server;
+  if (disk === undefined) return reportedLog.end && { ...reportedLog.end, how: "sent or confirmed" };
   return isSettled(server) ? { ...logEnd(disk), how: "saved" } : undefined;
 }
 

@@ -1,12 +1,13 @@
 import { counted } from "../../base/text/counted";
 import type { Violation } from "../../laws/violation";
 import { brief } from "../../engine/trace/brief";
-import { nameOf, type EventOf, type NodeId } from "../../engine/trace/event";
+import type { EventOf, NodeId } from "../../engine/trace/event";
 import type { ServerWait } from "../diagnosis";
 import { isAboutProgress } from "../ranking";
 import { appliedBy, type Seen } from "./seen";
 import type { World } from "./world";
 import { isVoteCall } from "./detectors/elections/vote-calls";
+import type { NodeEvent } from "../run-view";
 
 /** Describes what each server was waiting for at the end of a stuck run. */
 export function waitingAt(world: World, violation: Violation): ServerWait[] {
@@ -28,7 +29,7 @@ function clerksIn(world: World): ServerWait[] {
     const calls = [...world.calls.values()].filter(({ send }) => send.server === server && send.n > n);
     const last = calls.findLast(({ isReturned }) => isReturned);
     if (last === undefined) return [];
-    const to = nameOf(last.send.to, world.servers);
+    const to = world.name(last.send.to);
     const text = `waits for its ${op} of ${args ?? JSON.stringify(key)}`;
     const background = `sent ${counted(calls.length, "request")}, and ${to} last replied ${brief(last.answer!.reply)}`;
     return [{ server, sinceUs: atUs, text, background }];
@@ -37,17 +38,18 @@ function clerksIn(world: World): ServerWait[] {
 
 function waitingOf(server: Seen, world: World): ServerWait {
   const { id, term, isLeader, isUp } = server;
-  if (!isUp) return { server: id, sinceUs: lastAt(world, id, "crash"), text: "is down" };
+  const sinceLast = (kind: NodeEvent["kind"]): number => world.last(id, kind)?.atUs ?? 0;
+  if (!isUp) return { server: id, sinceUs: sinceLast("crash"), text: "is down" };
   const now = `now in term ${term}, applied up to index ${appliedBy(server)}`;
   if (isLeader) {
     const background = `applied up to index ${appliedBy(server)}${unanswered(server, world)}`;
-    return { server: id, sinceUs: lastAt(world, id, "state"), text: `leads term ${term}`, background };
+    return { server: id, sinceUs: sinceLast("state"), text: `leads term ${term}`, background };
   }
   const heard = lastAppend(world, id);
   const asked = lastVote(world, server);
-  const led = world.events.findLast((event) => event.kind === "state" && event.server === id && event.isLeader);
+  const led = world.eventsOf("state", id).findLast((state) => state.isLeader);
   if (led !== undefined && led.atUs > Math.max(asked?.atUs ?? -1, heard?.atUs ?? -1)) {
-    const text = `led term ${(led as EventOf<"state">).term}`;
+    const text = `led term ${led.term}`;
     return { server: id, sinceUs: led.atUs, text, background: `has no leader; ${now}` };
   }
   if (asked !== undefined && asked.atUs > (heard?.atUs ?? -1)) {
@@ -56,23 +58,16 @@ function waitingOf(server: Seen, world: World): ServerWait {
     return { server: id, sinceUs: asked.atUs, ...(asked.term === term ? stands : stood) };
   }
   if (heard === undefined)
-    return { server: id, sinceUs: lastAt(world, id, "boot"), text: "has not heard from a leader", background: now };
-  const leader = nameOf(heard.from, world.servers);
+    return { server: id, sinceUs: sinceLast("boot"), text: "has not heard from a leader", background: now };
+  const leader = world.name(heard.from);
   return { server: id, sinceUs: heard.atUs, text: `waits for the next message from ${leader}`, background: now };
 }
 
-function lastAt(world: World, id: NodeId, kind: "crash" | "state" | "boot"): number {
-  return world.events.findLast((event) => event.kind === kind && event.server === id)?.atUs ?? 0;
-}
-
-function lastAppend(world: World, id: NodeId): { atUs: number; from: NodeId } | undefined {
-  let last: { atUs: number; from: NodeId } | undefined;
-  for (const { request, send, delivery, isByLeader } of world.calls.values()) {
-    const isLater = delivery !== undefined && delivery.at.atUs >= (last?.atUs ?? 0);
-    if (isLater && send.to === id && request?.kind !== "vote" && (request !== undefined || isByLeader))
-      last = { atUs: delivery.at.atUs, from: send.server };
-  }
-  return last;
+function lastAppend(world: World, id: NodeId): EventOf<"deliver"> | undefined {
+  return world.eventsOf("deliver", id).findLast(({ call }) => {
+    const { request, isByLeader } = world.calls.get(call) ?? {};
+    return request === undefined ? isByLeader : request.kind !== "vote";
+  });
 }
 
 /**
@@ -91,6 +86,6 @@ function unanswered({ id, incarnation }: Seen, world: World): string {
   for (const { send, isSettled, incarnation: life } of world.calls.values()) {
     if (send.server === id && life === incarnation && send.to !== id) open.set(send.to, isSettled !== true);
   }
-  const names = [...open].flatMap(([peer, isOpen]) => (isOpen ? nameOf(peer, world.servers) : []));
+  const names = [...open].flatMap(([peer, isOpen]) => (isOpen ? world.name(peer) : []));
   return names.length === 0 ? "" : `; no reply from ${names.sort().join(", ")} to its last request`;
 }

@@ -1,13 +1,12 @@
 /** Replays a trace turn by turn, tracks the state of servers and RPCs, and passes each turn to the detectors. */
 import type { EventOf, JsonText, NodeId, TraceEvent } from "../../engine/trace/event";
-import type { Majority } from "../../engine/trace/majority";
-import { ConfirmedReadings, type EncodedField } from "./confirming/confirmed-readings";
-import { endOf, mayCarryMore, type RaftReply, type RaftRequest } from "./message";
-import { readingsOf, type Readings } from "./reading/readings";
-import { lastIndex, NOTHING, termOfEntry, type SavedState } from "./saved-state";
+import { ConfirmedReadings } from "./confirming/confirmed-readings";
+import { endOf, mayCarryMore, type RaftRequest } from "./message";
+import { lastIndex, NOTHING, termOfEntry } from "./saved-state";
 import { isTurn, type Trigger, type Turn } from "../../engine/trace/turns";
 import { isOfTurn, isSettled, Seen, type SeenCall, type ServerSummary } from "./seen";
 import { majorityIn } from "../../protocols/protocols";
+import { groupBy } from "../../base/group-by";
 
 /** One turn of one server, as a detector sees it. */
 export interface Scene {
@@ -18,6 +17,8 @@ export interface Scene {
   before: ServerSummary;
   /** The RPC that started the turn, if the trigger is a `deliver`, a `return` or a `noreply`. */
   call: SeenCall | undefined;
+  /** The request of that RPC, if the trigger is a `deliver`. */
+  received: RaftRequest | undefined;
 }
 
 export interface Observer {
@@ -29,11 +30,9 @@ export interface Observer {
   close?(world: World): void;
 }
 
-export class World {
-  readonly run: EventOf<"run">;
+export class World extends ConfirmedReadings {
   readonly seen = new Map<NodeId, Seen>();
-  readonly calls = new Map<number, SeenCall>();
-  readonly items: readonly (Turn | TraceEvent)[];
+  override readonly calls = new Map<number, SeenCall>();
   /** Whether the replies to RequestVote and to AppendEntries can be read. True if there are no such replies. */
   hasVotes = true;
   hasSuccesses = true;
@@ -44,43 +43,16 @@ export class World {
   /** The numbers of readable and unreadable saves. */
   saves = { read: 0, unread: 0 };
 
-  readonly events: readonly TraceEvent[];
-  readonly majority: Majority;
-  readonly savedStates: Readings["savedStates"];
-  /** What we read before any confirmation. Detectors use `read` and `requestOf` instead. */
-  readonly readings: Readings;
-  private readonly confirmed: ConfirmedReadings;
-  private readonly starts = new Map<JsonText, number>();
-  /** Caches the last parsed state, because several detectors read the same save in a row. */
-  private newest: { state: string; saved: SavedState | undefined } | undefined;
+  readonly majority = majorityIn(this.events);
+  readonly savedStates = this.readings.savedStates;
+  /** The last index of each snapshot that a service has passed to its Raft so far. */
+  readonly snapshotEnds = new Map<string | undefined, number>();
+  private readonly starts = groupBy(this.eventsOf("start"), ({ command }) => command);
 
   constructor(trace: readonly TraceEvent[]) {
-    this.run = trace[0] as EventOf<"run">;
-    this.majority = majorityIn(trace);
-    this.readings = readingsOf(trace, this.servers);
-    this.confirmed = new ConfirmedReadings(this.readings);
-    this.events = this.readings.events;
-    this.items = this.readings.items;
-    this.savedStates = this.readings.savedStates;
-    for (const each of trace)
-      if (each.kind === "start") this.starts.set(each.command, this.timesStarted(each.command) + 1);
+    super(trace);
+
     this.learnShapes();
-  }
-
-  /** Returns undefined if the state can't be read. */
-  read(state: string): SavedState | undefined {
-    if (this.newest?.state !== state) this.newest = { state, saved: this.confirmed.read(state) };
-    return this.newest.saved;
-  }
-
-  /** Returns a call's request, or undefined if it can't be read or isn't one of Raft's requests. */
-  requestOf({ call }: Pick<EventOf<"send">, "call">): RaftRequest | undefined {
-    return this.confirmed.requestOf(call);
-  }
-
-  /** The parts of the reply that can't be read are undefined. */
-  replyOf(answer: Pick<EventOf<"answer">, "call" | "reply">): RaftReply {
-    return this.confirmed.replyOf(answer);
   }
 
   /** Describes a leaderCommit, or another index from a request, so that a student finds it in her messages. */
@@ -89,7 +61,7 @@ export class World {
   }
 
   timesStarted(command: JsonText): number {
-    return this.starts.get(command) ?? 0;
+    return this.starts.get(command)?.length ?? 0;
   }
 
   /**
@@ -98,14 +70,6 @@ export class World {
    */
   get isOneWay(): boolean {
     return this.readings.isOneWay;
-  }
-
-  get unconfirmed(): ReadonlySet<EncodedField> {
-    return this.confirmed.unconfirmed;
-  }
-
-  get servers(): number {
-    return this.run.servers;
   }
 
   /**
@@ -117,7 +81,7 @@ export class World {
   }
 
   server(id: NodeId): Seen {
-    const seen = this.seen.get(id) ?? new Seen(id, this.readings.savesNothing);
+    const seen = this.seen.get(id) ?? new Seen(id, this.name(id), this.readings.savesNothing);
     this.seen.set(id, seen);
     return seen;
   }
@@ -142,7 +106,7 @@ export class World {
     const call = this.callOf(trigger);
     const before = { term: now.term, isLeader: now.isLeader, disk: now.disk };
     this.takeRequest(trigger, call, now, before, false);
-    const scene: Scene = { world: this, turn, now, before, call };
+    const scene: Scene = { world: this, turn, now, before, call, received: receivedIn(trigger, call) };
     for (const each of detectors) each.begin?.(scene);
     for (const waited of turn.waited) this.playQueued(waited, scene, detectors);
     for (const effect of turn.effects) {
@@ -166,7 +130,8 @@ export class World {
     const call = this.callOf(trigger);
     const { now, before, turn } = scene;
     this.takeRequest(trigger, call, now, before, true);
-    for (const each of detectors) each.begin?.({ ...scene, call, turn: { ...turn, trigger } });
+    const queued = { ...scene, call, received: receivedIn(trigger, call), turn: { ...turn, trigger } };
+    for (const each of detectors) each.begin?.(queued);
   }
 
   private takeRequest(
@@ -176,6 +141,8 @@ export class World {
     before: ServerSummary,
     isMerged: boolean,
   ): void {
+    if (trigger.kind === "snapshot") this.snapshotEnds.set(trigger.snapshot, trigger.index);
+    if (trigger.kind === "snapshot" || receivedIn(trigger, call)?.kind === "install") now.snapshotAt = trigger.n;
     // The reply to a request that we can't read may be a vote.
     if (trigger.kind === "return" && call?.request === undefined && call?.isByLeader === false)
       now.unreadCandidacy = now.term;
@@ -332,6 +299,10 @@ export class World {
     this.hasGaps = this.readings.messages.hasGaps || this.unconfirmed.has("prevLogIndex");
     this.hasSuccesses = read.append.no <= read.append.yes && !this.hasGaps;
   }
+}
+
+function receivedIn({ kind }: Trigger, call: SeenCall | undefined): RaftRequest | undefined {
+  return kind === "deliver" ? call?.request : undefined;
 }
 
 function noteLeadersMessage(request: RaftRequest & { kind: "append" | "heartbeat" }, call: number, now: Seen): void {

@@ -9,7 +9,6 @@ import type { Violation } from "../../laws/violation";
 import { protocolIn } from "../../protocols/protocols";
 import type { Explanation, StoryLine } from "../diagnosis";
 import { diagnose } from "../explainers";
-import { viewOf } from "../run-view";
 import { stopFacts } from "../stop-facts";
 import { folded } from "../story";
 import { serviceFacts } from "./facts";
@@ -31,7 +30,7 @@ export function explainRun(events: readonly TraceEvent[], violation: Violation):
   const found = (hasLayers(events) ? diagnoseLayers : diagnose)(events, violation);
   const below = { ...found, facts: [...stopFacts(events, violation), ...(found.facts ?? [])] };
   if (!events.some(({ kind }) => kind === "invoke")) return below;
-  const run = new ServiceRun(viewOf(events));
+  const run = new ServiceRun(events);
   const labels = requestFacts(run, violation);
   // Two writes with one label explain whatever a server does with the second.
   const isMislabeled = labels.some(({ kind }) => kind === "same-label");
@@ -65,7 +64,7 @@ function lineAt({ n, atUs }: TraceEvent, text: string): StoryLine {
  */
 function clientsPart(run: ServiceRun, subject: ServiceOperation, { writeAt, n }: Violation): StoryLine[] {
   const write = run.operations.find(({ invoke }) => invoke.n === writeAt) ?? run.missedBy(subject) ?? subject;
-  const { index: word } = new EventDescriber([], run.view.servers, protocolIn(run.events).words).numbers;
+  const { index: word } = new EventDescriber([], run.servers, protocolIn(run.events).words).numbers;
   const entries = write.entries.filter((each) => each.n <= n).filter((_, i, all) => i === 0 || i === all.length - 1);
   const applies = entries.map((at) =>
     lineAt(at, `${run.name(at.server)} applies ${run.tell(write)} at ${word} ${at.index}`),
@@ -110,8 +109,8 @@ function atOnce(events: readonly TraceEvent[]): TraceEvent[][] {
 }
 
 /** Describes the last faults and the last leader change since event `from`. The run's last fault is always included. */
-function faultsSince({ events, view }: ServiceRun, from: number, { n }: Violation): StoryLine[] {
-  const describer = new EventDescriber([], view.servers, protocolIn(events).words);
+function faultsSince({ events, servers }: ServiceRun, from: number, { n }: Violation): StoryLine[] {
+  const describer = new EventDescriber([], servers, protocolIn(events).words);
   const past = events.slice(0, n + 1);
   const isFault = (event: TraceEvent): boolean =>
     event.kind === "fault"
@@ -120,7 +119,7 @@ function faultsSince({ events, view }: ServiceRun, from: number, { n }: Violatio
   const described = past.filter((event) => isFault(event) && describer.sentence(event) !== undefined);
   const faults = atOnce(described).map((same) => {
     const names = same.flatMap((event) => ("server" in event ? [describer.name(event.server)] : [])).join(", ");
-    return lineAt(same[0], new EventDescriber([], view.servers, {}, () => names).sentence(same[0])!);
+    return lineAt(same[0], new EventDescriber([], servers, {}, () => names).sentence(same[0])!);
   });
   const recent = faults.filter((line, i) => line.n > from || i === faults.length - 1).slice(-FAULTS_MAX);
   const elections = past.filter((event): event is EventOf<"state"> => event.kind === "state" && event.isLeader);

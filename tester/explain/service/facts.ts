@@ -1,7 +1,7 @@
 /** Collects observations about the failed operation. They name no cause, so they are true whatever the bug is. */
 import { counted } from "../../base/text/counted";
 import { brief } from "../../engine/trace/brief";
-import { secondsOf, type EventOf } from "../../engine/trace/event";
+import { secondsOf } from "../../engine/trace/event";
 import { fieldsOf } from "../../engine/trace/json-text";
 import type { Violation } from "../../laws/violation";
 import { stuckClerk } from "../../run/order/stuck-clerk";
@@ -40,7 +40,7 @@ function appliedAndMissed(run: ServiceRun, get: ServiceOperation): Observation |
   const [write, answer] = [run.missedBy(get), get.endedBy?.answer];
   if (write === undefined || answer === undefined) return undefined;
   const { index } = write.entries[0];
-  const applied = run.appliesBetween(answer.server, 0, answer.n).findLast((apply) => apply.index === index);
+  const applied = run.eventsOf("apply", answer.server, 0, answer.n).findLast((apply) => apply.index === index);
   if (applied === undefined) return undefined;
   return {
     text: `${run.name(answer.server)} applied ${run.tell(write)} at index ${index}, but its later reply to the get left that write out.`,
@@ -52,7 +52,8 @@ function appliedAndMissed(run: ServiceRun, get: ServiceOperation): Observation |
 function noEntry(run: ServiceRun, operation: ServiceOperation): Observation | undefined {
   if (operation.endedBy === undefined || REFUSAL.test(operation.endedBy.answer.reply)) return undefined;
   const { arrival, answer } = operation.endedBy;
-  if (!run.hasLog(answer.server) || run.appliesBetween(answer.server, arrival.n, answer.n).length > 0) return undefined;
+  if (!run.hasLog(answer.server) || run.eventsOf("apply", answer.server, arrival.n, answer.n).length > 0)
+    return undefined;
   return {
     text: `${run.name(answer.server)} applied no entry between receiving ${run.tell(operation)} and replying to it.`,
   };
@@ -77,8 +78,7 @@ function retries(run: ServiceRun, { invoke, attempts }: ServiceOperation): Obser
 
 /** Names the largest field of the largest current snapshot, if that snapshot has several fields. */
 function largestField(run: ServiceRun): Observation | undefined {
-  const saves = run.events.filter((event): event is EventOf<"save"> => event.kind === "save" && !!event.snapshot);
-  const newest = [...new Map(saves.map((save) => [save.server, save])).values()];
+  const newest = run.ids.flatMap((id) => run.eventsOf("save", id).findLast((save) => save.snapshot) ?? []);
   const [{ server = 0, snapshot = "" } = {}] = newest.sort((a, b) => b.snapshot!.length - a.snapshot!.length);
   const sizes = Object.entries(fieldsOf(snapshot)).map(([name, value]) => ({
     name,
@@ -94,15 +94,14 @@ function largestField(run: ServiceRun): Observation | undefined {
 
 /** Reports when the server with the largest saved state last took a snapshot. */
 function lastSnapshot(run: ServiceRun): Observation | undefined {
-  const saves = run.events.filter((event) => event.kind === "save");
-  const [largest] = [...new Map(saves.map((save) => [save.server, save])).values()].sort(
-    (a, b) => b.sizeBytes - a.sizeBytes,
-  );
+  const [largest] = run.ids
+    .flatMap((id) => run.eventsOf("save", id).slice(-1))
+    .sort((a, b) => b.sizeBytes - a.sizeBytes);
   if (largest === undefined) return undefined;
   const { server } = largest;
-  const snapshots = saves.filter((save) => save.server === server && save.snapshot);
+  const snapshots = run.eventsOf("save", server).filter((save) => save.snapshot);
   const newest = snapshots.find(({ snapshot }) => snapshot === snapshots.at(-1)!.snapshot);
-  const entries = counted(run.appliesBetween(server, newest?.n ?? 0).length, "entry", "entries");
+  const entries = counted(run.eventsOf("apply", server, newest?.n ?? 0).length, "entry", "entries");
   if (newest === undefined)
     return { text: `${run.name(server)} applied ${entries}, and never saved a snapshot.`, nodes: [server] };
   return {

@@ -4,10 +4,10 @@
  */
 import { listed } from "../../base/text/shown";
 import { brief } from "../../engine/trace/brief";
-import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
+import type { EventOf, TraceEvent } from "../../engine/trace/event";
 import type { Violation } from "../../laws/violation";
 import type { Finding } from "../finding";
-import type { TraceView } from "../run-view";
+import type { RunView, NodeEvent } from "../run-view";
 import { ServiceRun, type AnsweredAttempt, type ServiceOperation } from "./service-run";
 
 export const SERVICE_RULES = [
@@ -36,21 +36,16 @@ const INDICES_MAX = 4;
 
 /** Returns at most one guess, and only if the guessed rule is among the protocol's `rules`. */
 export function serviceHints<Rule extends string>(
-  view: TraceView,
+  view: RunView,
   violation: Violation,
   rules: Readonly<Record<Rule, unknown>>,
 ): Finding<Rule>[] {
-  if ((view.events[0] as EventOf<"run">).role !== "kv") return [];
-  const hint = new Guesses(new ServiceRun(view), violation).first();
+  if (view.run.role !== "kv") return [];
+  const hint = new Guesses(new ServiceRun(view.events, view.items), violation).first();
   return hint !== undefined && hint.rule in rules ? [hint as Finding<Rule>] : [];
 }
 
-function hint(
-  rule: ServiceRule,
-  at: TraceEvent & { server: NodeId },
-  what: string,
-  variant?: ServiceHint["variant"],
-): ServiceHint {
+function hint(rule: ServiceRule, at: NodeEvent, what: string, variant?: ServiceHint["variant"]): ServiceHint {
   return { rule, n: at.n, atUs: at.atUs, servers: [at.server], what, isHint: true, variant };
 }
 

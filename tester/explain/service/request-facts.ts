@@ -14,9 +14,7 @@ const ID_LENGTH_MIN = 6;
 
 export function requestFacts(run: ServiceRun, violation: Violation): Fact[] {
   const subject = run.subjectOf(violation);
-  const [first] = run.events;
-  if (first.kind !== "run" || first.role !== "kv" || subject?.ok === undefined || violation.law === "longest-wait")
-    return [];
+  if (run.run.role !== "kv" || subject?.ok === undefined || violation.law === "longest-wait") return [];
   const write = run.operations.find(({ invoke }) => invoke.n === violation.writeAt) ?? run.missedBy(subject) ?? subject;
   if (!write.invoke.value || write.attempts.length === 0) return [];
   const isRepeated = (subject.ok.value ?? "").split(write.invoke.value).length > 2;

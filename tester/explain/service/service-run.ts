@@ -1,10 +1,8 @@
 /** A run from the clients' point of view: their operations, the RPCs they sent, and the matching log entries. */
-import { nameOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
+import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import { groupsIn } from "../../engine/trace/groups";
-import { isTurn, type Turn } from "../../engine/trace/turns";
 import type { Violation } from "../../laws/violation";
-import type { TraceView } from "../run-view";
-import { groupBy } from "../../base/group-by";
+import { RunView, type NodeEvent } from "../run-view";
 
 /** One RPC of a client. If the network duplicated the request, this holds the first arrival and the first reply. */
 export interface RpcAttempt {
@@ -28,26 +26,20 @@ export interface ServiceOperation {
   entries: EventOf<"apply">[];
 }
 
-export class ServiceRun {
-  readonly events: readonly TraceEvent[];
+export class ServiceRun extends RunView {
   readonly operations: ServiceOperation[] = [];
   private readonly latest = new Map<NodeId, ServiceOperation>();
   private readonly attempts = new Map<number, RpcAttempt>();
   private readonly writes = new Map<string, ServiceOperation>();
   private readonly leaders = new Set<NodeId>();
-  private readonly own: ReadonlyMap<NodeId, TraceEvent[]>;
 
-  constructor(readonly view: TraceView) {
-    this.events = view.events;
-    const ofNodes = view.events.filter((event) => "server" in event);
-    this.own = groupBy(ofNodes, ({ server }) => server);
-    for (const event of ofNodes) {
-      if (event.server < view.servers) this.seeServer(event);
+  constructor(events: readonly TraceEvent[], items?: RunView["items"]) {
+    super(events, items);
+    for (const event of events.filter((each) => "server" in each)) {
+      if (event.server < this.servers) this.seeServer(event);
       else this.seeClient(event);
     }
   }
-
-  readonly name = (node: NodeId): string => nameOf(node, this.view.servers);
 
   /** Describes an operation: `C1's append of "x"`, `C0's get of "key"` or `C2's acquire`. */
   tell({ invoke: { server, op, key, value = key, args } }: ServiceOperation): string {
@@ -65,15 +57,6 @@ export class ServiceRun {
     const waitOf = ({ invoke, ok }: ServiceOperation): number => (ok?.atUs ?? atUs) - invoke.atUs;
     const late = named.filter(({ ok }) => ok === undefined || law === "longest-wait");
     return late.sort((a, b) => waitOf(b) - waitOf(a)).at(0);
-  }
-
-  /** Returns a node's events after event `from` and before event `to`. */
-  between(node: NodeId, from: number, to = Infinity): TraceEvent[] {
-    return (this.own.get(node) ?? []).filter(({ n }) => n > from && n < to);
-  }
-
-  appliesBetween(server: NodeId, from: number, to?: number): EventOf<"apply">[] {
-    return this.between(server, from, to).filter((event) => event.kind === "apply");
   }
 
   /**
@@ -96,29 +79,23 @@ export class ServiceRun {
 
   /** Whether a server keeps a replicated log. The store of Lab 1 doesn't. */
   hasLog(server: NodeId): boolean {
-    return groupsIn(this.events[0] as EventOf<"run">).every(
-      (group) => !group.isPlain || !group.servers.includes(server),
-    );
+    return groupsIn(this.run).every((group) => !group.isPlain || !group.servers.includes(server));
   }
 
   /** If `leader` has been replaced since event `n`, returns the leader of its group's latest term. */
   successorOf(leader: NodeId, n: number): NodeId | undefined {
-    const group = groupsIn(this.events[0] as EventOf<"run">).find(({ servers }) => servers.includes(leader));
-    const elections = this.events.filter((event) => event.kind === "state").filter(({ isLeader }) => isLeader);
+    const group = groupsIn(this.run).find(({ servers }) => servers.includes(leader));
+    const elections = this.eventsOf("state").filter(({ isLeader }) => isLeader);
     const own = elections.findLast((event) => event.server === leader && event.n < n)!;
     const later = elections.filter(({ server, term }) => term > own.term && (group?.servers.includes(server) ?? true));
     const latest = later.sort((a, b) => a.term - b.term).at(-1)?.server;
     return latest === leader ? undefined : latest;
   }
 
-  turnOf(effect: TraceEvent): Turn | undefined {
-    return this.view.items.find((item): item is Turn => isTurn(item) && item.effects.includes(effect));
-  }
-
   /** Whether a server is leader at the end of the turn in which it sends this reply. */
   leadsAfter(answer: EventOf<"answer">): boolean {
-    const own = this.between(answer.server, 0, (this.turnOf(answer)?.effects.at(-1) ?? answer).n + 1);
-    return own.findLast((event) => event.kind === "state")?.isLeader === true;
+    const end = this.turnOf(answer)?.effects.at(-1) ?? answer;
+    return this.eventsOf("state", answer.server, 0, end.n + 1).at(-1)?.isLeader === true;
   }
 
   /** Returns the first write that is missing from a get's result although it was applied before the get started. */
@@ -133,7 +110,7 @@ export class ServiceRun {
     return writes.slice(base + 1).find((each) => !value.includes(each.invoke.value!) && each.entries[0].n < invoke.n);
   }
 
-  private seeServer(event: TraceEvent & { server: NodeId }): void {
+  private seeServer(event: NodeEvent): void {
     const attempt = "call" in event ? this.attempts.get(event.call) : undefined;
     if (event.kind === "deliver" && attempt !== undefined && attempt.arrival === undefined)
       Object.assign(attempt, { arrival: event, isAtLeader: this.leaders.has(event.server) });
@@ -150,7 +127,7 @@ export class ServiceRun {
     }
   }
 
-  private seeClient(event: TraceEvent & { server: NodeId }): void {
+  private seeClient(event: NodeEvent): void {
     if (event.kind === "invoke") {
       this.operations.push({ invoke: event, attempts: [], entries: [] });
       this.latest.set(event.server, this.operations.at(-1)!);

@@ -2,7 +2,7 @@
 import { groupBy } from "../../base/group-by";
 import { sumBy } from "../../base/sum";
 import type { TraceEvent } from "../../engine/trace/event";
-import { isTurn, type Turn } from "../../engine/trace/turns";
+import type { Turn } from "../../engine/trace/turns";
 import type { Observation } from "../diagnosis";
 import type { ServiceOperation, ServiceRun } from "./service-run";
 
@@ -22,23 +22,22 @@ interface Delay {
 
 const STEPS = { clerk: "goes on", send: "sends the entry to the other servers", answer: "replies" };
 
-function delaysOf(run: ServiceRun, turns: ReadonlyMap<TraceEvent, Turn>, operation: ServiceOperation): Delay[] {
+function delaysOf(run: ServiceRun, operation: ServiceOperation): Delay[] {
   const { invoke, ok } = operation;
   const delays: Delay[] = [];
   let effect: TraceEvent | undefined = ok;
-  for (let turn = turns.get(ok!); turn !== undefined && turn.trigger.n > invoke.n;) {
+  for (let turn = run.turnOf(ok!); turn !== undefined && turn.trigger.n > invoke.n;) {
     const { trigger } = turn;
     if (trigger.kind === "fire") {
       const from = run.between(trigger.server, invoke.n - 1, trigger.n).findLast(isArrival);
       if (from === undefined) break;
       const step = trigger.server === invoke.server ? "clerk" : effect?.kind === "send" ? "send" : "answer";
       delays.push({ step, from, fire: trigger, operation });
-      turn = turns.get(from);
+      turn = run.turnOf(from);
       continue;
     }
-    const call = "call" in trigger ? run.view.calls.get(trigger.call) : undefined;
-    effect = trigger.kind === "return" ? call?.answer : call?.send;
-    turn = effect !== undefined && effect.n < trigger.n ? turns.get(effect) : undefined;
+    effect = trigger.kind === "noreply" ? run.calls.get(trigger.call)?.send : run.sendingOf(trigger);
+    turn = effect !== undefined && effect.n < trigger.n ? run.turnOf(effect) : undefined;
   }
   return delays;
 }
@@ -53,12 +52,9 @@ const lengthOf = ({ from, fire }: Delay): number => fire.atUs - from.atUs;
 export function slowOperations(run: ServiceRun): Record<string, Observation> {
   const operations = run.operations.filter(({ ok }) => ok !== undefined).slice(-MEASURED);
   if (operations.length === 0) return {};
-  const pairs = run.view.items
-    .filter(isTurn)
-    .flatMap((turn) => [turn.trigger, ...turn.effects].map((event) => [event, turn] as const));
-  const turns = new Map<TraceEvent, Turn>(pairs);
+
   const steps = groupBy(
-    operations.flatMap((each) => delaysOf(run, turns, each)),
+    operations.flatMap((each) => delaysOf(run, each)),
     ({ step }) => step,
   );
   const [delays = []] = [...steps.values()].sort((a, b) => sumBy(b, lengthOf) - sumBy(a, lengthOf));

@@ -27,7 +27,7 @@ export function stuckOperation(
  * traced.
  */
 function silence(run: ServiceRun, { invoke, ok }: ServiceOperation, { n, atUs }: Violation): Observation | undefined {
-  const last = run.between(invoke.server, invoke.n).findLast(({ kind }) => kind === "send") ?? invoke;
+  const last = run.eventsOf("send", invoke.server, invoke.n).at(-1) ?? invoke;
   if (ok !== undefined || atUs - last.atUs < SILENCE_US) return undefined;
   return {
     text: `${run.name(invoke.server)} sent no request to any server in this test after ${secondsOf(last.atUs)}.`,
@@ -45,7 +45,7 @@ function appliedFor(run: ServiceRun, { send, arrival, answer }: RpcAttempt): Eve
   const holds = (command: string, text: string): boolean =>
     /^\d+$/.test(text) ? command.split(/\D+/).includes(text) : command.includes(text);
   const texts = values.map((value) => JSON.stringify(value));
-  const applies = run.appliesBetween(send.to, arrival!.n, answer?.n);
+  const applies = run.eventsOf("apply", send.to, arrival!.n, answer?.n);
   return texts.length === 0 ? undefined : applies.find(({ command }) => texts.every((text) => holds(command, text)));
 }
 
@@ -92,11 +92,9 @@ function serversAsked(run: ServiceRun, { invoke, attempts }: ServiceOperation): 
   const own = recent.filter(({ send, isAtLeader }) => isAtLeader && send.to === leader);
   const got = `${run.name(leader)} received ${own.length} of ${run.name(clerk)}'s last ${recent.length} requests as leader`;
   const successor = run.successorOf(leader, last.arrival!.n);
-  const entries = counted(run.appliesBetween(leader, own[0].arrival!.n).length, "entry", "entries");
+  const entries = counted(run.eventsOf("apply", leader, own[0].arrival!.n).length, "entry", "entries");
   const text = `${waits} ${got}, applied ${entries} meanwhile, and ${lastAnswer(own)}.`;
-  const returned = run
-    .between(clerk, last.send.n)
-    .find((event) => event.kind === "return" && event.call === last.send.call);
+  const returned = run.eventsOf("return", clerk).find(({ call }) => call === last.send.call);
   if (successor !== undefined) {
     const replaced = `${text} ${run.name(successor)} has replaced it as leader.`;
     return { "no-leader-asked": { text: replaced, nodes: [clerk], at: [recent.at(-1)!.send.n] } };

@@ -12,6 +12,7 @@ import { begins, executes, type Mistake } from "./new-primary";
 import { ReplicaSeen } from "./replica-seen";
 import type { VrRuleName } from "./rule";
 import type { DescribedLog } from "./view-change-logs";
+import type { NodeEvent } from "../run-view";
 
 interface VrCall {
   send: EventOf<"send">;
@@ -76,13 +77,8 @@ export class VrWatch {
     }
   }
 
-  private add(rule: VrRuleName, event: TraceEvent & { server: NodeId }, what: string, ranAt?: number[]): void {
-    const { server } = event;
-    this.findings.add(rule, event, [server], `${this.findings.name(server)} ${what}`, { ranAt });
-  }
-
-  private note(event: TraceEvent & { server: NodeId }, mistake: Mistake | undefined): void {
-    if (mistake !== undefined) this.add(mistake.rule, event, mistake.what);
+  private note(event: NodeEvent, mistake: Mistake | undefined): void {
+    if (mistake !== undefined) this.findings.blame(mistake.rule, event, mistake.what);
   }
 
   // ---- Messages that a replica sends ----
@@ -122,11 +118,18 @@ export class VrWatch {
     const starters = replica.starters.get(view)?.size ?? 0;
     const isFromBefore = replica.asked.view >= view && replica.asked.incarnation < replica.incarnation;
     if (starters < this.others && !isFromBefore && !replica.unread.has(view)) {
-      const what = `sends DoViewChange for view ${view} after StartViewChange from ${counted(starters, "other replica")}, but needs ${this.others}`;
-      this.add("start-view-change-first", event, what);
+      this.findings.blame(
+        "start-view-change-first",
+        event,
+        `sends DoViewChange for view ${view} after StartViewChange from ${counted(starters, "other replica")}, but needs ${this.others}`,
+      );
     }
     if (!this.begun.has(lastNormalView)) {
-      this.add("last-normal-view", event, `sends lastNormalView ${lastNormalView}, but that view never had a primary`);
+      this.findings.blame(
+        "last-normal-view",
+        event,
+        `sends lastNormalView ${lastNormalView}, but that view never had a primary`,
+      );
     }
     if (opNumber !== undefined && opNumber < replica.opNumber) {
       const what = `had reported operations up to ${replica.opNumber}, but sends a log that ends at ${opNumber}`;
@@ -135,9 +138,9 @@ export class VrWatch {
   }
 
   /** Reports a log that became shorter, either at a checkpoint or while moving to another view. */
-  private hasLost(event: TraceEvent & { server: NodeId }, { checkpointed, opNumber }: ReplicaSeen, what: string): void {
-    if (checkpointed === opNumber) this.add("checkpoint-and-log-fit", event, `${what}, after a checkpoint`);
-    else this.add("log-kept-until-replaced", event, what);
+  private hasLost(event: NodeEvent, { checkpointed, opNumber }: ReplicaSeen, what: string): void {
+    if (checkpointed === opNumber) this.findings.blame("checkpoint-and-log-fit", event, `${what}, after a checkpoint`);
+    else this.findings.blame("log-kept-until-replaced", event, what);
   }
 
   /**
@@ -150,7 +153,7 @@ export class VrWatch {
     if (event.server === primary || event.to === primary || sent.length === 0) return;
     if (sent.some((to) => to !== event.to)) return;
     const names = [event.to, primary].map((id) => this.findings.name(id));
-    this.add(
+    this.findings.blame(
       "primary-by-turns",
       event,
       `sends its log for view ${view} to ${names[0]}, but the primary of that view is ${names[1]}`,
@@ -158,22 +161,24 @@ export class VrWatch {
   }
 
   /** Reports an action that a recovering replica must not take until its recovery is complete. */
-  private checkNotRecovering(event: TraceEvent & { server: NodeId }, replica: ReplicaSeen, action: string): void {
+  private checkNotRecovering(event: NodeEvent, replica: ReplicaSeen, action: string): void {
     const { isRecovering, helpers } = replica;
     if (!isRecovering) return;
     const lastAnswer = helpers.slice(-1).map(({ n }) => n);
     // A replica can't recover without a log, and only a view's primary includes its log in a reply to Recovery.
     if (helpers.every(({ from, view }) => view % this.servers !== from))
-      return this.add("recovering-takes-no-part", event, `${action}, but no primary has answered its Recovery`, [
-        event.n,
-        ...lastAnswer,
-      ]);
+      return this.findings.blame(
+        "recovering-takes-no-part",
+        event,
+        `${action}, but no primary has answered its Recovery`,
+        { ranAt: [event.n, ...lastAnswer] },
+      );
     const answers = [...new Set(helpers.map(({ from, view }) => `${this.findings.name(from)} in view ${view}`))];
-    this.add(
+    this.findings.blame(
       "recovery-hears-the-primary",
       event,
       `${action}, but only ${answers.join(" and ")} answered its Recovery`,
-      lastAnswer,
+      { ranAt: lastAnswer },
     );
   }
 
@@ -194,8 +199,11 @@ export class VrWatch {
   /** Checks a reply to a replica that has lost its state or fallen behind. */
   private checkStateReply(event: EventOf<"answer">, replica: ReplicaSeen): void {
     if (replica.mayBeNormal || replica.asked.incarnation !== replica.incarnation) return;
-    const what = `asked for view ${replica.asked.view} and hasn't heard that it started, but replies with ${brief(event.reply, 40)}`;
-    this.add("answered-in-status-normal", event, what);
+    this.findings.blame(
+      "answered-in-status-normal",
+      event,
+      `asked for view ${replica.asked.view} and hasn't heard that it started, but replies with ${brief(event.reply, 40)}`,
+    );
   }
 
   /** Checks that StartView replaces the replica's log, even if the old log was longer. */
@@ -208,8 +216,11 @@ export class VrWatch {
     const isFirst = replica.heard < view;
     replica.heard = Math.max(view, replica.heard);
     if (ownNumber <= opNumber || !isFirst || replica.longestStart > opNumber) return;
-    const what = `replies to StartView with op-number ${ownNumber}, but the new log ends at ${opNumber}`;
-    this.add("start-view-adopted", event, what);
+    this.findings.blame(
+      "start-view-adopted",
+      event,
+      `replies to StartView with op-number ${ownNumber}, but the new log ends at ${opNumber}`,
+    );
   }
 
   private answersOk(event: EventOf<"answer">, replica: ReplicaSeen, view: number, opNumber: number): void {
@@ -217,16 +228,20 @@ export class VrWatch {
     this.checkNotRecovering(event, replica, `sends PrepareOK in view ${view}`);
     const { asked, incarnation } = replica;
     if (asked.view > view && asked.incarnation < incarnation) {
-      const what = `sends PrepareOK in view ${view}, but had asked for view ${asked.view} before it crashed`;
-      this.add("view-outlives-a-crash", event, what, [asked.n, replica.bootedAt]);
+      this.findings.blame(
+        "view-outlives-a-crash",
+        event,
+        `sends PrepareOK in view ${view}, but had asked for view ${asked.view} before it crashed`,
+        { ranAt: [asked.n, replica.bootedAt] },
+      );
     } else if (asked.view > view && replica.normalIn < asked.view) {
-      this.add(
+      this.findings.blame(
         "old-view-is-over",
         event,
         `sends PrepareOK in view ${view}, but has already asked for view ${asked.view}`,
       );
     } else if (replica.view > view) {
-      this.add(
+      this.findings.blame(
         "normal-in-the-same-view",
         event,
         `sends PrepareOK in view ${view}, but its getState says view ${replica.view}`,
@@ -325,14 +340,20 @@ export class VrWatch {
     // If the replica skipped an index, the index itself may be wrong, so don't compare it with the commit-number.
     if (index <= committed || !this.hasCommitNumbers || index !== (applied ?? index - 1) + 1) return;
     if (!isPrimary) {
-      const what = `executes operation ${index}, but has received no commit-number above ${committed}`;
-      return this.add("executed-in-order", event, what);
+      return this.findings.blame(
+        "executed-in-order",
+        event,
+        `executes operation ${index}, but has received no commit-number above ${committed}`,
+      );
     }
     if (!this.hasAnswers || !replica.started.has(canonical(event.command))) return;
     const backups = this.seen.filter((_, id) => (replica.prepared.get(`${view} ${id}`) ?? 0) >= index).length;
     if (backups >= this.others) return;
-    const what = `executes operation ${index} after PrepareOK from ${counted(backups, "backup")} in view ${view}, but needs ${this.others}`;
-    this.add("commit-needs-f-backups", event, what);
+    this.findings.blame(
+      "commit-needs-f-backups",
+      event,
+      `executes operation ${index} after PrepareOK from ${counted(backups, "backup")} in view ${view}, but needs ${this.others}`,
+    );
   }
 
   private state(event: EventOf<"state">, replica: ReplicaSeen): void {
@@ -347,14 +368,14 @@ export class VrWatch {
     replica.mayBeNormal = true;
     const says = `reports in getState that it is primary of view ${view}`;
     if (view % this.servers !== server)
-      return this.add(
+      return this.findings.blame(
         "primary-by-turns",
         event,
         `${says}, but that view's primary is ${this.findings.name(view % this.servers)}`,
       );
     const senders = [...(replica.logs.get(view)?.keys() ?? [])].filter((id) => id !== server).length;
     if (view === 0 || senders >= this.others || replica.unread.has(view)) return;
-    this.add(
+    this.findings.blame(
       "majority-of-logs",
       event,
       `${says} after DoViewChange from ${counted(senders, "other replica")}, but needs ${this.others}`,

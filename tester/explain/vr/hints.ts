@@ -2,9 +2,9 @@
 import type { Violation } from "../../laws/violation";
 import type { Finding } from "../finding";
 import { sentForeignSnapshot } from "../foreign-snapshot";
-import type { TraceView } from "../run-view";
+import type { RunView } from "../run-view";
 import { canonical } from "../../engine/trace/canonical";
-import { nameOf, type EventOf, type TraceEvent } from "../../engine/trace/event";
+import type { TraceEvent } from "../../engine/trace/event";
 import { serviceHints } from "../service/hints";
 import { ProgressHints } from "./progress";
 import { RULES, type VrRuleName } from "./rule";
@@ -23,20 +23,19 @@ const LAWS: { readonly [law: string]: VrRuleName } = {
   "snapshots-cover-what-was-applied": "checkpoint-and-log-fit",
 };
 
-export function suspicions(run: TraceView, violation: Violation): Finding<VrRuleName>[] {
-  const { events, servers } = run;
+export function suspicions(run: RunView, violation: Violation): Finding<VrRuleName>[] {
   const { n, atUs, servers: who, what } = violation;
   const sent = sentForeignSnapshot(run, violation);
   if (sent !== undefined) return [{ ...sent, rule: "checkpoint-and-log-fit" }];
   const hint =
     ofLaw(violation) ??
     serviceHints(run, violation, RULES).at(0) ??
-    new ProgressHints(events, servers, violation).hint() ??
-    ofShiftedLog(events, servers, violation);
+    new ProgressHints(run, violation).hint() ??
+    ofShiftedLog(run, violation);
   return hint === undefined ? [] : [{ n, atUs, servers: who, ...hint, isHint: true }];
 
   function ofLaw({ law }: Violation): VrHint | undefined {
-    const last = events.at(n);
+    const last = run.events.at(n);
     const isIndex = last?.kind === "throw" && last.error.code === "start-index";
     const rule = isIndex ? "start-keeps-its-word" : LAWS[law];
     return rule && { rule, what: what.replace(/\.$/, "") };
@@ -47,17 +46,16 @@ export function suspicions(run: TraceView, violation: Violation): Finding<VrRule
  * Detects a replica that executes an operation at too low an op-number, because its log lacks the operations in
  * between.
  */
-function ofShiftedLog(events: readonly TraceEvent[], servers: number, { law, n }: Violation): VrHint | undefined {
-  const last = events[n];
+function ofShiftedLog(run: RunView, { law, n }: Violation): VrHint | undefined {
+  const last = run.events[n];
   if (law !== "same-command-same-index" || last.kind !== "apply") return undefined;
   const { index } = last;
-  const first = events.find((event) => event.kind === "apply" && event.index === index) as EventOf<"apply">;
+  const first = run.eventsOf("apply").find((each) => each.index === index)!;
   for (const { server, command, ...at } of [last, first]) {
-    const place = placeOf(command, events);
+    const place = placeOf(command, run.events);
     if (place === undefined || place <= index) continue;
-    const isCovered = events.some((event) => event.kind === "snapshot" && event.index === place - 1);
-    const name = nameOf(server, servers);
-    const what = `${name} executes a command as operation ${index}, but start gave it op-number ${place}`;
+    const isCovered = run.eventsOf("snapshot").some((each) => each.index === place - 1);
+    const what = `${run.name(server)} executes a command as operation ${index}, but start gave it op-number ${place}`;
     return {
       rule: isCovered ? "checkpoint-and-log-fit" : "prepared-in-order",
       servers: [server],

@@ -1,12 +1,12 @@
 /** Guesses why a Viewstamped Replication run got stuck. Every guess cites an event. */
-import { nameOf, secondsOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
+import { secondsOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import type { Violation } from "../../laws/violation";
 import { replyOf } from "../../protocols/vr/message";
 import type { Finding } from "../finding";
 import { lastLifeOf } from "../watch-explainer";
 import type { VrRuleName } from "./rule";
 import { COMMAND_DEMANDS } from "../ranking";
-import { RECENT_US } from "../run-view";
+import { RECENT_US, RunView } from "../run-view";
 
 type ProgressHint = Omit<Finding<VrRuleName>, "isHint">;
 
@@ -24,11 +24,10 @@ export class ProgressHints {
   private readonly lives: readonly Life[];
 
   constructor(
-    private readonly events: readonly TraceEvent[],
-    private readonly servers: number,
+    private readonly run: RunView,
     private readonly violation: Violation,
   ) {
-    this.lives = Array.from({ length: servers }, (_, id) => lifeOf(id, events)).filter((life) => life !== undefined);
+    this.lives = run.ids.flatMap((id) => lifeOf(id, run) ?? []);
   }
 
   hint(): ProgressHint | undefined {
@@ -47,7 +46,7 @@ export class ProgressHints {
   }
 
   private at({ n, atUs }: TraceEvent, { id }: Life, rule: VrRuleName, action: string): ProgressHint {
-    return { rule, n, atUs, servers: [id], what: `${nameOf(id, this.servers)} ${action}` };
+    return { rule, n, atUs, servers: [id], what: `${this.run.name(id)} ${action}` };
   }
 
   private isLongAgo({ atUs }: TraceEvent): boolean {
@@ -56,9 +55,7 @@ export class ProgressHints {
 
   /** Whether the replica's messages were still reaching another replica at the end of the run. */
   private isHeard({ id }: Life): boolean {
-    const isFromIt = (event: TraceEvent): boolean =>
-      event.kind === "deliver" && event.from === id && event.server !== id;
-    return this.events.some((event) => isFromIt(event) && !this.isLongAgo(event));
+    return this.run.eventsOf("deliver").some((each) => each.from === id && each.server !== id && !this.isLongAgo(each));
   }
 
   private ofRecovery(life: Life): ProgressHint {
@@ -68,7 +65,7 @@ export class ProgressHints {
     if (last === undefined) return tell(" but never asks for the log");
     if (this.isLongAgo(last)) return tell(` but sends no request after ${secondsOf(last.atUs)}`);
     const calls = new Set(asked.map(({ call }) => call));
-    const answers = this.events.filter((event) => event.kind === "answer").filter(({ call }) => calls.has(call));
+    const answers = this.run.eventsOf("answer").filter(({ call }) => calls.has(call));
     const views = answers.flatMap(({ reply }) => replyOf(reply)?.view ?? []);
     const own = life.state?.term ?? 0;
     if (views.length === 0 || Math.max(...views) >= own)
@@ -82,7 +79,7 @@ export class ProgressHints {
   private ofViewChange(lives: readonly Life[]): ProgressHint | undefined {
     const waiting = lives.filter(({ isRecovering, state }) => !isRecovering && state?.isLeader === false);
     const [latest] = waiting.sort((a, b) => b.state!.term - a.state!.term);
-    if (latest === undefined || !this.isLongAgo(latest.state!) || isStillChangingViews(this.events, this.violation))
+    if (latest === undefined || !this.isLongAgo(latest.state!) || isStillChangingViews(this.run, this.violation))
       return undefined;
     const action = `stays in view ${latest.state!.term} from this point on, and doesn't ask for the next one`;
     return this.at(latest.state!, latest, "silence-changes-the-view", action);
@@ -109,26 +106,24 @@ export class ProgressHints {
   private ofGap(backup: Life, primary: Life, opNumber: number): ProgressHint | undefined {
     const last = lastAnswer(backup, primary);
     if (last === undefined || this.isLongAgo(last.event) || last.opNumber >= opNumber) return undefined;
-    const action = `has operations only up to ${last.opNumber}, but ${nameOf(primary.id, this.servers)} has them up to ${opNumber}`;
+    const action = `has operations only up to ${last.opNumber}, but ${this.run.name(primary.id)} has them up to ${opNumber}`;
     return this.at(last.event, backup, "state-transfer-catches-up", action);
   }
 
   /** Explains why a backup hasn't executed an operation that the primary has. */
   private ofBackup(backup: Life, primary: Life): ProgressHint | undefined {
     const index = backup.applied + 1;
-    const executed = this.events.find(
-      (event): event is EventOf<"apply"> => event.kind === "apply" && event.index === index,
-    );
+    const executed = this.run.eventsOf("apply").find((each) => each.index === index);
     if (executed === undefined) return undefined;
     const last = lastAnswer(backup, primary);
     if (last !== undefined && !this.isLongAgo(last.event)) {
-      const action = `has operation ${index}, which ${nameOf(primary.id, this.servers)} has committed, but doesn't execute it`;
+      const action = `has operation ${index}, which ${this.run.name(primary.id)} has committed, but doesn't execute it`;
       return last.opNumber >= index
         ? this.at(last.event, backup, "commit-told-to-backups", action)
         : this.ofGap(backup, primary, primary.applied);
     }
     if (this.wasSent(backup, executed.command)) return undefined;
-    const what = `${nameOf(backup.id, this.servers)} never receives operation ${index}, which ${nameOf(executed.server, this.servers)} executes at this point`;
+    const what = `${this.run.name(backup.id)} never receives operation ${index}, which ${this.run.name(executed.server)} executes at this point`;
     return { rule: "state-transfer-catches-up", n: executed.n, atUs: executed.atUs, servers: [backup.id], what };
   }
 
@@ -137,7 +132,7 @@ export class ProgressHints {
    * encoded.
    */
   private wasSent({ events }: Life, command: string): boolean {
-    const carriers = this.events.flatMap((event) => {
+    const carriers = this.run.events.flatMap((event) => {
       if (event.kind === "send") return event.args.includes(command) ? [`deliver ${event.call}`] : [];
       return event.kind === "answer" && event.reply.includes(command) ? [`return ${event.call}`] : [];
     });
@@ -154,12 +149,12 @@ function lastAnswer(backup: Life, primary: Life): { event: TraceEvent; opNumber:
 }
 
 /** Returns a replica's activity since its last boot, or undefined if it is down. */
-function lifeOf(id: NodeId, all: readonly TraceEvent[]): Life | undefined {
+function lifeOf(id: NodeId, run: RunView): Life | undefined {
   const {
     events: [boot, ...events],
     change,
     applied,
-  } = lastLifeOf(id, all);
+  } = lastLifeOf(id, run);
   if (boot?.kind !== "boot" || change?.kind === "crash") return undefined;
   const states = events.filter((event) => event.kind === "state");
   const isRecovering = boot.incarnation > 1 && applied === 0 && !states.some(({ isLeader }) => isLeader);
@@ -167,8 +162,9 @@ function lifeOf(id: NodeId, all: readonly TraceEvent[]): Life | undefined {
 }
 
 /** Whether the replicas named in the violation went through several views at the end of the run. */
-function isStillChangingViews(events: readonly TraceEvent[], { servers, atUs }: Violation): boolean {
-  const states = events.filter((event) => event.kind === "state");
-  const recent = states.filter((state) => state.atUs > atUs - 3_000_000 && servers.includes(state.server));
+function isStillChangingViews(run: RunView, { servers, atUs }: Violation): boolean {
+  const recent = run
+    .eventsOf("state")
+    .filter((state) => state.atUs > atUs - 3_000_000 && servers.includes(state.server));
   return new Set(recent.map(({ term }) => term)).size > 2;
 }

@@ -1,16 +1,17 @@
 /** Hides each field whose reading the run doesn't confirm, so that no finding or fact can rest on it. */
-import type { EventOf } from "../../../engine/trace/event";
+import type { EventOf, TraceEvent } from "../../../engine/trace/event";
 import type { RaftReply, RaftRequest } from "../message";
-import type { Readings } from "../reading/readings";
+import { readingsOf, type Readings } from "../reading/readings";
 import type { SavedState } from "../saved-state";
 import { isConfirmed, type Check } from "./check";
 import { commitChecks, lastIndexChecks, prevIndexChecks, snapshotIndexChecks } from "./message-checks";
 import { successChecks } from "./reply-checks";
 import { compactionChecks } from "./save-checks";
 import { savedVoteChecks } from "./vote-checks";
+import { RunView } from "../../run-view";
 
 /** The fields that programs encode in different ways, as the report names them. */
-export type EncodedField =
+type EncodedField =
   | "lastLogIndex"
   | "prevLogIndex"
   | "leaderCommit"
@@ -19,11 +20,19 @@ export type EncodedField =
   | "votedFor"
   | "a compacted log";
 
-export class ConfirmedReadings {
+export class ConfirmedReadings extends RunView {
   readonly unconfirmed = new Set<EncodedField>();
   private readonly compacted: ReadonlySet<string>;
 
-  constructor(private readonly readings: Readings) {
+  /** What we read before any confirmation. Detectors use `read`, `requestOf` and `replyOf` instead. */
+  readonly readings: Readings;
+  /** Caches the last parsed state, because several detectors read the same save in a row. */
+  private newest: { state: string; saved: SavedState | undefined } | undefined;
+
+  constructor(trace: readonly TraceEvent[]) {
+    const readings = readingsOf(trace, (trace[0] as EventOf<"run">).servers);
+    super(readings.events, readings.items);
+    this.readings = readings;
     const { checks, states } = compactionChecks(readings);
     this.compacted = states;
     this.test("a compacted log", checks);
@@ -42,19 +51,27 @@ export class ConfirmedReadings {
     if (!isConfirmed(checks)) this.unconfirmed.add(field);
   }
 
+  /** Returns undefined if the state can't be read. */
   read(state: string): SavedState | undefined {
+    if (this.newest?.state !== state) this.newest = { state, saved: this.parse(state) };
+    return this.newest.saved;
+  }
+
+  private parse(state: string): SavedState | undefined {
     const isHidden = this.unconfirmed.has("a compacted log") && this.compacted.has(state);
     const saved = isHidden ? undefined : this.readings.savedStates.read(state);
     return saved && this.unconfirmed.has("votedFor") ? { ...saved, votedFor: undefined } : saved;
   }
 
+  /** The parts of the reply that can't be read are undefined. */
   replyOf(answer: Pick<EventOf<"answer">, "call" | "reply">): RaftReply {
     const reply = this.readings.replies.read(answer);
     const isHidden = this.unconfirmed.has("success") && this.readings.messages.requestOf(answer.call)?.kind !== "vote";
     return isHidden ? { term: reply.term } : reply;
   }
 
-  requestOf(call: number): RaftRequest | undefined {
+  /** Returns a call's request, or undefined if it can't be read or isn't one of Raft's requests. */
+  requestOf({ call }: Pick<EventOf<"send">, "call">): RaftRequest | undefined {
     const { unconfirmed } = this;
     const request = this.readings.messages.requestOf(call);
     if (request === undefined) return undefined;

@@ -3,7 +3,7 @@ import { groupBy } from "../../../base/group-by";
 import type { NodeId, TraceEvent } from "../../../engine/trace/event";
 import { isTrigger } from "../../../engine/trace/turns";
 import type { Violation } from "../../../laws/violation";
-import type { RaftFinding } from "../findings";
+import type { RaftFinding } from "../rule";
 
 /**
  * If servers seem to break a rule more than once and then apply new commands as usual, the program has a habit, which

@@ -1,7 +1,22 @@
 import type { EventOf, NodeId, TraceEvent } from "../../../engine/trace/event";
 import type { Turn } from "../../../engine/trace/turns";
-import type { RaftFindings } from "../findings";
 import type { Observer, Scene, World } from "../world";
+import type { RaftFindings } from "../rule";
+import type { RaftReply, RaftRequest } from "../message";
+import type { SavedState } from "../saved-state";
+import type { SeenCall } from "../seen";
+
+/** A reply as its server sends it, with the request that it belongs to. */
+export interface Answered<Request = RaftRequest> extends RaftReply {
+  answer: EventOf<"answer">;
+  call: SeenCall;
+  request: Request;
+}
+
+export function answerOf(answer: EventOf<"answer">, { world }: Scene): Answered | undefined {
+  const call = world.calls.get(answer.call);
+  return call?.request && { answer, call, request: call.request, ...world.replyOf(answer) };
+}
 
 /**
  * Watches a run for violations of one rule, or of a few rules that need the same state. The `on…` hooks run before
@@ -14,28 +29,39 @@ export abstract class Detector implements Observer {
   end?(scene: Scene): void;
   close?(world: World): void;
   protected onSend?(send: EventOf<"send">, scene: Scene): void;
-  protected onAnswer?(answer: EventOf<"answer">, scene: Scene): void;
-  protected onSave?(save: EventOf<"save">, scene: Scene): void;
+  /** Called for a reply to one of Raft's requests, unless that is a probe. */
+  protected onAnswer?(answered: Answered, scene: Scene): void;
+  /** Called for a save that can be read as `has`. The save before it is `scene.now.disk`. */
+  protected onSave?(save: EventOf<"save">, has: SavedState, scene: Scene): void;
   protected onState?(state: EventOf<"state">, scene: Scene): void;
   protected onApply?(apply: EventOf<"apply">, scene: Scene): void;
   protected onApplySnapshot?(apply: EventOf<"applySnapshot">, scene: Scene): void;
 
   effect(effect: TraceEvent, scene: Scene): void {
     if (effect.kind === "send") this.onSend?.(effect, scene);
-    else if (effect.kind === "answer") this.onAnswer?.(effect, scene);
-    else if (effect.kind === "save") this.onSave?.(effect, scene);
+    else if (effect.kind === "answer") this.takeAnswer(effect, scene);
+    else if (effect.kind === "save") this.takeSave(effect, scene);
     else if (effect.kind === "state") this.onState?.(effect, scene);
     else if (effect.kind === "apply") this.onApply?.(effect, scene);
     else if (effect.kind === "applySnapshot") this.onApplySnapshot?.(effect, scene);
+  }
+
+  private takeAnswer(answer: EventOf<"answer">, scene: Scene): void {
+    const answered = this.onAnswer && answerOf(answer, scene);
+    if (answered?.call.isProbe === false) this.onAnswer!(answered, scene);
+  }
+
+  private takeSave(save: EventOf<"save">, scene: Scene): void {
+    const has = this.onSave && scene.world.read(save.state);
+    if (has !== undefined) this.onSave!(save, has, scene);
   }
 
   protected name(node: NodeId): string {
     return this.findings.name(node);
   }
 
-  /** The server at fault must come first in the list of servers. */
-  protected report(...finding: Parameters<RaftFindings["add"]>): void {
-    this.findings.add(...finding);
+  protected blame(...finding: Parameters<RaftFindings["blame"]>): void {
+    this.findings.blame(...finding);
   }
 }
 

@@ -1,4 +1,3 @@
-import type { RaftFindings } from "../findings";
 import { AppliedEntries } from "./commits/applied-entries";
 import { LeaderCommits } from "./commits/leader-commits";
 import type { Detector } from "./detector";
@@ -18,9 +17,7 @@ import { SentEntries } from "./log/sent-entries";
 import { StartPromises } from "./log/start-promises";
 import { RestoredState } from "./persistence/restored-state";
 import { SavedBeforeAnswered } from "./persistence/saved-before-answered";
-import { AppliedSnapshots } from "./snapshots/applied-snapshots";
 import { InstalledSnapshots } from "./snapshots/installed-snapshots";
-import { KnownSnapshots } from "./snapshots/known-snapshots";
 import { SavedSnapshots } from "./snapshots/saved-snapshots";
 import { SentSnapshots } from "./snapshots/sent-snapshots";
 import { HigherTerm } from "./terms/higher-term";
@@ -28,13 +25,14 @@ import { Leadership } from "./terms/leadership";
 import { LowerTerm } from "./terms/lower-term";
 import { ReportedTerm } from "./terms/reported-term";
 import { TermsGrow } from "./terms/terms-grow";
+import type { RaftFindings } from "../rule";
 
 /** Creates the detectors for one run. If two report the same event, the one listed earlier takes priority. */
 export function detectorsFor(findings: RaftFindings): Detector[] {
   const oneVote = new OneVote(findings);
   const appendSuccess = new AppendSuccess(findings);
   const leaderCommits = new LeaderCommits(findings);
-  const snapshots = new KnownSnapshots(findings);
+
   return [
     new ReportedTerm(findings),
     oneVote,
@@ -57,11 +55,10 @@ export function detectorsFor(findings: RaftFindings): Detector[] {
     new SentEntries(findings),
     new SavedBeforeAnswered(findings),
     new RestoredState(findings),
-    snapshots,
-    new SavedSnapshots(findings, snapshots),
+    new SavedSnapshots(findings),
     new InstalledSnapshots(findings),
-    new AppliedSnapshots(findings),
-    new SentSnapshots(findings, snapshots),
+
+    new SentSnapshots(findings),
     new SilentHandlers(findings),
     new ReportedLogs(findings),
   ];

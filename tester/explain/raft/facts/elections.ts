@@ -1,7 +1,6 @@
 /** Collects facts about why a cluster fails to elect a leader. */
 import { counted } from "../../../base/text/counted";
 import { secondsOf, type TraceEvent } from "../../../engine/trace/event";
-import { isTurn } from "../../../engine/trace/turns";
 import type { Fact } from "../../diagnosis";
 import type { Seen, SeenCall } from "../seen";
 import { REPEATS_MIN, fact, LATELY, ms, type Ending } from "./ending";
@@ -17,8 +16,8 @@ const TIMEOUT_MIN_US = 150_000;
 const SAME_US = 2_000;
 
 export function electionFacts(end: Ending): Fact[] {
-  if (end.calls.length === 0) return nobodyAsks(end);
-  const asked = end.calls.filter(({ request }) => request?.kind === "vote");
+  if (end.rpcs.length === 0) return nobodyAsks(end);
+  const asked = end.rpcs.filter(({ request }) => request?.kind === "vote");
   const lately = asked.filter(({ send }) => end.isLate(send));
   const waiting = end.up.filter(({ id, isLeader }) => !isLeader && end.violation.servers.includes(id));
   const silent = waiting.flatMap((server) => silence(end, server)).slice(0, 1);
@@ -34,7 +33,7 @@ export function electionFacts(end: Ending): Fact[] {
 function nobodyAsks(end: Ending): Fact[] {
   const [timers, fired] = [end.eventsOf("arm").length, end.eventsOf("fire").length];
   const term = Math.max(0, ...end.up.map((server) => server.term));
-  if (end.world.servers === 1 && timers > 0)
+  if (end.servers === 1 && timers > 0)
     return fact(
       "alone",
       `S0 is the only server, so it never gets a reply. It reached term ${term}, and ${end.up[0]?.isLeader ? "is the leader" : "isn't the leader"}`,
@@ -53,7 +52,7 @@ function nobodyAsks(end: Ending): Fact[] {
 function timeoutsOf(end: Ending): number[] {
   const delays = new Map(end.eventsOf("arm").map(({ server, timer, delayUs }) => [`${server} ${timer}`, delayUs]));
   const isAsking = (each: TraceEvent): boolean => each.kind === "send" && end.world.requestOf(each)?.kind === "vote";
-  return end.world.items.filter(isTurn).flatMap(({ trigger, effects }) => {
+  return end.turns.flatMap(({ trigger, effects }) => {
     const isElection = trigger.kind === "fire" && effects.some(isAsking);
     return isElection ? [delays.get(`${trigger.server} ${trigger.timer}`) ?? 0] : [];
   });
@@ -113,7 +112,7 @@ function sameTerm(end: Ending, lately: readonly SeenCall[]): Fact[] {
 /** Finds vote requests that are sent only after an RPC to another server has timed out. */
 function oneByOne(end: Ending, lately: readonly SeenCall[]): Fact[] {
   const requests = new Set<TraceEvent>(lately.map(({ send }) => send));
-  const delayed = end.world.items.filter(isTurn).flatMap(({ trigger, effects }) => {
+  const delayed = end.turns.flatMap(({ trigger, effects }) => {
     const send = trigger.kind === "noreply" ? effects.find((each) => requests.has(each)) : undefined;
     return trigger.kind === "noreply" && send?.kind === "send" && send.to !== trigger.to ? [{ send, trigger }] : [];
   });
@@ -126,7 +125,7 @@ function oneByOne(end: Ending, lately: readonly SeenCall[]): Fact[] {
 /** Finds a server whose election timeout should have expired long ago, but that hasn't started an election. */
 function silence(end: Ending, server: Seen): Fact[] {
   const { id, term, led, stood } = server;
-  const reasons = end.calls.flatMap(({ send, request, delivery, isByLeader, reply }): TraceEvent[] => {
+  const reasons = end.rpcs.flatMap(({ send, request, delivery, isByLeader, reply }): TraceEvent[] => {
     if (send.server === id) return [send];
     if (send.to !== id || delivery === undefined) return [];
     if (request === undefined) return isByLeader ? [delivery.at] : [];
@@ -143,7 +142,9 @@ function silence(end: Ending, server: Seen): Fact[] {
       : "";
   const text = `${end.name(id)}${was} has neither heard from a current leader nor asked for votes since ${secondsOf(since.atUs)}`;
   const timers = timersSince(end, server, since);
-  const variant =
-    timers.variant === "no-timer" && !hasLed && stood.has(term) ? "candidate-without-timer" : timers.variant;
-  return fact("silent-server", `${text}. ${timers.text}`, [id], { variant, at: [end.violation.n, since.n] });
+
+  return fact("silent-server", `${text}. ${timers.text}`, [id], {
+    variant: timers.variant,
+    at: [end.violation.n, since.n],
+  });
 }

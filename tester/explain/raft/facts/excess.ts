@@ -14,12 +14,12 @@ const RESENT = "repeated entries that the receiver had already confirmed";
 
 /** Describes the recent traffic of the method and the link with the most requests. */
 export function trafficFacts(end: Ending): Fact[] {
-  const late = end.calls.filter(({ send }) => end.isLate(send));
+  const late = end.rpcs.filter(({ send }) => end.isLate(send));
   const links = groupBy(late, ({ send }) => `${send.server} ${send.to} ${send.method}`);
   const [lately = []] = [...links.values()].sort((a, b) => b.length - a.length);
   if (lately.length < REPEATS_MIN) return [];
   const { server, to, method } = lately[0].send;
-  const onLink = end.calls.filter(({ send }) => send.server === server && send.to === to && send.method === method);
+  const onLink = end.rpcs.filter(({ send }) => send.server === server && send.to === to && send.method === method);
   const refused = refusals(end, { follower: end.world.server(to), sent: onLink });
   const sent = `${end.name(server)} sent ${lately.length} ${methodName(method)} requests to ${end.name(to)} ${LATELY}`;
   const [count, what] = kindsOf(lately).find(([count]) => 2 * count >= lately.length) ?? [];
@@ -48,11 +48,11 @@ function kindsOf(calls: readonly SeenCall[]): [count: number, what: string][] {
 export function compactionFacts(end: Ending): Fact[] {
   const [id = 0] = end.violation.servers;
   const given = end.eventsOf("snapshot", id);
-  if (given.length === 0 || id >= end.world.servers) return [];
-  const { disk, snapshot, savesNothing } = end.world.server(id);
+  if (given.length === 0 || id >= end.servers) return [];
+  const { savedLog: disk, snapshot } = end.world.server(id);
   const got = `${end.name(id)} received ${counted(given.length, "snapshot")} from its service, most recently up to index ${given.at(-1)!.index}`;
   if (!snapshot) return fact("no-compaction", `${got}. It never passed a snapshot to the persister`, [id]);
-  if (disk === undefined || savesNothing) return [];
+  if (disk === undefined) return [];
   return fact(
     "no-compaction",
     `${got}. Its saved log holds the entries from index ${disk.base + 1} to ${lastIndex(disk)}`,

@@ -29,7 +29,7 @@ const COUNTERS: Readonly<Partial<Record<string, readonly FactFinder[]>>> = {
   "shows-its-point": [(end) => (end.violation.point === "compaction" ? compactionFacts(end) : [])],
   "one-leader-a-term": [votesOfTerm],
   "elected-by-a-majority": [
-    (end) => (end.calls.length === 0 ? fact("no-candidate", "No server ever asked for a vote") : []),
+    (end) => (end.rpcs.length === 0 ? fact("no-candidate", "No server ever asked for a vote") : []),
   ],
   "same-command-same-index": [lostEntry],
   "only-started-commands": [takenAtIndex],
@@ -61,17 +61,17 @@ function unsettled(end: Ending): Fact[] {
 }
 
 function overrunFacts(end: Ending): Fact[] {
-  const overrun = end.world.events[end.violation.n];
-  return overrun?.kind === "overrun" && end.calls.filter(({ send }) => end.isLate(send)).length > overrun.limit / 4
+  const overrun = end.events[end.violation.n];
+  return overrun?.kind === "overrun" && end.rpcs.filter(({ send }) => end.isLate(send)).length > overrun.limit / 4
     ? trafficFacts(end)
     : [];
 }
 
 /** Lists the votes of a term that has two leaders. */
 function votesOfTerm(end: Ending): Fact[] {
-  const last = end.world.events[end.violation.n];
+  const last = end.events[end.violation.n];
   if (last?.kind !== "state") return [];
-  const granted = end.calls.filter(
+  const granted = end.rpcs.filter(
     ({ request, reply, isProbe }) =>
       request?.kind === "vote" && request.term === last.term && reply?.yes === true && !isProbe,
   );
@@ -83,10 +83,10 @@ function votesOfTerm(end: Ending): Fact[] {
 
 /** Quotes the command that a leader accepted at an index where a different command was applied. */
 function takenAtIndex(end: Ending): Fact[] {
-  const applied = end.world.events[end.violation.n];
+  const applied = end.events[end.violation.n];
   if (applied?.kind !== "apply") return [];
   const started = end.eventsOf("started").findLast(({ isLeader, index }) => isLeader && index === applied.index);
-  const start = started && end.eventsOf("start", started.server).findLast(({ n }) => n < started.n);
+  const start = started && end.eventsOf("start", started.server, 0, started.n).at(-1);
   if (start === undefined) return [];
   return fact(
     "other-command",

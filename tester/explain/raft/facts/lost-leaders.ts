@@ -1,11 +1,11 @@
 /** Describes how a recent leader lost its leadership, when no fault affected it or its links. */
 import { counted } from "../../../base/text/counted";
 import type { EventOf, NodeId } from "../../../engine/trace/event";
-import { isTurn, type Trigger, type Turn } from "../../../engine/trace/turns";
+import type { Trigger, Turn } from "../../../engine/trace/turns";
 import type { Fact } from "../../diagnosis";
-import { pendingTimers } from "../../pending-timers";
 import { termOfTrigger, type SeenCall } from "../seen";
 import { REPEATS_MIN, fact, ms, type Ending } from "./ending";
+import { pendingTimers } from "../../run-view";
 
 /** Leaders typically send a heartbeat every 100 ms, so a shorter silence than this is normal. */
 const GAP_US = 150_000;
@@ -19,7 +19,7 @@ export function lostLeaderFacts(end: Ending): Fact[] {
     // Leadership ends when the leader's own state changes, or when another server enters a later term.
     const lost = states.find(({ n, server, term }) => n > won.n && (server === won.server || term > won.term));
     if (lost === undefined || isExplainedByFault(end, won, lost)) continue;
-    const turn = end.world.items.filter(isTurn).find(({ effects }) => effects.includes(lost))!;
+    const turn = end.turnOf(lost)!;
     const found = lost.server === won.server ? steppedDown(end, won, lost, turn) : challenged(end, won, lost, turn);
     if (found.length > 0) return found;
   }
@@ -57,7 +57,7 @@ function occasionOf(end: Ending, trigger: Trigger, term: number | undefined): st
 function challenged(end: Ending, won: State, lost: State, { trigger }: Turn): Fact[] {
   if (trigger.kind !== "fire") return [];
   const [leader, follower] = [`${end.name(won.server)}, leader of term ${won.term}`, end.name(lost.server)];
-  const sent = end.calls.filter(
+  const sent = end.rpcs.filter(
     ({ send, isByLeader }) =>
       isByLeader && send.server === won.server && send.to === lost.server && send.atUs >= won.atUs && send.n < lost.n,
   );
@@ -81,7 +81,7 @@ function challenged(end: Ending, won: State, lost: State, { trigger }: Turn): Fa
 
 /** Reports an election timer that was set before the leader's last message arrived. */
 function oldTimer(end: Ending, fire: EventOf<"fire">, { delivery }: SeenCall): string | undefined {
-  const pending = pendingTimers(end.world.events, fire.server, fire.n);
+  const pending = pendingTimers(end.between(fire.server, 0, fire.n));
   const timer = pending.find((each) => each.timer === fire.timer);
   // A timer shorter than `GAP_US` isn't an election timeout. It only polls to see whether an election is due.
   if (timer === undefined || timer.delayUs < GAP_US || timer.n > delivery!.at.n) return undefined;

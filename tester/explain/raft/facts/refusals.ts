@@ -19,7 +19,7 @@ export function refusals(end: Ending, link: { follower: Seen; sent: readonly See
   const prev = request.prevLogIndex;
   const nodes = [follower.id, send.server];
   const at = [delivery!.at.n];
-  const count = `${end.name(follower.id)} rejected ${refused.length} AppendEntries from ${end.name(send.server)} ${LATELY}`;
+  const count = `${follower.name} rejected ${refused.length} AppendEntries from ${end.name(send.server)} ${LATELY}`;
   if (reply!.term !== undefined && reply!.term !== request.term)
     return fact(
       "refusals",
@@ -46,13 +46,13 @@ export function refusals(end: Ending, link: { follower: Seen; sent: readonly See
 }
 
 function ownEntry(end: Ending, follower: Seen, { prevLogIndex: prev, prevLogTerm, term }: AppendRequest): Observation {
-  const { id, disk, savesNothing, incarnation, hasSaved } = follower;
+  const { id, savedLog: disk, incarnation, hasSaved } = follower;
   if (prev === 0 && (disk?.base ?? 0) === 0)
     return prevLogTerm === 0
       ? { text: ". Every log matches at that index", variant: "has-entry" }
       : { text: ". No log has an entry at that index", variant: "impossible-entry" };
-  if (disk === undefined || savesNothing) {
-    const confirmed = end.calls.filter(
+  if (disk === undefined) {
+    const confirmed = end.rpcs.filter(
       ({ send, request, reply }) => send.to === id && request?.term === term && reply?.yes === true,
     );
     const upTo = confirmed.reduce((most, { request }) => Math.max(most, endOf(request) ?? 0), 0);
@@ -72,7 +72,7 @@ function ownEntry(end: Ending, follower: Seen, { prevLogIndex: prev, prevLogTerm
 
 /** Says where a follower's saved log ends, and mentions the last snapshot that it received if that goes further. */
 function shortLog(end: Ending, { id, disk }: Seen): Observation {
-  const got = end.calls.filter(
+  const got = end.rpcs.filter(
     ({ send, request, delivery }) => send.to === id && request?.kind === "install" && delivery,
   );
   const index = endOf(got.at(-1)?.request) ?? 0;

@@ -2,7 +2,7 @@
 import { counted } from "../../../base/text/counted";
 import { brief } from "../../../engine/trace/brief";
 import { canonical } from "../../../engine/trace/canonical";
-import { secondsOf, type TraceEvent } from "../../../engine/trace/event";
+import { secondsOf, type TraceEvent, type EventOf } from "../../../engine/trace/event";
 import type { Fact } from "../../diagnosis";
 import { endOf } from "../message";
 import { appliedBy, type Seen, type SeenCall } from "../seen";
@@ -38,7 +38,7 @@ export function replicationFacts(end: Ending): Fact[] {
 }
 
 function linkOf(end: Ending, leader: Seen, follower: Seen): FollowerCalls {
-  const sent = end.calls.filter(({ send, request, isByLeader }) => {
+  const sent = end.rpcs.filter(({ send, request, isByLeader }) => {
     const isOfTerm = request === undefined ? isByLeader : request.kind !== "vote" && request.term === leader.term;
     return send.server === leader.id && send.to === follower.id && isOfTerm;
   });
@@ -84,34 +84,38 @@ function lastSend(end: Ending, { leader, sent }: FollowerCalls): TraceEvent {
 function silence(end: Ending, link: FollowerCalls): Fact[] {
   const { leader, follower } = link;
   const since = lastSend(end, link);
-  const text = `${end.name(leader.id)}, leader of term ${leader.term}, has sent ${end.name(follower.id)} nothing since ${secondsOf(since.atUs)}`;
+  const text = `${leader.name}, leader of term ${leader.term}, has sent ${follower.name} nothing since ${secondsOf(since.atUs)}`;
   return fact("no-heartbeat", text, [leader.id, follower.id], { at: [end.violation.n, since.n] });
 }
 
 function noMessages(end: Ending, { leader, follower, sent, lately }: FollowerCalls): Fact[] {
-  const [from, to] = [end.name(leader.id), end.name(follower.id)];
   if (!sent.some(({ send }) => end.isLate(send))) return silence(end, { leader, follower, sent, lately });
   if (lately.length < REPEATS_MIN || end.world.isOneWay || lately.some(({ answer }) => answer !== undefined)) return [];
-  const text = `${to} received ${lately.length} requests from ${from} ${LATELY} and replied to none`;
+  const text = `${follower.name} received ${lately.length} requests from ${leader.name} ${LATELY} and replied to none`;
   return fact("no-reply", text, [follower.id], { at: [end.violation.n, lately[0].delivery!.at.n] });
 }
 
-function sameSnapshot(end: Ending, { leader, follower, lately }: FollowerCalls): Fact[] {
+function sameSnapshot(_: Ending, { leader, follower, lately }: FollowerCalls): Fact[] {
   const index = endOf(lately.at(-1)?.request);
   const same = lately.filter(({ request }) => request?.kind === "install" && request.lastIncludedIndex === index);
   if (same.length < REPEATS_MIN) return [];
-  const to = end.name(follower.id);
+  const to = follower.name;
   return fact(
     "same-snapshot",
-    `${to} received the same snapshot (up to index ${index}) from ${end.name(leader.id)} ${same.length} times ${LATELY}. ${to} has applied up to index ${appliedBy(follower)}`,
+    `${to} received the same snapshot (up to index ${index}) from ${leader.name} ${same.length} times ${LATELY}. ${to} has applied up to index ${appliedBy(follower)}`,
     [leader.id],
   );
 }
 
+/** Returns the commands that a leader has accepted in its current term. */
+function acceptedBy(end: Ending, { id, term }: Seen): EventOf<"started">[] {
+  return end.eventsOf("started", id).filter((each) => each.isLeader && each.term === term);
+}
+
 /** Reports a leader that never sent the last command it accepted. */
-function notSent(end: Ending, { id, term }: Seen, links: readonly FollowerCalls[]): Fact[] {
-  const started = end.eventsOf("started", id).findLast((each) => each.isLeader && each.term === term);
-  const start = end.eventsOf("start", id).findLast(({ n }) => n < (started?.n ?? 0));
+function notSent(end: Ending, leader: Seen, links: readonly FollowerCalls[]): Fact[] {
+  const started = acceptedBy(end, leader).at(-1);
+  const start = end.eventsOf("start", leader.id, 0, started?.n).at(-1);
   if (started === undefined || start === undefined) return [];
   const since = links.flatMap(({ sent }) => sent.filter(({ send }) => send.n > start.n));
   const mayCarry = ({ request }: SeenCall): boolean => {
@@ -128,8 +132,8 @@ function notSent(end: Ending, { id, term }: Seen, links: readonly FollowerCalls[
       : "";
   return fact(
     "not-sent",
-    `start returned index ${started.index} for ${brief(start.command, 30)}, but that command is in none of the ${since.length} AppendEntries that ${end.name(id)} has sent since${form}`,
-    [id],
+    `start returned index ${started.index} for ${brief(start.command, 30)}, but that command is in none of the ${since.length} AppendEntries that ${leader.name} has sent since${form}`,
+    [leader.id],
   );
 }
 
@@ -142,13 +146,13 @@ function notApplied(end: Ending, leader: Seen, links: readonly FollowerCalls[]):
     ),
   );
   const sent = links.flatMap((link) => link.sent);
-  const started = end.eventsOf("started", leader.id).filter(({ isLeader, term }) => isLeader && term === leader.term);
-  const index = end.world.servers === 1 ? (started.at(-1)?.index ?? 0) : end.world.reachedWith(heard);
+  const started = acceptedBy(end, leader);
+  const index = end.servers === 1 ? (started.at(-1)?.index ?? 0) : end.world.reachedWith(heard);
   const isOwn = ({ request }: SeenCall): boolean =>
     request?.kind === "append" && request.entries[index - request.prevLogIndex - 1]?.term === leader.term;
-  const [name, applied] = [end.name(leader.id), appliedBy(leader)];
+  const [name, applied] = [leader.name, appliedBy(leader)];
   if (index <= applied) return [];
-  if (end.world.servers === 1)
+  if (end.servers === 1)
     return fact(
       "alone",
       `S0 is the only server, so it never gets a reply. It accepted a command at index ${index}, but has applied only up to index ${applied}`,
@@ -156,7 +160,7 @@ function notApplied(end: Ending, leader: Seen, links: readonly FollowerCalls[]):
     );
   // Replicating an entry from an earlier term doesn't commit it (Raft §5.4.2).
   if (!sent.some(isOwn)) return [];
-  const who = links.filter((_, i) => heard[i] >= index).map(({ follower }) => end.name(follower.id));
+  const who = links.filter((_, i) => heard[i] >= index).map(({ follower }) => follower.name);
   const confirmations = sent.filter((call) => call.isReturned && confirmedBy(call) >= index);
   const firsts = links.flatMap(({ follower }) => confirmations.find(({ send }) => send.to === follower.id) ?? []);
   const [lastReply] = firsts.map((call) => end.returnOf(call)!).sort((a, b) => b.n - a.n);
@@ -176,10 +180,10 @@ function notApplied(end: Ending, leader: Seen, links: readonly FollowerCalls[]):
  * Reports a leader that has applied entries but doesn't send them to a follower, or doesn't report them as committed.
  */
 function notOffered(end: Ending, { leader, follower, sent, lately }: FollowerCalls): Fact[] {
-  const [from, to, applied] = [end.name(leader.id), end.name(follower.id), appliedBy(leader)];
+  const [from, to, applied] = [leader.name, follower.name, appliedBy(leader)];
   if (lately.length < REPEATS_MIN) return [];
   // The leader has had no chance to report what it applied after its last request.
-  const since = end.eventsOf("apply", leader.id).find(({ n }) => n > lately.at(-1)!.send.n);
+  const since = end.eventsOf("apply", leader.id, lately.at(-1)!.send.n).at(0);
   const due = since === undefined ? applied : since.index - 1;
   if (appliedBy(follower) >= due) return [];
   const has = `${from} has applied up to index ${applied}, but`;
@@ -211,7 +215,7 @@ function followerBehind(end: Ending, { follower, lately }: FollowerCalls): Fact[
   if (accepted.length < REPEATS_MIN || !(Math.min(confirmed, sentCommit) > appliedBy(follower))) return [];
   return fact(
     "not-applied",
-    `${end.name(follower.id)} confirmed index ${confirmed} and received leaderCommit ${end.world.numberWords(sentCommit, "commit")}, but has applied only up to index ${appliedBy(follower)}`,
+    `${follower.name} confirmed index ${confirmed} and received leaderCommit ${end.world.numberWords(sentCommit, "commit")}, but has applied only up to index ${appliedBy(follower)}`,
     [follower.id],
     { at: [accepted.at(-1)!.delivery!.at.n] },
   );
@@ -221,8 +225,8 @@ function followerBehind(end: Ending, { follower, lately }: FollowerCalls): Fact[
  * Names the server that is behind, if its messages don't show why. It relies only on `start` and on what was applied.
  */
 function stillWaiting(end: Ending, leader: Seen, links: readonly FollowerCalls[]): Fact[] {
-  const [name, applied] = [end.name(leader.id), appliedBy(leader)];
-  const own = end.eventsOf("started", leader.id).filter(({ isLeader, term }) => isLeader && term === leader.term);
+  const [name, applied] = [leader.name, appliedBy(leader)];
+  const own = acceptedBy(end, leader);
   const open = own.find((each) => each.index > applied && !end.isLate(each));
   const reply = end.last(leader.id, "return");
   if (open !== undefined && reply !== undefined) {
@@ -233,7 +237,7 @@ function stillWaiting(end: Ending, leader: Seen, links: readonly FollowerCalls[]
   const behind = links.find(({ follower, lately }) => appliedBy(follower) < due && lately.length > 0);
   if (behind === undefined) return [];
   const { follower, lately } = behind;
-  const text = `${end.name(follower.id)} waits to apply index ${appliedBy(follower) + 1}. It hears from ${name}, the leader, which has applied up to index ${applied}`;
+  const text = `${follower.name} waits to apply index ${appliedBy(follower) + 1}. It hears from ${name}, the leader, which has applied up to index ${applied}`;
   return fact("follower-waits", text, [follower.id], { at: [lately.at(-1)!.delivery!.at.n] });
 }
 

@@ -2,16 +2,14 @@
 import { counted } from "../../../base/text/counted";
 import type { TraceEvent } from "../../../engine/trace/event";
 import type { Observation } from "../../diagnosis";
-import { pendingTimers } from "../../pending-timers";
 import type { Seen } from "../seen";
 import { ms, type Ending } from "./ending";
+import { pendingTimers } from "../../run-view";
 
 export function timersSince(end: Ending, { id }: Seen, { n }: TraceEvent): Observation {
-  const [fired, cleared] = (["fire", "disarm"] as const).map(
-    (kind) => end.eventsOf(kind, id).filter((each) => each.n > n).length,
-  );
-  const pending = pendingTimers(end.world.events, id);
-  if (pending.length === 0) return { text: "It has no pending timer", variant: "no-timer" };
+  const [fired, cleared] = (["fire", "disarm"] as const).map((kind) => end.eventsOf(kind, id, n).length);
+  const pending = pendingTimers(end.between(id));
+  if (pending.length === 0) return { text: "It has no pending timer" };
   if (cleared > fired)
     return { text: `Since then it has cleared a pending timer ${counted(cleared, "time")}`, variant: "timer-cleared" };
   if (fired > 0) return { text: `Since then its timers have fired ${counted(fired, "time")}` };

@@ -1,7 +1,6 @@
 /** Says what became of the requests for votes in a cluster that has no leader. */
 import { groupBy } from "../../../base/group-by";
 import { listed } from "../../../base/text/shown";
-import { nameOf } from "../../../engine/trace/event";
 import type { Fact } from "../../diagnosis";
 import { isBehind } from "../message";
 import { logEnd } from "../saved-state";
@@ -40,19 +39,22 @@ function waitingIn(end: Ending, { send, request }: SeenCall): string {
  * Finds a candidate that received a majority of the votes while it was still in their term, but never led that term.
  */
 function ignoredVotes(end: Ending, answered: readonly SeenCall[]): Fact[] {
-  const states = groupBy(end.eventsOf("state"), ({ server }) => server);
   const isInTime = (call: SeenCall): boolean => {
     const { n } = end.returnOf(call)!;
-    const state = states.get(call.send.server)?.findLast((each) => each.n < n);
+    const state = end.eventsOf("state", call.send.server, 0, n).at(-1);
     return state?.term === call.request!.term && end.world.server(call.send.server).incarnation === call.incarnation;
   };
   const grants = answered.filter((call) => call.reply!.yes && !call.isProbe && isInTime(call));
   for (const calls of groupBy(grants, ({ send, request }) => `${send.server} ${request!.term}`).values()) {
     const [{ send, request }] = calls;
     const voters = [...new Set(calls.map((call) => call.send.to))].filter((id) => id !== send.server);
-    const votes = Array.from(voters, () => 1);
-    if (end.world.reachedWith(votes) < 1 || end.world.server(send.server).led.has(request!.term)) continue;
-    const names = listed(voters.map((id) => nameOf(id, end.world.servers)));
+    if (
+      voters.length === 0 ||
+      !end.world.majority.isMadeBy([send.server, ...voters]) ||
+      end.world.server(send.server).led.has(request!.term)
+    )
+      continue;
+    const names = listed(voters.map((id) => end.name(id)));
     const text = `${end.name(send.server)} got the ${voters.length === 1 ? "vote" : "votes"} of ${names} in term ${request!.term}, but didn't become leader`;
     return fact("votes-ignored", text, [send.server], {
       at: [Math.max(...calls.map((call) => end.returnOf(call)!.n))],

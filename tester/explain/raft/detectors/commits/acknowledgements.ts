@@ -6,34 +6,25 @@ import type { World } from "../../world";
 
 /** The highest index that each follower has acknowledged, by leader and term. */
 class AcknowledgedIndices {
-  private readonly leaders = new Map<NodeId, Map<number, Map<NodeId, number>>>();
+  private readonly reigns = new Map<string, number[]>();
 
   note(leader: NodeId, term: number, follower: NodeId, index: number): void {
-    const terms = this.leaders.get(leader) ?? new Map<number, Map<NodeId, number>>();
-    const indices = terms.get(term) ?? new Map<NodeId, number>();
-    indices.set(follower, Math.max(indices.get(follower) ?? 0, index));
-    this.leaders.set(leader, terms.set(term, indices));
+    const indices = this.of(leader, term);
+    if (follower !== leader) indices[follower] = Math.max(indices[follower] ?? 0, index);
+    this.reigns.set(`${leader} ${term}`, indices);
   }
 
-  /** Returns each server's acknowledged index. This includes the leader, if it sends requests to itself. */
-  of(leader: NodeId, term: number): [server: NodeId, index: number][] {
-    return [...(this.leaders.get(leader)?.get(term) ?? [])];
-  }
-
-  /** Returns the other servers' acknowledged indices, highest first. */
+  /** Returns the followers' acknowledged indices, highest first. */
   indices(leader: NodeId, term: number): number[] {
-    const others = this.of(leader, term).filter(([server]) => server !== leader);
-    return others.map(([, index]) => index).sort((a, b) => b - a);
+    return Object.values(this.of(leader, term)).sort((a, b) => b - a);
   }
 
   holders(leader: NodeId, term: number, index: number): NodeId[] {
-    return this.of(leader, term).flatMap(([server, upTo]) => (upTo >= index ? server : []));
+    return this.of(leader, term).flatMap((upTo, follower) => (upTo >= index ? follower : []));
   }
 
-  /** Returns the servers that acknowledged `index` to `leader` while it was leader of a term before `term`. */
-  earlierHolders(leader: NodeId, term: number, index: number): NodeId[] {
-    const terms = [...(this.leaders.get(leader)?.keys() ?? [])];
-    return terms.flatMap((earlier) => (earlier < term ? this.holders(leader, earlier, index) : []));
+  private of(leader: NodeId, term: number): number[] {
+    return this.reigns.get(`${leader} ${term}`) ?? [];
   }
 }
 

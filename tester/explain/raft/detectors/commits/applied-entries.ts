@@ -3,12 +3,12 @@
  * §5.3).
  */
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
-import type { RaftFindings } from "../../findings";
 import { isOfTurn, type Seen } from "../../seen";
 import type { Scene } from "../../world";
 import { Detector } from "../detector";
 import { CommitKnowledge } from "./commit-knowledge";
 import type { LeaderCommits } from "./leader-commits";
+import type { RaftFindings } from "../../rule";
 
 export class AppliedEntries extends Detector {
   private readonly knowledge = new Map<NodeId, CommitKnowledge>();
@@ -26,13 +26,13 @@ export class AppliedEntries extends Detector {
     super(findings);
   }
 
-  override begin({ now, turn, call, world }: Scene): void {
+  override begin({ now, turn, call, received, world }: Scene): void {
     const known = this.knowledgeOf(now);
     if (turn.trigger.kind === "boot") this.knowledge.set(now.id, known.restarted(now.booted?.base ?? 0));
     if (call === undefined) return;
     if (turn.trigger.kind === "deliver") known.hear(call, now, turn.waited.length > 0);
-    if (turn.trigger.kind === "deliver" && call.request?.kind === "install")
-      this.installs.set(now.id, { n: turn.trigger.n, index: call.request.lastIncludedIndex });
+    if (received?.kind === "install")
+      this.installs.set(now.id, { n: turn.trigger.n, index: received.lastIncludedIndex });
     if (turn.trigger.kind !== "return") return;
     this.leaders.acknowledgements.hear(call, now, world);
     // Once a leader can commit an entry, it may apply that entry at any later time, even after it becomes a follower.
@@ -73,7 +73,7 @@ export class AppliedEntries extends Detector {
     if (reign !== undefined && apply.index <= reign.end) {
       const hasFollowed = known.term > reign.term;
       if (!hasFollowed) return this.leaders.check(apply, scene, reign.term);
-      if (apply.index > announced && !receivesEntries(scene)) return;
+      if (apply.index > announced && scene.received?.kind !== "append") return;
     }
     if (world.sees.append && !now.hasUnread) this.checkFollower(apply, scene, known);
   }
@@ -87,34 +87,38 @@ export class AppliedEntries extends Detector {
     const { index, n } = apply;
     // Don't check the first index applied after a restart, because it depends on the snapshot.
     if (index === applied + 1 || (applied === 0 && incarnation > 1)) return;
-    const what = `${this.name(id)} applies index ${index} ${applied === 0 ? "first" : index === applied ? "twice" : `right after index ${applied}`}`;
+    const what = `applies index ${index} ${applied === 0 ? "first" : index === applied ? "twice" : `right after index ${applied}`}`;
     const [since, install] = [this.appliedAt.get(id) ?? bootAt, this.installs.get(id)];
     const isRewound = install !== undefined && install.n > since && install.index === index - 1 && index <= applied;
     const after = isRewound ? `, after it received an old snapshot up to index ${install.index}` : "";
-    this.report("applied-once-in-order", apply, [id], what + after, { index, ranAt: [n, since] });
+    this.blame("applied-once-in-order", apply, what + after, { index, ranAt: [n, since] });
   }
 
   private checkFollower(apply: EventOf<"apply">, scene: Scene, known: CommitKnowledge): void {
-    const { now, turn, call, world } = scene;
+    const { now, received, world } = scene;
     const { index } = apply;
     const more = { index, term: now.term };
     // A restarted server may know what is committed, if the program saves its commit index.
     if (now.incarnation > 1 && now.save !== undefined && world.savedStates.mayTellCommit(now.save.state, index)) return;
     if (!known.hasHeardCommit && now.incarnation > 1) {
-      const what = `After its restart, ${this.name(now.id)} applies index ${index} before any leader has told it what is committed`;
-      return this.report("commit-to-the-last-new-entry", apply, [now.id], what, {
+      const what = `After its restart, ${now.name} applies index ${index} before any leader has told it what is committed`;
+      return this.findings.add("commit-to-the-last-new-entry", apply, [now.id], what, {
         ...more,
         ranAt: [apply.n, now.bootAt],
       });
     }
-    if (turn.trigger.kind === "deliver" && call?.request?.kind === "append" && call.request.term < now.term) return;
+    if (received?.kind === "append" && received.term < now.term) return;
     if (known.lacking !== undefined) return this.reportMismatch(apply, known.lacking, scene);
     const reason =
       known.leaderCommit < index
         ? `the highest leaderCommit it has received is ${world.numberWords(known.leaderCommit, "commit")}`
         : `its leader has sent it entries only up to index ${known.matched}`;
-    const what = `${this.name(now.id)} applies index ${index}, but in term ${known.term} ${reason}`;
-    this.report("commit-to-the-last-new-entry", apply, [now.id], what, more);
+    this.blame(
+      "commit-to-the-last-new-entry",
+      apply,
+      `applies index ${index}, but in term ${known.term} ${reason}`,
+      more,
+    );
   }
 
   /**
@@ -126,20 +130,16 @@ export class AppliedEntries extends Detector {
     const from = this.name(lacking.from);
     const answer = turn.effects.find((each) => each.kind === "answer" && isOfTurn(turn, each));
     const isRefused = answer?.kind === "answer" && world.replyOf(answer).yes === false;
-    const what = `${this.name(now.id)} ${isRefused ? "rejects" : "receives"} an AppendEntries from ${from} that doesn't match its saved log at index ${lacking.index}, but still applies index ${apply.index}`;
+    const what = `${isRefused ? "rejects" : "receives"} an AppendEntries from ${from} that doesn't match its saved log at index ${lacking.index}, but still applies index ${apply.index}`;
     const rule = isRefused ? "refusal-changes-nothing" : "previous-entry-checked";
-    this.report(rule, apply, [now.id, lacking.from], what, { index: apply.index, term: now.term });
+    this.blame(rule, apply, what, { peer: lacking.from, index: apply.index, term: now.term });
   }
 }
 
 /**
  * Whether the server acts as leader in this turn. getState shows a change of leadership only at the end of the turn.
  */
-function isLeading({ turn, call, before, now }: Scene): boolean {
-  if (turn.trigger.kind === "deliver" && call?.request !== undefined && call.request.term > before.term) return false;
+function isLeading({ turn, received, before, now }: Scene): boolean {
+  if (received !== undefined && received.term > before.term) return false;
   return before.isLeader || now.isLeader || turn.effects.some((each) => each.kind === "state" && each.isLeader);
-}
-
-function receivesEntries({ turn, call }: Scene): boolean {
-  return turn.trigger.kind === "deliver" && call?.request?.kind === "append";
 }

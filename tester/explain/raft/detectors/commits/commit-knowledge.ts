@@ -37,8 +37,8 @@ export class CommitKnowledge {
     this.commit = Math.max(this.commit, index);
   }
 
-  lead({ term, disk, savesNothing }: Seen): void {
-    this.reign = { term, end: disk === undefined || savesNothing ? Infinity : lastIndex(disk) };
+  lead({ term, savedLog }: Seen): void {
+    this.reign = { term, end: savedLog === undefined ? Infinity : lastIndex(savedLog) };
   }
 
   /**

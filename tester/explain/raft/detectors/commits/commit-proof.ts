@@ -1,8 +1,8 @@
 import type { NodeId } from "../../../../engine/trace/event";
-import type { RaftFinding } from "../../findings";
 import { mayCarryMore } from "../../message";
 import { lastIndex, termOfEntry } from "../../saved-state";
 import type { World } from "../../world";
+import type { RaftFinding } from "../../rule";
 
 /**
  * Returns the extra proof needed to blame a leader for committing too early. If a majority may have stored the entry,
@@ -10,17 +10,16 @@ import type { World } from "../../world";
  * "committed-by-a-majority".
  */
 export function proofOf(world: World, leader: NodeId, index: number): Pick<RaftFinding, "provenBy"> {
-  const others = Array.from({ length: world.servers }, (_, id) => id).filter((id) => id !== leader);
-  const { disk, savesNothing } = world.server(leader);
-  const term = disk === undefined || savesNothing ? undefined : termOfEntry(disk, index);
-  const isStored = world.majority.isMadeBy([leader, ...others.filter((id) => mayStore(world, id, index, term))]);
+  const disk = world.server(leader).savedLog;
+  const term = disk && termOfEntry(disk, index);
+  const isStored = world.majority.isMadeBy(world.ids.filter((id) => id === leader || mayStore(world, id, index, term)));
   return isStored ? { provenBy: "committed-by-a-majority" } : {};
 }
 
 /** Whether a server may have stored the entry. `term` is the term of the leader's entry, if it is known. */
 function mayStore(world: World, id: NodeId, index: number, term: number | undefined): boolean {
-  const { disk, savesNothing } = world.server(id);
-  if (disk !== undefined && !savesNothing) {
+  const disk = world.server(id).savedLog;
+  if (disk !== undefined) {
     const own = termOfEntry(disk, index);
     return lastIndex(disk) >= index && (own === undefined || term === undefined || own === term);
   }

@@ -19,7 +19,7 @@ interface EarlyCommit {
   term: number;
   /** The other servers that have acknowledged the index. */
   holders: NodeId[];
-  /** The start of the finding's sentence. */
+  /** The start of the finding's sentence, after the leader's name. */
   commits: string;
 }
 
@@ -34,9 +34,9 @@ export class LeaderCommits extends Detector {
   }
 
   /** Returns the highest index that a server may commit, given the acknowledgments that it has received, or 0. */
-  committable({ id, term, disk, savesNothing, reportedLog }: Seen, world: World): number {
+  committable({ id, term, savedLog: disk, reportedLog }: Seen, world: World): number {
     const index = world.reachedWith(this.acknowledgements.confirmed.indices(id, term));
-    if (disk === undefined || savesNothing) return (reportedLog.reportedTermAt(index) ?? term) < term - 1 ? 0 : index;
+    if (disk === undefined) return (reportedLog.reportedTermAt(index) ?? term) < term - 1 ? 0 : index;
     return lastIndex(disk) < index || (termOfEntry(disk, index) ?? 0) < term - 1 ? 0 : index;
   }
 
@@ -55,7 +55,7 @@ export class LeaderCommits extends Detector {
       const counted = Math.max(byMajority, world.reachedWith(claimed.indices(now.id, term)));
       return this.checkTerm(apply, now, counted, term);
     }
-    const holders = confirmed.holders(now.id, term, apply.index).filter((id) => id !== now.id);
+    const holders = confirmed.holders(now.id, term, apply.index);
     const commits = this.applies(apply, now, term);
     const early = { apply, term, holders, commits };
     const claims = indices.length === 0 ? [] : this.claimsOn(early, world);
@@ -66,18 +66,18 @@ export class LeaderCommits extends Detector {
   }
 
   private applies({ index }: EventOf<"apply">, now: Seen, term: number): string {
-    return `${this.name(now.id)}, ${now.term === term ? "leader of" : "which led"} term ${term}, applies index ${index}`;
+    return `, ${now.term === term ? "leader of" : "which led"} term ${term}, applies index ${index}`;
   }
 
   /** Checks that the leader has saved an entry when its own copy is needed for the majority. */
   private checkOwnCopy(apply: EventOf<"apply">, { id, disk }: Seen, { events }: World): void {
     const { index } = apply;
     if (disk === undefined || lastIndex(disk) >= index) return;
-    const what = `${this.name(id)} relies on its own copy for a majority when it applies index ${index}, but its saved log ends at index ${lastIndex(disk)}`;
+    const what = `relies on its own copy for a majority when it applies index ${index}, but its saved log ends at index ${lastIndex(disk)}`;
     const started = events
       .slice(0, apply.n)
       .filter((each) => each.kind === "started" && each.server === id && each.index === index);
-    this.report("saved-before-answered", apply, [id], what, { index, ranAt: [started.at(-1)?.n ?? apply.n] });
+    this.blame("saved-before-answered", apply, what, { index, ranAt: [started.at(-1)?.n ?? apply.n] });
   }
 
   /**
@@ -85,13 +85,16 @@ export class LeaderCommits extends Detector {
    * safe, because no other leader came in between.
    */
   private checkTerm(apply: EventOf<"apply">, now: Seen, counted: number, term: number): void {
-    const { id, disk, savesNothing, reportedLog } = now;
+    const { savedLog: disk, reportedLog } = now;
     // If the entry isn't on disk yet, its term is unknown and may be the leader's, so report nothing.
-    const newest =
-      disk === undefined || savesNothing ? reportedLog.reportedTermAt(counted) : termOfEntry(disk, counted);
+    const newest = disk === undefined ? reportedLog.reportedTermAt(counted) : termOfEntry(disk, counted);
     if (newest === undefined || newest >= term - 1) return;
-    const what = `${this.applies(apply, now, term)}, but the newest entry that a majority has confirmed is from term ${newest}`;
-    this.report("own-term-commits", apply, [id], what, { index: apply.index, term });
+    this.blame(
+      "own-term-commits",
+      apply,
+      `${this.applies(apply, now, term)}, but the newest entry that a majority has confirmed is from term ${newest}`,
+      { index: apply.index, term },
+    );
   }
 
   /**
@@ -102,7 +105,7 @@ export class LeaderCommits extends Detector {
     this.claims ??= claimsIn(world);
     const heard = this.claims.filter((claim) => claim.at.to === server && claim.term === term && claim.heard <= n);
     const covering = heard.filter(({ sent, upTo }) => sent < index && index <= upTo);
-    const followers = [...Array(world.servers).keys()].filter((id) => id !== server);
+    const followers = world.ids.filter((id) => id !== server);
     return followers.flatMap((id) => covering.findLast(({ at }) => at.server === id) ?? []);
   }
 
@@ -112,8 +115,8 @@ export class LeaderCommits extends Detector {
     const { server, index } = apply;
     const [{ at, upTo, sent }] = claims;
     const what = `${commits} after ${this.name(at.server)} confirmed index ${upTo}, in reply to a request that ended at index ${sent}`;
-    const more = { index, term, ...proofOf(world, server, index), ranAt: [at.n, apply.n] };
-    this.report("match-index-is-acknowledged", apply, [server, at.server], what, more);
+    const more = { index, term, peer: at.server, ...proofOf(world, server, index), ranAt: [at.n, apply.n] };
+    this.blame("match-index-is-acknowledged", apply, what, more);
   }
 
   /** Reports which followers confirmed the index. The trace doesn't show what else the leader counted. */
@@ -125,7 +128,9 @@ export class LeaderCommits extends Detector {
       holders.length === 0
         ? "no follower has"
         : `only ${holders.length} of its ${world.servers - 1} followers (${names}) ${holders.length === 1 ? "has" : "have"}`;
-    const earlier = this.acknowledgements.confirmed.earlierHolders(server, term, index).filter((id) => id !== server);
+    const earlier = [...scene.now.led].flatMap((led) =>
+      led < term ? this.acknowledgements.confirmed.holders(server, led, index) : [],
+    );
     const isFromEarlierTerm = world.majority.isMadeBy(new Set([server, ...holders, ...earlier]));
     const { text: more, variant }: Observation = isFromEarlierTerm
       ? { text: ". Others confirmed it in an earlier term", variant: "earlier-term" }
@@ -133,7 +138,7 @@ export class LeaderCommits extends Detector {
     const what = `${commits}, but ${who} confirmed that index in ${scene.now.term === term ? "this" : "that"} term${more}`;
     const ranAt = isFromEarlierTerm ? [n, this.electedAt.get(server) ?? n] : [n];
     const proof = isFromEarlierTerm ? {} : proofOf(world, server, index);
-    this.report("majority-commits", apply, [server], what, { index, term, ranAt, variant, ...proof });
+    this.blame("majority-commits", apply, what, { index, term, ranAt, variant, ...proof });
   }
 
   /** Describes the reply that started the turn, if it doesn't confirm the index. */

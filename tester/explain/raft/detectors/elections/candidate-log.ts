@@ -24,9 +24,9 @@ export class CandidateLog extends Detector {
 
   private check({ send, request: { term } }: VoteCall, end: LogEnd, { now, before, world }: Scene): void {
     const own = ownEnd(now);
-    const asks = `${this.name(now.id)} asks for votes in term ${term} with a log that ends at index ${positionWords(end)}`;
+    const asks = `asks for votes in term ${term} with a log that ends at index ${positionWords(end)}`;
     const blame = (what: string, ranAt?: number[]): void =>
-      this.report("request-vote-tells-the-own-log", send, [now.id], what, { term, ranAt });
+      this.blame("request-vote-tells-the-own-log", send, what, { term, ranAt });
     if (end.term >= term && end.index > 0) return blame(`${asks}, but its last entry must be from an earlier term`);
     if (own === undefined || isSame(end, own)) return;
     const isSaved = own.how === "saved";
@@ -35,7 +35,7 @@ export class CandidateLog extends Detector {
     const what = `${asks}, but it has ${own.how} entries up to index ${positionWords(own)}`;
     if (isSaved && isLostInRestart(now, end)) {
       const ranAt = [now.bootAt, send.n];
-      this.report("restored-as-saved", send, [now.id], `After its restart, ${what}`, { term, ranAt });
+      this.findings.add("restored-as-saved", send, [now.id], `After its restart, ${now.name} ${what}`, { term, ranAt });
     } else if (isBehind(end, own)) blame(what, [send.n, (isSaved ? now.save?.n : now.reportedLog.witness) ?? send.n]);
     else if (isInvented(now, end, world)) blame(`${what}, and no server has sent it that entry`);
     if (!isSaved) now.reportedLog.forget();

@@ -3,8 +3,9 @@ import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import type { VoteRequest } from "../../message";
 import type { Seen } from "../../seen";
 import type { Scene } from "../../world";
-import { Detector } from "../detector";
-import { candidacyIn, voteCallOf } from "./vote-calls";
+import { Detector, type Answered } from "../detector";
+import { candidacyIn } from "./vote-calls";
+import type { SavedState } from "../../saved-state";
 
 interface Vote {
   candidate: NodeId;
@@ -24,35 +25,34 @@ export class OneVote extends Detector {
     return this.votes.get(`${server} ${term}`);
   }
 
-  protected override onSave(save: EventOf<"save">, { now, world, turn }: Scene): void {
+  protected override onSave(save: EventOf<"save">, next: SavedState, { now, turn }: Scene): void {
     const { disk } = now;
-    const next = world.read(save.state);
-    if (disk === undefined || next === undefined || disk.term === 0) return;
+
+    if (disk === undefined || disk.term === 0) return;
     const { term, votedFor } = disk;
     if (next.term !== term || next.votedFor === votedFor || typeof votedFor !== "number") return;
     if (next.votedFor === null || turn.trigger.kind === "boot") this.cleared.add(`${now.id} ${term}`);
     if (next.votedFor !== null) return;
     const vote = `the vote for ${this.name(votedFor)} in term ${term}`;
     if (!now.hasSaved && now.incarnation > 1) {
-      const what = `After its restart, ${this.name(now.id)} saves its state without ${vote}, which it had saved before the crash`;
-      this.report("vote-survives-a-crash", save, [now.id], what, { term, ranAt: [now.bootAt, save.n] });
+      const what = `After its restart, ${now.name} saves its state without ${vote}, which it had saved before the crash`;
+      this.findings.add("vote-survives-a-crash", save, [now.id], what, { term, ranAt: [now.bootAt, save.n] });
     } else {
-      const what = `${this.name(now.id)} saves its state without ${vote}, although it is still in that term`;
-      this.report("vote-kept-in-its-term", save, [now.id], what, { term });
+      this.blame("vote-kept-in-its-term", save, `saves its state without ${vote}, although it is still in that term`, {
+        term,
+      });
     }
   }
 
-  protected override onAnswer(answer: EventOf<"answer">, scene: Scene): void {
-    const { now, world } = scene;
-    const call = voteCallOf(answer, scene);
-    if (call === undefined || world.replyOf(answer).yes !== true) return;
-    const { term, candidate } = call.request;
+  protected override onAnswer({ answer, call, request, yes }: Answered, { now }: Scene): void {
+    if (request.kind !== "vote" || yes !== true || call.delivery?.incarnation !== now.incarnation) return;
+    const { term, candidate } = request;
     if (call.delivery.before.term > term) return;
-    const first = this.votes.get(`${now.id} ${term}`);
+    const first = this.voteOf(now.id, term);
     if (first === undefined) {
       const isSaved = (now.save?.n ?? -1) > call.delivery.at.n;
       this.votes.set(`${now.id} ${term}`, { candidate, isSaved, incarnation: now.incarnation, n: answer.n });
-    } else if (first.candidate !== candidate) this.reportSecondVote(answer, call.request, first, now);
+    } else if (first.candidate !== candidate) this.reportSecondVote(answer, request, first, now);
   }
 
   /**
@@ -70,46 +70,32 @@ export class OneVote extends Detector {
 
   private reportSecondVote(answer: EventOf<"answer">, { term, candidate }: VoteRequest, first: Vote, now: Seen): void {
     const { id, booted } = now;
-    const other = this.name(candidate);
-    const more = { term, earlier: first.n, ranAt: [answer.n, first.n] };
+    const more = { term, earlier: first.n, ranAt: [answer.n, first.n], peer: candidate };
     const unsaved = { ...more, ranAt: [first.n], isMissed: true as const, variant: "unsaved-vote" as const };
     const unread = { ...more, ranAt: [now.bootAt, answer.n] };
     const isSelf = first.candidate === id;
-    const voted = `${this.name(id)} ${isSelf ? "ran for election" : `voted for ${this.name(first.candidate)}`} in term ${term}`;
+    const voted = `${isSelf ? "ran for election" : `voted for ${this.name(first.candidate)}`} in term ${term}`;
+    const again = `votes for ${this.name(candidate)} in the same term`;
+    const later = `${again} after its restart`;
     if (first.incarnation === now.incarnation) {
-      this.report(
-        "one-vote-a-term",
-        answer,
-        [id, candidate],
-        `${voted}, but now votes for ${other} in the same term`,
-        more,
-      );
+      this.blame("one-vote-a-term", answer, `${voted}, but now ${again}`, more);
     } else if (booted === undefined) {
       // The disk can't be read. The trace shows only whether the server saved at all.
-      const rule = first.isSaved ? "vote-survives-a-crash" : "saved-before-answered";
-      const how = first.isSaved ? "before its crash" : "and saved nothing before its crash";
-      this.report(
-        rule,
-        answer,
-        [id],
-        `${voted} ${how}, but votes for ${other} in the same term after its restart`,
-        first.isSaved ? unread : unsaved,
-      );
+      if (first.isSaved) this.blame("vote-survives-a-crash", answer, `${voted} before its crash, but ${later}`, unread);
+      else
+        this.blame(
+          "saved-before-answered",
+          answer,
+          `${voted} and saved nothing before its crash, but ${later}`,
+          unsaved,
+        );
     } else if (booted.term === term && booted.votedFor === first.candidate) {
       // The server either didn't restore the vote or ignores it. The trace doesn't show which.
-      const what = `${voted} and saved that vote, but votes for ${other} in the same term after its restart`;
-      this.report("vote-survives-a-crash", answer, [id, candidate], what, unread);
+      this.blame("vote-survives-a-crash", answer, `${voted} and saved that vote, but ${later}`, unread);
     } else if (this.cleared.has(`${id} ${term}`)) {
-      this.report(
-        "vote-kept-in-its-term",
-        answer,
-        [id],
-        `${voted}, but votes for ${other} in the same term after a restart`,
-        more,
-      );
+      this.blame("vote-kept-in-its-term", answer, `${voted}, but ${again} after a restart`, more);
     } else if (!isSelf) {
-      const what = `${voted} without saving the vote, and votes for ${other} in the same term after its restart`;
-      this.report("saved-before-answered", answer, [id, candidate], what, unsaved);
+      this.blame("saved-before-answered", answer, `${voted} without saving the vote, and ${later}`, unsaved);
     }
   }
 }

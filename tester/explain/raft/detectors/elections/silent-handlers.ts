@@ -15,13 +15,14 @@ export class SilentHandlers extends Detector {
     if (world.isOneWay) return;
     const sent = new Set([...world.calls.values()].map(({ send }) => sentAs(send.server, send.to, send.atUs)));
     const asked = [...world.calls.values()].filter(({ request, delivery }) => request?.kind === "vote" && delivery);
-    const byHandler = groupBy(asked, ({ send }) => `${this.name(send.to)}'s ${methodName(send.method)}`);
-    for (const [handler, calls] of byHandler) this.check(handler, calls, sent, world.events.at(-1)!.atUs);
+    const byHandler = groupBy(asked, ({ send }) => `${send.to} ${send.method}`);
+    for (const calls of byHandler.values()) this.check(calls, sent, world.events.at(-1)!.atUs);
   }
 
-  private check(handler: string, calls: readonly SeenCall[], sent: ReadonlySet<string>, endUs: number): void {
+  private check(calls: readonly SeenCall[], sent: ReadonlySet<string>, endUs: number): void {
     const [{ delivery, send }] = calls;
     const { at } = delivery!;
+    const handler = `'s ${methodName(send.method)}`;
     if (calls.length < REPEATS_MIN || endUs - at.atUs < WAIT_MAX_US) return;
     // If the handler sent the candidate a message, that message may be the reply, so an empty return value is no
     // mistake.
@@ -29,10 +30,10 @@ export class SilentHandlers extends Detector {
     const answers = calls.flatMap(({ answer }) => answer ?? []);
     if (answers.length === 0) {
       const what = `${handler} is called ${calls.length} times from this point on, and never returns`;
-      this.report("requests-are-answered", at, [send.to], what);
+      this.blame("requests-are-answered", at, what);
     } else if (answers.every(({ reply }) => reply === "null")) {
       const what = `${handler} returns nothing, so a candidate can't learn whether it got the vote`;
-      this.report("requests-are-answered", at, [send.to], what);
+      this.blame("requests-are-answered", at, what);
     }
   }
 }

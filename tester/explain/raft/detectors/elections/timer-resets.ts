@@ -24,21 +24,29 @@ export class TimerResets extends Detector {
     return stood.has(term) || this.hasPreVotes;
   }
 
-  override end({ turn, now, before, call, world }: Scene): void {
+  override end({ turn, now, before, call, received, world }: Scene): void {
     const { trigger } = turn;
-    if (turn.isCut || trigger.kind !== "deliver" || call?.request === undefined || call.isProbe) return;
-    if (before.isLeader || !resetsTimer(turn, trigger.call)) return;
-    const { term, kind } = call.request;
-    const [name, from] = [this.name(now.id), this.name(call.send.server)];
+    if (turn.isCut || received === undefined || call!.isProbe) return;
+    if (before.isLeader || !resetsTimer(turn, call!.send.call)) return;
+    const { term, kind } = received;
+    const from = this.name(call!.send.server);
     if (kind !== "vote" && term < before.term) {
-      const what = `${name}, in term ${before.term}, clears a timer and sets a new one when it receives a message from ${from} with term ${term}`;
-      this.report("timer-reset-by-the-right-things", trigger, [now.id], what, { term: before.term });
+      this.blame(
+        "timer-reset-by-the-right-things",
+        trigger,
+        `, in term ${before.term}, clears a timer and sets a new one when it receives a message from ${from} with term ${term}`,
+        { term: before.term },
+      );
     }
     const answer = firstIn(turn, "answer");
     const mayRestart = term > before.term && this.mayRestartAfter(before.term, now);
     if (kind === "vote" && answer !== undefined && world.replyOf(answer).yes === false && !mayRestart) {
-      const what = `${name} refuses to vote for ${from} in term ${term}, but clears a timer and sets a new one`;
-      this.report("timer-reset-by-the-right-things", trigger, [now.id], what, { term });
+      this.blame(
+        "timer-reset-by-the-right-things",
+        trigger,
+        `refuses to vote for ${from} in term ${term}, but clears a timer and sets a new one`,
+        { term },
+      );
     }
   }
 }

@@ -1,13 +1,11 @@
 /** Checks that a server votes only for a candidate whose log is at least as up to date as its own (Raft §5.4.1). */
-import type { EventOf } from "../../../../engine/trace/event";
-import type { RaftFindings } from "../../findings";
 import { isBehind, positionWords } from "../../message";
 import { logEnd } from "../../saved-state";
 import { isAnsweredAlone, ownEnd } from "../../seen";
 import type { Scene } from "../../world";
-import { Detector } from "../detector";
+import { Detector, type Answered } from "../detector";
 import type { OneVote } from "./one-vote";
-import { voteCallOf } from "./vote-calls";
+import type { RaftFindings } from "../../rule";
 
 export class VoteByLog extends Detector {
   constructor(
@@ -17,12 +15,10 @@ export class VoteByLog extends Detector {
     super(findings);
   }
 
-  protected override onAnswer(answer: EventOf<"answer">, scene: Scene): void {
-    const { now, turn, world } = scene;
-    const call = voteCallOf(answer, scene);
-    if (call === undefined || world.replyOf(answer).yes !== true || !isAnsweredAlone(call, now)) return;
-    const { log: end, term, candidate } = call.request;
-    const { before } = call.delivery;
+  protected override onAnswer({ answer, call, request, yes }: Answered, { now, turn }: Scene): void {
+    if (request.kind !== "vote" || yes !== true || !isAnsweredAlone(call, now)) return;
+    const { log: end, term, candidate } = request;
+    const { before } = call.delivery!;
     // Skip a repeat of an earlier vote: the server granted that vote when its log may have been shorter.
     const first = this.votes.voteOf(now.id, term);
     if (before.term > term || (first?.candidate === candidate && first.n < answer.n)) return;
@@ -30,7 +26,11 @@ export class VoteByLog extends Detector {
     const isAlone = turn.waited.filter(({ kind }) => kind === "deliver").length <= 1;
     if (end === undefined || own === undefined || !isAlone || !isBehind(end, own)) return;
     if (own.how === "saved" && (before.disk === undefined || !isBehind(end, logEnd(before.disk)))) return;
-    const what = `${this.name(now.id)} has ${own.how} index ${positionWords(own)}, but votes in term ${term} for ${this.name(candidate)}, whose request says its log ends at index ${positionWords(end)}`;
-    this.report("vote-for-up-to-date-logs", answer, [now.id, candidate], what, { term });
+    this.blame(
+      "vote-for-up-to-date-logs",
+      answer,
+      `has ${own.how} index ${positionWords(own)}, but votes in term ${term} for ${this.name(candidate)}, whose request says its log ends at index ${positionWords(end)}`,
+      { peer: candidate, term },
+    );
   }
 }

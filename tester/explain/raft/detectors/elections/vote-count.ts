@@ -4,6 +4,7 @@ import type { Seen, SeenCall } from "../../seen";
 import type { Scene, World } from "../../world";
 import { Detector } from "../detector";
 import { isVoteCall } from "./vote-calls";
+import type { SavedState } from "../../saved-state";
 
 /** A candidate that has votes from a majority, but isn't leader yet. */
 interface Elected {
@@ -25,10 +26,10 @@ const PROMPT_US = 50_000;
 
 export class VoteCount extends Detector {
   /**
-   * Maps a candidate and a term to its possible voters. A voter's value is true if the candidate certainly knows of the
-   * vote.
+   * Maps `candidate incarnation term` to its possible voters. A voter's value is true if the candidate certainly knows
+   * of the vote.
    */
-  private readonly voters = new Map<NodeId, Map<number, Map<NodeId, boolean>>>();
+  private readonly voters = new Map<string, Map<NodeId, boolean>>();
   private readonly elected = new Map<NodeId, Elected>();
   /** The latest term in which each server has saved a vote for itself. */
   private readonly savedOwnVote = new Map<NodeId, number>();
@@ -37,16 +38,15 @@ export class VoteCount extends Detector {
 
   override begin({ turn: { trigger }, now, call, world }: Scene): void {
     this.checkBecomesLeader(now, trigger.atUs, world);
-    if (trigger.kind === "boot") this.voters.delete(now.id);
+
     if (trigger.kind !== "return" || !isVoteCall(call) || !world.hasVotes || call.reply?.yes === false) return;
-    const voters = this.votersOf(now.id, call.request.term);
+    const voters = this.votersOf(now, call.request.term);
     const isCertain = call.reply?.yes === true && trigger.atUs - call.send.atUs <= PROMPT_US;
     voters.set(call.send.to, isCertain || voters.get(call.send.to) === true);
   }
 
-  protected override onSave(save: EventOf<"save">, { now, world }: Scene): void {
-    const saved = world.read(save.state);
-    if (saved?.votedFor === now.id) this.savedOwnVote.set(now.id, saved.term);
+  protected override onSave({ server }: EventOf<"save">, { votedFor, term }: SavedState): void {
+    if (votedFor === server) this.savedOwnVote.set(server, term);
   }
 
   protected override onState(state: EventOf<"state">, scene: Scene): void {
@@ -54,7 +54,7 @@ export class VoteCount extends Detector {
     if (state.term > before.term) this.stoodAt.set(now.id, state.n);
     const isVisible = (world.hasVotes && world.sees.vote) || world.servers <= 1;
     if (!state.isLeader || turn.isCut || now.led.has(state.term) || !isVisible) return;
-    const voters = [...this.votersOf(now.id, state.term).keys()];
+    const voters = [...this.votersOf(now, state.term).keys()];
     const isElected = world.majority.isMadeBy(voters);
     if (isElected && !world.majority.isMadeBy(voters.filter((id) => id !== now.id))) this.checkOwnVoteSaved(state, now);
     // Don't report a server that was already leader: staying leader in a new term breaks a different rule.
@@ -67,16 +67,14 @@ export class VoteCount extends Detector {
     if (turn.trigger.kind !== "return" || turn.isCut || call?.request?.kind !== "vote" || !world.hasVotes) return;
     const { term } = call.request;
     if (call.reply?.yes !== true || !isCandidate(now, term) || this.elected.has(now.id)) return;
-    const voters = [...this.votersOf(now.id, term)].flatMap(([voter, isCertain]) => (isCertain ? voter : []));
+    const voters = [...this.votersOf(now, term)].flatMap(([voter, isCertain]) => (isCertain ? voter : []));
     if (!world.majority.isMadeBy(voters) || hasMovedOn(world, call, turn.trigger.n)) return;
     this.elected.set(now.id, { at: turn.trigger, term, incarnation: now.incarnation, voters, stoodAt: call.send.n });
   }
 
-  private votersOf(id: NodeId, term: number): Map<NodeId, boolean> {
-    const byTerm = this.voters.get(id) ?? new Map<number, Map<NodeId, boolean>>();
-    const voters = byTerm.get(term) ?? new Map([[id, true]]);
-    this.voters.set(id, byTerm.set(term, voters));
-    return voters;
+  private votersOf({ id, incarnation }: Seen, term: number): Map<NodeId, boolean> {
+    const key = `${id} ${incarnation} ${term}`;
+    return this.voters.get(key) ?? this.voters.set(key, new Map([[id, true]])).get(key)!;
   }
 
   private checkBecomesLeader(now: Seen, atUs: number, world: World): void {
@@ -87,12 +85,16 @@ export class VoteCount extends Detector {
     this.elected.delete(now.id);
     if (isOver || leadsLater(world, last)) return;
     const others = last.voters.filter((id) => id !== now.id).map((id) => this.name(id));
-    const what = `${this.name(now.id)} has votes from ${others.join(" and ")} and itself in term ${last.term}, but getState never says that it leads`;
-    this.report("majority-elects", last.at, [now.id], what, {
-      term: last.term,
-      isStandstill: true,
-      ranAt: [last.at.n, last.stoodAt],
-    });
+    this.blame(
+      "majority-elects",
+      last.at,
+      `has votes from ${others.join(" and ")} and itself in term ${last.term}, but getState never says that it leads`,
+      {
+        term: last.term,
+        isStandstill: true,
+        ranAt: [last.at.n, last.stoodAt],
+      },
+    );
   }
 
   /** Checks that the leader has saved its own vote when that vote is needed for the majority. */
@@ -102,12 +104,16 @@ export class VoteCount extends Detector {
     // itself.
     const isOwn = disk.votedFor === undefined || disk.votedFor === id;
     if (disk.term > state.term || (disk.term === state.term && isOwn)) return;
-    const what = `${this.name(id)} needs its own vote to lead term ${state.term}, but hasn't saved that vote`;
-    this.report("saved-before-answered", state, [id], what, {
-      term: state.term,
-      variant: "unsaved-vote",
-      ranAt: [this.stoodAt.get(id) ?? state.n],
-    });
+    this.blame(
+      "saved-before-answered",
+      state,
+      `needs its own vote to lead term ${state.term}, but hasn't saved that vote`,
+      {
+        term: state.term,
+        variant: "unsaved-vote",
+        ranAt: [this.stoodAt.get(id) ?? state.n],
+      },
+    );
   }
 
   private reportTooFewVotes(state: EventOf<"state">, votes: number, { now, world, turn, call }: Scene): void {
@@ -118,8 +124,7 @@ export class VoteCount extends Detector {
       turn.trigger.kind === "boot" && now.incarnation > 1
         ? "right after its restart, without a new election"
         : `with ${votes} of ${world.servers} votes in that term, including its own${after}`;
-    const what = `${this.name(now.id)} becomes leader of term ${term} ${how}`;
-    this.report("majority-elects", state, [now.id], what, {
+    this.blame("majority-elects", state, `becomes leader of term ${term} ${how}`, {
       term,
       ranAt: [state.n, this.stoodAt.get(now.id) ?? state.n],
     });
@@ -129,15 +134,13 @@ export class VoteCount extends Detector {
 /**
  * Whether `getState` later reports the server as leader. That report may be delayed while the server holds its lock.
  */
-function leadsLater({ events }: World, { at, term }: Elected): boolean {
-  return events.some(
-    (each) => each.kind === "state" && each.server === at.server && each.isLeader && each.term === term,
-  );
+function leadsLater(world: World, { at, term }: Elected): boolean {
+  return world.eventsOf("state", at.server).some((each) => each.isLeader && each.term === term);
 }
 
 /** Whether a server is a candidate in this term, and hasn't voted for another server since. */
 function isCandidate(now: Seen, term: number): boolean {
-  const hasGivenItsVote = now.disk !== undefined && !now.savesNothing && now.disk.votedFor !== now.id;
+  const hasGivenItsVote = now.savedLog !== undefined && now.savedLog.votedFor !== now.id;
   return now.term === term && now.stood.has(term) && !now.led.has(term) && !hasGivenItsVote;
 }
 
@@ -145,7 +148,6 @@ function isCandidate(now: Seen, term: number): boolean {
  * Whether a candidate has since sent a different kind of request. It may have abandoned the election and started a
  * pre-vote.
  */
-function hasMovedOn({ events }: World, { send }: SeenCall, until: number): boolean {
-  const since = events.slice(send.n + 1, until);
-  return since.some((each) => each.kind === "send" && each.server === send.server && each.method !== send.method);
+function hasMovedOn(world: World, { send }: SeenCall, until: number): boolean {
+  return world.between(send.server, send.n, until).some((each) => each.kind === "send" && each.method !== send.method);
 }

@@ -3,21 +3,20 @@
  */
 import { brief } from "../../../../engine/trace/brief";
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
-import { previousWords, type SeenEntry } from "../../message";
+import { previousWords, type SeenEntry, type AppendRequest } from "../../message";
 import { savedEntry, lastIndex, termOfEntry, type SavedState } from "../../saved-state";
 import { isAnsweredAlone, isSettled, type Seen } from "../../seen";
 import type { Scene } from "../../world";
-import { firstIn } from "../detector";
-import { AppendDetector, type AnsweredAppend } from "./append-detector";
+import { firstIn, Detector, type Answered } from "../detector";
 import { isInMemory } from "./entry-in-memory";
 
 /** A successful AppendEntries, with the follower's saved log before the request and at the time of the reply. */
-interface Success extends AnsweredAppend {
+interface Success extends Answered<AppendRequest> {
   had: SavedState;
   has: SavedState;
 }
 
-export class AppendSuccess extends AppendDetector {
+export class AppendSuccess extends Detector {
   /** Servers whose disk is known to lag behind. Their log in memory is unknown until they save it. */
   readonly lagging = new Set<NodeId>();
 
@@ -25,27 +24,30 @@ export class AppendSuccess extends AppendDetector {
     this.lagging.delete(save.server);
   }
 
-  protected override onAnswer(answer: EventOf<"answer">, scene: Scene): void {
-    const { now, world } = scene;
-    const call = world.calls.get(answer.call);
-    if (this.lagging.has(now.id) || now.savesNothing || call?.request?.kind !== "append") return;
-    if (!isAnsweredAlone(call, now) || world.replyOf(answer).yes !== true) return;
+  protected override onAnswer({ answer, call, request, yes }: Answered, scene: Scene): void {
+    const { now } = scene;
+    if (this.lagging.has(now.id) || request.kind !== "append" || yes !== true || !isAnsweredAlone(call, now)) return;
     const { before, isMerged } = call.delivery!;
-    if (isMerged || before.disk === undefined || now.disk === undefined || before.term > call.request.term) return;
-    const success = { call, request: call.request, answer, had: before.disk, has: now.disk };
+    if (isMerged || before.disk === undefined || now.savedLog === undefined || before.term > request.term) return;
+    const success = { call, request, answer, had: before.disk, has: now.savedLog };
     if (lacksPrevious(success)) return this.reportLackingPrevious(success, now);
     this.checkEntries(success, scene);
   }
 
   private reportLackingPrevious(success: Success, now: Seen): void {
-    const { call, request, answer, had } = success;
+    const { request, answer, had } = success;
     const prev = request.prevLogIndex;
-    const did = `replies with success to ${this.name(call.send.server)} for entries after index ${previousWords(request)}, but ${savedInstead(had, prev)}`;
+    const did = `replies with success to ${this.name(answer.to)} for entries after index ${previousWords(request)}, but ${savedInstead(had, prev)}`;
     // If the server has applied that index or is busy with another request, it may have the entry in memory but not on
     // disk.
     const mayBeUnsaved = now.applied >= prev || !isSettled(now, answer.call);
     if (mayBeUnsaved) this.lagging.add(now.id);
-    this.blame(mayBeUnsaved ? "saved-before-answered" : "previous-entry-checked", success, did, prev);
+    this.blame(
+      mayBeUnsaved ? "saved-before-answered" : "previous-entry-checked",
+      success.answer,
+      did,
+      about(success, prev),
+    );
   }
 
   /** Reports the first sent entry that is missing or different on disk. */
@@ -66,24 +68,24 @@ export class AppendSuccess extends AppendDetector {
     // If a leader sent two different entries for one index and term, the follower may correctly have kept the first.
     const earlier = savedEntry(had, index);
     if (!call.delivery!.isSettled || (earlier?.term === own.term && earlier.command === own.command)) return;
-    const did = `receives ${brief(sent.command!)} for index ${index} from ${this.name(call.send.server)}, but saves ${brief(own.command!)} there`;
-    this.blame("entries-stored-as-sent", success, did, index);
+    const did = `receives ${brief(sent.command!)} for index ${index} from ${this.name(success.answer.to)}, but saves ${brief(own.command!)} there`;
+    this.blame("entries-stored-as-sent", success.answer, did, about(success, index));
   }
 
   /**
    * Reports that the disk lacks the entry at `index` with term `sent`. Later events may show whether it was in memory.
    */
   private reportMissing(success: Success, index: number, sent: number, { now, world, turn }: Scene): void {
-    const { call, answer, had, has } = success;
+    const { answer, had, has } = success;
     const own = termOfEntry(has, index);
-    const did = `replies with success to ${this.name(call.send.server)} for index ${index} (term ${sent}), but ${savedInstead(has, index)}`;
+    const did = `replies with success to ${this.name(answer.to)} for index ${index} (term ${sent}), but ${savedInstead(has, index)}`;
     const isStored = isInMemory(world, now, answer.n, index, sent);
     const isLogSaved =
       firstIn(turn, "save") !== undefined && (had.term === has.term || lastIndex(had) !== lastIndex(has));
     if (isStored !== false) this.lagging.add(now.id);
-    if (isStored ?? !isLogSaved) return this.blame("saved-before-answered", success, did, index);
+    if (isStored ?? !isLogSaved) return this.blame("saved-before-answered", success.answer, did, about(success, index));
     const isKept = own !== undefined && own === termOfEntry(had, index) && isStored === false;
-    this.blame(isKept ? "conflicts-removed" : "entries-stored-as-sent", success, did, index);
+    this.blame(isKept ? "conflicts-removed" : "entries-stored-as-sent", success.answer, did, about(success, index));
   }
 }
 
@@ -95,4 +97,9 @@ function savedInstead(log: SavedState, index: number): string {
 
 function lacksPrevious({ request: { prevLogIndex: prev, prevLogTerm }, had, has }: Success): boolean {
   return [had, has].every((log) => prev > log.base && termOfEntry(log, prev) !== prevLogTerm);
+}
+
+/** Returns what a finding about a follower's reply refers to. */
+export function about({ answer, request }: Answered, index: number): { peer: NodeId; term: number; index: number } {
+  return { peer: answer.to, term: request.term, index };
 }

@@ -9,13 +9,17 @@ import type { Scene } from "../../world";
 import { Detector } from "../detector";
 
 export class AppliedAsSent extends Detector {
-  protected override onApply(apply: EventOf<"apply">, { turn, call, before, now }: Scene): void {
-    if (turn.trigger.kind !== "deliver" || call?.request?.kind !== "append") return;
-    const { request, send } = call;
+  protected override onApply(apply: EventOf<"apply">, { call, received: request, before }: Scene): void {
+    if (request?.kind !== "append") return;
+    const { send } = call!;
     const { index, command } = apply;
     const sent = request.entries[index - request.prevLogIndex - 1]?.command;
     if (sent === undefined || canonical(sent) === canonical(command) || request.term < before.term) return;
-    const what = `${this.name(now.id)} receives ${brief(sent)} for index ${index} from ${this.name(send.server)}, but applies ${brief(command)} there`;
-    this.report("applied-as-sent", apply, [now.id, send.server], what, { term: request.term, index });
+    this.blame(
+      "applied-as-sent",
+      apply,
+      `receives ${brief(sent)} for index ${index} from ${this.name(send.server)}, but applies ${brief(command)} there`,
+      { peer: send.server, term: request.term, index },
+    );
   }
 }

@@ -10,8 +10,7 @@ import type { World } from "../../world";
  */
 export function isInMemory(world: World, { id }: Seen, from: number, index: number, term: number): boolean | undefined {
   const sent = commandOf(world, index, term);
-  for (const event of world.events.slice(from + 1)) {
-    if (!("server" in event) || event.server !== id) continue;
+  for (const event of world.between(id, from)) {
     if (event.kind === "crash" || (event.kind === "deliver" && mayChange(world, event, index, term))) return undefined;
     if (event.kind === "apply" && event.index === index && sent !== undefined) return event.command === sent;
     const isShown = event.kind === "answer" ? confirms(world, event, index, term) : saves(world, event, index, term);

@@ -26,18 +26,22 @@ export class LateCuts extends Detector {
     this.appends.set(now.id, request?.kind === "append" || isHarmless ? own : undefined);
   }
 
-  protected override onSave(save: EventOf<"save">, { now, world }: Scene): void {
+  protected override onSave(save: EventOf<"save">, has: SavedState, { now }: Scene): void {
     const own = this.appends.get(now.id);
     this.appends.delete(now.id);
-    const [had, has] = [now.disk, world.read(save.state)];
-    if (own === undefined || had === undefined || has === undefined) return;
+    const had = now.disk;
+    if (own === undefined || had === undefined) return;
     const end = lastIndex(has);
     if (has.base !== had.base || end >= lastIndex(had) || now.term !== has.term) return;
     if (!own.every(({ request }) => fits(request as AppendRequest, had))) return;
     const call = own.find(({ request }) => endOf(request) === end && (request as AppendRequest).entries.length > 0);
     if (call === undefined) return;
-    const what = `${this.name(now.id)} truncates its log from index ${lastIndex(had)} to ${end}, although ${this.name(call.send.server)}'s entries up to index ${end} match its own`;
-    this.report("matching-entries-kept", save, [now.id, call.send.server], what, { index: end + 1 });
+    this.blame(
+      "matching-entries-kept",
+      save,
+      `truncates its log from index ${lastIndex(had)} to ${end}, although ${this.name(call.send.server)}'s entries up to index ${end} match its own`,
+      { peer: call.send.server, index: end + 1 },
+    );
   }
 }
 

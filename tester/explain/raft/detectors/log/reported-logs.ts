@@ -1,26 +1,22 @@
 /**
  * Checks the log rules (Raft §5.3) when no readable save shows a server's log, using the entries that it has confirmed.
  */
-import type { EventOf } from "../../../../engine/trace/event";
 import { isOfTurn, type Seen } from "../../seen";
 import type { Scene } from "../../world";
-import { AppendDetector, type AnsweredAppend } from "./append-detector";
-import { previousWords } from "../../message";
+import { previousWords, type AppendRequest } from "../../message";
+import { Detector, type Answered } from "../detector";
+import { about } from "./append-success";
 
-export class ReportedLogs extends AppendDetector {
-  protected override onAnswer(answer: EventOf<"answer">, { now, world, turn }: Scene): void {
-    if (now.disk !== undefined && !now.savesNothing) return;
-    const call = world.calls.get(answer.call);
-    if (call?.delivery === undefined || call.isProbe || !isOfTurn(turn, answer)) return;
-    if (call.request?.kind !== "append") return;
-    const append = { call, request: call.request, answer };
-    const { yes, term } = world.replyOf(answer);
-    if (yes === true && call.delivery.before.term <= call.request.term) this.checkSuccess(append, now);
-    if (yes === false && term === call.request.term) this.checkRefusal(append, now);
+export class ReportedLogs extends Detector {
+  protected override onAnswer({ answer, call, request, yes, term }: Answered, { now, turn }: Scene): void {
+    if (now.savedLog !== undefined || request.kind !== "append" || !isOfTurn(turn, answer)) return;
+    const append = { call, request, answer };
+    if (yes === true && call.delivery!.before.term <= request.term) this.checkSuccess(append, now);
+    if (yes === false && term === request.term) this.checkRefusal(append, now);
   }
 
-  private checkSuccess(append: AnsweredAppend, { reportedLog }: Seen): void {
-    const { call, request } = append;
+  private checkSuccess(append: Answered<AppendRequest>, { reportedLog }: Seen): void {
+    const { answer, request } = append;
     const { prevLogIndex: prev, prevLogTerm } = request;
     const own = reportedLog.reportedTermAt(prev);
     if (reportedLog.end === undefined || own === prevLogTerm || (own === undefined && !reportedLog.isWhole)) return;
@@ -28,19 +24,19 @@ export class ReportedLogs extends AppendDetector {
       own === undefined
         ? `entries only up to index ${reportedLog.end.index}`
         : `an entry with term ${own} at that index`;
-    const did = `replies with success to ${this.name(call.send.server)} for entries after index ${previousWords(request)}, but has sent or confirmed ${has}`;
-    this.blame("previous-entry-checked", append, did, prev);
+    const did = `replies with success to ${this.name(answer.to)} for entries after index ${previousWords(request)}, but has sent or confirmed ${has}`;
+    this.blame("previous-entry-checked", append.answer, did, about(append, prev));
   }
 
   /**
    * Detects a server that dropped a confirmed entry when it accepted a shorter AppendEntries that didn't conflict with
    * it.
    */
-  private checkRefusal(append: AnsweredAppend, { reportedLog }: Seen): void {
+  private checkRefusal(append: Answered<AppendRequest>, { reportedLog }: Seen): void {
     const { prevLogIndex: prev, prevLogTerm } = append.request;
     const { short } = reportedLog;
     if (reportedLog.reportedTermAt(prev) !== prevLogTerm || short === undefined || short.end >= prev) return;
-    const did = `confirmed index ${prev}, then accepted a message that ends at index ${short.end}, and now rejects ${this.name(append.call.send.server)}'s AppendEntries after index ${prev}`;
-    this.blame("matching-entries-kept", append, did, prev);
+    const did = `confirmed index ${prev}, then accepted a message that ends at index ${short.end}, and now rejects ${this.name(append.answer.to)}'s AppendEntries after index ${prev}`;
+    this.blame("matching-entries-kept", append.answer, did, about(append, prev));
   }
 }

@@ -11,9 +11,7 @@ import type { Scene, World } from "../../world";
 import { Detector } from "../detector";
 
 export class SavedCommands extends Detector {
-  protected override onSave(save: EventOf<"save">, { now, before, world }: Scene): void {
-    const log = world.read(save.state);
-    if (log === undefined) return;
+  protected override onSave(save: EventOf<"save">, log: SavedState, { now, before, world }: Scene): void {
     if (before.isLeader && now.disk?.term === log.term) this.checkUnchanged(save, now.disk, log, world);
     this.checkOnce(save, log, world);
   }
@@ -28,8 +26,12 @@ export class SavedCommands extends Detector {
       const own = savedEntry(had, index);
       if (own?.term !== term || command === undefined || world.timesStarted(command) > 0) continue;
       if (!isChanged(own.command, command)) continue;
-      const what = `${this.name(save.server)}, leader of term ${has.term}, saves ${brief(command)} at index ${index}, where it had saved ${brief(own.command!)}`;
-      return this.report("command-stays-as-taken", save, [save.server], what, { term, index });
+      return this.blame(
+        "command-stays-as-taken",
+        save,
+        `, leader of term ${has.term}, saves ${brief(command)} at index ${index}, where it had saved ${brief(own.command!)}`,
+        { term, index },
+      );
     }
   }
 
@@ -40,8 +42,12 @@ export class SavedCommands extends Detector {
       const [first, index] = [indices.get(`${term} ${command}`), base + 1 + i];
       indices.set(`${term} ${command}`, index);
       if (first === undefined) continue;
-      const what = `${this.name(save.server)} saves ${brief(command)} at index ${first}, and again at index ${index}`;
-      return this.report("one-entry-a-command", save, [save.server], what, { term, index });
+      return this.blame(
+        "one-entry-a-command",
+        save,
+        `saves ${brief(command)} at index ${first}, and again at index ${index}`,
+        { term, index },
+      );
     }
   }
 }

@@ -30,9 +30,12 @@ export class SentEntries extends Detector {
         differenceOf(sent, own, this.applied.get(`${id} ${index}`)) ??
         this.otherIndex(`${id} ${term}`, sent, index, world);
       if (but === undefined) continue;
-      const what = `${this.name(id)} tells ${this.name(send.to)} that index ${index} has ${but}`;
-      const variant = own !== undefined && own.term !== sent.term ? "wrong-term" : undefined;
-      return this.report("append-tells-the-own-log", send, [id], what, { term, index, variant });
+      return this.blame(
+        "append-tells-the-own-log",
+        send,
+        `tells ${this.name(send.to)} that index ${index} has ${but}`,
+        { term, index },
+      );
     }
   }
 

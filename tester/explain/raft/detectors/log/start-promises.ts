@@ -4,7 +4,7 @@
  */
 import { brief } from "../../../../engine/trace/brief";
 import type { EventOf, JsonText, NodeId } from "../../../../engine/trace/event";
-import { lastIndex } from "../../saved-state";
+import { lastIndex, type SavedState } from "../../saved-state";
 import type { Scene } from "../../world";
 import { Detector, firstIn } from "../detector";
 
@@ -14,18 +14,21 @@ export class StartPromises extends Detector {
   /** The results of `start` for commands that haven't appeared in a save yet, by server and command. */
   private readonly promises = new Map<NodeId, Map<JsonText, EventOf<"started">>>();
 
-  protected override onSave(save: EventOf<"save">, { now, world, turn }: Scene): void {
+  protected override onSave(save: EventOf<"save">, log: SavedState, { now, turn }: Scene): void {
     const own = this.promises.get(now.id);
-    const log = world.read(save.state);
-    if (own === undefined || log === undefined) return;
+    if (own === undefined) return;
     for (const [command, { index, term, n }] of own) {
       const at = log.entries.findIndex((entry) => entry.command === command);
       if (at < 0) continue;
       own.delete(command);
       // Compare only the term. The index proves nothing, because the log may have lost earlier entries in the meantime.
       if (log.entries[at].term === term || turn.waited.length > 0) continue;
-      const what = `${this.name(now.id)} accepted ${brief(command)} at index ${index} in term ${term}, but saves it at index ${log.base + 1 + at} with term ${log.entries[at].term}`;
-      this.report("start-keeps-its-word", save, [now.id], what, { index, ranAt: [n] });
+      this.blame(
+        "start-keeps-its-word",
+        save,
+        `accepted ${brief(command)} at index ${index} in term ${term}, but saves it at index ${log.base + 1 + at} with term ${log.entries[at].term}`,
+        { index, ranAt: [n] },
+      );
     }
   }
 
@@ -35,8 +38,8 @@ export class StartPromises extends Detector {
     const started = this.returned.get(command);
     if (started?.server !== now.id || started.n < now.bootAt || !now.isLeader || started.term !== now.term) return;
     if (started.index === index || index !== now.applied + 1) return;
-    const what = `start returned index ${started.index} for ${brief(command)}, but ${this.name(now.id)} applies that command at index ${index}`;
-    this.report("start-keeps-its-word", started, [now.id], what, { index, ranAt: [started.n, apply.n] });
+    const what = `start returned index ${started.index} for ${brief(command)}, but ${now.name} applies that command at index ${index}`;
+    this.findings.add("start-keeps-its-word", started, [now.id], what, { index, ranAt: [started.n, apply.n] });
   }
 
   override end(scene: Scene): void {
@@ -55,7 +58,11 @@ export class StartPromises extends Detector {
     if (turn.isCut || before.disk === undefined || now.disk === undefined) return;
     const index = lastIndex(now.disk);
     if (index !== lastIndex(before.disk) + 1 || now.disk.entries.at(-1)?.command !== start.command) return;
-    const what = `${this.name(now.id)} returns isLeader: false from start, but saves the command at index ${index} anyway`;
-    this.report("start-keeps-its-word", start, [now.id], what, { index });
+    this.blame(
+      "start-keeps-its-word",
+      start,
+      `returns isLeader: false from start, but saves the command at index ${index} anyway`,
+      { index },
+    );
   }
 }

@@ -3,7 +3,7 @@
  * (§5.5).
  */
 import type { EventOf } from "../../../../engine/trace/event";
-import { lastIndex } from "../../saved-state";
+import { lastIndex, type SavedState } from "../../saved-state";
 import type { Scene } from "../../world";
 import { Detector } from "../detector";
 
@@ -12,25 +12,37 @@ export class RestoredState extends Detector {
     if (turn.trigger.kind !== "boot" || turn.isCut || now.booted === undefined) return;
     const { term } = now.booted;
     if (now.term >= term) return;
-    const what = `${this.name(now.id)} had saved term ${term}, but starts in term ${now.term} after its restart`;
-    this.report("restored-as-saved", turn.trigger, [now.id], what, { term });
+    this.blame(
+      "restored-as-saved",
+      turn.trigger,
+      `had saved term ${term}, but starts in term ${now.term} after its restart`,
+      { term },
+    );
   }
 
   /** If the first save after a restart lacks something, the server didn't restore it. */
-  protected override onSave(save: EventOf<"save">, { now, world }: Scene): void {
+  protected override onSave(save: EventOf<"save">, has: SavedState, { now }: Scene): void {
     if (now.incarnation === 1 || now.hasSaved) return;
-    const [had, has] = [now.booted, world.read(save.state)];
-    if (had === undefined || has === undefined || has.base !== had.base || now.cutAfter < lastIndex(had)) return;
-    const [name, ranAt] = [this.name(now.id), [now.bootAt, save.n]];
+    const had = now.booted;
+    if (had === undefined || has.base !== had.base || now.cutAfter < lastIndex(had)) return;
+    const ranAt = [now.bootAt, save.n];
     if (lastIndex(has) < lastIndex(had)) {
-      const what = `${name} had saved its log up to index ${lastIndex(had)}, but saves it only up to index ${lastIndex(has)} after its restart`;
-      return this.report("restored-as-saved", save, [now.id], what, { index: lastIndex(had), ranAt });
+      return this.blame(
+        "restored-as-saved",
+        save,
+        `had saved its log up to index ${lastIndex(had)}, but saves it only up to index ${lastIndex(has)} after its restart`,
+        { index: lastIndex(had), ranAt },
+      );
     }
     const changed = had.entries.findIndex(({ term }, i) => has.entries[i].term !== term);
     if (changed >= 0) {
       const index = had.base + 1 + changed;
-      const what = `${name} had saved index ${index} with term ${had.entries[changed].term}, but saves it with term ${has.entries[changed].term} after its restart`;
-      this.report("restored-as-saved", save, [now.id], what, { index, ranAt });
+      this.blame(
+        "restored-as-saved",
+        save,
+        `had saved index ${index} with term ${had.entries[changed].term}, but saves it with term ${has.entries[changed].term} after its restart`,
+        { index, ranAt },
+      );
     }
   }
 
@@ -39,7 +51,9 @@ export class RestoredState extends Detector {
     const { index } = apply;
     if (now.applied !== 0 || now.incarnation === 1 || booted === undefined || index === booted.base + 1) return;
     const over = booted.base === 0 ? "without a snapshot" : `with a snapshot up to index ${booted.base}`;
-    const what = `${this.name(now.id)} restarted ${over}, but the first entry it applies is index ${index}`;
-    this.report("restored-as-saved", apply, [now.id], what, { index, ranAt: [now.bootAt, apply.n] });
+    this.blame("restored-as-saved", apply, `restarted ${over}, but the first entry it applies is index ${index}`, {
+      index,
+      ranAt: [now.bootAt, apply.n],
+    });
   }
 }

@@ -13,23 +13,39 @@ import { Detector, firstIn } from "../detector";
 import { discardedEntriesText } from "./log-cuts";
 
 export class InstalledSnapshots extends Detector {
-  override end({ now, before, call, turn }: Scene): void {
-    if (turn.isCut || turn.trigger.kind !== "deliver" || call?.request?.kind !== "install") return;
-    const [had, has, save] = [before.disk, now.disk, firstIn(turn, "save")];
-    if (had === undefined || has === undefined || save === undefined || before.term > call.request.term) return;
-    if (hasEntries(call.send)) return;
-    this.check({ save, had, has }, call.request, now);
+  /** The service must get a snapshot only if it hasn't applied that far yet (Raft §7). */
+  protected override onApplySnapshot(apply: EventOf<"applySnapshot">, { now, turn }: Scene): void {
+    const { index } = apply;
+    if (index > now.applied || turn.trigger.kind === "boot" || now.applied === 0) return;
+    this.blame(
+      "old-snapshots-ignored",
+      apply,
+      `, which has applied up to index ${now.applied}, delivers a snapshot that ends at index ${index} to its service`,
+      { index },
+    );
   }
 
-  private check(change: DiskChange, request: InstallRequest, { id, applied }: Seen): void {
+  override end({ now, before, call, received, turn }: Scene): void {
+    if (turn.isCut || received?.kind !== "install") return;
+    const [had, has, save] = [before.disk, now.disk, firstIn(turn, "save")];
+    if (had === undefined || has === undefined || save === undefined || before.term > received.term) return;
+    if (hasEntries(call!.send)) return;
+    this.check({ save, had, has }, received, now);
+  }
+
+  private check(change: DiskChange, request: InstallRequest, { applied }: Seen): void {
     const { save, had, has } = change;
     const { lastIncludedIndex: index, lastIncludedTerm: term } = request;
     // The server has applied entries that its disk lacks, so its saved log doesn't show what it had in memory.
     if (lastIndex(had) < applied && applied > index) return;
     if (has.base === had.base || has.base !== index) return;
     if (has.baseTerm !== term) {
-      const what = `${this.name(id)} treats index ${index}, the last one that a snapshot covers, as an entry with term ${has.baseTerm}, but its term is ${term}`;
-      this.report("positions-count-the-snapshot", save, [id], what, { index });
+      this.blame(
+        "positions-count-the-snapshot",
+        save,
+        `treats index ${index}, the last one that a snapshot covers, as an entry with term ${has.baseTerm}, but its term is ${term}`,
+        { index },
+      );
     }
     this.checkLaterEntries(change, term);
   }
@@ -38,11 +54,14 @@ export class InstalledSnapshots extends Detector {
     const index = has.base;
     const own = termOfEntry(had, index);
     if (own === term && lastIndex(has) < lastIndex(had)) {
-      const what = discardedEntriesText(this.name(save.server), had, has);
-      this.report("snapshot-replaces-its-prefix", save, [save.server], what, { index });
+      this.blame("snapshot-replaces-its-prefix", save, discardedEntriesText(had, has), { index });
     } else if (own !== undefined && own !== term && lastIndex(has) > index) {
-      const what = `${this.name(save.server)} keeps entries after index ${index}, although its entry at that index has a different term than the snapshot`;
-      this.report("snapshot-replaces-its-prefix", save, [save.server], what, { index });
+      this.blame(
+        "snapshot-replaces-its-prefix",
+        save,
+        `keeps entries after index ${index}, although its entry at that index has a different term than the snapshot`,
+        { index },
+      );
     }
   }
 }

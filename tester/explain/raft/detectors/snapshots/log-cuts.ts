@@ -13,28 +13,35 @@ export class LogCuts extends Detector {
   check(save: EventOf<"save">, had: SavedState, has: SavedState, scene: Scene): void {
     if (isOwnSnapshot(scene, had)) this.checkOwnCut(save, had, has);
     else if (isInstalledInPause(scene, had, has) && lastIndex(has) < lastIndex(had)) {
-      const what = discardedEntriesText(this.name(save.server), had, has);
-      this.report("snapshot-replaces-its-prefix", save, [save.server], what, { index: has.base });
+      this.blame("snapshot-replaces-its-prefix", save, discardedEntriesText(had, has), { index: has.base });
     }
   }
 
   private checkOwnCut(save: EventOf<"save">, had: SavedState, has: SavedState): void {
-    const [name, index] = [this.name(save.server), has.base];
+    const index = has.base;
     const term = termOfEntry(had, index);
     if (term === undefined) return;
     if (has.baseTerm !== term) {
-      const what = `${name} saves term ${has.baseTerm} for index ${index}, the last one that its snapshot covers, but that entry had term ${term}`;
-      this.report("positions-count-the-snapshot", save, [save.server], what, { index });
+      this.blame(
+        "positions-count-the-snapshot",
+        save,
+        `saves term ${has.baseTerm} for index ${index}, the last one that its snapshot covers, but that entry had term ${term}`,
+        { index },
+      );
     }
     const rest = had.entries.slice(index - had.base);
     if (isPrefix(rest, has.entries)) return;
-    const what = `${name} had saved entries up to index ${lastIndex(had)} and compacts its log up to index ${index}, but saves ${has.entries.length < rest.length ? "fewer" : "different"} entries after that index`;
-    this.report("snapshot-replaces-its-prefix", save, [save.server], what, { index });
+    this.blame(
+      "snapshot-replaces-its-prefix",
+      save,
+      `had saved entries up to index ${lastIndex(had)} and compacts its log up to index ${index}, but saves ${has.entries.length < rest.length ? "fewer" : "different"} entries after that index`,
+      { index },
+    );
   }
 }
 
-export function discardedEntriesText(name: string, had: SavedState, has: SavedState): string {
-  return `${name} installs a snapshot up to index ${has.base} and discards its entries from index ${lastIndex(has) + 1} to ${lastIndex(had)}, although its log matches the snapshot`;
+export function discardedEntriesText(had: SavedState, has: SavedState): string {
+  return `installs a snapshot up to index ${has.base} and discards its entries from index ${lastIndex(has) + 1} to ${lastIndex(had)}, although its log matches the snapshot`;
 }
 
 function isPrefix(prefix: readonly SeenEntry[], log: readonly SeenEntry[]): boolean {

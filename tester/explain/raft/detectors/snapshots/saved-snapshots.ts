@@ -3,10 +3,10 @@ import type { EventOf } from "../../../../engine/trace/event";
 import { lastIndex, type SavedState } from "../../saved-state";
 import type { Seen } from "../../seen";
 import type { Scene } from "../../world";
-import { SnapshotDetector } from "./known-snapshots";
 import { LogCuts } from "./log-cuts";
+import { Detector } from "../detector";
 
-export class SavedSnapshots extends SnapshotDetector {
+export class SavedSnapshots extends Detector {
   /** The index at which a server last applied a command, by `server command`. */
   private readonly applied = new Map<string, number>();
   private readonly cuts = new LogCuts(this.findings);
@@ -15,22 +15,29 @@ export class SavedSnapshots extends SnapshotDetector {
     this.applied.set(`${server} ${command}`, index);
   }
 
-  protected override onSave(save: EventOf<"save">, scene: Scene): void {
+  protected override onSave(save: EventOf<"save">, has: SavedState, scene: Scene): void {
     const { now, world } = scene;
-    const [had, has] = [now.disk, world.read(save.state)];
-    if (had === undefined || has === undefined) return;
-    const [name, index] = [this.name(now.id), has.base];
-    const covers = this.snapshots.indexOf(save.snapshot);
-    const ranAt = [this.snapshots.givenAt.get(now.id) ?? save.n];
+    const [had, index] = [now.disk, has.base];
+    if (had === undefined) return;
+    const covers = world.snapshotEnds.get(save.snapshot);
+    const ranAt = [now.snapshotAt ?? save.n];
     if (index > had.base && save.snapshot === undefined) {
       // A program may save in two steps: first the snapshot, and then the log without the entries that the snapshot
       // covers.
-      if ((this.snapshots.indexOf(now.snapshot) ?? 0) >= index) return;
-      const what = `${name} saves a log that starts after index ${index}, but passes no snapshot to the persister with it`;
-      this.report("snapshot-saved-with-its-state", save, [now.id], what, { index, ranAt });
+      if ((world.snapshotEnds.get(now.snapshot) ?? 0) >= index) return;
+      this.blame(
+        "snapshot-saved-with-its-state",
+        save,
+        `saves a log that starts after index ${index}, but passes no snapshot to the persister with it`,
+        { index, ranAt },
+      );
     } else if (covers !== undefined && covers > index && !isCutLater(save, has, scene)) {
-      const what = `${name} saves a snapshot up to index ${covers} with a log that starts after index ${index}`;
-      this.report("snapshot-saved-with-its-state", save, [now.id], what, { index: covers });
+      this.blame(
+        "snapshot-saved-with-its-state",
+        save,
+        `saves a snapshot up to index ${covers} with a log that starts after index ${index}`,
+        { index: covers },
+      );
     } else if (index < had.base) {
       this.reportEarlierBase(save, had.base, index, now);
     } else if (index > had.base) this.cuts.check(save, had, has, scene);
@@ -38,13 +45,20 @@ export class SavedSnapshots extends SnapshotDetector {
   }
 
   private reportEarlierBase(save: EventOf<"save">, had: number, index: number, now: Seen): void {
-    const name = this.name(now.id);
     if (now.incarnation > 1 && !now.hasSaved && save.snapshot === undefined) {
-      const what = `${name} had saved a log that starts after index ${had}, but saves one that starts after index ${index} after its restart`;
-      return this.report("restored-as-saved", save, [now.id], what, { index, ranAt: [now.bootAt, save.n] });
+      return this.blame(
+        "restored-as-saved",
+        save,
+        `had saved a log that starts after index ${had}, but saves one that starts after index ${index} after its restart`,
+        { index, ranAt: [now.bootAt, save.n] },
+      );
     }
-    const what = `${name}, whose snapshot ends at index ${had}, goes back to one that ends at index ${index}`;
-    this.report("old-snapshots-ignored", save, [now.id], what, { index });
+    this.blame(
+      "old-snapshots-ignored",
+      save,
+      `, whose snapshot ends at index ${had}, goes back to one that ends at index ${index}`,
+      { index },
+    );
   }
 
   /**
@@ -59,12 +73,20 @@ export class SavedSnapshots extends SnapshotDetector {
     const from = command === undefined ? undefined : this.applied.get(`${now.id} ${command}`);
     if (from !== undefined && from <= has.base) {
       const index = has.base + 1 + at;
-      const what = `${this.name(now.id)} saves the command from index ${from} at index ${index}, although its snapshot up to index ${has.base} covers that entry`;
-      this.report("positions-count-the-snapshot", save, [now.id], what, { index });
+      this.blame(
+        "positions-count-the-snapshot",
+        save,
+        `saves the command from index ${from} at index ${index}, although its snapshot up to index ${has.base} covers that entry`,
+        { index },
+      );
     }
     if (trigger.kind === "snapshot" && trigger.index <= has.base && lastIndex(has) < lastIndex(had)) {
-      const what = `${this.name(now.id)} already has a snapshot up to index ${has.base}, but trims its log again when it receives one up to index ${trigger.index}`;
-      this.report("old-snapshots-ignored", save, [now.id], what, { index: has.base });
+      this.blame(
+        "old-snapshots-ignored",
+        save,
+        `already has a snapshot up to index ${has.base}, but trims its log again when it receives one up to index ${trigger.index}`,
+        { index: has.base },
+      );
     }
   }
 }

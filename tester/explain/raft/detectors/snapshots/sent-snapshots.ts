@@ -2,15 +2,15 @@
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import type { InstallRequest } from "../../message";
 import type { Seen } from "../../seen";
-import type { Scene } from "../../world";
-import { SnapshotDetector } from "./known-snapshots";
+import { World, type Scene } from "../../world";
+import { Detector } from "../detector";
+import type { SavedState } from "../../saved-state";
 
-export class SentSnapshots extends SnapshotDetector {
+export class SentSnapshots extends Detector {
   /** The snapshots that each server has saved, oldest first. */
   private readonly saved = new Map<NodeId, { index: number; text: string }[]>();
 
-  protected override onSave({ state, snapshot: text }: EventOf<"save">, { now, world }: Scene): void {
-    const index = world.read(state)?.base ?? 0;
+  protected override onSave({ snapshot: text }: EventOf<"save">, { base: index }: SavedState, { now }: Scene): void {
     if (now.disk === undefined || text === undefined || index <= 0) return;
     const own = this.saved.get(now.id) ?? [];
     const last = own.at(-1);
@@ -22,27 +22,39 @@ export class SentSnapshots extends SnapshotDetector {
     const request = world.requestOf(send);
     if (!this.saved.has(now.id) || request?.kind !== "install") return;
     this.checkTerm(send, request, now);
-    this.checkIndex(send, request);
+    this.checkIndex(send, request, world);
   }
 
-  private checkTerm(send: EventOf<"send">, request: InstallRequest, { id, disk }: Seen): void {
+  private checkTerm(send: EventOf<"send">, request: InstallRequest, { disk }: Seen): void {
     const { lastIncludedIndex: index, lastIncludedTerm: sentTerm } = request;
     if (disk === undefined || disk.base !== index || disk.baseTerm === sentTerm) return;
-    const what = `${this.name(id)} sends a snapshot up to index ${index} with lastIncludedTerm ${sentTerm}, but has saved term ${disk.baseTerm} for it`;
-    this.report("positions-count-the-snapshot", send, [id], what, { index });
+    this.blame(
+      "positions-count-the-snapshot",
+      send,
+      `sends a snapshot up to index ${index} with lastIncludedTerm ${sentTerm}, but has saved term ${disk.baseTerm} for it`,
+      { index },
+    );
   }
 
-  private checkIndex(send: EventOf<"send">, { texts, lastIncludedIndex: sentIndex }: InstallRequest): void {
+  private checkIndex(
+    send: EventOf<"send">,
+    { texts, lastIncludedIndex: sentIndex }: InstallRequest,
+    { snapshotEnds }: World,
+  ): void {
     const own = this.saved.get(send.server)!;
     const same = own.filter(({ text }) => texts.includes(text));
     if (same.length === 0 || same.some(({ index }) => index === sentIndex)) return;
     // The saved log's start may be out of date, because some programs save the new snapshot first and trim the log
     // later.
-    if (same.some(({ text }) => this.snapshots.indexOf(text) === sentIndex)) return;
+    if (same.some(({ text }) => snapshotEnds.get(text) === sentIndex)) return;
     const [{ index }] = same;
     // If we don't know the snapshot's index, the saved log may simply start before the snapshot's end.
-    if (sentIndex > index && texts.every((text) => this.snapshots.indexOf(text) === undefined)) return;
-    const what = `${this.name(send.server)} sends a snapshot that ends at index ${index}, but labels it index ${sentIndex}`;
-    this.report("positions-count-the-snapshot", send, [send.server], what, { index });
+    if (sentIndex > index && texts.every((text) => snapshotEnds.get(text) === undefined)) return;
+    this.blame(
+      "positions-count-the-snapshot",
+      send,
+      `sends a snapshot that ends at index ${index}, but labels it index ${sentIndex}`,
+      { index },
+    );
   }
 }

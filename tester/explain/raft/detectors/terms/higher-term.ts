@@ -4,8 +4,9 @@ import type { Trigger } from "../../../../engine/trace/turns";
 import { isBehind, type AppendRequest, type RaftRequest } from "../../message";
 import { ownEnd, termOfTrigger, type Seen, type SeenCall } from "../../seen";
 import type { Scene, World } from "../../world";
-import { Detector, firstIn } from "../detector";
+import { Detector, firstIn, type Answered } from "../detector";
 import { asksForVotes } from "./leadership";
+import type { SavedState } from "../../saved-state";
 
 /** A server may time out on an RPC and ignore its reply, so a reply that takes longer than this proves nothing. */
 const PATIENCE_US = 100_000;
@@ -34,35 +35,34 @@ export class HigherTerm extends Detector {
    */
   private readonly unasked = new Map<NodeId, { at: EventOf<"save">; term: number; votedFor: NodeId; what: string }>();
 
-  override begin({ turn, now, call }: Scene): void {
+  override begin({ turn, now, call, received: request }: Scene): void {
     this.judgeReply(now, turn.trigger.atUs);
-    if (turn.trigger.kind !== "deliver" || call?.request === undefined) return;
-    const { request, send } = call;
+    if (request === undefined) return;
     // Once a term has a leader, a refused vote does no harm.
     if (request.kind !== "vote" && request.term === this.unasked.get(now.id)?.term) this.unasked.delete(now.id);
-    this.asked.add(`${now.id} ${request.kind === "vote" ? request.candidate : send.server} ${request.term}`);
+    this.asked.add(`${now.id} ${request.kind === "vote" ? request.candidate : call!.send.server} ${request.term}`);
   }
 
-  protected override onSave(save: EventOf<"save">, scene: Scene): void {
+  protected override onSave(save: EventOf<"save">, has: SavedState, scene: Scene): void {
     const { now, world } = scene;
-    const [had, has] = [now.disk, world.read(save.state)];
-    if (had === undefined || has === undefined || !world.sees.vote || has.term <= had.term) return;
+    const had = now.disk;
+    if (had === undefined || !world.sees.vote || has.term <= had.term) return;
     const { term, votedFor } = has;
     if (typeof votedFor !== "number" || (votedFor !== had.votedFor && now.unreadCandidacy >= 0)) return;
     if ((votedFor === now.id && mayBeCandidate(scene, term)) || this.asked.has(`${now.id} ${votedFor} ${term}`)) return;
-    const what = `${this.name(now.id)} enters term ${term} and saves a vote for ${this.name(votedFor)}, which hasn't asked for one in that term${votedFor === had.votedFor ? `. It had the same vote in term ${had.term}` : ""}`;
+    const what = `enters term ${term} and saves a vote for ${this.name(votedFor)}, which hasn't asked for one in that term${votedFor === had.votedFor ? `. It had the same vote in term ${had.term}` : ""}`;
     const isFromLeader = scene.turn.trigger.kind === "deliver" && scene.call?.isByLeader === true;
     if (!isFromLeader) this.unasked.set(now.id, { at: save, term, votedFor, what });
   }
 
-  protected override onAnswer(answer: EventOf<"answer">, { now, world }: Scene): void {
-    const [vote, request, own] = [this.unasked.get(now.id), world.requestOf(answer), ownEnd(now)];
-    if (vote === undefined || request?.kind !== "vote" || world.replyOf(answer).yes !== false) return;
+  protected override onAnswer({ request, yes }: Answered, { now }: Scene): void {
+    const [vote, own] = [this.unasked.get(now.id), ownEnd(now)];
+    if (vote === undefined || request.kind !== "vote" || yes !== false) return;
     const { at, term, votedFor, what } = vote;
     if (request.term !== term || now.disk?.term !== term || now.disk.votedFor !== votedFor) return;
     if (request.log !== undefined && own !== undefined && isBehind(request.log, own)) return;
     this.unasked.delete(now.id);
-    this.report("no-vote-unasked", at, [now.id], what, { term });
+    this.blame("no-vote-unasked", at, what, { term });
   }
 
   override end(scene: Scene): void {
@@ -81,15 +81,19 @@ export class HigherTerm extends Detector {
     if (answer === undefined || term <= before.term || now.term >= term) return;
     const isYes = world.replyOf(answer).yes === true;
     if (!isYes && kind !== "append") return;
-    const what = `${this.name(now.id)}, in term ${before.term}, ${isYes ? "accepts" : "replies to"} a request from ${this.name(send.server)} with term ${term}, but stays in term ${now.term}`;
-    this.report("higher-term-adopted", answer, [now.id], what, { term });
+    this.blame(
+      "higher-term-adopted",
+      answer,
+      `, in term ${before.term}, ${isYes ? "accepts" : "replies to"} a request from ${this.name(send.server)} with term ${term}, but stays in term ${now.term}`,
+      { term },
+    );
   }
 
   private noteReply({ send, reply }: SeenCall, request: AppendRequest, { turn, now, before }: Scene): void {
     const term = reply?.term;
     if (term === undefined || turn.trigger.atUs - send.atUs > PATIENCE_US || this.replies.has(now.id)) return;
     if (!before.isLeader || request.term !== before.term || term <= before.term || now.term >= term) return;
-    const what = `${this.name(now.id)}, leader of term ${before.term}, receives a reply with term ${term} from ${this.name(send.to)}, but stays in term ${now.term}`;
+    const what = `, leader of term ${before.term}, receives a reply with term ${term} from ${this.name(send.to)}, but stays in term ${now.term}`;
     this.replies.set(now.id, { at: turn.trigger, incarnation: now.incarnation, term, what });
   }
 
@@ -98,7 +102,7 @@ export class HigherTerm extends Detector {
     if (last === undefined || last.at.atUs >= atUs) return;
     this.replies.delete(now.id);
     if (last.incarnation !== now.incarnation || !now.isUp || now.term >= last.term) return;
-    this.report("higher-term-adopted", last.at, [now.id], last.what, { term: last.term });
+    this.blame("higher-term-adopted", last.at, last.what, { term: last.term });
   }
 }
 

@@ -18,14 +18,14 @@ export class Leadership extends Detector {
 
   private checkNewTerm(scene: Scene): void {
     const { turn, now, before } = scene;
-    const leader = `${this.name(now.id)}, leader of term ${before.term}`;
+    const leader = `, leader of term ${before.term}`;
     if (now.isLeader && !asksForVotes(scene)) {
       const what = `${leader}, learns of term ${now.term}, but remains leader in that term`;
-      this.report("leader-steps-down", turn.trigger, [now.id], what, { term: now.term });
+      this.blame("leader-steps-down", turn.trigger, what, { term: now.term });
     } else if (turn.trigger.kind === "fire" && asksForVotes(scene) && now.term === before.term + 1) {
       // An election raises the term by exactly one. A larger jump comes from a request that was waiting for a lock.
       const what = `${leader}, starts an election for term ${now.term} when one of its timers fires`;
-      this.report("leader-leads-on", turn.trigger, [now.id], what, {
+      this.blame("leader-leads-on", turn.trigger, what, {
         term: now.term,
         ranAt: [turn.trigger.n, this.changedAt.get(now.id) ?? turn.trigger.n],
       });
@@ -39,11 +39,15 @@ export class Leadership extends Detector {
       const request = send.kind === "send" ? world.requestOf(send) : undefined;
       if (send.kind !== "send" || request?.term !== now.term || request.kind === "vote") continue;
       if (request.kind === "heartbeat" && !APPEND_ENTRIES.test(send.method)) continue;
-      const what = `${this.name(now.id)} sends AppendEntries in term ${request.term}, but getState has never said that it leads that term`;
-      this.report("only-leaders-append", send, [now.id], what, {
-        term: request.term,
-        ranAt: [send.n, this.changedAt.get(now.id) ?? send.n],
-      });
+      this.blame(
+        "only-leaders-append",
+        send,
+        `sends AppendEntries in term ${request.term}, but getState has never said that it leads that term`,
+        {
+          term: request.term,
+          ranAt: [send.n, this.changedAt.get(now.id) ?? send.n],
+        },
+      );
     }
   }
 }

@@ -2,7 +2,7 @@
  * Checks that getState and a server's messages report the same term, and that this term comes from a message or from
  * the server's own election. If these sources disagree, no check that compares terms can be trusted.
  */
-import type { NodeId, TraceEvent } from "../../../../engine/trace/event";
+import type { NodeId } from "../../../../engine/trace/event";
 import { paperFieldsOf } from "../../paper-names";
 import { termOfTrigger } from "../../seen";
 import type { Scene } from "../../world";
@@ -37,7 +37,11 @@ export class ReportedTerm extends Detector {
     // unreadable.
     const { term } = send === undefined || send.to >= world.servers ? { term: 0 } : paperFieldsOf(send.args);
     if (typeof term === "number" && term > now.term)
-      this.blame(send!, `sends a request with term ${term}, while getState says that it leads term ${now.term}`);
+      this.blame(
+        "one-current-term",
+        send!,
+        `sends a request with term ${term}, while getState says that it leads term ${now.term}`,
+      );
   }
 
   private checkCandidate(scene: Scene): void {
@@ -46,6 +50,7 @@ export class ReportedTerm extends Detector {
     const terms = turn.effects.map((each) => (each.kind === "send" ? world.requestOf(each)?.term : undefined));
     if (call === undefined || terms.includes(now.term)) return;
     this.blame(
+      "one-current-term",
       call.send,
       `asks for votes with term ${call.request.term}, while getState says that it has entered term ${now.term}`,
     );
@@ -58,16 +63,20 @@ export class ReportedTerm extends Detector {
     const replyTerm =
       answer === undefined || world.calls.get(answer.call)?.isProbe ? 0 : (world.replyOf(answer).term ?? 0);
     if (replyTerm > Math.max(now.term, heard))
-      this.blame(answer!, `replies with term ${replyTerm}, while getState says that it is in term ${now.term}`);
+      this.blame(
+        "one-current-term",
+        answer!,
+        `replies with term ${replyTerm}, while getState says that it is in term ${now.term}`,
+      );
     const got = termOfTrigger(turn.trigger, call);
     // A timeout may legitimately raise the term right after the message, but then the disk has the same term as
     // `getState`.
     const isAhead = now.term > heard && now.disk?.term !== now.term;
     if (state !== undefined && got === heard && heard > before.term && isAhead && !now.isLeader)
-      this.blame(state, `receives a message with term ${heard}, but getState then says that it is in term ${now.term}`);
-  }
-
-  private blame(at: Extract<TraceEvent, { server: NodeId }>, did: string): void {
-    this.report("one-current-term", at, [at.server], `${this.name(at.server)} ${did}`);
+      this.blame(
+        "one-current-term",
+        state,
+        `receives a message with term ${heard}, but getState then says that it is in term ${now.term}`,
+      );
   }
 }

@@ -2,16 +2,18 @@
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import type { Scene, World } from "../../world";
 import { Detector } from "../detector";
+import type { SavedState } from "../../saved-state";
 
 export class TermsGrow extends Detector {
   /** The event in which each server entered its highest term. */
   private readonly highest = new Map<NodeId, EventOf<"state">>();
 
-  protected override onSave(save: EventOf<"save">, { now, world }: Scene): void {
-    const [had, has] = [now.disk, world.read(save.state)];
-    if (had === undefined || has === undefined || has.term >= had.term) return;
-    const what = `${this.name(now.id)} had saved term ${had.term}, but now saves term ${has.term}`;
-    this.report("terms-only-grow", save, [now.id], what, { term: has.term });
+  protected override onSave(save: EventOf<"save">, has: SavedState, { now }: Scene): void {
+    const had = now.disk;
+    if (had === undefined || has.term >= had.term) return;
+    this.blame("terms-only-grow", save, `had saved term ${had.term}, but now saves term ${has.term}`, {
+      term: has.term,
+    });
   }
 
   protected override onState(state: EventOf<"state">, { now, before, turn, world }: Scene): void {
@@ -20,13 +22,12 @@ export class TermsGrow extends Detector {
     if (term > (had?.term ?? 0)) this.highest.set(now.id, state);
     if (turn.trigger.kind === "boot") {
       if (had === undefined || had.term <= term || !hasSpokenSince(had, world)) return;
-      const what = `${this.name(now.id)} was in term ${had.term} before its crash, but is in term ${term} after its restart`;
+      const what = `was in term ${had.term} before its crash, but is in term ${term} after its restart`;
       const isSaved = now.booted === undefined ? (now.save?.n ?? 0) > 0 : now.booted.term >= had.term;
       const more = isSaved ? { ranAt: [state.n, had.n] } : { ranAt: [had.n], variant: "unsaved-term" as const };
-      this.report("terms-only-grow", state, [now.id], what, { term, ...more });
+      this.blame("terms-only-grow", state, what, { term, ...more });
     } else if (term < now.term) {
-      const what = `${this.name(now.id)} goes back from term ${before.term} to term ${term}`;
-      this.report("terms-only-grow", state, [now.id], what, { term });
+      this.blame("terms-only-grow", state, `goes back from term ${before.term} to term ${term}`, { term });
     }
   }
 }
