@@ -13,7 +13,7 @@ import { dialectBanks } from "./dialects/banks";
 import { px } from "./px/bank";
 import { versionedSources } from "./versioned/program";
 import { vr } from "./vr/bank";
-import { applyChanges, type Changed, type Mutant, type SourceFile, type Sources, type Variant } from "./change";
+import { applyChanges, type Bank, type Changed, type Mutant, type SourceFile, type Sources, type Variant } from "./change";
 
 /** Every buggy Raft, key/value server and clerk. */
 export const allMutants: readonly Mutant[] = mutants;
@@ -26,13 +26,6 @@ export const allVariants: readonly Variant[] = [
   ...serviceVariants,
   inPiecesVariant,
 ];
-
-/** The programs of one protocol. */
-export interface Bank {
-  mutants: readonly Mutant[];
-  /** The correct programs, starting with the reference. */
-  variants: readonly Variant[];
-}
 
 /** The reference, as a program of the bank. */
 export const REFERENCE: Variant = { name: "reference", way: "The reference itself.", changes: [] };

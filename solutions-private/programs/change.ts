@@ -80,6 +80,13 @@ export interface Fake extends Changed {
   right: Readonly<Record<string, string>>;
 }
 
+/** The programs of one protocol. */
+export interface Bank {
+  mutants: readonly Mutant[];
+  /** The correct programs, starting with the reference. */
+  variants: readonly Variant[];
+}
+
 /** The text of every file. */
 export type Sources = Readonly<Record<string, string>>;
 

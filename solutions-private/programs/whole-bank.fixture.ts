@@ -1,7 +1,8 @@
 /**
  * Shared tests for the banks of protocols other than Raft: there are enough programs, all differ, and each compiles.
  */
-import { sourcesOf, type Bank } from "./bank";
+import { sourcesOf } from "./bank";
+import type { Bank } from "./change";
 import { buildProgram } from "./build";
 
 export function testWholeBank({ mutants, variants }: Pick<Bank, "mutants" | "variants">): void {

@@ -1,7 +1,6 @@
 /** The Multi-Paxos programs: the reference, correct variants and mutants. */
 import { RULES } from "../../../tester/explain/px/rule";
-import type { Bank } from "../bank";
-import type { Changed } from "../change";
+import type { Bank, Changed } from "../change";
 import { mutants } from "./mutants";
 import { variants } from "./variants";
 

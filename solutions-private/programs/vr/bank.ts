@@ -1,6 +1,5 @@
 /** The Viewstamped Replication programs: the reference, correct variants and mutants. */
-import type { Bank } from "../bank";
-import type { Changed } from "../change";
+import type { Bank, Changed } from "../change";
 import { mutants } from "./mutants";
 import { variants } from "./variants";
 
