@@ -13,7 +13,15 @@ import { dialectBanks } from "./dialects/banks";
 import { px } from "./px/bank";
 import { versionedSources } from "./versioned/program";
 import { vr } from "./vr/bank";
-import { applyChanges, type Bank, type Changed, type Mutant, type SourceFile, type Sources, type Variant } from "./change";
+import {
+  applyChanges,
+  type Bank,
+  type Changed,
+  type Mutant,
+  type SourceFile,
+  type Sources,
+  type Variant,
+} from "./change";
 
 /** Every buggy Raft, key/value server and clerk. */
 export const allMutants: readonly Mutant[] = mutants;
