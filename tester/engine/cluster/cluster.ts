@@ -780,7 +780,7 @@ export class ClusterEngine implements Cluster {
 
   /** Makes the service on this server lag: it reads no applied entries for `forMs`, and only then calls `snapshot`. */
   slowDown(id: NodeId, forMs: number): void {
-    this.step(`the service on ${this.name(id)} is slow for ${forMs} ms`);
+    this.options.record({ kind: "step", text: `the service on ${this.name(id)} is slow for ${forMs} ms`, slows: id });
     this.host.servers[id].slowUntilUs = this.nowUs + forMs * 1_000;
   }
 

@@ -172,13 +172,15 @@ export type EventData =
     }
   /**
    * The scenario's description of its next step. `owns` lists what each group owns from now on, such as its shards.
-   * `endsEarly` is set if the program's behavior keeps the scenario from continuing.
+   * `endsEarly` is set if the program's behavior keeps the scenario from continuing. `slows` is the server whose
+   * service now lags.
    */
   | {
       kind: "step";
       text: string;
       owns?: Readonly<Record<string, readonly string[]>> | undefined;
       endsEarly?: true | undefined;
+      slows?: NodeId | undefined;
     }
   /** A node boots. If `runs` is set, it says which of the service's `otherClients` the node runs. */
   | { kind: "boot"; server: NodeId; incarnation: number; runs?: string | undefined }

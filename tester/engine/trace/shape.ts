@@ -74,7 +74,7 @@ const FIELDS: { readonly [K in EventData["kind"]]: Readonly<Record<string, Fits>
         hasOwnHandout: optional(flag),
       }),
   },
-  step: { text, owns: optional(owns), endsEarly: optional(flag) },
+  step: { text, owns: optional(owns), endsEarly: optional(flag), slows: optional(node) },
   boot: { server: node, incarnation: serial, runs: optional(text) },
   crash: { server: node, incarnation: count, kept: count, cut: count },
   pause: { server: node },

@@ -2,7 +2,6 @@
  * Checks that a read waits until its index is applied. A new leader's service lacks a write that the old leader
  * acknowledged.
  */
-import { nameOf } from "../../engine/trace/event";
 import type { RunView } from "../../laws/goals/run-view";
 import { SLOW_MS } from "../outages/slow-service";
 import { goal, HEARTBEAT_MS, type Story } from "../kit";
@@ -30,12 +29,9 @@ export const slowReads: Story = {
   },
 };
 
-/** The trace records a slow service only as a step that names its server. */
 function electsSlowServer(run: RunView): boolean {
   return run.all("state").some(({ server, isLeader, atUs }) => {
     const recent = run.all("step").filter((step) => step.atUs <= atUs && atUs < step.atUs + SLOW_MS * 1_000);
-    return (
-      isLeader && recent.some(({ text }) => text.startsWith(`the service on ${nameOf(server, run.servers)} is slow`))
-    );
+    return isLeader && recent.some(({ slows }) => slows === server);
   });
 }
