@@ -5,13 +5,14 @@ import { isAboutProgress } from "./ranking";
 import { RunView } from "./run-view";
 import { storyOf } from "./story";
 import type { TraceEvent } from "../engine/trace/event";
-import { groupsIn, GroupView } from "../engine/trace/groups";
+import { groupsIn } from "../engine/trace/groups";
 import { isTrigger } from "../engine/trace/turns";
 import { familyOf } from "../protocols/family";
 import { dialects, protocolIn } from "../protocols/protocols";
 import * as px from "./px/diagnose";
 import * as raft from "./raft/diagnose";
 import type { Dialect } from "../protocols/raft/dialects/dialect";
+import { brokenInWhole, groupTracesIn } from "./groups";
 import * as vr from "./vr/diagnose";
 
 const EXPLAINERS: Readonly<Partial<Record<string, Explainer>>> = { raft, vr, px };
@@ -73,19 +74,10 @@ function explainerOf(events: readonly TraceEvent[]): Explainer {
 export function brokenRules(events: readonly TraceEvent[]): Broken[] {
   const [run] = events;
   if (run?.kind !== "run" || groupsIn(run).length === 0) return explainerOf(events).brokenRules(events);
-  const views = groupsIn(run).flatMap((group) => (group.isPlain ? [] : [new GroupView(run, group)]));
-  const found = views.flatMap((view) => {
-    const own = view.traceIn(events);
-    return brokenRules(own.events).map((broken) => brokenInWhole(broken, view, own.places));
-  });
+  const found = groupTracesIn(events).flatMap((group) =>
+    brokenRules(group.events).map((broken) => brokenInWhole(broken, group)),
+  );
   return found.sort((a, b) => a.n - b.n);
-}
-
-/** Translates a finding from one group's trace to the event numbers and server names of the whole run. */
-export function brokenInWhole(broken: Broken, view: GroupView, places: readonly number[]): Broken {
-  const servers = broken.servers.map((id) => view.nodeOf(id));
-  const ranAt = broken.ranAt && { ranAt: broken.ranAt.map((n) => places[n]) };
-  return { ...broken, servers, n: places[broken.n], what: view.renamed(broken.what), ...ranAt };
 }
 
 export function diagnose(events: readonly TraceEvent[], violation: Violation): Explanation {

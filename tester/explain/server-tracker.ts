@@ -6,12 +6,11 @@ import type { Fault, NodeId, TraceEvent } from "../engine/trace/event";
 import type { Inspected } from "../engine/trace/inspected";
 import { fieldsOf } from "../engine/trace/json-text";
 import { inferred, type ObservedState } from "./server-state";
+import { Links } from "../engine/net/links";
 
 export class Servers<S extends ObservedState = ObservedState> {
   states: S[];
-  private readonly disconnected = new Set<NodeId>();
-  private readonly cuts = new Map<string, readonly [NodeId, NodeId]>();
-  private groups: readonly (readonly NodeId[])[] = [];
+  private readonly links = new Links();
 
   constructor(
     private readonly servers: number,
@@ -66,32 +65,21 @@ export class Servers<S extends ObservedState = ObservedState> {
     this.change(id, change as Partial<S>);
   }
 
-  private fault(fault: Fault): void {
-    const isServer = (node: NodeId): boolean => node < this.servers;
-    if (fault.verb === "disconnect") fault.nodes.forEach((node) => this.disconnected.add(node));
-    if (fault.verb === "reconnect") fault.nodes.forEach((node) => this.disconnected.delete(node));
-    // Ignore a cut between a server and a clerk, because the server can still reach its cluster.
-    if (fault.verb === "cut" && fault.link.every(isServer)) this.cuts.set(fault.link.join(), fault.link);
-    if (fault.verb === "mend") this.cuts.delete(fault.link.join());
-    if (fault.verb === "partition") this.groups = fault.sides.map((side) => side.filter(isServer));
-    if (fault.verb === "heal") {
-      this.disconnected.clear();
-      this.cuts.clear();
-      this.groups = [];
-    }
-    this.states.forEach((state, id) => {
-      const isCut = this.isCut(id);
-      if (state.isCut !== isCut) this.known(id, { isCut });
-    });
-  }
-
   /**
-   * Whether a server is cut off. In a partition, the smaller side counts as cut off, or both sides if they are equal in
-   * size.
+   * A server is cut off if it can't reach one that is at least as well connected. So in a partition, the smaller side
+   * is cut off, or both sides if they are equal in size.
    */
-  private isCut(id: NodeId): boolean {
-    if (this.disconnected.has(id) || [...this.cuts.values()].some((pair) => pair.includes(id))) return true;
-    const own = this.groups.find((group) => group.includes(id));
-    return own !== undefined && this.groups.some((group) => group !== own && group.length >= own.length);
+  private fault(fault: Fault): void {
+    const { links } = this;
+    links.apply(fault);
+    const ids = [...this.states.keys()];
+    const reached = ids.map((id) => ids.filter((other) => links.isOpen(id, other) && links.isOpen(other, id)));
+    for (const [id, own] of reached.entries()) {
+      const isWorseOff = reached.some(
+        (others, other) => !own.includes(other) && !links.isDisconnected(other) && others.length >= own.length,
+      );
+      const isCut = isWorseOff || links.isDisconnected(id);
+      if (this.states[id].isCut !== isCut) this.known(id, { isCut });
+    }
   }
 }

@@ -1,10 +1,10 @@
 /** Collects facts about a run that an error or an exceeded budget has stopped. They hold for every protocol. */
 import { counted } from "../base/text/counted";
-import { methodName, nameOf, type EventOf, type TraceEvent } from "../engine/trace/event";
-import { isTrigger } from "../engine/trace/turns";
+import { methodName, type EventOf, type TraceEvent } from "../engine/trace/event";
+import { isTrigger, type Trigger } from "../engine/trace/turns";
 import type { Violation } from "../laws/violation";
 import type { Fact } from "./diagnosis";
-import { pendingTimers } from "./run-view";
+import { pendingTimers, RunView } from "./run-view";
 
 /** A server that only has an election timer and a timer for each peer stays below this. */
 const PENDING_MIN = 20;
@@ -12,20 +12,16 @@ const PENDING_MIN = 20;
 export function stopFacts(events: readonly TraceEvent[], { n }: Violation): Fact[] {
   const last = events.at(n);
   if (last?.kind !== "throw" && last?.kind !== "overrun") return [];
-  const { servers } = events[0] as EventOf<"run">;
-  const own = events.slice(0, n).filter((event) => "server" in event && event.server === last.server);
-  const name = nameOf(last.server, servers);
-  if (last.kind === "throw") return failedCall(own, servers);
-  if (["bytes", "volume"].includes(last.budget)) return sizes(own, name);
-  return manyTimers(pendingTimers(own), name);
+  const run = new RunView(events.slice(0, n));
+  const [own, name] = [run.between(last.server), run.name(last.server)];
+  if (last.kind === "throw") return failedCall(run, own.findLast(isTrigger));
+  return ["bytes", "volume"].includes(last.budget) ? sizes(own, name) : manyTimers(pendingTimers(own), name);
 }
 
-function failedCall(own: readonly TraceEvent[], servers: number): Fact[] {
-  const trigger = own.findLast(isTrigger);
-  if (trigger?.kind !== "noreply") return [];
-  const send = own.filter((event) => event.kind === "send").find(({ call }) => call === trigger.call);
+function failedCall({ calls, name }: RunView, trigger: Trigger | undefined): Fact[] {
+  const send = trigger?.kind === "noreply" ? calls.get(trigger.call)?.send : undefined;
   if (send === undefined) return [];
-  const call = `${nameOf(send.server, servers)}'s ${methodName(send.method)} call to ${nameOf(send.to, servers)}`;
+  const call = `${name(send.server)}'s ${methodName(send.method)} call to ${name(send.to)}`;
   return [{ kind: "failed-call", text: `Right before the error, ${call} failed, so there was no reply.` }];
 }
 

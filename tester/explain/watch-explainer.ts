@@ -12,6 +12,8 @@ import { messageFacts } from "./message-facts";
 import { isAboutProgress, ranked } from "./ranking";
 import { RunView } from "./run-view";
 import { storyOf } from "./story";
+import { sentForeignSnapshot } from "./foreign-snapshot";
+import { serviceHint } from "./service/hints";
 
 /** Records each rule that a server provably breaks. */
 interface Watching<Name extends string> {
@@ -19,13 +21,20 @@ interface Watching<Name extends string> {
   see(event: TraceEvent): void;
 }
 
+/** A guess. By default, it is about the event and the servers of the violation. */
+export type Hint<Name extends string> = Pick<Finding<Name>, "rule" | "what"> & Partial<Finding<Name>>;
+
 interface WatchedProtocol<Name extends string, Watch extends Watching<Name>> {
   rules: Readonly<Record<Name, Rule>>;
   words: MessageWords;
   /** @param others the number of peers that a server needs for a majority */
   Watch: new (servers: number, others: number) => Watch;
-  /** Returns guesses: rules that the run suggests were broken, but doesn't prove. */
-  hints(run: RunView, violation: Violation, watch: Watch): Finding<Name>[];
+  /** The rule to suspect when a law or demand fails and there is no other evidence. */
+  ruleOf(violation: Violation, run: RunView): Name | undefined;
+  /** The rule to suspect when a server sends a snapshot other than its own. */
+  snapshotRule: NoInfer<Name>;
+  /** Returns a rule that the run suggests was broken, but doesn't prove. */
+  hint(run: RunView, violation: Violation, watch: Watch): Hint<Name> | undefined;
   /** Returns a sentence for each kind of message that the tester can't read. */
   hidden(watch: Watch): string[];
   /** Describes the state of a running server at the end of a run. */
@@ -41,10 +50,20 @@ export function watchExplainer<Name extends string, Watch extends Watching<Name>
     for (const event of events) watch.see(event);
     return watch;
   };
+  const hintsOf = (run: RunView, violation: Violation, watch: Watch): Finding<Name>[] => {
+    const { n, atUs, servers, what } = violation;
+    const [sent, rule] = [sentForeignSnapshot(run, violation), protocol.ruleOf(violation, run)];
+    if (sent !== undefined) return [{ ...sent, rule: protocol.snapshotRule }];
+    const hint =
+      rule === undefined
+        ? (serviceHint(run, violation, protocol.rules) ?? protocol.hint(run, violation, watch))
+        : { rule, what: what.replace(/\.$/, "") };
+    return hint === undefined ? [] : [{ n, atUs, servers, ...hint, isHint: true }];
+  };
   return {
     diagnose(events, violation) {
       const [run, watch] = [new RunView(events), watchOf(events)];
-      const found = [...watch.findings.all, ...protocol.hints(run, violation, watch)];
+      const found = [...watch.findings.all, ...hintsOf(run, violation, watch)];
       const broken = ranked(found, run, violation);
       const waiting = (isAboutProgress(violation) ? run.ids : []).map((server) => {
         const life = lastLifeOf(server, run);

@@ -2,14 +2,16 @@
 import { messageWords } from "../../protocols/px/message-words";
 import { watchExplainer } from "../watch-explainer";
 import { PaxosWatch } from "./detector";
-import { suspicions } from "./hints";
+import { progressHint, ruleOf } from "./hints";
 import { RULES } from "./rule";
 
 export const { diagnose, brokenRules } = watchExplainer({
   rules: RULES,
   words: messageWords,
   Watch: PaxosWatch,
-  hints: suspicions,
+  ruleOf,
+  snapshotRule: "forgotten-slots-are-in-a-snapshot",
+  hint: progressHint,
   hidden: ({ unread }) =>
     unread === 0 ? [] : ["The tester can't read some messages, because their fields differ from those in starter/px."],
   standing({ change, applied }) {

@@ -1,14 +1,11 @@
 /** Guesses why a Multi-Paxos run failed or got stuck. */
 import type { Violation } from "../../laws/violation";
-import type { Finding } from "../finding";
 import { COMMAND_DEMANDS, isAboutProgress } from "../ranking";
 import type { EventOf, NodeId } from "../../engine/trace/event";
 import { behaviors } from "../../protocols/px/behaviors";
 import { leadersAtEnd, RECENT_US, type RunView } from "../run-view";
-import { serviceHints } from "../service/hints";
-import { sentForeignSnapshot } from "../foreign-snapshot";
-import { lastLifeOf } from "../watch-explainer";
-import { RULES, type PaxosRuleName } from "./rule";
+import { lastLifeOf, type Hint } from "../watch-explainer";
+import type { PaxosRuleName } from "./rule";
 import type { PaxosWatch } from "./detector";
 
 /** The rule that each law or demand suggests, without further evidence. */
@@ -28,32 +25,33 @@ const LAWS: { readonly [law: string]: PaxosRuleName } = {
 /** We suspect dueling proposers if a run ends without a leader, and this many ballots began in its last `RECENT_US`. */
 const DUEL = 5;
 
-export function suspicions(run: RunView, violation: Violation, watch: PaxosWatch): Finding<PaxosRuleName>[] {
-  const { n, atUs, servers, what } = violation;
-  const law = what === behaviors.compaction.what ? "state-size" : violation.law;
-  const hint = (rule: PaxosRuleName, who: NodeId[], words: string): Finding<PaxosRuleName>[] => {
-    return [{ rule, n, atUs, servers: who, what: words, isHint: true }];
-  };
-  const ofService = serviceHints(run, violation, RULES);
-  if (ofService.length > 0) return ofService;
-  const sent = sentForeignSnapshot(run, violation);
-  if (sent !== undefined) return [{ ...sent, rule: "forgotten-slots-are-in-a-snapshot" }];
-  const known = LAWS[law];
-  if (known !== undefined) return hint(known, servers, what.replace(/\.$/, ""));
-  if (!isAboutProgress(violation) || watch.unread > 0) return [];
+type PaxosHint = Hint<PaxosRuleName> | undefined;
+
+export function ruleOf({ law, what }: Violation): PaxosRuleName | undefined {
+  return LAWS[what === behaviors.compaction.what ? "state-size" : law];
+}
+
+function hint(rule: PaxosRuleName, servers: NodeId[], what: string): PaxosHint {
+  return { rule, servers, what };
+}
+
+export function progressHint(run: RunView, violation: Violation, watch: PaxosWatch): PaxosHint {
+  const { atUs } = violation;
+  if (!isAboutProgress(violation) || watch.unread > 0) return undefined;
   const leader = lastLeader(run, watch, atUs);
-  if (leader !== undefined) return stuckUnder(leader, run, watch, violation, hint);
+  if (leader !== undefined) return stuckUnder(leader, run, watch, violation);
   const prepares = [...watch.calls.values()].flatMap(({ send, request }) =>
     request.kind === "prepare" && send.atUs > atUs - RECENT_US ? send : [],
   );
   if (prepares.length === 0) {
-    const misled = followsOldBallots(run, watch, atUs);
-    if (misled !== undefined) return hint("accept-at-the-promise-or-above", [misled.server], misled.what);
-    return hint("leadership-is-sought", [], "there is no leader, and no server has run for leader recently");
+    return (
+      followsOldBallots(run, watch, atUs) ??
+      hint("leadership-is-sought", [], "there is no leader, and no server has run for leader recently")
+    );
   }
   const runners = [...new Set(prepares.map(({ server }) => server))];
   const ballots = new Set(prepares.map(({ args }) => args));
-  if (runners.length < 2 || ballots.size < DUEL) return [];
+  if (runners.length < 2 || ballots.size < DUEL) return undefined;
   const names = runners.map(run.name).join(" and ");
   return hint(
     "duels-end",
@@ -65,11 +63,7 @@ export function suspicions(run: RunView, violation: Violation, watch: PaxosWatch
 /**
  * Finds a server that doesn't run for leader, although every request that it receives has a ballot below its promise.
  */
-function followsOldBallots(
-  run: RunView,
-  watch: PaxosWatch,
-  untilUs: number,
-): { server: NodeId; what: string } | undefined {
+function followsOldBallots(run: RunView, watch: PaxosWatch, untilUs: number): PaxosHint {
   const promised = new Map(run.eventsOf("state").map(({ server, term }) => [server, term]));
   const heard = new Map<NodeId, number>();
   for (const event of run.eventsOf("deliver")) {
@@ -81,10 +75,11 @@ function followsOldBallots(
   if (misled === undefined) return undefined;
   const [server, ballot] = misled;
   const hears = `now receives only requests with ballot ${ballot} or lower, but doesn't run for leader`;
-  return {
-    server,
-    what: `${run.name(server)}, which has promised ballot ${promised.get(server)}, ${hears}`,
-  };
+  return hint(
+    "accept-at-the-promise-or-above",
+    [server],
+    `${run.name(server)}, which has promised ballot ${promised.get(server)}, ${hears}`,
+  );
 }
 
 /**
@@ -102,13 +97,7 @@ function lastLeader(run: RunView, watch: PaxosWatch, untilUs: number): EventOf<"
 /**
  * Explains a lack of progress under a leader: its ballot was rejected, it skipped a slot, or it abandoned a proposal.
  */
-function stuckUnder(
-  leader: EventOf<"state">,
-  run: RunView,
-  watch: PaxosWatch,
-  { law, servers }: Violation,
-  hint: (rule: PaxosRuleName, who: NodeId[], words: string) => Finding<PaxosRuleName>[],
-): Finding<PaxosRuleName>[] {
+function stuckUnder(leader: EventOf<"state">, run: RunView, watch: PaxosWatch, { law, servers }: Violation): PaxosHint {
   const { server, term } = leader;
   const leads = `${run.name(server)} leads with ballot ${term}`;
   const refused = watch.refused.get(server);
@@ -116,7 +105,7 @@ function stuckUnder(
     const words = `${leads}, but was told that an acceptor has promised ballot ${refused.higher}`;
     return hint("pre-empted-leader-steps-down", [server], words);
   }
-  if (!COMMAND_DEMANDS.includes(law)) return [];
+  if (!COMMAND_DEMANDS.includes(law)) return undefined;
   const next = lastLifeOf(server, run).applied + 1;
   const slots = slotsOf(leader, watch);
   if (slots.includes(next)) {
@@ -125,7 +114,7 @@ function stuckUnder(
   if (slots.some((slot) => slot > next))
     return hint("holes-are-filled", [server], `${leads}, but has proposed nothing for slot ${next}`);
   const isSomebodyBehind = servers.some((other) => other < run.servers && lastLifeOf(other, run).applied < next - 1);
-  if (!isSomebodyBehind) return [];
+  if (!isSomebodyBehind) return undefined;
   return hint(
     "decisions-reach-everybody",
     [],

@@ -14,7 +14,7 @@ import { originsOf } from "./origins";
 import { RULES, type RuleName, type RaftFinding, type RaftFindings } from "./rule";
 import { storyOf } from "../story";
 import { factsOf } from "./facts/facts";
-import { serviceHints } from "../service/hints";
+import { serviceHint } from "../service/hints";
 import { waitingAt } from "./waiting";
 import { World } from "./world";
 
@@ -23,11 +23,9 @@ export function diagnose(events: readonly TraceEvent[], violation: Violation): E
   const isRenumbered = hasOwnIndices(world);
   const relevant = comparable(findings.all, isRenumbered).filter((finding) => matters(finding, world, violation));
   const certain = withoutHabits(relevant, events, violation);
-  const found = [
-    ...originsOf(certain, world, violation),
-    ...afterKill(world, violation),
-    ...serviceHints(world, violation, RULES),
-  ];
+  const found = [...originsOf(certain, world, violation), ...afterKill(world, violation)].concat(
+    serviceHint(world, violation, RULES) ?? [],
+  );
   const isOfElections = mayBeElectionTiming(events, violation);
   const likely = isOfElections ? found : found.filter(({ rule }) => rule !== ELECTION_TIMING_RULE);
   const broken = ranked(likely, world, violation);

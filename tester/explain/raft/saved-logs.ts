@@ -3,12 +3,13 @@
  */
 import { brief } from "../../engine/trace/brief";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
-import { groupsIn, GroupView } from "../../engine/trace/groups";
+import { groupsIn } from "../../engine/trace/groups";
 import type { Inspected } from "../../engine/trace/inspected";
 import type { ObservedEntry } from "../server-state";
 import type { SavedState } from "./saved-state";
 import { SNAPSHOT_INDEX, type SavedLogChange } from "./server-tracker";
 import { World } from "./world";
+import { groupTracesIn } from "../groups";
 
 const COMMAND_MAX = 120;
 
@@ -32,21 +33,15 @@ export function withSavedLogs(events: readonly TraceEvent[], states: readonly In
 export function savedAt(events: readonly TraceEvent[], server: NodeId, n: number): SavedState | undefined {
   const save = events.findLast((event) => event.kind === "save" && event.server === server && event.n <= n);
   if (save?.kind !== "save") return undefined;
-  const run = events[0] as EventOf<"run">;
-  const group = groupsIn(run).find(({ servers }) => servers.includes(server));
-  return new World(group === undefined ? events : new GroupView(run, group).traceIn(events).events).savedStates.read(
-    save.state,
-  );
+  const group = groupTracesIn(events).find(({ view }) => view.group.servers.includes(server));
+  return group && new World(group.events).savedStates.read(save.state);
 }
 
 function logsOfGroups(events: readonly TraceEvent[]): Inspected[] {
-  const run = events[0] as EventOf<"run">;
-  if (groupsIn(run).length === 0) return logsIn(events);
-  const views = groupsIn(run).flatMap((group) => (group.isPlain ? [] : [new GroupView(run, group)]));
-  return views.flatMap((view) => {
-    const { events: own, places } = view.traceIn(events);
-    return logsIn(own).map(({ n, server, fields }) => ({ n: places[n], server: view.nodeOf(server), fields }));
-  });
+  if (groupsIn(events[0] as EventOf<"run">).length === 0) return logsIn(events);
+  return groupTracesIn(events).flatMap(({ view, events: own, places }) =>
+    logsIn(own).map(({ n, server, fields }) => ({ n: places[n], server: view.nodeOf(server), fields })),
+  );
 }
 
 function logsIn(events: readonly TraceEvent[]): Inspected[] {

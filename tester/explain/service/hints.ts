@@ -34,15 +34,15 @@ const SUCCESS = /"(?:ok|success)"(?::true|(?!:))/i;
 /** The most log indices to list for one operation. */
 const INDICES_MAX = 4;
 
-/** Returns at most one guess, and only if the guessed rule is among the protocol's `rules`. */
-export function serviceHints<Rule extends string>(
+/** Returns a guess only if the guessed rule is among the protocol's `rules`. */
+export function serviceHint<Rule extends string>(
   view: RunView,
   violation: Violation,
   rules: Readonly<Record<Rule, unknown>>,
-): Finding<Rule>[] {
-  if (view.run.role !== "kv") return [];
+): Finding<Rule> | undefined {
+  if (view.run.role !== "kv") return undefined;
   const hint = new Guesses(new ServiceRun(view.events, view.items), violation).first();
-  return hint !== undefined && hint.rule in rules ? [hint as Finding<Rule>] : [];
+  return hint !== undefined && hint.rule in rules ? (hint as Finding<Rule>) : undefined;
 }
 
 function hint(rule: ServiceRule, at: NodeEvent, what: string, variant?: ServiceHint["variant"]): ServiceHint {

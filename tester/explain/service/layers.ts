@@ -1,13 +1,14 @@
 /** Explains a service's run by layer: it says whether the replicas or the service on top of them are at fault. */
 import { placeIn, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
-import { groupsIn, GroupView } from "../../engine/trace/groups";
+import { groupsIn } from "../../engine/trace/groups";
 import type { Violation } from "../../laws/violation";
 import { isLawOfReplicas } from "../../protocols/judge-run";
 import { protocolIn } from "../../protocols/protocols";
 import type { Broken, Explanation, StoryLine } from "../diagnosis";
-import { brokenInWhole, brokenRules, diagnose } from "../explainers";
+import { brokenRules, diagnose } from "../explainers";
 import { isAboutProgress } from "../ranking";
 import { leadersAtEnd } from "../run-view";
+import { brokenInWhole, groupTracesIn, type GroupTrace } from "../groups";
 
 /** The demands that the replicas must meet without the service's help. */
 const REPLICA_DEMANDS: readonly string[] = ["leader", "same-term", "calm", "agreement"];
@@ -16,52 +17,30 @@ const ABOUT_SERVICE = "Layer: this law is about the service";
 
 const PLAIN: Explanation = { broken: [], story: [], waiting: [], hidden: [] };
 
-/** One group of replicas, with the part of the trace that concerns it. */
-class Replicas {
-  readonly events: TraceEvent[];
-  private readonly places: number[];
-
-  constructor(
-    private readonly view: GroupView,
-    whole: readonly TraceEvent[],
-  ) {
-    ({ events: this.events, places: this.places } = view.traceIn(whole));
-  }
-
-  has(servers: readonly NodeId[]): boolean {
-    return servers.some((id) => this.view.group.servers.includes(id));
-  }
-
-  /** Returns the protocol's diagnosis, translated to the event numbers and server names of the whole run. */
-  diagnose(violation: Violation): Explanation {
-    const { view } = this;
-    const n = this.places.filter((place) => place <= violation.n).length - 1;
-    const servers = violation.servers.filter((id) => this.has([id])).map((id) => view.numberOf(id));
-    const { broken, facts = [], story, waiting, hidden } = diagnose(this.events, { ...violation, n, servers });
-    // Skip events that describe the tester's actions, because they already name servers as the whole run does.
-    const renamed = ({ n, text }: StoryLine): string => ("text" in this.events[n] ? text : view.renamed(text));
-    return {
-      broken: broken.map((each) => brokenInWhole(each, view, this.places)),
-      facts: facts.map((fact) => ({ ...fact, text: view.renamed(fact.text) })),
-      story: story.map((line) => ({ ...line, n: this.places[line.n], text: renamed(line) })),
-      waiting: waiting.map(({ server, sinceUs, text, background }) => ({
-        server: view.nodeOf(server),
-        sinceUs,
-        text: view.renamed(text),
-        background: background && view.renamed(background),
-      })),
-      hidden,
-    };
-  }
+function has({ view }: GroupTrace, servers: readonly NodeId[]): boolean {
+  return servers.some((id) => view.group.servers.includes(id));
 }
 
-function replicasIn(events: readonly TraceEvent[]): Replicas[] {
-  const run = events[0] as EventOf<"run">;
-  const all = { name: run.role, servers: Array.from({ length: run.servers }, (_, id) => id), isPlain: undefined };
-  const groups = groupsIn(run).length === 0 ? [all] : groupsIn(run);
-  return groups
-    .filter(({ isPlain }) => isPlain === undefined)
-    .map((group) => new Replicas(new GroupView(run, group), events));
+/** Returns the protocol's diagnosis, translated to the event numbers and server names of the whole run. */
+function diagnoseGroup(group: GroupTrace, violation: Violation): Explanation {
+  const { view, events, places } = group;
+  const n = places.filter((place) => place <= violation.n).length - 1;
+  const servers = violation.servers.filter((id) => has(group, [id])).map((id) => view.numberOf(id));
+  const { broken, facts = [], story, waiting, hidden } = diagnose(events, { ...violation, n, servers });
+  // Skip events that describe the tester's actions, because they already name servers as the whole run does.
+  const renamed = ({ n, text }: StoryLine): string => ("text" in events[n] ? text : view.renamed(text));
+  return {
+    broken: broken.map((each) => brokenInWhole(each, group)),
+    facts: facts.map((fact) => ({ ...fact, text: view.renamed(fact.text) })),
+    story: story.map((line) => ({ ...line, n: places[line.n], text: renamed(line) })),
+    waiting: waiting.map(({ server, sinceUs, text, background }) => ({
+      server: view.nodeOf(server),
+      sinceUs,
+      text: view.renamed(text),
+      background: background && view.renamed(background),
+    })),
+    hidden,
+  };
 }
 
 export function isAboutReplicas(events: readonly TraceEvent[], { law }: Violation): boolean {
@@ -76,11 +55,11 @@ export function hasLayers([run]: readonly TraceEvent[]): boolean {
 export function diagnoseLayers(events: readonly TraceEvent[], violation: Violation): Explanation {
   const protocol = protocolIn(events);
   const below = protocol.title ?? "the replica";
-  const groups = replicasIn(events);
-  const own = groups.find((group) => group.has(violation.servers));
+  const groups = groupTracesIn(events);
+  const own = groups.find((group) => has(group, violation.servers));
   if (own !== undefined && isAboutReplicas(events, violation)) {
     const layer = `Layer: this law is about ${below}. If ${below} passes its own labs, check that the service never changes a command.`;
-    return { ...own.diagnose(violation), layer };
+    return { ...diagnoseGroup(own, violation), layer };
   }
   if (groups.length === 0) return { ...PLAIN, layer: "" };
   const place = placeIn(violation.frames);
@@ -97,7 +76,7 @@ export function diagnoseLayers(events: readonly TraceEvent[], violation: Violati
 function ofService(
   events: readonly TraceEvent[],
   violation: Violation,
-  groups: readonly Replicas[],
+  groups: readonly GroupTrace[],
   below: string,
 ): Explanation {
   const hasMistake = brokenRules(events).some(({ n }) => n <= violation.n);
@@ -114,16 +93,16 @@ function ofService(
   const last = events[violation.n];
   const isLate = last?.kind === "unmet" && last.demand === "operation";
   const leaderless =
-    isLate && groups.find((group) => group.has(last.servers) && leadersAtEnd(group.events).length === 0);
+    isLate && groups.find((group) => has(group, last.servers) && leadersAtEnd(group.events).length === 0);
   if (!leaderless)
     return { ...PLAIN, layer: `${layerWithoutFinding(last, below)}. The tester saw no mistake in ${below}.` };
   const layer = `${ABOUT_SERVICE}, but ${below} has no leader at the end.`;
-  return { ...leaderless.diagnose({ ...violation, law: "leader", servers: last.servers }), layer };
+  return { ...diagnoseGroup(leaderless, { ...violation, law: "leader", servers: last.servers }), layer };
 }
 
 /** Returns the earliest certain mistake of any group that can have led to the violation. */
-function firstCauseIn(groups: readonly Replicas[], violation: Violation): Broken[] {
-  const firsts = groups.flatMap((group) => group.diagnose(violation).broken.slice(0, 1));
+function firstCauseIn(groups: readonly GroupTrace[], violation: Violation): Broken[] {
+  const firsts = groups.flatMap((group) => diagnoseGroup(group, violation).broken.slice(0, 1));
   return firsts
     .filter(({ isHint }) => isHint !== true)
     .sort((a, b) => a.n - b.n)

@@ -2,14 +2,17 @@
 import { messageWords } from "../../protocols/vr/message-words";
 import { watchExplainer } from "../watch-explainer";
 import { VrWatch } from "./detector";
-import { suspicions } from "./hints";
+import { ofShiftedLog, ruleOf } from "./hints";
 import { RULES } from "./rule";
+import { ProgressHints } from "./progress";
 
 export const { diagnose, brokenRules } = watchExplainer({
   rules: RULES,
   words: messageWords,
   Watch: VrWatch,
-  hints: suspicions,
+  ruleOf,
+  snapshotRule: "checkpoint-and-log-fit",
+  hint: (run, violation) => new ProgressHints(run, violation).hint() ?? ofShiftedLog(run, violation),
   hidden({ calls }) {
     const names = new Set([...calls.values()].map(({ message }) => message.name));
     const isHidden = calls.size > 0 && !names.has("prepare") && !names.has("startViewChange");

@@ -1,15 +1,10 @@
 /** Guesses why a Viewstamped Replication run failed. */
 import type { Violation } from "../../laws/violation";
-import type { Finding } from "../finding";
-import { sentForeignSnapshot } from "../foreign-snapshot";
 import type { RunView } from "../run-view";
 import { canonical } from "../../engine/trace/canonical";
 import type { TraceEvent } from "../../engine/trace/event";
-import { serviceHints } from "../service/hints";
-import { ProgressHints } from "./progress";
-import { RULES, type VrRuleName } from "./rule";
-
-type VrHint = Pick<Finding<VrRuleName>, "rule" | "what"> & Partial<Finding<VrRuleName>>;
+import type { VrRuleName } from "./rule";
+import type { Hint } from "../watch-explainer";
 
 /** The rule to suspect when a given law or demand fails and there is no other evidence. */
 const LAWS: { readonly [law: string]: VrRuleName } = {
@@ -23,30 +18,16 @@ const LAWS: { readonly [law: string]: VrRuleName } = {
   "snapshots-cover-what-was-applied": "checkpoint-and-log-fit",
 };
 
-export function suspicions(run: RunView, violation: Violation): Finding<VrRuleName>[] {
-  const { n, atUs, servers: who, what } = violation;
-  const sent = sentForeignSnapshot(run, violation);
-  if (sent !== undefined) return [{ ...sent, rule: "checkpoint-and-log-fit" }];
-  const hint =
-    ofLaw(violation) ??
-    serviceHints(run, violation, RULES).at(0) ??
-    new ProgressHints(run, violation).hint() ??
-    ofShiftedLog(run, violation);
-  return hint === undefined ? [] : [{ n, atUs, servers: who, ...hint, isHint: true }];
-
-  function ofLaw({ law }: Violation): VrHint | undefined {
-    const last = run.events.at(n);
-    const isIndex = last?.kind === "throw" && last.error.code === "start-index";
-    const rule = isIndex ? "start-keeps-its-word" : LAWS[law];
-    return rule && { rule, what: what.replace(/\.$/, "") };
-  }
+export function ruleOf({ law, n }: Violation, { events }: RunView): VrRuleName | undefined {
+  const last = events.at(n);
+  return last?.kind === "throw" && last.error.code === "start-index" ? "start-keeps-its-word" : LAWS[law];
 }
 
 /**
  * Detects a replica that executes an operation at too low an op-number, because its log lacks the operations in
  * between.
  */
-function ofShiftedLog(run: RunView, { law, n }: Violation): VrHint | undefined {
+export function ofShiftedLog(run: RunView, { law, n }: Violation): Hint<VrRuleName> | undefined {
   const last = run.events[n];
   if (law !== "same-command-same-index" || last.kind !== "apply") return undefined;
   const { index } = last;

@@ -2,13 +2,12 @@
 import { secondsOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import type { Violation } from "../../laws/violation";
 import { replyOf } from "../../protocols/vr/message";
-import type { Finding } from "../finding";
-import { lastLifeOf } from "../watch-explainer";
+import { lastLifeOf, type Hint } from "../watch-explainer";
 import type { VrRuleName } from "./rule";
 import { COMMAND_DEMANDS } from "../ranking";
 import { RECENT_US, RunView } from "../run-view";
 
-type ProgressHint = Omit<Finding<VrRuleName>, "isHint">;
+type ProgressHint = Hint<VrRuleName>;
 
 interface Life {
   id: NodeId;

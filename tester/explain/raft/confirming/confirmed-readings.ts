@@ -5,9 +5,8 @@ import { readingsOf, type Readings } from "../reading/readings";
 import type { SavedState } from "../saved-state";
 import { isConfirmed, type Check } from "./check";
 import { commitChecks, lastIndexChecks, prevIndexChecks, snapshotIndexChecks } from "./message-checks";
-import { successChecks } from "./reply-checks";
+import { successChecks, savedVoteChecks } from "./reply-checks";
 import { compactionChecks } from "./save-checks";
-import { savedVoteChecks } from "./vote-checks";
 import { RunView } from "../../run-view";
 
 /** The fields that programs encode in different ways, as the report names them. */

@@ -1,10 +1,10 @@
 /** Collects facts about why a cluster fails to elect a leader. */
 import { counted } from "../../../base/text/counted";
 import { secondsOf, type TraceEvent } from "../../../engine/trace/event";
-import type { Fact } from "../../diagnosis";
+import type { Observation, Fact } from "../../diagnosis";
 import type { Seen, SeenCall } from "../seen";
-import { REPEATS_MIN, fact, LATELY, ms, type Ending } from "./ending";
-import { timersSince } from "./timers";
+import { ms, REPEATS_MIN, fact, LATELY, type Ending } from "./ending";
+import { pendingTimers } from "../../run-view";
 import { voteFacts } from "./votes";
 
 /**
@@ -147,4 +147,15 @@ function silence(end: Ending, server: Seen): Fact[] {
     variant: timers.variant,
     at: [end.violation.n, since.n],
   });
+}
+
+/** Describes what a server's timers have done since an event. */
+function timersSince(end: Ending, { id }: Seen, { n }: TraceEvent): Observation {
+  const [fired, cleared] = (["fire", "disarm"] as const).map((kind) => end.eventsOf(kind, id, n).length);
+  const pending = pendingTimers(end.between(id));
+  if (pending.length === 0) return { text: "It has no pending timer" };
+  if (cleared > fired)
+    return { text: `Since then it has cleared a pending timer ${counted(cleared, "time")}`, variant: "timer-cleared" };
+  if (fired > 0) return { text: `Since then its timers have fired ${counted(fired, "time")}` };
+  return { text: `Its shortest pending timer is set for ${ms(Math.min(...pending.map(({ delayUs }) => delayUs)))}` };
 }

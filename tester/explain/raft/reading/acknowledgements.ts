@@ -3,7 +3,7 @@ import type { EventOf, TraceEvent } from "../../../engine/trace/event";
 import { parseJson } from "../../../engine/trace/json-text";
 import { isTurn, turnsOf } from "../../../engine/trace/turns";
 import { MOST, type Evidence } from "./evidence";
-import { isInteger, scalarsIn } from "./json";
+import { isInteger, scalarsIn, varies } from "./json";
 import { endOf, type RaftRequest } from "../message";
 import type { Messages } from "./messages";
 import { answeredBy, isNothing } from "./one-way";
@@ -120,7 +120,7 @@ function indexPathOf(
   const committing = own.filter(({ call }) => commits.has(call));
   return [...new Set(own.flatMap(({ ends }) => [...ends.keys()]))].find((path) => {
     const fitting = own.filter(({ ends }) => ends.has(path));
-    const isSeveral = new Set(fitting.map(({ numbers }) => numbers.get(path))).size > 1;
+    const isSeveral = varies(fitting, ({ numbers }) => numbers.get(path));
     // Leaders must commit on receiving such messages, and usually no further than the index in the message.
     const explained = committing.filter(({ call, numbers }) => commits.get(call)! <= (numbers.get(path) ?? -1));
     const isCommitted = explained.length > 0 && explained.length >= MOST * committing.length;

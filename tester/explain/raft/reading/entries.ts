@@ -1,7 +1,7 @@
 import { parseJson } from "../../../engine/trace/json-text";
 import type { SeenEntry } from "../message";
 import { MOST, type Evidence } from "./evidence";
-import { commonest, isInteger, isObject, valueAt, type List } from "./json";
+import { commonest, isInteger, isObject, valueAt, varies, type List } from "./json";
 
 /** Common names for an entry's fields, used when the run doesn't show which field is the command or the term. */
 const COMMAND = /^(command|cmd|data|value|payload|op|operation|entry)$/i;
@@ -100,10 +100,7 @@ export function commandOf(item: unknown, { command, code }: EntryShape): unknown
 function startedIn(items: readonly unknown[], names: ReadonlySet<string>, evidence: Evidence): string | undefined {
   const found = [...names].filter((name) => {
     const values = items.map((item) => valueAt(item, name));
-    return (
-      values.every((value) => evidence.wasStarted(value)) &&
-      new Set(values.map((value) => JSON.stringify(value))).size > 1
-    );
+    return values.every((value) => evidence.wasStarted(value)) && varies(values, (value) => JSON.stringify(value));
   });
   return found.length === 1 ? found[0] : undefined;
 }

@@ -109,3 +109,15 @@ export function commonest<T>(values: readonly T[]): { value: T; share: number } 
   const [best] = [...counts].sort((a, b) => b[1] - a[1]);
   return best && { value: best[0], share: best[1] / values.length };
 }
+
+/** Whether the items don't all have the same value. */
+export function varies<T>(items: readonly T[], valueOf: (item: T) => unknown): boolean {
+  return new Set(items.map(valueOf)).size > 1;
+}
+
+/** Whether a value is constant for each owner, and differs between owners, as a server's ID does. */
+export function isId(pairs: readonly (readonly [owner: number, value: unknown])[]): boolean {
+  const values = new Map(pairs);
+  const isConstant = pairs.every(([owner, value]) => values.get(owner) === value);
+  return isConstant && values.size > 1 && new Set(values.values()).size === values.size;
+}

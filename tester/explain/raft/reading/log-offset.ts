@@ -76,18 +76,18 @@ export class IndexMapper {
 
   constructor(
     samples: readonly SaveSample[],
-    log: string,
-    private readonly entry: EntryShape,
+    readonly path: string,
+    readonly entry: EntryShape,
     private readonly evidence: Evidence,
   ) {
     this.known = samples.flatMap((sample) => {
-      const list = listOf(sample.root, log);
+      const list = listOf(sample.root, path);
       return list === undefined ? [] : [{ sample, list, shift: shiftOf(list, entry, evidence) }];
     });
   }
 
   /** Returns the number to add to a position before the first snapshot, or undefined if the saves disagree. */
-  first(): number | undefined {
+  private first(): number | undefined {
     const early = this.known.filter(({ sample }) => this.evidence.isBeforeSnapshots(sample.n));
     const shifts = early.flatMap(({ shift }) => (shift === undefined ? [] : [shift]));
     const proven = commonest(shifts.slice(0, EARLY));
@@ -100,7 +100,9 @@ export class IndexMapper {
    * Returns the mapping for the whole run. With snapshots, it looks for a saved number that tracks the start of the
    * log.
    */
-  place(add: number): IndexOffset | undefined {
+  place(): IndexOffset | undefined {
+    const add = this.first();
+    if (add === undefined) return undefined;
     const isKeyed = this.known.every(({ list }) => list.isKeyed);
     const hasSnapshot = ({ sample }: (typeof this.known)[0]): boolean =>
       this.evidence.hasSnapshot(sample.server, sample.n);
@@ -126,7 +128,9 @@ export class IndexMapper {
   }
 
   /** Returns the first compacted log whose start disagrees with a saved field such as lastIncludedIndex. */
-  misplaced(add: number): Misplaced | undefined {
+  misplaced(): Misplaced | undefined {
+    const add = this.first();
+    if (add === undefined) return undefined;
     for (const { sample, list, shift } of this.known) {
       const path = pathsOfNumbers(sample.root, list).find((each) => BASE.test(nameAt(each)));
       const base = path === undefined ? undefined : numberAt(sample.root, list, path);
@@ -135,6 +139,47 @@ export class IndexMapper {
       return { server: sample.server, first: shift + 1 - add, base };
     }
     return undefined;
+  }
+
+  /** Whether the number at `path` is the term of the entry just before the log, in every save where that term is known. */
+  isTermBefore(path: string, place: IndexOffset): boolean {
+    const matches = this.known.flatMap(({ sample: { root }, list }) => {
+      const first = (list.items[0]?.[0] ?? 0) + shiftIn(root, list, place);
+      return first < 2 ? [] : (this.evidence.hasTerm(first - 1, valueAt(root, path)) ?? []);
+    });
+    return matches.length > 0 && !matches.includes(false);
+  }
+
+  /** Whether the first item is a dummy entry, either for index 0 or for the last index that a snapshot covers. */
+  hasSentinel(place: IndexOffset): boolean {
+    if (place.changesNumbering) return place.add === 0;
+    return place.whole === 0 && this.beginsWithSentinel() && !this.dropsSentinel(place);
+  }
+
+  /**
+   * Whether the log starts with a dummy entry, for programs that store each entry at its log index. After a compaction,
+   * a keyed log may start with the snapshot's last entry, which acts as the dummy, or with the entry after it.
+   */
+  private beginsWithSentinel(): boolean {
+    const { snapshots } = this.evidence;
+    // Only a keyed log can start at a position above 0.
+    const firsts = this.known.flatMap(({ list }) => list.items[0]?.[0] ?? []);
+    const cut = snapshots.size === 0 ? [] : firsts.filter((first) => first > 0);
+    if (cut.length > 0) return cut.filter((first) => snapshots.has(first)).length >= MOST * cut.length;
+    return firsts.includes(0);
+  }
+
+  /** Whether compacted logs start right after the snapshot, because the first compaction removed the dummy entry. */
+  private dropsSentinel(place: IndexOffset): boolean {
+    const { snapshots } = this.evidence;
+    const telling = this.known.flatMap(({ sample, list }) => {
+      const first = list.isKeyed ? 0 : shiftIn(sample.root, list, place);
+      // If snapshots end at both `first` and `first - 1`, a log with entries fits either layout.
+      const isAmbiguous = list.items.length > 0 && snapshots.has(first) && snapshots.has(first - 1);
+      return first > 0 && !isAmbiguous ? first : [];
+    });
+    const after = telling.filter((first) => snapshots.has(first - 1));
+    return after.length > 0 && after.length >= MOST * telling.length;
   }
 
   /**

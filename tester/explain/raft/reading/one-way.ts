@@ -3,9 +3,10 @@
  */
 import { methodName, type EventOf, type TraceEvent } from "../../../engine/trace/event";
 import { parseJson } from "../../../engine/trace/json-text";
-import { isTurn, turnsOf, type Turn } from "../../../engine/trace/turns";
+import type { Turn } from "../../../engine/trace/turns";
 import { MessageForms } from "./message-forms";
 import { isObject, scalarsIn, valueAt } from "./json";
+import { RunView } from "../../run-view";
 
 /** The fraction of replies that must be empty for a program to count as one-way. */
 const MOST = 0.9;
@@ -68,12 +69,13 @@ function answersIn(
   events: readonly TraceEvent[],
   servers: number,
 ): { answered: ReadonlyMap<number, number>; formOf: (call: number) => string } {
-  const sends = events.filter((event): event is EventOf<"send"> => event.kind === "send" && event.server < servers);
+  const run = new RunView(events);
+  const sends = run.eventsOf("send");
   const samples = sends.map((send) => ({ send, root: parseJson(send.args) }));
   const forms = new MessageForms(samples, events);
   const known = new Map(samples.map(({ send, root }) => [send.call, forms.formOf(send.method, root)]));
   const formOf = (call: number): string => known.get(call) ?? "";
-  const answers = turnsOf(events).flatMap((item) => (isTurn(item) && item.server < servers ? answersOf(item) : []));
+  const answers = run.turns.filter(({ server }) => server < servers).flatMap(answersOf);
   const answering = new Set(answers.map(({ send }) => send.call));
   /** The forms that were sent unprompted at least once, such as requests. */
   const unasked = new Set(sends.filter(({ call }) => !answering.has(call)).map(({ call }) => formOf(call)));

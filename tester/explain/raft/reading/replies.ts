@@ -3,11 +3,12 @@ import type { EventOf, JsonText, NodeId, TraceEvent } from "../../../engine/trac
 import { parseJson } from "../../../engine/trace/json-text";
 import { endOf, type RaftReply, type RaftRequest } from "../message";
 import { MOST, type Evidence } from "./evidence";
-import { commonest, isInteger, scalarsIn } from "./json";
+import { commonest, isInteger, scalarsIn, isId, varies } from "./json";
 import type { Messages } from "./messages";
 import { IS_NO, NAMES, pathBy } from "./request-reader";
 import { provenAnswersIn } from "./proven-answers";
 import { sumBy } from "../../../base/sum";
+import { groupBy } from "../../../base/group-by";
 
 /** Matches words that mean no. We rely on it only after another value of the same field is proven to mean yes. */
 const NO_WORD =
@@ -16,17 +17,9 @@ const NO_WORD =
 const VALUES_MAX = 8;
 
 const FLAGS: readonly unknown[] = [true, false, 1, 0];
-const isFlag = (json: string): boolean => FLAGS.some((flag) => JSON.stringify(flag) === json);
 
 /** The numbers, strings, booleans and nulls in a reply, by JSON path. */
 type Scalars = ReadonlyMap<string, unknown>;
-
-/** The number of times that a value appeared in a reply, and how often it certainly meant yes or no. */
-interface Count {
-  all: number;
-  yes: number;
-  no: number;
-}
 
 /** The layout of the replies to one form of request. */
 interface ReplyShape {
@@ -46,6 +39,7 @@ interface ReplyShape {
 }
 
 interface ReadReply {
+  call: number;
   server: NodeId;
   scalars: Scalars;
   isYes: boolean | undefined;
@@ -70,23 +64,16 @@ export class Replies {
     evidence: Evidence,
   ) {
     const verdicts = provenAnswersIn(events, (call) => requests.requestOf(call), evidence);
-    const byForm = new Map<string, ReadReply[]>();
-    for (const event of events) {
-      const form = event.kind === "answer" ? requests.formOf(event.call) : undefined;
-      if (event.kind !== "answer" || form === undefined || requests.requestOf(event.call) === undefined) continue;
-      const observed = {
-        server: event.server,
-        scalars: this.scalarsOf(event.reply),
-        isYes: verdicts.get(event.call),
-        term: evidence.at(event.n).term,
-        termBefore: evidence.at(event.n).termBefore,
-        requestTerm: requests.requestOf(event.call)!.term,
-        end: endOf(requests.requestOf(event.call)),
-        candidate: candidateOf(requests.requestOf(event.call)),
-      };
-      byForm.set(form, byForm.get(form) ?? []);
-      byForm.get(form)!.push(observed);
-    }
+    const replies = events.flatMap((event): ReadReply[] => {
+      const request = event.kind === "answer" && requests.requestOf(event.call);
+      if (!request) return [];
+      const { server, call, reply, n } = event;
+      const { term, termBefore } = evidence.at(n);
+      const [scalars, isYes] = [this.scalarsOf(reply), verdicts.get(call)];
+      const asked = { requestTerm: request.term, end: endOf(request), candidate: candidateOf(request) };
+      return [{ call, server, scalars, isYes, term, termBefore, ...asked }];
+    });
+    const byForm = groupBy(replies, ({ call }) => requests.formOf(call)!);
     const shapes = [...byForm].map(([form, observed]) => ({ form, observed, shape: shapeOf(observed) }));
     for (const { form, observed, shape } of shapes) {
       // Replies to another form of request may have revealed the meaning of the same field.
@@ -143,16 +130,19 @@ function candidateOf(request: RaftRequest | undefined): NodeId | undefined {
  */
 function votedIn(all: readonly ReadReply[], term: string | undefined): ReplyShape["voted"] {
   const yesses = all.filter(({ isYes, candidate }) => isYes === true && candidate !== undefined);
-  const paths = new Set(yesses.flatMap(({ scalars }) => [...scalars.keys()]));
-  for (const path of paths) {
+  for (const path of pathsIn(yesses)) {
     if (isTermAt(path, term)) continue;
     const aboves = new Set(yesses.map(({ scalars, candidate }) => (scalars.get(path) as number) - candidate!));
     const [above] = aboves;
-    const isSeveral = new Set(yesses.map(({ candidate }) => candidate)).size > 1;
+    const isSeveral = varies(yesses, ({ candidate }) => candidate);
     const isAddress = all.every(({ scalars, candidate }) => scalars.get(path) === candidate! + above);
     if (aboves.size === 1 && (above === 0 || above === 1) && isSeveral && !isAddress) return { path, above };
   }
   return undefined;
+}
+
+function pathsIn(all: readonly ReadReply[]): string[] {
+  return [...new Set(all.flatMap(({ scalars }) => [...scalars.keys()]))];
 }
 
 function isTermAt(path: string, term: string | undefined): boolean {
@@ -190,8 +180,7 @@ function upToIn(all: readonly ReadReply[], shape: ReplyShape): ReplyShape["upTo"
     .filter(({ end }) => end !== undefined)
     .map((each) => ({ ...each, isYes: verdictOf(each.scalars, shape) ?? each.isYes }));
   const yesses = observed.filter(({ isYes }) => isYes !== false);
-  const paths = new Set(yesses.flatMap(({ scalars }) => [...scalars.keys()]));
-  for (const path of paths) {
+  for (const path of pathsIn(yesses)) {
     if (isTermAt(path, shape.term)) continue;
     // Skip replies in which the field is null, because they mean that the request was rejected.
     const filled = yesses.filter(({ scalars }) => scalars.get(path) !== null);
@@ -199,7 +188,7 @@ function upToIn(all: readonly ReadReply[], shape: ReplyShape): ReplyShape["upTo"
     const best = commonest(differences);
     if (best === undefined || !(best.value === 0 || best.value === 1) || best.share < MOST) continue;
     const isSame = ({ scalars, end }: ReadReply): boolean => scalars.get(path) === end! + best.value;
-    const isSeveral = new Set(yesses.filter(isSame).map(({ end }) => end)).size > 1;
+    const isSeveral = varies(yesses.filter(isSame), ({ end }) => end);
     const noes = observed.filter(({ isYes }) => isYes === false);
     if (isSeveral && noes.filter(isSame).length <= noes.length / 2) return { path, above: best.value };
   }
@@ -241,7 +230,7 @@ function fits({ verdict }: ReplyShape, all: readonly ReadReply[]): boolean {
 }
 
 function shapeOf(all: readonly ReadReply[]): ReplyShape {
-  const paths = [...new Set(all.flatMap(({ scalars }) => [...scalars.keys()]))];
+  const paths = pathsIn(all);
   const known = all.filter((each) => each.term !== undefined);
   const shares = paths
     .filter((path) => !outrunsTerm(path, known))
@@ -279,28 +268,26 @@ function mayBeTerm(path: string, all: readonly ReadReply[]): boolean {
  */
 function isNameOfServer(path: string, all: readonly ReadReply[]): boolean {
   if (pathBy([path], NAMES.sender) !== undefined) return true;
-  const names = new Map<NodeId, unknown>();
-  const isSame = all.every(({ server, scalars }) => {
-    const name = scalars.get(path);
-    if (!names.has(server)) names.set(server, name);
-    return names.get(server) === name && typeof name !== "boolean";
-  });
-  return isSame && new Set(names.values()).size === names.size && names.size > 1;
+  const pairs = all.map(({ server, scalars }) => [server, scalars.get(path)] as const);
+  return isId(pairs) && pairs.every(([, name]) => typeof name !== "boolean");
 }
 
 type VerdictField = NonNullable<ReplyShape["verdict"]> & { explained: number; yesses: number };
 
 /** Infers what the values at a path mean. Returns undefined if they don't distinguish yes from no. */
 function verdictAt(path: string, all: readonly ReadReply[]): VerdictField | undefined {
-  const counts = countsAt(path, all);
-  if (counts === undefined) return undefined;
+  const counts = groupBy(all, ({ scalars }) => JSON.stringify(scalars.get(path)) ?? "");
+  if (counts.size > VALUES_MAX) return undefined;
+  let explained = 0;
   const values = new Map<string, boolean>();
-  for (const [value, { yes, no }] of counts) {
+  for (const [value, replies] of counts) {
+    const [yes, no] = [true, false].map((meaning) => replies.filter(({ isYes }) => isYes === meaning).length);
+    explained += Math.max(yes, no);
     if (Math.max(yes, no) < MOST * (yes + no)) return undefined;
     if (yes + no > 0) values.set(value, yes > no);
   }
   if (![...values.values()].includes(true)) return undefined;
-  const isOfFlags = [...counts.keys()].every(isFlag);
+  const isOfFlags = all.every(({ scalars }) => FLAGS.includes(scalars.get(path)));
   // Numbers other than 0 and 1 are indices or terms, which may correlate with the verdict by chance.
   if (!isOfFlags && [...counts.keys()].some((value) => /^-?\d/.test(value))) return undefined;
   // If the value is 0 only in replies to requests that end at index 0, the field may be an index rather than a flag.
@@ -312,20 +299,6 @@ function verdictAt(path: string, all: readonly ReadReply[]): VerdictField | unde
   for (const value of noes) values.set(value, false);
   const isProven = [...values.values()].includes(false);
   if (!isProven && ![...counts.keys()].every((value) => value.startsWith('"') || value === "true")) return undefined;
-  const yesses = sumBy([...counts], ([value, count]) => (values.get(value) === true ? count.all : 0));
-  return { path, values, explained: sumBy([...counts.values()], ({ yes, no }) => Math.max(yes, no)), yesses };
-}
-
-/** Counts how often each value at a path was a yes or a no. Returns undefined if there are too many values. */
-function countsAt(path: string, all: readonly ReadReply[]): Map<string, Count> | undefined {
-  const counts = new Map<string, Count>();
-  for (const { scalars, isYes } of all) {
-    const value = JSON.stringify(scalars.get(path)) ?? "";
-    const count = counts.get(value) ?? { yes: 0, no: 0, all: 0 };
-    counts.set(value, count);
-    count.all++;
-    if (isYes !== undefined) count[isYes ? "yes" : "no"]++;
-    if (counts.size > VALUES_MAX) return undefined;
-  }
-  return counts;
+  const yesses = sumBy([...counts], ([value, { length }]) => (values.get(value) === true ? length : 0));
+  return { path, values, explained, yesses };
 }

@@ -1,10 +1,22 @@
 /** Infers the layout of one form of request: which of Raft's requests it is, and where its fields are. */
-import type { EventOf, NodeId } from "../../../engine/trace/event";
+import type { EventOf } from "../../../engine/trace/event";
 import type { RaftRequest } from "../message";
 import { lastIndex, logEnd, type SavedState } from "../saved-state";
 import { entryShapeOf, shiftOf, type EntryShape } from "./entries";
 import { MOST, type Evidence } from "./evidence";
-import { commonest, isInteger, listsIn, nameAt, rowOf, scalarPaths, scalarsIn, valueAt, type List } from "./json";
+import {
+  commonest,
+  isInteger,
+  listsIn,
+  nameAt,
+  rowOf,
+  scalarPaths,
+  scalarsIn,
+  valueAt,
+  isId,
+  varies,
+  type List,
+} from "./json";
 import { KIND } from "./message-forms";
 import { namedLikeTerm, withoutEntryTerms } from "./term-names";
 
@@ -196,22 +208,13 @@ export class RequestReader {
 
   /** Whether a number varies, and isn't just the sender's ID. */
   private isNoConstant(path: string): boolean {
-    const values = this.samples.map(({ root, send }) => ({
-      value: valueAt(root, path) as number,
-      server: send.server,
-    }));
-    const isSeveral = new Set(values.map(({ value }) => value)).size > 1;
-    return isSeveral && new Set(values.map(({ value, server }) => value - server)).size > 1;
+    const valueOf = ({ root }: RequestSample): number => valueAt(root, path) as number;
+    return varies(this.samples, valueOf) && varies(this.samples, (each) => valueOf(each) - each.send.server);
   }
 
   /** Whether a field is the sender's or the receiver's ID: constant for each server, and different between servers. */
   private isName(path: string, whose: "server" | "to"): boolean {
-    const ids = new Map<NodeId, Set<unknown>>();
-    for (const { root, send } of this.samples) {
-      ids.set(send[whose], (ids.get(send[whose]) ?? new Set()).add(valueAt(root, path)));
-    }
-    const all = [...ids.values()];
-    return all.length > 1 && all.every(({ size }) => size === 1) && new Set(all.map(([id]) => id)).size === all.length;
+    return isId(this.samples.map(({ root, send }) => [send[whose], valueAt(root, path)]));
   }
 
   private isSender(path: string): boolean {

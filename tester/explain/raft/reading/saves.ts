@@ -5,7 +5,18 @@ import type { SavedState } from "../saved-state";
 import { entryOf, entryShapeOf, isSupported, type EntryShape } from "./entries";
 import { MOST, type Evidence } from "./evidence";
 import type { Ids } from "./ids";
-import { isInteger, isObject, listOf, listsIn, nameAt, scalarPaths, scalarsIn, valueAt, type List } from "./json";
+import {
+  isInteger,
+  isObject,
+  listOf,
+  listsIn,
+  nameAt,
+  scalarPaths,
+  scalarsIn,
+  valueAt,
+  varies,
+  type List,
+} from "./json";
 import { linesOf } from "./saved-text";
 import { namedLikeTerm, withoutEntryTerms } from "./term-names";
 import {
@@ -86,8 +97,8 @@ function termPathOf(samples: readonly SaveSample[]): string | undefined {
   // often.
   const most = Math.max(MOST, ...paths.map(share));
   const fitting = [...likely, ...paths].filter((path) => share(path) >= most);
-  const varies = (path: string): boolean => new Set(samples.map(({ root }) => valueAt(root, path))).size > 1;
-  return fitting.find(varies) ?? (new Set(fitting).size === 1 ? fitting[0] : undefined);
+  const isVarying = (path: string): boolean => varies(samples, ({ root }) => valueAt(root, path));
+  return fitting.find(isVarying) ?? (new Set(fitting).size === 1 ? fitting[0] : undefined);
 }
 
 /** Returns the path of the list with the most commands, or else of one that is named like a log. */
@@ -105,14 +116,7 @@ function logPathOf(samples: readonly SaveSample[], evidence: Evidence): string |
   return [...hits.keys()].find((path) => LOG.test(nameAt(path)));
 }
 
-function shapeOf(
-  samples: readonly SaveSample[],
-  evidence: Evidence,
-  term: string | undefined,
-  found: SampledEntries | undefined,
-): SaveShape | undefined {
-  const log = logShapeOf(samples, evidence, term, found);
-  if (term === undefined || (log === undefined && evidence.hasCommands)) return undefined;
+function shapeOf(samples: readonly SaveSample[], term: string, log: LogShape | undefined): SaveShape {
   const scalars = scalarPaths(samples);
   const named = scalars.find((path) => VOTE.test(nameAt(path)));
   const explained = [term, log?.place.path, log?.baseTerm];
@@ -122,93 +126,30 @@ function shapeOf(
   return { term, vote: named ?? (isExplained && !hasMore ? undefined : UNKNOWN), log };
 }
 
-/** The log's entries in the sampled saves, before their indices are known. */
-interface SampledEntries {
-  path: string;
-  lists: readonly List[];
-  entry: EntryShape;
-  placing: IndexMapper;
-  /** The number to add to an item's position to get its log index, in saves from before the first snapshot. */
-  add: number | undefined;
-}
-
-function entriesIn(samples: readonly SaveSample[], evidence: Evidence): SampledEntries | undefined {
+/** Finds the log's entries in the sampled saves, before their indices are known. */
+function entriesIn(samples: readonly SaveSample[], evidence: Evidence): IndexMapper | undefined {
   const path = logPathOf(samples, evidence);
   if (path === undefined) return undefined;
-  const lists = samples.flatMap(({ root }) => listOf(root, path) ?? []);
-  const entry = entryShapeOf(lists, evidence);
-  if (entry === undefined) return undefined;
-  const placing = new IndexMapper(samples, path, entry, evidence);
-  return { path, lists, entry, placing, add: placing.first() };
+  const entry = entryShapeOf(
+    samples.flatMap(({ root }) => listOf(root, path) ?? []),
+    evidence,
+  );
+  return entry && new IndexMapper(samples, path, entry, evidence);
 }
 
 function logShapeOf(
   samples: readonly SaveSample[],
-  evidence: Evidence,
   term: string | undefined,
-  found: SampledEntries | undefined,
+  found: IndexMapper,
 ): LogShape | undefined {
-  const place = found?.add === undefined ? undefined : found.placing.place(found.add);
-  if (found?.add === undefined || place === undefined) return undefined;
-  const { path, lists, entry, add } = found;
+  const place = found.place();
+  if (place === undefined) return undefined;
   const others = scalarPaths(samples).filter((each) => each !== term && !VOTE.test(nameAt(each)));
   const baseTerm =
     others.find((each) => BASE_TERM.test(each)) ??
-    others.find((each) => each !== place.path && isTermBefore(each, samples, path, place, evidence)) ??
+    others.find((each) => each !== place.path && found.isTermBefore(each, place)) ??
     namedLikeTerm(term, others);
-  const hasSentinel = place.changesNumbering
-    ? place.add === 0
-    : add === 0 && beginsWithSentinel(lists, evidence) && !dropsSentinel(samples, path, place, evidence);
-  return { path, entry, place, hasSentinel, baseTerm };
-}
-
-/**
- * Whether the number at `path` is the term of the entry just before the log, in every save where that term is known.
- */
-function isTermBefore(
-  path: string,
-  samples: readonly SaveSample[],
-  log: string,
-  place: IndexOffset,
-  evidence: Evidence,
-): boolean {
-  const matches = samples.flatMap(({ root }) => {
-    const list = listOf(root, log);
-    const first = list && (list.items[0]?.[0] ?? 0) + shiftIn(root, list, place);
-    return first === undefined || first < 2 ? [] : (evidence.hasTerm(first - 1, valueAt(root, path)) ?? []);
-  });
-  return matches.length > 0 && matches.every((isRight) => isRight);
-}
-
-/**
- * Whether the log starts with a dummy entry, for programs that store each entry at its log index. After a compaction, a
- * keyed log may start with the snapshot's last entry, which acts as the dummy, or with the entry after it.
- */
-function beginsWithSentinel(lists: readonly List[], { snapshots }: Evidence): boolean {
-  const firsts = lists.flatMap(({ isKeyed, items }) => (items.length === 0 ? [] : [{ isKeyed, first: items[0][0] }]));
-  const cut = snapshots.size === 0 ? [] : firsts.filter(({ isKeyed, first }) => isKeyed && first > 0);
-  if (cut.length > 0) return cut.filter(({ first }) => snapshots.has(first)).length >= MOST * cut.length;
-  return firsts.some(({ first }) => first === 0);
-}
-
-/**
- * Whether compacted logs start right after the snapshot, which means that the first compaction removed the dummy entry.
- */
-function dropsSentinel(
-  samples: readonly SaveSample[],
-  log: string,
-  place: IndexOffset,
-  { snapshots }: Evidence,
-): boolean {
-  const cut = samples.flatMap(({ root }) => {
-    const list = listOf(root, log);
-    const first = list === undefined || list.isKeyed ? 0 : shiftIn(root, list, place);
-    return first > 0 ? [{ first, isEmpty: list!.items.length === 0 }] : [];
-  });
-  // Skip ambiguous logs: if snapshots end at both `first` and `first - 1`, a non-empty log fits either layout.
-  const telling = cut.filter(({ first, isEmpty }) => isEmpty || !snapshots.has(first) || !snapshots.has(first - 1));
-  const after = telling.filter(({ first }) => snapshots.has(first - 1));
-  return after.length > 0 && after.length >= MOST * telling.length;
+  return { path: found.path, entry: found.entry, place, hasSentinel: found.hasSentinel(place), baseTerm };
 }
 
 /** Whether a layout is plausible: no entry has term 0, and no log is compacted before the first command. */
@@ -239,15 +180,16 @@ export class SavedStates {
   constructor(saves: readonly EventOf<"save">[], evidence: Evidence) {
     const samples = (this.samples = samplesOf(saves, evidence));
     const [term, found] = [termPathOf(samples), entriesIn(samples, evidence)];
-    const shape = shapeOf(samples, evidence, term, found);
-    const log = shape?.log;
+    const log = found && logShapeOf(samples, term, found);
+    const isFound = term !== undefined && (log !== undefined || !evidence.hasCommands);
     const rows = log === undefined ? [] : samples.flatMap(({ root }) => logIn(root, log) ?? []);
     const placed = rows.map(({ base, entries }) => ({ first: base + 1, entries }));
     const telling = log?.place.path === undefined ? placed.slice(0, EARLY) : placed;
-    this.shape = isSupported(telling, evidence) && isPossible(samples, log, evidence) ? shape : undefined;
+    if (isFound && isSupported(telling, evidence) && isPossible(samples, log, evidence))
+      this.shape = shapeOf(samples, term, log);
     const isUnread = this.shape === undefined && found !== undefined;
     this.isUnplaced = isUnread && term !== undefined;
-    this.misplaced = isUnread && found.add !== undefined ? found.placing.misplaced(found.add) : undefined;
+    this.misplaced = isUnread ? found.misplaced() : undefined;
   }
 
   /**
@@ -266,7 +208,7 @@ export class SavedStates {
     const paths = scalarPaths(roots);
     const isVote = (path: string): boolean => {
       const own = roots.filter(({ root, candidate }) => ids.nodeOf(valueAt(root, path)) === candidate);
-      return own.length >= MOST * roots.length && new Set(own.map(({ candidate }) => candidate)).size > 1;
+      return own.length >= MOST * roots.length && varies(own, ({ candidate }) => candidate);
     };
     // A server sometimes votes for others, so a field that always holds the saving server's ID isn't the vote.
     const isOwnName = (path: string): boolean =>

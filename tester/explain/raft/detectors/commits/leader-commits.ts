@@ -2,16 +2,15 @@
  * Checks that a leader commits only after a majority has acknowledged an entry from its own term (Raft §5.3, §5.4.2).
  * We observe a commit when the leader applies the entry.
  */
-import type { EventOf, NodeId } from "../../../../engine/trace/event";
-import { claimsIn, isBelieved, type Claim } from "../../claimed-match";
-import type { Observation } from "../../../diagnosis";
-import { endOf } from "../../message";
+import type { NodeId, EventOf } from "../../../../engine/trace/event";
+import { mayCarryMore, endOf } from "../../message";
 import { lastIndex, termOfEntry } from "../../saved-state";
+import type { World, Scene } from "../../world";
+import type { RaftFinding } from "../../rule";
+import type { Observation } from "../../../diagnosis";
 import type { Seen } from "../../seen";
-import type { Scene, World } from "../../world";
 import { Detector } from "../detector";
-import { Acknowledgements } from "./acknowledgements";
-import { proofOf } from "./commit-proof";
+import { Acknowledgements, claimsIn, isBelieved, type Claim } from "./acknowledgements";
 
 /** An applied entry that too few servers have acknowledged. */
 interface EarlyCommit {
@@ -153,4 +152,30 @@ export class LeaderCommits extends Detector {
       ? { text: `${reply} is for entries up to index ${sent}`, variant: "unfit-reply" }
       : { text: "" };
   }
+}
+
+/**
+ * Returns the extra proof needed to blame a leader for committing too early. If a majority may have stored the entry,
+ * the leader may have learned that from a message that we can't read, so the same event must also violate
+ * "committed-by-a-majority".
+ */
+function proofOf(world: World, leader: NodeId, index: number): Pick<RaftFinding, "provenBy"> {
+  const disk = world.server(leader).savedLog;
+  const term = disk && termOfEntry(disk, index);
+  const isStored = world.majority.isMadeBy(world.ids.filter((id) => id === leader || mayStore(world, id, index, term)));
+  return isStored ? { provenBy: "committed-by-a-majority" } : {};
+}
+
+/** Whether a server may have stored the entry. `term` is the term of the leader's entry, if it is known. */
+function mayStore(world: World, id: NodeId, index: number, term: number | undefined): boolean {
+  const disk = world.server(id).savedLog;
+  if (disk !== undefined) {
+    const own = termOfEntry(disk, index);
+    return lastIndex(disk) >= index && (own === undefined || term === undefined || own === term);
+  }
+  return [...world.calls.values()].some(({ send, delivery, request }) => {
+    if (send.to !== id || send.server >= world.servers || delivery === undefined) return false;
+    if (request?.kind === "append") return request.prevLogIndex + request.entries.length >= index;
+    return mayCarryMore(request);
+  });
 }

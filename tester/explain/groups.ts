@@ -1,0 +1,31 @@
+/** Splits a run into its groups of replicas, so that each can be diagnosed as if it ran alone. */
+import type { TraceEvent, EventOf } from "../engine/trace/event";
+import type { Broken } from "./diagnosis";
+import { GroupView, groupsIn } from "../engine/trace/groups";
+
+export interface GroupTrace {
+  view: GroupView;
+  events: TraceEvent[];
+  /** The number that each event has in the whole run. */
+  places: number[];
+}
+
+/** A run without groups is one group. Servers that run no replica are left out. */
+export function groupTracesIn(events: readonly TraceEvent[]): GroupTrace[] {
+  const run = events[0] as EventOf<"run">;
+  const all = { name: run.role, servers: [...Array(run.servers).keys()], isPlain: undefined };
+  const groups = groupsIn(run).length === 0 ? [all] : groupsIn(run);
+  return groups
+    .filter(({ isPlain }) => !isPlain)
+    .map((group) => {
+      const view = new GroupView(run, group);
+      return { view, ...view.traceIn(events) };
+    });
+}
+
+/** Translates a finding from one group's trace to the event numbers and server names of the whole run. */
+export function brokenInWhole(broken: Broken, { view, places }: GroupTrace): Broken {
+  const servers = broken.servers.map((id) => view.nodeOf(id));
+  const ranAt = broken.ranAt && { ranAt: broken.ranAt.map((n) => places[n]) };
+  return { ...broken, servers, n: places[broken.n], what: view.renamed(broken.what), ...ranAt };
+}
