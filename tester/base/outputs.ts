@@ -63,7 +63,7 @@ const TABLE = {
   "no-match-reporter.js": { entry: "tester/cli/own/no-match-reporter.ts", runner: "node", shippedIn: FOR_STUDENTS },
   "api.js": { entry: "tester/api.ts", runner: "node", shippedIn: FOR_STUDENTS },
   // raftlab/testing, for the students' own jest tests.
-  "testing.js": { entry: "tester/cli/own/testing.ts", runner: "node", shippedIn: FOR_STUDENTS },
+  "testing.js": { entry: "tester/cli/own/testing-entry.ts", runner: "node", shippedIn: FOR_STUDENTS },
   // raftlab/kit for scripts, and the library that implements its `run`, `checkHistory` and `gradeClass`.
   "kit.js": { entry: "tester/cli/library/kit-entry.ts", runner: "node", shippedIn: ["kit"] },
   "library.js": { entry: "tester/cli/library/library.ts", runner: "node", shippedIn: ["kit"] },

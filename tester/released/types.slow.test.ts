@@ -50,7 +50,7 @@ function expectToCompile(config: object) {
 
 const { compilerOptions } = JSON.parse(course3["tsconfig.json"]) as { compilerOptions: object };
 const AS_IN_A_COURSE = { compilerOptions: { ...compilerOptions, typeRoots: undefined } };
-/** Since 0.5, the built-in labs use ES2023. `raftlab/testing` imports them, and needs jest's types too. */
+/** Since 0.5, the built-in labs use ES2023. Tests with `raftlab/testing` need jest's types too. */
 const AS_IN_THE_KIT = {
   compilerOptions: { ...AS_IN_A_COURSE.compilerOptions, target: "ES2023", types: ["node", "jest"] },
 };

@@ -1,16 +1,11 @@
 /** Generates the types of raftlab/kit and raftlab/testing, for editors in a handout that lacks the tester's sources. */
 import { join, posix } from "node:path";
 import ts from "typescript";
-import { OUTPUTS } from "../../base/outputs";
 import { DECLARATIONS } from "../../submission/type-check/declarations";
 import type { Release } from "../course/release";
-import { readSource } from "../entries";
 import { closureOf, importsOf } from "../sources";
 
-const ENTRIES = ["tester/kit.ts", OUTPUTS["testing.js"].entry];
-
-/** Matches side-effect imports, which contribute no types and would pull in the course's labs. */
-const FOR_EFFECTS = new RegExp('^import ".*";\\n', "gm");
+const ENTRIES = ["tester/kit.ts", "tester/cli/own/testing.ts"];
 
 /**
  * With `noResolve`, the program has only the listed files, so no inferred type can reveal the course's labs or
@@ -33,16 +28,14 @@ function declarationOf(program: ts.Program, path: string): string {
   const texts: string[] = [];
   program.emit(program.getSourceFile(path), (_, text) => texts.push(text));
   if (texts.length !== 1) throw new Error(`TypeScript can't write the declarations of ${path}`);
-  return texts[0].replace(FOR_EFFECTS, "");
+  return texts[0];
 }
 
 /** Returns a `.d.ts` for each tester file that these types need, keyed by path. */
 export function declarationsOf({ root }: Release): Map<string, string> {
   // One file at a time would be faster, but would lose inferred types, such as those of a trace's events.
   const sources = [...closureOf(root, ENTRIES, undefined, "tester/")].map((file) => join(root, file));
-  const host = ts.createCompilerHost(OPTIONS);
-  host.readFile = (path) => readSource(root, join(path));
-  const program = ts.createProgram(sources, OPTIONS, host);
+  const program = ts.createProgram(sources, OPTIONS);
   const declarations = new Map<string, string>();
   const files = new Set(ENTRIES);
   // Files that are added to the set during the loop are visited too.

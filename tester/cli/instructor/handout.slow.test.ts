@@ -118,7 +118,7 @@ test("the handout excludes private files, the kit's own tests and instructor mat
   const tests = paths.filter((path) => path.endsWith(".test.ts"));
   expect(tests.filter((path) => !path.startsWith("labs/"))).toEqual(["my-tests/scenarios.test.ts"]);
   // submit-check and doctor need these files.
-  expect(paths.filter((path) => /^tester\/grade\/(?!intake\/)/.test(path)).sort()).toEqual([
+  expect(paths.filter((path) => /^tester\/grade\/(?!candidate\/)/.test(path)).sort()).toEqual([
     "tester/grade/execute/control.ts",
   ]);
   expect(paths.filter((path) => path.startsWith("tester/cli/instructor/"))).toEqual([]);

@@ -22,18 +22,8 @@ import { debuggable } from "../../run/debugger/in-process";
 import { compile } from "../../run/gate/compile";
 import { showProblem } from "../../submission/compiler/problem";
 import { checkImpl, starterFor } from "../submission";
-import { OneServer, type ServerSurroundings } from "./one-server";
-
-/** The options of `bootServer`. */
-export interface BootOptions extends Partial<ServerSurroundings> {
-  /**
-   * The lab part, which selects the kind of server: `3a` for key/value, `vr-1` for a VR replica. The default is the
-   * first part.
-   */
-  lab?: string;
-  /** The submission's folder. The default is `IMPL=` if it is set, and `starter` otherwise. */
-  impl?: string;
-}
+import { SteppedServer } from "./one-server";
+import type { BootOptions, OneServer } from "./testing";
 
 function wholeFrom(least: number): FieldRule {
   return optional({
@@ -71,7 +61,6 @@ async function programOf(folder: string, lab: string): Promise<LoadedProgram> {
   return new LoadedProgram(isDebugged ? debuggable(compiled.program, folder) : compiled.program);
 }
 
-/** Boots one server of your code. Its peers, disk and clock are fakes that your test controls. */
 export async function bootServer(options: BootOptions = {}): Promise<OneServer> {
   checkDefinition(OWNER, options, OPTIONS);
   const { lab = defaultLabs()[0], impl = expandTilde(process.env.IMPL || DEFAULT_IMPL) } = options;
@@ -83,7 +72,7 @@ export async function bootServer(options: BootOptions = {}): Promise<OneServer> 
   if (!programs.has(key)) programs.set(key, programOf(folder, lab));
   const group = labPart(lab).service?.interface.hasGroups ? (options.group ?? "G1") : undefined;
   const around = { servers, me, seed, disk, maxRaftState, peers, group };
-  const server = new OneServer(await programs.get(key)!, labPart(lab).role, folder, around);
+  const server = new SteppedServer(await programs.get(key)!, labPart(lab).role, folder, around);
   await server.restart();
   return server;
 }

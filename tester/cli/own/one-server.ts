@@ -9,57 +9,8 @@ import { EFFECT_COUNT_MAX } from "../../engine/realm/wire";
 import { Randomness } from "../../engine/sim/random";
 import type { Thrown } from "../../engine/trace/event";
 import { SteppedClock } from "./stepped-clock";
+import type { OneServer, Received, Saved, SentCall, ServerSurroundings } from "./testing";
 import { turnInJest } from "./turn-in-jest";
-
-/* oxlint-disable typescript/no-explicit-any -- only the student knows the types of the messages */
-
-/** An RPC that the server has sent to a peer. */
-export interface SentCall {
-  to: number;
-  /** The method's name, such as `Raft.requestVote`. */
-  method: string;
-  args: any;
-  atMs: number;
-  /** Delivers this reply to the server now. */
-  reply(value: unknown): Promise<void>;
-  /** Fails the call now, as if the reply were lost. A call that is neither answered nor lost times out after 7 s. */
-  lose(): Promise<void>;
-}
-
-/** A request that the server has received. The object is updated when the server replies. */
-export interface Received {
-  isAnswered: boolean;
-  reply: any;
-}
-
-/* oxlint-enable typescript/no-explicit-any */
-
-/** The contents of the server's disk. */
-export interface Saved {
-  state?: string | undefined;
-  snapshot?: string | undefined;
-}
-
-/** The server's environment. */
-export interface ServerSurroundings {
-  /** The size of the cluster. The default is 3. */
-  servers: number;
-  /** This server's number. The default is 0. */
-  me: number;
-  /** The seed of `Math.random` in the server. The default is 1. */
-  seed: number;
-  /** The disk's contents at the first boot. By default, the disk is empty. */
-  disk: Saved;
-  /** The `maxRaftState` of a key/value server. The default is -1. */
-  maxRaftState: number;
-  /** The name of the server's group, in a lab part that has groups. The default is `G1`. */
-  group?: string | undefined;
-  /**
-   * Simulates the peers. The return value is delivered as the reply 1 ms later. Returning undefined leaves the call
-   * pending.
-   */
-  peers: (call: SentCall) => unknown;
-}
 
 /** The timeout for a call that gets no reply, as documented in docs/students/interface.md. */
 const NO_REPLY_US = 7_000_000;
@@ -71,16 +22,9 @@ function jsonOf(value: unknown, what: string): string {
   return text;
 }
 
-/**
- * A server under test. Virtual time doesn't advance between method calls. If the server's code throws, the method
- * rejects with that error.
- */
-export class OneServer {
-  /** The calls that the server has made to its peers, in order. */
+export class SteppedServer implements OneServer {
   readonly sent: SentCall[] = [];
-  /** The messages that the server has passed to `applyCh`, in order. */
   readonly applied: ApplyMsg[] = [];
-  /** The lines that the server has printed. */
   readonly printed: string[] = [];
   private readonly saved = new Disk();
   private realm!: Mailbox;
@@ -93,7 +37,6 @@ export class OneServer {
   private readonly askers: ((reply: string) => void)[] = [];
   private isBusy = false;
 
-  /** @internal Use `bootServer`. */
   constructor(
     private readonly loaded: Bootable,
     private readonly role: string,
@@ -103,32 +46,24 @@ export class OneServer {
     Object.assign(this.saved, around.disk);
   }
 
-  /** The virtual time since the first boot. */
   get nowMs(): number {
     return this.clock.nowUs / 1_000;
   }
 
-  /** The current result of `getState`. */
   get state(): RaftState {
     return this.lastState;
   }
 
-  /** A copy of the data that the server saved last. */
   get disk(): Saved {
     return { state: this.saved.state, snapshot: this.saved.snapshot };
   }
 
-  /**
-   * Calls an RPC handler as a peer would. If the handler waits, time advances until it replies. Returns undefined after
-   * 7 s without a reply.
-   */
   readonly call = (async (method: string, args: unknown) => {
     const request = await this.receive(method, args);
     await this.clock.runUntil(this.clock.nowUs + NO_REPLY_US, () => request.isAnswered);
     return request.reply as unknown;
   }) as Peer["call"];
 
-  /** Delivers a request to the server without advancing time. */
   async receive(method: string, args: unknown): Promise<Received> {
     const request: Received = { isAnswered: false, reply: undefined };
     await this.ask(method, jsonOf(args, `The argument of ${method}`), (reply) =>
@@ -137,31 +72,26 @@ export class OneServer {
     return request;
   }
 
-  /** Advances virtual time by `ms`, or until `until` returns true. Timers fire when they are due. */
   async advance(ms: number, until = (): boolean => false): Promise<void> {
     if (!Number.isFinite(ms) || ms < 0) throw new Error(`advance needs a number of milliseconds, but got ${ms}.`);
     await this.clock.runUntil(this.clock.nowUs + Math.round(ms * 1_000), until);
   }
 
-  /** Calls `start` and returns its result. */
   async start(command: Json): Promise<StartResult> {
     this.checkIsReplica("start");
     await this.turn(["start", jsonOf(command, "A command")]);
     return this.lastStart;
   }
 
-  /** Calls `snapshot`, as the service above Raft does. */
   async snapshot(index: number, snapshot: string): Promise<void> {
     this.checkIsReplica("snapshot");
     await this.turn(["snapshot", index, snapshot]);
   }
 
-  /** Calls `kill`. */
   async kill(): Promise<void> {
     await this.turn(["kill"]);
   }
 
-  /** Crashes the server, and boots it again from its disk. Replies to its earlier calls no longer reach it. */
   async restart(): Promise<void> {
     const { servers, me, seed, maxRaftState } = this.around;
     this.loop.clearAll();

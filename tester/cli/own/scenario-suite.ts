@@ -22,7 +22,6 @@ function expectPass({ lab, name }: ListedScenario): void {
   if (status !== 0) fail(`${stdout}${stderr}`);
 }
 
-/** Defines a jest test for each of your scenarios. `my-tests/scenarios.test.ts` calls it. */
 export function testMyScenarios(): void {
   let scenarios: ListedScenario[];
   try {
