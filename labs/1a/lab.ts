@@ -1,7 +1,7 @@
 /** The definition of Lab 1A: its service, laws and tests. */
 import { lab, service } from "raftlab/kit";
-import { SINGLE_STORE_IN_GO } from "../shared/go/store";
 import { askedOnce, BEYOND } from "../shared/go-labs";
+import { SINGLE_STORE_IN_GO } from "../shared/go/store";
 import {
   clerksReportTheReply,
   formsOf,
@@ -10,7 +10,7 @@ import {
 } from "../shared/versioned/laws";
 import { oneOkPerVersion } from "../shared/versioned/one-ok";
 import { operationsEnd } from "../shared/versioned/progress";
-import { SINGLE_STORE } from "../shared/versioned/single-store";
+import { SINGLE_STORE } from "../shared/versioned/store";
 import oneClerk from "./scenarios/one-clerk";
 import anyKey from "./scenarios/any-key";
 import race from "./scenarios/race";

@@ -5,7 +5,7 @@ import { LOCK_OPERATIONS, oneHolder, onlyGetAndPut } from "../shared/lock/laws";
 import { formsOf, messagesKeepTheirForm } from "../shared/versioned/laws";
 import { oneOkPerVersion } from "../shared/versioned/one-ok";
 import { operationsEnd } from "../shared/versioned/progress";
-import { SINGLE_STORE } from "../shared/versioned/single-store";
+import { SINGLE_STORE } from "../shared/versioned/store";
 import basic from "./scenarios/basic";
 import nested from "./scenarios/nested";
 import oneClient from "./scenarios/one-client";

@@ -1,38 +1,31 @@
-import type { NodeId, ScenarioContext } from "raftlab/kit";
+import type { ScenarioContext } from "raftlab/kit";
+import { submitMany } from "./cluster-steps";
 import { smallAtRest, SNAPSHOT_EVERY, twoSnapshots } from "./compaction";
 
 /** How a server is removed from the cluster. */
 export type Absence = "disconnect" | "crash";
 
 /**
- * MIT's snapshot test. In each round, one server is down or disconnected while the others commit past a snapshot. In
- * every third round, that server is the leader. It must then catch up from the snapshot and the entries after it.
+ * MIT's snapshot test. In each of four rounds, one server is down or disconnected while the others commit past a
+ * snapshot. In the second round, that server is the leader. It must then catch up from the snapshot and the entries
+ * after it.
  */
-export async function catchingUp(stage: ScenarioContext, absence: Absence, rounds: number): Promise<void> {
+export async function catchingUp(stage: ScenarioContext, absence: Absence): Promise<void> {
   const { cluster, demands } = stage;
   await demands.agree("set p");
-  for (let round = 0; round < rounds; round++) {
+  for (let round = 0; round < 4; round++) {
     const leader = await demands.leader();
     const victim = round % 3 === 1 ? leader : cluster.dice.pick(cluster.except(leader));
-    leave(stage, victim, absence);
+    cluster[absence](victim);
     await demands.agree("set q");
     const sender = await demands.leader();
     const many = cluster.dice.int(SNAPSHOT_EVERY / 2, SNAPSHOT_EVERY + SNAPSHOT_EVERY / 2);
-    for (let i = 0; i < many; i++) await demands.tryAt(sender, cluster.command("set q"));
+    await submitMany(stage, sender, "set q", many);
     await demands.agree("set r");
-    await comeBack(stage, victim, absence);
+    if (absence === "crash") await cluster.restart(victim);
+    else cluster.reconnect(victim);
     await demands.agree("set s");
   }
   await twoSnapshots(stage);
   await smallAtRest(stage);
-}
-
-function leave({ cluster }: ScenarioContext, victim: NodeId, absence: Absence): void {
-  if (absence === "crash") cluster.crash(victim);
-  else cluster.disconnect(victim);
-}
-
-async function comeBack({ cluster }: ScenarioContext, victim: NodeId, absence: Absence): Promise<void> {
-  if (absence === "crash") await cluster.restart(victim);
-  else cluster.reconnect(victim);
 }

@@ -1,5 +1,6 @@
 /** Crashes, disconnections and leader changes while clients submit commands. */
 import { everyoneRestarts, reliable, type ScenarioContext } from "raftlab/kit";
+import { sleepBetween } from "./cluster-steps";
 
 const CLIENTS = 3;
 const ROUNDS = 10;
@@ -31,7 +32,7 @@ export async function churn(stage: ScenarioContext): Promise<void> {
       cluster.reconnect(back);
     }
     if (dice.chance(200_000)) cluster.crash(dice.pick(cluster.servers));
-    await cluster.sleep(dice.int(ROUND_MS / 2, (ROUND_MS * 3) / 2));
+    await sleepBetween(cluster, ROUND_MS / 2, (ROUND_MS * 3) / 2);
   }
   isOver = true;
   const committed = (await clients).flat();
@@ -55,7 +56,7 @@ async function client({ cluster, demands }: ScenarioContext, isOver: () => boole
       cluster.servers.some((id) => cluster.server(id).commands.get(index!) === JSON.stringify(command));
     if (index !== undefined && (await cluster.reach("a client sees its command committed", isThere, PATIENCE_MS)))
       committed.push({ index, command });
-    await cluster.sleep(cluster.dice.int(50, 250));
+    await sleepBetween(cluster, 50, 250);
   }
   return committed;
 }

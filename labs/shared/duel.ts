@@ -11,6 +11,8 @@ import {
   type Message,
   type NodeId,
 } from "raftlab/kit";
+import { highestTerm } from "./candidates";
+import { untilSeen } from "./cluster-steps";
 import { latestOfEachLink } from "./messages";
 
 /** Time for a candidate to raise its term: a few elections. */
@@ -93,7 +95,7 @@ export class Duel {
    * @param loser the second candidate; a random one by default
    */
   static async begin(cluster: Cluster, voter: NodeId, loser?: NodeId): Promise<Duel> {
-    const before = Math.max(...cluster.servers.map((id) => cluster.server(id).term));
+    const before = highestTerm(cluster);
     cluster.crash(voter);
     // A leader must restart before it can be a candidate.
     for (const id of cluster.servers) if (cluster.server(id).isLeader) cluster.crash(id);
@@ -152,7 +154,7 @@ export class Duel {
     duel.answersFromUs = cluster.nowUs;
     cluster.resume(last);
     cluster.release(unheard, (caught) => latestOfEachLink(caught).filter(({ to }) => to === last));
-    await cluster.reach("a candidate replies to the old leader", () => answers.seen.length > 0, SAVED_MS);
+    await untilSeen(cluster, "a candidate replies to the old leader", answers, SAVED_MS);
     await cluster.sleep(ARRIVAL_MS);
     cluster.pause(last);
     if (then === "restarts") cluster.crashWithin(voter, firstOf(betweenSaves, afterSave));

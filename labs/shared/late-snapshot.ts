@@ -11,10 +11,11 @@ import {
   type ScenarioContext,
   type Selector,
 } from "raftlab/kit";
+import { drawRoles, healAndAgree, makeCommands, pickFollower, submit, untilApplied, untilHeld } from "./cluster-steps";
 import { BEYOND_A_TAIL, fill, pieces, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, snapshots, upToASnapshot } from "./compaction";
-import { carriesOneOf, ANNOUNCED_WITHIN_MS } from "./messages";
-import { Sleeper } from "./sleeper";
 import { snapshotOfAppliedEntries, snapshotOfStoredEntries } from "./goals/snapshots-in-flight";
+import { ANNOUNCED_WITHIN_MS, carriesOneOf } from "./messages";
+import { Sleeper } from "./sleeper";
 
 /** Time to commit a command on healthy links: two slow heartbeats, with some slack. */
 const COMMIT_WITHIN_MS = 1_500;
@@ -49,12 +50,11 @@ async function sendLate(stage: ScenarioContext, covered: Knowledge, count: numbe
   let last = await demands.agree("set s");
   while (last % SNAPSHOT_EVERY < SNAPSHOT_EVERY - 3) last = await demands.agree("set s");
   const within = count * SNAPSHOT_EVERY - (last % SNAPSHOT_EVERY);
-  const leader = await demands.leader();
-  const [late, other] = cluster.dice.shuffle(cluster.except(leader));
+  const [leader, late, other] = await drawRoles(stage);
 
   // Submit commands up to the index of a snapshot, and two beyond it. Hold all of them on their way to `late`, and the
   // last two on their way to `other`.
-  const commands = Array.from({ length: within + 2 }, () => cluster.command("set t"));
+  const commands = makeCommands(cluster, "set t", within + 2);
   const toLate = { from: leader, to: late, part: "request" } as const;
   const entries = cluster.hold({ ...toLate, where: carriesOneOf(commands) });
   const after = cluster.hold({ ...toLate, to: other, where: carriesOneOf(commands.slice(within)) });
@@ -68,7 +68,7 @@ async function sendLate(stage: ScenarioContext, covered: Knowledge, count: numbe
   await cluster.sleep(SENT_WITHIN_MS);
   const startedUs = cluster.nowUs;
   cluster.release(answers);
-  await cluster.reach("a snapshot is held behind entries", () => snapshot.caught.length > 0, COMMIT_WITHIN_MS);
+  await untilHeld(cluster, "a snapshot is held behind entries", snapshot, COMMIT_WITHIN_MS);
   await cluster.sleep(covered === "committed" ? ANNOUNCED_WITHIN_MS : SNAPSHOT_TAKEN_MS);
   cluster.disconnect(other);
   cluster.release(after);
@@ -81,17 +81,12 @@ async function sendLate(stage: ScenarioContext, covered: Knowledge, count: numbe
   // Keep the leader from repairing the follower's log afterward.
   const { nowUs } = cluster;
   const repairs = cluster.hold({ ...toLate, where: ({ sentAtUs }) => sentAtUs > nowUs });
-  await cluster.reach(
-    "the late server acknowledges the entries",
-    () => cluster.server(leader).applied >= last + commands.length,
-    SAVED_MS,
-  );
+  await untilApplied(cluster, "the late server acknowledges the entries", leader, last + commands.length, SAVED_MS);
   cluster.disconnect(leader);
   cluster.release(repairs);
   cluster.reconnect(other);
   await demands.agree("set u");
-  cluster.heal();
-  await demands.agree("set v");
+  await healAndAgree(stage, "set v");
 }
 
 /**
@@ -103,9 +98,8 @@ async function sendLate(stage: ScenarioContext, covered: Knowledge, count: numbe
 async function lostEntriesArrive(stage: ScenarioContext, covered: Knowledge, extra: number): Promise<void> {
   const { cluster, demands } = stage;
   const last = await upToASnapshot(stage);
-  const leader = await demands.leader();
-  const [late, other] = cluster.dice.shuffle(cluster.except(leader));
-  const commands = Array.from({ length: extra + 4 }, () => cluster.command("set t"));
+  const [leader, late, other] = await drawRoles(stage);
+  const commands = makeCommands(cluster, "set t", extra + 4);
   const toLate = { from: leader, to: late, part: "request" } as const;
   const entries = { ...toLate, where: carriesOneOf(commands) };
   const sent = cluster.capture(toLate);
@@ -157,17 +151,12 @@ async function overtake(stage: ScenarioContext, extra: number): Promise<boolean>
   const { cluster, demands } = stage;
   const last = await fill(stage, SNAPSHOT_EVERY + 1);
   await cluster.sleep(SNAPSHOT_TAKEN_MS);
-  const leader = await demands.leader();
-  const late = cluster.dice.pick(cluster.except(leader));
-  const commands = Array.from({ length: extra + cluster.dice.int(3, 5) }, () => cluster.command("set w"));
+  const [leader, late] = await pickFollower(stage);
+  const commands = makeCommands(cluster, "set w", extra + cluster.dice.int(3, 5));
   const end = last + commands.length;
   const sleeper = new Sleeper(stage, leader, late, commands);
   for (const command of commands) await demands.tryAt(leader, command);
-  await cluster.reach(
-    "the leader commits without the paused server",
-    () => cluster.server(leader).applied >= end,
-    COMMIT_WITHIN_MS,
-  );
+  await untilApplied(cluster, "the leader commits without the paused server", leader, end, COMMIT_WITHIN_MS);
   await sleeper.refuseHeartbeats();
   await cluster.sleep(ANNOUNCED_WITHIN_MS);
   // A leader may back up only one entry per rejection, which is too slow if the server missed many. In that case,
@@ -197,9 +186,8 @@ export async function snapshotBehindEntries(stage: ScenarioContext): Promise<voi
 async function sendBehind(stage: ScenarioContext, extra: number): Promise<boolean> {
   const { cluster, demands } = stage;
   const last = await fill(stage, 1);
-  const leader = await demands.leader();
-  const [late, other] = cluster.dice.shuffle(cluster.except(leader));
-  const commands = Array.from({ length: extra + 4 }, () => cluster.command("set t"));
+  const [leader, late, other] = await drawRoles(stage);
+  const commands = makeCommands(cluster, "set t", extra + 4);
   // Submits commands, and waits for the leader to send them. The wait is short, because a leader that gets no replies
   // may step down.
   const start = async (some: readonly string[], to: NodeId): Promise<void> => {
@@ -221,25 +209,22 @@ async function sendBehind(stage: ScenarioContext, extra: number): Promise<boolea
   await start(commands.slice(-2), late);
   await sleeper.refuseHeartbeats();
   cluster.release(answers);
-  await cluster.reach(
-    "the first two entries are committed",
-    () => cluster.server(leader).applied >= last + extra + 2,
-    ANNOUNCED_WITHIN_MS,
-  );
+  await untilApplied(cluster, "the first two entries are committed", leader, last + extra + 2, ANNOUNCED_WITHIN_MS);
   await cluster.snapshot(leader);
   const isSent = await sleeper.untilSnapshot();
   await cluster.sleep(ARRIVAL_MS);
   cluster.resume(late);
-  await cluster.reach(
+  await untilApplied(
+    cluster,
     "the paused server acknowledges the last two entries",
-    () => cluster.server(leader).applied >= last + extra + 4,
+    leader,
+    last + extra + 4,
     ANNOUNCED_WITHIN_MS,
   );
   cluster.disconnect(leader);
   cluster.resume(other);
   await demands.agree("set u");
-  cluster.heal();
-  await demands.agree("set v");
+  await healAndAgree(stage, "set v");
   return isSent;
 }
 
@@ -250,7 +235,7 @@ async function sendBehind(stage: ScenarioContext, extra: number): Promise<boolea
  * @param waitMs how long to wait for the leader to send the next snapshot, which is then lost
  */
 export async function lateAnswer(stage: ScenarioContext, leader: NodeId, absent: NodeId, waitMs = 0): Promise<void> {
-  const { cluster, demands } = stage;
+  const { cluster } = stage;
   cluster.reconnect(absent);
   // A program may deliver the snapshot to its service before it saves it, or only after it has replied.
   const server = cluster.server(absent);
@@ -266,7 +251,7 @@ export async function lateAnswer(stage: ScenarioContext, leader: NodeId, absent:
   // Pause the server once it has replied, so that it doesn't start an election.
   await cluster.waitUpTo(SAVED_MS, () => answers.caught.length > 0 && isInstalled());
   cluster.pause(absent);
-  const taken = await demands.tryAt(leader, cluster.command("set x"));
+  const taken = await submit(stage, leader, "set x");
   await committed(cluster, leader, taken, ANNOUNCED_WITHIN_MS);
   await cluster.snapshot(leader);
   const sent = cluster.capture(pieces(stage, leader, absent));

@@ -1,6 +1,6 @@
 /** Checks the latency of a client's sequential operations. */
 import { reliable, type ScenarioContext } from "raftlab/kit";
-import { anotherServes } from "./change-of-leader";
+import { anotherServes } from "./cluster-steps";
 
 /**
  * The limit on the average latency. An operation should wait for a round trip to a majority, not for a heartbeat. The

@@ -1,4 +1,5 @@
 import { ARRIVAL_MS, SETTLE_MS, type NodeId, type ScenarioContext } from "raftlab/kit";
+import { makeCommands } from "./cluster-steps";
 import { carriesOneOf } from "./messages";
 
 /**
@@ -11,7 +12,7 @@ export async function propose(
   peers: readonly NodeId[],
   count = 1,
 ): Promise<void> {
-  const commands = Array.from({ length: count }, () => cluster.command("set b"));
+  const commands = makeCommands(cluster, "set b", count);
   const sent = cluster.capture({ from: leader, to: peers, where: carriesOneOf(commands.slice(-1)) });
   for (const command of commands) await demands.tryAt(leader, command);
   await cluster.reach(

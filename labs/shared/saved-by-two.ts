@@ -1,5 +1,6 @@
 /** Steps in which two of three servers commit entries, and one of the two crashes immediately. */
 import { ARRIVAL_MS, SAVED_MS, type CrashPlan, type NodeId, type ScenarioContext, type Started } from "raftlab/kit";
+import { disconnectLeader, healAndAgree, makeCommands, reboot, submitMany, untilHeld } from "./cluster-steps";
 
 /** Time for the leader's next heartbeat, even in a slow program. */
 export const HEARTBEAT_WITHIN_MS = 1_200;
@@ -40,12 +41,13 @@ export interface Entries {
  * @param meanwhile runs after the commands are submitted, and before they are committed
  */
 export async function savedByTwo(
-  { cluster, demands }: ScenarioContext,
+  stage: ScenarioContext,
   { leader, holder, absent }: Roles,
   { commands: count, comesBack }: Entries,
   meanwhile?: (commands: readonly string[]) => Promise<void>,
 ): Promise<void> {
-  const commands = Array.from({ length: count }, () => cluster.command("set p"));
+  const { cluster, demands } = stage;
+  const commands = makeCommands(cluster, "set p", count);
   const taken: (Started | undefined)[] = [];
   for (const command of commands) taken.push(await demands.tryAt(leader, command));
   await meanwhile?.(commands);
@@ -62,8 +64,7 @@ export async function savedByTwo(
   cluster.reconnect(absent);
   await demands.agree("set q");
   if (committed) for (const [i, command] of commands.entries()) demands.holds(taken[i]!.index, command);
-  cluster.heal();
-  await demands.agree("set r");
+  await healAndAgree(stage, "set r");
 }
 
 /**
@@ -72,10 +73,10 @@ export async function savedByTwo(
  *
  * @param missed the number of entries that the other two commit meanwhile
  */
-export async function withAnOldTail({ cluster, demands }: ScenarioContext, length: number, missed = 1): Promise<Roles> {
-  const holder = await demands.leader();
-  cluster.disconnect(holder);
-  for (let i = 0; i < length; i++) await demands.tryAt(holder, cluster.command("set s"));
+export async function withAnOldTail(stage: ScenarioContext, length: number, missed = 1): Promise<Roles> {
+  const { cluster, demands } = stage;
+  const holder = await disconnectLeader(stage);
+  await submitMany(stage, holder, "set s", length);
   for (let i = 0; i < missed; i++) await demands.agree(REPLACING);
   const leader = await demands.leader();
   const absent = cluster.except(leader, holder)[0]!;
@@ -93,12 +94,11 @@ export async function replacedOnDisk(stage: ScenarioContext, justBefore: (holder
   const { holder } = await withAnOldTail(stage, 1);
   const entry = cluster.hold({ to: holder, where: ({ text }) => text.includes(REPLACING) });
   cluster.heal();
-  await cluster.reach("the replacement entry is held", () => entry.caught.length > 0, HEARTBEAT_WITHIN_MS);
+  await untilHeld(cluster, "the replacement entry is held", entry, HEARTBEAT_WITHIN_MS);
   await justBefore(holder);
   cluster.release(entry);
   await cluster.sleep(SAVED_MS);
   cluster.callOffCrashes();
-  cluster.crash(holder);
-  await cluster.restart(holder);
+  await reboot(cluster, holder);
   await demands.agree("set r");
 }

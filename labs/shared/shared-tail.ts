@@ -1,4 +1,5 @@
 import { LEADER_WITHIN_MS, type NodeId, type ScenarioContext } from "raftlab/kit";
+import { drawRoles, reboot, submitMany } from "./cluster-steps";
 
 /** Five servers: two share entries that the others don't have, and the other three have a leader in a later term. */
 export interface SharedTail {
@@ -16,16 +17,15 @@ const HEARTBEAT_MS = 250;
  * Gives the leader and one follower `count` entries that can't be committed, while the others elect a new leader. The
  * follower restarts a few times, but must still count as only one replica. This step checks nothing itself.
  */
-export async function shareTail({ cluster, demands }: ScenarioContext, count: number): Promise<SharedTail> {
-  const former = await demands.leader();
-  const [companion, ...others] = cluster.dice.shuffle(cluster.except(former)) as [NodeId, ...NodeId[]];
+export async function shareTail(stage: ScenarioContext, count: number): Promise<SharedTail> {
+  const { cluster } = stage;
+  const [former, companion, ...others] = await drawRoles(stage);
   cluster.partition([former, companion], others);
-  for (let i = 0; i < count; i++) await demands.tryAt(former, cluster.command("set t"));
+  await submitMany(stage, former, "set t", count);
   const { term } = cluster.server(former);
   for (let restarts = 0; restarts < 3; restarts++) {
     await cluster.sleep(HEARTBEAT_MS);
-    cluster.crash(companion);
-    await cluster.restart(companion);
+    await reboot(cluster, companion);
   }
   await cluster.sleep(HEARTBEAT_MS);
   const leads = (id: NodeId): boolean => cluster.server(id).isLeader && cluster.server(id).term > term;

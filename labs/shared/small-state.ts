@@ -1,5 +1,5 @@
 /** Steps for the tests of a service that takes its own snapshots. */
-import { SETTLE_MS, type Clerk, type NodeId, type ScenarioContext } from "raftlab/kit";
+import { SETTLE_MS, type Clerk, type Cluster, type NodeId, type ScenarioContext } from "raftlab/kit";
 
 /** The `maxRaftState` in the tests with snapshots, in bytes. */
 export const MAX_RAFT_STATE = 1_000;
@@ -45,12 +45,17 @@ export async function appendUntilSnapshot(
   servers: readonly NodeId[],
   apartMs = 0,
 ): Promise<void> {
-  const before = servers.map((id) => cluster.server(id).disk.snapshot);
-  const isCovered = (): boolean => servers.every((id, i) => cluster.server(id).disk.snapshot !== before[i]);
+  const isCovered = watchSnapshots(cluster, servers);
   for (let i = 0; i < APPENDS_AT_MOST && !isCovered(); i++) {
     await clients.append(clerk, cluster.dice.pick(["x", "y"]), `(${cluster.command("item")})`);
     if (apartMs > 0) await cluster.sleep(apartMs);
   }
   // Some services check the size of their log only from time to time.
   await cluster.reach("the appends trigger a new snapshot", isCovered, SETTLE_MS);
+}
+
+/** Returns a function that tells whether each of these servers has saved a new snapshot since this call. */
+export function watchSnapshots(cluster: Cluster, servers: readonly NodeId[]): () => boolean {
+  const before = servers.map((id) => cluster.server(id).disk.snapshot);
+  return () => servers.every((id, i) => cluster.server(id).disk.snapshot !== before[i]);
 }

@@ -1,5 +1,5 @@
 import { goal, reliable, scenario, SETTLE_MS, type Hold, type NodeId, type ScenarioContext } from "raftlab/kit";
-import { anotherLeaderCommits } from "./change-of-leader";
+import { anotherLeaderCommits, disconnectFollower, untilHeld } from "./cluster-steps";
 import { burst, smallAtRest, SNAPSHOT_EVERY, snapshotsTo, twoSnapshots } from "./compaction";
 import { releasedMessages } from "./goals/history";
 
@@ -33,8 +33,7 @@ export default scenario(
     const aFewEntries = (): Promise<unknown> => burst(stage, 2);
     for (const goOn of [aFewEntries, twoSnapshots, anotherLeaderCommits]) {
       await demands.agree("set u");
-      const absent = cluster.dice.pick(cluster.except(await demands.leader()));
-      cluster.disconnect(absent);
+      const [, absent] = await disconnectFollower(stage);
       await twoSnapshots(stage);
       const stale = await holdFirstSnapshot(stage, absent);
       // The server may never catch up here, because some programs wait for the held reply instead of asking for a
@@ -56,7 +55,7 @@ async function holdFirstSnapshot(stage: ScenarioContext, absent: NodeId): Promis
   const { cluster } = stage;
   const hold = cluster.hold(snapshotsTo(stage, absent));
   cluster.reconnect(absent);
-  await cluster.reach("a snapshot is held", () => hold.caught.length > 0, SETTLE_MS);
+  await untilHeld(cluster, "a snapshot is held", hold, SETTLE_MS);
   hold.close();
   return hold;
 }

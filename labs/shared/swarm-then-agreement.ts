@@ -1,5 +1,5 @@
 import { swarm, type ScenarioContext } from "raftlab/kit";
-import { anotherLeaderCommits } from "./change-of-leader";
+import { anotherLeaderCommits, healAndAgree } from "./cluster-steps";
 
 /** The number of random faults before a majority is healed. */
 const STEPS = 30;
@@ -12,7 +12,6 @@ export async function swarmThenAgreement(stage: ScenarioContext, faults: { crash
   const { cluster, demands } = stage;
   await swarm(cluster, { steps: STEPS, commands: true, ...faults });
   await demands.agree("set x");
-  cluster.heal();
-  await demands.agree("set p");
+  await healAndAgree(stage, "set p");
   await anotherLeaderCommits(stage);
 }

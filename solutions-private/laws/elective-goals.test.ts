@@ -2,9 +2,9 @@
  * Tests that the goals of Labs 1, 4 and 5 are false without their situations. The bank's designs show that they can be
  * reached.
  */
-import { waitsForStore } from "../../labs/shared/goals/controllers";
+import { waitsForStore } from "../../labs/shared/sharded/goals-of-controllers";
 import { leaderIsReelected } from "../../labs/shared/goals/service-leaders";
-import { hasKnownSteps, waitsForGroup } from "../../labs/shared/goals/shard-moves";
+import { hasKnownSteps, waitsForGroup } from "../../labs/shared/sharded/goals-of-moves";
 import { retryMeetsNewOwner, rivalWritesFirst } from "../../labs/shared/goals/versioned-puts";
 import { METHODS, VERBS, type Verb } from "../../labs/shared/sharded/moves";
 import { electiveLabs, scenariosOf } from "../../tester/course/registry";

@@ -1,6 +1,6 @@
 import { scenario, unreliable } from "raftlab/kit";
 import { rivalWritesFirst } from "../../shared/goals/versioned-puts";
-import { overwriteBeforeRetry } from "../../shared/versioned/lost-reply";
+import { overwriteBeforeRetry } from "../../shared/versioned/held-put";
 import { readBack, withTraffic } from "../../shared/versioned/traffic";
 
 /** Clerks race for two keys while requests and replies are lost. */
@@ -15,8 +15,10 @@ export default scenario(
     faults: ["lose", "delay", "disconnect"],
   },
   async (stage) => {
-    const [clerk, keys] = await withTraffic(stage, { clerks: 5, rounds: 12, keys: 2, thinkMs: 20 }, (clerks) =>
-      overwriteBeforeRetry(stage.cluster, clerks),
+    const [clerk, keys] = await withTraffic(
+      stage,
+      { clerks: 5, rounds: 12, keys: 2, thinkMs: 20 },
+      overwriteBeforeRetry,
     );
     await readBack(stage, clerk, keys);
   },

@@ -1,6 +1,7 @@
 /** The duel of candidates, in both of its versions. */
 import { ELECTION_GRACE_MS, reliable, scenario, type Cluster } from "raftlab/kit";
 import { askAtOnce, askersIn, knownLeader } from "../../shared/candidates";
+import { releaseShuffled, sleepBetween } from "../../shared/cluster-steps";
 import { askedByTwo } from "../../shared/goals/elections";
 
 const TITLE = "dueling candidates";
@@ -41,7 +42,7 @@ async function askInRandomOrder(cluster: Cluster): Promise<void> {
       () => askersIn(hold).length >= wanted,
       ELECTION_GRACE_MS,
     );
-    cluster.release(hold, (caught) => cluster.dice.shuffle(caught));
-    await cluster.sleep(cluster.dice.int(0, 20));
+    releaseShuffled(cluster, hold);
+    await sleepBetween(cluster, 0, 20);
   }
 }

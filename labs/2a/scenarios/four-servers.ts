@@ -1,5 +1,5 @@
 import { ELECTION_GRACE_MS, reliable, scenario } from "raftlab/kit";
-import { anotherLeads } from "../../shared/change-of-leader";
+import { anotherLeads } from "../../shared/cluster-steps";
 
 /**
  * Splits four servers into two pairs. Half of a cluster isn't a majority, so neither pair may elect a new leader (Raft

@@ -1,5 +1,5 @@
 import { reliable, scenario, SETTLE_MS } from "raftlab/kit";
-import { anotherLeads } from "../../shared/change-of-leader";
+import { anotherLeads } from "../../shared/cluster-steps";
 import { quietSeconds } from "../../shared/message-rates";
 
 /**

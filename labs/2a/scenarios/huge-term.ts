@@ -1,8 +1,7 @@
 import { ELECTION_GRACE_MS, reliable, SAVED_MS, scenario, SETTLE_MS, type ScenarioContext } from "raftlab/kit";
-import { knownLeader } from "../../shared/candidates";
-import { anotherLeads } from "../../shared/change-of-leader";
+import { knownLeader, nextCandidate } from "../../shared/candidates";
+import { anotherLeads, disconnectFollower } from "../../shared/cluster-steps";
 import { higherTermReturns } from "../../shared/goals/elections";
-import { nextCandidate } from "../../shared/held-vote";
 
 /** How far the absent server's term may rise, and how long it has for that. With PreVote, it doesn't rise at all. */
 const AWAY = { terms: 12, ms: 7_000 };
@@ -24,9 +23,7 @@ export default scenario(
   },
   async (stage) => {
     const { cluster, demands } = stage;
-    const leader = await demands.leader();
-    const absent = cluster.dice.pick(cluster.except(leader));
-    cluster.disconnect(absent);
+    const [leader, absent] = await disconnectFollower(stage);
     const { term } = cluster.server(leader);
     await cluster.waitUpTo(AWAY.ms, () => cluster.server(absent).term >= term + AWAY.terms);
     cluster.reconnect(absent);

@@ -10,8 +10,8 @@ import {
   type NodeId,
   type ScenarioContext,
 } from "raftlab/kit";
+import { nextCandidate } from "../../shared/candidates";
 import { askedInLaterTerm, leaderIsAsked } from "../../shared/goals/elections";
-import { nextCandidate } from "../../shared/held-vote";
 
 /** Time for a candidate to count the votes that it has received and become leader. */
 const COUNTED_MS = 5;

@@ -1,6 +1,6 @@
 import { ELECTION_GRACE_MS, LEADER_WITHIN_MS, reliable, SAVED_MS, scenario } from "raftlab/kit";
 import { askersIn, holdCandidates } from "../../shared/candidates";
-import { anotherLeads } from "../../shared/change-of-leader";
+import { anotherLeads } from "../../shared/cluster-steps";
 import { loserHearsWinner } from "../../shared/goals/elections";
 
 /**

@@ -1,4 +1,5 @@
-import { reliable, scenario, SETTLE_MS, unreliable } from "raftlab/kit";
+import { scenario, unreliable } from "raftlab/kit";
+import { replaceLeaders } from "../../shared/cluster-steps";
 
 /** The network loses 10% of all messages and delays the rest. Elections take longer, but must still succeed. */
 export default scenario(
@@ -11,16 +12,5 @@ export default scenario(
     network: unreliable,
     faults: ["disconnect", "lose", "delay"],
   },
-  async ({ cluster, demands }) => {
-    for (let round = 0; round < 3; round++) {
-      const leader = await demands.leader();
-      cluster.disconnect(leader);
-      await demands.leader();
-      cluster.reconnect(leader);
-      await cluster.sleep(cluster.dice.int(0, 1_000));
-    }
-    cluster.become(reliable);
-    await cluster.sleep(SETTLE_MS);
-    await demands.calm(SETTLE_MS);
-  },
+  (stage) => replaceLeaders(stage, { rounds: 3, restsUpToMs: 1_000 }),
 );

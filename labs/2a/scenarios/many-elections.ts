@@ -1,5 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
-import { anotherLeads } from "../../shared/change-of-leader";
+import { anotherLeads } from "../../shared/cluster-steps";
 
 /** Repeatedly disconnects three of seven servers. The other four must have a leader each time (Raft §5.2). */
 export default scenario(

@@ -10,10 +10,9 @@ import {
   type NodeId,
   type ScenarioContext,
 } from "raftlab/kit";
-import { knownLeader } from "../../shared/candidates";
-import { anotherLeads } from "../../shared/change-of-leader";
+import { knownLeader, nextCandidate } from "../../shared/candidates";
+import { anotherLeads, splitOff } from "../../shared/cluster-steps";
 import { oldMajorityArrives } from "../../shared/goals/elections";
-import { nextCandidate } from "../../shared/held-vote";
 
 /** Long enough for a candidate to resend its request, but shorter than most election timeouts. */
 const SLOW_VOTE_MS = 200;
@@ -77,7 +76,7 @@ async function oneSlowVoter(stage: ScenarioContext): Promise<void> {
   const leader = await knownLeader(stage);
   const candidate = await nextCandidate(cluster, leader);
   const voter = cluster.dice.pick(cluster.except(leader, candidate));
-  cluster.partition([candidate, voter], cluster.except(candidate, voter));
+  splitOff(cluster, candidate, voter);
   const votes = cluster.hold({ from: voter, to: candidate });
   const { term } = cluster.server(candidate);
   await cluster.sleep(SAVED_MS);

@@ -1,5 +1,5 @@
 import { ELECTION_GRACE_MS, reliable, scenario, SETTLE_MS } from "raftlab/kit";
-import { anotherLeads } from "../../shared/change-of-leader";
+import { anotherLeads, sleepBetween } from "../../shared/cluster-steps";
 
 /**
  * Some links work in only one direction. First the leader receives nothing, and then random links fail. No leader is
@@ -27,7 +27,7 @@ export default scenario(
     for (let round = 0; round < 12; round++) {
       const [from, to] = cluster.dice.sample(cluster.servers, 2);
       cluster.cut(from, to);
-      await cluster.sleep(cluster.dice.int(50, 300));
+      await sleepBetween(cluster, 50, 300);
       if (cluster.dice.chance(400_000)) cluster.mend(from, to);
     }
     cluster.heal();

@@ -10,6 +10,7 @@ import {
   type ScenarioContext,
 } from "raftlab/kit";
 import { askersIn, holdCandidates } from "../../shared/candidates";
+import { sleepBetween, splitOff } from "../../shared/cluster-steps";
 import { winsTooLate } from "../../shared/goals/elections";
 import { oldRequestOfNewLeader, resumesReplaced } from "../../shared/goals/former-leaders";
 import { ANNOUNCED_WITHIN_MS } from "../../shared/messages";
@@ -45,7 +46,7 @@ export default scenario(
       LEADER_WITHIN_MS,
     );
     await Promise.all([demands.leader(), votes.then(() => cluster.release(late))]);
-    await cluster.sleep(cluster.dice.int(0, 1_000));
+    await sleepBetween(cluster, 0, 1_000);
     cluster.resume(leader);
     await demands.calm(ELECTION_GRACE_MS);
     if (await elect(cluster, leader)) await cluster.deliverAgain(heartbeats, { thenWaitMs: 1 });
@@ -75,14 +76,14 @@ async function pausedCandidate({ cluster, demands }: ScenarioContext): Promise<v
  */
 async function onlyFormerLeaders({ cluster, demands }: ScenarioContext): Promise<void> {
   const first = await demands.leader();
-  cluster.partition([first], cluster.except(first));
+  splitOff(cluster, first);
   const second = await demands.leader();
   const [third] = cluster.except(first, second);
   const requests = cluster.hold({ from: third, where: isUnsolicited });
   cluster.partition([first], [second], [third]);
   await untilRequestFrom(cluster, third);
   for (const leader of [first, second]) {
-    cluster.partition([leader, third], cluster.except(leader, third));
+    splitOff(cluster, leader, third);
     await cluster.waitUpTo(ANNOUNCED_WITHIN_MS, () => !cluster.server(leader).isLeader);
   }
   cluster.partition([first, second], [third]);

@@ -1,5 +1,5 @@
 import { reliable, scenario, SETTLE_MS, swarm, SWARM_FAULTS } from "raftlab/kit";
-import { anotherLeads } from "../../shared/change-of-leader";
+import { anotherLeads } from "../../shared/cluster-steps";
 
 /**
  * Injects random faults. Each run picks the fault types and their rates. Then a majority is healed, and must elect a

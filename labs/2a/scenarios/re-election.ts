@@ -1,4 +1,5 @@
 import { ELECTION_GRACE_MS, reliable, scenario } from "raftlab/kit";
+import { disconnectLeader } from "../../shared/cluster-steps";
 
 /**
  * The cluster elects a new leader when the old one is disconnected. The old leader steps down when it returns. Without
@@ -16,9 +17,9 @@ export default scenario(
     classic: true,
     faults: ["disconnect"],
   },
-  async ({ cluster, demands }) => {
-    const first = await demands.leader();
-    cluster.disconnect(first);
+  async (stage) => {
+    const { cluster, demands } = stage;
+    const first = await disconnectLeader(stage);
     const second = await demands.leader();
 
     cluster.reconnect(first);

@@ -1,4 +1,5 @@
-import { duplicating, reliable, reordering, scenario, SETTLE_MS } from "raftlab/kit";
+import { duplicating, reordering, scenario } from "raftlab/kit";
+import { replaceLeaders } from "../../shared/cluster-steps";
 
 /** Requests arrive twice and out of order. A duplicate must have no effect (Raft §5.5: RPCs are idempotent). */
 export default scenario(
@@ -12,16 +13,5 @@ export default scenario(
     network: { ...duplicating, longPpm: reordering.longPpm, longUs: reordering.longUs },
     faults: ["disconnect", "duplicate", "delay"],
   },
-  async ({ cluster, demands }) => {
-    for (let round = 0; round < 4; round++) {
-      const leader = await demands.leader();
-      cluster.disconnect(leader);
-      await demands.leader();
-      cluster.reconnect(leader);
-      await cluster.sleep(cluster.dice.int(0, 500));
-    }
-    cluster.become(reliable);
-    await cluster.sleep(SETTLE_MS);
-    await demands.calm(SETTLE_MS);
-  },
+  (stage) => replaceLeaders(stage, { rounds: 4, restsUpToMs: 500 }),
 );

@@ -1,4 +1,5 @@
 import { even, scenario, SETTLE_MS } from "raftlab/kit";
+import { disconnectLeader } from "../../shared/cluster-steps";
 
 /**
  * The time limit for an election. A program may check its clock only every 100 ms, which leaves it only a few distinct
@@ -24,10 +25,10 @@ export default scenario(
     bootWithinMs: 1,
     isPunctual: true,
   },
-  async ({ cluster, demands }) => {
+  async (stage) => {
+    const { cluster, demands } = stage;
     await demands.leader({ graceMs: PATIENCE_MS });
-    const leader = await demands.leader();
-    cluster.disconnect(leader);
+    const leader = await disconnectLeader(stage);
     await demands.leader({ graceMs: PATIENCE_MS });
     cluster.reconnect(leader);
     await demands.calm(SETTLE_MS);

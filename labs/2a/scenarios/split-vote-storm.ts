@@ -1,6 +1,6 @@
 import { reliable, scenario, SETTLE_MS, type ScenarioContext } from "raftlab/kit";
 import { askAtOnce, knownLeader } from "../../shared/candidates";
-import { anotherLeads } from "../../shared/change-of-leader";
+import { anotherLeads, sleepBetween } from "../../shared/cluster-steps";
 import { askedByTwo, termsApart } from "../../shared/goals/elections";
 
 /** How long the servers stay isolated. */
@@ -25,7 +25,7 @@ export default scenario(
     const { cluster, demands } = stage;
     for (let round = 0; round < 2; round++) {
       cluster.partition(...cluster.servers.map((server) => [server]));
-      await cluster.sleep(cluster.dice.int(...APART_MS));
+      await sleepBetween(cluster, ...APART_MS);
       cluster.heal();
       await demands.leader();
     }

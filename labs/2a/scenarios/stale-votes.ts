@@ -1,5 +1,5 @@
 import { LEADER_WITHIN_MS, reliable, scenario, type ScenarioContext } from "raftlab/kit";
-import { anotherLeads } from "../../shared/change-of-leader";
+import { anotherLeads, releaseShuffled, sleepBetween } from "../../shared/cluster-steps";
 import { answerOutlivesTerm } from "../../shared/goals/elections";
 
 /** Time for a request, its reply, and the reaction to the reply. */
@@ -25,9 +25,9 @@ export default scenario(
     await votesMeanwhile(stage);
     for (let round = 0; round < 2; round++) {
       const hold = cluster.hold({ part: "answer" });
-      await cluster.sleep(cluster.dice.int(700, 2_200));
-      cluster.release(hold, (caught) => cluster.dice.shuffle(caught));
-      await cluster.sleep(cluster.dice.int(0, 300));
+      await sleepBetween(cluster, 700, 2_200);
+      releaseShuffled(cluster, hold);
+      await sleepBetween(cluster, 0, 300);
     }
     await anotherLeads(stage);
   },

@@ -9,7 +9,7 @@ import {
   type Cluster,
   type ScenarioContext,
 } from "raftlab/kit";
-import { skipTime } from "../../shared/skip-time";
+import { skipTime } from "../../shared/cluster-steps";
 
 /** How long the servers are apart at the start. */
 const APART_MS = 60_000;

@@ -8,7 +8,7 @@ import {
   type NodeId,
 } from "raftlab/kit";
 import { failElection, highestTerm, knownLeader } from "../../shared/candidates";
-import { anotherLeads } from "../../shared/change-of-leader";
+import { anotherLeads, untilHeld } from "../../shared/cluster-steps";
 import { askedLongAfter } from "../../shared/goals/elections";
 
 /** The least time for which a server stays isolated: enough for most leaders that check their quorum to step down. */
@@ -56,7 +56,7 @@ async function askAfterIsolation(cluster: Cluster, followingMs: number): Promise
   await cluster.reach("a server raises its term", () => candidate() !== undefined, LEADER_WITHIN_MS);
   const held = candidate() ?? cluster.dice.pick(cluster.servers);
   const hold = cluster.hold({ from: held, part: "request" });
-  await cluster.reach("the candidate's requests are held", () => hold.caught.length > 0, SAVED_MS);
+  await untilHeld(cluster, "the candidate's requests are held", hold, SAVED_MS);
   cluster.pause(held);
 
   const others = cluster.except(held);

@@ -1,5 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
-import { anotherLeaderCommits } from "../../shared/change-of-leader";
+import { anotherLeaderCommits } from "../../shared/cluster-steps";
 
 /** A command can be any JSON value, including null, false, 0 and the empty string (docs/students/interface.md#data). */
 export default scenario(

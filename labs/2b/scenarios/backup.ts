@@ -1,4 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
+import { drawRoles, healAndAgree, submitMany } from "../../shared/cluster-steps";
 
 /**
  * A leader must repair followers that hold 50 conflicting entries from another term. This happens twice (Raft §5.3,
@@ -16,20 +17,18 @@ export default scenario(
     classic: true,
     faults: ["disconnect", "partition"],
   },
-  async ({ cluster, demands }) => {
+  async (stage) => {
+    const { cluster, demands } = stage;
     await demands.agree("set a");
-    const many = async (leader: number, label: string): Promise<void> => {
-      for (let i = 0; i < 50; i++) await demands.tryAt(leader, cluster.command(label));
-    };
-    const first = await demands.leader();
-    const [mate, ...others] = cluster.dice.shuffle(cluster.except(first));
+
+    const [first, mate, ...others] = await drawRoles(stage);
     cluster.partition([first, mate], others);
-    await many(first, "set b");
+    await submitMany(stage, first, "set b", 50);
     await cluster.sleep(500);
 
     cluster.disconnect(first, mate);
     const second = await demands.leader();
-    await many(second, "set c");
+    await submitMany(stage, second, "set c", 50);
     await demands.agree("set c");
 
     const other = others.find((server) => server !== second)!;
@@ -37,17 +36,16 @@ export default scenario(
     const lead = await demands.leader();
     const left = lead === third ? other : third;
     cluster.disconnect(left);
-    await many(lead, "set d");
+    await submitMany(stage, lead, "set d", 50);
     await cluster.sleep(500);
 
     cluster.heal();
     cluster.disconnect(...cluster.servers);
     cluster.reconnect(first, mate, left);
     const fourth = await demands.leader();
-    await many(fourth, "set e");
+    await submitMany(stage, fourth, "set e", 50);
     await demands.agree("set e");
 
-    cluster.heal();
-    await demands.agree("set f");
+    await healAndAgree(stage, "set f");
   },
 );

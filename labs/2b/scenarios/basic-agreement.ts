@@ -1,5 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
-import { anotherLeaderCommits } from "../../shared/change-of-leader";
+import { anotherLeaderCommits } from "../../shared/cluster-steps";
 
 /**
  * Every server applies the commands in the order of submission, at indices 1, 2 and 3. The next leader has them too

@@ -1,5 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
-import { anotherLeaderCommits } from "../../shared/change-of-leader";
+import { anotherLeaderCommits, pickFollower, sleepBetween, submit } from "../../shared/cluster-steps";
 import { reversedBurst } from "../../shared/goals/replication";
 
 /** All messages between two servers pile up for a while, and then arrive at once, oldest first or newest first. */
@@ -18,12 +18,11 @@ export default scenario(
     const { cluster, demands } = stage;
     await demands.agree("set a");
     for (let round = 0; round < 3; round++) {
-      const leader = await demands.leader();
-      const slow = cluster.dice.pick(cluster.except(leader));
+      const [leader, slow] = await pickFollower(stage);
       const hold = cluster.hold({ from: [leader, slow], to: [leader, slow] });
       for (let i = 0; i < 4; i++) {
-        await demands.tryAt(leader, cluster.command("set b"));
-        await cluster.sleep(cluster.dice.int(1, 250));
+        await submit(stage, leader, "set b");
+        await sleepBetween(cluster, 1, 250);
       }
       cluster.release(hold, (caught) => (round === 1 ? caught : caught.reverse()));
       await demands.agree("set c");

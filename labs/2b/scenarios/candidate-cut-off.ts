@@ -1,6 +1,7 @@
 import { elect, reliable, scenario, type ScenarioContext } from "raftlab/kit";
+import { nextCandidate } from "../../shared/candidates";
+import { disconnectLeader, drawRoles, healAndAgree, submit } from "../../shared/cluster-steps";
 import { outdatedReturns } from "../../shared/goals/replication";
-import { nextCandidate } from "../../shared/held-vote";
 
 /**
  * Time for a leader to step down, in programs that do so when replies stop: two slow election timeouts, with some
@@ -35,11 +36,10 @@ export default scenario(
       cluster.reconnect(leader);
       for (let i = cluster.dice.int(1, 3); i > 0; i--) await demands.agree("set b");
 
-      if (isLeaderLost) cluster.disconnect(await demands.leader());
+      if (isLeaderLost) await disconnectLeader(stage);
       cluster.reconnect(early);
       await demands.agree("set c");
-      cluster.heal();
-      await demands.agree("set d");
+      await healAndAgree(stage, "set d");
     }
     await longerLogInAnOlderTerm(stage);
     await severalTermsBehind(stage);
@@ -49,12 +49,12 @@ export default scenario(
 /**
  * The reverse case: the server that was disconnected has the longer log, and the one that stayed has the higher term.
  */
-async function longerLogInAnOlderTerm({ cluster, demands }: ScenarioContext): Promise<void> {
-  const old = await demands.leader();
-  cluster.disconnect(old);
-  await demands.tryAt(old, cluster.command("set e"));
+async function longerLogInAnOlderTerm(stage: ScenarioContext): Promise<void> {
+  const { cluster, demands } = stage;
+  const old = await disconnectLeader(stage);
+  await submit(stage, old, "set e");
   await cluster.waitUpTo(ALONE_MS, () => !cluster.server(old).isLeader);
-  cluster.disconnect(await demands.leader());
+  await disconnectLeader(stage);
   cluster.reconnect(old);
   await demands.agree("set f");
 }
@@ -63,15 +63,14 @@ async function longerLogInAnOlderTerm({ cluster, demands }: ScenarioContext): Pr
  * A server misses several terms, and then its vote is needed. It must learn the current term from another server (Raft
  * §5.1).
  */
-async function severalTermsBehind({ cluster, demands }: ScenarioContext): Promise<void> {
-  cluster.heal();
-  await demands.agree("set d");
-  const leader = await demands.leader();
-  const [behind, other] = cluster.dice.shuffle(cluster.except(leader));
+async function severalTermsBehind(stage: ScenarioContext): Promise<void> {
+  const { cluster, demands } = stage;
+  await healAndAgree(stage, "set d");
+  const [leader, behind, other] = await drawRoles(stage);
   cluster.disconnect(behind);
   for (const id of [other, leader]) await elect(cluster, id);
   await demands.agree("set g");
-  cluster.disconnect(await demands.leader());
+  await disconnectLeader(stage);
   cluster.reconnect(behind);
   await demands.agree("set h");
 }

@@ -1,5 +1,5 @@
 import { reliable, scenario, SETTLE_MS } from "raftlab/kit";
-import { anotherLeaderCommits } from "../../shared/change-of-leader";
+import { anotherLeaderCommits, makeCommands } from "../../shared/cluster-steps";
 
 /** A leader gets several commands at once, and must commit all of them (Raft §5.3). */
 export default scenario(
@@ -17,7 +17,7 @@ export default scenario(
     const { cluster, demands } = stage;
     await demands.agree("set a");
     const leader = await demands.calm(SETTLE_MS);
-    const commands = Array.from({ length: 6 }, () => cluster.command("set b"));
+    const commands = makeCommands(cluster, "set b", 6);
     const answers = await Promise.all(commands.map((command) => demands.tryAt(leader, command)));
     await demands.applied(Math.max(...answers.map((answer) => answer?.index ?? 0)));
     for (const [i, answer] of answers.entries()) {

@@ -1,4 +1,5 @@
 import { elect, reliable, scenario } from "raftlab/kit";
+import { agreeOnNew, disconnectLeader, healAndAgree, submitMany } from "../../shared/cluster-steps";
 import { formerLeaderAsks } from "../../shared/goals/replication";
 
 /**
@@ -17,25 +18,22 @@ export default scenario(
     network: reliable,
     faults: ["disconnect", "pause"],
   },
-  async ({ cluster, demands }) => {
+  async (stage) => {
+    const { cluster, demands } = stage;
     await demands.agree("set a");
-    const old = await demands.leader();
-    cluster.disconnect(old);
-    for (let i = cluster.dice.int(6, 12); i > 0; i--) await demands.tryAt(old, cluster.command("set b"));
+    const old = await disconnectLeader(stage);
+    await submitMany(stage, old, "set b", cluster.dice.int(6, 12));
     await demands.agree("set c");
     cluster.reconnect(old);
     await demands.agree("set d");
 
     cluster.disconnect(old);
-    const command = cluster.command("set e");
-    const index = await demands.agree("set e", { command });
-    const leader = await demands.leader();
-    cluster.disconnect(leader);
+    const { index, command } = await agreeOnNew(stage, "set e");
+    await disconnectLeader(stage);
     cluster.reconnect(old);
     await elect(cluster, old);
     await demands.agree("set f");
     demands.holds(index, command);
-    cluster.heal();
-    await demands.agree("set g");
+    await healAndAgree(stage, "set g");
   },
 );

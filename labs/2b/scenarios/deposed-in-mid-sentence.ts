@@ -11,8 +11,9 @@ import {
   type NodeId,
   type ScenarioContext,
 } from "raftlab/kit";
+import { holdVote } from "../../shared/candidates";
+import { disconnectFollower, healAndAgree, sleepBetween, submit, untilHeld } from "../../shared/cluster-steps";
 import { deposedWhileAccepting } from "../../shared/goals/former-leaders";
-import { holdVote } from "../../shared/held-vote";
 
 /** Time for the old leader to finish any work that it had already scheduled. */
 const CORRECTED_MS = 20;
@@ -42,14 +43,14 @@ export default scenario(
       const old = await demands.leader();
       const replies = round === 0 ? await pauseBeforeReplies(cluster, old) : undefined;
       cluster.disconnect(old);
-      if (round === 1) await demands.tryAt(old, cluster.command("set b"));
+      if (round === 1) await submit(stage, old, "set b");
       await demands.agree("set c");
       await demands.agree("set c");
       const leader = await demands.leader();
       cluster.heal();
-      await (replies ? takenAsItIsRefused(stage, old, replies) : demands.tryAt(old, cluster.command("set d")));
-      await cluster.sleep(cluster.dice.int(0, 1));
-      await demands.tryAt(leader, cluster.command("set e"));
+      await (replies ? takenAsItIsRefused(stage, old, replies) : submit(stage, old, "set d"));
+      await sleepBetween(cluster, 0, 1);
+      await submit(stage, leader, "set e");
       await Promise.all([leadsOn(stage, leader), demands.agree("set f")]);
     }
     await deposedAtOnce(stage);
@@ -63,14 +64,15 @@ export default scenario(
  */
 async function pauseBeforeReplies(cluster: Cluster, leader: NodeId): Promise<Hold> {
   const replies = cluster.hold({ to: leader });
-  await cluster.reach("a reply to the leader is held", () => replies.caught.length > 0, SETTLE_MS);
+  await untilHeld(cluster, "a reply to the leader is held", replies, SETTLE_MS);
   cluster.pause(leader);
   replies.close();
   return replies;
 }
 
 /** The old leader accepts a command. Half a millisecond later, it learns that its last heartbeat was rejected. */
-async function takenAsItIsRefused({ cluster, demands }: ScenarioContext, old: NodeId, replies: Hold): Promise<void> {
+async function takenAsItIsRefused(stage: ScenarioContext, old: NodeId, replies: Hold): Promise<void> {
+  const { cluster } = stage;
   const early = [...replies.caught];
   const news = cluster.hold({ to: old, where: (message) => isUnsolicited(message) && !early.includes(message) });
   const refusals = cluster.hold({ to: old, where: (message) => !early.includes(message) });
@@ -82,7 +84,7 @@ async function takenAsItIsRefused({ cluster, demands }: ScenarioContext, old: No
     () => refusals.caught.length > 0 || !cluster.server(old).isLeader,
     SETTLE_MS,
   );
-  await demands.tryAt(old, cluster.command("set d"));
+  await submit(stage, old, "set d");
   cluster.release(refusals);
   news.drop();
 }
@@ -91,10 +93,9 @@ async function takenAsItIsRefused({ cluster, demands }: ScenarioContext, old: No
  * A new leader has a committed entry, but doesn't know yet that it is committed. Its messages are lost, so a server
  * that lacks the entry starts a new term and deposes it. The entry must survive this.
  */
-async function deposedAtOnce({ cluster, demands }: ScenarioContext): Promise<void> {
-  const old = await demands.leader();
-  const absent = cluster.dice.pick(cluster.except(old));
-  cluster.disconnect(absent);
+async function deposedAtOnce(stage: ScenarioContext): Promise<void> {
+  const { cluster, demands } = stage;
+  const [old, absent] = await disconnectFollower(stage);
   const command = cluster.command("set g");
   const taken = await demands.tryAt(old, command);
   const agreed = await committed(cluster, old, taken, COMMIT_WITHIN_MS);
@@ -113,27 +114,26 @@ async function deposedAtOnce({ cluster, demands }: ScenarioContext): Promise<voi
   }
   await demands.agree("set h");
   if (agreed !== undefined) demands.holds(agreed.index, command);
-  cluster.heal();
-  await demands.agree("set i");
+  await healAndAgree(stage, "set i");
 }
 
 /**
  * A follower gets an entry, and then a vote request twice. It moves to a new term while it may still be saving the
  * entry.
  */
-async function askedWhileStoring({ cluster, demands }: ScenarioContext): Promise<void> {
+async function askedWhileStoring(stage: ScenarioContext): Promise<void> {
+  const { cluster, demands } = stage;
   const leader = await demands.leader();
   const { voter, requests, release } = await holdVote(cluster, leader);
   const command = cluster.command("set j");
   const entry = cluster.hold({ from: leader, to: voter, where: ({ text }) => text.includes(command) });
   await demands.tryAt(leader, command);
-  await cluster.reach("the entry for the voter is held", () => entry.caught.length > 0, SETTLE_MS);
+  await untilHeld(cluster, "the entry for the voter is held", entry, SETTLE_MS);
   cluster.release(entry);
   const again = [...requests];
   release();
   await cluster.deliverAgain(again, { thenWaitMs: CORRECTED_MS });
-  cluster.heal();
-  await demands.agree("set k");
+  await healAndAgree(stage, "set k");
 }
 
 /**

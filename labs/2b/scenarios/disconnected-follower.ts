@@ -1,5 +1,5 @@
 import { reliable, scenario, SETTLE_MS } from "raftlab/kit";
-import { anotherLeaderCommits } from "../../shared/change-of-leader";
+import { anotherLeaderCommits, disconnectFollower } from "../../shared/cluster-steps";
 
 /**
  * A majority keeps committing while a follower is disconnected, and the follower catches up when it returns (Raft
@@ -20,9 +20,7 @@ export default scenario(
     const { cluster, demands } = stage;
     await demands.agree("set a");
 
-    const leader = await demands.leader();
-    const absent = cluster.dice.pick(cluster.except(leader));
-    cluster.disconnect(absent);
+    const [, absent] = await disconnectFollower(stage);
     await demands.agree("set b");
     await demands.agree("set b");
     await cluster.sleep(SETTLE_MS); // give an unnecessary election time to happen

@@ -1,4 +1,5 @@
 import { ELECTION_GRACE_MS, reliable, scenario } from "raftlab/kit";
+import { disconnectLeader, drawRoles, healAndAgree } from "../../shared/cluster-steps";
 
 /**
  * Two of four servers aren't a majority. Neither half may commit, and no committed entry is lost when they rejoin (Raft
@@ -15,19 +16,17 @@ export default scenario(
     network: reliable,
     faults: ["disconnect", "partition"],
   },
-  async ({ cluster, demands }) => {
+  async (stage) => {
+    const { cluster, demands } = stage;
     await demands.agree("set a");
-    const leader = await demands.leader();
-    const [mate, ...others] = cluster.dice.shuffle(cluster.except(leader));
+    const [leader, mate, ...others] = await drawRoles(stage);
     cluster.partition([leader, mate], others);
     const command = cluster.command("set b");
     await demands.tryAt(leader, command);
     await demands.notApplied([command], ELECTION_GRACE_MS);
-    cluster.heal();
-    await demands.agree("set c");
-    cluster.disconnect(await demands.leader());
+    await healAndAgree(stage, "set c");
+    await disconnectLeader(stage);
     await demands.agree("set d");
-    cluster.heal();
-    await demands.agree("set c");
+    await healAndAgree(stage, "set c");
   },
 );

@@ -1,4 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
+import { sleepBetween, splitOff, submitMany } from "../../shared/cluster-steps";
 import { entryReplaced } from "../../shared/goals/replication";
 
 /**
@@ -16,15 +17,16 @@ export default scenario(
     network: reliable,
     faults: ["disconnect", "partition"],
   },
-  async ({ cluster, demands }) => {
+  async (stage) => {
+    const { cluster, demands } = stage;
     await demands.agree("set a");
     for (let round = 0; round < 4; round++) {
       const leader = await demands.leader();
       // The leader's next entries reach a few random servers, too few to commit. Then another server takes over.
       const few = cluster.dice.sample(cluster.except(leader), round % 3);
-      cluster.partition([leader, ...few], cluster.except(leader, ...few));
-      for (let i = cluster.dice.int(1, 3); i > 0; i--) await demands.tryAt(leader, cluster.command("set b"));
-      await cluster.sleep(cluster.dice.int(20, 400));
+      splitOff(cluster, leader, ...few);
+      await submitMany(stage, leader, "set b", cluster.dice.int(1, 3));
+      await sleepBetween(cluster, 20, 400);
       cluster.heal();
       cluster.disconnect(leader);
       const absent = cluster.dice.sample(cluster.except(leader), cluster.dice.int(0, 2));

@@ -1,4 +1,5 @@
 import { LEADER_WITHIN_MS, reliable, scenario, type NodeId } from "raftlab/kit";
+import { drawRoles, healAndAgree, submit } from "../../shared/cluster-steps";
 import { figure8 } from "../../shared/goals/replication";
 
 /**
@@ -16,14 +17,14 @@ export default scenario(
     network: reliable,
     faults: ["disconnect", "partition"],
   },
-  async ({ cluster, demands }) => {
+  async (stage) => {
+    const { cluster, demands } = stage;
     // With several committed entries, a leader that lacks them can't reach a free index by chance.
     for (let i = 0; i < 3; i++) await demands.agree("set a");
     // (a) An entry from the first leader reaches one other server.
-    const first = await demands.leader();
-    const [mate, ...others] = cluster.dice.shuffle(cluster.except(first));
+    const [first, mate, ...others] = await drawRoles(stage);
     cluster.partition([first, mate], others);
-    await demands.tryAt(first, cluster.command("set b"));
+    await submit(stage, first, "set b");
     await cluster.sleep(500);
 
     // (b) Another leader accepts an entry that reaches no other server.
@@ -31,7 +32,7 @@ export default scenario(
     const rival = await demands.leader();
     const rest = others.filter((server) => server !== rival);
     cluster.partition([first, mate], [rival], rest);
-    await demands.tryAt(rival, cluster.command("set c"));
+    await submit(stage, rival, "set c");
 
     // (c) One of the first two servers becomes leader, and copies the old entry to a majority. It gets no new command.
     cluster.heal();
@@ -50,7 +51,6 @@ export default scenario(
     cluster.heal();
     cluster.disconnect(again, again === first ? mate : first);
     await demands.agree("set d");
-    cluster.heal();
-    await demands.agree("set e");
+    await healAndAgree(stage, "set e");
   },
 );

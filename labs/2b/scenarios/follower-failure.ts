@@ -1,5 +1,5 @@
 import { ELECTION_GRACE_MS, reliable, scenario, SETTLE_MS } from "raftlab/kit";
-import { anotherLeaderCommits } from "../../shared/change-of-leader";
+import { anotherLeaderCommits, disconnectFollower, submit } from "../../shared/cluster-steps";
 
 /**
  * With one follower disconnected, the majority keeps committing. With both disconnected, nothing may be committed (Raft
@@ -20,9 +20,7 @@ export default scenario(
   async (stage) => {
     const { cluster, demands } = stage;
     await demands.agree("set a");
-    const leader = await demands.leader();
-    const one = cluster.dice.pick(cluster.except(leader));
-    cluster.disconnect(one);
+    const [, one] = await disconnectFollower(stage);
     await demands.agree("set b");
     await cluster.sleep(SETTLE_MS);
     await demands.agree("set c");
@@ -35,7 +33,7 @@ export default scenario(
     const started = await demands.tryAt(remaining, command);
     if (started !== undefined) await demands.notApplied([command], ELECTION_GRACE_MS);
     // The followers are isolated, so they are candidates by now. A candidate must not claim to be leader.
-    for (const server of cluster.servers) await demands.tryAt(server, cluster.command("set e"));
+    for (const server of cluster.servers) await submit(stage, server, "set e");
     cluster.heal();
     await anotherLeaderCommits(stage);
   },

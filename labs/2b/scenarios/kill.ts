@@ -1,5 +1,5 @@
-import { ELECTION_GRACE_MS, KILL_GRACE_MS, reliable, scenario } from "raftlab/kit";
-import { anotherLeaderCommits } from "../../shared/change-of-leader";
+import { reliable, scenario } from "raftlab/kit";
+import { anotherLeaderCommits, killAll, submit } from "../../shared/cluster-steps";
 
 /**
  * `kill()` stops a server. One second later, it must no longer send requests, save or apply
@@ -20,8 +20,7 @@ export default scenario(
     await anotherLeaderCommits(stage);
     await demands.agree("set a");
     const leader = await demands.leader();
-    await demands.tryAt(leader, cluster.command("set b"));
-    cluster.kill(...cluster.servers);
-    await cluster.sleep(KILL_GRACE_MS + ELECTION_GRACE_MS);
+    await submit(stage, leader, "set b");
+    await killAll(cluster);
   },
 );

@@ -1,14 +1,5 @@
-import {
-  committed,
-  reliable,
-  SAVED_MS,
-  scenario,
-  SETTLE_MS,
-  type NodeId,
-  type ScenarioContext,
-  type Started,
-} from "raftlab/kit";
-import { anotherLeaderCommits } from "../../shared/change-of-leader";
+import { committed, reliable, SAVED_MS, scenario, SETTLE_MS, type ScenarioContext, type Started } from "raftlab/kit";
+import { anotherLeaderCommits, anotherLeads, pickFollower, submit } from "../../shared/cluster-steps";
 import { lastEntryLost, lastRepliesLost } from "../../shared/goals/replication";
 import { ANNOUNCED_WITHIN_MS, carriesOneOf } from "../../shared/messages";
 
@@ -71,7 +62,7 @@ export default scenario(
 async function loseTheLast(stage: ScenarioContext, { loses, commands, isNewLeader }: Round): Promise<void> {
   const { cluster, demands } = stage;
   await demands.agree("set a");
-  const leader = isNewLeader ? await newLeader(stage) : await demands.leader();
+  const leader = isNewLeader ? await anotherLeads(stage) : await demands.leader();
   const followers = cluster.except(leader);
   // Either drop all replies, so that nothing is committed, or drop the commands to one follower, so that it has to
   // catch up.
@@ -98,10 +89,11 @@ async function loseTheLast(stage: ScenarioContext, { loses, commands, isNewLeade
 }
 
 /** The followers have the last entry, but miss the first message that says it is committed. */
-async function loseTheCommit({ cluster, demands }: ScenarioContext): Promise<void> {
+async function loseTheCommit(stage: ScenarioContext): Promise<void> {
+  const { cluster, demands } = stage;
   await demands.agree("set a");
   const leader = await demands.leader();
-  const taken = await demands.tryAt(leader, cluster.command("set c"));
+  const taken = await submit(stage, leader, "set c");
   await committed(cluster, leader, taken, SETTLE_MS);
   for (const id of cluster.except(leader)) cluster.cut(leader, id);
   await cluster.sleep(DEAF_MS);
@@ -113,10 +105,10 @@ async function loseTheCommit({ cluster, demands }: ScenarioContext): Promise<voi
  * Drops one follower's replies for a long time. The follower still gets heartbeats, so no election resets the leader's
  * state.
  */
-async function loseForLong({ cluster, demands }: ScenarioContext): Promise<void> {
+async function loseForLong(stage: ScenarioContext): Promise<void> {
+  const { cluster, demands } = stage;
   await demands.agree("set a");
-  const leader = await demands.leader();
-  const silent = cluster.dice.pick(cluster.except(leader));
+  const [leader, silent] = await pickFollower(stage);
   cluster.cut(silent, leader);
   const command = cluster.command("set d");
   const tries = cluster.capture({ from: leader, to: silent, where: carriesOneOf([command]) });
@@ -129,12 +121,4 @@ async function loseForLong({ cluster, demands }: ScenarioContext): Promise<void>
   await cluster.sleep(SAVED_MS);
   cluster.mend(silent, leader);
   await demands.agree("set e");
-}
-
-async function newLeader({ cluster, demands }: ScenarioContext): Promise<NodeId> {
-  const old = await demands.leader();
-  cluster.disconnect(old);
-  const leader = await demands.leader();
-  cluster.reconnect(old);
-  return leader;
 }

@@ -1,4 +1,5 @@
 import { committed, reliable, scenario, type Cluster, type Hold, type NodeId, type ScenarioContext } from "raftlab/kit";
+import { disconnectFollower, drawRoles, healAndAgree, submit, untilHeld } from "../../shared/cluster-steps";
 import { overtakenByCommit, overtakenBySuccessor } from "../../shared/goals/replication";
 
 /** Time for a command to be committed: two slow heartbeats, with some slack. */
@@ -51,8 +52,7 @@ export default scenario(
     await arriveLast(cluster, hold, leader);
     await demands.agree("set c");
     if (unheard !== undefined) demands.holds(unheard.index, unheard.command);
-    cluster.heal();
-    await demands.agree("set d");
+    await healAndAgree(stage, "set d");
     await ofTheTermBefore(stage);
     await afterAGap(stage);
   },
@@ -62,10 +62,9 @@ export default scenario(
  * A server with an empty log rejects two requests from a new leader. Both rejections report the same mismatch, and
  * arrive together.
  */
-async function toAnEmptyLog({ cluster, demands }: ScenarioContext): Promise<void> {
-  const old = await demands.leader();
-  const empty = cluster.dice.pick(cluster.except(old));
-  cluster.disconnect(empty);
+async function toAnEmptyLog(stage: ScenarioContext): Promise<void> {
+  const { cluster, demands } = stage;
+  const [old, empty] = await disconnectFollower(stage);
   await demands.agree("set e");
   cluster.disconnect(old);
   cluster.reconnect(empty);
@@ -95,10 +94,9 @@ async function arriveLast(cluster: Cluster, late: Hold, leader: NodeId): Promise
  * A new leader sends another server an entry from the previous term. That message is delayed until a new entry has been
  * committed. Then it arrives, and the leader is disconnected.
  */
-async function ofTheTermBefore({ cluster, demands }: ScenarioContext): Promise<void> {
-  const old = await demands.leader();
-  const absent = cluster.dice.pick(cluster.except(old));
-  cluster.disconnect(absent);
+async function ofTheTermBefore(stage: ScenarioContext): Promise<void> {
+  const { cluster, demands } = stage;
+  const [old, absent] = await disconnectFollower(stage);
   const command = cluster.command("set f");
   await demands.agree("set f", { command });
   const hold = cluster.hold({
@@ -110,7 +108,7 @@ async function ofTheTermBefore({ cluster, demands }: ScenarioContext): Promise<v
   cluster.disconnect(old);
   cluster.reconnect(absent);
   const leader = await demands.leader();
-  await cluster.reach("an entry from the previous term is held", () => hold.caught.length > 0, COMMIT_WITHIN_MS);
+  await untilHeld(cluster, "an entry from the previous term is held", hold, COMMIT_WITHIN_MS);
   const next = cluster.command("set g");
   const taken = await demands.tryAt(leader, next);
   const agreed = await committed(cluster, leader, taken, COMMIT_WITHIN_MS, "an entry from the new term is committed");
@@ -118,8 +116,7 @@ async function ofTheTermBefore({ cluster, demands }: ScenarioContext): Promise<v
   cluster.reconnect(old);
   await demands.agree("set h");
   if (agreed !== undefined) demands.holds(agreed.index, next);
-  cluster.heal();
-  await demands.agree("set i");
+  await healAndAgree(stage, "set i");
 }
 
 /**
@@ -147,21 +144,21 @@ async function commitUnheard(
  * that. The leader's retry is delayed until the other two servers have elected a new leader and committed another
  * entry.
  */
-async function afterAGap({ cluster, demands }: ScenarioContext): Promise<void> {
-  const leader = await demands.leader();
-  const [follower, absent] = cluster.dice.shuffle(cluster.except(leader));
+async function afterAGap(stage: ScenarioContext): Promise<void> {
+  const { cluster, demands } = stage;
+  const [leader, follower, absent] = await drawRoles(stage);
   cluster.disconnect(absent);
-  const taken = await demands.tryAt(leader, cluster.command("set k"));
+  const taken = await submit(stage, leader, "set k");
   await committed(cluster, leader, taken, COMMIT_WITHIN_MS, "the entry before the gap is committed");
   const gap = cluster.hold({ from: leader, to: follower });
   for (const label of ["set l", "set m"]) {
-    await demands.tryAt(leader, cluster.command(label));
+    await submit(stage, leader, label);
     await cluster.sleep(ARRIVAL_MS);
   }
   cluster.release(gap, (caught) => caught.slice(-1));
   const { nowUs } = cluster;
   const retries = cluster.hold({ from: leader, to: follower, where: ({ sentAtUs }) => sentAtUs >= nowUs });
-  await cluster.reach("the retry after the gap is held", () => retries.caught.length > 0, QUIET_MS);
+  await untilHeld(cluster, "the retry after the gap is held", retries, QUIET_MS);
   cluster.disconnect(leader);
   cluster.reconnect(absent);
   await demands.agree("set n");

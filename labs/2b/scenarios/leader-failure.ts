@@ -1,4 +1,5 @@
 import { ELECTION_GRACE_MS, reliable, scenario, SETTLE_MS } from "raftlab/kit";
+import { disconnectLeader, submit } from "../../shared/cluster-steps";
 
 /**
  * With the leader disconnected, the others keep committing. With the next leader disconnected too, nothing may be
@@ -15,20 +16,19 @@ export default scenario(
     classic: true,
     faults: ["disconnect"],
   },
-  async ({ cluster, demands }) => {
+  async (stage) => {
+    const { cluster, demands } = stage;
     await demands.agree("set a");
-    const first = await demands.leader();
-    cluster.disconnect(first);
+    await disconnectLeader(stage);
     await demands.agree("set b");
     await cluster.sleep(SETTLE_MS);
     await demands.agree("set c");
 
-    const second = await demands.leader();
-    cluster.disconnect(second);
+    await disconnectLeader(stage);
     const commands = cluster.servers.map(() => cluster.command("set d"));
     for (const server of cluster.servers) await demands.tryAt(server, commands[server]);
     await demands.notApplied(commands, ELECTION_GRACE_MS);
     // An isolated follower is a candidate by now. A candidate must not claim to be leader.
-    for (const server of cluster.servers) await demands.tryAt(server, cluster.command("set e"));
+    for (const server of cluster.servers) await submit(stage, server, "set e");
   },
 );

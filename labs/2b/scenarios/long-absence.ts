@@ -1,5 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
-import { anotherLeaderCommits } from "../../shared/change-of-leader";
+import { anotherLeaderCommits, disconnectFollower } from "../../shared/cluster-steps";
 import { heartbeatsIn } from "../../shared/message-rates";
 
 /** How long the follower is disconnected before the test counts the requests to it. */
@@ -23,9 +23,7 @@ export default scenario(
   async (stage) => {
     const { cluster, demands } = stage;
     await demands.agree("set a");
-    const leader = await demands.leader();
-    const absent = cluster.dice.pick(cluster.except(leader));
-    cluster.disconnect(absent);
+    const [, absent] = await disconnectFollower(stage);
     await demands.agree("set b");
     await cluster.sleep(ABSENCE_MS);
     const now = await demands.leader();

@@ -1,5 +1,6 @@
 import { reliable, scenario, untilNotDeposed } from "raftlab/kit";
 import { askFirst } from "../../shared/candidates";
+import { disconnectLeader, healAndAgree, sleepBetween, submit, submitMany } from "../../shared/cluster-steps";
 import { formerLeaderAsks } from "../../shared/goals/replication";
 
 /**
@@ -22,24 +23,23 @@ export default scenario(
     network: reliable,
     faults: ["disconnect", "pause"],
   },
-  async ({ cluster, demands }) => {
+  async (stage) => {
+    const { cluster, demands } = stage;
     const first = await demands.leader();
-    for (let i = 1; i < MANY; i++) await demands.tryAt(first, cluster.command("set a"));
+    for (let i = 1; i < MANY; i++) await submit(stage, first, "set a");
     await demands.agree("set a");
-    const old = await demands.leader();
-    cluster.disconnect(old);
-    for (let i = 0; i < 6; i++) await demands.tryAt(old, cluster.command("set b"));
+    const old = await disconnectLeader(stage);
+    await submitMany(stage, old, "set b", 6);
     await demands.agree("set c");
     await demands.agree("set c");
     const leader = await demands.leader();
-    await cluster.sleep(cluster.dice.int(0, 500));
+    await sleepBetween(cluster, 0, 500);
 
     cluster.disconnect(leader);
     cluster.reconnect(old);
     await untilNotDeposed(cluster, old);
     await askFirst(cluster, old, cluster.except(old, leader)[0]);
     await demands.agree("set d");
-    cluster.heal();
-    await demands.agree("set e");
+    await healAndAgree(stage, "set e");
   },
 );

@@ -1,5 +1,5 @@
 import { reliable, scenario, unreliable } from "raftlab/kit";
-import { anotherLeaderCommits } from "../../shared/change-of-leader";
+import { anotherLeaderCommits, submitMany } from "../../shared/cluster-steps";
 
 /**
  * The network loses 10% of all messages and delays the rest, and leaders change. The cluster must still reach
@@ -20,7 +20,7 @@ export default scenario(
     for (let round = 0; round < 4; round++) {
       await demands.agree("set a");
       const leader = await demands.leader();
-      for (let i = 0; i < 3; i++) await demands.tryAt(leader, cluster.command("set b"));
+      await submitMany(stage, leader, "set b", 3);
       cluster.disconnect(leader);
       await demands.agree("set c");
       cluster.reconnect(leader);

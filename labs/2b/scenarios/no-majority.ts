@@ -1,5 +1,5 @@
 import { ELECTION_GRACE_MS, reliable, scenario } from "raftlab/kit";
-import { anotherLeaderCommits } from "../../shared/change-of-leader";
+import { anotherLeaderCommits } from "../../shared/cluster-steps";
 
 /**
  * Nothing is committed without a majority. After the network heals, the cluster commits either the pending entry or

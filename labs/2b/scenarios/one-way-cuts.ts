@@ -1,5 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
-import { anotherLeaderCommits } from "../../shared/change-of-leader";
+import { anotherLeaderCommits, healAndAgree, sleepBetween, submit } from "../../shared/cluster-steps";
 
 /**
  * Some links work in only one direction while commands are in flight. No committed entry may be duplicated or lost.
@@ -23,12 +23,11 @@ export default scenario(
       const [from, to] = cluster.dice.sample(cluster.servers, 2);
       cluster.cut(from, to);
       const leader = cluster.claimant();
-      if (leader !== undefined) await demands.tryAt(leader, cluster.command("set b"));
-      await cluster.sleep(cluster.dice.int(20, 400));
+      if (leader !== undefined) await submit(stage, leader, "set b");
+      await sleepBetween(cluster, 20, 400);
       if (cluster.dice.chance(400_000)) cluster.mend(from, to);
     }
-    cluster.heal();
-    await demands.agree("set c");
+    await healAndAgree(stage, "set c");
     await anotherLeaderCommits(stage);
   },
 );

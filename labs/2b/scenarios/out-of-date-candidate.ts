@@ -14,13 +14,14 @@ import {
   type ScenarioContext,
 } from "raftlab/kit";
 import {
-  askFirst,
   askersIn,
+  askFirst,
   failElection,
   highestTerm,
   holdCandidates,
   pauseTwoCandidates,
 } from "../../shared/candidates";
+import { disconnectFollower, drawRoles, healAndAgree, sleepBetween, submit } from "../../shared/cluster-steps";
 import { followerIsAsked } from "../../shared/goals/elections";
 import { outdatedAsks } from "../../shared/goals/replication";
 import { ANNOUNCED_WITHIN_MS } from "../../shared/messages";
@@ -52,16 +53,13 @@ export default scenario(
  * The outdated server's requests keep arriving, from the instant at which the leader leaves. With `isVoterPaused`, the
  * voter gets them only after any lease has ended.
  */
-async function askAgainAndAgain(
-  { cluster, demands }: ScenarioContext,
-  { isVoterPaused }: { isVoterPaused: boolean },
-): Promise<void> {
-  const leader = await demands.leader();
-  const [current, behind] = cluster.dice.shuffle(cluster.except(leader));
+async function askAgainAndAgain(stage: ScenarioContext, { isVoterPaused }: { isVoterPaused: boolean }): Promise<void> {
+  const { cluster, demands } = stage;
+  const [leader, current, behind] = await drawRoles(stage);
   cluster.disconnect(behind);
   await demands.agree("set b");
   await demands.agree("set b");
-  await cluster.sleep(cluster.dice.int(0, 500));
+  await sleepBetween(cluster, 0, 500);
 
   const capture = cluster.capture({ from: behind, to: current, part: "request" });
   await untilRequestFrom(cluster, behind);
@@ -72,8 +70,7 @@ async function askAgainAndAgain(
   const echoing = cluster.deliverAgain(capture.seen, { everyMs: 50, forMs: 2 * AGREE_WITHIN_MS, until: led });
   await demands.leader();
   await demands.agree("set c");
-  cluster.heal();
-  await demands.agree("set d");
+  await healAndAgree(stage, "set d");
   await echoing;
   capture.close();
 }
@@ -82,10 +79,11 @@ async function askAgainAndAgain(
  * A disconnected leader accepts an entry, and is then reconnected to one follower. If they hold an election, only the
  * former leader can win it, because its log is longer.
  */
-async function onlyTheFormerLeader({ cluster, demands }: ScenarioContext): Promise<void> {
+async function onlyTheFormerLeader(stage: ScenarioContext): Promise<void> {
+  const { cluster, demands } = stage;
   const leader = await demands.leader();
   cluster.disconnect(leader, cluster.dice.pick(cluster.except(leader)));
-  await demands.tryAt(leader, cluster.command("set e"));
+  await submit(stage, leader, "set e");
   await cluster.sleep(ELECTION_GRACE_MS);
   cluster.reconnect(leader);
   await demands.agree("set f");
@@ -100,10 +98,9 @@ async function loserFollows({ cluster, demands }: ScenarioContext): Promise<void
 }
 
 /** The outdated server is the only voter for two candidates of one term. */
-async function outdatedVoter({ cluster, demands }: ScenarioContext): Promise<void> {
-  const leader = await demands.leader();
-  const voter = cluster.dice.pick(cluster.except(leader));
-  cluster.disconnect(voter);
+async function outdatedVoter(stage: ScenarioContext): Promise<void> {
+  const { cluster, demands } = stage;
+  const [leader, voter] = await disconnectFollower(stage);
   await demands.agree("set g");
   cluster.reconnect(voter);
   const repeated = await failElection(cluster, leader);
@@ -114,8 +111,7 @@ async function outdatedVoter({ cluster, demands }: ScenarioContext): Promise<voi
   repeated.drop();
   for (const id of cluster.servers) cluster.resume(id);
   await cluster.sleep(SAVED_MS);
-  cluster.heal();
-  await demands.agree("set h");
+  await healAndAgree(stage, "set h");
 }
 
 /**

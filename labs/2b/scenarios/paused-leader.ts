@@ -1,4 +1,5 @@
 import { reliable, scenario, type ScenarioContext } from "raftlab/kit";
+import { healAndAgree, pickFollower, sleepBetween, splitOff, submit, submitMany } from "../../shared/cluster-steps";
 import { resumesReplaced, twoLeadersHeard } from "../../shared/goals/former-leaders";
 
 /** Time for a leader to send its new entries: a slow heartbeat, with some slack. */
@@ -21,13 +22,13 @@ export default scenario(
     await demands.agree("set a");
     for (let round = 0; round < 2; round++) {
       const leader = await demands.leader();
-      for (let i = 0; i < 3; i++) await demands.tryAt(leader, cluster.command("set b"));
-      await cluster.sleep(cluster.dice.int(0, 3));
+      await submitMany(stage, leader, "set b", 3);
+      await sleepBetween(cluster, 0, 3);
       cluster.pause(leader);
       await demands.agree("set c");
       cluster.resume(leader);
-      await cluster.sleep(cluster.dice.int(0, 30));
-      await demands.tryAt(leader, cluster.command("set d"));
+      await sleepBetween(cluster, 0, 30);
+      await submit(stage, leader, "set d");
       await demands.agree("set e");
     }
     await twoLeadersAtOnce(stage);
@@ -39,20 +40,19 @@ export default scenario(
  * five servers. The follower holds an entry from the first leader, and must not be counted as a third replica (Raft
  * §5.3).
  */
-async function twoLeadersAtOnce({ cluster, demands }: ScenarioContext): Promise<void> {
-  const old = await demands.leader();
-  const follower = cluster.dice.pick(cluster.except(old));
+async function twoLeadersAtOnce(stage: ScenarioContext): Promise<void> {
+  const { cluster, demands } = stage;
+  const [old, follower] = await pickFollower(stage);
   cluster.pause(follower);
-  cluster.partition([old, follower], cluster.except(old, follower));
-  for (let i = 0; i < 2; i++) await demands.tryAt(old, cluster.command("set f"));
+  splitOff(cluster, old, follower);
+  await submitMany(stage, old, "set f", 2);
   await cluster.sleep(SENT_WITHIN_MS);
-  cluster.partition([old], cluster.except(old));
+  splitOff(cluster, old);
   const leader = await demands.leader();
   await cluster.sleep(SENT_WITHIN_MS);
   for (const id of [follower, cluster.dice.pick(cluster.except(old, follower, leader))]) cluster.cut(leader, id);
-  await demands.tryAt(leader, cluster.command("set g"));
+  await submit(stage, leader, "set g");
   cluster.resume(follower);
   await cluster.sleep(SENT_WITHIN_MS);
-  cluster.heal();
-  await demands.agree("set h");
+  await healAndAgree(stage, "set h");
 }

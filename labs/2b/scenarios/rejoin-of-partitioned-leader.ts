@@ -1,4 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
+import { disconnectLeader, submitMany } from "../../shared/cluster-steps";
 
 /**
  * A leader accepts commands while it is disconnected. When it returns, it must replace them with the majority's entries
@@ -16,15 +17,14 @@ export default scenario(
     classic: true,
     faults: ["disconnect"],
   },
-  async ({ cluster, demands }) => {
+  async (stage) => {
+    const { cluster, demands } = stage;
     await demands.agree("set a");
-    const first = await demands.leader();
-    cluster.disconnect(first);
-    for (let i = 0; i < 3; i++) await demands.tryAt(first, cluster.command("set b"));
+    const first = await disconnectLeader(stage);
+    await submitMany(stage, first, "set b", 3);
     await demands.agree("set c");
 
-    const second = await demands.leader();
-    cluster.disconnect(second);
+    const second = await disconnectLeader(stage);
     cluster.reconnect(first);
     await demands.agree("set d");
 

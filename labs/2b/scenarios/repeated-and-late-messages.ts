@@ -1,6 +1,5 @@
-import { duplicating, reliable, scenario } from "raftlab/kit";
-import { anotherLeaderCommits } from "../../shared/change-of-leader";
-import { storm } from "../../shared/changing-leaders";
+import { duplicating, reliable, scenario, type ScenarioContext } from "raftlab/kit";
+import { anotherLeaderCommits, sleepBetween, submit } from "../../shared/cluster-steps";
 
 /** Requests arrive twice and out of order while leaders change. */
 export default scenario(
@@ -15,9 +14,26 @@ export default scenario(
   },
   async (stage) => {
     const { cluster, demands } = stage;
-    await storm(cluster, demands, 6);
+    await storm(stage, 6);
     cluster.become(reliable);
     await demands.agree("set a");
     await anotherLeaderCommits(stage);
   },
 );
+
+/** Disconnects and reconnects leaders at random times, always with commands in flight. */
+async function storm(stage: ScenarioContext, rounds: number): Promise<void> {
+  const { cluster, demands } = stage;
+  for (let round = 0; round < rounds; round++) {
+    const leader = await demands.leader();
+    for (let i = cluster.dice.int(1, 4); i > 0; i--) {
+      await submit(stage, leader, "set v");
+      await sleepBetween(cluster, 0, 40);
+    }
+    cluster.disconnect(leader);
+    await sleepBetween(cluster, 0, 900);
+    if (cluster.dice.chance(500_000)) await demands.agree("set w");
+    cluster.reconnect(leader);
+    await sleepBetween(cluster, 0, 200);
+  }
+}

@@ -1,6 +1,6 @@
 /** Tests how often a command is sent to each follower. */
 import { reliable, scenario } from "raftlab/kit";
-import { anotherLeaderCommits } from "../../shared/change-of-leader";
+import { anotherLeaderCommits } from "../../shared/cluster-steps";
 
 const COMMANDS = 10;
 const COMMAND_BYTES = 5_000;

@@ -1,6 +1,6 @@
 /** Tests how many messages an election, a batch of commands and an idle second need. */
 import { reliable, scenario, SETTLE_MS } from "raftlab/kit";
-import { anotherLeaderCommits } from "../../shared/change-of-leader";
+import { anotherLeaderCommits, makeCommands } from "../../shared/cluster-steps";
 import { atMostOnEachLink, countLinks, heartbeatsIn, quietSeconds } from "../../shared/message-rates";
 
 const COMMANDS = 12;
@@ -43,7 +43,7 @@ export default scenario(
     await demands.calm(SETTLE_MS);
     const sent = countLinks(stage);
     const startedMs = cluster.nowMs;
-    const commands = Array.from({ length: COMMANDS }, () => cluster.command("set a"));
+    const commands = makeCommands(cluster, "set a", COMMANDS);
     const answers = await Promise.all(commands.map((command) => demands.tryAt(leader, command)));
     await demands.applied(Math.max(...answers.map((answer) => answer?.index ?? 0)));
     const limit = COMMANDS * MESSAGES_A_COMMAND + heartbeatsIn((cluster.nowMs - startedMs) / 1_000);

@@ -1,5 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
-import { anotherLeaderCommits } from "../../shared/change-of-leader";
+import { anotherLeaderCommits, submit } from "../../shared/cluster-steps";
 
 /** Each round disconnects three of seven servers, chosen at random, while an entry is in flight. */
 export default scenario(
@@ -18,7 +18,7 @@ export default scenario(
     await demands.agree("set a");
     for (let round = 0; round < 3; round++) {
       const leader = await demands.leader();
-      await demands.tryAt(leader, cluster.command("set b"));
+      await submit(stage, leader, "set b");
       const absent = cluster.dice.sample(cluster.servers, 3);
       cluster.disconnect(...absent);
       await demands.agree("set c");

@@ -1,4 +1,14 @@
 import { elect, LEADER_WITHIN_MS, reliable, SAVED_MS, scenario, SETTLE_MS, type ScenarioContext } from "raftlab/kit";
+import {
+  drawRoles,
+  healAndAgree,
+  pickFollower,
+  splitOff,
+  submit,
+  submitMany,
+  untilApplied,
+  untilHeld,
+} from "../../shared/cluster-steps";
 import { oldReplyToNewLeader } from "../../shared/goals/former-leaders";
 
 /** The number of entries that the leader sends to one follower in its first term. */
@@ -29,20 +39,19 @@ export default scenario(
   async (stage) => {
     const { cluster, demands } = stage;
     await demands.agree("set a");
-    const leader = await demands.leader();
-    const [mate, helper, ...others] = cluster.dice.shuffle(cluster.except(leader));
+    const [leader, mate, helper, ...others] = await drawRoles(stage);
 
     // The entries reach one follower. Only its reply to the last entry is held.
     cluster.partition([leader, mate], [helper, ...others]);
     for (let i = 1; i < STORED; i++) {
-      await demands.tryAt(leader, cluster.command("set b"));
+      await submit(stage, leader, "set b");
       await cluster.sleep(APART_MS);
     }
     await cluster.sleep(SAVED_MS);
     const hold = cluster.hold({ from: mate, to: leader, part: "answer" });
     const requests = cluster.hold({ from: leader, to: helper, part: "request" });
-    const last = await demands.tryAt(leader, cluster.command("set b"));
-    await cluster.reach("the reply to the last entry is held", () => hold.caught.length > 0, SETTLE_MS);
+    const last = await submit(stage, leader, "set b");
+    await untilHeld(cluster, "the reply to the last entry is held", hold, SETTLE_MS);
     hold.close();
     requests.close();
 
@@ -72,8 +81,7 @@ export default scenario(
     cluster.release(hold);
     // The helper could now be elected and commit the entries, so only the laws can tell whether a commit is too early.
     if (started !== undefined) await cluster.sleep(COUNTED_MS);
-    cluster.heal();
-    await demands.agree("set f");
+    await healAndAgree(stage, "set f");
     await cutBeforeItsOwnEntries(stage);
   },
 );
@@ -82,25 +90,21 @@ export default scenario(
  * A leader inherits one uncommitted entry and adds two of its own. Another leader replaces all three. When the earlier
  * leader is re-elected, it must send a lagging server its current log, not the replaced entries.
  */
-async function cutBeforeItsOwnEntries({ cluster, demands }: ScenarioContext): Promise<void> {
-  const old = await demands.leader();
-  const heir = cluster.dice.pick(cluster.except(old));
-  cluster.partition([old, heir], cluster.except(old, heir));
-  await demands.tryAt(old, cluster.command("set g"));
+async function cutBeforeItsOwnEntries(stage: ScenarioContext): Promise<void> {
+  const { cluster, demands } = stage;
+  const [old, heir] = await pickFollower(stage);
+  splitOff(cluster, old, heir);
+  await submit(stage, old, "set g");
   await cluster.sleep(COUNTED_MS);
-  cluster.partition([old], cluster.except(old));
+  splitOff(cluster, old);
   const leads = cluster.reach("the successor becomes leader", () => cluster.server(heir).isLeader, LEADER_WITHIN_MS);
   await Promise.all([elect(cluster, heir), leads.then(() => cluster.disconnect(heir))]);
-  for (let i = 0; i < 2; i++) await demands.tryAt(heir, cluster.command("set h"));
+  await submitMany(stage, heir, "set h", 2);
   await demands.agree("set i");
   const index = await demands.agree("set i");
   cluster.heal();
   cluster.disconnect(old);
-  await cluster.reach(
-    "the successor's own entries are replaced",
-    () => cluster.server(heir).applied >= index,
-    SETTLE_MS,
-  );
+  await untilApplied(cluster, "the successor's own entries are replaced", heir, index, SETTLE_MS);
   await elect(cluster, heir);
   cluster.reconnect(old);
   await demands.agree("set j");

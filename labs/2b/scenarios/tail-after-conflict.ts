@@ -1,4 +1,12 @@
 import { reliable, SAVED_MS, scenario, type ScenarioContext } from "raftlab/kit";
+import {
+  disconnectLeader,
+  drawRoles,
+  healAndAgree,
+  makeCommands,
+  submit,
+  submitMany,
+} from "../../shared/cluster-steps";
 import { tailReplacedByOne } from "../../shared/goals/replication";
 import { ANNOUNCED_WITHIN_MS, carriesOneOf } from "../../shared/messages";
 
@@ -24,17 +32,15 @@ export default scenario(
   async (stage) => {
     const { cluster, demands } = stage;
     // The very first entry of a log can conflict, too.
-    const first = await demands.leader();
-    cluster.disconnect(first);
-    await demands.tryAt(first, cluster.command("set a"));
+    const first = await disconnectLeader(stage);
+    await submit(stage, first, "set a");
     await demands.agree("set b");
     cluster.reconnect(first);
 
     await demands.agree("set c");
-    const old = await demands.leader();
-    const [follower, ...others] = cluster.dice.shuffle(cluster.except(old));
+    const [old, follower, ...others] = await drawRoles(stage);
     cluster.partition([old, follower], others);
-    for (let i = 0; i < 3; i++) await demands.tryAt(old, cluster.command("set a"));
+    await submitMany(stage, old, "set a", 3);
     await cluster.sleep(300);
 
     // The others elect a leader, which replaces the follower's three entries with one. `absent` gets neither version.
@@ -47,8 +53,7 @@ export default scenario(
 
     cluster.partition([follower, old, absent], [leader], [present]);
     await demands.agree("set e");
-    cluster.heal();
-    await demands.agree("set f");
+    await healAndAgree(stage, "set f");
     // Where a repair starts depends on the program and on who wins the elections.
     for (let round = 0; round < 2; round++) await conflictFarAhead(stage);
   },
@@ -60,10 +65,9 @@ export default scenario(
  */
 async function conflictFarAhead(stage: ScenarioContext): Promise<void> {
   const { cluster, demands } = stage;
-  const old = await demands.leader();
-  const [heir, absent, ...voters] = cluster.dice.shuffle(cluster.except(old));
+  const [old, heir, absent, ...voters] = await drawRoles(stage);
   cluster.partition([old, heir], [absent], voters);
-  const commands = Array.from({ length: MANY }, () => cluster.command("set g"));
+  const commands = makeCommands(cluster, "set g", MANY);
   const last = cluster.capture({ from: old, to: heir, where: carriesOneOf(commands.slice(-1)) });
   for (const command of commands) await demands.tryAt(old, command);
   await cluster.waitUpTo(ANNOUNCED_WITHIN_MS, () => last.seen.length > 0);
@@ -72,10 +76,9 @@ async function conflictFarAhead(stage: ScenarioContext): Promise<void> {
 
   // Of these three servers, only `heir` can win.
   cluster.partition([old], [absent], [heir, ...voters]);
-  await demands.tryAt(old, cluster.command("set h"));
+  await submit(stage, old, "set h");
   await demands.agree("set i");
   cluster.partition([old], [heir], [absent, ...voters]);
   await demands.agree("set j");
-  cluster.heal();
-  await demands.agree("set k");
+  await healAndAgree(stage, "set k");
 }

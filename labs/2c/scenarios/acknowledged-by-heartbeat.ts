@@ -11,15 +11,16 @@ import {
   type NodeId,
   type ScenarioContext,
 } from "raftlab/kit";
+import { drawRoles, submit, untilSeen } from "../../shared/cluster-steps";
+import { followerIsSoleHolder, leaderIsSoleHolder, replacementHasSoleHolder } from "../../shared/goals/crashes";
 import {
   HEARTBEAT_WITHIN_MS,
   replacedOnDisk,
   savedByTwo,
   withAnOldTail,
-  type Roles,
   type Entries,
+  type Roles,
 } from "../../shared/saved-by-two";
-import { followerIsSoleHolder, leaderIsSoleHolder, replacementHasSoleHolder } from "../../shared/goals/crashes";
 
 /** How long before the next heartbeat the commands are submitted. */
 const AHEAD_MS = [2, 4] as const;
@@ -118,9 +119,9 @@ async function arriveTogether(
 }
 
 /** Picks the servers' roles, and waits until just before the leader's next heartbeat. */
-async function beforeAHeartbeat({ cluster, demands }: ScenarioContext): Promise<Roles> {
-  const leader = await demands.leader();
-  const [holder, absent] = cluster.dice.shuffle(cluster.except(leader)) as [NodeId, NodeId];
+async function beforeAHeartbeat(stage: ScenarioContext): Promise<Roles> {
+  const { cluster } = stage;
+  const [leader, holder, absent] = await drawRoles(stage);
   cluster.disconnect(absent);
   await untilNextHeartbeat(cluster, leader, holder);
   return { leader, holder, absent };
@@ -130,15 +131,15 @@ async function beforeAHeartbeat({ cluster, demands }: ScenarioContext): Promise<
  * Makes `holder`, a disconnected former leader, accept another command just before the current leader's heartbeat. The
  * new entry is then replaced while it is still being saved.
  */
-async function growOldTail({ cluster, demands }: ScenarioContext, { leader, holder }: Roles): Promise<void> {
-  await untilNextHeartbeat(cluster, leader, holder);
-  await demands.tryAt(holder, cluster.command("set b"));
+async function growOldTail(stage: ScenarioContext, { leader, holder }: Roles): Promise<void> {
+  await untilNextHeartbeat(stage.cluster, leader, holder);
+  await submit(stage, holder, "set b");
 }
 
 /** Measures an idle leader's heartbeat interval, and waits until just before the next heartbeat. */
 async function untilNextHeartbeat(cluster: Cluster, leader: NodeId, follower: NodeId): Promise<void> {
   const sent = cluster.capture({ from: leader, to: follower, part: "request" });
-  await cluster.reach("the leader sends a heartbeat", () => sent.seen.length > 0, HEARTBEAT_WITHIN_MS);
+  await untilSeen(cluster, "the leader sends a heartbeat", sent, HEARTBEAT_WITHIN_MS);
   const firstAtMs = cluster.nowMs;
   await cluster.reach("the leader sends a second heartbeat", () => sent.seen.length > 1, HEARTBEAT_WITHIN_MS);
   const intervalMs = cluster.nowMs - firstAtMs;

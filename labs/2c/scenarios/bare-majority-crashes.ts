@@ -1,7 +1,8 @@
 import { ARRIVAL_MS, committed, reliable, SAVED_MS, scenario, type CrashPlan, type ScenarioContext } from "raftlab/kit";
+import { drawRoles, healAndAgree, sleepBetween, untilDown, untilHeld, untilSeen } from "../../shared/cluster-steps";
 import { followerIsSoleHolder, leaderIsSoleHolder } from "../../shared/goals/crashes";
-import { afterItsReply, type Roles } from "../../shared/saved-by-two";
 import { carriesOneOf } from "../../shared/messages";
+import { afterItsReply, type Roles } from "../../shared/saved-by-two";
 
 /** Time from `start` to a follower's reply: a slow heartbeat, with some slack. */
 const COMMIT_WITHIN_MS = 2_000;
@@ -29,17 +30,15 @@ export default scenario(
     const { cluster, demands } = stage;
     await demands.agree("set a");
     for (const commitAndCrash of [followerCrashes, leaderCrashes]) {
-      const leader = await demands.leader();
-      const [holder, absent] = cluster.dice.shuffle(cluster.except(leader));
+      const [leader, holder, absent] = await drawRoles(stage);
       cluster.disconnect(absent);
       await commitAndCrash(stage, { leader, holder, absent });
       cluster.callOffCrashes();
-      await cluster.sleep(cluster.dice.int(ARRIVAL_MS, 100));
+      await sleepBetween(cluster, ARRIVAL_MS, 100);
       await cluster.restart(leader, holder);
       cluster.reconnect(absent);
       await demands.agree("set c");
-      cluster.heal();
-      await demands.agree("set d");
+      await healAndAgree(stage, "set d");
     }
   },
 );
@@ -49,7 +48,7 @@ async function followerCrashes({ cluster, demands }: ScenarioContext, { leader, 
   const command = cluster.command("set b");
   const entry = cluster.hold({ from: leader, to: holder, where: carriesOneOf([command]) });
   const taken = await demands.tryAt(leader, command);
-  await cluster.reach("the entry is held", () => entry.caught.length > 0, COMMIT_WITHIN_MS);
+  await untilHeld(cluster, "the entry is held", entry, COMMIT_WITHIN_MS);
   cluster.crashWithin(holder, afterItsReply);
   cluster.release(entry);
   await committed(cluster, leader, taken, COMMIT_WITHIN_MS);
@@ -69,7 +68,7 @@ async function leaderCrashes(stage: ScenarioContext, roles: Roles): Promise<void
   await cluster.sleep(SAVED_MS);
   cluster.crashWithin(leader, afterApply);
   cluster.resume(leader);
-  await cluster.reach("the leader applies the entry and crashes", () => !cluster.isUp(leader), COMMIT_WITHIN_MS);
+  await untilDown(cluster, "the leader applies the entry and crashes", leader, COMMIT_WITHIN_MS);
   cluster.crash(leader);
   cluster.disconnect(holder);
 }
@@ -85,7 +84,7 @@ async function sendAheadOfSave({ cluster, demands }: ScenarioContext, { leader, 
     const entry = cluster.capture({ from: leader, to: holder, where: carriesOneOf([command]) });
     const taken = await demands.tryAt(leader, command);
     const savesAtOnce = hasSaved();
-    await cluster.reach("the entry is sent", () => entry.seen.length > 0, COMMIT_WITHIN_MS);
+    await untilSeen(cluster, "the entry is sent", entry, COMMIT_WITHIN_MS);
     entry.close();
     if (savesAtOnce || !hasSaved() || attempt === ATTEMPTS) return;
     await committed(cluster, leader, taken, COMMIT_WITHIN_MS);

@@ -1,4 +1,5 @@
 import { drawCrash, everyoneRestarts, reliable, scenario } from "raftlab/kit";
+import { agreeOnNew, sleepBetween, submit } from "../../shared/cluster-steps";
 import { crashesWithinAnEvent } from "../../shared/goals/crashes";
 
 /**
@@ -19,19 +20,18 @@ export default scenario(
     const { cluster, demands } = stage;
     for (let round = 0; round < 6; round++) {
       const { dice } = cluster;
-      const command = cluster.command("set a");
-      const index = await demands.agree("set a", { command });
+      const { index, command } = await agreeOnNew(stage, "set a");
       const leader = await demands.leader();
       const victims = dice.sample(cluster.servers, dice.int(1, cluster.size));
       for (const id of victims) cluster.crashWithin(id, drawCrash(dice));
       for (let i = dice.int(1, 4); i > 0; i--) {
-        await demands.tryAt(leader, cluster.command("set b"));
-        await cluster.sleep(dice.int(0, 5));
+        await submit(stage, leader, "set b");
+        await sleepBetween(cluster, 0, 5);
       }
-      await cluster.sleep(dice.int(0, 500));
+      await sleepBetween(cluster, 0, 500);
       // Some servers restart before the others have crashed.
       await cluster.restart(...victims.slice(0, dice.int(0, victims.length)));
-      await cluster.sleep(dice.int(0, 200));
+      await sleepBetween(cluster, 0, 200);
       cluster.callOffCrashes();
       await cluster.restart(...cluster.servers);
       await demands.agree("set c");

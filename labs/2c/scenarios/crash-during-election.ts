@@ -1,4 +1,5 @@
 import { drawCrash, ELECTION_GRACE_MS, everyoneRestarts, isUnsolicited, reliable, scenario } from "raftlab/kit";
+import { sleepBetween, submit } from "../../shared/cluster-steps";
 import { crashesWithinAnEvent } from "../../shared/goals/crashes";
 
 /**
@@ -21,7 +22,7 @@ export default scenario(
     const { dice } = cluster;
     for (let round = 0; round < 5; round++) {
       const leader = await demands.leader();
-      await demands.tryAt(leader, cluster.command("set a"));
+      await submit(stage, leader, "set a");
       cluster.crash(leader);
       for (const id of dice.sample(cluster.except(leader), dice.int(1, 4))) cluster.crashWithin(id, drawCrash(dice));
       // The random waits start with the election, however long the program's timeouts are.
@@ -29,7 +30,7 @@ export default scenario(
       await cluster.waitUpTo(ELECTION_GRACE_MS, () => asked.seen.length > 0);
       asked.close();
       for (let i = 0; i < 3; i++) {
-        await cluster.sleep(dice.int(0, 150));
+        await sleepBetween(cluster, 0, 150);
         const down = cluster.servers.filter((id) => !cluster.server(id).isUp);
         await cluster.restart(...down.filter(() => dice.chance(600_000)));
       }

@@ -1,4 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
+import { agreeOnNew, sleepBetween, submitMany } from "../../shared/cluster-steps";
 
 /**
  * All servers repeatedly crash at once, with commands in flight. Committed entries must stay committed (Raft §5.4.3).
@@ -13,16 +14,16 @@ export default scenario(
     network: reliable,
     faults: ["crash", "restart"],
   },
-  async ({ cluster, demands }) => {
+  async (stage) => {
+    const { cluster, demands } = stage;
     for (let round = 0; round < 6; round++) {
-      const command = cluster.command("set a");
-      const index = await demands.agree("set a", { command });
+      const { index, command } = await agreeOnNew(stage, "set a");
       const leader = await demands.leader();
-      for (let i = cluster.dice.int(0, 3); i > 0; i--) await demands.tryAt(leader, cluster.command("set b"));
-      await cluster.sleep(cluster.dice.int(0, 6));
+      await submitMany(stage, leader, "set b", cluster.dice.int(0, 3));
+      await sleepBetween(cluster, 0, 6);
       for (const id of cluster.servers) cluster.crash(id);
       for (const id of cluster.dice.shuffle(cluster.servers)) {
-        await cluster.sleep(cluster.dice.int(0, 200));
+        await sleepBetween(cluster, 0, 200);
         await cluster.restart(id);
       }
       await demands.agree("set c");

@@ -1,5 +1,5 @@
 import { reliable, scenario, unreliable, type NetworkProfile } from "raftlab/kit";
-import { anotherLeaderCommits } from "../../shared/change-of-leader";
+import { anotherLeaderCommits, submit } from "../../shared/cluster-steps";
 
 /** MIT's test does one run of 1,000 rounds. This test does fewer rounds per run, but runs with many seeds. */
 const ROUNDS = 120;
@@ -33,7 +33,7 @@ export default scenario(
       if (round === ROUNDS / 4) cluster.become(longReordering);
       let leader: number | undefined;
       for (const id of cluster.servers) {
-        const taken = await demands.tryAt(id, cluster.command("set a"));
+        const taken = await submit(stage, id, "set a");
         if (taken !== undefined && !away.has(id)) leader = id;
       }
       await cluster.sleep(dice.chance(100_000) ? dice.int(0, 499) : dice.int(0, 12));

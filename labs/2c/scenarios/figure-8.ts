@@ -1,4 +1,5 @@
 import { everyoneRestarts, reliable, scenario } from "raftlab/kit";
+import { submit } from "../../shared/cluster-steps";
 
 /** MIT's test does one run of 1,000 rounds. This test does fewer rounds per run, but runs with many seeds. */
 const ROUNDS = 120;
@@ -26,7 +27,7 @@ export default scenario(
     for (let round = 0; round < ROUNDS; round++) {
       let leader: number | undefined;
       for (const id of cluster.servers) {
-        if ((await demands.tryAt(id, cluster.command("set a"))) !== undefined) leader = id;
+        if ((await submit(stage, id, "set a")) !== undefined) leader = id;
       }
       await cluster.sleep(dice.chance(100_000) ? dice.int(0, 499) : dice.int(0, 12));
       if (leader !== undefined) cluster.crash(leader);

@@ -14,10 +14,11 @@ import {
   type Hold,
   type ScenarioContext,
 } from "raftlab/kit";
+import { drawRoles, pickFollower, untilDown, untilHeld } from "../../shared/cluster-steps";
 import { Duel } from "../../shared/duel";
-import { USUAL_HEARTBEAT_MS } from "../../shared/messages";
-import { voteBeforeInterruptedSave } from "../../shared/goals/second-vote";
 import { followerCrashesWhileSaving } from "../../shared/goals/crashes";
+import { voteBeforeInterruptedSave } from "../../shared/goals/second-vote";
+import { USUAL_HEARTBEAT_MS } from "../../shared/messages";
 
 /** Time for a voter that gets no messages to start its own election. */
 const CAMPAIGN_WITHIN_MS = 2_000;
@@ -77,11 +78,7 @@ async function whenAsked(cluster: Cluster, { first, second, voter }: Duel): Prom
   cluster.cut(first, second);
   cluster.reconnect(first);
   cluster.crashWithin(voter, firstOf(betweenSaves, afterSave));
-  await cluster.reach(
-    "the voter crashes when it is asked for its vote",
-    () => !cluster.server(voter).isUp,
-    LEADER_WITHIN_MS,
-  );
+  await untilDown(cluster, "the voter crashes when it is asked for its vote", voter, LEADER_WITHIN_MS);
   cluster.disconnect(first);
   unheard.drop();
 }
@@ -90,9 +87,9 @@ async function whenAsked(cluster: Cluster, { first, second, voter }: Duel): Prom
  * A follower gets a message that repeats a committed entry and adds a new one. Every save must include the committed
  * entry.
  */
-async function whileAppending({ cluster, demands }: ScenarioContext): Promise<void> {
-  const leader = await demands.leader();
-  const [holder, absent] = cluster.dice.shuffle(cluster.except(leader));
+async function whileAppending(stage: ScenarioContext): Promise<void> {
+  const { cluster, demands } = stage;
+  const [leader, holder, absent] = await drawRoles(stage);
   const [first, second] = [cluster.command("set c"), cluster.command("set d")];
   cluster.disconnect(absent);
   // The first entry is delayed, so the leader resends it with the second.
@@ -100,13 +97,9 @@ async function whileAppending({ cluster, demands }: ScenarioContext): Promise<vo
     cluster.hold({ to: holder, where: ({ text }) => text.includes(first) && text.includes(second) === hasSecond });
   const [alone, both] = [withFirst(false), withFirst(true)];
   const taken = await demands.tryAt(leader, first);
-  await cluster.reach("the first entry is held", () => alone.caught.length > 0, HEARTBEAT_WITHIN_MS);
+  await untilHeld(cluster, "the first entry is held", alone, HEARTBEAT_WITHIN_MS);
   await demands.tryAt(leader, second);
-  await cluster.reach(
-    "the first entry is sent again with the second",
-    () => both.caught.length > 0,
-    USUAL_HEARTBEAT_MS,
-  );
+  await untilHeld(cluster, "the first entry is sent again with the second", both, USUAL_HEARTBEAT_MS);
   cluster.release(alone);
   const agreed = await committed(cluster, leader, taken, HEARTBEAT_WITHIN_MS);
 
@@ -123,15 +116,16 @@ async function whileAppending({ cluster, demands }: ScenarioContext): Promise<vo
 }
 
 /** A follower gets entries that are already committed, and crashes after its first save. */
-async function whileCatchingUp({ cluster, demands }: ScenarioContext): Promise<void> {
+async function whileCatchingUp(stage: ScenarioContext): Promise<void> {
+  const { cluster, demands } = stage;
   await demands.agree("set f");
-  const behind = cluster.dice.pick(cluster.except(await demands.leader()));
+  const [, behind] = await pickFollower(stage);
   const command = cluster.command("set g");
   cluster.crash(behind);
   await demands.agree("set g", { command });
   const entry = cluster.hold({ to: behind, where: ({ text }) => text.includes(command) });
   await cluster.restart(behind);
-  await cluster.reach("the committed entry is held", () => entry.caught.length > 0, LEADER_WITHIN_MS);
+  await untilHeld(cluster, "the committed entry is held", entry, LEADER_WITHIN_MS);
   cluster.crashWithin(behind, firstOf(betweenSaves, afterSave));
   cluster.release(entry);
   await cluster.sleep(SAVED_MS);

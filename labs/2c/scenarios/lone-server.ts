@@ -1,4 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
+import { agreeOnNew, sleepBetween } from "../../shared/cluster-steps";
 
 /**
  * A single server can't recover its log from a peer, so it must have saved everything that it committed (Raft §5,
@@ -14,17 +15,17 @@ export default scenario(
     network: reliable,
     faults: ["crash", "restart"],
   },
-  async ({ cluster, demands }) => {
+  async (stage) => {
+    const { cluster, demands } = stage;
     const committed = new Map<number, string>();
     for (let round = 0; round < 5; round++) {
       for (let i = cluster.dice.int(1, 3); i > 0; i--) {
-        const command = cluster.command("set a");
-        const index = await demands.agree("set a", { command });
+        const { index, command } = await agreeOnNew(stage, "set a");
         committed.set(index, command);
         demands.at(committed.size, index);
       }
       cluster.crash(0);
-      await cluster.sleep(cluster.dice.int(0, 300));
+      await sleepBetween(cluster, 0, 300);
       await cluster.restart(0);
     }
     await demands.agree("set b");

@@ -1,4 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
+import { drawRoles } from "../../shared/cluster-steps";
 
 /**
  * A different majority runs in each round. Two servers crash, then the other three, and then the first two restart
@@ -15,11 +16,11 @@ export default scenario(
     classic: true,
     faults: ["crash", "restart"],
   },
-  async ({ cluster, demands }) => {
+  async (stage) => {
+    const { cluster, demands } = stage;
     for (let round = 0; round < 4; round++) {
       await demands.agree("set a");
-      const leader = await demands.leader();
-      const [a, b, ...followers] = cluster.dice.shuffle(cluster.except(leader));
+      const [leader, a, b, ...followers] = await drawRoles(stage);
       const three = [leader, ...followers];
       for (const id of [a, b]) cluster.crash(id);
       await demands.agree("set b");

@@ -1,4 +1,5 @@
 import { elect, everyoneRestarts, reliable, scenario } from "raftlab/kit";
+import { releaseShuffled, sleepBetween, submitMany, untilHeld } from "../../shared/cluster-steps";
 import { requestOfAFormerLife } from "../../shared/goals/crashes";
 import { USUAL_HEARTBEAT_MS } from "../../shared/messages";
 
@@ -20,14 +21,15 @@ export default scenario(
     network: reliable,
     faults: ["hold", "pause", "crash", "restart"],
   },
-  async ({ cluster, demands }) => {
+  async (stage) => {
+    const { cluster, demands } = stage;
     await demands.agree("set a");
     const leader = await demands.leader();
     const requests = cluster.hold({ from: leader, part: "request" });
     const replies = cluster.hold({ to: leader, part: "answer" });
-    for (let i = 0; i < 3; i++) await demands.tryAt(leader, cluster.command("set b"));
-    await cluster.reach("a request is held", () => requests.caught.length > 0, SENT_MS);
-    await cluster.sleep(cluster.dice.int(0, USUAL_HEARTBEAT_MS));
+    await submitMany(stage, leader, "set b", 3);
+    await untilHeld(cluster, "a request is held", requests, SENT_MS);
+    await sleepBetween(cluster, 0, USUAL_HEARTBEAT_MS);
     cluster.crash(leader);
     // Stop holding new messages, because the restarted server may need them to catch up.
     requests.close();
@@ -35,10 +37,10 @@ export default scenario(
     const index = await demands.agree("set c");
     await cluster.restart(leader);
     await demands.applied(index);
-    cluster.release(requests, (caught) => cluster.dice.shuffle(caught));
+    releaseShuffled(cluster, requests);
     await elect(cluster, leader);
     cluster.release(replies);
     await cluster.sleep(5);
-    await everyoneRestarts({ cluster, demands });
+    await everyoneRestarts(stage);
   },
 );

@@ -1,4 +1,5 @@
 import { ARRIVAL_MS, reliable, scenario } from "raftlab/kit";
+import { drawRoles } from "../../shared/cluster-steps";
 import { followerIsSoleHolder, leaderIsSoleHolder } from "../../shared/goals/crashes";
 
 /**
@@ -17,11 +18,11 @@ export default scenario(
     classic: true,
     faults: ["disconnect", "crash", "restart"],
   },
-  async ({ cluster, demands }) => {
+  async (stage) => {
+    const { cluster, demands } = stage;
     await demands.agree("set a");
     for (const back of ["follower", "leader"]) {
-      const leader = await demands.leader();
-      const [mate, lagging] = cluster.dice.shuffle(cluster.except(leader));
+      const [leader, mate, lagging] = await drawRoles(stage);
       cluster.disconnect(lagging);
       const index = await demands.agree("set b");
 

@@ -1,4 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
+import { pickFollower, reboot, restartAll } from "../../shared/cluster-steps";
 
 /**
  * Servers crash and restart from their saved state (Raft §5, Figure 2): first all servers, then the leader, then the
@@ -17,15 +18,14 @@ export default scenario(
     classic: true,
     faults: ["crash", "restart"],
   },
-  async ({ cluster, demands }) => {
+  async (stage) => {
+    const { cluster, demands } = stage;
     await demands.agree("set a");
-    for (const id of cluster.servers) cluster.crash(id);
-    await cluster.restart(...cluster.servers);
+    await restartAll(cluster);
     await demands.agree("set b");
 
     const first = await demands.leader();
-    cluster.crash(first);
-    await cluster.restart(first);
+    await reboot(cluster, first);
     await demands.agree("set c");
 
     const second = await demands.leader();
@@ -34,8 +34,7 @@ export default scenario(
     await cluster.restart(second);
     await demands.agree("set e");
 
-    const third = await demands.leader();
-    const follower = cluster.dice.pick(cluster.except(third));
+    const [, follower] = await pickFollower(stage);
     cluster.crash(follower);
     const index = await demands.agree("set f");
     await cluster.restart(follower);

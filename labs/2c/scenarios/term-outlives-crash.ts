@@ -1,5 +1,6 @@
 import { everyoneRestarts, reliable, scenario } from "raftlab/kit";
-import { crashesInLeadersTerm, crashesAfterACandidate } from "../../shared/goals/crashes";
+import { drawRoles, pickFollower, reboot, untilSeen } from "../../shared/cluster-steps";
+import { crashesAfterACandidate, crashesInLeadersTerm } from "../../shared/goals/crashes";
 
 /** Time for every server to send a message in the new term: a slow heartbeat, with some slack. */
 const SPOKEN_MS = 300;
@@ -23,10 +24,10 @@ export default scenario(
     network: reliable,
     faults: ["disconnect", "hold", "crash", "restart"],
   },
-  async ({ cluster, demands }) => {
+  async (stage) => {
+    const { cluster, demands } = stage;
     await demands.agree("set a");
-    const former = await demands.leader();
-    const away = cluster.dice.pick(cluster.except(former));
+    const [former, away] = await pickFollower(stage);
     cluster.crash(away);
     cluster.disconnect(former);
     const { term } = cluster.server(await demands.leader());
@@ -36,11 +37,10 @@ export default scenario(
     await cluster.reach("the restarted server learns the term", () => cluster.server(away).term >= term, SPOKEN_MS);
     cluster.reconnect(former);
     await demands.calm(SPOKEN_MS);
-    for (const id of [former, away]) cluster.crash(id);
-    await cluster.restart(former, away);
+    await reboot(cluster, former, away);
     await demands.agree("set b");
 
-    const [behind, voter] = cluster.dice.shuffle(cluster.except(await demands.leader()));
+    const [, behind, voter] = await drawRoles(stage);
     cluster.disconnect(behind);
     await demands.agree("set c");
     // The candidate can exchange messages only with the voter.
@@ -48,12 +48,12 @@ export default scenario(
     const unheard = [cluster.hold({ from: behind, to: others }), cluster.hold({ from: others, to: behind })];
     const answers = cluster.capture({ from: voter, to: behind });
     cluster.reconnect(behind);
-    await cluster.reach("the voter replies to the candidate", () => answers.seen.length > 0, ASKED_WITHIN_MS);
+    await untilSeen(cluster, "the voter replies to the candidate", answers, ASKED_WITHIN_MS);
     await cluster.sleep(ANSWERED_MS);
     cluster.crash(voter);
     for (const held of unheard) cluster.release(held);
     await cluster.restart(voter);
     await demands.agree("set d");
-    await everyoneRestarts({ cluster, demands });
+    await everyoneRestarts(stage);
   },
 );

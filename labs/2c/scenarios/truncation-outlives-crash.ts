@@ -1,4 +1,5 @@
 import { reliable, scenario, type ScenarioContext } from "raftlab/kit";
+import { healAndAgree, reboot, submit, submitMany, untilApplied } from "../../shared/cluster-steps";
 import { replacementHasSoleHolder, restartsWithOldTail } from "../../shared/goals/crashes";
 import { ANNOUNCED_WITHIN_MS } from "../../shared/messages";
 
@@ -39,11 +40,12 @@ export default scenario(
 /**
  * Replaces a former leader's tail with `count` entries. That server crashes `crashAfterMs` after they are committed.
  */
-async function replaceTail({ cluster, demands }: ScenarioContext, count: number, crashAfterMs: number): Promise<void> {
+async function replaceTail(stage: ScenarioContext, count: number, crashAfterMs: number): Promise<void> {
+  const { cluster, demands } = stage;
   const former = await demands.leader();
   const [one, other] = cluster.except(former);
   cluster.disconnect(former);
-  for (let i = 0; i < TAIL; i++) await demands.tryAt(former, cluster.command("set b"));
+  await submitMany(stage, former, "set b", TAIL);
 
   // The former leader rejoins as the only reachable follower, and its tail is replaced.
   const leader = await demands.leader();
@@ -52,13 +54,9 @@ async function replaceTail({ cluster, demands }: ScenarioContext, count: number,
   cluster.reconnect(former);
   let last = 0;
   for (let i = count; i > 0; i--) {
-    last = (await demands.tryAt(leader, cluster.command("set c")))?.index ?? last;
+    last = (await submit(stage, leader, "set c"))?.index ?? last;
   }
-  await cluster.reach(
-    "the replacement entries are committed",
-    () => cluster.server(leader).applied >= last,
-    COMMIT_WITHIN_MS,
-  );
+  await untilApplied(cluster, "the replacement entries are committed", leader, last, COMMIT_WITHIN_MS);
   await cluster.sleep(crashAfterMs);
   cluster.crash(former);
 
@@ -66,8 +64,7 @@ async function replaceTail({ cluster, demands }: ScenarioContext, count: number,
   await cluster.restart(former);
   cluster.reconnect(lagging);
   await demands.agree("set d");
-  cluster.heal();
-  await demands.agree("set e");
+  await healAndAgree(stage, "set e");
 }
 
 /**
@@ -75,18 +72,18 @@ async function replaceTail({ cluster, demands }: ScenarioContext, count: number,
  * committed. A new leader may resend all those entries in several messages. Each message confirms only the entries that
  * it carries (Raft Figure 2, AppendEntries step 5).
  */
-async function afterALongTerm({ cluster, demands }: ScenarioContext): Promise<void> {
+async function afterALongTerm(stage: ScenarioContext): Promise<void> {
+  const { cluster, demands } = stage;
   const former = await demands.leader();
-  for (let i = 0; i < MANY; i++) await demands.tryAt(former, cluster.command("set f"));
+  await submitMany(stage, former, "set f", MANY);
   await demands.agree("set g");
   cluster.disconnect(former);
-  await demands.tryAt(former, cluster.command("set b"));
+  await submit(stage, former, "set b");
   await demands.agree("set c");
   // Force a new election. The next leader starts probing at the end of its log, where the former leader has an entry
   // from another term.
   const leader = await demands.leader();
-  for (const id of [former, leader]) cluster.crash(id);
-  await cluster.restart(former, leader);
+  await reboot(cluster, former, leader);
   await demands.agree("set h");
   cluster.reconnect(former);
   await demands.agree("set e");

@@ -1,4 +1,5 @@
 import { ELECTION_GRACE_MS, reliable, scenario, SETTLE_MS, type ScenarioContext } from "raftlab/kit";
+import { agreeOnNew, reboot, restartAll, submit } from "../../shared/cluster-steps";
 
 /**
  * A cluster of two needs both servers. Nothing is committed while one is down, and both keep all committed entries
@@ -17,8 +18,7 @@ export default scenario(
   async (stage) => {
     const { cluster, demands } = stage;
     for (const role of ["follower", "leader"]) {
-      const command = cluster.command("set a");
-      const index = await demands.agree("set a", { command });
+      const { index, command } = await agreeOnNew(stage, "set a");
       const leader = await demands.leader();
       const victim = role === "leader" ? leader : cluster.except(leader)[0];
       cluster.crash(victim);
@@ -31,8 +31,7 @@ export default scenario(
       demands.holds(index, command);
     }
     await restartWhileIdle(stage);
-    for (const id of cluster.servers) cluster.crash(id);
-    await cluster.restart(...cluster.servers);
+    await restartAll(cluster);
     await demands.agree("set d");
   },
 );
@@ -41,12 +40,12 @@ export default scenario(
  * A follower restarts, and no new command is submitted. It must learn what is committed from heartbeats alone (Figure
  * 2: leaderCommit).
  */
-async function restartWhileIdle({ cluster, demands }: ScenarioContext): Promise<void> {
+async function restartWhileIdle(stage: ScenarioContext): Promise<void> {
+  const { cluster, demands } = stage;
   const leader = await demands.leader();
-  const taken = await demands.tryAt(leader, cluster.command("set e"));
+  const taken = await submit(stage, leader, "set e");
   await cluster.sleep(SETTLE_MS);
   const [follower] = cluster.except(leader);
-  cluster.crash(follower);
-  await cluster.restart(follower);
+  await reboot(cluster, follower);
   await demands.appliedWhileLeading(leader, taken);
 }

@@ -8,8 +8,17 @@ import {
   scenario,
   type ScenarioContext,
 } from "raftlab/kit";
+import {
+  disconnectLeader,
+  healAndAgree,
+  makeCommands,
+  reboot,
+  sleepBetween,
+  submit,
+  untilDown,
+} from "../../shared/cluster-steps";
+import { followerCrashesWhileSaving, restartsWithOldTail } from "../../shared/goals/crashes";
 import { shareTail } from "../../shared/shared-tail";
-import { restartsWithOldTail, followerCrashesWhileSaving } from "../../shared/goals/crashes";
 
 /** Time for a new entry to reach a follower and be saved: two slow heartbeats, with some slack. */
 const SAVED_WITHIN_MS = 700;
@@ -32,13 +41,11 @@ export default scenario(
   async (stage) => {
     const { cluster, demands } = stage;
     await demands.agree("set a");
-    const leader = await demands.leader();
-    cluster.disconnect(leader);
-    const tail = Array.from({ length: 3 }, () => cluster.command("set b"));
+    const leader = await disconnectLeader(stage);
+    const tail = makeCommands(cluster, "set b", 3);
     for (const command of tail) await demands.tryAt(leader, command);
-    await cluster.sleep(cluster.dice.int(0, 200));
-    cluster.crash(leader);
-    await cluster.restart(leader);
+    await sleepBetween(cluster, 0, 200);
+    await reboot(cluster, leader);
     await demands.notApplied(tail, SAVED_WITHIN_MS);
     for (let i = cluster.dice.int(1, 4); i > 0; i--) await demands.agree("set c");
     cluster.reconnect(leader);
@@ -64,16 +71,11 @@ async function halfReplaced(stage: ScenarioContext): Promise<void> {
   );
   await cluster.sleep(SAVED_MS);
   cluster.crashWithin(companion, firstOf(betweenSaves, afterSave));
-  await demands.tryAt(leader, cluster.command("set e"));
-  await cluster.reach(
-    "the follower crashes while it replaces its old tail",
-    () => !cluster.server(companion).isUp,
-    SAVED_WITHIN_MS,
-  );
+  await submit(stage, leader, "set e");
+  await untilDown(cluster, "the follower crashes while it replaces its old tail", companion, SAVED_WITHIN_MS);
   cluster.callOffCrashes();
   await cluster.restart(companion);
   cluster.partition([leader], [former, companion, ...others]);
   await demands.agree("set f");
-  cluster.heal();
-  await demands.agree("set g");
+  await healAndAgree(stage, "set g");
 }

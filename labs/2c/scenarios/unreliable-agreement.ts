@@ -1,5 +1,5 @@
 import { reliable, scenario, unreliable } from "raftlab/kit";
-import { anotherLeaderCommits } from "../../shared/change-of-leader";
+import { anotherLeaderCommits, submitMany } from "../../shared/cluster-steps";
 
 /**
  * The network loses 10% of all messages and delays the rest. The cluster must still agree on concurrent commands (Raft
@@ -20,7 +20,7 @@ export default scenario(
     const { cluster, demands } = stage;
     for (let round = 0; round < 10; round++) {
       const leader = await demands.leader();
-      for (let i = 0; i < 4; i++) await demands.tryAt(leader, cluster.command("set a"));
+      await submitMany(stage, leader, "set a", 4);
       await demands.agree("set b", { by: "majority" });
     }
     cluster.become(reliable);

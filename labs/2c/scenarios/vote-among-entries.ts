@@ -1,4 +1,5 @@
 import { everyoneRestarts, reliable, SAVED_MS, scenario } from "raftlab/kit";
+import { reboot, submit, untilApplied } from "../../shared/cluster-steps";
 import { Duel } from "../../shared/duel";
 import { voteAfterEntries } from "../../shared/goals/second-vote";
 
@@ -39,10 +40,12 @@ export default scenario(
       const leader = await demands.leader();
       const voter = dice.pick(cluster.except(leader));
       const entries = cluster.hold({ from: leader, to: voter, part: "request" });
-      const taken = await demands.tryAt(leader, cluster.command("set b"));
-      await cluster.reach(
+      const taken = await submit(stage, leader, "set b");
+      await untilApplied(
+        cluster,
         "the entry is committed without the voter",
-        () => cluster.server(leader).applied >= (taken?.index ?? 0),
+        leader,
+        taken?.index ?? 0,
         COMMIT_WITHIN_MS,
       );
       entries.close();
@@ -53,8 +56,7 @@ export default scenario(
       await duel.ask(duel.first, voter);
       await cluster.sleep(crashAfterMs);
       if (await duel.win()) {
-        cluster.crash(voter);
-        await cluster.restart(voter);
+        await reboot(cluster, voter);
         await duel.tryAgain(voter);
       }
       await duel.end();

@@ -1,6 +1,7 @@
 import { hasReached, reliable, scenario, type ScenarioContext } from "raftlab/kit";
+import { reboot } from "../../shared/cluster-steps";
 import { Duel } from "../../shared/duel";
-import { voteInNewTerm, voteInKnownTerm } from "../../shared/goals/second-vote";
+import { voteInKnownTerm, voteInNewTerm } from "../../shared/goals/second-vote";
 import { afterItsReply } from "../../shared/saved-by-two";
 
 /**
@@ -39,8 +40,7 @@ async function play({ cluster, demands }: ScenarioContext, duel: Duel, asks: "as
   cluster.crashWithin(voter, afterItsReply);
   await duel[asks](first, voter);
   if (await duel.win()) {
-    cluster.crash(voter);
-    await cluster.restart(voter);
+    await reboot(cluster, voter);
     await duel.tryAgain(voter);
   }
   await duel.end();

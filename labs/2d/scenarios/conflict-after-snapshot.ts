@@ -1,4 +1,5 @@
 import { elect, reliable, scenario } from "raftlab/kit";
+import { disconnectLeader, submitMany } from "../../shared/cluster-steps";
 import { SNAPSHOT_EVERY, twoSnapshots, upToASnapshot } from "../../shared/compaction";
 import { conflictFollowsSnapshot } from "../../shared/goals/compacted-logs";
 
@@ -23,13 +24,12 @@ export default scenario(
     const { cluster, demands } = stage;
     for (const isLeaderNew of [true, false]) {
       await upToASnapshot(stage);
-      const former = await demands.leader();
-      cluster.disconnect(former);
+      const former = await disconnectLeader(stage);
       // These entries are too few to trigger a snapshot, so the former leader will be sent entries rather than a
       // snapshot.
       const count = cluster.dice.int(1, 3);
       const own = count + cluster.dice.int(0, 2);
-      for (let i = 0; i < own; i++) await demands.tryAt(former, cluster.command("set a"));
+      await submitMany(stage, former, "set a", own);
       for (let i = 0; i < count; i++) await demands.agree("set b");
       // A new leader starts probing at the end of its log, where the former leader has an entry from a different term.
       if (isLeaderNew) await elect(cluster, cluster.except(former, await demands.leader())[0]);

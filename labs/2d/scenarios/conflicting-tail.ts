@@ -1,7 +1,8 @@
 import { elect, reliable, scenario, type NodeId, type ScenarioContext } from "raftlab/kit";
+import { disconnectLeader, pickFollower, reboot, submitMany } from "../../shared/cluster-steps";
 import { burst, smallAtRest, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, upToASnapshot } from "../../shared/compaction";
+import { snapshotEndsInOldTail, snapshotIsPassedOn } from "../../shared/goals/compacted-logs";
 import { shareTail } from "../../shared/shared-tail";
-import { snapshotIsPassedOn, snapshotEndsInOldTail } from "../../shared/goals/compacted-logs";
 
 /**
  * A former leader has uncommitted entries at indices that the others have committed and compacted. When it installs
@@ -45,27 +46,25 @@ interface Round {
 async function overOldTail(stage: ScenarioContext, { beyond, more, restarts }: Round): Promise<void> {
   const { cluster, demands } = stage;
   await upToASnapshot(stage);
-  const former = await demands.leader();
-  const laggard = cluster.dice.pick(cluster.except(former));
+  const [former, laggard] = await pickFollower(stage);
   cluster.disconnect(former);
   // Crash the lagging server instead of disconnecting it, so that it returns in its old term and won't depose the
   // leader.
   cluster.crash(laggard);
-  for (let i = 0; i < SNAPSHOT_EVERY + beyond; i++) await demands.tryAt(former, cluster.command("set b"));
+  await submitMany(stage, former, "set b", SNAPSHOT_EVERY + beyond);
   await burst(stage, SNAPSHOT_EVERY - 1 + more);
   await cluster.sleep(SNAPSHOT_TAKEN_MS);
   cluster.reconnect(former);
   const index = await demands.agree("set c");
 
   if (restarts) {
-    cluster.crash(former);
-    await cluster.restart(former);
+    await reboot(cluster, former);
   }
   // The former leader must now send the lagging server either the snapshot or entries that follow it.
   await elect(cluster, former);
   await cluster.restart(laggard);
   await demands.agree("set d");
-  cluster.disconnect(await demands.leader());
+  await disconnectLeader(stage);
   await demands.agree("set e");
   cluster.heal();
   await demands.applied(index);

@@ -9,6 +9,7 @@ import {
   type NodeId,
   type ScenarioContext,
 } from "raftlab/kit";
+import { disconnectFollower, sleepBetween, submitMany, untilDown } from "../../shared/cluster-steps";
 import { smallAtRest, SNAPSHOT_EVERY, twoSnapshots, upToASnapshot } from "../../shared/compaction";
 import { crashesWhileInstalling, crashesWhileTaking } from "../../shared/goals/compacted-logs";
 
@@ -37,15 +38,13 @@ export default scenario(
       const absent = dice.pick(cluster.except(leader));
       if (halves || dice.chance(600_000)) cluster.disconnect(absent);
       for (const id of cluster.servers) if (halves || dice.chance(300_000)) cluster.crashWithin(id, plan(halves));
-      for (let i = dice.int(SNAPSHOT_EVERY, SNAPSHOT_EVERY + 5); i > 0; i--) {
-        await demands.tryAt(leader, cluster.command("set b"));
-      }
-      await cluster.sleep(dice.int(5, 400));
+      await submitMany(stage, leader, "set b", dice.int(SNAPSHOT_EVERY, SNAPSHOT_EVERY + 5));
+      await sleepBetween(cluster, 5, 400);
       // Servers that were down or disconnected are far behind, and may crash while they catch up.
       await cluster.restart(...cluster.servers);
       cluster.heal();
       cluster.crashWithin(absent, plan(halves));
-      await cluster.sleep(dice.int(5, 600));
+      await sleepBetween(cluster, 5, 600);
       cluster.callOffCrashes();
       await cluster.restart(...cluster.servers);
       await demands.agree("set c");
@@ -62,13 +61,12 @@ export default scenario(
 /** A follower crashes as it saves its leader's snapshot, and then as it saves one of its own. */
 async function whileSavingSnapshots(stage: ScenarioContext): Promise<void> {
   const { cluster, demands } = stage;
-  const victim = cluster.dice.pick(cluster.except(await demands.leader()));
-  cluster.disconnect(victim);
+  const [, victim] = await disconnectFollower(stage);
   await twoSnapshots(stage);
   for (const cause of [() => cluster.reconnect(victim), () => cluster.snapshot(victim)]) {
     crashAtNextSnapshot(cluster, victim);
     await cause();
-    await cluster.reach("the server crashes as it saves a snapshot", () => !cluster.isUp(victim), LEADER_WITHIN_MS);
+    await untilDown(cluster, "the server crashes as it saves a snapshot", victim, LEADER_WITHIN_MS);
     cluster.callOffCrashes();
     await cluster.restart(victim);
     await demands.agree("set d");

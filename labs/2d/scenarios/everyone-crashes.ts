@@ -1,4 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
+import { restartAll, sleepBetween } from "../../shared/cluster-steps";
 import { burst, smallAtRest, SNAPSHOT_EVERY, twoSnapshots } from "../../shared/compaction";
 
 /** All servers crash repeatedly. Each must restart from its snapshot, and continue with the next entry (Raft §7). */
@@ -18,9 +19,8 @@ export default scenario(
     const { cluster, demands } = stage;
     for (let round = 0; round < 4; round++) {
       const last = await burst(stage, cluster.dice.int(5, 14));
-      await cluster.sleep(cluster.dice.int(0, 10));
-      for (const id of cluster.servers) cluster.crash(id);
-      await cluster.restart(...cluster.servers);
+      await sleepBetween(cluster, 0, 10);
+      await restartAll(cluster);
       const next = await demands.agree("set a");
       if (next <= last) demands.at(last + 1, next);
     }

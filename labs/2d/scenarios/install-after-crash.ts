@@ -15,5 +15,5 @@ export default scenario(
     classic: true,
     faults: ["crash", "restart", "snapshot"],
   },
-  (stage) => catchingUp(stage, "crash", 4),
+  (stage) => catchingUp(stage, "crash"),
 );

@@ -15,5 +15,5 @@ export default scenario(
     classic: true,
     faults: ["disconnect", "snapshot"],
   },
-  (stage) => catchingUp(stage, "disconnect", 4),
+  (stage) => catchingUp(stage, "disconnect"),
 );

@@ -16,5 +16,5 @@ export default scenario(
     classic: true,
     faults: ["lose", "delay", "crash", "restart", "snapshot"],
   },
-  (stage) => catchingUp(stage, "crash", 4),
+  (stage) => catchingUp(stage, "crash"),
 );

@@ -10,6 +10,15 @@ import {
   type ScenarioContext,
 } from "raftlab/kit";
 import {
+  healAndAgree,
+  reboot,
+  sleepBetween,
+  submit,
+  untilApplied,
+  untilDown,
+  untilHeld,
+} from "../../shared/cluster-steps";
+import {
   burst,
   SNAPSHOT_EVERY,
   SNAPSHOT_TAKEN_MS,
@@ -17,10 +26,10 @@ import {
   untilInstalled,
   upToASnapshot,
 } from "../../shared/compaction";
-import { replacedOnDisk, savedByTwo, withAnOldTail, type Roles } from "../../shared/saved-by-two";
-import { crashesAfterSnapshot } from "../../shared/goals/snapshots-in-flight";
 import { snapshotEndsInOldTail } from "../../shared/goals/compacted-logs";
 import { leaderIsSoleHolder } from "../../shared/goals/crashes";
+import { crashesAfterSnapshot } from "../../shared/goals/snapshots-in-flight";
+import { replacedOnDisk, savedByTwo, withAnOldTail, type Roles } from "../../shared/saved-by-two";
 
 /** Time for a leader to commit, or to contact a server that has returned: a few slow heartbeats. */
 const HEARTBEATS_MS = 1_000;
@@ -50,11 +59,13 @@ export default scenario(
     const [absent, keeper] = dice.shuffle(cluster.except(leader));
     cluster.disconnect(absent);
     for (let i = SNAPSHOT_EVERY + dice.int(0, 3) - last; i > 0; i--) {
-      last = (await demands.tryAt(leader, cluster.command("set a")))?.index ?? last;
+      last = (await submit(stage, leader, "set a"))?.index ?? last;
     }
-    await cluster.reach(
+    await untilApplied(
+      cluster,
       "the entries are committed without the disconnected server",
-      () => cluster.server(leader).applied >= last,
+      leader,
+      last,
       HEARTBEATS_MS,
     );
     cluster.crash(keeper);
@@ -62,24 +73,19 @@ export default scenario(
 
     const hold = cluster.hold(snapshotsTo(stage, absent));
     cluster.reconnect(absent);
-    await cluster.reach("a snapshot is held", () => hold.caught.length > 0, HEARTBEATS_MS);
+    await untilHeld(cluster, "a snapshot is held", hold, HEARTBEATS_MS);
     const plan = firstOf(betweenSaves, answeredUnsaved, afterAnswer);
     cluster.crashWithin(absent, plan);
     cluster.release(hold);
-    await cluster.reach(
-      "the receiver crashes while it handles the snapshot",
-      () => !cluster.server(absent).isUp,
-      SAVED_MS,
-    );
+    await untilDown(cluster, "the receiver crashes while it handles the snapshot", absent, SAVED_MS);
     cluster.callOffCrashes();
-    await cluster.sleep(dice.int(2, 100));
+    await sleepBetween(cluster, 2, 100);
     // If the server saved the snapshot, it must manage without the leader. Otherwise the leader stays, and must resend
     // it.
     if (cluster.server(absent).disk.snapshot !== undefined) cluster.disconnect(leader);
     await cluster.restart(absent, keeper);
     await demands.agree("set b");
-    cluster.heal();
-    await demands.agree("set c");
+    await healAndAgree(stage, "set c");
     // The follower's next entry has the same index as an old entry that it once saved. It must save the new entry
     // anyway.
     await savedByTwo(stage, await overALongerLog(stage), { commands: 1, comesBack: "holder" });
@@ -105,14 +111,14 @@ async function shortenedLogLeads(stage: ScenarioContext): Promise<void> {
 }
 
 /** The leader takes a snapshot while it may still be saving an entry. That save must not bring the old log back. */
-async function snapshotWhileSaving({ cluster, demands }: ScenarioContext): Promise<void> {
+async function snapshotWhileSaving(stage: ScenarioContext): Promise<void> {
+  const { cluster, demands } = stage;
   await demands.agree("set d");
   const leader = await demands.leader();
-  await demands.tryAt(leader, cluster.command("set e"));
+  await submit(stage, leader, "set e");
   await cluster.snapshot(leader);
   await cluster.sleep(SAVED_MS);
-  cluster.crash(leader);
-  await cluster.restart(leader);
+  await reboot(cluster, leader);
   await demands.agree("set c");
 }
 

@@ -1,4 +1,5 @@
 import { committed, reliable, SAVED_MS, scenario, type ScenarioContext } from "raftlab/kit";
+import { drawRoles, makeCommands, restartAll, submit } from "../../shared/cluster-steps";
 import { burst, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, twoSnapshots, upToASnapshot } from "../../shared/compaction";
 import { coveredEntryArrivesAgain } from "../../shared/goals/compacted-logs";
 
@@ -24,9 +25,7 @@ export default scenario(
     const { cluster, demands } = stage;
     const last = await burst(stage, cluster.dice.int(SNAPSHOT_EVERY - 7, SNAPSHOT_EVERY - 3));
     const leader = await demands.leader();
-    const labels = Array.from({ length: SNAPSHOT_EVERY - last + cluster.dice.int(1, 3) }, () =>
-      cluster.command("set a"),
-    );
+    const labels = makeCommands(cluster, "set a", SNAPSHOT_EVERY - last + cluster.dice.int(1, 3));
     const sent = cluster.capture({
       from: leader,
       part: "request",
@@ -44,8 +43,7 @@ export default scenario(
     cluster.disconnect(leader);
     await demands.agree("set c");
     cluster.heal();
-    for (const id of cluster.servers) cluster.crash(id);
-    await cluster.restart(...cluster.servers);
+    await restartAll(cluster);
     await demands.agree("set d");
     await newEntryBehindCoveredOnes(stage);
   },
@@ -58,14 +56,13 @@ export default scenario(
 async function newEntryBehindCoveredOnes(stage: ScenarioContext): Promise<void> {
   const { cluster, demands } = stage;
   await upToASnapshot(stage);
-  const leader = await demands.leader();
-  const [follower, other] = cluster.dice.shuffle(cluster.except(leader));
+  const [leader, follower, other] = await drawRoles(stage);
   cluster.cut(follower, leader);
-  const covered = await demands.tryAt(leader, cluster.command("set e"));
+  const covered = await submit(stage, leader, "set e");
   await cluster.waitUpTo(APPLIED_WITHIN_MS, () => cluster.server(follower).applied >= (covered?.index ?? 0));
   await cluster.snapshot(follower);
   cluster.disconnect(other);
-  const taken = await demands.tryAt(leader, cluster.command("set f"));
+  const taken = await submit(stage, leader, "set f");
   await cluster.sleep(SAVED_MS);
   cluster.mend(follower, leader);
   if (await committed(cluster, leader, taken, APPLIED_WITHIN_MS)) cluster.disconnect(leader);

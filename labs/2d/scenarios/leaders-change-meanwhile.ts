@@ -1,4 +1,5 @@
 import { LEADER_WITHIN_MS, reliable, scenario } from "raftlab/kit";
+import { reboot, releaseShuffled, sleepBetween, untilHeld } from "../../shared/cluster-steps";
 import { burst, smallAtRest, SNAPSHOT_EVERY, snapshotsTo, upToASnapshot } from "../../shared/compaction";
 import { snapshotOfFormerLeader } from "../../shared/goals/snapshots-in-flight";
 
@@ -36,7 +37,7 @@ export default scenario(
       await burst(stage, dice.int(SNAPSHOT_EVERY, SNAPSHOT_EVERY + 5));
       const hold = cluster.hold(snapshotsTo(stage, absent));
       cluster.reconnect(absent);
-      await cluster.reach("a snapshot is held", () => hold.caught.length > 0, LEADER_WITHIN_MS);
+      await untilHeld(cluster, "a snapshot is held", hold, LEADER_WITHIN_MS);
       // The returning server may have caused an election.
       const sender = cluster.claimant(cluster.except(absent)) ?? leader;
       const { term } = cluster.server(sender);
@@ -47,12 +48,11 @@ export default scenario(
           () => cluster.server(absent).term > term,
           LEADER_WITHIN_MS,
         );
-      await cluster.sleep(dice.int(0, 700));
+      await sleepBetween(cluster, 0, 700);
       if (receiver === "restarts") {
-        cluster.crash(absent);
-        await cluster.restart(absent);
+        await reboot(cluster, absent);
       }
-      cluster.release(hold, (caught) => dice.shuffle(caught));
+      releaseShuffled(cluster, hold);
       await demands.agree("set b");
       cluster.heal();
       await cluster.restart(sender);

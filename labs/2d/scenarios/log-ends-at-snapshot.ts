@@ -1,4 +1,12 @@
 import { committed, elect, reliable, SAVED_MS, scenario, type ScenarioContext } from "raftlab/kit";
+import {
+  disconnectFollower,
+  drawRoles,
+  healAndAgree,
+  reboot,
+  restartAll,
+  sleepBetween,
+} from "../../shared/cluster-steps";
 import { burst, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, upToASnapshot } from "../../shared/compaction";
 import { emptyLogIsAsked, emptyLogLeads } from "../../shared/goals/compacted-logs";
 
@@ -29,9 +37,7 @@ export default scenario(
     // One server lacks the last entry that the snapshot covers. The others have the snapshot and an empty log, and must
     // not elect that server.
     await burst(stage, SNAPSHOT_EVERY - 2 - (await demands.agree("set a")));
-    const first = await demands.leader();
-    const lacking = cluster.dice.pick(cluster.except(first));
-    cluster.disconnect(lacking);
+    const [first, lacking] = await disconnectFollower(stage);
     await demands.agree("set a");
     await cluster.sleep(SNAPSHOT_TAKEN_MS);
     cluster.disconnect(first);
@@ -44,20 +50,16 @@ export default scenario(
     // that snapshot.
     await upToASnapshot(stage);
     await cluster.sleep(SAVED_MS);
-    for (const id of cluster.servers) cluster.crash(id);
-    await cluster.restart(...cluster.servers);
+    await restartAll(cluster);
     await elect(cluster, cluster.dice.pick(cluster.servers));
 
     // One server still has only the snapshot, while the others commit more. It must not win an election against them.
-    const leader = await demands.leader();
-    const behind = cluster.dice.pick(cluster.except(leader));
-    cluster.disconnect(behind);
+    const [leader, behind] = await disconnectFollower(stage);
     await demands.agree("set c");
     if (cluster.dice.chance(500_000)) {
-      cluster.crash(behind);
-      await cluster.restart(behind);
+      await reboot(cluster, behind);
     }
-    await cluster.sleep(cluster.dice.int(0, CAMPAIGNS_MS));
+    await sleepBetween(cluster, 0, CAMPAIGNS_MS);
     cluster.disconnect(leader);
     cluster.reconnect(behind);
     await demands.agree("set d");
@@ -72,9 +74,10 @@ export default scenario(
  * snapshot after each command, so the start of its log advances one entry at a time. At some point the log starts
  * exactly at the entries being resent, even in a program that retains up to one snapshot interval of old entries.
  */
-async function snapshotsPassALaggard({ cluster, demands }: ScenarioContext): Promise<void> {
+async function snapshotsPassALaggard(stage: ScenarioContext): Promise<void> {
+  const { cluster, demands } = stage;
   await demands.agree("set e");
-  const [laggard, next] = cluster.dice.shuffle(cluster.except(await demands.leader()));
+  const [, laggard, next] = await drawRoles(stage);
   cluster.crash(laggard);
   await demands.agree("set f");
   await elect(cluster, next);
@@ -87,6 +90,5 @@ async function snapshotsPassALaggard({ cluster, demands }: ScenarioContext): Pro
     await cluster.snapshot(next);
     await cluster.sleep(RETRY_MS);
   }
-  cluster.heal();
-  await demands.agree("set h");
+  await healAndAgree(stage, "set h");
 }

@@ -1,4 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
+import { reboot, sleepBetween } from "../../shared/cluster-steps";
 import { burst, smallAtRest, SNAPSHOT_EVERY, twoSnapshots } from "../../shared/compaction";
 
 /** A single server must recover from its own snapshot and log, because it has no peers (Raft §7). */
@@ -21,17 +22,15 @@ export default scenario(
       const next = await burst(stage, cluster.dice.int(3, 20));
       if (next <= last) demands.at(last + 1, next);
       last = next;
-      await cluster.sleep(cluster.dice.int(0, 10));
-      cluster.crash(0);
-      await cluster.restart(0);
+      await sleepBetween(cluster, 0, 10);
+      await reboot(cluster, 0);
     }
     // Two snapshots reach Raft in the wrong order, as they may after any long burst.
     last = await burst(stage, 2);
     await cluster.snapshot(0, last);
     await cluster.snapshot(0, last - 1);
     await demands.agree("set a");
-    cluster.crash(0);
-    await cluster.restart(0);
+    await reboot(cluster, 0);
     await twoSnapshots(stage);
     await smallAtRest(stage);
   },

@@ -7,6 +7,7 @@ import {
   type NodeId,
   type ScenarioContext,
 } from "raftlab/kit";
+import { pickFollower, reboot, sleepBetween, submitMany, untilHeld } from "../../shared/cluster-steps";
 import {
   AFTER_A_BURST,
   burst,
@@ -20,12 +21,12 @@ import {
   untilInstalled,
   upToASnapshot,
 } from "../../shared/compaction";
-import { lateAnswer } from "../../shared/late-snapshot";
 import {
   answerAfterNextSnapshot,
   crashesAfterSnapshot,
   pieceOfAnOlderSnapshot,
 } from "../../shared/goals/snapshots-in-flight";
+import { lateAnswer } from "../../shared/late-snapshot";
 
 /** Large enough to need several pieces. Programs that split snapshots usually use pieces of 1 to 4 KB. */
 const SNAPSHOT_BYTES = 12_000;
@@ -98,8 +99,7 @@ export default scenario(
 async function playAll(stage: ScenarioContext, troubles: readonly Trouble[]): Promise<void> {
   const { cluster, demands } = stage;
   for (const trouble of cluster.dice.shuffle(troubles)) {
-    const leader = await demands.leader();
-    const absent = cluster.dice.pick(cluster.except(leader));
+    const [leader, absent] = await pickFollower(stage);
     await fallsBehind(stage, absent);
     await trouble(stage, leader, absent);
     await demands.agree("set b");
@@ -137,10 +137,9 @@ const pieceTwice: Trouble = async (stage, leader, absent) => {
 
 /** The receiver is disconnected during the transfer. When it returns, there is a newer snapshot. */
 const anotherSnapshot: Trouble = async (stage, leader, absent) => {
-  const { cluster } = stage;
   await secondPiece(stage, leader, absent);
   await misses(stage, absent, SNAPSHOT_EVERY);
-  cluster.reconnect(absent);
+  stage.cluster.reconnect(absent);
 };
 
 /**
@@ -156,12 +155,11 @@ const ofAnotherLeader: Trouble = async (stage, leader, absent) => {
 
 /** The second piece of a snapshot is delayed, and arrives when the second piece of a newer one is due. */
 const pieceOfAnOlder: Trouble = async (stage, leader, absent) => {
-  const { cluster } = stage;
   const older = await secondPiece(stage, leader, absent);
   if (older === undefined) return;
   await misses(stage, absent, SNAPSHOT_EVERY);
   await secondPiece(stage, leader, absent);
-  await cluster.deliverAgain([older], { thenWaitMs: EVERY_MS });
+  await stage.cluster.deliverAgain([older], { thenWaitMs: EVERY_MS });
 };
 
 /** The first piece of a snapshot is delayed, and arrives right after the first piece of a newer one. */
@@ -169,7 +167,7 @@ const beginningOfAnOlder: Trouble = async (stage, leader, absent) => {
   const { cluster } = stage;
   const delayed = cluster.hold(pieces(stage, leader, absent));
   cluster.reconnect(absent);
-  await cluster.reach("a first piece is held", () => delayed.caught.length > 0, SETTLE_MS);
+  await untilHeld(cluster, "a first piece is held", delayed, SETTLE_MS);
   const older = delayed.caught.slice(0, 1);
   delayed.drop();
   await misses(stage, absent, SNAPSHOT_EVERY);
@@ -183,8 +181,7 @@ const beginningOfAnOlder: Trouble = async (stage, leader, absent) => {
 const restart: Trouble = async (stage, leader, absent) => {
   const { cluster, demands } = stage;
   await secondPiece(stage, leader, absent);
-  cluster.crash(absent);
-  await cluster.restart(absent);
+  await reboot(cluster, absent);
   await demands.applied(cluster.server(leader).applied);
 };
 
@@ -205,13 +202,14 @@ const withoutSender: Trouble = async (stage, leader, absent) => {
  * resends data that the receiver already has. Replication must still make progress, because the leader needs the
  * receiver for a majority.
  */
-const lostAnswers: Trouble = async ({ cluster, demands }, leader, absent) => {
+const lostAnswers: Trouble = async (stage, leader, absent) => {
+  const { cluster, demands } = stage;
   const third = cluster.except(leader, absent);
   for (const meanwhile of [0, 3, 1]) {
     cluster.cut(absent, leader);
     cluster.reconnect(absent);
-    for (let i = 0; i < meanwhile; i++) await demands.tryAt(leader, cluster.command("set f"));
-    await cluster.sleep(cluster.dice.int(...SILENT_MS));
+    await submitMany(stage, leader, "set f", meanwhile);
+    await sleepBetween(cluster, ...SILENT_MS);
     if (meanwhile > 0) await cluster.snapshot(absent);
     cluster.mend(absent, leader);
     cluster.disconnect(...third);
@@ -228,7 +226,7 @@ function lost(mark: string, which: typeof pieces, tries: number): Trouble {
     cluster.reconnect(absent);
     for (let i = 0; i < tries; i++) {
       const hold = cluster.hold(which(stage, leader, absent));
-      await cluster.reach(mark, () => hold.caught.length > 0, SETTLE_MS);
+      await untilHeld(cluster, mark, hold, SETTLE_MS);
       hold.drop();
     }
   };
@@ -238,8 +236,7 @@ function lost(mark: string, which: typeof pieces, tries: number): Trouble {
 const restartAfter: Trouble = async ({ cluster }, _, absent) => {
   cluster.reconnect(absent);
   await untilInstalled(cluster, absent);
-  cluster.crash(absent);
-  await cluster.restart(absent);
+  await reboot(cluster, absent);
 };
 
 /**

@@ -1,4 +1,5 @@
 import { ARRIVAL_MS, elect, reliable, scenario } from "raftlab/kit";
+import { disconnectLeader, drawRoles, healAndAgree, submit, untilApplied } from "../../shared/cluster-steps";
 import { fill, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, twoSnapshots } from "../../shared/compaction";
 import { snapshotEndsInOlderTerm } from "../../shared/goals/compacted-logs";
 
@@ -25,25 +26,16 @@ export default scenario(
   async (stage) => {
     const { cluster, demands } = stage;
     await fill(stage, SNAPSHOT_EVERY - 1);
-    const former = await demands.leader();
-    const [next, ending] = cluster.dice.shuffle(cluster.except(former));
+    const [former, next, ending] = await drawRoles(stage);
 
     // All servers get the entry that triggers a snapshot, but `next` doesn't learn that it is committed.
     cluster.pause(ending);
-    const index = (await demands.tryAt(former, cluster.command("set a")))?.index ?? 0;
-    await cluster.reach(
-      "the leader commits the entry",
-      () => cluster.server(former).applied >= index,
-      COMMIT_WITHIN_MS,
-    );
+    const index = (await submit(stage, former, "set a"))?.index ?? 0;
+    await untilApplied(cluster, "the leader commits the entry", former, index, COMMIT_WITHIN_MS);
     cluster.disconnect(next);
     await cluster.sleep(ARRIVAL_MS);
     cluster.resume(ending);
-    await cluster.reach(
-      "a follower applies the entry",
-      () => cluster.server(ending).applied >= index,
-      COMMIT_WITHIN_MS,
-    );
+    await untilApplied(cluster, "a follower applies the entry", ending, index, COMMIT_WITHIN_MS);
     await cluster.sleep(SNAPSHOT_TAKEN_MS);
 
     // `next` is elected, and commits the entry together with one from its own term. The server `ending` is
@@ -53,9 +45,8 @@ export default scenario(
     await elect(cluster, next);
     await demands.agree("set b");
     await cluster.sleep(SNAPSHOT_TAKEN_MS);
-    cluster.heal();
-    await demands.agree("set c");
-    cluster.disconnect(await demands.leader());
+    await healAndAgree(stage, "set c");
+    await disconnectLeader(stage);
     await demands.agree("set d");
     await twoSnapshots(stage);
   },

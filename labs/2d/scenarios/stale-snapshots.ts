@@ -1,12 +1,13 @@
 import { elect, reliable, scenario } from "raftlab/kit";
+import { disconnectLeader, drawRoles, healAndAgree } from "../../shared/cluster-steps";
 import { burst, fallsBehind, pieces, smallAtRest, SNAPSHOT_EVERY, upToASnapshot } from "../../shared/compaction";
-import { lateAnswer } from "../../shared/late-snapshot";
-import { ANNOUNCED_WITHIN_MS } from "../../shared/messages";
 import {
   answerAfterNextSnapshot,
   outdatedSnapshot,
   snapshotOfFormerLeader,
 } from "../../shared/goals/snapshots-in-flight";
+import { lateAnswer } from "../../shared/late-snapshot";
+import { ANNOUNCED_WITHIN_MS } from "../../shared/messages";
 
 /** How often old snapshots are redelivered, and for how long. */
 const EVERY_MS = 30;
@@ -31,8 +32,7 @@ export default scenario(
   async (stage) => {
     const { cluster, demands } = stage;
     await demands.agree("set a");
-    const leader = await demands.leader();
-    const [absent] = cluster.dice.shuffle(cluster.except(leader));
+    const [leader, absent] = await drawRoles(stage);
     const sent = cluster.capture(pieces(stage, leader, absent));
     await fallsBehind(stage, absent);
     await lateAnswer(stage, leader, absent, ANNOUNCED_WITHIN_MS);
@@ -50,11 +50,10 @@ export default scenario(
     const now = await demands.leader();
     await Promise.all([again(), now === absent ? demands.keeps(absent, FOR_MS) : demands.agree("set d")]);
     // The old snapshot must not keep the followers from starting an election.
-    cluster.disconnect(await demands.leader());
+    await disconnectLeader(stage);
     cluster.reconnect(absent);
     await Promise.all([again(), demands.agree("set e")]);
-    cluster.heal();
-    await demands.agree("set f");
+    await healAndAgree(stage, "set f");
     await upToASnapshot(stage);
     await smallAtRest(stage);
   },

@@ -1,7 +1,8 @@
 import { everyoneRestarts, reliable, SAVED_MS, scenario } from "raftlab/kit";
+import { reboot } from "../../shared/cluster-steps";
 import { SNAPSHOT_EVERY, upToASnapshot } from "../../shared/compaction";
 import { Duel } from "../../shared/duel";
-import { voteBeforeOwnSnapshot, voteBeforeInstalledSnapshot } from "../../shared/goals/second-vote";
+import { voteBeforeInstalledSnapshot, voteBeforeOwnSnapshot } from "../../shared/goals/second-vote";
 
 /** Time for the new leader to bring its voter up to date: a few heartbeats. */
 const ANNOUNCED_WITHIN_MS = 1_000;
@@ -49,8 +50,7 @@ export default scenario(
         if (voter === leader) {
           await cluster.snapshot(voter);
           await cluster.sleep(SAVED_MS);
-          cluster.crash(voter);
-          await cluster.restart(voter);
+          await reboot(cluster, voter);
         }
         await duel.tryAgain(voter);
       }

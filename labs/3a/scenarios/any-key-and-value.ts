@@ -1,6 +1,6 @@
 import { reliable, scenario } from "raftlab/kit";
 import { readAnyText, writeAnyText } from "../../shared/any-text";
-import { anotherServes } from "../../shared/change-of-leader";
+import { anotherServes } from "../../shared/cluster-steps";
 
 /**
  * Any string works as a key or a value. A missing key reads as the empty string, and appending to it acts like a put.

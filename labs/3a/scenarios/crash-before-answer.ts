@@ -1,6 +1,5 @@
 import { beforeAnswer, elect, goal, reliable, scenario, type Clerk, type ScenarioContext } from "raftlab/kit";
-import { anotherServes } from "../../shared/change-of-leader";
-import { skipTime } from "../../shared/skip-time";
+import { anotherServes, reboot, skipTime, untilDown } from "../../shared/cluster-steps";
 import { elections } from "../../shared/goals/history";
 import { isWrite, requestGoal } from "../../shared/goals/requests";
 
@@ -52,7 +51,7 @@ export default scenario(
       const leader = await demands.leader();
       cluster.crashWithin(leader, beforeAnswer());
       void clerk.append("k1", `(${round})`);
-      await cluster.reach("the leader crashes between commit and reply", () => !cluster.server(leader).isUp, 1_500);
+      await untilDown(cluster, "the leader crashes between commit and reply", leader, 1_500);
       cluster.callOffCrashes();
       // Either the other two elect a leader that has the entry, or the old leader restarts before they can.
       if (isReplaced) await demands.leader();
@@ -75,8 +74,7 @@ async function leadsAgain({ cluster, demands, clients }: ScenarioContext, clerk:
   await clients.get(clerk, "k1");
   const leader = await demands.leader();
   for (const life of [1, 2]) {
-    cluster.crash(leader);
-    await cluster.restart(leader);
+    await reboot(cluster, leader);
     await elect(cluster, leader);
     await clients.get(clerk, "k1");
     await clients.append(clerk, "k1", `(c${life})`);

@@ -1,5 +1,6 @@
 /** Tests kill() on a key/value server with a waiting client. */
-import { ELECTION_GRACE_MS, KILL_GRACE_MS, reliable, scenario, SETTLE_MS } from "raftlab/kit";
+import { reliable, scenario, SETTLE_MS } from "raftlab/kit";
+import { killAll, sleepBetween } from "../../shared/cluster-steps";
 import { atLeader, requestGoal } from "../../shared/goals/requests";
 
 const killedWhileWaiting = requestGoal(
@@ -31,9 +32,8 @@ export default scenario(
     const leader = await demands.leader();
     cluster.partition([leader, clerk.id], cluster.except(leader));
     void clerk.append("x", "v2");
-    await cluster.sleep(cluster.dice.int(5, 300));
+    await sleepBetween(cluster, 5, 300);
     cluster.disconnect(clerk.id);
-    cluster.kill(...cluster.servers);
-    await cluster.sleep(KILL_GRACE_MS + ELECTION_GRACE_MS);
+    await killAll(cluster);
   },
 );

@@ -9,8 +9,7 @@ import {
   type NodeId,
   type ScenarioContext,
 } from "raftlab/kit";
-import { USUAL_HEARTBEAT_MS } from "../../shared/messages";
-import { answeredAt, readAt } from "../../shared/reads";
+import { pickFollower, untilHeld } from "../../shared/cluster-steps";
 import { releasedMessages } from "../../shared/goals/history";
 import {
   atDeposedLeader,
@@ -20,6 +19,8 @@ import {
   lastWriteBefore,
   requestGoal,
 } from "../../shared/goals/requests";
+import { USUAL_HEARTBEAT_MS } from "../../shared/messages";
+import { answeredAt, readAt } from "../../shared/reads";
 
 /** Time for the leader's next heartbeat, even in a slow program. */
 const HEARTBEAT_WITHIN_MS = 1_200;
@@ -173,7 +174,7 @@ async function duringARead(
     const reads = cluster.capture({ from: first.id, to: leader, part: "request" });
     // With all replies held, the read can't complete. Don't wait long in that case, or the leader may step down.
     await readAt(cluster, leader, first, late.length === 1 ? FOUND_WITHIN_MS : 4 * ASKING_MS);
-    await cluster.reach("a reply to the leader is held", () => answers.caught.length > 0, HEARTBEAT_WITHIN_MS);
+    await untilHeld(cluster, "a reply to the leader is held", answers, HEARTBEAT_WITHIN_MS);
     answers.close();
     reads.close();
     if (late.length === 1 || first.open !== undefined || cluster.nowMs > endMs) {
@@ -190,11 +191,11 @@ async function duringARead(
  * acknowledged, and another after. A follower may serve reads, but the second read must see that write (Ongaro's thesis
  * §6.4).
  */
-async function atALaggard({ cluster, demands, clients }: ScenarioContext, clerks: Clerks, lag: Lag): Promise<void> {
+async function atALaggard(stage: ScenarioContext, clerks: Clerks, lag: Lag): Promise<void> {
+  const { cluster, clients } = stage;
   const { writer, early, late } = clerks;
   await clients.put(writer, "x", cluster.command("v"));
-  const leader = await demands.leader();
-  const laggard = cluster.dice.pick(cluster.except(leader));
+  const [leader, laggard] = await pickFollower(stage);
   await Promise.all([early, late].map((clerk) => readAt(cluster, laggard, clerk, ASKED_WITHIN_MS)));
   if (cluster.mark(FOLLOWER_READS, early.open === undefined)) {
     const entries = cluster.hold({ from: leader, to: laggard, part: "request" });

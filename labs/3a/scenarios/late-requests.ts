@@ -1,6 +1,7 @@
 import { duplicating, elect, goal, reliable, reordering, scenario, type Message, type NodeId } from "raftlab/kit";
-import { workload } from "../../shared/workload";
+import { untilApplied } from "../../shared/cluster-steps";
 import { clientRequests, isWrite } from "../../shared/goals/requests";
+import { workload } from "../../shared/workload";
 
 /** Time for a server to catch up after it was disconnected: a few slow heartbeats. */
 const CAUGHT_UP_WITHIN_MS = 1_000;
@@ -43,11 +44,7 @@ export default scenario(
     // A duplicate goes to its original recipient, which must be leader to accept it.
     const receiver = mostAsked(asked.seen);
     const applied = Math.max(...cluster.servers.map((id) => cluster.server(id).applied));
-    await cluster.reach(
-      "the receiver has caught up",
-      () => cluster.server(receiver).applied >= applied,
-      CAUGHT_UP_WITHIN_MS,
-    );
+    await untilApplied(cluster, "the receiver has caught up", receiver, applied, CAUGHT_UP_WITHIN_MS);
     await elect(cluster, receiver);
     await clients.get(reader, "key-0");
     const late = cluster.dice.shuffle(asked.seen.filter(({ to }) => to === receiver));

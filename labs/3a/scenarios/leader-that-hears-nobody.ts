@@ -1,5 +1,5 @@
 import { ELECTION_GRACE_MS, reliable, scenario, type Clerk, type Goal, type ScenarioContext } from "raftlab/kit";
-import { anotherServes } from "../../shared/change-of-leader";
+import { anotherServes } from "../../shared/cluster-steps";
 import { requestGoal } from "../../shared/goals/requests";
 
 /** Whether the messages to the leader are lost, or those from it. */

@@ -1,9 +1,8 @@
 import { reliable, scenario, type RunView } from "raftlab/kit";
-import { anotherServes } from "../../shared/change-of-leader";
-import { readUntil } from "../../shared/reads";
-import { skipTime } from "../../shared/skip-time";
+import { anotherServes, skipTime, sleepBetween } from "../../shared/cluster-steps";
 import { nextElection } from "../../shared/goals/history";
 import { repeatsAnAppend, requestGoal, type ClientRequest } from "../../shared/goals/requests";
+import { readUntil } from "../../shared/reads";
 
 /** How long replies are dropped: long enough for several retries, each of which is committed. */
 const SILENT_MS = 400;
@@ -55,10 +54,10 @@ export default scenario(
       void first.append("k1", `(a${round})`);
       // A minute of retries is costly to simulate, so only one client goes through it.
       if (retry !== "much later") void second.append(cluster.dice.pick(["k1", "k2"]), `(b${round})`);
-      await cluster.sleep(cluster.dice.int(5, 50));
+      await sleepBetween(cluster, 5, 50);
       await clients.append(other, "k1", `(c${round})`);
       await readUntil(stage, other, "k1", `(a${round})`);
-      await cluster.sleep(cluster.dice.int(0, SILENT_MS));
+      await sleepBetween(cluster, 0, SILENT_MS);
       if (retry === "much later") {
         cluster.disconnect(first.id);
         await skipTime(cluster, AWAY_MS);

@@ -1,8 +1,8 @@
 /** Tests that servers tell many clients apart. */
 import { ARRIVAL_MS, reliable, scenario } from "raftlab/kit";
-import { anotherServes } from "../../shared/change-of-leader";
-import { readUntil } from "../../shared/reads";
+import { anotherServes } from "../../shared/cluster-steps";
 import { repeatsAnAppend, requestGoal } from "../../shared/goals/requests";
+import { readUntil } from "../../shared/reads";
 
 const lateRetry = requestGoal(
   "a client retries a committed append after many other clients have written",

@@ -1,6 +1,6 @@
 /** Tests both sides of a single partition. */
 import { ELECTION_GRACE_MS, reliable, scenario } from "raftlab/kit";
-import { anotherServes } from "../../shared/change-of-leader";
+import { anotherServes } from "../../shared/cluster-steps";
 import { atDeposedLeader, requestGoal } from "../../shared/goals/requests";
 
 const askedInMinority = requestGoal("a client reaches the old leader in the minority", atDeposedLeader);

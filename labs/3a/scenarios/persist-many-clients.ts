@@ -1,5 +1,5 @@
-import { blackouts, reliable, scenario } from "raftlab/kit";
-import { workload } from "../../shared/workload";
+import { reliable, scenario } from "raftlab/kit";
+import { workloadUnderBlackouts } from "../../shared/workload";
 
 /** All servers crash at once, twice, while five clients have operations in flight. */
 export default scenario(
@@ -14,7 +14,7 @@ export default scenario(
     faults: ["disconnect", "crash", "restart"],
   },
   async (stage) => {
-    await workload(stage, { clerks: 5, operations: 12, keys: 2, thinkMs: 200 }, () => blackouts(stage.cluster, 2));
+    await workloadUnderBlackouts(stage);
     stage.demands.noSnapshot();
   },
 );

@@ -1,5 +1,5 @@
-import { blackouts, reliable, scenario } from "raftlab/kit";
-import { workload } from "../../shared/workload";
+import { reliable, scenario } from "raftlab/kit";
+import { workloadUnderBlackouts } from "../../shared/workload";
 
 /** All servers crash at once, twice. Every acknowledged write must survive, and must take effect only once. */
 export default scenario(
@@ -14,7 +14,7 @@ export default scenario(
     faults: ["disconnect", "crash", "restart"],
   },
   async (stage) => {
-    await workload(stage, { clerks: 1, operations: 30, keys: "own", thinkMs: 100 }, () => blackouts(stage.cluster, 2));
+    await workloadUnderBlackouts(stage, { clerks: 1, operations: 30, keys: "own", thinkMs: 100 });
     stage.demands.noSnapshot();
   },
 );

@@ -1,5 +1,5 @@
 import { scenario, unreliable } from "raftlab/kit";
-import { splitWorkloadUnderFaults } from "../../shared/partitions-and-blackouts";
+import { splitWorkloadUnderFaults } from "../../shared/workload";
 
 /**
  * Fifteen clients use random keys on seven servers. Partitions also separate the clients, all servers crash at once,

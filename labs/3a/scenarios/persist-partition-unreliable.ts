@@ -1,5 +1,5 @@
 import { scenario, unreliable } from "raftlab/kit";
-import { workloadUnderFaults } from "../../shared/partitions-and-blackouts";
+import { workloadUnderFaults } from "../../shared/workload";
 
 /** Combines partitions, crashes of all servers at once, and lost messages. */
 export default scenario(

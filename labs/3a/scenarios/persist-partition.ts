@@ -1,5 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
-import { workloadUnderFaults } from "../../shared/partitions-and-blackouts";
+import { workloadUnderFaults } from "../../shared/workload";
 
 /** Partitions come and go, and in between all servers crash at once. */
 export default scenario(

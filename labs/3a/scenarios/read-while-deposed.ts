@@ -12,11 +12,12 @@ import {
   type NodeId,
   type ScenarioContext,
 } from "raftlab/kit";
-import { holdVote } from "../../shared/held-vote";
-import { ANNOUNCED_WITHIN_MS } from "../../shared/messages";
-import { answeredAt, readAt } from "../../shared/reads";
+import { holdVote } from "../../shared/candidates";
+import { reboot, untilHeld } from "../../shared/cluster-steps";
 import { elections, releasedMessages } from "../../shared/goals/history";
 import { atDeposedLeader, atLeader, isRead, lacksAWrite, requestGoal } from "../../shared/goals/requests";
+import { ANNOUNCED_WITHIN_MS } from "../../shared/messages";
+import { answeredAt, readAt } from "../../shared/reads";
 
 /** How long clients get to read from a leader. This includes time to try the other servers first. */
 const READING_MS = 300;
@@ -172,8 +173,7 @@ async function afterRestart(cluster: Cluster, old: NodeId): Promise<Release> {
   const requests = cluster.hold({ from: candidate, to: voter });
   cluster.cut(old, candidate);
   cluster.cut(candidate, old);
-  await cluster.reach("a vote request is held", () => requests.caught.length > 0, LEADER_WITHIN_MS);
-  cluster.crash(voter);
-  await cluster.restart(voter);
+  await untilHeld(cluster, "a vote request is held", requests, LEADER_WITHIN_MS);
+  await reboot(cluster, voter);
   return () => cluster.release(requests);
 }

@@ -1,4 +1,5 @@
 import { ELECTION_GRACE_MS, reliable, scenario, type Clerk, type ScenarioContext } from "raftlab/kit";
+import { sleepBetween, untilSeen } from "../../shared/cluster-steps";
 import { atDeposedLeader, atLeader, isRead, lacksAWrite, requestGoal } from "../../shared/goals/requests";
 
 /** Time for a client to try every server. */
@@ -65,8 +66,8 @@ async function readAtTheDeposed(stage: ScenarioContext, then?: typeof pastTheMin
     if (standsStill) {
       const asked = cluster.capture({ from: reader.id, to: deposed });
       void reader.get("x");
-      await cluster.reach("the read goes to the paused leader", () => asked.seen.length > 0, ASKED_WITHIN_MS);
-      await cluster.sleep(cluster.dice.int(2, 100));
+      await untilSeen(cluster, "the read goes to the paused leader", asked, ASKED_WITHIN_MS);
+      await sleepBetween(cluster, 2, 100);
       cluster.resume(deposed);
     } else {
       // Wait until any read lease of the old leader has expired.

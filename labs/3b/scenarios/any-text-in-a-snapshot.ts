@@ -1,8 +1,9 @@
 /** Tests snapshots of unusual keys and values. */
 import { reliable, scenario } from "raftlab/kit";
 import { readAnyText, writeAnyText } from "../../shared/any-text";
-import { MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
+import { restartAll } from "../../shared/cluster-steps";
 import { afterBootFromSnapshot, isRead, requestGoal } from "../../shared/goals/requests";
+import { MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
 
 const readFromSnapshot = requestGoal(
   "a read reaches a server that has restarted from a snapshot",
@@ -28,8 +29,7 @@ export default scenario(
     const clerk = await clients.clerk();
     await writeAnyText(stage, clerk);
     await smallStateAtRest(stage);
-    for (const id of cluster.servers) cluster.crash(id);
-    await cluster.restart(...cluster.servers);
+    await restartAll(cluster);
     await readAnyText(stage, clerk);
   },
 );

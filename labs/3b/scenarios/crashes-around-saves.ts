@@ -1,4 +1,5 @@
 import { drawCrash, reliable, scenario } from "raftlab/kit";
+import { sleepBetween } from "../../shared/cluster-steps";
 import { MAX_RAFT_STATE, smallStateAtRest, walkThenSmallState } from "../../shared/small-state";
 import { workload } from "../../shared/workload";
 
@@ -27,7 +28,7 @@ export default scenario(
         for (const id of cluster.dice.sample(cluster.servers, cluster.dice.int(1, 3))) {
           cluster.crashWithin(id, drawCrash(cluster.dice));
         }
-        await cluster.sleep(cluster.dice.int(50, 500));
+        await sleepBetween(cluster, 50, 500);
         cluster.callOffCrashes();
         await cluster.restart(...cluster.servers);
       }

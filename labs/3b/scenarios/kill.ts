@@ -1,4 +1,5 @@
-import { ELECTION_GRACE_MS, KILL_GRACE_MS, reliable, scenario } from "raftlab/kit";
+import { reliable, scenario } from "raftlab/kit";
+import { killAll, sleepBetween } from "../../shared/cluster-steps";
 import { MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
 
 /**
@@ -22,9 +23,8 @@ export default scenario(
     for (let i = cluster.dice.int(30, 50); i > 0; i--) await clients.append(clerk, "x", `(${i})`);
     await smallStateAtRest(stage);
     void clerk.append("x", "(v1)");
-    await cluster.sleep(cluster.dice.int(0, 5));
+    await sleepBetween(cluster, 0, 5);
     cluster.disconnect(clerk.id);
-    cluster.kill(...cluster.servers);
-    await cluster.sleep(KILL_GRACE_MS + ELECTION_GRACE_MS);
+    await killAll(cluster);
   },
 );

@@ -1,8 +1,9 @@
 import { elect, reliable, SAVED_MS, scenario, type Clerk, type ScenarioContext } from "raftlab/kit";
+import { pickFollower, reboot, sleepBetween } from "../../shared/cluster-steps";
 import { untilInstalled } from "../../shared/compaction";
+import { afterInstall, atLeader, isRead, readAfterRestart, requestGoal } from "../../shared/goals/requests";
 import { getAt, readAt } from "../../shared/reads";
 import { appendUntilSnapshot, MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
-import { afterInstall, atLeader, isRead, readAfterRestart, requestGoal } from "../../shared/goals/requests";
 
 /** Time for a client to try each of five servers. */
 const ASKED_WITHIN_MS = 600;
@@ -43,7 +44,7 @@ export default scenario(
     const laggard = cluster.dice.chance(300_000) ? leader : cluster.dice.pick(cluster.except(leader));
     cluster.disconnect(laggard);
     for (let i = 0; i < 20; i++) await clients.append(writer, i % 2 === 0 ? "x" : "y", `(${i})`);
-    await cluster.sleep(cluster.dice.int(0, 400));
+    await sleepBetween(cluster, 0, 400);
     cluster.heal();
 
     // Append as soon as the snapshot is installed, so that an entry follows it even if the leader's log was empty.
@@ -65,9 +66,8 @@ export default scenario(
  * entries.
  */
 async function readAtOnce(stage: ScenarioContext, reader: Clerk, writer: Clerk): Promise<void> {
-  const { cluster, demands, clients } = stage;
-  const leader = await demands.leader();
-  const laggard = cluster.dice.pick(cluster.except(leader));
+  const { cluster, clients } = stage;
+  const [leader, laggard] = await pickFollower(stage);
   await readAt(cluster, laggard, reader, ASKED_WITHIN_MS);
   if (reader.open === undefined) {
     cluster.disconnect(laggard);
@@ -86,15 +86,13 @@ async function readAtOnce(stage: ScenarioContext, reader: Clerk, writer: Clerk):
  * from its leader. It restarts from the newer snapshot, and becomes leader.
  */
 async function twoSnapshotsAtOnce(stage: ScenarioContext, clerk: Clerk): Promise<void> {
-  const { cluster, demands } = stage;
-  const leader = await demands.leader();
-  const laggard = cluster.dice.pick(cluster.except(leader));
+  const { cluster } = stage;
+  const [leader, laggard] = await pickFollower(stage);
   cluster.pause(laggard);
   for (let i = 0; i < 3; i++) await appendUntilSnapshot(stage, clerk, [leader], APART_MS);
   cluster.resume(laggard);
   await cluster.sleep(SAVED_MS);
-  cluster.crash(laggard);
-  await cluster.restart(laggard);
+  await reboot(cluster, laggard);
   await cluster.sleep(ASKED_WITHIN_MS);
   await elect(cluster, laggard);
   await getAt(stage, laggard, clerk, ["x", "y"]);

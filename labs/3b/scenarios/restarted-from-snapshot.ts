@@ -1,8 +1,9 @@
 import { afterSnapshot, elect, reliable, scenario, SETTLE_MS, type Clerk, type ScenarioContext } from "raftlab/kit";
+import { disconnectFollower, reboot, sleepBetween } from "../../shared/cluster-steps";
 import { pieces } from "../../shared/compaction";
+import { atLeader, isRead, readAfterRestart, requestGoal } from "../../shared/goals/requests";
 import { answeredAt, getAt } from "../../shared/reads";
 import { APPENDS_AT_MOST, appendUntilSnapshot, MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
-import { atLeader, isRead, readAfterRestart, requestGoal } from "../../shared/goals/requests";
 
 /** A value this large makes a snapshot span several pieces, in programs that split snapshots. */
 const LARGE_BYTES = 3_000;
@@ -42,7 +43,7 @@ export default scenario(
       for (let i = cluster.dice.int(8, 15); i > 0; i--) {
         await clients.append(writer, cluster.dice.pick(["x", "y"]), `(${restarted}.${i})`);
       }
-      await cluster.sleep(cluster.dice.int(0, 300));
+      await sleepBetween(cluster, 0, 300);
       cluster.crash(restarted);
       if (cluster.dice.chance(500_000)) await clients.append(writer, "x", `(v${restarted})`);
       await cluster.restart(restarted);
@@ -81,10 +82,8 @@ async function crashWhileSaving({ cluster, demands, clients }: ScenarioContext, 
  * that time must survive.
  */
 async function saveWhileSending(stage: ScenarioContext, clerk: Clerk): Promise<void> {
-  const { cluster, demands, clients } = stage;
-  const leader = await demands.leader();
-  const laggard = cluster.dice.pick(cluster.except(leader));
-  cluster.disconnect(laggard);
+  const { cluster, clients } = stage;
+  const [leader, laggard] = await disconnectFollower(stage);
   await clients.put(clerk, "k1", cluster.command("v", LARGE_BYTES));
   for (let i = 0; i < 2; i++) await appendUntilSnapshot(stage, clerk, [leader]);
   cluster.become({ ...reliable, name: "slow for one server", links: { [`${leader}>${laggard}`]: SLOW } });
@@ -96,8 +95,7 @@ async function saveWhileSending(stage: ScenarioContext, clerk: Clerk): Promise<v
   cluster.become(reliable);
   await cluster.sleep(SETTLE_MS);
   await appendUntilSnapshot(stage, clerk, [leader]);
-  cluster.crash(leader);
-  await cluster.restart(leader);
+  await reboot(cluster, leader);
   await elect(cluster, leader);
   await getAt(stage, leader, clerk, ["k2", "k1"]);
 }

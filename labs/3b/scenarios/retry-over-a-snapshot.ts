@@ -1,6 +1,5 @@
 import { elect, reliable, scenario, SETTLE_MS, type Clerk } from "raftlab/kit";
-import { getAt, readUntil } from "../../shared/reads";
-import { appendUntilSnapshot, MAX_RAFT_STATE } from "../../shared/small-state";
+import { disconnectFollower, reboot, sleepBetween } from "../../shared/cluster-steps";
 import {
   afterBootFromSnapshot,
   afterInstall,
@@ -8,6 +7,8 @@ import {
   repeatsAnAppend,
   requestGoal,
 } from "../../shared/goals/requests";
+import { getAt, readUntil } from "../../shared/reads";
+import { appendUntilSnapshot, MAX_RAFT_STATE } from "../../shared/small-state";
 
 /** Time for a reconnected server to get its leader's snapshot: two slow heartbeats. */
 const TOGETHER_MS = 400;
@@ -44,19 +45,17 @@ export default scenario(
     faults: ["disconnect", "cut", "pause", "crash", "restart", "snapshot"],
   },
   async (stage) => {
-    const { cluster, demands, clients } = stage;
+    const { cluster, clients } = stage;
     const [first, second, reader, other] = await clients.several(4);
     const asking = [first, second, reader];
     for (const each of [...asking, other]) await clients.append(each, "x", `(${each.id})`);
-    const leader = await demands.leader();
-    const laggard = cluster.dice.pick(cluster.except(leader));
-    cluster.disconnect(laggard);
+    const [, laggard] = await disconnectFollower(stage);
 
     for (const { id } of asking) for (const server of cluster.servers) cluster.cut(server, id);
     void first.append("x", "(v1)");
     void second.append("x", "(v2)");
     void reader.get("x");
-    await cluster.sleep(cluster.dice.int(20, 60));
+    await sleepBetween(cluster, 20, 60);
     for (const text of ["(v1)", "(v2)"]) await readUntil(stage, other, "x", text);
     // Some clients keep retrying. Others are disconnected until everything is in a snapshot.
     for (const { id } of asking) if (cluster.dice.chance(500_000)) cluster.disconnect(id);
@@ -70,8 +69,7 @@ export default scenario(
     await answeredNow(first);
     await getAt(stage, laggard, first, ["x"]);
 
-    cluster.crash(laggard);
-    await cluster.restart(laggard);
+    await reboot(cluster, laggard);
     await elect(cluster, laggard);
     for (const clerk of [second, reader]) await answeredNow(clerk);
     await getAt(stage, laggard, second, ["x", "y"]);

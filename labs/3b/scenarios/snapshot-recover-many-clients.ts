@@ -1,6 +1,6 @@
-import { blackouts, reliable, scenario } from "raftlab/kit";
+import { reliable, scenario } from "raftlab/kit";
 import { MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
-import { workload } from "../../shared/workload";
+import { workloadUnderBlackouts } from "../../shared/workload";
 
 /** All servers crash at once, twice, while twenty clients have operations in flight. */
 export default scenario(
@@ -16,7 +16,7 @@ export default scenario(
     faults: ["disconnect", "crash", "restart"],
   },
   async (stage) => {
-    await workload(stage, { clerks: 20, operations: 4, keys: 4, thinkMs: 500 }, () => blackouts(stage.cluster, 2));
+    await workloadUnderBlackouts(stage, { clerks: 20, operations: 4, keys: 4, thinkMs: 500 });
     await smallStateAtRest(stage);
   },
 );

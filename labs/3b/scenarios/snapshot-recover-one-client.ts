@@ -1,6 +1,6 @@
-import { blackouts, reliable, scenario } from "raftlab/kit";
+import { reliable, scenario } from "raftlab/kit";
 import { MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
-import { workload } from "../../shared/workload";
+import { workloadUnderBlackouts } from "../../shared/workload";
 
 /**
  * All servers crash at once, twice. Every acknowledged write must be recovered from a snapshot and the log that follows
@@ -19,7 +19,7 @@ export default scenario(
     faults: ["disconnect", "crash", "restart", "snapshot"],
   },
   async (stage) => {
-    await workload(stage, { clerks: 1, operations: 50, keys: "own", thinkMs: 60 }, () => blackouts(stage.cluster, 2));
+    await workloadUnderBlackouts(stage, { clerks: 1, operations: 50, keys: "own", thinkMs: 60 });
     await smallStateAtRest(stage);
   },
 );

@@ -1,5 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
-import { anotherServes } from "../../shared/change-of-leader";
+import { anotherServes } from "../../shared/cluster-steps";
 import { MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
 
 /** Twice MIT's limit, because JSON needs more space. A history of two hundred operations would never fit. */

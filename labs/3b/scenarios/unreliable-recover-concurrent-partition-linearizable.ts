@@ -1,6 +1,6 @@
 import { scenario, unreliable } from "raftlab/kit";
-import { splitWorkloadUnderFaults } from "../../shared/partitions-and-blackouts";
 import { MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
+import { splitWorkloadUnderFaults } from "../../shared/workload";
 
 /**
  * Fifteen clients use random keys on seven servers that take snapshots. Partitions also separate the clients, all

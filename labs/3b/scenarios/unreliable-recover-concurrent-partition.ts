@@ -1,6 +1,6 @@
 import { scenario, unreliable } from "raftlab/kit";
-import { workloadUnderFaults } from "../../shared/partitions-and-blackouts";
 import { MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
+import { workloadUnderFaults } from "../../shared/workload";
 
 /** Combines lost messages, snapshots, partitions, and crashes of all servers at once. */
 export default scenario(

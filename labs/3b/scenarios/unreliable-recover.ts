@@ -1,6 +1,6 @@
-import { blackouts, scenario, unreliable } from "raftlab/kit";
+import { scenario, unreliable } from "raftlab/kit";
 import { MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
-import { workload } from "../../shared/workload";
+import { workloadUnderBlackouts } from "../../shared/workload";
 
 /** Combines lost messages, snapshots, and crashes of all servers at once. */
 export default scenario(
@@ -17,7 +17,7 @@ export default scenario(
     faults: ["disconnect", "lose", "delay", "crash", "restart", "snapshot"],
   },
   async (stage) => {
-    await workload(stage, { clerks: 5, operations: 12, keys: 2, thinkMs: 200 }, () => blackouts(stage.cluster, 2));
+    await workloadUnderBlackouts(stage);
     await smallStateAtRest(stage);
   },
 );

@@ -1,4 +1,5 @@
 import { reliable, scenario, SETTLE_MS } from "raftlab/kit";
+import { drawRoles, splitOff } from "../../shared/cluster-steps";
 import { allServersCount, increment, submitAt } from "../../shared/counter/stories";
 import { nonLeaderIsAsked } from "../../shared/goals/service-leaders";
 
@@ -14,11 +15,11 @@ export default scenario(
     faults: ["partition"],
   },
   async (stage) => {
-    const { cluster, demands, clients } = stage;
+    const { cluster, clients } = stage;
     const [clerk, other] = await clients.several(2);
     await increment(stage, clerk);
-    const [follower, candidate] = cluster.dice.shuffle(cluster.except(await demands.leader()));
-    cluster.partition([candidate], cluster.except(candidate));
+    const [, follower, candidate] = await drawRoles(stage);
+    splitOff(cluster, candidate);
     await cluster.sleep(SETTLE_MS);
     submitAt(stage, clerk, follower, 2);
     submitAt(stage, other, candidate, 2);

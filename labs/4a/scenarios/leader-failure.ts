@@ -1,4 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
+import { disconnectLeader } from "../../shared/cluster-steps";
 import { allServersCount, increment } from "../../shared/counter/stories";
 
 /**
@@ -17,11 +18,10 @@ export default scenario(
     faults: ["disconnect"],
   },
   async (stage) => {
-    const { cluster, demands, clients } = stage;
+    const { cluster, clients } = stage;
     const clerk = await clients.clerk();
     await increment(stage, clerk);
-    const leader = await demands.leader();
-    cluster.disconnect(leader);
+    const leader = await disconnectLeader(stage);
     await allServersCount(stage, clerk);
     cluster.reconnect(leader);
     await allServersCount(stage, clerk);

@@ -1,4 +1,5 @@
 import { reliable, scenario, swarm } from "raftlab/kit";
+import { sleepBetween } from "../../shared/cluster-steps";
 import { allServersCount, submitAt } from "../../shared/counter/stories";
 
 /**
@@ -31,7 +32,7 @@ export default scenario(
     const clerks = await clients.several(4);
     const work = async (): Promise<void> => {
       for (let round = 0; round < 30; round++) {
-        await cluster.sleep(cluster.dice.int(10, 200));
+        await sleepBetween(cluster, 10, 200);
         const clerk = cluster.dice.pick(clerks);
         const server = cluster.dice.pick(cluster.servers);
         if (clerk.open !== undefined) continue;

@@ -1,4 +1,5 @@
 import { ARRIVAL_MS, reliable, scenario, SETTLE_MS, type Clerk, type ScenarioContext } from "raftlab/kit";
+import { splitOff, untilHeld } from "../../shared/cluster-steps";
 import { allServersCount, increment, strand, submitAt } from "../../shared/counter/stories";
 import { leaderIsReelected, oldLeaderIsAsked } from "../../shared/goals/service-leaders";
 
@@ -17,7 +18,7 @@ async function reelect(stage: ScenarioContext, stranded: Clerk, free: Clerk): Pr
   const leader = await strand(stage, stranded, free);
   submitAt(stage, stranded, leader, 2);
   const successor = await demands.leader();
-  cluster.partition([successor], cluster.except(successor));
+  splitOff(cluster, successor);
   const { term } = cluster.server(successor);
   await cluster.reach("the old leader learns of the new term", () => cluster.server(leader).term >= term, SETTLE_MS);
   await demands.leader();
@@ -50,7 +51,7 @@ export default scenario(
       await cluster.sleep(300);
       const news = cluster.hold({ from: cluster.except(leader), to: leader });
       cluster.heal();
-      await cluster.reach("messages to the old leader are held", () => news.caught.length > 0, SETTLE_MS);
+      await untilHeld(cluster, "messages to the old leader are held", news, SETTLE_MS);
       submitAt(stage, stranded, leader, 2);
       await cluster.sleep(ARRIVAL_MS);
       cluster.release(news);

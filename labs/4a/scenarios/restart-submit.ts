@@ -1,7 +1,7 @@
 import { reliable, scenario } from "raftlab/kit";
+import { restartAll } from "../../shared/cluster-steps";
 import { allServersCount, increment, submitAt } from "../../shared/counter/stories";
 import { leaderCrashes } from "../../shared/goals/service-leaders";
-import { restartAll } from "../../shared/versioned/restart";
 
 /**
  * All servers crash with submits in flight. New submits wait while the old entries are replayed, and must not return

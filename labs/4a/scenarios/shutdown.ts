@@ -1,4 +1,5 @@
-import { ELECTION_GRACE_MS, KILL_GRACE_MS, reliable, scenario } from "raftlab/kit";
+import { reliable, scenario } from "raftlab/kit";
+import { killAll } from "../../shared/cluster-steps";
 import { allServersCount, strand, submitAt } from "../../shared/counter/stories";
 import { leaderIsKilled } from "../../shared/goals/service-leaders";
 
@@ -23,7 +24,6 @@ export default scenario(
     await allServersCount(stage, free);
     submitAt(stage, stranded, await strand(stage, stranded, free), 20);
     await cluster.sleep(20);
-    cluster.kill(...cluster.servers);
-    await cluster.sleep(KILL_GRACE_MS + ELECTION_GRACE_MS);
+    await killAll(cluster);
   },
 );

@@ -1,6 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
-import { anotherServes } from "../../shared/replicated/stories";
-import { ODD_TEXTS, writeOddTexts } from "../../shared/versioned/traffic";
+import { anotherServes, ODD_TEXTS, writeOddTexts } from "../../shared/replicated/index";
 
 /** Writes unusual strings as keys and values. The next leader must return them unchanged. */
 export default scenario(

@@ -1,6 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
-import { anotherServes } from "../../shared/replicated/stories";
-import { withTraffic } from "../../shared/versioned/traffic";
+import { trafficThenFailover } from "../../shared/replicated/index";
 
 /** One clerk reads and writes. Corresponds to MIT's TestBasic4B. */
 export default scenario(
@@ -14,9 +13,5 @@ export default scenario(
     classic: true,
     faults: ["disconnect"],
   },
-  async (stage) => {
-    const traffic = { clerks: 1, rounds: 12, keys: 1, thinkMs: 10 };
-    const [clerk, keys] = await withTraffic(stage, traffic);
-    await anotherServes(stage, clerk, keys);
-  },
+  (stage) => trafficThenFailover(stage, { clerks: 1, rounds: 12, keys: 1, thinkMs: 10 }),
 );

@@ -1,7 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
-import { putsRace } from "../../shared/goals/versioned-puts";
-import { anotherServes } from "../../shared/replicated/stories";
-import { withTraffic } from "../../shared/versioned/traffic";
+import { putsRace, trafficThenFailover } from "../../shared/replicated/index";
 
 /** Clerks race for the same versions. Corresponds to MIT's TestConcurrent4B. */
 export default scenario(
@@ -15,9 +13,5 @@ export default scenario(
     classic: true,
     faults: ["disconnect"],
   },
-  async (stage) => {
-    const traffic = { clerks: 5, rounds: 6, keys: 1, thinkMs: 10 };
-    const [clerk, keys] = await withTraffic(stage, traffic);
-    await anotherServes(stage, clerk, keys);
-  },
+  (stage) => trafficThenFailover(stage, { clerks: 5, rounds: 6, keys: 1, thinkMs: 10 }),
 );

@@ -1,8 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
-import { putOutlivesLeader } from "../../shared/goals/versioned-puts";
-import { anotherServes } from "../../shared/replicated/stories";
-import { STEER_MS } from "../../shared/versioned/held-put";
-import { beginPut, put } from "../../shared/versioned/traffic";
+import { anotherServes, beginPut, put, putOutlivesLeader, STEER_MS } from "../../shared/replicated/index";
 
 /**
  * The followers store a put, but the leader's term ends before it finds out. It may therefore return ErrWrongLeader for

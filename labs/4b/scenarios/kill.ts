@@ -1,7 +1,6 @@
-import { ELECTION_GRACE_MS, KILL_GRACE_MS, reliable, scenario } from "raftlab/kit";
-import { leaderIsKilled } from "../../shared/goals/service-leaders";
-import { anotherServes } from "../../shared/replicated/stories";
-import { beginPut, read } from "../../shared/versioned/traffic";
+import { reliable, scenario } from "raftlab/kit";
+import { killAll, splitOff } from "../../shared/cluster-steps";
+import { anotherServes, beginPut, leaderIsKilled, read } from "../../shared/replicated/index";
 
 /** The servers are killed while a put is waiting at the leader. The put must return, and the servers must stop. */
 export default scenario(
@@ -20,11 +19,10 @@ export default scenario(
     await anotherServes(stage, clerk, ["k"]);
     const version = await read(stage, clerk, "k");
     const leader = await demands.leader();
-    cluster.partition([leader], cluster.except(leader));
+    splitOff(cluster, leader);
     void beginPut(stage, clerk, "k", version);
     await cluster.sleep(20);
     cluster.disconnect(clerk.id);
-    cluster.kill(...cluster.servers);
-    await cluster.sleep(KILL_GRACE_MS + ELECTION_GRACE_MS);
+    await killAll(cluster);
   },
 );

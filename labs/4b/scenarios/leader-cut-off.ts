@@ -1,7 +1,6 @@
 import { ELECTION_GRACE_MS, reliable, scenario } from "raftlab/kit";
-import { oldLeaderIsAsked } from "../../shared/goals/service-leaders";
-import { anotherServes } from "../../shared/replicated/stories";
-import { put, read } from "../../shared/versioned/traffic";
+import { splitOff } from "../../shared/cluster-steps";
+import { anotherServes, oldLeaderIsAsked, put, read } from "../../shared/replicated/index";
 
 /**
  * The leader is partitioned from the other servers, but not from the clerks. The clerks must move on to another server,
@@ -24,7 +23,7 @@ export default scenario(
     await put(stage, writer, "k", 0);
     await read(stage, reader, "k");
     const leader = await demands.leader();
-    cluster.partition([leader], cluster.except(leader));
+    splitOff(cluster, leader);
     await put(stage, writer, "k", 1);
     await cluster.sleep(ELECTION_GRACE_MS);
     await read(stage, reader, "k");

@@ -1,6 +1,7 @@
 import { reliable, scenario } from "raftlab/kit";
+import { sleepBetween, splitOff } from "../../shared/cluster-steps";
 import { takeTurns } from "../../shared/lock/stories";
-import { anotherServes } from "../../shared/replicated/stories";
+import { anotherServes } from "../../shared/replicated/index";
 
 /** Clients take turns holding the lock from Lab 1B, while one leader after another is partitioned. */
 export default scenario(
@@ -19,8 +20,8 @@ export default scenario(
     await takeTurns(stage, 3, 4, async () => {
       for (let round = 0; round < 2; round++) {
         const leader = await demands.leader();
-        await cluster.sleep(cluster.dice.int(50, 250));
-        cluster.partition([leader], cluster.except(leader));
+        await sleepBetween(cluster, 50, 250);
+        splitOff(cluster, leader);
         await demands.leader();
         cluster.heal();
       }

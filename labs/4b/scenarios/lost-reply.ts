@@ -1,7 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
-import { retryMeetsNewLeader } from "../../shared/goals/versioned-puts";
-import { holdReply } from "../../shared/versioned/held-put";
-import { beginPut, read, readBack } from "../../shared/versioned/traffic";
+import { beginPut, holdReply, read, readBack, retryMeetsNewLeader } from "../../shared/replicated/index";
 
 /**
  * A put succeeds, but its reply is lost, so the retry is rejected. In the second round, a new leader gets the retry.

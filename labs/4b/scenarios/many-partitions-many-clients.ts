@@ -1,7 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
-import { retryMeetsNewLeader } from "../../shared/goals/versioned-puts";
-import { anotherServes, partitions } from "../../shared/replicated/stories";
-import { withTraffic } from "../../shared/versioned/traffic";
+import { FIVE_CLERKS, partitions, retryMeetsNewLeader, trafficThenFailover } from "../../shared/replicated/index";
 
 /**
  * Clerks race for the same versions while partitions come and go. Corresponds to MIT's TestManyPartitionsManyClients4B.
@@ -17,10 +15,5 @@ export default scenario(
     classic: true,
     faults: ["disconnect", "partition"],
   },
-  async (stage) => {
-    const { cluster } = stage;
-    const traffic = { clerks: 5, rounds: 6, keys: 1, thinkMs: 700 };
-    const [clerk, keys] = await withTraffic(stage, traffic, (clerks) => partitions(cluster, clerks));
-    await anotherServes(stage, clerk, keys);
-  },
+  (stage) => trafficThenFailover(stage, FIVE_CLERKS, partitions),
 );

@@ -1,7 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
-import { retryMeetsNewLeader } from "../../shared/goals/versioned-puts";
-import { anotherServes, partitions } from "../../shared/replicated/stories";
-import { withTraffic } from "../../shared/versioned/traffic";
+import { ONE_CLERK, partitions, retryMeetsNewLeader, trafficThenFailover } from "../../shared/replicated/index";
 
 /** One clerk reads and writes while partitions come and go. Corresponds to MIT's TestManyPartitionsOneClient4B. */
 export default scenario(
@@ -15,10 +13,5 @@ export default scenario(
     classic: true,
     faults: ["disconnect", "partition"],
   },
-  async (stage) => {
-    const { cluster } = stage;
-    const traffic = { clerks: 1, rounds: 12, keys: 1, thinkMs: 350 };
-    const [clerk, keys] = await withTraffic(stage, traffic, (clerks) => partitions(cluster, clerks));
-    await anotherServes(stage, clerk, keys);
-  },
+  (stage) => trafficThenFailover(stage, ONE_CLERK, partitions),
 );

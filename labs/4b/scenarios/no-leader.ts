@@ -1,9 +1,6 @@
 import { reliable, scenario } from "raftlab/kit";
-import { clerksWait } from "../../shared/goals/versioned-puts";
-import { clerksPause } from "../../shared/replicated/service";
-import { anotherServes } from "../../shared/replicated/stories";
-import { restartAll } from "../../shared/versioned/restart";
-import { beginPut, put } from "../../shared/versioned/traffic";
+import { restartAll } from "../../shared/cluster-steps";
+import { anotherServes, beginPut, clerksPause, clerksWait, put } from "../../shared/replicated/index";
 
 /**
  * The maximum request rate. A clerk that sleeps 10 ms after trying all three servers stays below it. One that never

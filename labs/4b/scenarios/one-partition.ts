@@ -1,7 +1,5 @@
 import { ELECTION_GRACE_MS, reliable, scenario } from "raftlab/kit";
-import { oldLeaderIsAsked } from "../../shared/goals/service-leaders";
-import { anotherServes } from "../../shared/replicated/stories";
-import { beginPut, put, read, write } from "../../shared/versioned/traffic";
+import { anotherServes, beginPut, oldLeaderIsAsked, put, read, write } from "../../shared/replicated/index";
 
 /**
  * The leader is partitioned into the minority, and the majority continues. The minority must not answer a put or a get.

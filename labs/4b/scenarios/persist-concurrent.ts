@@ -1,7 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
-import { retryMeetsRestart } from "../../shared/goals/versioned-puts";
-import { anotherServes, restarts } from "../../shared/replicated/stories";
-import { withTraffic } from "../../shared/versioned/traffic";
+import { FIVE_CLERKS, restarts, retryMeetsRestart, trafficThenFailover } from "../../shared/replicated/index";
 
 /**
  * Clerks race for the same versions while all servers crash in the middle of operations. Corresponds to MIT's
@@ -18,10 +16,5 @@ export default scenario(
     classic: true,
     faults: ["disconnect", "crash", "restart"],
   },
-  async (stage) => {
-    const { cluster } = stage;
-    const traffic = { clerks: 5, rounds: 6, keys: 1, thinkMs: 700 };
-    const [clerk, keys] = await withTraffic(stage, traffic, (clerks) => restarts(cluster, clerks));
-    await anotherServes(stage, clerk, keys);
-  },
+  (stage) => trafficThenFailover(stage, FIVE_CLERKS, restarts),
 );

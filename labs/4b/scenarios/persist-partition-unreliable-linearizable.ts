@@ -1,7 +1,10 @@
 import { scenario, unreliable } from "raftlab/kit";
-import { retryMeetsRestart } from "../../shared/goals/versioned-puts";
-import { anotherServes, partitionsAndRestarts } from "../../shared/replicated/stories";
-import { withTraffic } from "../../shared/versioned/traffic";
+import {
+  FIFTEEN_CLERKS,
+  retryMeetsRestart,
+  separationsAndRestarts,
+  trafficThenFailover,
+} from "../../shared/replicated/index";
 
 /**
  * Clerks race for the same versions while messages are lost, partitions come and go, and all servers crash in the
@@ -19,10 +22,5 @@ export default scenario(
     classic: true,
     faults: ["lose", "delay", "disconnect", "crash", "restart", "partition"],
   },
-  async (stage) => {
-    const { cluster } = stage;
-    const traffic = { clerks: 15, rounds: 3, keys: 4, thinkMs: 1_200 };
-    const [clerk, keys] = await withTraffic(stage, traffic, (clerks) => partitionsAndRestarts(cluster, clerks, clerks));
-    await anotherServes(stage, clerk, keys);
-  },
+  (stage) => trafficThenFailover(stage, FIFTEEN_CLERKS, separationsAndRestarts),
 );

@@ -1,7 +1,10 @@
 import { reliable, scenario } from "raftlab/kit";
-import { retryMeetsRestart } from "../../shared/goals/versioned-puts";
-import { anotherServes, partitionsAndRestarts } from "../../shared/replicated/stories";
-import { withTraffic } from "../../shared/versioned/traffic";
+import {
+  FIVE_CLERKS,
+  partitionsAndRestarts,
+  retryMeetsRestart,
+  trafficThenFailover,
+} from "../../shared/replicated/index";
 
 /**
  * Clerks race for the same versions during intermittent partitions, while all servers crash in the middle of
@@ -18,10 +21,5 @@ export default scenario(
     classic: true,
     faults: ["disconnect", "crash", "restart", "partition"],
   },
-  async (stage) => {
-    const { cluster } = stage;
-    const traffic = { clerks: 5, rounds: 6, keys: 1, thinkMs: 700 };
-    const [clerk, keys] = await withTraffic(stage, traffic, (clerks) => partitionsAndRestarts(cluster, clerks));
-    await anotherServes(stage, clerk, keys);
-  },
+  (stage) => trafficThenFailover(stage, FIVE_CLERKS, partitionsAndRestarts),
 );

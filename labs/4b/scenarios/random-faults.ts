@@ -1,6 +1,5 @@
 import { reliable, scenario, swarm } from "raftlab/kit";
-import { anotherServes } from "../../shared/replicated/stories";
-import { withTraffic } from "../../shared/versioned/traffic";
+import { trafficThenFailover } from "../../shared/replicated/index";
 
 /** Injects random faults while clerks read and write. Each run picks the fault types and their rates. */
 export default scenario(
@@ -25,12 +24,9 @@ export default scenario(
       "cut",
     ],
   },
-  async (stage) => {
-    const { cluster } = stage;
-    const [clerk, keys] = await withTraffic(stage, { clerks: 4, rounds: 10, keys: 1, thinkMs: 600 }, async () => {
+  (stage) =>
+    trafficThenFailover(stage, { clerks: 4, rounds: 10, keys: 1, thinkMs: 600 }, async (cluster) => {
       await swarm(cluster, { steps: 14, commands: false, crashes: true });
       cluster.heal();
-    });
-    await anotherServes(stage, clerk, keys);
-  },
+    }),
 );

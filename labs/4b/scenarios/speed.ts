@@ -1,5 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
-import { anotherServes, putsInARow } from "../../shared/replicated/stories";
+import { anotherServes, putsInARow } from "../../shared/replicated/index";
 
 /** One clerk sends each put as soon as the previous one returns. Corresponds to MIT's TestSpeed4B. */
 export default scenario(

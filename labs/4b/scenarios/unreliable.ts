@@ -1,8 +1,5 @@
 import { scenario, unreliable } from "raftlab/kit";
-import { rivalWritesFirst } from "../../shared/goals/versioned-puts";
-import { anotherServes } from "../../shared/replicated/stories";
-import { overwriteBeforeRetry } from "../../shared/versioned/lost-reply";
-import { withTraffic } from "../../shared/versioned/traffic";
+import { overwriteBeforeRetry, rivalWritesFirst, trafficThenFailover } from "../../shared/replicated/index";
 
 /** Clerks race for the same versions while messages are lost. Corresponds to MIT's TestUnreliable4B. */
 export default scenario(
@@ -16,9 +13,5 @@ export default scenario(
     classic: true,
     faults: ["lose", "delay", "disconnect"],
   },
-  async (stage) => {
-    const traffic = { clerks: 5, rounds: 6, keys: 1, thinkMs: 10 };
-    const [clerk, keys] = await withTraffic(stage, traffic, (clerks) => overwriteBeforeRetry(stage.cluster, clerks));
-    await anotherServes(stage, clerk, keys);
-  },
+  (stage) => trafficThenFailover(stage, { clerks: 5, rounds: 6, keys: 1, thinkMs: 10 }, overwriteBeforeRetry),
 );

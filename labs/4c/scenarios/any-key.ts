@@ -1,8 +1,11 @@
 import { reliable, scenario } from "raftlab/kit";
-import { restoredServerServes } from "../../shared/goals/service-leaders";
-import { snapshotsServe } from "../../shared/replicated/stories";
-import { MAX_RAFT_STATE } from "../../shared/small-state";
-import { ODD_TEXTS, writeOddTexts } from "../../shared/versioned/traffic";
+import {
+  MAX_RAFT_STATE,
+  ODD_TEXTS,
+  restoredServerServes,
+  snapshotsServe,
+  writeOddTexts,
+} from "../../shared/replicated/index";
 
 /** Unusual keys and values, at different versions, must come back from a snapshot unchanged. */
 export default scenario(

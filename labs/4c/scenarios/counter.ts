@@ -1,9 +1,7 @@
 import { reliable, scenario } from "raftlab/kit";
+import { restartAll } from "../../shared/cluster-steps";
 import { increment } from "../../shared/counter/stories";
-import { restoredServerServes } from "../../shared/goals/service-leaders";
-import { layerRestores } from "../../shared/replicated/service";
-import { MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
-import { restartAll } from "../../shared/versioned/restart";
+import { layerRestores, MAX_RAFT_STATE, restoredServerServes, smallStateAtRest } from "../../shared/replicated/index";
 
 /** MIT's test has the same number of increments, and allows the same multiple of `maxRaftState`. */
 const [INCREMENTS, SLACK] = [100, 2];

@@ -1,8 +1,11 @@
 import { drawCrash, reliable, scenario } from "raftlab/kit";
-import { crashSplitsEvent } from "../../shared/goals/service-leaders";
-import { snapshotsServe } from "../../shared/replicated/stories";
-import { MAX_RAFT_STATE, walkThenSmallState } from "../../shared/small-state";
-import { withTraffic } from "../../shared/versioned/traffic";
+import { sleepBetween } from "../../shared/cluster-steps";
+import {
+  crashSplitsEvent,
+  MAX_RAFT_STATE,
+  trafficThenSnapshots,
+  walkThenSmallState,
+} from "../../shared/replicated/index";
 
 /** Servers crash right before a save, right after it, or during the work that follows. */
 export default scenario(
@@ -18,16 +21,13 @@ export default scenario(
     faults: ["crash within", "crash", "restart", "snapshot"],
     aroundWalk: walkThenSmallState,
   },
-  async (stage) => {
-    const { cluster } = stage;
-    const [clerk, keys] = await withTraffic(stage, { clerks: 4, rounds: 10, keys: 2, thinkMs: 300 }, async () => {
+  (stage) =>
+    trafficThenSnapshots(stage, { clerks: 4, rounds: 10, keys: 2, thinkMs: 300 }, async (cluster) => {
       for (let round = 0; round < 6; round++) {
         cluster.crashWithin(cluster.dice.pick(cluster.servers), drawCrash(cluster.dice));
-        await cluster.sleep(cluster.dice.int(50, 500));
+        await sleepBetween(cluster, 50, 500);
         cluster.callOffCrashes();
         await cluster.restart(...cluster.servers);
       }
-    });
-    await snapshotsServe(stage, clerk, keys);
-  },
+    }),
 );

@@ -1,7 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
-import { snapshotsServe, untilSnapshots } from "../../shared/replicated/stories";
-import { MAX_RAFT_STATE } from "../../shared/small-state";
-import { put } from "../../shared/versioned/traffic";
+import { MAX_RAFT_STATE, put, snapshotsServe, untilSnapshots } from "../../shared/replicated/index";
 
 /** The allowance for version numbers and indices growing by a few digits. */
 const SLACK_BYTES = 60;

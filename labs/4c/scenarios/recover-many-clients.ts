@@ -1,8 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
-import { retryMeetsRestart } from "../../shared/goals/versioned-puts";
-import { restarts, snapshotsServe } from "../../shared/replicated/stories";
-import { MAX_RAFT_STATE } from "../../shared/small-state";
-import { withTraffic } from "../../shared/versioned/traffic";
+import { MAX_RAFT_STATE, restarts, retryMeetsRestart, trafficThenSnapshots } from "../../shared/replicated/index";
 
 /**
  * Clerks race for the same versions while all servers crash in the middle of operations. Corresponds to MIT's
@@ -20,10 +17,5 @@ export default scenario(
     classic: true,
     faults: ["crash", "restart", "snapshot", "disconnect"],
   },
-  async (stage) => {
-    const { cluster } = stage;
-    const traffic = { clerks: 20, rounds: 3, keys: 2, thinkMs: 1_200 };
-    const [clerk, keys] = await withTraffic(stage, traffic, (clerks) => restarts(cluster, clerks));
-    await snapshotsServe(stage, clerk, keys);
-  },
+  (stage) => trafficThenSnapshots(stage, { clerks: 20, rounds: 3, keys: 2, thinkMs: 1_200 }, restarts),
 );

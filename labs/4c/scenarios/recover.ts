@@ -1,8 +1,11 @@
 import { reliable, scenario } from "raftlab/kit";
-import { retryMeetsRestart } from "../../shared/goals/versioned-puts";
-import { restarts, snapshotsServe } from "../../shared/replicated/stories";
-import { MAX_RAFT_STATE } from "../../shared/small-state";
-import { withTraffic } from "../../shared/versioned/traffic";
+import {
+  MAX_RAFT_STATE,
+  ONE_CLERK,
+  restarts,
+  retryMeetsRestart,
+  trafficThenSnapshots,
+} from "../../shared/replicated/index";
 
 /**
  * One clerk reads and writes while all servers crash in the middle of operations. Corresponds to MIT's
@@ -20,10 +23,5 @@ export default scenario(
     classic: true,
     faults: ["crash", "restart", "disconnect"],
   },
-  async (stage) => {
-    const { cluster } = stage;
-    const traffic = { clerks: 1, rounds: 12, keys: 1, thinkMs: 350 };
-    const [clerk, keys] = await withTraffic(stage, traffic, (clerks) => restarts(cluster, clerks));
-    await snapshotsServe(stage, clerk, keys);
-  },
+  (stage) => trafficThenSnapshots(stage, ONE_CLERK, restarts),
 );

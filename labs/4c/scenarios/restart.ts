@@ -1,9 +1,13 @@
 import { reliable, scenario } from "raftlab/kit";
-import { restoredServerServes } from "../../shared/goals/service-leaders";
-import { snapshotsServe, untilSnapshots } from "../../shared/replicated/stories";
-import { MAX_RAFT_STATE } from "../../shared/small-state";
-import { restartAll } from "../../shared/versioned/restart";
-import { readBack, write } from "../../shared/versioned/traffic";
+import { restartAll } from "../../shared/cluster-steps";
+import {
+  MAX_RAFT_STATE,
+  readBack,
+  restoredServerServes,
+  snapshotsServe,
+  untilSnapshots,
+  write,
+} from "../../shared/replicated/index";
 
 /**
  * All servers restart from a snapshot and the entries after it, twice. Corresponds to MIT's TestSnapshot4C, but uses

@@ -1,8 +1,15 @@
 import { reliable, scenario, SETTLE_MS, type Clerk, type ScenarioContext } from "raftlab/kit";
-import { laggardServes, snapshotCoversRequest } from "../../shared/goals/service-leaders";
-import { snapshotsServe, untilSnapshots } from "../../shared/replicated/stories";
-import { MAX_RAFT_STATE } from "../../shared/small-state";
-import { beginPut, put, readBack, write } from "../../shared/versioned/traffic";
+import {
+  beginPut,
+  laggardServes,
+  MAX_RAFT_STATE,
+  put,
+  readBack,
+  snapshotCoversRequest,
+  snapshotsServe,
+  untilSnapshots,
+  write,
+} from "../../shared/replicated/index";
 
 /** A round trip on this network is shorter than any timer. */
 const FASTEST = { ...reliable, name: "fast", maxUs: reliable.minUs };

@@ -1,8 +1,14 @@
 import { elect, reliable, scenario, SETTLE_MS } from "raftlab/kit";
-import { laggardServes } from "../../shared/goals/service-leaders";
-import { snapshotsServe, untilSnapshots } from "../../shared/replicated/stories";
-import { MAX_RAFT_STATE } from "../../shared/small-state";
-import { put, readBack, write } from "../../shared/versioned/traffic";
+import { disconnectFollower } from "../../shared/cluster-steps";
+import {
+  laggardServes,
+  MAX_RAFT_STATE,
+  put,
+  readBack,
+  snapshotsServe,
+  untilSnapshots,
+  write,
+} from "../../shared/replicated/index";
 
 /**
  * A server falls so far behind that the others have discarded the entries that it needs. It is then needed for a
@@ -21,11 +27,10 @@ export default scenario(
     faults: ["disconnect", "pause", "snapshot", "crash", "restart"],
   },
   async (stage) => {
-    const { cluster, demands, clients } = stage;
+    const { cluster, clients } = stage;
     const clerk = await clients.clerk();
     await put(stage, clerk, "k", 0);
-    const laggard = cluster.dice.pick(cluster.except(await demands.leader()));
-    cluster.disconnect(laggard);
+    const [, laggard] = await disconnectFollower(stage);
     for (const key of ["k", "new"]) await write(stage, clerk, key);
     await untilSnapshots(stage, clerk);
     cluster.heal();

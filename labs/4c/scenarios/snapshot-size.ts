@@ -1,7 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
-import { snapshotsServe } from "../../shared/replicated/stories";
-import { MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
-import { read } from "../../shared/versioned/traffic";
+import { MAX_RAFT_STATE, read, smallStateAtRest, snapshotsServe } from "../../shared/replicated/index";
 
 /** Enough puts that a list of their values exceeds the limit. */
 const PUTS = 150;

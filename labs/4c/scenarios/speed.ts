@@ -1,6 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
-import { putsInARow, snapshotsServe } from "../../shared/replicated/stories";
-import { MAX_RAFT_STATE } from "../../shared/small-state";
+import { MAX_RAFT_STATE, putsInARow, snapshotsServe } from "../../shared/replicated/index";
 
 /** One clerk sends each put as soon as the previous one returns. Corresponds to MIT's TestSpeed4C. */
 export default scenario(

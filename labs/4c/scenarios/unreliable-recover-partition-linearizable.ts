@@ -1,8 +1,11 @@
 import { scenario, unreliable } from "raftlab/kit";
-import { retryMeetsRestart } from "../../shared/goals/versioned-puts";
-import { partitionsAndRestarts, snapshotsServe } from "../../shared/replicated/stories";
-import { MAX_RAFT_STATE } from "../../shared/small-state";
-import { withTraffic } from "../../shared/versioned/traffic";
+import {
+  FIFTEEN_CLERKS,
+  MAX_RAFT_STATE,
+  retryMeetsRestart,
+  separationsAndRestarts,
+  trafficThenSnapshots,
+} from "../../shared/replicated/index";
 
 /**
  * Clerks race for the same versions while messages are lost, partitions come and go, and all servers crash in the
@@ -22,10 +25,5 @@ export default scenario(
     classic: true,
     faults: ["lose", "delay", "crash", "restart", "partition", "snapshot", "disconnect"],
   },
-  async (stage) => {
-    const { cluster } = stage;
-    const traffic = { clerks: 15, rounds: 3, keys: 4, thinkMs: 1_200 };
-    const [clerk, keys] = await withTraffic(stage, traffic, (clerks) => partitionsAndRestarts(cluster, clerks, clerks));
-    await snapshotsServe(stage, clerk, keys);
-  },
+  (stage) => trafficThenSnapshots(stage, FIFTEEN_CLERKS, separationsAndRestarts),
 );

@@ -1,8 +1,11 @@
 import { scenario, unreliable } from "raftlab/kit";
-import { retryMeetsRestart } from "../../shared/goals/versioned-puts";
-import { restarts, snapshotsServe } from "../../shared/replicated/stories";
-import { MAX_RAFT_STATE } from "../../shared/small-state";
-import { withTraffic } from "../../shared/versioned/traffic";
+import {
+  FIVE_CLERKS,
+  MAX_RAFT_STATE,
+  restarts,
+  retryMeetsRestart,
+  trafficThenSnapshots,
+} from "../../shared/replicated/index";
 
 /**
  * Clerks race for the same versions while messages are lost and all servers crash in the middle of operations.
@@ -21,10 +24,5 @@ export default scenario(
     classic: true,
     faults: ["lose", "delay", "crash", "restart", "snapshot", "disconnect"],
   },
-  async (stage) => {
-    const { cluster } = stage;
-    const traffic = { clerks: 5, rounds: 6, keys: 1, thinkMs: 700 };
-    const [clerk, keys] = await withTraffic(stage, traffic, (clerks) => restarts(cluster, clerks));
-    await snapshotsServe(stage, clerk, keys);
-  },
+  (stage) => trafficThenSnapshots(stage, FIVE_CLERKS, restarts),
 );

@@ -1,9 +1,10 @@
 import { scenario, unreliable } from "raftlab/kit";
-import { rivalWritesFirst } from "../../shared/goals/versioned-puts";
-import { snapshotsServe } from "../../shared/replicated/stories";
-import { MAX_RAFT_STATE } from "../../shared/small-state";
-import { overwriteBeforeRetry } from "../../shared/versioned/lost-reply";
-import { withTraffic } from "../../shared/versioned/traffic";
+import {
+  MAX_RAFT_STATE,
+  overwriteBeforeRetry,
+  rivalWritesFirst,
+  trafficThenSnapshots,
+} from "../../shared/replicated/index";
 
 /** Clerks race for the same versions while messages are lost. Corresponds to MIT's TestSnapshotUnreliable4C. */
 export default scenario(
@@ -18,9 +19,5 @@ export default scenario(
     classic: true,
     faults: ["lose", "delay", "crash", "restart", "snapshot", "disconnect"],
   },
-  async (stage) => {
-    const traffic = { clerks: 5, rounds: 6, keys: 1, thinkMs: 10 };
-    const [clerk, keys] = await withTraffic(stage, traffic, (clerks) => overwriteBeforeRetry(stage.cluster, clerks));
-    await snapshotsServe(stage, clerk, keys);
-  },
+  (stage) => trafficThenSnapshots(stage, { clerks: 5, rounds: 6, keys: 1, thinkMs: 10 }, overwriteBeforeRetry),
 );

@@ -2,11 +2,15 @@
  * Tests that unusual keys and values survive a shard move and a snapshot. One shard holds several keys with different
  * versions.
  */
-import { reliable, scenario } from "raftlab/kit";
-import { restoredServerServes } from "../../shared/goals/service-leaders";
-import { ALL_SHARDS, keyIn } from "../../shared/sharded/config";
-import { Deployment, withGroups } from "../../shared/sharded/deployment";
-import { untilSnapshots } from "../../shared/sharded/stories";
+import { scenario } from "raftlab/kit";
+import {
+  ALL_SHARDS,
+  Deployment,
+  keyIn,
+  restoredServerServes,
+  untilSnapshots,
+  withGroups,
+} from "../../shared/sharded/index";
 
 const ODD_TEXTS = ["__proto__", "constructor", "", "0", 'a "quoted"\nline', "größe 😀", "config"];
 
@@ -18,7 +22,6 @@ export default scenario(
     points: 3,
     goals: ["service", restoredServerServes],
     ...withGroups(2),
-    network: reliable,
     maxRaftState: 1_000,
     faults: ["crash", "restart"],
   },

@@ -1,15 +1,22 @@
 /** The two forms of this test: without and with the default `absent-store`. */
-import { reliable, scenario, type Clerk, type ScenarioContext } from "raftlab/kit";
-import { waitsForStore } from "../../shared/goals/controllers";
-import { shardComesBack } from "../../shared/goals/shard-moves";
-import { storeAway, storeAwayAtEachRequest } from "../../shared/sharded/absences";
-import { ALL_SHARDS, keyIn } from "../../shared/sharded/config";
-import { bodyOf, Deployment, withGroups } from "../../shared/sharded/deployment";
-import { METHODS } from "../../shared/sharded/moves";
-import { STEER_MS } from "../../shared/sharded/stories";
+import { scenario, type Clerk, type ScenarioContext } from "raftlab/kit";
+import { untilSeen } from "../../shared/cluster-steps";
+import {
+  hasStatus,
+  holdInstall,
+  keyIn,
+  shardComesBack,
+  startWithShard,
+  STEER_MS,
+  storeAway,
+  storeAwayAtEachRequest,
+  waitsForStore,
+  withGroups,
+  type Deployment,
+} from "../../shared/sharded/index";
 
 const TITLE = "a shard moves away and back";
-const SETTINGS = { points: 4, ...withGroups(2), network: reliable };
+const SETTINGS = { points: 4, ...withGroups(2) };
 const GOALS = ["service", shardComesBack] as const;
 
 /**
@@ -58,16 +65,13 @@ export const withAbsentStore = scenario(
 
 async function moveAwayAndBack(stage: ScenarioContext): Promise<{ store: Deployment; shard: number; clerk: Clerk }> {
   const { cluster } = stage;
-  const shard = cluster.dice.pick(ALL_SHARDS);
+  const [store, shard] = await startWithShard(stage);
   const key = keyIn(shard);
-  const store = await Deployment.start(stage, [shard]);
   const clerk = await store.warmClerk(key);
-  const installs = cluster.hold({ from: store.controller.id, method: METHODS.install });
-  void store.begin(store.controller, "changeConfigTo", store.moving({ [shard]: "G2" }));
-  await cluster.reach("the install is held", () => installs.caught.length > 0, STEER_MS);
-  const replies = cluster.capture({ to: clerk.id, where: (reply) => bodyOf(reply).status === "ErrWrongGroup" });
+  const installs = await holdInstall(store, store.moving({ [shard]: "G2" }));
+  const replies = cluster.capture({ to: clerk.id, where: hasStatus("ErrWrongGroup") });
   void store.begin(clerk, "get", key);
-  await cluster.reach("G1 rejects the clerk's request", () => replies.seen.length > 0, STEER_MS);
+  await untilSeen(cluster, "G1 rejects the clerk's request", replies, STEER_MS);
   cluster.cut(clerk.id, store.storeServer);
   cluster.release(installs);
   await store.answered(store.controller);

@@ -1,7 +1,5 @@
-import { reliable, scenario, SETTLE_MS } from "raftlab/kit";
-import { ALL_SHARDS, keyIn } from "../../shared/sharded/config";
-import { Deployment, withGroups } from "../../shared/sharded/deployment";
-import { untilSnapshots } from "../../shared/sharded/stories";
+import { scenario, SETTLE_MS } from "raftlab/kit";
+import { ALL_SHARDS, Deployment, keyIn, untilSnapshots, withGroups } from "../../shared/sharded/index";
 
 /** A single value of this size is larger than all of a group's other state. */
 const VALUE_BYTES = 5_000;
@@ -16,7 +14,6 @@ export default scenario(
     goals: ["service", "compaction"],
     classic: true,
     ...withGroups(2),
-    network: reliable,
     maxRaftState: 1_000,
   },
   async (stage) => {

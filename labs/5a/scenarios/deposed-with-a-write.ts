@@ -1,11 +1,15 @@
-import { reliable, scenario } from "raftlab/kit";
-import { leaderChangesAtEachStep } from "../../shared/goals/shard-moves";
-import { putOutlivesLeader } from "../../shared/goals/versioned-puts";
-import { leaderAwayAt } from "../../shared/sharded/absences";
-import { ALL_SHARDS, keyIn } from "../../shared/sharded/config";
-import { Deployment, withGroups } from "../../shared/sharded/deployment";
-import { VERBS } from "../../shared/sharded/moves";
-import { IN_FLIGHT_MS, STEER_MS } from "../../shared/sharded/stories";
+import { scenario } from "raftlab/kit";
+import {
+  IN_FLIGHT_MS,
+  keyIn,
+  leaderAwayAt,
+  leaderChangesAtEachStep,
+  putOutlivesLeader,
+  startWithShard,
+  STEER_MS,
+  VERBS,
+  withGroups,
+} from "../../shared/sharded/index";
 
 /**
  * The followers store a write, but the leader's term ends before it finds out. It may therefore return ErrWrongLeader
@@ -19,14 +23,12 @@ export default scenario(
     points: 4,
     goals: ["service", putOutlivesLeader, leaderChangesAtEachStep],
     ...withGroups(2),
-    network: reliable,
     faults: ["cut", "partition"],
   },
   async (stage) => {
     const { cluster } = stage;
-    const shard = cluster.dice.pick(ALL_SHARDS);
+    const [store, shard] = await startWithShard(stage);
     const key = keyIn(shard);
-    const store = await Deployment.start(stage, [shard]);
     const leader = await store.leader("G1");
     const followers = store.servers("G1").filter((id) => id !== leader);
     for (const id of followers) cluster.cut(id, leader);

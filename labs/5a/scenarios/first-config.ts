@@ -1,5 +1,5 @@
-import { reliable, scenario } from "raftlab/kit";
-import { Deployment, withGroups } from "../../shared/sharded/deployment";
+import { scenario } from "raftlab/kit";
+import { Deployment, withGroups } from "../../shared/sharded/index";
 
 /**
  * One controller publishes the first configuration while no group is running, and another controller reads it.
@@ -14,7 +14,6 @@ export default scenario(
     goals: ["service"],
     classic: true,
     ...withGroups(1),
-    network: reliable,
     faults: ["crash", "restart"],
   },
   async (stage) => {

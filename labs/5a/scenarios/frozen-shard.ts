@@ -1,11 +1,16 @@
-import { reliable, scenario } from "raftlab/kit";
-import { laggardServes } from "../../shared/goals/service-leaders";
-import { clerksMeetFrozenShard } from "../../shared/goals/shard-moves";
-import { ALL_SHARDS, keyIn } from "../../shared/sharded/config";
-import { Deployment, withGroups } from "../../shared/sharded/deployment";
-import { METHODS } from "../../shared/sharded/moves";
-import { laggardMissesChange } from "../../shared/sharded/snapshots";
-import { STEER_MS, toAllServers, untilSnapshots } from "../../shared/sharded/stories";
+import { scenario } from "raftlab/kit";
+import {
+  ALL_SHARDS,
+  clerksMeetFrozenShard,
+  Deployment,
+  holdInstall,
+  keyIn,
+  laggardMissesChange,
+  laggardServes,
+  toAllServers,
+  untilSnapshots,
+  withGroups,
+} from "../../shared/sharded/index";
 
 /**
  * While a shard's install request is held, both its old and its new owner must reject gets and puts. The old owner must
@@ -19,7 +24,6 @@ export default scenario(
     points: 5,
     goals: ["service", clerksMeetFrozenShard, laggardServes],
     ...withGroups(2),
-    network: reliable,
     maxRaftState: 1_000,
     faults: ["hold", "echo", "restart", "duplicate", "crash", "disconnect", "snapshot"],
   },
@@ -28,9 +32,7 @@ export default scenario(
     const [shard, other] = cluster.dice.sample(ALL_SHARDS, 2);
     const store = await Deployment.start(stage, [shard]);
     const [reader, writer] = [await store.warmClerk(keyIn(shard)), await store.warmClerk(keyIn(shard))];
-    const installs = cluster.hold({ from: store.controller.id, method: METHODS.install });
-    void store.begin(store.controller, "changeConfigTo", store.moving({ [shard]: "G2" }));
-    await cluster.reach("the install is held", () => installs.caught.length > 0, STEER_MS);
+    const installs = await holdInstall(store, store.moving({ [shard]: "G2" }));
     const gets = cluster.capture({ from: reader.id, method: "ShardServer.get" });
     void store.begin(reader, "get", keyIn(shard));
     void store.beginPut(writer, keyIn(shard), 1);

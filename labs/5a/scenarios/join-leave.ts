@@ -1,7 +1,5 @@
-import { reliable, scenario } from "raftlab/kit";
-import { keyIn } from "../../shared/sharded/config";
-import { Deployment, withGroups } from "../../shared/sharded/deployment";
-import { outage, SOME_SHARDS } from "../../shared/sharded/stories";
+import { scenario } from "raftlab/kit";
+import { Deployment, keyIn, outage, SOME_SHARDS, withGroups } from "../../shared/sharded/index";
 
 /**
  * G1 leaves and is shut down while a clerk still believes that G1 owns a shard. G1 then restarts from its old disk and
@@ -16,7 +14,6 @@ export default scenario(
     goals: ["service"],
     classic: true,
     ...withGroups(2),
-    network: reliable,
     faults: ["crash", "restart"],
   },
   async (stage) => {

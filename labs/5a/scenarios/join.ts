@@ -1,6 +1,5 @@
-import { reliable, scenario } from "raftlab/kit";
-import { Deployment, withGroups } from "../../shared/sharded/deployment";
-import { outage } from "../../shared/sharded/stories";
+import { scenario } from "raftlab/kit";
+import { Deployment, outage, withGroups } from "../../shared/sharded/index";
 
 /**
  * A second group takes over half of the shards. Each group must then serve its half while the other is down.
@@ -14,7 +13,6 @@ export default scenario(
     goals: ["service"],
     classic: true,
     ...withGroups(2),
-    network: reliable,
     faults: ["crash", "restart"],
   },
   async (stage) => {

@@ -1,5 +1,5 @@
-import { KILL_GRACE_MS, reliable, scenario } from "raftlab/kit";
-import { Deployment, withGroups } from "../../shared/sharded/deployment";
+import { KILL_GRACE_MS, scenario } from "raftlab/kit";
+import { Deployment, withGroups } from "../../shared/sharded/index";
 
 /** A group leaves, and its servers are killed. They must stop. */
 export default scenario(
@@ -9,7 +9,6 @@ export default scenario(
     points: 2,
     goals: ["service"],
     ...withGroups(2),
-    network: reliable,
     faults: ["kill"],
   },
   async (stage) => {

@@ -1,7 +1,5 @@
-import { reliable, scenario } from "raftlab/kit";
-import { stepsComeLate } from "../../shared/goals/shard-moves";
-import { Deployment, withGroups } from "../../shared/sharded/deployment";
-import { lateSteps } from "../../shared/sharded/stories";
+import { scenario } from "raftlab/kit";
+import { Deployment, lateSteps, stepsComeLate, withGroups } from "../../shared/sharded/index";
 
 /** Each freeze request is redelivered once its move is complete, and again after the shard has moved away and back. */
 export default scenario(
@@ -12,7 +10,6 @@ export default scenario(
     points: 4,
     goals: ["service", stepsComeLate("freeze")],
     ...withGroups(2),
-    network: reliable,
     faults: ["echo", "duplicate"],
   },
   async (stage) => lateSteps(await Deployment.start(stage, []), ["freeze"]),

@@ -1,8 +1,14 @@
-import { reliable, scenario } from "raftlab/kit";
-import { lateStepsMeetSnapshots, retryMeetsSnapshot } from "../../shared/goals/shard-moves";
-import { Deployment, withGroups } from "../../shared/sharded/deployment";
-import { retriesAfterSnapshots } from "../../shared/sharded/snapshots";
-import { lateSteps, restartFromSnapshots } from "../../shared/sharded/stories";
+import { scenario } from "raftlab/kit";
+import {
+  Deployment,
+  lateSteps,
+  lateStepsMeetSnapshots,
+  restartFromSnapshots,
+  retriesAfterSnapshots,
+  retryMeetsSnapshot,
+  VERBS,
+  withGroups,
+} from "../../shared/sharded/index";
 
 /**
  * Old move requests reach groups that have restarted from a snapshot, so the snapshot must hold the configuration
@@ -15,13 +21,12 @@ export default scenario(
     points: 5,
     goals: ["service", "compaction", lateStepsMeetSnapshots, retryMeetsSnapshot],
     ...withGroups(2),
-    network: reliable,
     maxRaftState: 1_000,
     faults: ["echo", "restart", "crash", "duplicate", "disconnect"],
   },
   async (stage) => {
     const store = await Deployment.start(stage, []);
-    await lateSteps(store, ["freeze", "install", "delete"], (key) => restartFromSnapshots(store, key));
+    await lateSteps(store, VERBS, (key) => restartFromSnapshots(store, key));
     await retriesAfterSnapshots(store);
   },
 );

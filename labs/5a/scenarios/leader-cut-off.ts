@@ -1,10 +1,15 @@
-import { reliable, scenario } from "raftlab/kit";
-import { oldLeaderIsAsked } from "../../shared/goals/service-leaders";
-import { leaderChangesAtEachStep, movesWithoutFirstServer } from "../../shared/goals/shard-moves";
-import { eachServerAway, leaderAwayAt } from "../../shared/sharded/absences";
-import { ALL_SHARDS, keyIn } from "../../shared/sharded/config";
-import { Deployment, withGroups } from "../../shared/sharded/deployment";
-import { VERBS } from "../../shared/sharded/moves";
+import { scenario } from "raftlab/kit";
+import {
+  eachServerAway,
+  keyIn,
+  leaderAwayAt,
+  leaderChangesAtEachStep,
+  movesWithoutFirstServer,
+  oldLeaderIsAsked,
+  startWithShard,
+  VERBS,
+  withGroups,
+} from "../../shared/sharded/index";
 
 /**
  * A leader is partitioned from its group, but not from the clients. A shard moves from that group to another, where it
@@ -19,14 +24,12 @@ export default scenario(
     points: 5,
     goals: ["service", oldLeaderIsAsked, leaderChangesAtEachStep, movesWithoutFirstServer],
     ...withGroups(2),
-    network: reliable,
     faults: ["partition", "crash", "restart"],
   },
   async (stage) => {
     const { cluster } = stage;
-    const shard = cluster.dice.pick(ALL_SHARDS);
+    const [store, shard] = await startWithShard(stage);
     const key = keyIn(shard);
-    const store = await Deployment.start(stage, [shard]);
     const [reader, writer] = [await store.warmClerk(key), await store.warmClerk(key)];
     const leader = await store.leader("G1");
     cluster.partition(

@@ -1,22 +1,29 @@
-import { reliable, scenario, type Clerk, type Message } from "raftlab/kit";
-import { clerksOutliveGroup } from "../../shared/goals/shard-moves";
-import { replyIsLost, retryMeetsNewOwner } from "../../shared/goals/versioned-puts";
-import { ALL_SHARDS, keyIn } from "../../shared/sharded/config";
-import { bodyOf, Deployment, withGroups } from "../../shared/sharded/deployment";
-import { METHODS } from "../../shared/sharded/moves";
-import { losingWrites, STEER_MS } from "../../shared/sharded/stories";
-import { versionIn } from "../../shared/versioned/operations";
+import { scenario, type Clerk } from "raftlab/kit";
+import { untilHeld, untilSeen } from "../../shared/cluster-steps";
+import {
+  ALL_SHARDS,
+  clerksOutliveGroup,
+  Deployment,
+  hasStatus,
+  holdInstall,
+  keyIn,
+  losingWrites,
+  replyIsLost,
+  retryMeetsNewOwner,
+  STEER_MS,
+  withGroups,
+} from "../../shared/sharded/index";
 
 /** A put and a get lose their replies from G2, which then leaves and is shut down. */
 async function ownerLeaves(store: Deployment, key: string, writer: Clerk): Promise<void> {
   const { cluster } = store.stage;
-  const version = versionIn(await store.read(key));
+  const version = await store.readVersion(key);
   const clerks = [writer, store.clerk];
   for (const { id } of clerks) for (const server of store.servers("G2")) cluster.cut(server, id);
   const replies = cluster.capture({
     from: store.servers("G2"),
     to: clerks.map(({ id }) => id),
-    where: (reply) => bodyOf(reply).status === "OK",
+    where: hasStatus("OK"),
   });
   void store.beginPut(writer, key, version);
   void store.begin(store.clerk, "get", key);
@@ -43,7 +50,6 @@ export default scenario(
     points: 5,
     goals: ["service", retryMeetsNewOwner, clerksOutliveGroup, replyIsLost("initConfig")],
     ...withGroups(2),
-    network: reliable,
     faults: ["hold", "disconnect", "lose", "crash", "cut"],
   },
   async (stage) => {
@@ -51,27 +57,24 @@ export default scenario(
     const [shard, atFirst, atSecond] = cluster.dice.sample(ALL_SHARDS, 3);
     const key = keyIn(shard);
     const store = await Deployment.start(stage, [shard], (starting) => losingWrites(starting, [starting.controller]));
-    void store.begin(store.controller, "changeConfigTo", store.moving({ [atSecond]: "G2" }));
+    store.beginChange(store.moving({ [atSecond]: "G2" }));
     await losingWrites(store, [store.controller]);
     const clerk = await stage.clients.clerk();
     for (const hearsWrongGroup of [true, true, false]) {
       // Let the clerk find both leaders first. Otherwise a follower's rejection, rather than the lost reply, could
       // cause ErrMaybe.
       for (const each of [atFirst, atSecond]) await store.read(keyIn(each), clerk);
-      const version = versionIn(await store.read(key, clerk));
-      const isDone = (reply: Message): boolean => bodyOf(reply).status === "OK";
-      const replies = cluster.hold({ to: clerk.id, method: "ShardServer.put", where: isDone });
-      void store.beginPut(clerk, key, version);
-      await cluster.reach("the write's reply is held", () => replies.caught.length > 0, STEER_MS);
+      const version = await store.readVersion(key, clerk);
 
-      const installs = cluster.hold({ from: store.controller.id, method: METHODS.install });
-      void store.begin(store.controller, "changeConfigTo", store.shuffling([shard]));
-      await cluster.reach("the install is held", () => installs.caught.length > 0, STEER_MS);
+      const replies = cluster.hold({ to: clerk.id, method: "ShardServer.put", where: hasStatus("OK") });
+      void store.beginPut(clerk, key, version);
+      await untilHeld(cluster, "the write's reply is held", replies, STEER_MS);
+
+      const installs = await holdInstall(store, store.shuffling([shard]));
       if (!hearsWrongGroup) cluster.disconnect(clerk.id);
       replies.drop();
-      const refusals = cluster.capture({ to: clerk.id, where: (reply) => bodyOf(reply).status === "ErrWrongGroup" });
-      if (hearsWrongGroup)
-        await cluster.reach("the old owner rejects the retry", () => refusals.seen.length > 0, STEER_MS);
+      const refusals = cluster.capture({ to: clerk.id, where: hasStatus("ErrWrongGroup") });
+      if (hearsWrongGroup) await untilSeen(cluster, "the old owner rejects the retry", refusals, STEER_MS);
       refusals.close();
       cluster.release(installs);
       await store.answered(store.controller);

@@ -1,7 +1,5 @@
 import { scenario, unreliable } from "raftlab/kit";
-import { clerkMeetsMove } from "../../shared/goals/shard-moves";
-import { withGroups } from "../../shared/sharded/deployment";
-import { clerksDuringMoves } from "../../shared/sharded/stories";
+import { clerkMeetsMove, clerksDuringMoves, withGroups } from "../../shared/sharded/index";
 
 /**
  * Five clerks race on three keys whose shards keep moving. Corresponds to MIT's TestManyConcurrentClerkUnreliable5A.

@@ -1,8 +1,5 @@
-import { reliable, scenario } from "raftlab/kit";
-import { clerkMeetsMove } from "../../shared/goals/shard-moves";
-import { putsRace } from "../../shared/goals/versioned-puts";
-import { withGroups } from "../../shared/sharded/deployment";
-import { clerksDuringMoves } from "../../shared/sharded/stories";
+import { scenario } from "raftlab/kit";
+import { clerkMeetsMove, clerksDuringMoves, putsRace, withGroups } from "../../shared/sharded/index";
 
 /** Five clerks race on three keys whose shards keep moving. Corresponds to MIT's TestManyConcurrentClerkReliable5A. */
 export default scenario(
@@ -13,7 +10,6 @@ export default scenario(
     goals: ["service", clerkMeetsMove, putsRace],
     classic: true,
     ...withGroups(3),
-    network: reliable,
   },
   (stage) => clerksDuringMoves(stage, 5, 5),
 );

@@ -1,7 +1,5 @@
 import { scenario, unreliable } from "raftlab/kit";
-import { stepReplyIsLost } from "../../shared/goals/shard-moves";
-import { withGroups } from "../../shared/sharded/deployment";
-import { joinsAndLeaves, SOME_SHARDS } from "../../shared/sharded/stories";
+import { joinsAndLeaves, SOME_SHARDS, stepReplyIsLost, withGroups } from "../../shared/sharded/index";
 
 /**
  * Groups join and leave while the network loses requests and replies. Corresponds to MIT's

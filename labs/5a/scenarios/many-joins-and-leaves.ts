@@ -1,6 +1,5 @@
-import { reliable, scenario } from "raftlab/kit";
-import { withGroups } from "../../shared/sharded/deployment";
-import { joinsAndLeaves } from "../../shared/sharded/stories";
+import { scenario } from "raftlab/kit";
+import { joinsAndLeaves, withGroups } from "../../shared/sharded/index";
 
 /**
  * Eight groups join one by one, one has an outage, and then they all leave. Corresponds to MIT's
@@ -15,7 +14,6 @@ export default scenario(
     goals: ["service"],
     classic: true,
     ...withGroups(9),
-    network: reliable,
     faults: ["crash", "restart"],
   },
   (stage) => joinsAndLeaves(stage),

@@ -1,7 +1,12 @@
-import { reliable, scenario } from "raftlab/kit";
-import { lateStepsMeetSnapshots } from "../../shared/goals/shard-moves";
-import { Deployment, withGroups } from "../../shared/sharded/deployment";
-import { lateSteps, restartFromSnapshots } from "../../shared/sharded/stories";
+import { scenario } from "raftlab/kit";
+import {
+  Deployment,
+  lateSteps,
+  lateStepsMeetSnapshots,
+  restartFromSnapshots,
+  VERBS,
+  withGroups,
+} from "../../shared/sharded/index";
 
 /** Requests from a shard's earlier moves reach groups that have restarted from a snapshot. */
 export default scenario(
@@ -12,12 +17,11 @@ export default scenario(
     points: 5,
     goals: ["service", "compaction", lateStepsMeetSnapshots],
     ...withGroups(2),
-    network: reliable,
     maxRaftState: 1_000,
     faults: ["echo", "restart", "crash", "duplicate"],
   },
   async (stage) => {
     const store = await Deployment.start(stage, []);
-    await lateSteps(store, ["freeze", "install", "delete"], (key) => restartFromSnapshots(store, key), true);
+    await lateSteps(store, VERBS, (key) => restartFromSnapshots(store, key), true);
   },
 );

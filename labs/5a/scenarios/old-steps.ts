@@ -1,8 +1,5 @@
-import { reliable, scenario } from "raftlab/kit";
-import { stepsComeLate } from "../../shared/goals/shard-moves";
-import { Deployment, withGroups } from "../../shared/sharded/deployment";
-import { VERBS } from "../../shared/sharded/moves";
-import { lateSteps } from "../../shared/sharded/stories";
+import { scenario } from "raftlab/kit";
+import { Deployment, lateSteps, stepsComeLate, VERBS, withGroups } from "../../shared/sharded/index";
 
 /** After each move of a shard, the freeze, install and delete requests of its earlier moves are redelivered. */
 export default scenario(
@@ -13,8 +10,7 @@ export default scenario(
     points: 10,
     goals: ["service", stepsComeLate(...VERBS)],
     ...withGroups(2),
-    network: reliable,
     faults: ["echo", "duplicate"],
   },
-  async (stage) => lateSteps(await Deployment.start(stage, []), ["freeze", "install", "delete"], undefined, true),
+  async (stage) => lateSteps(await Deployment.start(stage, []), VERBS, undefined, true),
 );

@@ -1,7 +1,5 @@
-import { reliable, scenario } from "raftlab/kit";
-import { clerkMeetsMove } from "../../shared/goals/shard-moves";
-import { withGroups } from "../../shared/sharded/deployment";
-import { clerksDuringMoves } from "../../shared/sharded/stories";
+import { scenario } from "raftlab/kit";
+import { clerkMeetsMove, clerksDuringMoves, withGroups } from "../../shared/sharded/index";
 
 /** One clerk works on three keys whose shards keep moving. Corresponds to MIT's TestOneConcurrentClerkReliable5A. */
 export default scenario(
@@ -12,7 +10,6 @@ export default scenario(
     goals: ["service", clerkMeetsMove],
     classic: true,
     ...withGroups(3),
-    network: reliable,
   },
   (stage) => clerksDuringMoves(stage, 1, 5),
 );

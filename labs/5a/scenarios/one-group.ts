@@ -1,6 +1,5 @@
-import { reliable, scenario } from "raftlab/kit";
-import { keyIn } from "../../shared/sharded/config";
-import { Deployment, withGroups } from "../../shared/sharded/deployment";
+import { scenario } from "raftlab/kit";
+import { Deployment, keyIn, withGroups } from "../../shared/sharded/index";
 
 /**
  * One group owns all shards. Get and put must work as specified, even after its leader crashes. Corresponds to MIT's
@@ -15,18 +14,16 @@ export default scenario(
     goals: ["service", "failover"],
     classic: true,
     ...withGroups(1),
-    network: reliable,
     faults: ["crash"],
   },
   async (stage) => {
-    const { cluster } = stage;
     const store = await Deployment.start(stage);
     const key = keyIn(0);
     await store.read("missing");
     await store.ask(store.clerk, "put", "missing", "w0", 1);
     await store.write(key);
     for (const version of [0, 1, 1_000]) await store.ask(store.clerk, "put", key, `x${version}`, version);
-    cluster.crash(await store.leader("G1"));
+    stage.cluster.crash(await store.leader("G1"));
     await store.write(key);
     await store.readAll();
   },

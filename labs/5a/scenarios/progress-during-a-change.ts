@@ -1,7 +1,5 @@
-import { reliable, scenario } from "raftlab/kit";
-import { keyIn } from "../../shared/sharded/config";
-import { Deployment, withGroups } from "../../shared/sharded/deployment";
-import { hangingChange } from "../../shared/sharded/stories";
+import { scenario } from "raftlab/kit";
+import { Deployment, hangingChange, keyIn, withGroups } from "../../shared/sharded/index";
 
 /**
  * A configuration change is stuck halfway, because one of the new owners is down. The other groups in the change must
@@ -15,7 +13,6 @@ export default scenario(
     goals: ["service"],
     classic: true,
     ...withGroups(3),
-    network: reliable,
     faults: ["crash", "restart"],
   },
   async (stage) => {

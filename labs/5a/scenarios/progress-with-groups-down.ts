@@ -1,6 +1,5 @@
-import { reliable, scenario } from "raftlab/kit";
-import { ALL_SHARDS, keyIn, shardsOf } from "../../shared/sharded/config";
-import { Deployment, withGroups } from "../../shared/sharded/deployment";
+import { scenario } from "raftlab/kit";
+import { ALL_SHARDS, Deployment, keyIn, shardsOf, withGroups } from "../../shared/sharded/index";
 
 /**
  * Two of four groups are down. Clerks must still be able to read and write the keys of the other two. Corresponds to
@@ -14,15 +13,13 @@ export default scenario(
     goals: ["service"],
     classic: true,
     ...withGroups(4),
-    network: reliable,
     faults: ["crash"],
   },
   async (stage) => {
-    const { cluster } = stage;
     const store = await Deployment.start(stage, []);
     await store.change(store.among(...store.names));
     for (const shard of ALL_SHARDS) await store.write(keyIn(shard));
-    const [first, second, ...up] = cluster.dice.shuffle(store.names);
+    const [first, second, ...up] = stage.cluster.dice.shuffle(store.names);
     store.switchOff(first, second);
     const clerk = await stage.clients.clerk();
     for (const shard of up.flatMap((group) => shardsOf(group, store.config))) {

@@ -1,8 +1,6 @@
 import { drawCrash, reliable, scenario, unreliable, type NodeId, type ScenarioContext } from "raftlab/kit";
-import { clerkMeetsMove } from "../../shared/goals/shard-moves";
-import { ALL_SHARDS } from "../../shared/sharded/config";
-import { Deployment, withGroups } from "../../shared/sharded/deployment";
-import { withTraffic } from "../../shared/sharded/traffic";
+import { sleepBetween } from "../../shared/cluster-steps";
+import { clerkMeetsMove, startWithShards, withGroups, withTraffic } from "../../shared/sharded/index";
 
 /**
  * Clerks read and write, and shards move, while groups are partitioned and servers crash mid-event and restart from
@@ -16,7 +14,6 @@ export default scenario(
     points: 5,
     goals: ["service", clerkMeetsMove],
     ...withGroups(3),
-    network: reliable,
     maxRaftState: 1_000,
     faults: ["partition", "crash within", "restart", "lose", "delay"],
     aroundWalk: walkDuringAMove,
@@ -24,8 +21,7 @@ export default scenario(
   async (stage) => {
     const { cluster } = stage;
     const { dice } = cluster;
-    const shards = dice.sample(ALL_SHARDS, 3);
-    const store = await Deployment.start(stage, shards);
+    const [store, shards] = await startWithShards(stage, 3);
     const injure = (): void => {
       const servers = store.servers(store.config.shards[dice.pick(shards)]);
       const victim = dice.chance(700_000) ? (cluster.claimant(servers) ?? servers[0]) : dice.pick(servers);
@@ -39,12 +35,12 @@ export default scenario(
     await withTraffic(store, { clerks: 3, shards, thinkMs: 400 }, async () => {
       for (let round = 0; round < 3; round++) {
         cluster.become(dice.pick([reliable, unreliable]));
-        void store.begin(store.controller, "changeConfigTo", store.shuffling(dice.sample(shards, 2)));
+        store.beginChange(store.shuffling(dice.sample(shards, 2)));
         for (let fault = 0; fault < 2; fault++) {
           await cluster.sleep(dice.pick([2, 10, 30, 300]));
           injure();
         }
-        await cluster.sleep(dice.int(200, 800));
+        await sleepBetween(cluster, 200, 800);
         cluster.become(reliable);
         cluster.heal();
         cluster.callOffCrashes();
@@ -61,12 +57,11 @@ async function walkDuringAMove(
   walk: (servers: readonly NodeId[]) => Promise<void>,
 ): Promise<void> {
   const { dice } = stage.cluster;
-  const shards = dice.sample(ALL_SHARDS, 2);
-  const store = await Deployment.start(stage, shards);
+  const [store, shards] = await startWithShards(stage, 2);
   await withTraffic(store, { clerks: 2, shards, thinkMs: dice.pick([20, 400]) }, async () => {
     const next = store.shuffling(shards.slice(dice.int(0, 1)));
     const group = dice.pick([store.config, next]).shards[shards[1]];
-    void store.begin(store.controller, "changeConfigTo", next);
+    store.beginChange(next);
     await walk(store.servers(group));
     await store.answered(store.controller);
   });

@@ -1,9 +1,16 @@
-import { afterSave, reliable, scenario, type Clerk } from "raftlab/kit";
-import { groupRestartsAtEachStep, waitsForGroup } from "../../shared/goals/shard-moves";
-import { changeUntil, groupAt, groupAwayAt } from "../../shared/sharded/absences";
-import { ALL_SHARDS, keyIn } from "../../shared/sharded/config";
-import { Deployment, withGroups } from "../../shared/sharded/deployment";
-import { METHODS, VERBS } from "../../shared/sharded/moves";
+import { afterSave, scenario, type Clerk } from "raftlab/kit";
+import {
+  changeUntil,
+  groupAt,
+  groupAwayAt,
+  groupRestartsAtEachStep,
+  keyIn,
+  METHODS,
+  startWithShard,
+  VERBS,
+  waitsForGroup,
+  withGroups,
+} from "../../shared/sharded/index";
 
 /**
  * A whole group crashes right after a majority has saved a freeze, an install or a delete. The move must finish even
@@ -18,13 +25,11 @@ export default scenario(
     points: 3,
     goals: ["service", "recovery", groupRestartsAtEachStep, waitsForGroup("changeConfigTo")],
     ...withGroups(2),
-    network: reliable,
     faults: ["crash within", "restart", "crash"],
   },
   async (stage) => {
     const { cluster } = stage;
-    const shard = cluster.dice.pick(ALL_SHARDS);
-    const store = await Deployment.start(stage, [shard]);
+    const [store, shard] = await startWithShard(stage);
     for (const verb of VERBS) {
       const config = store.shuffling([shard]);
       const group = groupAt(store, verb, shard, config);

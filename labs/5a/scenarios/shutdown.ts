@@ -1,7 +1,5 @@
-import { reliable, scenario } from "raftlab/kit";
-import { keyIn } from "../../shared/sharded/config";
-import { Deployment, withGroups } from "../../shared/sharded/deployment";
-import { outage } from "../../shared/sharded/stories";
+import { scenario } from "raftlab/kit";
+import { Deployment, keyIn, outage, withGroups } from "../../shared/sharded/index";
 
 /**
  * All servers restart, and must use their logs to recover which shards they own. A clerk that has only the first
@@ -16,7 +14,6 @@ export default scenario(
     goals: ["service", "recovery"],
     classic: true,
     ...withGroups(3),
-    network: reliable,
     faults: ["crash", "restart"],
   },
   async (stage) => {

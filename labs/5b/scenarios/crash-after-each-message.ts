@@ -1,8 +1,12 @@
-import { reliable, scenario } from "raftlab/kit";
-import { controllerCrashesAtEachStep } from "../../shared/goals/shard-moves";
-import { ALL_SHARDS, keyIn } from "../../shared/sharded/config";
-import { Deployment, withGroups } from "../../shared/sharded/deployment";
-import { crashAfterMessage, MESSAGES_MAX } from "../../shared/sharded/stories";
+import { scenario } from "raftlab/kit";
+import {
+  controllerCrashesAtEachStep,
+  crashAfterMessage,
+  keyIn,
+  MESSAGES_MAX,
+  startWithShards,
+  withGroups,
+} from "../../shared/sharded/index";
 
 /**
  * The first controller crashes after its first message, the next one after its second message, and so on through a
@@ -16,13 +20,10 @@ export default scenario(
     points: 24,
     goals: ["service", controllerCrashesAtEachStep],
     ...withGroups(3),
-    network: reliable,
     faults: ["crash within"],
   },
   async (stage) => {
-    const { cluster } = stage;
-    const shards = cluster.dice.sample(ALL_SHARDS, 2);
-    const store = await Deployment.start(stage, shards);
+    const [store, shards] = await startWithShards(stage, 2);
     await store.change(store.moving({ [shards[0]]: "G2", [shards[1]]: "G2" }));
     for (let count = 1; count <= MESSAGES_MAX; count++) {
       const { controller } = store;

@@ -1,10 +1,14 @@
-import { reliable, scenario } from "raftlab/kit";
-import { recoveryCrashes } from "../../shared/goals/controllers";
-import { waitsForGroup } from "../../shared/goals/shard-moves";
-import { abandonChange, recoveryWaitsAtEachStep } from "../../shared/sharded/absences";
-import { ALL_SHARDS } from "../../shared/sharded/config";
-import { Deployment, withGroups } from "../../shared/sharded/deployment";
-import { crashAfterMessage, MESSAGES_MAX } from "../../shared/sharded/stories";
+import { scenario } from "raftlab/kit";
+import {
+  abandonChange,
+  crashAfterMessage,
+  MESSAGES_MAX,
+  recoveryCrashes,
+  recoveryWaitsAtEachStep,
+  startWithShards,
+  waitsForGroup,
+  withGroups,
+} from "../../shared/sharded/index";
 
 /**
  * Each controller that tries to finish the change crashes a little later than the previous one. Then the groups restart
@@ -18,14 +22,11 @@ export default scenario(
     points: 16,
     goals: ["service", recoveryCrashes, waitsForGroup("initController")],
     ...withGroups(2),
-    network: reliable,
     maxRaftState: 1_000,
     faults: ["crash within", "restart", "crash"],
   },
   async (stage) => {
-    const { cluster } = stage;
-    const shards = cluster.dice.sample(ALL_SHARDS, 2);
-    const store = await Deployment.start(stage, shards);
+    const [store, shards] = await startWithShards(stage, 2);
     for (const verb of ["freeze", "delete"] as const) {
       await abandonChange(store, store.shuffling(shards), verb);
       let isDown = true;

@@ -1,9 +1,14 @@
-import { reliable, scenario } from "raftlab/kit";
-import { waitsForGroup } from "../../shared/goals/shard-moves";
-import { awayMs, groupAwayAt } from "../../shared/sharded/absences";
-import { Deployment, withGroups } from "../../shared/sharded/deployment";
-import { VERBS } from "../../shared/sharded/moves";
-import { hangingChange, SOME_SHARDS } from "../../shared/sharded/stories";
+import { scenario } from "raftlab/kit";
+import {
+  awayMs,
+  Deployment,
+  groupAwayAt,
+  hangingChange,
+  SOME_SHARDS,
+  VERBS,
+  waitsForGroup,
+  withGroups,
+} from "../../shared/sharded/index";
 
 /** Longer than the request timeout, to expose a controller that gives up after a limited number of retries. */
 const DOWN_MS = 8_000;
@@ -22,7 +27,6 @@ export default scenario(
     goals: ["service", waitsForGroup("changeConfigTo")],
     classic: true,
     ...withGroups(2),
-    network: reliable,
     faults: ["crash", "restart"],
   },
   async (stage) => {

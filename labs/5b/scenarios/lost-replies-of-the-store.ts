@@ -1,14 +1,19 @@
 /** The two forms of this test: without and with the default `absent-store`. */
-import { reliable, scenario, type ScenarioContext } from "raftlab/kit";
-import { waitsForStore } from "../../shared/goals/controllers";
-import { replyIsLost } from "../../shared/goals/versioned-puts";
-import { abandonChange, storeAwayAtEachRequest } from "../../shared/sharded/absences";
-import { ALL_SHARDS, keyIn } from "../../shared/sharded/config";
-import { Deployment, withGroups } from "../../shared/sharded/deployment";
-import { losingWrites } from "../../shared/sharded/stories";
+import { scenario, type ScenarioContext } from "raftlab/kit";
+import {
+  abandonChange,
+  keyIn,
+  losingWrites,
+  replyIsLost,
+  startWithShard,
+  storeAwayAtEachRequest,
+  waitsForStore,
+  withGroups,
+  type Deployment,
+} from "../../shared/sharded/index";
 
 const TITLE = "the store's replies to the controller are lost";
-const SETTINGS = { points: 16, ...withGroups(2), network: reliable };
+const SETTINGS = { points: 16, ...withGroups(2) };
 const GOALS = ["service", replyIsLost("changeConfigTo"), replyIsLost("initController")] as const;
 
 /**
@@ -50,9 +55,7 @@ export const withAbsentStore = scenario(
 );
 
 async function loseReplies(stage: ScenarioContext): Promise<{ store: Deployment; shard: number }> {
-  const { cluster } = stage;
-  const shard = cluster.dice.pick(ALL_SHARDS);
-  const store = await Deployment.start(stage, [shard]);
+  const [store, shard] = await startWithShard(stage);
   for (let round = 0; round < 2; round++) {
     const controller = await store.newController();
     void store.begin(controller, "changeConfigTo", store.shuffling([shard]));

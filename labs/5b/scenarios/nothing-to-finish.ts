@@ -1,6 +1,5 @@
-import { reliable, scenario } from "raftlab/kit";
-import { ALL_SHARDS, keyIn } from "../../shared/sharded/config";
-import { Deployment, withGroups } from "../../shared/sharded/deployment";
+import { scenario } from "raftlab/kit";
+import { keyIn, startWithShard, withGroups } from "../../shared/sharded/index";
 
 /**
  * New controllers start when no change is in progress. They must leave everything as it is, and then make their own
@@ -14,13 +13,10 @@ export default scenario(
     points: 8,
     goals: ["service"],
     ...withGroups(2),
-    network: reliable,
     faults: ["crash"],
   },
   async (stage) => {
-    const { cluster } = stage;
-    const shard = cluster.dice.pick(ALL_SHARDS);
-    const store = await Deployment.start(stage, [shard]);
+    const [store, shard] = await startWithShard(stage);
     for (const owner of ["G2", "G1", "G1", "G2"]) {
       await store.newController();
       await store.ask(store.controller, "query");

@@ -1,7 +1,5 @@
 import { scenario, unreliable } from "raftlab/kit";
-import { changeIsRecovered } from "../../shared/goals/controllers";
-import { withGroups } from "../../shared/sharded/deployment";
-import { interruptedChanges } from "../../shared/sharded/stories";
+import { changeIsRecovered, interruptedChanges, withGroups } from "../../shared/sharded/index";
 
 /** New controllers finish changes while clerks write to the shards that move. */
 export default scenario(

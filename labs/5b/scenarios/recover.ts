@@ -1,7 +1,5 @@
-import { reliable, scenario } from "raftlab/kit";
-import { changeIsRecovered } from "../../shared/goals/controllers";
-import { withGroups } from "../../shared/sharded/deployment";
-import { interruptedChanges } from "../../shared/sharded/stories";
+import { scenario } from "raftlab/kit";
+import { changeIsRecovered, interruptedChanges, withGroups } from "../../shared/sharded/index";
 
 /**
  * A change gets stuck, and its controller is disconnected permanently. A new controller must finish it. Corresponds to
@@ -15,7 +13,6 @@ export default scenario(
     goals: ["service", changeIsRecovered],
     classic: true,
     ...withGroups(2),
-    network: reliable,
     faults: ["disconnect", "restart", "crash"],
   },
   (stage) => interruptedChanges(stage, { rounds: 3, clerks: 0, comesBack: false }),

@@ -1,7 +1,5 @@
 import { scenario, unreliable } from "raftlab/kit";
-import { controllerComesBack } from "../../shared/goals/controllers";
-import { withGroups } from "../../shared/sharded/deployment";
-import { interruptedChanges } from "../../shared/sharded/stories";
+import { controllerComesBack, interruptedChanges, withGroups } from "../../shared/sharded/index";
 
 /**
  * A controller is disconnected during a change, and returns after its successor has finished that change and made

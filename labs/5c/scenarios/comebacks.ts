@@ -1,7 +1,5 @@
-import { reliable, scenario } from "raftlab/kit";
-import { controllerComesBack } from "../../shared/goals/controllers";
-import { withGroups } from "../../shared/sharded/deployment";
-import { interruptedChanges } from "../../shared/sharded/stories";
+import { scenario } from "raftlab/kit";
+import { controllerComesBack, interruptedChanges, withGroups } from "../../shared/sharded/index";
 
 /**
  * A controller is disconnected during a change, and returns after its successor has finished that change and made
@@ -16,7 +14,6 @@ export default scenario(
     goals: ["service", controllerComesBack],
     classic: true,
     ...withGroups(2),
-    network: reliable,
     faults: ["disconnect", "restart", "crash"],
   },
   (stage) => interruptedChanges(stage, { rounds: 3, clerks: 0, comesBack: true }),

@@ -1,8 +1,5 @@
-import { reliable, scenario } from "raftlab/kit";
-import { overtakenAtSteps } from "../../shared/goals/shard-moves";
-import { ALL_SHARDS } from "../../shared/sharded/config";
-import { Deployment, withGroups } from "../../shared/sharded/deployment";
-import { pausedAtEachMessage } from "../../shared/sharded/stories";
+import { scenario } from "raftlab/kit";
+import { overtakenAtSteps, pausedAtEachMessage, startWithShard, withGroups } from "../../shared/sharded/index";
 
 /**
  * Holds a controller's messages until a rival has finished the same change and moved the shard once more, and then
@@ -16,12 +13,10 @@ export default scenario(
     points: 14,
     goals: ["service", overtakenAtSteps("changeConfigTo")],
     ...withGroups(2),
-    network: reliable,
     faults: ["hold"],
   },
   async (stage) => {
-    const shard = stage.cluster.dice.pick(ALL_SHARDS);
-    const store = await Deployment.start(stage, [shard]);
+    const [store, shard] = await startWithShard(stage);
     for (const moves of [1, 2]) await pausedAtEachMessage(store, shard, moves);
   },
 );

@@ -1,6 +1,5 @@
-import { reliable, scenario } from "raftlab/kit";
-import { ALL_SHARDS, keyIn } from "../../shared/sharded/config";
-import { Deployment, withGroups } from "../../shared/sharded/deployment";
+import { scenario } from "raftlab/kit";
+import { keyIn, startWithShard, withGroups } from "../../shared/sharded/index";
 
 /**
  * A controller proposes a configuration whose number a rival has already published. In the first round, the rival's
@@ -13,12 +12,9 @@ export default scenario(
     points: 6,
     goals: ["service"],
     ...withGroups(3),
-    network: reliable,
   },
   async (stage) => {
-    const { cluster } = stage;
-    const shard = cluster.dice.pick(ALL_SHARDS);
-    const store = await Deployment.start(stage, [shard]);
+    const [store, shard] = await startWithShard(stage);
     const [late, proposal] = [store.controller, store.moving({ [shard]: "G3" })];
     await store.newController();
     for (const owner of ["G2", "G1"]) {

@@ -1,7 +1,5 @@
-import { reliable, scenario } from "raftlab/kit";
-import { controllerComesBack } from "../../shared/goals/controllers";
-import { Deployment, withGroups } from "../../shared/sharded/deployment";
-import { overtakenJoin, SOME_SHARDS } from "../../shared/sharded/stories";
+import { scenario } from "raftlab/kit";
+import { controllerComesBack, Deployment, overtakenJoin, SOME_SHARDS, withGroups } from "../../shared/sharded/index";
 
 /**
  * A new controller finishes a join, and a clerk writes. Then the old controller is reconnected, and its call must
@@ -15,14 +13,12 @@ export default scenario(
     points: 8,
     goals: ["service", controllerComesBack],
     ...withGroups(2),
-    network: reliable,
     faults: ["disconnect", "restart", "crash"],
   },
   async (stage) => {
-    const { cluster } = stage;
     const store = await Deployment.start(stage, SOME_SHARDS);
     const old = await overtakenJoin(store);
-    cluster.reconnect(old.id);
+    stage.cluster.reconnect(old.id);
     await store.answered(old);
     await store.readAll();
   },

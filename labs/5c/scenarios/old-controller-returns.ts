@@ -1,9 +1,14 @@
-import { reliable, scenario } from "raftlab/kit";
-import { overtakenAtSteps } from "../../shared/goals/shard-moves";
-import { changeUntil } from "../../shared/sharded/absences";
-import { Deployment, withGroups } from "../../shared/sharded/deployment";
-import { METHODS } from "../../shared/sharded/moves";
-import { overtakenJoin, SOME_SHARDS, untilArrived } from "../../shared/sharded/stories";
+import { scenario } from "raftlab/kit";
+import {
+  changeUntil,
+  Deployment,
+  METHODS,
+  overtakenAtSteps,
+  overtakenJoin,
+  SOME_SHARDS,
+  untilArrived,
+  withGroups,
+} from "../../shared/sharded/index";
 
 /**
  * A new controller finishes a join, and then removes the new group, which is shut down. Then the old controller is
@@ -19,7 +24,6 @@ export default scenario(
     goals: ["service", overtakenAtSteps("changeConfigTo")],
     classic: true,
     ...withGroups(2),
-    network: reliable,
     faults: ["disconnect", "restart", "crash"],
   },
   async (stage) => {

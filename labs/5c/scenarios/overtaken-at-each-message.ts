@@ -1,9 +1,11 @@
-import { reliable, scenario } from "raftlab/kit";
-import { overtakenAtSteps } from "../../shared/goals/shard-moves";
-import { abandonChange } from "../../shared/sharded/absences";
-import { ALL_SHARDS } from "../../shared/sharded/config";
-import { Deployment, withGroups } from "../../shared/sharded/deployment";
-import { pausedAtEachMessage } from "../../shared/sharded/stories";
+import { scenario } from "raftlab/kit";
+import {
+  abandonChange,
+  overtakenAtSteps,
+  pausedAtEachMessage,
+  startWithShard,
+  withGroups,
+} from "../../shared/sharded/index";
 
 /**
  * Holds a controller's messages until a rival has finished the same change and a clerk has written. Then it delays
@@ -16,12 +18,10 @@ export default scenario(
     points: 14,
     goals: ["service", overtakenAtSteps("changeConfigTo"), overtakenAtSteps("initController")],
     ...withGroups(2),
-    network: reliable,
     faults: ["hold", "crash"],
   },
   async (stage) => {
-    const shard = stage.cluster.dice.pick(ALL_SHARDS);
-    const store = await Deployment.start(stage, [shard]);
+    const [store, shard] = await startWithShard(stage);
     await pausedAtEachMessage(store, shard, 0);
     await pausedAtEachMessage(store, shard, 1, () => abandonChange(store, store.shuffling([shard]), "freeze"));
   },

@@ -1,7 +1,5 @@
 import { scenario, unreliable } from "raftlab/kit";
-import { proposalsRace } from "../../shared/goals/controllers";
-import { withGroups } from "../../shared/sharded/deployment";
-import { rivals } from "../../shared/sharded/stories";
+import { proposalsRace, rivals, withGroups } from "../../shared/sharded/index";
 
 /**
  * Three controllers propose different changes at once, while clerks write and messages are lost. Corresponds to MIT's

@@ -1,7 +1,5 @@
-import { reliable, scenario } from "raftlab/kit";
-import { proposalsRace } from "../../shared/goals/controllers";
-import { withGroups } from "../../shared/sharded/deployment";
-import { rivals } from "../../shared/sharded/stories";
+import { scenario } from "raftlab/kit";
+import { proposalsRace, rivals, withGroups } from "../../shared/sharded/index";
 
 /**
  * Four controllers propose different changes at once, while clerks write. Corresponds to MIT's
@@ -15,7 +13,6 @@ export default scenario(
     goals: ["service", proposalsRace],
     classic: true,
     ...withGroups(3),
-    network: reliable,
   },
   (stage) => rivals(stage, 4, 4),
 );

@@ -1,9 +1,14 @@
-import { reliable, scenario } from "raftlab/kit";
-import { proposalsRace } from "../../shared/goals/controllers";
-import { replyIsLost } from "../../shared/goals/versioned-puts";
-import { ALL_SHARDS } from "../../shared/sharded/config";
-import { Deployment, withGroups } from "../../shared/sharded/deployment";
-import { changeOnceMore, IN_FLIGHT_MS, STEER_MS } from "../../shared/sharded/stories";
+import { scenario } from "raftlab/kit";
+import { releaseShuffled } from "../../shared/cluster-steps";
+import {
+  changeOnceMore,
+  IN_FLIGHT_MS,
+  proposalsRace,
+  replyIsLost,
+  startWithShards,
+  STEER_MS,
+  withGroups,
+} from "../../shared/sharded/index";
 
 /** Two controllers write different changes to the store at the same time. Neither gets a reply to its first attempt. */
 export default scenario(
@@ -14,13 +19,11 @@ export default scenario(
     points: 14,
     goals: ["service", proposalsRace, replyIsLost("changeConfigTo")],
     ...withGroups(3),
-    network: reliable,
     faults: ["hold", "lose"],
   },
   async (stage) => {
     const { cluster } = stage;
-    const shards = cluster.dice.sample(ALL_SHARDS, 2);
-    const store = await Deployment.start(stage, shards);
+    const [store, shards] = await startWithShards(stage, 2);
     const both = [await store.newController(), await store.newController()];
     for (const losesReplies of [true, false, true]) {
       const claims = cluster.hold({ method: "Store.put", part: "request" });
@@ -29,7 +32,7 @@ export default scenario(
       const hasClaimed = ({ id }: { id: number }): boolean => claims.caught.some(({ from }) => from === id);
       await cluster.reach("both controllers' puts are held", () => both.every(hasClaimed), STEER_MS);
       const replies = losesReplies ? cluster.hold({ method: "Store.put", part: "reply" }) : undefined;
-      cluster.release(claims, (caught) => cluster.dice.shuffle(caught));
+      releaseShuffled(cluster, claims);
       await cluster.sleep(IN_FLIGHT_MS);
       replies?.drop();
       await store.answered(...both);

@@ -1,8 +1,9 @@
 import { elect, goal, reliable, scenario } from "raftlab/kit";
-import { propose } from "../../shared/propose";
-import { appliedAt, elections, releasedMessages } from "../../shared/goals/history";
+import { disconnectLeader, drawRoles, healAndAgree, submit } from "../../shared/cluster-steps";
 import { acceptedIn } from "../../shared/goals/accepted-entries";
+import { appliedAt, elections, releasedMessages } from "../../shared/goals/history";
 import { hasProposal } from "../../shared/goals/proposals";
+import { propose } from "../../shared/propose";
 
 /** Time for every server that receives a proposal to reply to it. */
 const ANSWERED_MS = 10;
@@ -42,8 +43,7 @@ export default scenario(
   async (stage) => {
     const { cluster, demands } = stage;
     await demands.agree("set a");
-    const leader = await demands.leader();
-    const [mate, ...others] = cluster.dice.shuffle(cluster.except(leader));
+    const [leader, mate, ...others] = await drawRoles(stage);
     const answers = cluster.hold({ from: mate, to: leader });
     cluster.partition([leader, mate], others);
     await propose(stage, leader, [mate]);
@@ -52,9 +52,8 @@ export default scenario(
     // A second leader is elected and disconnected. It gets a different command for the same slot, which no other server
     // sees.
     cluster.disconnect(leader, mate);
-    const rival = await demands.leader();
-    cluster.disconnect(rival);
-    await demands.tryAt(rival, cluster.command("set c"));
+    const rival = await disconnectLeader(stage);
+    await submit(stage, rival, "set c");
 
     // The first leader is preempted and wins again. From then on, its proposals reach only one server.
     const [helper, witness] = others.filter((id) => id !== rival);
@@ -73,7 +72,6 @@ export default scenario(
     cluster.disconnect(leader, helper);
     cluster.release(unheard);
     await demands.agree("set d");
-    cluster.heal();
-    await demands.agree("set e");
+    await healAndAgree(stage, "set e");
   },
 );

@@ -1,4 +1,5 @@
 import { ARRIVAL_MS, ELECTION_GRACE_MS, goal, reliable, scenario, SETTLE_MS } from "raftlab/kit";
+import { disconnectLeader, releaseShuffled, sleepBetween } from "../../shared/cluster-steps";
 import { releasedMessages } from "../../shared/goals/history";
 
 /** The number of rounds in which candidates preempt each other. */
@@ -28,18 +29,18 @@ export default scenario(
     network: reliable,
     faults: ["hold", "disconnect"],
   },
-  async ({ cluster, demands }) => {
+  async (stage) => {
+    const { cluster, demands } = stage;
     await demands.agree("set a");
-    const leader = await demands.leader();
-    cluster.disconnect(leader);
+    const leader = await disconnectLeader(stage);
     for (let round = 0; round < ROUNDS; round++) {
       const hold = cluster.hold({ from: cluster.except(leader), part: "request" });
       const runners = (): number => new Set(hold.caught.map(({ from }) => from)).size;
       const wanted = cluster.dice.int(2, 3);
       await cluster.reach("several servers run for leader", () => runners() >= wanted, ELECTION_GRACE_MS);
       await cluster.sleep(ARRIVAL_MS);
-      cluster.release(hold, (caught) => cluster.dice.shuffle(caught));
-      await cluster.sleep(cluster.dice.int(0, 20));
+      releaseShuffled(cluster, hold);
+      await sleepBetween(cluster, 0, 20);
     }
     await demands.agree("set b");
     cluster.heal();

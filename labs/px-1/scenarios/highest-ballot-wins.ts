@@ -8,8 +8,9 @@ import {
   type RunView,
   type ScenarioContext,
 } from "raftlab/kit";
-import { propose } from "../../shared/propose";
+import { drawRoles, healAndAgree, submit } from "../../shared/cluster-steps";
 import { conflictsIn, hasProposal, type Conflict } from "../../shared/goals/proposals";
+import { propose } from "../../shared/propose";
 
 /** Time for a leader to decide and apply a command: two heartbeats of a slow program. */
 const DECIDED_WITHIN_MS = 2_000;
@@ -65,15 +66,14 @@ export default scenario(
 
 async function chooseBetweenCommands(stage: ScenarioContext, source: Source): Promise<void> {
   const { cluster, demands } = stage;
-  const old = await demands.leader();
-  const [mate, ...others] = cluster.dice.shuffle(cluster.except(old));
+  const [old, mate, ...others] = await drawRoles(stage);
   cluster.partition([old, mate], others);
   await propose(stage, old, [mate], 3);
 
   cluster.disconnect(old, mate);
   const leader = await demands.leader();
-  await demands.tryAt(leader, cluster.command("set c"));
-  await committed(cluster, leader, await demands.tryAt(leader, cluster.command("set c")), DECIDED_WITHIN_MS);
+  await submit(stage, leader, "set c");
+  await committed(cluster, leader, await submit(stage, leader, "set c"), DECIDED_WITHIN_MS);
 
   // Cut off the leader that knows the decision, and one of its two acceptors. The other acceptor then forms a majority
   // with the two servers that have the old command.
@@ -86,6 +86,5 @@ async function chooseBetweenCommands(stage: ScenarioContext, source: Source): Pr
   await elect(cluster, next);
   cluster.become(reliable);
   await demands.agree("set d");
-  cluster.heal();
-  await demands.agree("set e");
+  await healAndAgree(stage, "set e");
 }

@@ -1,8 +1,9 @@
 import { goal, hasReached, reliable, scenario, SETTLE_MS, type RunView } from "raftlab/kit";
-import { propose } from "../../shared/propose";
-import { appliedAt, nextElection } from "../../shared/goals/history";
+import { healAndAgree, untilHeld } from "../../shared/cluster-steps";
 import { acceptedIn, type Accepted } from "../../shared/goals/accepted-entries";
+import { appliedAt, nextElection } from "../../shared/goals/history";
 import { carries, hasProposal } from "../../shared/goals/proposals";
+import { propose } from "../../shared/propose";
 
 /** Time for a leader to close a batch, so that the next command travels alone. */
 const BATCH_MS = 20;
@@ -56,14 +57,13 @@ export default scenario(
       const missing = cluster.command("set b");
       const hold = cluster.hold({ from: leader, part: "request", where: ({ text }) => text.includes(missing) });
       await demands.tryAt(leader, missing);
-      await cluster.reach("a proposal is held", () => hold.caught.length > 0, SETTLE_MS);
+      await untilHeld(cluster, "a proposal is held", hold, SETTLE_MS);
       await cluster.sleep(BATCH_MS);
       await propose(stage, leader, cluster.except(leader));
       cluster.disconnect(leader);
       await demands.agree("set d");
       cluster.release(hold);
-      cluster.heal();
-      await demands.agree("set e");
+      await healAndAgree(stage, "set e");
     }
   },
 );

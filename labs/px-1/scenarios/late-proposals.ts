@@ -1,8 +1,9 @@
 /** Tests proposals that arrive after their slots are decided. */
 import { ARRIVAL_MS, committed, goal, reliable, scenario, SETTLE_MS, type Goal } from "raftlab/kit";
-import { propose } from "../../shared/propose";
+import { healAndAgree, releaseShuffled, submit } from "../../shared/cluster-steps";
 import { allAppliedAt } from "../../shared/goals/history";
 import { lateProposals } from "../../shared/goals/proposals";
+import { propose } from "../../shared/propose";
 
 function lateProposal({ isKnown }: { isKnown: boolean }): Goal {
   return goal(
@@ -40,15 +41,14 @@ export default scenario(
       cluster.disconnect(former);
       if (isKnown) await demands.agree("set c");
       const leader = await demands.leader();
-      if (!isKnown) await committed(cluster, leader, await demands.tryAt(leader, cluster.command("set c")), SETTLE_MS);
+      if (!isKnown) await committed(cluster, leader, await submit(stage, leader, "set c"), SETTLE_MS);
 
       cluster.disconnect(leader);
       cluster.reconnect(former);
-      cluster.release(proposals, (caught) => cluster.dice.shuffle(caught));
+      releaseShuffled(cluster, proposals);
       await cluster.sleep(ARRIVAL_MS);
       await demands.agree("set d");
-      cluster.heal();
-      await demands.agree("set e");
+      await healAndAgree(stage, "set e");
     }
   },
 );

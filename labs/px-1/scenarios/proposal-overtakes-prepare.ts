@@ -1,7 +1,8 @@
 import { ARRIVAL_MS, goal, hasReached, reliable, scenario, SETTLE_MS, type ScenarioContext } from "raftlab/kit";
-import { propose } from "../../shared/propose";
+import { drawRoles, healAndAgree } from "../../shared/cluster-steps";
 import { appliedAt } from "../../shared/goals/history";
 import { lateProposals } from "../../shared/goals/proposals";
+import { propose } from "../../shared/propose";
 
 /** The most rounds that the test plays to reach its goal. */
 const ROUNDS = 3;
@@ -43,8 +44,7 @@ export default scenario(
 
 async function overtake(stage: ScenarioContext): Promise<void> {
   const { cluster, demands } = stage;
-  const former = await demands.leader();
-  const [acceptor, ...others] = cluster.dice.shuffle(cluster.except(former));
+  const [former, acceptor, ...others] = await drawRoles(stage);
   // The acceptor is paused while the others elect a leader. Otherwise it would time out, and promise a ballot of its
   // own.
   cluster.pause(acceptor);
@@ -68,6 +68,5 @@ async function overtake(stage: ScenarioContext): Promise<void> {
   cluster.release(late);
   await cluster.sleep(ARRIVAL_MS);
   await demands.agree("set d");
-  cluster.heal();
-  await demands.agree("set e");
+  await healAndAgree(stage, "set e");
 }

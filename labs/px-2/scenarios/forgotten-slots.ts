@@ -1,5 +1,6 @@
 /** Tests a candidate that is behind the other servers' snapshots. */
 import { elect, goal, reliable, scenario, untilRequestFrom, type Goal } from "raftlab/kit";
+import { disconnectFollower, healAndAgree } from "../../shared/cluster-steps";
 import { burst, SNAPSHOT_TAKEN_MS } from "../../shared/compaction";
 import { appliedAt, elections } from "../../shared/goals/history";
 
@@ -37,8 +38,7 @@ export default scenario(
     const { cluster, demands } = stage;
     await demands.agree("set a");
     for (const asksLeader of cluster.dice.shuffle([true, false])) {
-      const away = cluster.dice.pick(cluster.except(await demands.leader()));
-      cluster.disconnect(away);
+      const [, away] = await disconnectFollower(stage);
       await burst(stage, cluster.dice.int(11, 25));
       await cluster.sleep(SNAPSHOT_TAKEN_MS);
       await untilRequestFrom(cluster, away);
@@ -48,8 +48,7 @@ export default scenario(
       cluster.reconnect(away);
       await elect(cluster, away);
       await demands.agree("set c");
-      cluster.heal();
-      await demands.agree("set d");
+      await healAndAgree(stage, "set d");
     }
   },
 );

@@ -10,9 +10,10 @@ import {
   type NodeId,
   type ScenarioContext,
 } from "raftlab/kit";
-import { propose } from "../../shared/propose";
+import { drawRoles, healAndAgree, reboot, submit, untilDown, untilSeen } from "../../shared/cluster-steps";
 import { nextElection } from "../../shared/goals/history";
 import { lateProposals } from "../../shared/goals/proposals";
+import { propose } from "../../shared/propose";
 
 /** Time to decide a command on healthy links. It is well below an acceptor's election timeout. */
 const DECIDED_WITHIN_MS = 50;
@@ -59,18 +60,16 @@ export default scenario(
     const leader = await demands.leader();
     const [acceptor] = cluster.except(former, leader);
     cluster.disconnect(leader);
-    cluster.crash(acceptor);
-    await cluster.restart(acceptor);
+    await reboot(cluster, acceptor);
 
     cluster.reconnect(former);
     cluster.release(late);
     await cluster.sleep(DECIDED_WITHIN_MS);
     cluster.disconnect(former);
     cluster.reconnect(leader);
-    await demands.tryAt(leader, cluster.command("set c"));
+    await submit(stage, leader, "set c");
     await demands.agree("set d");
-    cluster.heal();
-    await demands.agree("set e");
+    await healAndAgree(stage, "set e");
     await leaderRestarts(stage);
   },
 );
@@ -79,13 +78,13 @@ export default scenario(
  * A leader crashes just before it saves a command. Anything that it has sent by then reaches one acceptor, the witness.
  * The leader restarts, and decides another command with the third server. The witness learns of that decision last.
  */
-async function leaderRestarts({ cluster, demands }: ScenarioContext): Promise<void> {
-  const leader = await demands.leader();
-  const [witness, other] = cluster.dice.shuffle(cluster.except(leader));
+async function leaderRestarts(stage: ScenarioContext): Promise<void> {
+  const { cluster, demands } = stage;
+  const [leader, witness, other] = await drawRoles(stage);
   cluster.disconnect(other);
   cluster.crashWithin(leader, beforeSave);
-  await demands.tryAt(leader, cluster.command("set f"));
-  await cluster.reach("the leader crashes before it saves", () => !cluster.isUp(leader), SETTLE_MS);
+  await submit(stage, leader, "set f");
+  await untilDown(cluster, "the leader crashes before it saves", leader, SETTLE_MS);
   cluster.callOffCrashes();
   await cluster.sleep(ARRIVAL_MS);
 
@@ -105,7 +104,7 @@ async function leaderRestarts({ cluster, demands }: ScenarioContext): Promise<vo
 /** Resumes a server once a request from `sender` waits for it. It handles that request before its own timeout. */
 async function resumeWhenAsked(cluster: Cluster, paused: NodeId, sender: NodeId): Promise<void> {
   const asked = cluster.capture({ from: sender, to: paused, part: "request" });
-  await cluster.reach("a request is sent to the paused server", () => asked.seen.length > 0, LEADER_WITHIN_MS);
+  await untilSeen(cluster, "a request is sent to the paused server", asked, LEADER_WITHIN_MS);
   asked.close();
   await cluster.sleep(ARRIVAL_MS);
   cluster.resume(paused);

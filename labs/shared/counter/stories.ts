@@ -1,5 +1,6 @@
 /** Steps for the tests of the state machine layer. */
 import { reliable, SETTLE_MS, type Clerk, type NodeId, type ScenarioContext } from "raftlab/kit";
+import { makeCommands } from "../cluster-steps";
 
 /**
  * How many increments `allServersCount` tries, since a new leader applies old entries only after committing a new one.
@@ -15,7 +16,7 @@ export async function increment({ cluster, clients }: ScenarioContext, clerk: Cl
 
 /** Starts `count` concurrent submits at one server, without waiting for them. */
 export function submitAt({ cluster }: ScenarioContext, clerk: Clerk, server: NodeId, count: number): void {
-  const ids = Array.from({ length: count }, () => cluster.command("add"));
+  const ids = makeCommands(cluster, "add", count);
   void clerk.ask("submitAt", server, ids);
 }
 

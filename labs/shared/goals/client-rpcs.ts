@@ -1,6 +1,7 @@
 /** An index of the clients' operations and RPCs, for the goals of Labs 1, 4 and 5. */
 import type { NodeId, RunView } from "raftlab/kit";
 import { fieldsOf } from "../versioned/history";
+import { serversIn } from "./history";
 
 /**
  * A client's operation. `began` and `ended` are event numbers. An event that never happened has the number Infinity.
@@ -92,7 +93,7 @@ export function hasOwnMessages(run: RunView): boolean {
 /** Returns the servers of a server's group. A run without groups has only one. */
 export function groupOf(run: RunView, server: NodeId): readonly NodeId[] {
   const group = run.all("run")[0].facts.groups?.find(({ servers }) => servers.includes(server));
-  return group?.servers ?? Array.from({ length: run.servers }, (_, id) => id);
+  return group?.servers ?? serversIn(run);
 }
 
 /** Whether the RPCs were lost one after another until one got through, at least `ms` after the first loss. */

@@ -1,6 +1,7 @@
 /** Goals about the moment at which a server crashes, and about what depends on its disk afterward. */
 import { goal, SAVED_MS, type Delivery, type EventOf, type NodeId, type RunView } from "raftlab/kit";
 import { acceptedIn, replacedIn, whenApplied, type Accepted } from "./accepted-entries";
+import { serversIn } from "./history";
 
 type Crash = EventOf<"crash">;
 
@@ -30,7 +31,7 @@ function restsOn(run: RunView, crash: Crash, { server: leader, index, n }: Accep
       learned < Infinity && heard.length > 0 && heard.every((each) => each.from === crash.server && each.n > boot.n)
     );
   };
-  return Array.from({ length: run.servers }, (_, id) => id).some((id) => id !== leader && learnsOnlyThere(id));
+  return serversIn(run).some((id) => id !== leader && learnsOnlyThere(id));
 }
 
 function hasSoleHolder(run: RunView, isMeant: (crash: Crash, entry: Accepted) => boolean): boolean {

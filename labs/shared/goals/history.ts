@@ -1,6 +1,11 @@
 /** Queries about who led, and how far each server had come, at a given event. */
 import type { Delivery, EventOf, NodeId, RunView } from "raftlab/kit";
 
+/** Returns the IDs of all servers. */
+export function serversIn(run: RunView): NodeId[] {
+  return Array.from({ length: run.servers }, (_, id) => id);
+}
+
 /** Returns the events in which a server becomes leader. */
 export function elections(run: RunView): EventOf<"state">[] {
   return run.all("state").filter(({ isLeader }) => isLeader);
@@ -20,7 +25,7 @@ export function appliedAt(run: RunView, server: NodeId, n: number): number {
 
 /** Returns `appliedAt` for every server. */
 export function allAppliedAt(run: RunView, n: number): number[] {
-  return Array.from({ length: run.servers }, (_, server) => appliedAt(run, server, n));
+  return serversIn(run).map((server) => appliedAt(run, server, n));
 }
 
 /** Returns the messages that a hold intercepted, and that were handled later. */

@@ -1,7 +1,7 @@
 /** Goals about logs that differ, and about the messages that carry entries. */
 import { goal, SAVED_MS, type Delivery, type EventOf, type NodeId, type RunView } from "raftlab/kit";
 import { acceptedIn, type Accepted } from "./accepted-entries";
-import { appliedAt } from "./history";
+import { appliedAt, serversIn } from "./history";
 
 /** Returns the event in which a server applies an entry, if it does so in the entry's own term. */
 function appliedInTerm(run: RunView, server: NodeId, { n, index, term }: Accepted): EventOf<"apply"> | undefined {
@@ -65,8 +65,6 @@ function lostBeforeApply(run: RunView, server: NodeId, entry: Accepted): EventOf
   if (apply === undefined || run.between("started", entry.server, entry.n, apply.n).length > 0) return [];
   return run.events.slice(entry.n, apply.n).filter((event) => event.kind === "lose");
 }
-
-const serversOf = (run: RunView): NodeId[] => Array.from({ length: run.servers }, (_, id) => id);
 
 export const outdatedAsks = goal(
   "a server that lacks a committed entry asks for a vote",
@@ -148,7 +146,7 @@ export const lastRepliesLost = goal("all replies to the last entry are lost, and
 
 export const lastEntryLost = goal("a follower misses a message about the last entry, and the leader stays", (run) =>
   acceptedIn(run).some((entry) =>
-    serversOf(run).some((id) =>
+    serversIn(run).some((id) =>
       lostBeforeApply(run, id, entry).some(({ from, to }) => from === entry.server && to === id),
     ),
   ),

@@ -6,8 +6,8 @@ import { REPLICATED_STORE_IN_GO } from "../go/store";
 import { LOCK_OPERATIONS, oneHolder, onlyGetAndPut } from "../lock/laws";
 import { clerksReportTheReply, formsOf, messagesKeepTheirForm, versionsAreLinearizable } from "../versioned/laws";
 import { oneOkPerVersion } from "../versioned/one-ok";
-import { OPERATIONS } from "../versioned/operations";
 import { lawForFailedCheck, nonLeadersReplyPromptly, operationsEnd } from "../versioned/progress";
+import { OPERATIONS } from "../versioned/store";
 
 const SERVER = "ReplicatedStore";
 

@@ -1,11 +1,10 @@
 /** Steps for the tests of the replicated store. */
 import { blackouts, reliable, repartition, type Clerk, type Cluster, type ScenarioContext } from "raftlab/kit";
+import { disconnectLeader, restartAll } from "../cluster-steps";
 import { wereFast } from "../operation-speed";
-import { smallStateAtRest } from "../small-state";
-import { STEER_MS } from "../versioned/held-put";
-import { beforeRetry } from "../versioned/lost-reply";
-import { restartAll } from "../versioned/restart";
-import { put, read, readBack, write } from "../versioned/traffic";
+import { smallStateAtRest, watchSnapshots } from "../small-state";
+import { beforeRetry, STEER_MS } from "../versioned/held-put";
+import { put, read, readBack, withTraffic, write, type Faults, type Traffic } from "../versioned/traffic";
 
 /** Together, these puts are more than twice as large as `maxRaftState`. */
 const FILLER = { key: "filler", puts: 24, sizeBytes: 100 };
@@ -17,8 +16,7 @@ export async function anotherServes(stage: ScenarioContext, clerk: Clerk, keys: 
   // finished.
   if (cluster.isLossy) cluster.become(reliable);
   await write(stage, clerk, keys[0]);
-  const leader = await demands.leader();
-  cluster.disconnect(leader);
+  const leader = await disconnectLeader(stage);
   await readBack(stage, clerk, keys);
   cluster.reconnect(leader);
   demands.noSnapshot();
@@ -39,8 +37,7 @@ export async function untilSnapshots(stage: ScenarioContext, clerk: Clerk): Prom
   const { cluster, demands, clients } = stage;
   const members = demands.owing();
   const version = await read(stage, clerk, FILLER.key);
-  const before = members.map((id) => cluster.server(id).disk.snapshot);
-  const isCovered = (): boolean => members.every((id, i) => cluster.server(id).disk.snapshot !== before[i]);
+  const isCovered = watchSnapshots(cluster, members);
   for (let i = 0; i < FILLER.puts && !isCovered(); i++)
     await clients.ask(clerk, "put", FILLER.key, cluster.command("v", FILLER.sizeBytes), version + i);
   await cluster.reach("the puts trigger new snapshots", isCovered, 1_000);
@@ -86,4 +83,22 @@ export async function partitionsAndRestarts(
     repartition(cluster, { ...PARTITIONS, clerks: separated.map(({ id }) => id) }),
     blackouts(cluster, 2),
   ]);
+}
+
+/** Like `partitionsAndRestarts`, but the partitions separate all clerks too. */
+export const separationsAndRestarts: Faults = (cluster, clerks) => partitionsAndRestarts(cluster, clerks, clerks);
+
+/** Traffic that lasts about as long as the faults above. */
+export const ONE_CLERK = { clerks: 1, rounds: 12, keys: 1, thinkMs: 350 };
+export const FIVE_CLERKS = { clerks: 5, rounds: 6, keys: 1, thinkMs: 700 };
+export const FIFTEEN_CLERKS = { clerks: 15, rounds: 3, keys: 4, thinkMs: 1_200 };
+
+/** Clerks work during the faults. Then the next leader must have all keys. */
+export async function trafficThenFailover(stage: ScenarioContext, traffic: Traffic, faults?: Faults): Promise<void> {
+  await anotherServes(stage, ...(await withTraffic(stage, traffic, faults)));
+}
+
+/** Clerks work during the faults. Then all servers restart from a snapshot, and must have all keys. */
+export async function trafficThenSnapshots(stage: ScenarioContext, traffic: Traffic, faults: Faults): Promise<void> {
+  await snapshotsServe(stage, ...(await withTraffic(stage, traffic, faults)));
 }

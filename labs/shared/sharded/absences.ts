@@ -1,10 +1,9 @@
 /** Steps in which a party that a client waits for is away: a group, one of its servers, or the configuration store. */
 import type { Clerk, Cluster, Message, Selector } from "raftlab/kit";
-import { versionIn } from "../versioned/operations";
 import { keyIn, type Config } from "./config";
+import type { Deployment } from "./deployment";
 import { METHODS, VERBS, type Verb } from "./moves";
 import { STEER_MS, untilArrived } from "./stories";
-import type { Deployment } from "./deployment";
 
 /**
  * A change needs about four distinct requests to the store. The limit is for a controller that numbers its requests.
@@ -42,7 +41,7 @@ async function nextMessage(
  * Starts a change, and waits until a matching message is in flight. Returns false if the change has no such message.
  */
 export async function changeUntil(store: Deployment, config: Config, selector: Selector): Promise<boolean> {
-  void store.begin(store.controller, "changeConfigTo", config);
+  store.beginChange(config);
   const message = await nextMessage(store, selector);
   return store.stage.cluster.mark("the change gets to the chosen step", message !== undefined);
 }
@@ -65,7 +64,7 @@ export async function groupAwayAt(
   clerks?: [Clerk, Clerk],
 ): Promise<void> {
   const [key, config] = [keyIn(shard), store.shuffling([shard])];
-  const [group, version] = [groupAt(store, verb, shard, config), versionIn(await store.read(key))];
+  const [group, version] = [groupAt(store, verb, shard, config), await store.readVersion(key)];
   if (await changeUntil(store, config, { method: METHODS[verb] })) {
     if (clerks !== undefined) {
       void store.begin(clerks[0], "get", key);
@@ -80,14 +79,14 @@ export async function groupAwayAt(
  * A new controller recovers a move. At each step, the group that is about to get the request is down for a long time.
  */
 export async function recoveryWaitsAtEachStep(store: Deployment, shard: number): Promise<void> {
-  const { cluster } = store.stage;
   const config = store.shuffling([shard]);
   const groups = VERBS.map((verb) => groupAt(store, verb, shard, config));
   await abandonChange(store, config, "freeze");
   void store.begin(store.controller, "initController");
   for (const [i, verb] of VERBS.entries()) {
     const request = await nextMessage(store, { from: store.controller.id, method: METHODS[verb] });
-    if (cluster.mark("the recovery gets to the chosen step", request !== undefined)) await groupsAway(store, groups[i]);
+    if (store.stage.cluster.mark("the recovery gets to the chosen step", request !== undefined))
+      await groupsAway(store, groups[i]);
   }
   await store.answered(store.controller);
 }
@@ -171,7 +170,7 @@ export async function eachServerAway(store: Deployment, shard: number): Promise<
     const away = store.names.map((group) => store.servers(group)[position]);
     for (const id of away) cluster.crash(id);
     await store.change(store.shuffling([shard]));
-    const version = versionIn(await store.read(keyIn(shard), await clients.clerk()));
+    const version = await store.readVersion(keyIn(shard), await clients.clerk());
     await store.ask(await clients.clerk(), "put", keyIn(shard), cluster.command("v"), version);
     await cluster.restart(...away);
   }

@@ -1,17 +1,25 @@
 /** A test's handle on a sharded store: the configuration store, groups of three servers, a controller and a clerk. */
-import type { Clerk, GroupSetting, Json, Message, NodeId, ScenarioContext } from "raftlab/kit";
+import {
+  reliable,
+  type Clerk,
+  type Json,
+  type Message,
+  type NodeId,
+  type ScenarioContext,
+  type ScenarioData,
+} from "raftlab/kit";
 import { fieldsOf } from "../versioned/history";
-import { versionIn, type GetResult, type PutResult } from "../versioned/operations";
+import { versionIn, type GetResult, type PutResult } from "../versioned/store";
 import {
   ALL_SHARDS,
   balanced,
   CONFIG_KEY,
+  describeOwners,
   FIRST_GROUP,
   keyIn,
   parsed,
   shardOf,
   shardsOf,
-  describeOwners,
   type Config,
 } from "./config";
 import { isChange } from "./laws-of-queries";
@@ -28,15 +36,27 @@ const OWN_STEPS_MAX = 500;
 /** Longer than any run. */
 const FOREVER_MS = 4_000_000;
 
-/** Returns the settings for a test with the configuration store on S0, and `count` groups named G1, G2 and so on. */
-export function withGroups(count: number): { servers: number; groups: GroupSetting[] } {
+/**
+ * Returns the settings for a test with the configuration store on S0, and `count` groups named G1, G2 and so on. The
+ * network is reliable, unless the test sets another one.
+ */
+export function withGroups(count: number): Pick<ScenarioData, "servers" | "groups" | "network"> {
   const groups = Array.from({ length: count }, (_, i) => ({ name: `G${i + 1}`, size: GROUP_SIZE }));
-  return { servers: 1 + count * GROUP_SIZE, groups: [{ name: STORE_GROUP, size: 1, runs: "store" }, ...groups] };
+  return {
+    servers: 1 + count * GROUP_SIZE,
+    groups: [{ name: STORE_GROUP, size: 1, runs: "store" }, ...groups],
+    network: reliable,
+  };
 }
 
 /** Returns the fields of a request or of a reply. */
-export function bodyOf({ text }: Message): ReturnType<typeof fieldsOf> {
+function bodyOf({ text }: Message): ReturnType<typeof fieldsOf> {
   return fieldsOf(JSON.parse(text));
+}
+
+/** Selects the replies with this status. */
+export function hasStatus(status: string): (reply: Message) => boolean {
+  return (reply) => bodyOf(reply).status === status;
 }
 
 export class Deployment {
@@ -192,6 +212,11 @@ export class Deployment {
     await this.ask(this.controller, "changeConfigTo", config);
   }
 
+  /** Gives the change to the current controller, and doesn't wait for it. */
+  beginChange(config: Config): void {
+    void this.begin(this.controller, "changeConfigTo", config);
+  }
+
   /**
    * Starts a new controller, and lets it finish any incomplete change. All later changes go through this controller.
    */
@@ -205,9 +230,14 @@ export class Deployment {
     return this.ask<GetResult>(clerk, "get", key);
   }
 
+  /** Reads a key, and returns its version, or 0 if it doesn't exist. */
+  async readVersion(key: string, clerk = this.clerk): Promise<number> {
+    return versionIn(await this.read(key, clerk));
+  }
+
   /** Reads a key's version, and puts a new value. */
   async write(key: string, sizeBytes = 0): Promise<void> {
-    const version = this.keys.has(key) ? versionIn(await this.read(key)) : 0;
+    const version = this.keys.has(key) ? await this.readVersion(key) : 0;
     const put = this.beginPut(this.clerk, key, version, sizeBytes);
     await this.answered(this.clerk);
     await put;

@@ -4,7 +4,7 @@ import { fieldsOf, lawOnMessages, show, type History, type Line, type Operation 
 import { ALL_SHARDS, textOf, type Config } from "./config";
 import { differenceOf } from "./laws-of-groups";
 import { isChange, queriesCountUp, queriesShowChanges } from "./laws-of-queries";
-import { answerTo, movesIn, type Moves, type Publication, type Step } from "./moves";
+import { answerTo, highestOf, movesIn, type Moves, type Publication, type Step } from "./moves";
 
 const configOf = ({ args }: Operation): Config => args[0] as Config;
 
@@ -20,9 +20,7 @@ function tell(history: History, { verb, shard, num, group, call }: Step): string
 
 /** Returns evidence lines for the controllers' latest operations and their puts to the store. */
 function storeLines(history: History): Line[] {
-  const changes = history.operations.filter(
-    ({ op }) => op === "changeConfigTo" || op === "initController" || op === "initConfig",
-  );
+  const changes = history.operations.filter(isChange);
   return changes.slice(-4).flatMap(({ began, client, op, args, calls }) => [
     {
       ...began,
@@ -116,12 +114,7 @@ export const stepsComeInOrder = lawOnMessages(
         const frozen = moves.firstOk(step.shard, { verb: "freeze", num: step.num });
         if (frozen === undefined) return found("the old owner hadn't replied OK to a freeze");
         const difference = differenceOf(frozen.reply.data, call.args.data);
-        return (
-          difference &&
-          found("the data differs from what the freeze returned", {
-            ...difference,
-          })
-        );
+        return difference && found("the data differs from what the freeze returned", difference);
       },
       answered(call) {
         const publication =
@@ -133,9 +126,7 @@ export const stepsComeInOrder = lawOnMessages(
         const what =
           `${history.run.nameOf(call.client)} published configuration ${config.num} before ${config.shards[shard]} had ` +
           `installed shard ${shard}.`;
-        return moves.about(shard, {
-          what,
-        });
+        return moves.about(shard, { what });
       },
     };
   },
@@ -206,9 +197,7 @@ class Returns {
     if (shard === undefined) return undefined;
     const owner = this.moves.published(latest.num - 1)!.shards[shard];
     const what = `${returns}, but ${owner} hasn't deleted shard ${shard}, which it lost in configuration ${latest.num}.`;
-    return this.moves.about(shard, {
-      what,
-    });
+    return this.moves.about(shard, { what });
   }
 
   private unpublished(what: string, { calls }: Operation): LawFinding {
@@ -222,8 +211,7 @@ class Returns {
    * started.
    */
   private begunBefore({ began }: Operation): number {
-    const steps = ALL_SHARDS.flatMap((shard) => this.moves.stepsOf(shard));
-    return steps.reduce((highest, { num, call }) => (call.sent.n < began.n ? Math.max(highest, num) : highest), 0);
+    return highestOf(this.moves.sentBefore(began));
   }
 
   /**

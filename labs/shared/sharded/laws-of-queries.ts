@@ -4,8 +4,8 @@
  */
 import type { LawFinding, NodeId } from "raftlab/kit";
 import { fieldsOf, show, type History, type Line, type Operation, type Watcher } from "../versioned/history";
-import { ALL_SHARDS, textOf, type Config } from "./config";
-import { movesIn } from "./moves";
+import { textOf, type Config } from "./config";
+import { highestOf, movesIn, type Step } from "./moves";
 
 /** Whether a controller's operation can publish a configuration. */
 export function isChange({ op }: Pick<Operation, "op">): boolean {
@@ -105,11 +105,9 @@ class Duties {
 
   /** Returns the number of the latest configuration whose proposer had begun moving shards before this operation. */
   private begunBefore({ began }: Operation): number {
-    const moves = movesIn(this.history);
-    const steps = ALL_SHARDS.flatMap((shard) => moves.stepsOf(shard)).filter(({ call }) => call.sent.n < began.n);
-    const isOwn = ({ num, call }: (typeof steps)[number]): boolean =>
+    const isOwn = ({ num, call }: Step): boolean =>
       call.operation?.op === "changeConfigTo" && numberOf(call.operation) === num;
-    return steps.filter(isOwn).reduce((highest, { num }) => Math.max(highest, num), 0);
+    return highestOf(movesIn(this.history).sentBefore(began).filter(isOwn));
   }
 }
 

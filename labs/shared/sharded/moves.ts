@@ -1,8 +1,8 @@
 /** An index of the proposals, shard moves and published configurations in a run's history. */
 import type { LawFinding, NodeId } from "raftlab/kit";
 import { showResult, type Answer, type Call, type History, type Line, type Operation } from "../versioned/history";
-import { CONFIG_KEY, parsed, shardOf, textOf, type Config } from "./config";
 import type { KeyLocator } from "../versioned/laws";
+import { ALL_SHARDS, CONFIG_KEY, parsed, shardOf, textOf, type Config } from "./config";
 
 export type Verb = "freeze" | "install" | "delete";
 
@@ -37,6 +37,11 @@ export function answerTo({ call }: Step, ...statuses: string[]): Answer | undefi
   return call.answers.find(({ reply }) => statuses.includes(reply.status as string));
 }
 
+/** Returns the highest configuration number among these steps, or 0. */
+export function highestOf(steps: readonly Step[]): number {
+  return steps.reduce((highest, { num }) => Math.max(highest, num), 0);
+}
+
 export class Moves {
   private readonly steps = new Map<Call, Step>();
   private readonly ofShard = new Map<number, Step[]>();
@@ -66,9 +71,14 @@ export class Moves {
     );
   }
 
+  /** Returns the steps of all shards that were sent before an event. */
+  sentBefore({ n }: { n: number }): Step[] {
+    return ALL_SHARDS.flatMap((shard) => this.stepsOf(shard)).filter(({ call }) => call.sent.n < n);
+  }
+
   /** Returns the highest configuration number among the matching steps, or 0. */
   highest(shard: number, fields: Partial<Step>): number {
-    return this.stepsOf(shard, fields).reduce((highest, { num }) => Math.max(highest, num), 0);
+    return highestOf(this.stepsOf(shard, fields));
   }
 
   /** Returns the first OK reply to any matching step. */

@@ -11,8 +11,7 @@ import {
   versionsAreLinearizable,
   type Form,
 } from "../versioned/laws";
-import { OPERATIONS } from "../versioned/operations";
-import { STORE } from "../versioned/store";
+import { OPERATIONS, STORE } from "../versioned/store";
 import { SHARDS } from "./config";
 import { changesAreFinished, numbersCountUp, oneConfigPerNumber, stepsComeInOrder } from "./laws-of-controllers";
 import {
@@ -21,7 +20,7 @@ import {
   oldNumbersAreStale,
   onlyOwnersAnswer,
 } from "./laws-of-groups";
-import { METHODS, locateKey } from "./moves";
+import { locateKey, METHODS } from "./moves";
 import { operationsEnd } from "./progress";
 
 const CONFIG = "{ num: number; shards: string[]; groups: Record<string, string[]> }";

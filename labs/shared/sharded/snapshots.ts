@@ -2,7 +2,7 @@
 import type { Message } from "raftlab/kit";
 import { changeUntil, groupAt } from "./absences";
 import { ALL_SHARDS, keyIn } from "./config";
-import { bodyOf, type Deployment } from "./deployment";
+import { hasStatus, type Deployment } from "./deployment";
 import { METHODS, VERBS } from "./moves";
 import { restartFromSnapshots, toAllServers, untilSnapshots } from "./stories";
 
@@ -38,7 +38,7 @@ export async function retriesAfterSnapshots(store: Deployment): Promise<void> {
       await changeUntil(store, config, {
         method: METHODS[verb],
         part: "reply",
-        where: (reply) => bodyOf(reply).status === "OK",
+        where: hasStatus("OK"),
       })
     ) {
       cluster.disconnect(store.controller.id);

@@ -2,9 +2,11 @@
  * Shared steps for the tests of the sharded store, which run them on different networks and with different numbers of
  * clerks.
  */
-import type { Clerk, Message, ScenarioContext } from "raftlab/kit";
+import type { Clerk, Hold, Message, ScenarioContext } from "raftlab/kit";
+import { untilHeld, untilSeen } from "../cluster-steps";
+import { watchSnapshots } from "../small-state";
 import { ALL_SHARDS, FIRST_GROUP, keyIn, type Config } from "./config";
-import { bodyOf, Deployment } from "./deployment";
+import { Deployment, hasStatus } from "./deployment";
 import { METHODS, type Verb } from "./moves";
 import { withTraffic } from "./traffic";
 
@@ -16,6 +18,27 @@ export const STEER_MS = 10_000;
 
 /** Four shards, chosen so that every group that joins gets some of them. */
 export const SOME_SHARDS: readonly number[] = [2, 5, 7, 11];
+
+/** Starts the service, with a key in one random shard. Returns it with that shard. */
+export async function startWithShard(stage: ScenarioContext): Promise<[Deployment, number]> {
+  const shard = stage.cluster.dice.pick(ALL_SHARDS);
+  return [await Deployment.start(stage, [shard]), shard];
+}
+
+/** Starts the service, with a key in each of `count` random shards. Returns it with those shards. */
+export async function startWithShards(stage: ScenarioContext, count: number): Promise<[Deployment, number[]]> {
+  const shards = stage.cluster.dice.sample(ALL_SHARDS, count);
+  return [await Deployment.start(stage, shards), shards];
+}
+
+/** Begins a change, and holds its install request. The shard is then frozen, and no group serves it. */
+export async function holdInstall(store: Deployment, config: Config): Promise<Hold> {
+  const { cluster } = store.stage;
+  const installs = cluster.hold({ from: store.controller.id, method: METHODS.install });
+  store.beginChange(config);
+  await untilHeld(cluster, "the install is held", installs, STEER_MS);
+  return installs;
+}
 
 /**
  * Waits for an old controller's last message to arrive, since a new controller can't know about a message in flight. It
@@ -58,8 +81,7 @@ export async function joinsAndLeaves(stage: ScenarioContext, shards = ALL_SHARDS
 /** Clerks work on several keys while those keys' shards keep moving. */
 export async function clerksDuringMoves(stage: ScenarioContext, clerks: number, changes: number): Promise<void> {
   const { cluster } = stage;
-  const shards = cluster.dice.sample(ALL_SHARDS, 3);
-  const store = await Deployment.start(stage, shards);
+  const [store, shards] = await startWithShards(stage, 3);
   await withTraffic(store, { clerks, shards, thinkMs: cluster.isLossy ? 100 * clerks : 12 * clerks }, async () => {
     for (let change = 0; change < changes; change++) {
       await store.change(store.shuffling(cluster.dice.sample(shards, 2)));
@@ -79,8 +101,7 @@ export async function untilSnapshots(
   await groups.demands(group).applied(Math.max(...servers.map((id) => cluster.server(id).applied)));
   // The write makes the next snapshot differ from the last one.
   await store.write(key);
-  const before = servers.map((id) => ({ disk: cluster.server(id).disk, snapshot: cluster.server(id).disk.snapshot }));
-  const isDone = (): boolean => before.every(({ disk, snapshot }) => disk.snapshot !== snapshot);
+  const isDone = watchSnapshots(cluster, servers);
   for (let writes = 0; writes < 40 && !isDone(); writes++) await store.write(key, 200);
   cluster.mark("every server of the group has a new snapshot", isDone());
 }
@@ -145,12 +166,8 @@ export async function hangingChange(store: Deployment, config: Config, down: str
   const { cluster } = store.stage;
   store.switchOff(down);
   const calls = cluster.capture({ from: store.controller.id, to: store.servers(down) });
-  void store.begin(store.controller, "changeConfigTo", config);
-  await cluster.reach(
-    "the controller sends a request to the group that is down",
-    () => calls.seen.length > 0,
-    STEER_MS,
-  );
+  store.beginChange(config);
+  await untilSeen(cluster, "the controller sends a request to the group that is down", calls, STEER_MS);
   calls.close();
 }
 
@@ -185,8 +202,7 @@ export async function interruptedChanges(
   { rounds, clerks, comesBack }: Interruptions,
 ): Promise<void> {
   const { cluster } = stage;
-  const shards = cluster.dice.sample(ALL_SHARDS, 2);
-  const store = await Deployment.start(stage, shards);
+  const [store, shards] = await startWithShards(stage, 2);
   await withTraffic(store, { clerks, shards, thinkMs: cluster.isLossy ? 800 : 250 }, async () => {
     for (let round = 0; round < rounds; round++) {
       const [old, config] = [store.controller, store.shuffling(shards)];
@@ -273,8 +289,7 @@ export async function pausedAtEachMessage(
 /** Several controllers repeatedly and concurrently start, read the configuration, and propose their own changes. */
 export async function rivals(stage: ScenarioContext, count: number, rounds: number): Promise<void> {
   const { cluster, clients } = stage;
-  const shards = cluster.dice.sample(ALL_SHARDS, 3);
-  const store = await Deployment.start(stage, shards);
+  const [store, shards] = await startWithShards(stage, 3);
   const controllers: Clerk[] = [];
   while (controllers.length < count) controllers.push(await clients.other("controller"));
   const compete = async (controller: Clerk): Promise<void> => {
@@ -311,7 +326,7 @@ export async function losingWrites(store: Deployment, controllers: readonly Cler
   const { cluster } = store.stage;
   const isOver = (): boolean => controllers.every(({ open }) => open === undefined);
   for (let writes = 0; writes < MESSAGES_MAX && !isOver(); writes++) {
-    const hold = cluster.hold({ method: "Store.put", part: "reply", where: (reply) => bodyOf(reply).status === "OK" });
+    const hold = cluster.hold({ method: "Store.put", part: "reply", where: hasStatus("OK") });
     await cluster.waitUpTo(STEER_MS, () => hold.caught.length > 0 || isOver());
     const isStuck = hold.caught.length === 0;
     if (writes === 0) cluster.mark("the reply to a write is lost", !isStuck);

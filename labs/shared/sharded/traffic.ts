@@ -1,6 +1,6 @@
 /** Clerks that read and write in the background of a test. */
 import type { Clerk } from "raftlab/kit";
-import { versionIn, type GetResult } from "../versioned/operations";
+import { versionIn, type GetResult } from "../versioned/store";
 import { keyIn } from "./config";
 import type { Deployment } from "./deployment";
 

@@ -1,5 +1,6 @@
-/** Steps that hold a client's put or its reply, so that a test can drop or delay it. */
-import type { Clerk, Cluster, Hold, Message } from "raftlab/kit";
+/** Steps that hold or lose a client's put or its reply, so that a fault can come between the put and its retry. */
+import type { Capture, Clerk, Cluster, Hold, Message, NodeId } from "raftlab/kit";
+import { untilHeld, untilSeen } from "../cluster-steps";
 
 /** How long a test waits for a client to do its part in a setup step. */
 export const STEER_MS = 5_000;
@@ -28,7 +29,7 @@ export function holdReply(cluster: Cluster, { id }: Clerk, begin: () => unknown)
 
 async function caught(cluster: Cluster, hold: Hold, begin: () => unknown): Promise<Hold> {
   begin();
-  await cluster.reach("a put or its reply is held", () => hold.caught.length > 0, STEER_MS);
+  await untilHeld(cluster, "a put or its reply is held", hold, STEER_MS);
   return hold;
 }
 
@@ -39,4 +40,41 @@ export async function untilIdle(cluster: Cluster, client: Clerk): Promise<void> 
     () => client.open === undefined,
     STEER_MS,
   );
+}
+
+/** A reply arrives within this time, on every network that these tests use. */
+const IN_FLIGHT_MS = 50;
+
+function captureWrites(cluster: Cluster, clerks: readonly Clerk[]): Capture {
+  return cluster.capture({
+    to: clerks.map(({ id }) => id),
+    where: (reply) => isPut(cluster, reply) && reply.text.includes('"OK"'),
+  });
+}
+
+/**
+ * Disconnects the next clerk whose put succeeds, before it gets the reply. `meanwhile` gets the server that replied.
+ */
+export async function beforeRetry(
+  cluster: Cluster,
+  clerks: readonly Clerk[],
+  meanwhile: (server: NodeId) => Promise<unknown>,
+): Promise<void> {
+  const writes = captureWrites(cluster, clerks);
+  const isWritten = await untilSeen(cluster, "a put succeeds", writes, 2 * STEER_MS);
+  writes.close();
+  if (!isWritten) return;
+  const [{ from, to }] = writes.seen;
+  cluster.disconnect(to);
+  await Promise.all([meanwhile(from), cluster.sleep(IN_FLIGHT_MS)]);
+  cluster.reconnect(to);
+}
+
+/** A put's reply is lost, and another clerk writes before the retry. */
+export function overwriteBeforeRetry(cluster: Cluster, clerks: readonly Clerk[]): Promise<void> {
+  return beforeRetry(cluster, clerks, async () => {
+    const writes = captureWrites(cluster, clerks);
+    await untilSeen(cluster, "another clerk's put succeeds", writes, STEER_MS);
+    writes.close();
+  });
 }

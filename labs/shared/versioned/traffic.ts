@@ -1,6 +1,6 @@
 /** Reads and writes for the tests of the single-server and replicated stores. The laws check every result. */
-import type { Clerk, ScenarioContext } from "raftlab/kit";
-import { versionIn, type GetResult, type PutResult } from "./operations";
+import type { Clerk, Cluster, ScenarioContext } from "raftlab/kit";
+import { versionIn, type GetResult, type PutResult } from "./store";
 
 /** Strings that a careless store might mishandle. */
 export const ODD_TEXTS = ["__proto__", "constructor", "", " ", "0", "null", "x", "X", 'a "quoted"\nline', "größe 😀"];
@@ -62,6 +62,9 @@ export interface Traffic {
   thinkMs: number;
 }
 
+/** Injects faults while the clerks work. */
+export type Faults = (cluster: Cluster, clerks: readonly Clerk[]) => Promise<void>;
+
 /**
  * Runs a workload while `meanwhile` injects faults. `meanwhile` must leave all servers healthy, because all remaining
  * operations must then complete. Returns a clerk and the keys, for the test's final step.
@@ -69,14 +72,14 @@ export interface Traffic {
 export async function withTraffic(
   stage: ScenarioContext,
   traffic: Traffic,
-  meanwhile?: (clerks: readonly Clerk[]) => Promise<unknown>,
+  meanwhile?: Faults,
 ): Promise<[Clerk, string[]]> {
   const { cluster, clients } = stage;
   const keys = Array.from({ length: traffic.keys }, (_, i) => `k${i}`);
   const clerks = await clients.several(traffic.clerks);
   const done = new Set<Clerk>();
   const working = Promise.all(clerks.map((clerk) => work(stage, traffic, clerk, keys).then(() => done.add(clerk))));
-  await meanwhile?.(clerks);
+  await meanwhile?.(cluster, clerks);
   for (const clerk of clerks)
     while (!done.has(clerk)) {
       await clients.answered(clerk);

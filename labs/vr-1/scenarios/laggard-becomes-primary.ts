@@ -1,6 +1,7 @@
 import { goal, reliable, scenario } from "raftlab/kit";
-import { appliedAt, elections, heardFrom } from "../../shared/goals/history";
+import { healAndAgree, submitMany } from "../../shared/cluster-steps";
 import { acceptedIn } from "../../shared/goals/accepted-entries";
+import { appliedAt, elections, heardFrom } from "../../shared/goals/history";
 
 /** The maximum number of operations that the next primary misses. */
 const MISSED_MAX = 12;
@@ -32,7 +33,8 @@ export default scenario(
     network: reliable,
     faults: ["disconnect"],
   },
-  async ({ cluster, demands }) => {
+  async (stage) => {
+    const { cluster, demands } = stage;
     for (let round = 0; round < 3; round++) {
       await demands.agree("set a");
       const primary = await demands.leader();
@@ -46,7 +48,7 @@ export default scenario(
 
       cluster.disconnect(primary);
       cluster.reconnect(next);
-      for (let i = 0; i < MISSED_MAX; i++) await demands.tryAt(primary, cluster.command("set d"));
+      await submitMany(stage, primary, "set d", MISSED_MAX);
       await demands.agree("set e");
       demands.holds(last, command);
 
@@ -54,8 +56,7 @@ export default scenario(
       cluster.reconnect(primary);
       await demands.agree("set f");
       demands.holds(last, command);
-      cluster.heal();
-      await demands.agree("set g");
+      await healAndAgree(stage, "set g");
     }
   },
 );

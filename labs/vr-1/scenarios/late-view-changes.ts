@@ -1,5 +1,11 @@
 import { ARRIVAL_MS, committed, goal, reliable, scenario, SETTLE_MS, type ScenarioContext } from "raftlab/kit";
-import { anotherLeaderCommits } from "../../shared/change-of-leader";
+import {
+  agreeOnNew,
+  anotherLeaderCommits,
+  disconnectLeader,
+  healAndAgree,
+  releaseShuffled,
+} from "../../shared/cluster-steps";
 import { appliedAt, releasedMessages } from "../../shared/goals/history";
 
 /** Time for a backup to start a view change on its own. */
@@ -51,10 +57,9 @@ export default scenario(
       );
       said.close();
       cluster.heal();
-      const command = cluster.command("set b");
-      const index = await demands.agree("set b", { command });
+      const { index, command } = await agreeOnNew(stage, "set b");
       for (let i = 0; i < changes; i++) await anotherLeaderCommits(stage);
-      cluster.release(said, (caught) => cluster.dice.shuffle(caught));
+      releaseShuffled(cluster, said);
       await demands.agree("set c");
       demands.holds(index, command);
     }
@@ -65,9 +70,9 @@ export default scenario(
 /**
  * The messages of a view change arrive again, when only the new primary knows that its first operation is committed.
  */
-async function repeatViewChange({ cluster, demands }: ScenarioContext): Promise<void> {
-  const former = await demands.leader();
-  cluster.disconnect(former);
+async function repeatViewChange(stage: ScenarioContext): Promise<void> {
+  const { cluster, demands } = stage;
+  const former = await disconnectLeader(stage);
   const change = cluster.capture({ from: cluster.except(former), to: cluster.except(former), part: "request" });
   const primary = await demands.leader();
   await cluster.sleep(ARRIVAL_MS);
@@ -81,7 +86,6 @@ async function repeatViewChange({ cluster, demands }: ScenarioContext): Promise<
   news.drop();
   cluster.reconnect(former);
   await demands.agree("set e");
-  cluster.heal();
-  await demands.agree("set f");
+  await healAndAgree(stage, "set f");
   if (agreed !== undefined) demands.holds(agreed.index, command);
 }

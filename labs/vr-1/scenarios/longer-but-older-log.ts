@@ -8,6 +8,7 @@ import {
   type NodeId,
   type ScenarioContext,
 } from "raftlab/kit";
+import { disconnectLeader, healAndAgree, submitMany } from "../../shared/cluster-steps";
 import { conflictsIn } from "../../shared/goals/proposals";
 
 /**
@@ -52,9 +53,8 @@ export default scenario(
     const { cluster, demands } = stage;
     for (const round of cluster.dice.shuffle(["older leads", "newer leads", "interrupted"] as const)) {
       await demands.agree("set a");
-      const old = await demands.leader();
-      cluster.disconnect(old);
-      for (let i = 0; i < NEVER_COMMITTED; i++) await demands.tryAt(old, cluster.command("set b"));
+      const old = await disconnectLeader(stage);
+      await submitMany(stage, old, "set b", NEVER_COMMITTED);
       await demands.agree("set c");
       if (round === "older leads") await endView(stage, old);
 
@@ -65,8 +65,7 @@ export default scenario(
       cluster.reconnect(old);
       if (round === "interrupted") await interruptViewChange(cluster, old, cluster.server(primary).term);
       await demands.agree("set e");
-      cluster.heal();
-      await demands.agree("set f");
+      await healAndAgree(stage, "set f");
       if (agreed !== undefined) demands.holds(agreed.index, command);
     }
   },

@@ -1,6 +1,6 @@
 /** Tests view changes whose primaries are unreachable. */
 import { goal, reliable, scenario } from "raftlab/kit";
-import { anotherLeaderCommits } from "../../shared/change-of-leader";
+import { anotherLeaderCommits, submit } from "../../shared/cluster-steps";
 import { elections } from "../../shared/goals/history";
 
 const skipsTwo = goal("the replicas skip two views in a row", (run) =>
@@ -27,7 +27,7 @@ export default scenario(
     await demands.agree("set a");
     for (const others of [1, 2, 2]) {
       const primary = await demands.leader();
-      await demands.tryAt(primary, cluster.command("set b"));
+      await submit(stage, primary, "set b");
       const away = Array.from({ length: others + 1 }, (_, i) => (primary + i) % cluster.size);
       cluster.disconnect(...away);
       await demands.agree("set c");

@@ -1,7 +1,7 @@
 import { goal, reliable, scenario, type Cluster, type Hold, type NodeId, type ScenarioContext } from "raftlab/kit";
-import { anotherLeaderCommits } from "../../shared/change-of-leader";
-import { heardFrom, nextElection } from "../../shared/goals/history";
+import { anotherLeaderCommits, sleepBetween, submit, untilSeen } from "../../shared/cluster-steps";
 import { acceptedIn } from "../../shared/goals/accepted-entries";
+import { heardFrom, nextElection } from "../../shared/goals/history";
 import { carries, lateProposals } from "../../shared/goals/proposals";
 
 /** Time for a backup that gets no messages to start a view change. */
@@ -50,15 +50,15 @@ export default scenario(
       const primary = await demands.leader();
       const backups = cluster.except(primary);
       const late = cluster.hold({ from: primary, to: backups, part: "request" });
-      await demands.tryAt(primary, cluster.command("set b"));
+      await submit(stage, primary, "set b");
       // The old primary doesn't learn that its view has ended.
       const unheard = cluster.hold({ from: backups, to: primary, part: "request" });
       const asked = cluster.capture({ from: backups, part: "request" });
-      await cluster.reach("a backup starts a view change", () => asked.seen.length > 0, ASKED_WITHIN_MS);
+      await untilSeen(cluster, "a backup starts a view change", asked, ASKED_WITHIN_MS);
       if (round === 0) {
         await releaseAsViewStarts(cluster, backups, late);
       } else {
-        await cluster.sleep(cluster.dice.int(0, CHANGE_MS));
+        await sleepBetween(cluster, 0, CHANGE_MS);
         cluster.release(late);
         await cluster.sleep(ANSWERED_MS);
       }
@@ -83,10 +83,11 @@ async function releaseAsViewStarts(cluster: Cluster, backups: readonly NodeId[],
  * An operation's message is lost, and nothing else is submitted. The primary must resend the operation, unless its view
  * ends.
  */
-async function operationIsLost({ cluster, demands }: ScenarioContext): Promise<void> {
+async function operationIsLost(stage: ScenarioContext): Promise<void> {
+  const { cluster, demands } = stage;
   const primary = await demands.leader();
   const lost = cluster.hold({ from: primary, part: "request" });
-  const taken = await demands.tryAt(primary, cluster.command("set d"));
+  const taken = await submit(stage, primary, "set d");
   await cluster.sleep(LOST_FOR_MS);
   lost.drop();
   await demands.appliedWhileLeading(primary, taken);

@@ -1,4 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
+import { pickFollower } from "../../shared/cluster-steps";
 import { burst, SNAPSHOT_EVERY, twoSnapshots } from "../../shared/compaction";
 
 /** The size of each operation, and the number of bursts before the crash. */
@@ -31,8 +32,7 @@ export default scenario(
     const { cluster, demands } = stage;
     for (let i = 0; i < BURSTS; i++) await burst(stage, 2 * SNAPSHOT_EVERY, OPERATION_BYTES);
     await cluster.sleep(10);
-    const primary = await demands.leader();
-    const victim = cluster.dice.pick(cluster.except(primary));
+    const [, victim] = await pickFollower(stage);
     cluster.crash(victim);
     const before = cluster.bytes;
     await cluster.restart(victim);

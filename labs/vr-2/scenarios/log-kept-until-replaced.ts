@@ -1,6 +1,7 @@
 import { ARRIVAL_MS, committed, goal, reliable, scenario, type Cluster, type NodeId } from "raftlab/kit";
-import { appliedAt, heardFrom, nextElection, releasedMessages } from "../../shared/goals/history";
+import { healAndAgree, submit } from "../../shared/cluster-steps";
 import { acceptedIn } from "../../shared/goals/accepted-entries";
+import { appliedAt, heardFrom, nextElection, releasedMessages } from "../../shared/goals/history";
 import { hasProposal } from "../../shared/goals/proposals";
 
 /** Time for a primary to commit an operation, even if it sends operations only with its heartbeats. */
@@ -48,7 +49,8 @@ export default scenario(
     network: reliable,
     faults: ["disconnect", "partition", "cut", "hold", "pause"],
   },
-  async ({ cluster, demands }) => {
+  async (stage) => {
+    const { cluster, demands } = stage;
     await demands.agree("set a");
     const first = await demands.leader();
     const next = (first + 1) % cluster.size;
@@ -70,14 +72,13 @@ export default scenario(
 
     cluster.partition([next, late], without, [first]);
     cluster.cut(late, next);
-    await demands.tryAt(next, cluster.command("set c"));
+    await submit(stage, next, "set c");
     await hearsOfTheView(cluster, next, late, command);
 
     cluster.heal();
     cluster.disconnect(first, next);
     await demands.agree("set d");
-    cluster.heal();
-    await demands.agree("set e");
+    await healAndAgree(stage, "set e");
     if (agreed !== undefined) demands.holds(agreed.index, command);
   },
 );

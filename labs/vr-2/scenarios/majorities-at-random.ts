@@ -1,5 +1,5 @@
 import { ARRIVAL_MS, reliable, scenario, type Cluster, type Hold, type ScenarioContext } from "raftlab/kit";
-import { anotherLeaderCommits } from "../../shared/change-of-leader";
+import { anotherLeaderCommits, healAndAgree, sleepBetween, submit } from "../../shared/cluster-steps";
 
 /** The number of random events. */
 const STEPS = 24;
@@ -35,8 +35,7 @@ export default scenario(
       await cluster.dice.pick(EVENTS)(stage, late);
     }
     for (const hold of late) cluster.release(hold);
-    cluster.heal();
-    await demands.agree("set b");
+    await healAndAgree(stage, "set b");
     await anotherLeaderCommits(stage);
   },
 );
@@ -55,7 +54,7 @@ async function oneIsAway(stage: ScenarioContext, late: Hold[]): Promise<void> {
   const leads = (): boolean => cluster.except(away).some((id) => cluster.server(id).isLeader);
   await cluster.reach("one of the other two becomes primary", leads, PATIENCE_MS);
   await command(stage);
-  await cluster.sleep(dice.int(0, MOMENT_MS));
+  await sleepBetween(cluster, 0, MOMENT_MS);
 }
 
 async function oneMissesACommand(stage: ScenarioContext): Promise<void> {
@@ -97,8 +96,9 @@ function arriveLate(cluster: Cluster, late: Hold[]): void {
 }
 
 /** Submits a command to every replica that claims to be primary. */
-async function command({ cluster, demands }: ScenarioContext): Promise<void> {
+async function command(stage: ScenarioContext): Promise<void> {
+  const { cluster } = stage;
   for (const id of cluster.servers) {
-    if (cluster.server(id).isLeader) await demands.tryAt(id, cluster.command("set c"));
+    if (cluster.server(id).isLeader) await submit(stage, id, "set c");
   }
 }

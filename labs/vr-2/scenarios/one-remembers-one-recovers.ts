@@ -1,4 +1,5 @@
 import { ELECTION_GRACE_MS, goal, LEADER_WITHIN_MS, reliable, scenario, type Goal } from "raftlab/kit";
+import { agreeOnNew, healAndAgree, submit } from "../../shared/cluster-steps";
 import { appliedAt } from "../../shared/goals/history";
 
 /** Time for a restarted replica to send its recovery requests and get the replies. */
@@ -38,7 +39,8 @@ export default scenario(
     network: reliable,
     faults: ["disconnect", "cut", "crash", "restart"],
   },
-  async ({ cluster, demands }) => {
+  async (stage) => {
+    const { cluster, demands } = stage;
     for (const hearsBoth of cluster.dice.shuffle([true, false])) {
       await demands.agree("set a");
       const before = await demands.leader();
@@ -46,8 +48,7 @@ export default scenario(
       // line, which starts a view change.
       const absent = hearsBoth ? (before + 1) % cluster.size : before;
       cluster.disconnect(absent);
-      const command = cluster.command("set b");
-      const index = await demands.agree("set b", { command });
+      const { index, command } = await agreeOnNew(stage, "set b");
       const primary = await demands.leader();
       const [holder] = cluster.except(primary, absent);
       const isAsking = (): boolean => cluster.server(absent).term > cluster.server(primary).term;
@@ -65,13 +66,12 @@ export default scenario(
       await cluster.sleep(ASKED_MS);
       if (hearsBoth) cluster.disconnect(primary);
       await back;
-      await demands.tryAt(absent, cluster.command("set c"));
+      await submit(stage, absent, "set c");
       // If the restarted replica is still recovering, neither replica may become primary. Otherwise, just wait.
       if (cluster.remembers(holder)) await cluster.sleep(ELECTION_GRACE_MS);
       else await demands.noLeader([holder, absent], ELECTION_GRACE_MS);
 
-      cluster.heal();
-      await demands.agree("set d");
+      await healAndAgree(stage, "set d");
       demands.holds(index, command);
     }
   },

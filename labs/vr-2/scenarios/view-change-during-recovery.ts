@@ -1,5 +1,5 @@
 import { goal, reliable, scenario } from "raftlab/kit";
-import { anotherLeaderCommits } from "../../shared/change-of-leader";
+import { agreeOnNew, anotherLeaderCommits, sleepBetween, submit } from "../../shared/cluster-steps";
 import { nextElection } from "../../shared/goals/history";
 
 /**
@@ -34,19 +34,18 @@ export default scenario(
     const { cluster, demands } = stage;
     const { dice } = cluster;
     for (let round = 0; round < 4; round++) {
-      const command = cluster.command("set a");
-      const index = await demands.agree("set a", { command });
+      const { index, command } = await agreeOnNew(stage, "set a");
       const primary = await demands.leader();
       const next = (primary + 1) % cluster.size;
       const victim = round % 2 === 0 ? next : dice.pick(cluster.except(primary, next));
-      await demands.tryAt(primary, cluster.command("set b"));
+      await submit(stage, primary, "set b");
       cluster.crash(victim);
-      await cluster.sleep(dice.int(0, WITHIN_MS));
+      await sleepBetween(cluster, 0, WITHIN_MS);
 
       const back = cluster.restart(victim);
       // In the first two rounds, the primary is gone before it can reply.
       await cluster.sleep(round < 2 ? 0 : dice.int(0, WITHIN_MS) / 4);
-      await demands.tryAt(primary, cluster.command("set b"));
+      await submit(stage, primary, "set b");
       cluster.disconnect(primary);
       await back;
       await demands.agree("set c");

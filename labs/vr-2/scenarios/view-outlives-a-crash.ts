@@ -1,4 +1,5 @@
 import { ARRIVAL_MS, committed, goal, reliable, scenario, type Cluster, type Hold, type NodeId } from "raftlab/kit";
+import { healAndAgree, untilSeen } from "../../shared/cluster-steps";
 import { elections, releasedMessages } from "../../shared/goals/history";
 
 /** Time for a backup that gets no messages to start a view change. */
@@ -32,7 +33,8 @@ export default scenario(
     network: reliable,
     faults: ["disconnect", "hold", "crash", "restart", "lose"],
   },
-  async ({ cluster, demands }) => {
+  async (stage) => {
+    const { cluster, demands } = stage;
     await demands.agree("set a");
     const primary = await demands.leader();
     const next = (primary + 1) % cluster.size;
@@ -58,8 +60,7 @@ export default scenario(
     kept.drop();
     cluster.release(log);
     await demands.agree("set c");
-    cluster.heal();
-    await demands.agree("set d");
+    await healAndAgree(stage, "set d");
     if (agreed !== undefined) demands.holds(agreed.index, command);
   },
 );
@@ -77,7 +78,7 @@ async function askAndCrash(
   const said = cluster.capture({ from: server, part: "request" });
   const late = cluster.hold({ from: server, to: to("late"), part: "request" });
   const never = cluster.hold({ from: server, to: to("never"), part: "request" });
-  await cluster.reach("a backup starts a view change", () => said.seen.length > 0, ASKS_WITHIN_MS);
+  await untilSeen(cluster, "a backup starts a view change", said, ASKS_WITHIN_MS);
   cluster.crash(server);
   await cluster.sleep(ARRIVAL_MS);
   never.drop();

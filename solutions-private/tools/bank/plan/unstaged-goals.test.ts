@@ -2,7 +2,7 @@
  * A goal must stay unreached in a run that doesn't stage its situation. These runs have only an ordinary change of
  * leader.
  */
-import { anotherLeaderCommits, anotherServes } from "../../../../labs/shared/change-of-leader";
+import { anotherLeaderCommits, anotherServes } from "../../../../labs/shared/cluster-steps";
 import { findScenario, labPart, protocolOfLab } from "../../../../tester/course/registry";
 import type { ScenarioContext } from "../../../../tester/course/scenario";
 import { LoadedProgram } from "../../../../tester/engine/realm/realm";

@@ -1,7 +1,7 @@
 /** The goals of the tests in which a step of a shard move meets a fault or a clerk. */
 import { goal, type Goal, type RunView } from "raftlab/kit";
-import { awayMs } from "../sharded/absences";
-import { METHODS, VERBS, type Verb } from "../sharded/moves";
+import { awayMs } from "./absences";
+import { METHODS, VERBS, type Verb } from "./moves";
 import {
   clientsIn,
   groupOf,
@@ -11,8 +11,8 @@ import {
   retryOf,
   statusOf,
   type ClientRpc,
-} from "./client-rpcs";
-import { bootsFromSnapshot } from "./history";
+} from "../goals/client-rpcs";
+import { bootsFromSnapshot } from "../goals/history";
 
 type OnStep = (run: RunView, step: ClientRpc) => boolean;
 

@@ -1,7 +1,7 @@
 /** The goals of the tests in which a controller meets a rival, a successor or an absent store. */
 import { goal, type Goal, type RunView } from "raftlab/kit";
-import { clientsIn, isServed, outlasts, type ClientOperation, type ClientRpc } from "./client-rpcs";
-import { longMs } from "./shard-moves";
+import { clientsIn, isServed, outlasts, type ClientOperation, type ClientRpc } from "../goals/client-rpcs";
+import { longMs } from "./goals-of-moves";
 
 /** The configuration store is always S0. */
 const isToStore = ({ to }: ClientRpc): boolean => to === 0;
