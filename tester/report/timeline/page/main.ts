@@ -262,7 +262,7 @@ class Timeline {
     let timer = 0;
     words.addEventListener("input", () => {
       clearTimeout(timer);
-      timer = setTimeout(() => this.setFilter({ words: words.value.trim().toLowerCase() }), 150);
+      timer = window.setTimeout(() => this.setFilter({ words: words.value.trim().toLowerCase() }), 150);
     });
     const timers = find<HTMLInputElement>("timers");
     timers.addEventListener("change", () => this.setFilter({ timers: timers.checked }));
