@@ -15,7 +15,7 @@ import { serviceFiles } from "../course/roles";
 import { parsedJson } from "../base/text/json";
 import type { Family } from "../score/families";
 import { rounded } from "../score/rounded";
-import type { CappingRun, TestScore } from "../score/test-score";
+import type { PenalizedRun, TestScore } from "../score/test-score";
 
 export interface LatestResult {
   verdict: Verdict;
@@ -25,8 +25,8 @@ export interface LatestResult {
   compiled?: string | undefined;
   /** Set if only an audit or a walk failed or was skipped, in which case the test keeps its points. */
   keepsPoints?: true;
-  /** The run of this test that caused the lab part's points to be capped or scaled, if any. */
-  cappedBy?: CappingRun | undefined;
+  /** The stored name of `penalizedBy`. */
+  cappedBy?: PenalizedRun | undefined;
   failedFamilies?: Family[] | undefined;
   /**
    * The share of its points that the test earned, from 0 to 1. Files written by older versions lack this field and the
@@ -83,7 +83,7 @@ function latestOf(
   code: string,
   compiled?: string,
 ): LatestResult {
-  const { points, earned, cappedBy, failedFamilies, lacks } = result;
+  const { points, earned, penalizedBy: cappedBy, failedFamilies, lacks } = result;
   const verdict = lacks === "audits" && result.verdict === "pass" ? "unknown" : result.verdict;
   const keepsPoints = verdict !== "pass" && earned > 0 && earned === points;
   const score = { share: points === 0 ? 0 : earned / points, lacks: lacksOf(result, suite), cappedBy, failedFamilies };
@@ -103,11 +103,11 @@ function stillFails(before: LatestResult | undefined, now: LatestResult, { runs 
 
 /** Returns the score that a stored result gives a test with these points. */
 export function storedScore(latest: LatestResult, points: number): TestScore {
-  const { verdict, keepsPoints, cappedBy, failedFamilies, share } = latest;
+  const { verdict, keepsPoints, cappedBy: penalizedBy, failedFamilies, share } = latest;
   if (share !== undefined)
-    return { points, earned: rounded(points * share), cappedBy, failedFamilies, lacks: latest.lacks };
+    return { points, earned: rounded(points * share), penalizedBy, failedFamilies, lacks: latest.lacks };
   const lacks = verdict !== "unknown" ? "spare seeds" : keepsPoints ? "audits" : "runs";
-  return { points, earned: verdict === "pass" || keepsPoints ? points : 0, cappedBy, lacks };
+  return { points, earned: verdict === "pass" || keepsPoints ? points : 0, penalizedBy, lacks };
 }
 
 /**

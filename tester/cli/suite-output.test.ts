@@ -230,7 +230,7 @@ test("an estimate says so if it leaves out the audits", () => {
 
 test("a failing lab part's points are an estimate until it has run its spare seeds", () => {
   const passed = { ...PASSED_RESULT, points: 80, earned: 80 };
-  const failed = { ...FAILED_RESULT, earned: 5, cappedBy: { token: "t", because: "safety" } } as const;
+  const failed = { ...FAILED_RESULT, earned: 5, penalizedBy: { token: "t", because: "safety" } } as const;
   const quick = [passed, failed].map((each) => ({ ...each, lacks: "spare seeds" as const }));
   expect(printed(suiteWith(quick))).toContain("\nLab 2A: about 76 of 100 points (1 failed: -15, safety law: -9)\n");
   expect(printed(suiteWith(quick), { isBrief: false })).toMatch(

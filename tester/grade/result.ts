@@ -80,7 +80,7 @@ const plainTestSchema = z.strictObject({
    * The number of public seeds, and how many of them passed with all their audits and walks. Absent in older grades.
    */
   openSeeds: z.strictObject({ planned: count, passed: count }).optional(),
-  /** The test's first run that caps or scales the lab part. */
+  /** The test's first run that caps or scales the lab part. Scores call it `penalizedBy`. */
   cappedBy: z.strictObject({ token: z.string(), because: z.enum(["safety", "follow-up"]) }).optional(),
   /** Under the scale, the families of the audits and walks that failed. */
   failedFamilies: z.array(z.enum(FAMILIES)).optional(),

@@ -1,5 +1,5 @@
 /** The score sheet of a stored grade, and its sum in words. */
-import { capDeductions, type Deduction } from "../score/part-score";
+import { capDeductions, type NamedTestScore, type Deduction } from "../score/part-score";
 import { scoreSheet, type PartResult, type PartSheet, type Sheet } from "../score/sheet";
 import { isUnsettled, noGradeWords, type Grade, type LabGrade, type TestGrade, isLabGraded } from "./result";
 import { type Lateness, latenessInWords } from "../score/corrections";
@@ -46,9 +46,14 @@ function partOf(lab: LabGrade): PartResult<TestGrade> {
   };
 }
 
+/** Returns a stored test as the rules of scoring read it. */
+export function scoreOf({ cappedBy, ...test }: TestGrade): NamedTestScore {
+  return { ...test, penalizedBy: cappedBy };
+}
+
 /** Grades of versions up to 0.5 list no deductions. Their only one is the safety cap. */
 export function deductionsOf({ deductions, tests, earned }: LabGrade): Deduction[] {
-  return deductions ?? capDeductions(tests, earned);
+  return deductions ?? capDeductions(tests.map(scoreOf), earned);
 }
 
 /** Returns a sentence for each of a lab part's deductions, for a text that covers several parts. */

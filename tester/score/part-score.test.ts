@@ -4,7 +4,7 @@ import { areAuditsMoot, scorePart, whyCapped } from "./part-score";
 const capOf = (safetyCap: number | undefined) => ({ credit: "all", safetyCap }) as const;
 const passed = (points: number) => ({ points, earned: points });
 const slow = (points: number) => ({ points, earned: 0 });
-const unsafe = (points: number) => ({ ...slow(points), cappedBy: { token: "t", because: "safety" as const } });
+const unsafe = (points: number) => ({ ...slow(points), penalizedBy: { token: "t", because: "safety" as const } });
 
 test.each([
   ["a safe failure costs only its test", [passed(96), slow(4)], 80, { points: 100, earned: 96 }],

@@ -4,7 +4,7 @@ import type { Deduction, NamedTestScore } from "./deduction";
 import { rounded } from "./rounded";
 import type { PartRules } from "./rules";
 import { PERCENT_LEFT_MIN, scaleDeductions } from "./scale";
-import type { CappingRun, TestScore } from "./test-score";
+import type { PenalizedRun, TestScore } from "./test-score";
 
 export type { Deduction, NamedTestScore } from "./deduction";
 
@@ -44,7 +44,7 @@ function lack(tests: readonly TestScore[], what: TestScore["lacks"]): boolean {
 
 function capped(tests: readonly NamedTestScore[], safetyCap: number | undefined, allPoints: number): Charged {
   const limit = Math.floor((allPoints * (safetyCap ?? 100)) / 100);
-  const isCapped = safetyCap !== undefined && tests.some(({ cappedBy }) => cappedBy !== undefined);
+  const isCapped = safetyCap !== undefined && tests.some(({ penalizedBy }) => penalizedBy !== undefined);
   const least = Math.min(earnedBy(tests), limit);
   const earned = isCapped ? least : earnedBy(tests);
   const isFinal = !lack(tests, "runs") && (!lack(tests, "audits") || earned === least);
@@ -57,7 +57,7 @@ function capped(tests: readonly NamedTestScore[], safetyCap: number | undefined,
 
 /** Spare seeds can move a test's points either way, so a test that lacks anything adds nothing to the bound. */
 function scaled(tests: readonly NamedTestScore[]): Charged {
-  const hasFailed = tests.some(({ points, earned, cappedBy }) => earned < points || cappedBy !== undefined);
+  const hasFailed = tests.some(({ points, earned, penalizedBy }) => earned < points || penalizedBy !== undefined);
   const isFinal = !lack(tests, "runs") && !lack(tests, "audits") && !(hasFailed && lack(tests, "spare seeds"));
   if (isFinal) return { deductions: scaleDeductions(tests) };
   const sure = earnedBy(tests.filter(({ lacks }) => lacks === undefined));
@@ -71,7 +71,7 @@ function losesPoints({ points, earned, lacks }: TestScore): boolean {
 }
 
 function withoutAudits(test: NamedTestScore): NamedTestScore {
-  return { ...test, cappedBy: losesPoints(test) ? test.cappedBy : undefined, failedFamilies: undefined };
+  return { ...test, penalizedBy: losesPoints(test) ? test.penalizedBy : undefined, failedFamilies: undefined };
 }
 
 /**
@@ -80,22 +80,22 @@ function withoutAudits(test: NamedTestScore): NamedTestScore {
  */
 export function areAuditsMoot(tests: readonly TestScore[], rules: PartRules, pointsElsewhere = 0): boolean {
   if (rules.safetyCap === "scale") return tests.some(losesPoints);
-  const atBest = tests.map(({ points, earned, cappedBy, lacks }): TestScore => ({
+  const atBest = tests.map(({ points, earned, penalizedBy, lacks }): TestScore => ({
     points,
     earned: lacks === "runs" ? points : earned,
-    cappedBy,
+    penalizedBy,
   }));
   const rest: TestScore = { points: pointsElsewhere, earned: pointsElsewhere };
   const unaudited = [...atBest, rest].map((test): TestScore => ({ ...test, lacks: "audits" }));
   return rules.safetyCap !== undefined && scorePart(unaudited, rules).atLeast === undefined;
 }
 
-const CAPPED_BECAUSE: Readonly<Record<CappingRun["because"], string>> = {
+const CAPPED_BECAUSE: Readonly<Record<PenalizedRun["because"], string>> = {
   safety: "a run broke a safety law",
   "follow-up": "an audit or a walk failed",
 };
 
-export function whyCapped({ because }: Pick<CappingRun, "because">): string {
+export function whyCapped({ because }: Pick<PenalizedRun, "because">): string {
   return CAPPED_BECAUSE[because];
 }
 
@@ -106,10 +106,10 @@ export function whyCapped({ because }: Pick<CappingRun, "because">): string {
 export function capDeductions(tests: readonly NamedTestScore[], earned: number): Deduction[] {
   const tested = earnedBy(tests);
   if (tested <= earned) return [];
-  const causes = tests.filter(({ cappedBy, hidden }) => cappedBy !== undefined && !hidden);
+  const causes = tests.filter(({ penalizedBy, hidden }) => penalizedBy !== undefined && !hidden);
   const first = causes.at(0);
   const where = first?.title === undefined ? "" : ` in "${first.title}"`;
-  const why = first === undefined ? "a hidden test failed" : `${whyCapped(first.cappedBy!)}${where}`;
+  const why = first === undefined ? "a hidden test failed" : `${whyCapped(first.penalizedBy!)}${where}`;
   const reason = `The tests earned ${tested} points, but the score is capped at ${earned} because ${why}.`;
   const names = causes.flatMap(({ scenario }) => scenario ?? []);
   return [{ name: "safety cap", points: rounded(tested - earned), reason, tests: names }];

@@ -9,10 +9,14 @@ import { scoreTest } from "./test-score";
 const SCALE = partRulesOf({ safetyCap: "scale" });
 
 const earning = (earned: number, points = earned): NamedTestScore => ({ points, earned });
-const unsafe = (points: number): NamedTestScore => ({ points, earned: 0, cappedBy: { token: "t", because: "safety" } });
+const unsafe = (points: number): NamedTestScore => ({
+  points,
+  earned: 0,
+  penalizedBy: { token: "t", because: "safety" },
+});
 const audited = (points: number, ...failedFamilies: Family[]): NamedTestScore => ({
   ...earning(points),
-  cappedBy: { token: "t", because: "follow-up" },
+  penalizedBy: { token: "t", because: "follow-up" },
   failedFamilies,
 });
 
@@ -98,7 +102,7 @@ test("a test earns the share of its own runs that pass, and names its unsafe run
   expect(testOf(4, runs)).toEqual({
     points: 4,
     earned: 2.67,
-    cappedBy: { token: "unsafe", because: "safety" },
+    penalizedBy: { token: "unsafe", because: "safety" },
     failedFamilies: ["crashes", "outages"],
   });
   expect(testOf(0, runs)).toEqual({ points: 0, earned: 0 });

@@ -32,7 +32,7 @@ const CHARGES: readonly Charge[] = [
     name: SAFETY,
     percent: SAFETY_PERCENT,
     what: "A run broke a safety law",
-    isCausedBy: ({ cappedBy }) => cappedBy?.because === "safety",
+    isCausedBy: ({ penalizedBy }) => penalizedBy?.because === "safety",
   },
   ...FAMILIES.map((family): Charge => ({
     name: family,

@@ -30,10 +30,10 @@ test.each<[string, Partial<ScoredRun>, string | undefined]>([
   ["an audit that is merely too slow", { verdict: "fail", followUps: 1 }, "follow-up"],
 ])("the cap after %s", (_, changes, because) => {
   const runs = [outcomeWith(), outcomeWith({ ...changes, seed: 2 }), outcomeWith({ ...changes, seed: 3 })];
-  expect(scoreTest({ points: 1, runs, seedsPlanned: 3 }, { credit: "all", safetyCap: 80 }).cappedBy).toEqual(
+  expect(scoreTest({ points: 1, runs, seedsPlanned: 3 }, { credit: "all", safetyCap: 80 }).penalizedBy).toEqual(
     because && { token: "2a/initial-election/2", because },
   );
-  expect(scoreTest({ points: 0, runs, seedsPlanned: 3 }, { credit: "all", safetyCap: 80 }).cappedBy).toBeUndefined();
+  expect(scoreTest({ points: 0, runs, seedsPlanned: 3 }, { credit: "all", safetyCap: 80 }).penalizedBy).toBeUndefined();
 });
 
 test.each<[ScoredRun["verdict"][], "all" | "fraction", number, string | undefined]>([

@@ -4,8 +4,8 @@ import { rounded } from "./rounded";
 import { givesShares, type PartRules } from "./rules";
 import { costsTest, isFailedFollowUp, type ScoredRun } from "./run";
 
-/** The run that caused a lab part's score to be capped or scaled, and why. */
-export interface CappingRun {
+/** A run that counts against the whole lab part, through the cap or the scale, and why. */
+export interface PenalizedRun {
   token: string;
   because: "safety" | "follow-up";
 }
@@ -17,7 +17,7 @@ export interface TestScore {
    * The test's first run that caps or scales the lab part. The scale prefers an unsafe run. A test worth no points has
    * none.
    */
-  cappedBy?: CappingRun | undefined;
+  penalizedBy?: PenalizedRun | undefined;
   /** Under the scale, the families of its audits and walks that failed. */
   failedFamilies?: Family[] | undefined;
   /**
@@ -64,14 +64,14 @@ export function earnedBySeeds(
 function chargesIn(
   runs: readonly ScoredRun[],
   { safetyCap }: PartRules,
-): Pick<TestScore, "cappedBy" | "failedFamilies"> {
-  if (safetyCap !== "scale") return { cappedBy: safetyCap === undefined ? undefined : cappingRunIn(runs) };
+): Pick<TestScore, "penalizedBy" | "failedFamilies"> {
+  if (safetyCap !== "scale") return { penalizedBy: safetyCap === undefined ? undefined : findPenalizedRun(runs) };
   const failedFamilies = FAMILIES.filter((family) => runs.some((run) => run.failedFamilies?.includes(family)));
-  const cappedBy = cappingRunIn(runs.filter((run) => run.breaksSafety)) ?? cappingRunIn(runs);
-  return { cappedBy, ...(failedFamilies.length > 0 && { failedFamilies }) };
+  const penalizedBy = findPenalizedRun(runs.filter((run) => run.breaksSafety)) ?? findPenalizedRun(runs);
+  return { penalizedBy, ...(failedFamilies.length > 0 && { failedFamilies }) };
 }
 
-function cappingRunIn(runs: readonly ScoredRun[]): CappingRun | undefined {
+function findPenalizedRun(runs: readonly ScoredRun[]): PenalizedRun | undefined {
   const run = runs.find((each) => each.breaksSafety ?? isFailedFollowUp(each));
   return run && { token: run.token, because: run.breaksSafety ? "safety" : "follow-up" };
 }

@@ -16,7 +16,7 @@ export function outOfTime(test: PlannedTest): TestGrade {
 }
 
 export function testGrade(result: ScenarioResult, plan: LabPlan, failure: TestGrade["failure"]): TestGrade {
-  const { scenario, title, points, earned, cappedBy, failedFamilies, seedsPlanned, runs } = result;
+  const { scenario, title, points, earned, penalizedBy, failedFamilies, seedsPlanned, runs } = result;
   const planned = plan.tests.find(({ name }) => name === scenario)!;
   const warnings = warningsIn(runs);
   const notExercised = result.verdict === "pass" ? notExercisedIn(runs) : [];
@@ -33,7 +33,7 @@ export function testGrade(result: ScenarioResult, plan: LabPlan, failure: TestGr
     seedsRun: runs.length,
     seedsPassed: seedsPassedIn(runs, plan),
     openSeeds: openSeedsIn(runs, planned),
-    cappedBy,
+    cappedBy: penalizedBy,
     ...(failedFamilies && { failedFamilies }),
     reason,
     failure: reason === undefined ? failure : undefined,

@@ -22,6 +22,7 @@ import { controlReasonForTests, type ControlReason } from "./control";
 import { scorePart, type NamedTestScore } from "../../score/part-score";
 import type { PartRules } from "../../score/rules";
 import { currentCourse } from "../../course/course";
+import { scoreOf } from "../sheet";
 
 /** The maximum number of attempts at a lab part before a machine or kit error is reported as a fault. */
 const ATTEMPTS_MAX = 3;
@@ -180,8 +181,8 @@ export function scoredLab(lab: string, tests: TestGrade[], rules: PartRules): La
   // A missing run may fail, and the scale then gives spare seeds to the other tests.
   const isOpen = tests.some(isAwaited);
   const scores = tests.map((test): NamedTestScore => {
-    if (test.verdict === "unknown") return { ...test, lacks: "runs" };
-    return isOpen && test.seedsMax !== undefined ? { ...test, lacks: "spare seeds" } : test;
+    if (test.verdict === "unknown") return { ...scoreOf(test), lacks: "runs" };
+    return { ...scoreOf(test), lacks: isOpen && test.seedsMax !== undefined ? "spare seeds" : undefined };
   });
   const { deductions, ...score } = scorePart(scores, rules);
   return { lab, status: "graded", ...score, ...(deductions.length > 0 && { deductions }), problems: [], tests };

@@ -4,11 +4,11 @@ import { FAILED_RESULT } from "../../run/result.fixture";
 import { labScore } from "../lab-scores";
 import { lossesOf } from "./losses";
 
-const cappedBy = { token: "t", because: "safety" } as const;
+const penalizedBy = { token: "t", because: "safety" } as const;
 
 test("a broken safety law has its own term, and a failed audit doesn't count as a lost test", () => {
   const tests = [
-    { ...FAILED_RESULT, points: 5, earned: 0, cappedBy },
+    { ...FAILED_RESULT, points: 5, earned: 0, penalizedBy },
     { ...FAILED_RESULT, points: 95, earned: 95 },
   ];
   expect(lossesOf(labScore("2a", tests), tests)).toEqual(["1 failed: -5", "safety law: -10"]);
@@ -18,7 +18,7 @@ test("the losses and the score add up to the maximum", () => {
   const result = fc.record({
     verdict: fc.constantFrom("fail", "unknown", "not-started"),
     earned: fc.constantFrom(0, 3.75, 10),
-    cappedBy: fc.constantFrom(undefined, cappedBy),
+    penalizedBy: fc.constantFrom(undefined, penalizedBy),
   });
   const property = fc.property(fc.array(result, { maxLength: 10 }), (results) => {
     const tests = results.map((each) => ({ ...FAILED_RESULT, points: 10, ...each }));

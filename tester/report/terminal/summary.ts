@@ -43,7 +43,7 @@ function pointsLine(score: LabScore, suite: SuiteResult, options: SummaryOptions
   const { paint, width = WIDTH } = options;
   const { lab, pointsRun, earned } = score;
   const own = countedOf(suite, options).filter((each) => each.lab === lab);
-  const painter = earned === pointsRun && own.every((each) => !each.cappedBy) ? paint.good : paint.bad;
+  const painter = earned === pointsRun && own.every((each) => !each.penalizedBy) ? paint.good : paint.bad;
   const losses = earned === pointsRun ? "" : line` (${joined(lossesOf(score, own), ", ")})`;
   return painter(fitted(line`Lab ${labName(lab)}: ${amountOf(score, suite)}${losses}`, width));
 }

@@ -143,7 +143,7 @@ describe.each([1, 2, 8])("under the scale, with %i workers", (jobs) => {
     const salted = { ...grading, scheduleOf: () => ({ seeds: [91], afterFailure: 1, spares: [1, 91, 92, 93] }) };
     const unchecked: Partial<RunOutcome> = { verdict: "fail", breaksSafety: true, failedFamilies: ["unchecked laws"] };
     const [tuned, always] = await suiteOf((test, seed) => (test === 1 && seed !== 1 ? FAILS : unchecked), salted);
-    expect(tuned).toMatchObject({ earned: 0, cappedBy: { because: "safety" }, failedFamilies: ["unchecked laws"] });
+    expect(tuned).toMatchObject({ earned: 0, penalizedBy: { because: "safety" }, failedFamilies: ["unchecked laws"] });
     expect(always).toMatchObject({ verdict: "fail", earned: 10, seedsPlanned: always.runs.length, shown: { seed: 1 } });
     expect(requests.filter(({ seed, followsUp }) => seed === 1 && followsUp)).toEqual([]);
   });

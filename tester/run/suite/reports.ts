@@ -69,7 +69,7 @@ export class Reports {
       !isFailedFollowUp(early.shown!)
     )
       return true;
-    const known = [...this.results, ...(early?.cappedBy ? [early] : [])];
+    const known = [...this.results, ...(early?.penalizedBy ? [early] : [])];
     const own = known.filter((each) => each.lab === lab);
     return areAuditsMoot(own, options.rules, Math.max(0, LAB_POINTS - sumBy(own, (test) => test.points)));
   }
