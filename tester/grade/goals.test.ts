@@ -4,7 +4,7 @@ import { itemsOf } from "./formats/item";
 import { gradeWith } from "./grade.fixture";
 import { failedOnHiddenSeed, forStudents } from "./hidden";
 import { withoutNames } from "./pages/anonymous";
-import { goalsSection } from "./pages/sections/goals-section";
+import { goalsSection } from "./pages/sections/left-out-section";
 import { planHash, planLabs, type SeedPlan } from "./plan";
 import { played, type PlayedEnding } from "./played.fixture";
 import { gradesFileSchema } from "./result";

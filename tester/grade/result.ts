@@ -276,8 +276,8 @@ export function isAwaited({ verdict, points }: TestGrade): boolean {
   return verdict === "unknown" && points > 0;
 }
 
-/** Returns the tests of all lab parts. */
-export function testsOf({ labs }: Pick<Grade, "labs">): TestGrade[] {
+/** Returns the tests of all lab parts of a grade or a plan. */
+export function testsOf<Test>({ labs }: { labs: readonly { tests: readonly Test[] }[] }): Test[] {
   return labs.flatMap(({ tests }) => tests);
 }
 

@@ -28,7 +28,7 @@ import { compileOwn } from "../cli/own/compile-own";
 import { programOf } from "../engine/realm/lone-server.fixture";
 import { LoadedProgram } from "../engine/realm/realm";
 import { exportsOfSource } from "../grade/course-code";
-import { adjustmentsFileIn, adjustmentsFrom } from "../grade/folder/tables";
+import { adjustmentsFileIn, adjustmentsFrom } from "../grade/folder/folder-adjustments";
 import { pastOf } from "../grade/folder/graded-folder";
 import { classListOf } from "../grade/folder/class-list";
 import { memoryText } from "../grade/folder/memory-file";

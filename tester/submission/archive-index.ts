@@ -69,7 +69,8 @@ export class ArchiveIndex<Entry extends TreeItem> {
   private twice(path: string): Refusal {
     const { format } = this;
     return new Refusal(
-      `The ${format} contains ${showName(path)} twice, so it is unclear which one counts. Create a new ${format}.`,
+      `The ${format} contains ${showName(path)} twice, so it is unclear which one counts.`,
+      `Create a new ${format}.`,
     );
   }
 }

@@ -15,7 +15,7 @@ export function openArchive(name: string, file: Bytes): Tree {
   if (String.fromCharCode(...start) === "PK" || (isZip(name) && !isGzip(start))) return new ZipTree(file);
   if (isGzip(start) || isReadableArchive(name)) return new TarTree(file);
   file.close();
-  throw new Refusal(`The file is a ${archiveEnding(name)} archive, which raftlab can't read. Submit a zip.`);
+  throw new Refusal(`The file is a ${archiveEnding(name)} archive, which raftlab can't read.`, "Submit a zip.");
 }
 
 /** Opens an archive that is a file of a tree. @throws Refusal */

@@ -120,7 +120,7 @@ function searched(tree: Tree, usual: SourceLocation, protocol: string, entries: 
       found.map((folder) => showName(`${folder.join("/")}/`)),
       COMPARED_MAX,
     );
-    throw new Refusal(`The submission has code in several folders: ${names.join(", ")}. Submit only one of them.`);
+    throw new Refusal(`The submission has code in several folders: ${names.join(", ")}.`, "Submit only one of them.");
   }
   const own = found[0].at(-1) === "starter" ? folderNamed(itemsOf(tree, found[0]), protocol) : undefined;
   const folder = own === undefined ? found[0] : [...found[0], own];

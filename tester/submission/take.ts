@@ -232,7 +232,8 @@ export function takeFiles(tree: Tree, folder: Path = [], main = "raft.ts", entri
   try {
     return new FileSelector(tree, folder, main, entries).all();
   } catch (error) {
-    if (error instanceof Refusal) return { files: [], ignored: [], notes: [], problem: error.message };
+    if (error instanceof Refusal)
+      return { files: [], ignored: [], notes: [], problem: error.message, advice: error.advice };
     throw error;
   }
 }

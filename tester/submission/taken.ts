@@ -31,4 +31,6 @@ export interface Taken {
   refusals?: string[];
   /** Why the submission can't be graded at all. If set, `files` is empty. */
   problem?: string | undefined;
+  /** The sentence at the end of `problem` that tells the student what to do, if it has one. */
+  advice?: string | undefined;
 }

@@ -65,7 +65,7 @@ function exceeds(limit: string): Refusal {
 }
 
 function damaged(): Refusal {
-  return new Refusal("The tarball can't be read: it is damaged or incomplete. Create a new one.");
+  return new Refusal("The tarball can't be read: it is damaged or incomplete.", "Create a new one.");
 }
 
 export function isGzip(start: Uint8Array): boolean {

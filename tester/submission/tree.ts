@@ -46,7 +46,15 @@ export function byName(a: { name: string }, b: { name: string }): number {
 }
 
 /** Rejects a whole submission. The message is a full sentence. */
-export class Refusal extends Error {}
+export class Refusal extends Error {
+  /** @param advice a sentence that tells the student what to do, and ends the message */
+  constructor(
+    what: string,
+    readonly advice?: string,
+  ) {
+    super(advice === undefined ? what : `${what} ${advice}`);
+  }
+}
 
 /** Rejects one file. The message is a phrase, such as `a link, and links are not followed`. */
 export class Unreadable extends Error {}

@@ -52,7 +52,7 @@ const CP437 = "ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜ¢£¥₧ƒ
 const SHARP_S = 225;
 
 function broken(what: string): Refusal {
-  return new Refusal(`The zip file can't be read: ${what}. Create a new zip.`);
+  return new Refusal(`The zip file can't be read: ${what}.`, "Create a new zip.");
 }
 
 export function viewOf(bytes: Uint8Array): DataView {

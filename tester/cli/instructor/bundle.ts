@@ -1,3 +1,7 @@
+/**
+ * `raftlab bundle`: builds a platform's autograder, passes it the rules, and says which of them the platform can't
+ * carry.
+ */
 import { readFileSync } from "node:fs";
 import { kitRoot } from "../../base/kit-root";
 import { counted } from "../../base/text/counted";
@@ -11,7 +15,7 @@ import { EXIT } from "../../run/outcome";
 import { checkSandboxKind, memoryFrom } from "../../run/sandbox/choose-confinement";
 import { joined, line, shown, shownLine } from "../../base/text/shown";
 import { writeWhole } from "../../grade/class/result-files";
-import type { ChoiceTexts, Choices } from "../../grade/options";
+import { type ChoiceTexts, type Choices, argumentsOf, type Rules, choicesIn, namesWith } from "../../grade/options";
 import { secondsFrom, rulesFrom } from "./grade/options";
 import { scenariosOf } from "../../course/registry";
 import type { LabPlan, GradingPlan } from "../../grade/plan";
@@ -22,10 +26,82 @@ import { languageOfFiles, type ByLanguage } from "../../submission/languages";
 import { say } from "../say";
 import { UsageError } from "../../base/usage-error";
 import { printer } from "./grade/printer";
-import { checkTimeout, PLATFORMS, ruleArguments, type Platform } from "./bundle-rules";
-import { noteOlderDefaults, tellList } from "../../grade/listener";
+import { noteOlderDefaults, tellList, type Listener } from "../../grade/listener";
 import { currentCourse } from "../../course/course";
 import { isFile } from "../../grade/folder/files";
+import { lateRuleFrom, pinned } from "../../grade/rules";
+import { machineZoneName, zoneNamed } from "../../grade/time/zone";
+import { isWeighted } from "../../grade/settings";
+import { testsOf } from "../../grade/result";
+
+export interface Platform {
+  title: string;
+  /** The longest time limit that the platform allows for a job. */
+  secondsMax: number;
+  /** Whether the platform tells the grader when the work was submitted. */
+  hasTime: boolean;
+  /** What the instructor must know about late work there. */
+  lateAdvice: string;
+}
+
+export const PLATFORMS = {
+  gradescope: {
+    title: "Gradescope",
+    secondsMax: 2_400,
+    hasTime: true,
+    lateAdvice: "An extension counts here only if you enter it on Gradescope.",
+  },
+  classroom50: {
+    title: "Classroom 50",
+    secondsMax: 900,
+    hasTime: true,
+    lateAdvice: "Late days follow the commit's date, which students can set, and no extension counts here.",
+  },
+  prairielearn: {
+    title: "PrairieLearn",
+    secondsMax: 600,
+    hasTime: false,
+    lateAdvice:
+      "PrairieLearn gives its grader no submission time, so this bundle has no late penalty. Set the credit for late work in the assessment's access rules.",
+  },
+} as const satisfies Record<string, Platform>;
+
+/** @throws UsageError if the platform would kill the grader before its own time limit */
+export function checkTimeout(seconds: number, { title, secondsMax }: Platform): void {
+  if (seconds >= secondsMax)
+    throw new UsageError(`${title} allows a job at most ${secondsMax} s, so --timeout must be less than that.`);
+}
+
+/** Returns the rules as arguments of `raftlab grade-one`. @throws UsageError */
+export function ruleArguments(
+  options: Rules & { isPenaltyTyped?: boolean },
+  plan: GradingPlan,
+  platform: Platform,
+  listener: Listener,
+): string[] {
+  const timeZone = options.timeZone ?? machineZoneName();
+  const zone = zoneNamed(timeZone);
+  const rules = pinned(choicesIn(options, namesWith("rule")), lateRuleFrom(options, zone).dueMs, zone, timeZone);
+  const { routesAgree } = currentCourse();
+  const isLateLeftOut = Boolean(rules.latePenalty) && platform.hasTime && !options.isPenaltyTyped && !routesAgree;
+  const leftOut = [
+    ...(isWeighted(plan.labs) && !routesAgree ? ["the weights"] : []),
+    ...(isLateLeftOut ? ["the late penalty"] : []),
+  ];
+  if (leftOut.length > 0)
+    noteOlderDefaults(`This bundle leaves out ${leftOut.join(" and ")} that raftlab grade applies.`, listener);
+  if (rules.latePenalty && !isLateLeftOut) tellLateRule(rules, platform, listener);
+  return argumentsOf(isLateLeftOut ? { ...rules, latePenalty: 0 } : rules).flat();
+}
+
+function tellLateRule(
+  { due = "", latePenalty = 0 }: Rules,
+  { hasTime, lateAdvice }: Platform,
+  listener: Listener,
+): void {
+  if (hasTime) listener.note(`The deadline is ${due}, and each late day costs ${latePenalty} %.`);
+  listener.note(lateAdvice);
+}
 
 /** The raw command-line options of `raftlab bundle`. */
 type BundleAsked = ChoiceTexts & Others;
@@ -91,7 +167,7 @@ function writeBundle(zip: string, bytes: Uint8Array): void {
 async function forClassroom50(zip: string, options: BundleFlags): Promise<number> {
   const plan = planImage(options, (secret) => `The image for Classroom 50 is public, so you can't use --${secret}.`);
   const labs = plan.labs.map(({ lab }) => lab);
-  const hidden = plan.labs.flatMap(({ tests }) => tests.filter(({ isHidden }) => isHidden)).length;
+  const hidden = testsOf(plan).filter(({ isHidden }) => isHidden).length;
   const open = hidden > 0 ? { ...options, labs: plan.labs.flatMap(openNamesIn) } : options;
   const args = graderArgs(open, plan, PLATFORMS.classroom50);
   writeBundle(zip, zipOf(await classroom50Files(releaseOf(kitRoot(), labs), args)));
@@ -117,7 +193,7 @@ function forGradescope(zip: string, options: BundleFlags): number {
   const salt = options.salt ?? process.env.RAFTLAB_SALT;
   const plan = planFrom({ ...options, salt }, printer);
   const labs = plan.labs.map(({ lab }) => lab);
-  const hasHiddenTests = plan.labs.some(({ tests }) => tests.some(({ isHidden }) => isHidden));
+  const hasHiddenTests = testsOf(plan).some(({ isHidden }) => isHidden);
   const args = gradescopeArgs(options, plan, salt !== undefined, hasHiddenTests);
   const replica = replicaFrom(options.replica, plan)?.bundled;
   const language = languageOfFiles(replica?.files ?? []);

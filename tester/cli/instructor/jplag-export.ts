@@ -7,7 +7,7 @@ import { kitRoot } from "../../base/kit-root";
 import { EXIT } from "../../run/outcome";
 import { line, shown } from "../../base/text/shown";
 import { say, sayAside } from "../say";
-import { submissionsIn } from "../../grade/intake/open-submissions";
+import { submissionsIn } from "../../grade/intake/handed-in";
 import { UsageError } from "../../base/usage-error";
 import { writeFolder } from "../../base/written-folder";
 import { printer } from "./grade/printer";

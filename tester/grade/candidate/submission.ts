@@ -3,7 +3,7 @@
  * count.
  */
 import { lstatSync } from "node:fs";
-import { join } from "node:path";
+import { join, basename, dirname } from "node:path";
 import { few } from "../../base/text/few";
 import { interfaceOf } from "../../run/gate/compile";
 import { machineSentence, systemCode } from "../../base/machine-error";
@@ -15,12 +15,11 @@ import { archiveEnding, isDocument, isDraft, isTestFile, showName } from "../../
 import { FolderTree, isMachineError, openBytes } from "../../submission/folder-tree";
 import { placeOf } from "../../submission/place";
 import { isMainFile, takeFiles, type SubmittedFile, type Taken } from "../../submission/take";
-import { Refusal, type Path, type Tree } from "../../submission/tree";
+import { Refusal, type Path, type Tree, Unreadable, type TreeItem } from "../../submission/tree";
 import { originalName, RestoredNames } from "../../submission/restored-names";
 import { surveyOf, type Survey } from "../../submission/survey";
 import { textAt } from "../../submission/source-text";
 import { declaresRaft, hasNoWork, rivalIn } from "./rivals";
-import { LooseFiles } from "./loose-files";
 import { serviceFiles } from "../../course/roles";
 
 export { isEntryFile, type SubmittedFile } from "../../submission/take";
@@ -67,7 +66,7 @@ function caught(collect: () => Submission): Submission {
     return collect();
   } catch (error) {
     const nothing = { files: [], ignored: [], notes: [] };
-    if (error instanceof Refusal) return { ...nothing, problem: error.message };
+    if (error instanceof Refusal) return { ...nothing, problem: error.message, advice: error.advice };
     const code = systemCode(error);
     if (code === undefined) throw error;
     const problem = `The submission can't be read: ${code}.`;
@@ -111,7 +110,7 @@ class Collector {
     if (found.isSymbolicLink()) throw new Refusal("The path is a link, and links are not followed.");
     if (found.isDirectory()) return this.from(new FolderTree(path), 0, path);
     if (archiveEnding(path) !== undefined) return this.from(openArchive(path, openBytes(path)), 1);
-    throw new Refusal("The file isn't a zip. Submit a zip of the source files.");
+    throw new Refusal("The file isn't a zip.", "Submit a zip of the source files.");
   }
 
   /** @param nesting the number of archives around the tree */
@@ -151,7 +150,7 @@ class Collector {
         archive: showName(file.join("/")),
         ...caught(() => {
           if (nesting > NESTING_MAX || ++this.opened > ARCHIVES_MAX)
-            throw new Refusal("The submission has too many archives inside it. Submit one zip of the source files.");
+            throw new Refusal("The submission has too many archives inside it.", "Submit one zip of the source files.");
           return this.from(openInnerArchive(tree, file), nesting + 1);
         }),
       }));
@@ -168,7 +167,8 @@ class Collector {
     if (new Set(packed.map(({ files }) => hashOf(files))).size > 1) {
       const names = packed.map(({ archive }) => archive).join(", ");
       throw new Refusal(
-        `The submission has several archives that may hold its code: ${names}. Submit only one of them.`,
+        `The submission has several archives that may hold its code: ${names}.`,
+        "Submit only one of them.",
       );
     }
     const { archive, ...inner } = packed.find((each) => each.instead === undefined) ?? packed[0];
@@ -224,4 +224,26 @@ export function collectSubmission(
 /** Returns why an upload can't be graded if it is its author's only one. */
 export function objectionToOnly({ problem, doubt, instead, fault }: Submission): string | undefined {
   return fault !== undefined || instead !== undefined ? undefined : (problem ?? doubt);
+}
+
+/** Presents separately uploaded files as one folder. */
+export class LooseFiles implements Tree {
+  readonly strays = [];
+
+  /** @param paths each file's path, by its original name */
+  constructor(private readonly paths: ReadonlyMap<string, string>) {}
+
+  list(): TreeItem[] {
+    return [...this.paths.keys()].map((name) => ({ name, kind: "file" }));
+  }
+
+  read([name]: Path, maxBytes: number): Buffer {
+    const path = this.paths.get(name);
+    if (path === undefined) throw new Unreadable("not a file");
+    return new FolderTree(dirname(path)).read([basename(path)], maxBytes);
+  }
+
+  close(): void {
+    // There is nothing to close: read() closes each file.
+  }
 }

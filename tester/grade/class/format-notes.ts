@@ -1,7 +1,7 @@
 /** Says where a class's files for a platform are, and where the platform's numbers may differ from the grades. */
 import { join } from "node:path";
-import { canWrite, chargesLateness, lacksWeights, type FormatContext, type FormatName } from "../formats/formats";
-import { someNames } from "../intake/open-submissions";
+import { canWrite, lacksWeights, type FormatContext, type FormatName, formatOf } from "../formats/formats";
+import { someNames } from "../intake/handed-in";
 import { type Listener, noteOlderDefaults } from "../listener";
 import type { Grade } from "../result";
 import { visibilityOf, type GradescopeOptions } from "../formats/gradescope";
@@ -18,7 +18,7 @@ export function tellFormat(
     listener.result(
       `${name}: no file for ${someNames(unwritten)}, because it would record a missing grade as a score.`,
     );
-  if (chargesLateness(name) && grades.some(({ lateness }) => lateness?.percent))
+  if (formatOf(name).chargesLateness && grades.some(({ lateness }) => lateness?.percent))
     listener.result(`${name}: the scores include the late penalty, so turn off the platform's own.`);
   if (name === "gradescope" && grades.some((grade) => revealsSkippedPart(grade, context.gradescope)))
     listener.result(

@@ -2,7 +2,7 @@
 import { isWithin } from "../../base/real-path";
 import { EXIT } from "../../run/outcome";
 import type { Confined } from "../../run/sandbox/choose-confinement";
-import type { ExecutorOptions } from "./executor";
+import { type ExecutorOptions, verified } from "./class-tests";
 import { adjustmentsIn, tellUnusedAdjustments } from "../folder/folder-adjustments";
 import { HeldFolder, makeOut } from "../folder/graded-folder";
 import { gradesFileIn } from "../folder/grades-file";
@@ -16,7 +16,6 @@ import { ledgerOf } from "../stages/ledger";
 import { writeOutputs } from "../stages/outputs";
 import { planOf } from "../stages/plan";
 import { resultsOf } from "../stages/results";
-import { verified } from "./class-tests";
 import { tellComparison } from "./publication";
 import { termsOf, type TermsAsked } from "./terms";
 

@@ -1,5 +1,5 @@
 /** Notes for the instructor about submissions that aren't in TypeScript. */
-import { someNames } from "../intake/open-submissions";
+import { someNames } from "../intake/handed-in";
 import { groupBy } from "../../base/group-by";
 import { counted } from "../../base/text/counted";
 import { currentCourse } from "../../course/course";

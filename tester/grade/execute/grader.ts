@@ -119,7 +119,7 @@ class GradingState {
 
   private async lab(lab: LabPlan): Promise<LabGrade | undefined> {
     const { journal, counts, signal, done, kit } = this.context;
-    const { open, openKind } = this.candidate;
+    const { name: submission, hash: submissionHash, open, openKind, fault } = this.candidate;
     if (open !== undefined) return { ...ungraded(lab, "fault", open), isOpen: true, openKind };
     const needs = failedNeeds(lab.lab, this.plan, this.earned);
     const without = needs.filter((need) => this.faults.has(need));
@@ -130,10 +130,9 @@ class GradingState {
     }
     if (needs.length > 0)
       return ungraded(lab, "not-run", `Lab ${listed(needs.map(labName))} failed, and this lab part depends on it.`);
-    const { name: submission, hash: submissionHash } = this.candidate;
     const groundHash = groundHashOf(kit, lab, this.candidate);
     const known = journal.get({ submission, submissionHash, groundHash, lab: lab.lab });
-    const { fault } = this.candidate;
+
     // An unreadable submission has the same hash as an empty one. So after a fault, reuse a result only if its tests
     // ran.
     const isOfTheseFiles = fault === undefined || known?.result.status === "graded";

@@ -2,6 +2,7 @@
 import { tmpdir } from "node:os";
 import { dirname } from "node:path";
 import { labPart, protocolOfLab } from "../../course/registry";
+import type { Role } from "../../engine/trace/event";
 import { KitGap } from "../../base/fault";
 import { faultText } from "../../run/suite/suite";
 import { gapInLab, gate, type Gated } from "../../run/gate/gate";
@@ -16,8 +17,6 @@ import { WaitingChildren } from "./waiting-children";
 import type { Language } from "../../submission/language";
 import { languageIn } from "../../submission/sources";
 import { controlReasonForProblems, ControlRuns } from "./control";
-
-type GradedLabPart = ReturnType<typeof labPart>;
 
 /** The number of compiled programs to cache. Normally only a long-running worker reaches this limit. */
 const GATES_KEPT = 64;
@@ -90,7 +89,7 @@ export class LocalExecutor {
   private async passed(candidate: Candidate, lab: LabPlan): Promise<{ program: Program } | LabGrade> {
     if (candidate.problem !== undefined) return ungraded(lab, "rejected", candidate.problem);
     try {
-      const gated = await this.gate(candidate, labPart(lab.lab), lab.protocol ?? protocolOfLab(lab.lab));
+      const gated = await this.gate(candidate, labPart(lab.lab).role, lab.protocol ?? protocolOfLab(lab.lab));
       if ("problems" in gated)
         return ungraded(lab, "rejected", "The code has errors, so no test was run.", gated.problems);
       const gap = gapInLab(gated.program, lab.lab);
@@ -101,7 +100,7 @@ export class LocalExecutor {
   }
 
   /** Compiles and checks a submission, and caches the result. Errors aren't cached, because the machine may recover. */
-  private gate(candidate: Candidate, { role }: GradedLabPart, protocol: string): Promise<Gated> {
+  private gate(candidate: Candidate, role: Role, protocol: string): Promise<Gated> {
     const key = `${role} ${protocol} ${candidate.hash}`;
     const known = this.gates.get(key) ?? this.gateWithControl(candidate, role, protocol);
     this.gates.set(key, known);
@@ -117,11 +116,7 @@ export class LocalExecutor {
     return controls;
   }
 
-  private async gateWithControl(
-    { impl, hash }: Candidate,
-    role: GradedLabPart["role"],
-    protocol: string,
-  ): Promise<Gated> {
+  private async gateWithControl({ impl, hash }: Candidate, role: Role, protocol: string): Promise<Gated> {
     const { confinement, signal } = this.conditions;
     const gated = await gate(impl, role, confinement, { protocol, checksum: hash, signal });
     if ("problems" in gated)

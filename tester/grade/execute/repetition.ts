@@ -125,16 +125,16 @@ export function asUnrepeatable(test: TestGrade, run: RunOutcome): TestGrade {
 
 function failureOf({ token }: RunOutcome): NonNullable<TestGrade["failure"]> {
   const words = wordsOfLaw(LAW);
+  const facts = { expected: "the same events for the same seed, in every process", got: "different events" } as const;
   const text = [
     shown(words.title),
     line``,
     line`  ${WHAT}`,
-    line`    expected  the same events for the same seed, in every process`,
-    line`    got       different events`,
+    line`    expected  ${facts.expected}`,
+    line`    got       ${facts.got}`,
     line``,
     line`  Often: ${shown(words.often)}`,
   ];
-  const facts = { expected: "the same events for the same seed, in every process", got: "different events" };
   return {
     token,
     violation: { law: LAW, ...words, n: 0, atUs: 0, servers: [], what: WHAT, ...facts, frames: [] },

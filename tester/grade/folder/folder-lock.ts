@@ -1,16 +1,18 @@
 import { closeSync, fstatSync, ftruncateSync, openSync, readFileSync, rmSync, statSync, writeSync } from "node:fs";
 import { hostname } from "node:os";
 import { resolve } from "node:path";
-import { machineSentence, withFile } from "../../base/machine-error";
+import * as z from "zod";
+import { machineSentence, withFile, unlessRefused } from "../../base/machine-error";
 import { UsageError } from "../../base/usage-error";
+import { parsedJson } from "../../base/text/json";
 
 /** The lock's holder, as recorded in the lock file. */
-interface Holder {
-  pid: number;
-  host: string;
+const holderSchema = z.object({
+  pid: z.int(),
+  host: z.string().regex(/^[\w.-]{1,255}$/),
   /** When the lock was taken, in ISO 8601 format. */
-  since: string;
-}
+  since: z.string().refine((time) => !Number.isNaN(Date.parse(time))),
+});
 
 /**
  * The offset of the locked byte. It is past the file's contents, because Windows doesn't allow reading a locked range.
@@ -86,7 +88,7 @@ function isAt(file: string, descriptor: number): boolean {
 
 /** Writes our identity into the lock file. A full disk is ignored, because the lock works anyway. */
 function sign(descriptor: number): void {
-  const holder: Holder = { pid: process.pid, host: hostname(), since: new Date().toISOString() };
+  const holder = { pid: process.pid, host: hostname(), since: new Date().toISOString() };
   try {
     ftruncateSync(descriptor, 0);
     writeSync(descriptor, `${JSON.stringify(holder)}\n`);
@@ -96,22 +98,11 @@ function sign(descriptor: number): void {
 }
 
 function lockedText(file: string): string {
-  const holder = holderIn(file);
+  // The file may be empty, incomplete or in another format.
+  const holder = holderSchema.safeParse(parsedJson(unlessRefused(() => readFileSync(file, "utf8")) ?? "")).data;
   const who =
     holder === undefined
       ? "Another grader is writing into this folder"
       : `Process ${holder.pid} on ${holder.host} has been grading into this folder since ${holder.since}`;
   return `${who} (it holds ${resolve(file)}): wait for it to finish, or stop it.`;
-}
-
-/** Returns the holder in the lock file, or undefined if the file is empty, incomplete or in another format. */
-function holderIn(file: string): Holder | undefined {
-  try {
-    const { pid, host, since } = JSON.parse(readFileSync(file, "utf8")) as Partial<Holder>;
-    const isWhole =
-      Number.isSafeInteger(pid) && /^[\w.-]{1,255}$/.test(host ?? "") && !Number.isNaN(Date.parse(since!));
-    return isWhole ? { pid: pid!, host: host!, since: since! } : undefined;
-  } catch {
-    return undefined;
-  }
 }

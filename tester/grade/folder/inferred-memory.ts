@@ -119,7 +119,7 @@ export function areHiddenSeedsUnknown({ grades, provenance }: GradesFile): boole
  * on. A test is ignored if it now has fewer seeds than it ran before, since that alone could explain the missing seed.
  */
 export function hasOtherHiddenSeeds({ grades }: GradesFile, plan: GradingPlan): boolean {
-  const planned = plan.labs.flatMap(({ tests }) => tests);
+  const planned = testsOf(plan);
   const matches = grades
     .flatMap(testsOf)
     .filter(failedOnHiddenSeed)

@@ -10,7 +10,7 @@ import type { EarlierGrading } from "./graded-folder";
 import { partsIn, partsInWords, partsOf } from "./one-assignment";
 import { withOrigins } from "./resubmissions";
 import type { MemoryAsked, FolderOptions } from "./saved-options";
-import { adjustmentsFileIn, adjustmentsFrom } from "./tables";
+import { adjustmentsFileIn, adjustmentsFrom } from "./folder-adjustments";
 import { choicesIn, namesWith } from "../options";
 import { classListOf } from "./class-list";
 

@@ -13,7 +13,7 @@ import { writeWholeFile } from "../../base/whole-file";
 import { MEMORY_FILE } from "./memory-file";
 import { makeFolder } from "../../base/make-folder";
 import { folderName, olderFolderName } from "../candidate/folder-name";
-import { endingOf, FORMAT_NAMES } from "../formats/formats";
+import { FORMAT_NAMES, formatOf } from "../formats/formats";
 import { PAGE_FOLDERS } from "../pages/markup";
 import type { GradesFile } from "../result";
 import { namesIn, isFile } from "./files";
@@ -185,7 +185,7 @@ export function unlistedOutputs(folder: string, before: GradesFile | undefined, 
     ),
   ];
   const formats = FORMAT_NAMES.flatMap((format) => {
-    const ending = `.${endingOf(format)}`;
+    const ending = `.${formatOf(format).ending}`;
     const stems = namesIn(join(folder, format)).flatMap((name) =>
       name.endsWith(ending) ? [name.slice(0, -ending.length)] : [],
     );

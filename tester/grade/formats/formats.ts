@@ -1,7 +1,7 @@
 /** The result formats of the grading platforms. */
 import { folderName } from "../candidate/folder-name";
 import { forStudents, withoutHiddenTests } from "../hidden";
-import type { Grade } from "../result";
+import { type Grade, testsOf } from "../result";
 import { autolab } from "./autolab";
 import { classroom50, type Classroom50Context, classroom50Context } from "./classroom50";
 import { githubAnnotations, githubSummary } from "./github";
@@ -27,7 +27,7 @@ export type HiddenAsked = { hiddenTests?: Visibility; showHiddenRuns?: boolean }
 
 /** Returns the context that the formats need. Classroom 50 identifies the submission in environment variables. */
 export function contextFrom(plan: GradingPlan, asked: HiddenAsked, env: NodeJS.ProcessEnv): FormatContext {
-  const tests = plan.labs.flatMap((lab) => lab.tests);
+  const tests = testsOf(plan);
   const hasHidden = tests.some((test) => test.seeds.some((seed) => isHiddenSeed(test, seed)));
   return contextFor({ hasHidden, hasHiddenTests: tests.some(({ isHidden }) => isHidden) }, asked, env);
 }
@@ -48,7 +48,7 @@ export function contextFor(
   };
 }
 
-interface GradeFormat {
+export interface GradeFormat {
   ending: string;
   text(grade: Grade, context: FormatContext, sheet: GradeSheet): string;
   /** The platform treats any result file as a score, so no file may be written if there is no grade. */
@@ -90,20 +90,15 @@ export type FormatName = keyof typeof FORMATS;
 
 export const FORMAT_NAMES = Object.keys(FORMATS) as FormatName[];
 
-export function endingOf(name: FormatName): string {
-  return FORMATS[name].ending;
-}
-
-export function chargesLateness(name: FormatName): boolean {
-  const format: GradeFormat = FORMATS[name];
-  return format.chargesLateness ?? false;
+export function formatOf(name: FormatName): GradeFormat {
+  return FORMATS[name];
 }
 
 /**
  * Whether a file may be written. With defaults before 0.6, a platform that always records a score also gets a bound.
  */
 export function canWrite(name: FormatName, grade: Grade): boolean {
-  const { isAlwaysAScore }: GradeFormat = FORMATS[name];
+  const { isAlwaysAScore } = formatOf(name);
   const { certainty, earned } = sheetOf(withPointsSoFar(grade));
   return (
     !isAlwaysAScore || certainty === "final" || (certainty === "bound" && earned > 0 && !currentCourse().routesAgree)
@@ -112,12 +107,15 @@ export function canWrite(name: FormatName, grade: Grade): boolean {
 
 /** Whether this file differs from the grade, because the course has older defaults. */
 export function lacksWeights(name: FormatName, grade: Grade, context: FormatContext): boolean {
-  const format: GradeFormat = FORMATS[name];
-  return grade.worth !== undefined && !currentCourse().routesAgree && (format.hadNoWeights?.(grade, context) ?? false);
+  return (
+    grade.worth !== undefined &&
+    !currentCourse().routesAgree &&
+    (formatOf(name).hadNoWeights?.(grade, context) ?? false)
+  );
 }
 
 export function formatted(name: FormatName, grade: Grade, context: FormatContext): string {
-  const format: GradeFormat = FORMATS[name];
+  const format = formatOf(name);
   const seen = seenBy(format.isAlwaysAScore ? withPointsSoFar(grade) : grade, context);
   return format.text(seen, context, lacksWeights(name, grade, context) ? sheetWithoutWeights(seen) : sheetOf(seen));
 }
@@ -136,7 +134,7 @@ export function classFiles(
   grades: readonly Grade[],
   context: FormatContext,
 ): { name: string; text: string }[] {
-  const { ending, ofClass }: GradeFormat = FORMATS[name];
+  const { ending, ofClass } = formatOf(name);
   if (ofClass !== undefined) {
     return [{ name: `${name}.${ending}`, text: ofClass(grades.map((grade) => seenBy(grade, context))) }];
   }

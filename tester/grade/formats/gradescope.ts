@@ -3,7 +3,7 @@ import { sumBy } from "../../base/sum";
 import { displayed } from "../../base/text/displayed";
 import { jsonFile } from "../../base/text/json";
 import { line, paragraph, type Shown } from "../../base/text/shown";
-import type { Grade, LabGrade } from "../result";
+import { type Grade, type LabGrade, testsOf } from "../result";
 import { sheetLines, sheetOf, type GradeSheet, type LabSheet } from "../sheet";
 import { itemsOf, notesOf, partItems, type ScoreItem } from "./item";
 
@@ -28,10 +28,10 @@ export interface GradescopeOptions {
 
 /** Returns when students may see the results that count. */
 export function visibilityOf(
-  { labs }: Grade,
+  grade: Grade,
   { hidden, hiddenTests, hasHiddenTests = false }: GradescopeOptions,
 ): Visibility {
-  const hasSecrets = hasHiddenTests || labs.some(({ tests }) => tests.some((test) => test.hidden));
+  const hasSecrets = hasHiddenTests || testsOf(grade).some((test) => test.hidden);
   return hidden?.visibility ?? (hasSecrets ? hiddenTests : undefined) ?? "visible";
 }
 

@@ -6,9 +6,8 @@ import { languageOfFile } from "../../submission/languages";
 import { textAt } from "../../submission/source-text";
 import { isMainFile } from "../../submission/take";
 import type { DownloadEntry } from "./download";
-import { LooseFiles } from "../candidate/loose-files";
+import { LooseFiles, collectSubmission, type Submission, type UploadPath, isEntryFile } from "../candidate/submission";
 import { declaresRaft, mainFileOf } from "../candidate/rivals";
-import { collectSubmission, type Submission, type UploadPath, isEntryFile } from "../candidate/submission";
 import { originalName } from "../../submission/restored-names";
 
 /**

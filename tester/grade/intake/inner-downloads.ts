@@ -9,9 +9,8 @@ import { Teams } from "../roster/teams";
 import type { Submitter } from "./author-info";
 import { COMMON_NAME, isCollection, mayNameStudent } from "./folder-words";
 import { METADATA_FILE } from "./gradescope-export";
-import type { HandedIn } from "./handed-in";
+import { type HandedIn, someNames } from "./handed-in";
 import { uploadsIn, type Upload } from "./inner-uploads";
-import { someNames } from "./open-submissions";
 import type { Unclaimed } from "./unclaimed";
 
 /**

@@ -75,7 +75,8 @@ function question(newest: Attempt, objection: string): string {
   const remedy =
     names === folder ? "make it a folder that holds" : `replace ${them} with a folder ${folder} that holds`;
   // The advice for students doesn't help an instructor.
-  const cause = objection.replace(/\. (Submit|Create) .*$/, ".");
+  const { advice } = newest.contents;
+  const cause = advice === undefined ? objection : objection.replace(` ${advice}`, "");
   return `${names}: ${cause} To settle this, ${remedy} just the source files to grade, under their proper names.`;
 }
 

@@ -4,9 +4,8 @@ import { confinementFrom } from "../../run/sandbox/choose-confinement";
 import { gradeClass } from "../class/grade-class";
 import { folderWith } from "../folder/files.fixture";
 import { noListener } from "../listener";
-import { LooseFiles } from "../candidate/loose-files";
-import { submissionsIn } from "./open-submissions";
-import { collectSubmission } from "../candidate/submission";
+import { LooseFiles, collectSubmission } from "../candidate/submission";
+import { submissionsIn } from "./handed-in";
 
 const course = folderWith({ "download/leekim_7_901_raft.ts": "// Kim", "download/.notes/a": "", "other/a": "" });
 symlinkSync(join(course, "download"), join(course, "link"));

@@ -9,10 +9,9 @@ import { sheetOf, type GradeSheet } from "../sheet";
 import { nameMarkup, visibleName, BANNER } from "./markup";
 import type { FailedTestOptions } from "./student/failed-tests";
 import { labSection } from "./student/lab-section";
-import { lossesSection } from "./student/losses-section";
+import { lossesSection, warningsSection } from "./student/losses-section";
 import { noGradeSection } from "./student/no-grade-section";
 import { shownCorrections, totalTable } from "./student/total-table";
-import { warningsSection } from "./student/warnings-section";
 
 export interface StudentPageOptions extends FailedTestOptions {
   style: string;

@@ -1,7 +1,7 @@
 /** The first stage of grading a class: lists the folder of submissions. */
 import { UsageError } from "../../base/usage-error";
 import { entriesOf, type Download } from "../intake/download";
-import { openDownload } from "../intake/open-submissions";
+import { openDownload } from "../intake/handed-in";
 
 /** @throws UsageError if the folder is missing or has no submissions */
 export function downloadIn(folder: string): Download {

@@ -3,11 +3,10 @@
  */
 import { withGradebook } from "../class/gradebook-file";
 import type { Download } from "../intake/download";
-import { handedIn, type HandedIn } from "../intake/handed-in";
+import { handedIn, type HandedIn, tellLeftOut } from "../intake/handed-in";
 import { innerDownloadsIn } from "../intake/inner-downloads";
 import { reopened } from "../intake/ledger";
 import type { LedgerRow, GradesFile } from "../result";
-import { tellLeftOut } from "../intake/open-submissions";
 import { unclaimedIn, type Unclaimed } from "../intake/unclaimed";
 import type { Listener } from "../listener";
 import type { Roster, RosterOptions } from "../roster/roster";

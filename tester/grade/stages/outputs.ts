@@ -1,7 +1,7 @@
 /** The last stage of grading a class: writes the tables, pages and timelines, and reports them. */
 import { drawTimelines } from "../class/draw-timelines";
 import { Publication } from "../class/publication";
-import type { ExecutorContext } from "../class/executor";
+import type { ExecutorContext } from "../class/class-tests";
 import { graderKit } from "../execute/grader-kit";
 import type { Copies } from "../folder/graded-folder";
 import { tellGrades } from "../folder/grades-file";

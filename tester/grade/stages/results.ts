@@ -1,8 +1,7 @@
 /** The fourth stage of grading a class: copies the submissions and tests them. */
-import { testClass } from "../class/class-tests";
+import { testClass, type ExecutorContext } from "../class/class-tests";
 import { withDialects } from "../class/dialects";
 import { noteEditions, noteOpenScope, noteOtherVersions, noteOwnReplicas } from "../class/language-notes";
-import type { ExecutorContext } from "../class/executor";
 import { graderKit } from "../execute/grader-kit";
 import { withVersions } from "../execute/language-versions";
 import { reasonsToRegrade } from "../folder/regrading";

@@ -1,9 +1,8 @@
 /** The class report's script: sorting, filtering, folding, the heat map, and expanding lists of names. */
 import type { ClassData } from "../class-data";
 import { HeatMap } from "./heat-map";
-import { filterSubmissions } from "./filter";
+import { filterSubmissions, makeSortable } from "./tables";
 import { enableMoreButtons } from "./names";
-import { makeSortable } from "./sortable";
 import { enableFolds } from "./folds";
 
 const data = JSON.parse(document.getElementById("data")!.textContent!) as ClassData;

@@ -1,49 +1,51 @@
-/** The class report's lists of lab parts and tests that have no regular result, with the reason for each. */
+/**
+ * The class report's lists of what it has no regular result for: lab parts and tests, with the reason for each;
+ * students who submitted nothing; and goals that a passing test didn't reach, so that a bug there went unnoticed.
+ */
 import { groupBy } from "../../../base/group-by";
 import { counted } from "../../../base/text/counted";
-import { escape, table } from "../../../report/markup";
+import { escape, table, isolated } from "../../../report/markup";
 import { problemLine } from "../../../report/problems";
 import { dependsOnMachine } from "../../execute/repetition";
 import type { Grade, LabGrade } from "../../result";
-import { nameLink, section } from "../markup";
-import { headCells } from "./section";
+import { nameLink, section, nameMarkup } from "../markup";
+import { headCells, scrollable } from "./section";
+import type { Student } from "../../student";
 
-interface LeftOutLine {
-  submission: string;
-  what: string;
-  because: string;
-}
+type Reason = [what: string, because: string];
 
 /** A list with more rows than this starts collapsed. */
 const OPEN_MAX = 20;
 
 const RETRY = "Run the same command again to retry.";
 
+const LISTS: readonly [title: string, consequence: string, reasonsIn: (grade: Grade) => Reason[]][] = [
+  ["No grade yet: an entry of the download is open", "Settle it, and grade again.", withStatus("open")],
+  ["No grade: raftlab can’t test the lab part", "Grading again won’t help.", withStatus("unsupported")],
+  ["No grade yet: the machine or the kit had an error", RETRY, withStatus("fault")],
+  ["No grade yet: a test has no verdict", RETRY, ({ labs }) => labs.flatMap(unknownIn)],
+  [
+    "Not repeatable: the same run gave two different results",
+    "These tests earn 0 points.",
+    ({ labs }) => labs.flatMap(unrepeatableIn),
+  ],
+  ["Rejected: no test could run", "These lab parts earn 0 points.", withStatus("rejected")],
+  ["Not run: an earlier lab part failed", "These lab parts earn 0 points.", withStatus("not-run")],
+];
+
 export function leftOutSection(grades: readonly Grade[]): string {
-  const lists = [
-    list("No grade yet: an entry of the download is open", "Settle it, and grade again.", linesOf(grades, "open")),
-    list("No grade: raftlab can’t test the lab part", "Grading again won’t help.", linesOf(grades, "unsupported")),
-    list("No grade yet: the machine or the kit had an error", RETRY, linesOf(grades, "fault")),
-    list("No grade yet: a test has no verdict", RETRY, unknownOf(grades)),
-    list("Not repeatable: the same run gave two different results", "These tests earn 0 points.", notedOf(grades)),
-    list("Rejected: no test could run", "These lab parts earn 0 points.", linesOf(grades, "rejected")),
-    list("Not run: an earlier lab part failed", "These lab parts earn 0 points.", linesOf(grades, "not-run")),
-  ].filter((markup) => markup !== "");
+  const lists = LISTS.map((each) => list(grades, each)).filter((markup) => markup !== "");
   return lists.length === 0 ? "" : section("left-out", "Why some results are missing", ...lists);
 }
 
-/** Returns a row for each submission's lab parts with this status. Parts with the same reason share a row. */
-function linesOf(grades: readonly Grade[], status: LabGrade["status"] | "unsupported" | "open"): LeftOutLine[] {
-  return grades.flatMap(({ submission, labs }) => {
+/** Returns a row for a submission's lab parts with this status. Parts with the same reason share a row. */
+function withStatus(status: LabGrade["status"] | "unsupported" | "open") {
+  return ({ labs }: Grade): Reason[] => {
     const own = labs.filter(
       (each) => (each.isOpen ? "open" : each.isUnsupported ? "unsupported" : each.status) === status,
     );
-    return [...groupBy(own, reasonOf)].map(([because, same]) => ({
-      submission,
-      what: same.map(({ lab }) => lab).join(" "),
-      because,
-    }));
-  });
+    return [...groupBy(own, reasonOf)].map(([because, same]) => [same.map(({ lab }) => lab).join(" "), because]);
+  };
 }
 
 function reasonOf({ because = "", problems }: LabGrade): string {
@@ -52,37 +54,84 @@ function reasonOf({ because = "", problems }: LabGrade): string {
   return `${because} ${problemLine(problems[0])}${more}`;
 }
 
-function unknownOf(grades: readonly Grade[]): LeftOutLine[] {
-  return grades.flatMap(({ submission, labs }) =>
-    labs.flatMap(({ lab, tests }) =>
-      tests
-        .filter(({ verdict }) => verdict === "unknown")
-        .map(({ scenario, reason = "" }) => ({ submission, what: `${lab}/${scenario}`, because: reason })),
+function unknownIn({ lab, tests }: LabGrade): Reason[] {
+  const unknown = tests.filter(({ verdict }) => verdict === "unknown");
+  return unknown.map(({ scenario, reason = "" }) => [`${lab}/${scenario}`, reason]);
+}
+
+/** Returns one row for the tests that gave a different result when they were repeated. */
+function unrepeatableIn({ lab, tests }: LabGrade): Reason[] {
+  const runs = tests.filter(dependsOnMachine).map(({ scenario, failure }) => failure?.token ?? `${lab}/${scenario}`);
+  return runs.length === 0 ? [] : [[lab, runs.join(", ")]];
+}
+
+function list(grades: readonly Grade[], [title, consequence, reasonsIn]: (typeof LISTS)[number]): string {
+  const affected = grades.filter((grade) => reasonsIn(grade).length > 0);
+  if (affected.length === 0) return "";
+  const rows = affected.flatMap((grade) =>
+    reasonsIn(grade).map(
+      ([what, because]) =>
+        `<tr><td class="name">${nameLink(grade.submission)}</td><td>${escape(what)}</td><td class="because">${escape(because)}</td></tr>`,
+    ),
+  );
+  return `<details${rows.length <= OPEN_MAX ? " open" : ""}>
+<summary><b>${title}</b> <span class="counts">${counted(affected.length, "submission")}. ${consequence}</span></summary>
+${table('class="lines"', headCells(["submission", "lab or test", "why"]), rows)}
+</details>`;
+}
+
+const COLUMNS = ["name", "id", "login", "section"] as const;
+
+export function absentSection(absent: readonly Student[]): string {
+  if (absent.length === 0) return "";
+  const columns = COLUMNS.filter((column) => absent.some((student) => student[column] !== ""));
+
+  const rows = absent.map(
+    (student) => `<tr>${columns.map((column) => `<td>${isolated(student[column])}</td>`).join("")}</tr>`,
+  );
+  return section(
+    "absent",
+    "Students without a submission",
+    "<p>These students are on the roster but submitted nothing. They have no grade, and the statistics on this page leave them out.</p>",
+    scrollable("Students without a submission", table('class="lines"', headCells(columns), rows)),
+  );
+}
+
+/** A row names this many submissions, and counts the rest. */
+const NAMES_MAX = 5;
+
+interface Miss {
+  test: string;
+  goal: string;
+  submission: string;
+}
+
+function missesOf({ submission, labs }: Grade): Miss[] {
+  return labs.flatMap(({ lab, tests }) =>
+    tests.flatMap(({ scenario, notExercised = [] }) =>
+      notExercised.map((goal) => ({ test: `${lab}/${scenario}`, goal, submission })),
     ),
   );
 }
 
-/** Returns a row for each lab part with tests that gave a different result when they were repeated. */
-function notedOf(grades: readonly Grade[]): LeftOutLine[] {
-  return grades.flatMap(({ submission, labs }) =>
-    labs.flatMap(({ lab, tests }) => {
-      const noted = tests.filter(dependsOnMachine);
-      if (noted.length === 0) return [];
-      const because = noted.map(({ scenario, failure }) => failure?.token ?? `${lab}/${scenario}`).join(", ");
-      return [{ submission, what: lab, because }];
-    }),
-  );
+function rowOf(misses: readonly Miss[]): string {
+  const [{ test, goal }] = misses;
+  const names = misses.slice(0, NAMES_MAX).map(({ submission }) => nameMarkup(submission));
+  const more = misses.length > NAMES_MAX ? ` and ${misses.length - NAMES_MAX} more` : "";
+  return `<tr><td>${escape(test)}</td><td>${isolated(goal)}</td><td>${names.join(", ")}${more}</td></tr>`;
 }
 
-function list(title: string, consequence: string, lines: readonly LeftOutLine[]): string {
-  if (lines.length === 0) return "";
-  const rows = lines.map(
-    ({ submission, what, because }) =>
-      `<tr><td class="name">${nameLink(submission)}</td><td>${escape(what)}</td><td class="because">${escape(because)}</td></tr>`,
+export function goalsSection(grades: readonly Grade[]): string {
+  const groups = [...groupBy(grades.flatMap(missesOf), ({ test, goal }) => `${test} ${goal}`).values()];
+  if (groups.length === 0) return "";
+  const rows = groups.sort((a, b) => b.length - a.length).map(rowOf);
+  return section(
+    "goals",
+    "Not exercised",
+    "<p>These tests passed, but couldn’t bring the program into the situation that they check. That costs no points, and a bug in that situation would go unnoticed.</p>",
+    scrollable(
+      "Situations that weren’t exercised",
+      table('class="lines"', headCells(["test", "situation", "submissions"]), rows),
+    ),
   );
-  const submissions = new Set(lines.map(({ submission }) => submission)).size;
-  return `<details${lines.length <= OPEN_MAX ? " open" : ""}>
-<summary><b>${title}</b> <span class="counts">${counted(submissions, "submission")}. ${consequence}</span></summary>
-${table('class="lines"', headCells(["submission", "lab or test", "why"]), rows)}
-</details>`;
 }

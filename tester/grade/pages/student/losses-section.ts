@@ -1,16 +1,20 @@
-/** The section of a student's page that lists what went wrong, and what each thing costs. */
+/**
+ * The sections of a student's page that list what went wrong and what each thing costs, and the warnings that cost
+ * nothing.
+ */
 import { sumBy } from "../../../base/sum";
 import { escape, escapeLines, isolated } from "../../../report/markup";
 import { problemLine } from "../../../report/problems";
 import { rounded } from "../../../score/rounded";
 import { isRounding } from "../../../score/scale";
-import type { Grade } from "../../result";
+import { type Grade, type LabGrade, testsOf } from "../../result";
 import type { GradeSheet } from "../../sheet";
 import { explained, type FailedTestOptions } from "./failed-tests";
 import { lossesOf, type FailedTests, type LoneDeduction, type Loss, type UntestedLabs } from "./losses";
 import { shownCorrections } from "./total-table";
 import { labAnchor, labsInWords, pointsInWords, testAnchor, weightInWords } from "./words";
-import { section } from "../markup";
+import { section, replayMarkup } from "../markup";
+import { firstOfEachLine } from "../../../run/outcome";
 
 /** Returns nothing if nothing went wrong. */
 export function lossesSection(grade: Grade, sheet: GradeSheet, options: FailedTestOptions): string[] {
@@ -112,4 +116,13 @@ function labsArticle({ cost, labs }: UntestedLabs): string {
     `<p>${same}${isolated(because)}</p>`,
     ...(problems.length === 0 ? [] : [`<pre>${escapeLines(problems.map(problemLine).join("\n"))}</pre>`]),
   ]);
+}
+
+export function warningsSection(labs: readonly LabGrade[], impl: string): string[] {
+  const all = testsOf({ labs }).flatMap(({ warnings = [] }) => warnings);
+  const items = firstOfEachLine(all).map(
+    ({ file, line, text, token }) =>
+      `<p>${file === undefined ? "" : `<code>${escape(`${file}:${line}`)}</code>: `}${isolated(text)}<br>Replay: ${replayMarkup(token, impl)}</p>`,
+  );
+  return items.length === 0 ? [] : [section("warnings", "Warnings", "<p>These cost no points.</p>", ...items)];
 }
