@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { replicaFrom } from "../grade/class/replica-option";
+import { replicaFrom } from "../grade/class/plan-options";
 import { noteEditions, noteOwnReplicas } from "../grade/class/language-notes";
 import { candidateOf, stage } from "../grade/candidate/candidates";
 import { noListener } from "../grade/listener";

@@ -6,6 +6,7 @@ import { sheetOf, deductionsInWords, deductionsOf } from "./sheet";
 import { adjustmentInWords, latenessInWords } from "../score/corrections";
 import { LAB_POINTS } from "../score/rules";
 import type { Deduction } from "../score/part-score";
+import { indexBy } from "../base/group-by";
 
 /** A total that changed. `undefined` means no grade. */
 export interface ChangedTotal {
@@ -32,7 +33,7 @@ interface Pair {
 
 /** Pairs the grades by name, or else by their students, because some platforms give each attempt a new name. */
 export function paired(before: readonly Grade[], after: readonly Grade[]): Pair[] {
-  const [old, now] = [before, after].map((grades) => new Map(grades.map((grade) => [grade.submission, grade])));
+  const [old, now] = [before, after].map((grades) => indexBy(grades, "submission"));
   const gone = new Set(before.filter(({ submission }) => !now.has(submission)));
   const pairs: Pair[] = [];
   for (const is of after) {
@@ -78,7 +79,7 @@ function changesWithoutPoints(before: Grade, after: Grade): string[] {
 }
 
 function labChanges(before: Grade, after: Grade): string[] {
-  const old = new Map(before.labs.map((lab) => [lab.lab, lab]));
+  const old = indexBy(before.labs, "lab");
   const gone = before.labs.filter(({ lab }) => !after.labs.some((each) => each.lab === lab));
   const weighed = after.labs.flatMap(({ lab }) => {
     const [was, is] = [before, after].map(({ worth }) => worth?.[lab] ?? LAB_POINTS);

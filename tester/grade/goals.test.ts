@@ -3,7 +3,7 @@ import { planMismatch } from "./execute/plan-mismatch";
 import { itemsOf } from "./formats/item";
 import { gradeWith } from "./grade.fixture";
 import { failedOnHiddenSeed, forStudents } from "./hidden";
-import { withoutNames } from "./pages/anonymous";
+import { withoutNames } from "./pages/reports";
 import { goalsSection } from "./pages/sections/left-out-section";
 import { planHash, planLabs, type SeedPlan } from "./plan";
 import { played, type PlayedEnding } from "./played.fixture";

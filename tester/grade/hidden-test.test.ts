@@ -2,8 +2,7 @@ import { classFiles, FORMAT_NAMES, formatted, contextFor } from "./formats/forma
 import type { Visibility } from "./formats/gradescope";
 import { faultGrade, gradeSoFar } from "./execute/unit";
 import { FAILED_TEST, gradeWith, labWith, testWith } from "./grade.fixture";
-import { withoutNames } from "./pages/anonymous";
-import { reportFiles } from "./pages/reports";
+import { withoutNames, reportFiles } from "./pages/reports";
 import { wantedTimelines } from "./pages/timelines";
 import { planHash, planLabs } from "./plan";
 import { gradesFileSchema, type TestGrade } from "./result";

@@ -24,9 +24,10 @@ export const noListener: Listener = {
   graded: () => undefined,
 };
 
-export function tellSummary(heading: string, summary: readonly string[], listener: Listener): void {
-  listener.note(heading);
-  for (const sentence of summary) listener.note(`  ${sentence}`);
+/** Reports indented sentences under a heading, unless there are none. */
+export function tellSummary(heading: string, summary: readonly string[], tell: Listener["note"]): void {
+  if (summary.length > 0) tell(heading);
+  for (const sentence of summary) tell(`  ${sentence}`);
 }
 
 /** A course with defaults before 0.6 keeps its numbers, even where two routes differ. Each such place says so. */

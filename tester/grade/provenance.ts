@@ -7,6 +7,7 @@ import type { Candidate } from "./candidate/candidate";
 import { type LateRule, lateRuleSchema, lateInWords } from "./time/deadline";
 import { planHash, type LabPlan, type GradingPlan } from "./plan";
 import type { GraderKit } from "./execute/grader-kit";
+import { indexBy } from "../base/group-by";
 
 const count = z.number().int().nonnegative();
 
@@ -176,7 +177,7 @@ type Listed = Provenance["submissions"];
 
 /** Returns the names of the submissions in which a class differs from an earlier one. */
 export function compareClasses(before: Listed, now: Listed): Record<"added" | "changed" | "moved" | "gone", string[]> {
-  const [was, is] = [before, now].map((all) => new Map(all.map((each) => [each.name, each])));
+  const [was, is] = [before, now].map((all) => indexBy(all, "name"));
   const differing = (field: "hash" | "dialect"): string[] =>
     [...is.keys()].filter((name) => was.has(name) && was.get(name)![field] !== is.get(name)![field]);
   return {

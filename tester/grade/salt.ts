@@ -24,7 +24,7 @@ export function isSalt(text: string): boolean {
   return secret.length === 2 * SECRET_BYTES && text.endsWith(checkOf(secret));
 }
 
-export type Weakness = "guessable" | "mistyped";
+type Weakness = "guessable" | "mistyped";
 
 /** The minimum length of a random salt: 96 bits in hex. */
 const RANDOM_CHARS = 24;

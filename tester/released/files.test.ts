@@ -6,7 +6,7 @@ import { readHistory } from "../history/read/history";
 import { costs } from "../cli/instructor/costs";
 import { readExpected } from "../cli/student/failure/expect";
 import { gradesFileIn } from "../grade/folder/grades-file";
-import { huntKeyIn } from "../grade/hunt/assignment";
+import { huntKeyIn } from "../grade/hunt/hunt-key";
 import { failuresFolder, keptFailure } from "../cli/kept-failure";
 import { LATEST_FILE, latestResults } from "../cli/latest-results";
 import { mergeFolders } from "../grade/class/merge-folders";

@@ -2,7 +2,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../../tester/base/kit-root";
 import { inScratchFolder } from "../../../tester/base/platform/scratch-folder";
-import { huntKeyIn } from "../../../tester/grade/hunt/assignment";
+import { huntKeyIn } from "../../../tester/grade/hunt/hunt-key";
 import { fingerprintOf } from "../../../tester/grade/salt";
 import { allMutants } from "../../programs/bank";
 import { drawHunt } from "./draw";

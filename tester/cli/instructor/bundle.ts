@@ -13,14 +13,13 @@ import { BUNDLED_NODE } from "../../build/gradescope/node";
 import { prairielearnFiles } from "../../build/prairielearn/bundle";
 import { EXIT } from "../../run/outcome";
 import { checkSandboxKind, memoryFrom } from "../../run/sandbox/choose-confinement";
-import { joined, line, shown, shownLine } from "../../base/text/shown";
+import { line, shown, shownLine } from "../../base/text/shown";
 import { writeWhole } from "../../grade/class/result-files";
 import { type ChoiceTexts, type Choices, argumentsOf, type Rules, choicesIn, namesWith } from "../../grade/options";
 import { secondsFrom, rulesFrom } from "./grade/options";
 import { scenariosOf } from "../../course/registry";
-import type { LabPlan, GradingPlan } from "../../grade/plan";
-import { planFrom, tellOfUnusedCredit } from "../../grade/class/plan-options";
-import { replicaFrom } from "../../grade/class/replica-option";
+import { type LabPlan, type GradingPlan, labsOf } from "../../grade/plan";
+import { planFrom, tellOfUnusedCredit, replicaFrom } from "../../grade/class/plan-options";
 import { LANGUAGES } from "../../submission/language-list";
 import { languageOfFiles, type ByLanguage } from "../../submission/languages";
 import { say } from "../say";
@@ -135,13 +134,13 @@ function planImage(options: BundleFlags, refusal: (option: string) => string): G
 
 async function forPrairieLearn(zip: string, options: BundleFlags): Promise<number> {
   const plan = planImage(options, (secret) => `Only the bundle for Gradescope takes --${secret}.`);
-  const labs = plan.labs.map(({ lab }) => lab);
+  const labs = labsOf(plan);
   const args = [
     ...graderArgs(options, plan, PLATFORMS.prairielearn),
     ...(options.showHiddenRuns ? ["--show-hidden-runs"] : []),
   ];
   writeBundle(zip, zipOf(await prairielearnFiles(releaseOf(kitRoot(), labs), args)));
-  say(line`${shownLine(zip)}: labs ${joined(labs.map(shown), ", ")}, with no hidden seeds.`);
+  say(line`${shownLine(zip)}: labs ${shown(labs.join(", "))}, with no hidden seeds.`);
   say(line`Unzip it, run docker build in image/, and publish the image on Docker Hub.`);
   say(line`Copy serverFilesCourse/ into your course, and keep it private: it has any hidden tests.`);
   say(line`The question is info.json and question.html. Enter your image's name in info.json.`);
@@ -166,12 +165,12 @@ function writeBundle(zip: string, bytes: Uint8Array): void {
 
 async function forClassroom50(zip: string, options: BundleFlags): Promise<number> {
   const plan = planImage(options, (secret) => `The image for Classroom 50 is public, so you can't use --${secret}.`);
-  const labs = plan.labs.map(({ lab }) => lab);
+  const labs = labsOf(plan);
   const hidden = testsOf(plan).filter(({ isHidden }) => isHidden).length;
   const open = hidden > 0 ? { ...options, labs: plan.labs.flatMap(openNamesIn) } : options;
   const args = graderArgs(open, plan, PLATFORMS.classroom50);
   writeBundle(zip, zipOf(await classroom50Files(releaseOf(kitRoot(), labs), args)));
-  say(line`${shownLine(zip)}: labs ${joined(labs.map(shown), ", ")}, with no hidden seeds or hidden tests.`);
+  say(line`${shownLine(zip)}: labs ${shown(labs.join(", "))}, with no hidden seeds or hidden tests.`);
   if (hidden > 0) say(line`Left out: ${counted(hidden, "hidden test")}, so scores differ from those of raftlab grade.`);
   tellUnsalted();
   if (options.sandbox === "strict") say(line`The container must be allowed to run bubblewrap, or nobody gets a grade.`);
@@ -192,7 +191,6 @@ function openNamesIn({ lab, tests }: LabPlan): string[] {
 function forGradescope(zip: string, options: BundleFlags): number {
   const salt = options.salt ?? process.env.RAFTLAB_SALT;
   const plan = planFrom({ ...options, salt }, printer);
-  const labs = plan.labs.map(({ lab }) => lab);
   const hasHiddenTests = testsOf(plan).some(({ isHidden }) => isHidden);
   const args = gradescopeArgs(options, plan, salt !== undefined, hasHiddenTests);
   const replica = replicaFrom(options.replica, plan)?.bundled;
@@ -206,7 +204,7 @@ function forGradescope(zip: string, options: BundleFlags): number {
   const hidden = line`${salt === undefined ? "" : ", with hidden seeds"}${hasHiddenTests ? ", with hidden tests" : ""}`;
   const size = Math.round(bytes.length / 1_024);
   say(
-    line`${shownLine(zip)}: ${size} kB, labs ${joined(labs.map(shown), ", ")}${hidden}, Node ${shown(BUNDLED_NODE)}.`,
+    line`${shownLine(zip)}: ${size} kB, labs ${shown(labsOf(plan).join(", "))}${hidden}, Node ${shown(BUNDLED_NODE)}.`,
   );
   return EXIT.pass;
 }

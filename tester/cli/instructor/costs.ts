@@ -7,6 +7,7 @@ import { labNames } from "../../course/registry";
 import { aligned, joined, line, padded, shownLine, type Shown } from "../../base/text/shown";
 import { say } from "../say";
 import { UsageError } from "../../base/usage-error";
+import { sumBy } from "../../base/sum";
 
 /** The cost of grading a correct program in one lab part. */
 export interface Cost {
@@ -28,7 +29,7 @@ export function costsOf(units: readonly Unit[]): Cost[] {
     const inOrder = [...full].sort((a, b) => a.cost.cpuMs - b.cost.cpuMs);
     const median = inOrder.at(Math.floor((inOrder.length - 1) / 2));
     if (median === undefined) return [];
-    const runs = median.result.tests.reduce((sum, { seedsRun }) => sum + seedsRun, 0);
+    const runs = sumBy(median.result.tests, ({ seedsRun }) => seedsRun);
     return [{ lab, runs, cpuS: median.cost.cpuMs / 1_000 }];
   });
 }

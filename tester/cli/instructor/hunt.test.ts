@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { newSalt } from "../../grade/salt";
 import { hunt } from "./hunt";
-import { huntKeyIn } from "../../grade/hunt/assignment";
+import { huntKeyIn } from "../../grade/hunt/hunt-key";
 
 let folder: string;
 beforeEach(() => (folder = mkdtempSync(join(tmpdir(), "raftlab-hunt-"))));

@@ -9,6 +9,10 @@ const NAME_MAX = 80;
 /** File names that Windows reserves. */
 const RESERVED = /^(con|prn|aux|nul|com\d|lpt\d)(\.|$)/i;
 
+function withHash(kept: string, name: string): string {
+  return `${kept.replace(/^\.+|\.+$/g, "_").toLowerCase()}-${sha256([name]).slice(0, 8)}`;
+}
+
 /**
  * Returns a portable folder name for a submission. A safe name is used unchanged. Any other name is sanitized, and gets
  * eight hex digits of its SHA-256 to keep it unique. `nul.txt` keeps its reserved `nul.`, to match existing grades
@@ -25,9 +29,7 @@ export function folderName(name: string): string {
     !/^\.|\.$/.test(name) &&
     !RESERVED.test(name) &&
     name === name.toLowerCase();
-  if (isPlain) return name;
-  const tail = sha256([name]).slice(0, 8);
-  return `${kept.replace(/^\.+|\.+$/g, "_").toLowerCase()}-${tail}`;
+  return isPlain ? name : withHash(kept, name);
 }
 
 /**
@@ -35,9 +37,7 @@ export function folderName(name: string): string {
  */
 export function olderFolderName(name: string): string {
   if (/^[ -~]*$/.test(name)) return folderName(name);
-  const kept = name.replace(/[^A-Za-z0-9._-]/g, "_").slice(0, 80);
-  const tail = sha256([name]).slice(0, 8);
-  return `${kept.replace(/^\.+|\.+$/g, "_").toLowerCase()}-${tail}`;
+  return withHash(name.replace(/[^A-Za-z0-9._-]/g, "_").slice(0, 80), name);
 }
 
 /** Returns a submission's folder in `parent`, under its current or its old name, or undefined if there is none. */

@@ -35,9 +35,9 @@ export interface ExecutorContext {
   listener: Listener;
 }
 
-export type Executor = Pick<GraderContext, "atOnce" | "execute"> & { close(): Promise<void> };
+type Executor = Pick<GraderContext, "atOnce" | "execute"> & { close(): Promise<void> };
 
-export async function executorFor(
+async function executorFor(
   candidates: readonly Candidate[],
   { options, confinement, signal, listener }: ExecutorContext,
 ): Promise<Executor> {

@@ -2,11 +2,12 @@
 import { defaultProtocol } from "../../course/registry";
 import type { Candidate } from "../candidate/candidate";
 import type { HandedIn } from "../intake/handed-in";
-import { type Roster } from "../roster/roster";
+import type { Roster } from "../roster/roster";
 import { Teams } from "../roster/teams";
 import { dialects as all } from "../../protocols/protocols";
 import type { Dialect } from "../../protocols/raft/dialects/dialect";
 import { nearest, UsageError } from "../../base/usage-error";
+import { indexBy } from "../../base/group-by";
 
 /** @throws UsageError */
 export function dialectNamed(name: string): Dialect {
@@ -27,7 +28,7 @@ export function withDialects(
   held: readonly HandedIn[] = [],
 ): readonly Candidate[] {
   if (roster === undefined) return candidates;
-  const authorInfo = new Map(held.map((each) => [each.name, each]));
+  const authorInfo = indexBy(held, "name");
   const teams = new Teams(roster, held);
   return candidates.map((candidate) => {
     const name = teams

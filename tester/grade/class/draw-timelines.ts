@@ -20,9 +20,10 @@ import { runSuite } from "../../run/suite-in-children";
 import { parseToken } from "../../course/token";
 import { GRADED_TRACE_MAX } from "../../run/limits";
 import { folderName } from "../candidate/folder-name";
-import { BANNER } from "../pages/markup";
 import { writeWholeFile } from "../../base/whole-file";
 import { withRunReport } from "../../explain/index";
+import { sumBy } from "../../base/sum";
+import { timelineFor } from "../pages/markup";
 
 /** Draws the missing timelines. Each run is repeated under the same conditions, and must fail in the same way. */
 export async function drawTimelines(wanted: readonly WantedTimeline[], context: TimelineContext): Promise<number> {
@@ -58,7 +59,7 @@ export async function drawTimelines(wanted: readonly WantedTimeline[], context: 
 
 function summary(drawn: number, wanted: readonly WantedTimeline[], out: string): string {
   const sizeOf = (file: string): number => statSync(join(out, file), { throwIfNoEntry: false })?.size ?? 0;
-  const bytes = wanted.reduce((sum, { file }) => sum + sizeOf(file), 0);
+  const bytes = sumBy(wanted, ({ file }) => sizeOf(file));
   const size = (bytes / 1_048_576).toFixed(1);
   return `${drawn} of ${counted(wanted.length, "timeline")} drawn, ${size} MB: ${join(out, "report.html")}`;
 }
@@ -125,7 +126,7 @@ async function pageOf(wanted: WantedTimeline, context: TimelineContext): Promise
     if (wanted.isCodeOnly) return code;
     // Timelines in a grades folder show no source code, because the run may be hidden.
     const page = pageOfRun({ ...explained, code: undefined }, DEFAULT_IMPL, parts);
-    return page && (wanted.reader === "students" ? page : page.replace("<body>", () => `<body>\n${BANNER}`)) + code;
+    return page && timelineFor(wanted.reader, page) + code;
   } catch {
     // The trace is malformed, which can happen because it comes from an untrusted child process.
     return undefined;

@@ -25,13 +25,12 @@ import { termsOf, type TermsAsked } from "./terms";
  */
 export interface GradeOptions extends ExecutorOptions, TermsAsked {
   confined: Confined;
-  force?: boolean;
-  failed?: boolean;
+
   /** The number of submissions to grade a second time, as a check. */
   verify?: number | undefined;
 }
 
-export interface GradedClass {
+interface GradedClass {
   /** The contents of grades.json, or undefined if the grading was stopped before all submissions were tested. */
   graded: GradesFile | undefined;
   /** 0 if every submission has a grade, 2 if some have none yet, 3 after a kit or machine error. */
@@ -57,7 +56,7 @@ export async function gradeClass(
   checkOut(folder, out);
   const compared = compare === undefined ? undefined : gradesFileIn(compare);
   const asked = termsOf(options, listener);
-  const { past, assignment, tests } = asked;
+  const { past, tests } = asked;
   const ledger = ledgerOf(download, { ...asked, typed: options }, listener);
   const plan = planOf(ledger, { tests, shard: asked.options.shard, again: options }, listener);
   const { adjustments, memory } = adjustmentsIn({ out, memory: asked.memory }, plan.list, asked.check, listener);
@@ -70,7 +69,7 @@ export async function gradeClass(
     const results = await resultsOf(plan, { ...terms, staging: held.copies.path }, context);
     if (results === undefined) return { graded: undefined, exitCode: EXIT.unknown };
     const earlier = [past.before, compared];
-    const grades = gradesOf(results, { ...terms, judged: assignment.judged, adjustments, earlier });
+    const grades = gradesOf(results, { ...terms, adjustments, earlier });
     const codes = await writeOutputs(grades, terms, held.copies, context);
     tellUnusedAdjustments(adjustments, grades.graded.grades, listener);
     if (compared !== undefined) tellComparison(compared, grades.graded, listener);

@@ -7,7 +7,7 @@ import { gradeAll, withPreviews, type GraderContext } from "../execute/grader";
 import type { Candidate } from "../candidate/candidate";
 import { GradeJournal } from "../execute/journal";
 import { LocalExecutor } from "../execute/local";
-import { planFor, type GradingPlan } from "../plan";
+import { planFor, type GradingPlan, labsOf } from "../plan";
 import { type Grade, exitCodeOf } from "../result";
 import { candidateOf } from "../candidate/candidates";
 import { faultGrade, type UnitConditions } from "../execute/unit";
@@ -18,14 +18,13 @@ import { machineSentence } from "../../base/machine-error";
 import { protocolBuiltIn } from "../../course/registry";
 import type { Confined } from "../../run/sandbox/choose-confinement";
 import { contextFrom, type HiddenAsked } from "../formats/formats";
-import { planFrom, type PlanOptions } from "./plan-options";
-import { replicaFrom } from "./replica-option";
+import { planFrom, type PlanOptions, replicaFrom } from "./plan-options";
 import { withoutArchiveEnding } from "../../submission/file-name";
 import { type Listener, tellLines } from "../listener";
 import { ResultFiles, type ResultTarget } from "./result-files";
 import { circumstancesFrom, objectionToUpload } from "./lone-submission";
 
-export interface GradeOneOptions extends PlanOptions, HiddenAsked {
+interface GradeOneOptions extends PlanOptions, HiddenAsked {
   targets: readonly ResultTarget[];
   name?: string;
   /** The time of the submission, or the platform's file that has it. */
@@ -38,7 +37,7 @@ export interface GradeOneOptions extends PlanOptions, HiddenAsked {
   env: Readonly<NodeJS.ProcessEnv>;
 }
 
-export interface GradedOne {
+interface GradedOne {
   grade: Grade;
   /** The output of each format whose destination is standard output. */
   printed: string[];
@@ -60,7 +59,7 @@ export async function gradeOne(
   const { confinement, notice } = options.confined;
   tellLines(notice, listener);
   return inScratchFolder(async (scratch) => {
-    const protocol = protocolBuiltIn(plan.labs.map(({ lab }) => lab));
+    const protocol = protocolBuiltIn(labsOf(plan));
     const staged = candidateOf(options.name ?? nameOf(path), path, join(scratch, "submission"), protocol, lent);
     const open = objectionToUpload(path, protocol, listener);
     if (open !== undefined) listener.note(open);

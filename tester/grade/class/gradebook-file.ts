@@ -28,7 +28,7 @@ export function withGradebook(
     students: studentsIn(source, options),
     ...timesIn(source, asked, timeOptions),
   }));
-  tellSummary(`Gradebook ${asked.gradebook}:`, [...summary, ...table.notes], listener);
+  tellSummary(`Gradebook ${asked.gradebook}:`, [...summary, ...table.notes], listener.note);
   return held.map((each) => {
     const known = { ...each, inGradebook: table.students.get(each.name) };
     const times = table.timed?.ownersOf(each.name, known).flatMap(({ submittedAtMs }) => submittedAtMs ?? []) ?? [];

@@ -56,7 +56,7 @@ function latenessFrom(options: Rules & { submitted?: string | undefined }, liste
   return latenessOf({ submittedAtMs, extension: "" }, { ...late, dueMs: Math.max(late.dueMs, extendedToMs) });
 }
 
-export interface SubmissionTime {
+interface SubmissionTime {
   submittedAtMs: number;
   /** The deadline that the platform gives this student instead of the class's, if it is later. */
   extendedToMs?: number | undefined;

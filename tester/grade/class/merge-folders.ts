@@ -1,22 +1,21 @@
 /** Combines the graded folders of shards into the folder of the whole class. */
-import { join } from "node:path";
+import { join, basename, dirname } from "node:path";
 import { realPath } from "../../base/real-path";
 import { adjusted } from "../folder/adjustments-file";
 import { choicesIn } from "../options";
 import type { RememberedOptions } from "../folder/memory-file";
-import { gatherSubmissions, gatherTimelines, ungradedIn } from "../folder/gather-shards";
 import { graderKit } from "../execute/grader-kit";
 import { mergeGrades, namesOf, type Merged } from "../merge";
 import { withHandGrades } from "../hand-graded";
 import { Confirmed } from "../roster/match/confirmed";
-import { wantedTimelines } from "../pages/timelines";
+import { wantedTimelines, TIMELINES, removeOtherTimelines, type WantedTimeline } from "../pages/timelines";
 import { contextFor } from "../formats/formats";
 import { adjustmentsIn, tellUnusedAdjustments, adjustmentsOfShards, type Shard } from "../folder/folder-adjustments";
 import { markOutdated, tellOutdated } from "../folder/resubmissions";
 import { AssignmentCheck, partsIn } from "../folder/one-assignment";
 import { HeldFolder, makeOut, pastOf } from "../folder/graded-folder";
 import { gradesFileIn, hasGrades, tellGrades } from "../folder/grades-file";
-import { isFile } from "../folder/files";
+import { isFile, namesIn } from "../folder/files";
 import { JOURNAL_FILE } from "../folder/outputs";
 import { Publication, type WantedOutputs } from "./publication";
 import { UsageError } from "../../base/usage-error";
@@ -25,6 +24,10 @@ import { GradeJournal } from "../execute/journal";
 import { type Grade, testsOf } from "../result";
 import { joinLists } from "../folder/saved-options";
 import { classListOf } from "../folder/class-list";
+import { copyFileSync, existsSync, lstatSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
+import { folderName, folderWithin, olderFolderName } from "../candidate/folder-name";
+import { PAGE_FOLDERS, timelineFor } from "../pages/markup";
+import { writeWholeFile } from "../../base/whole-file";
 
 export interface MergeOptions {
   showHiddenRuns?: boolean;
@@ -132,4 +135,57 @@ function warnOfOlder(ungraded: string, listener: Listener): void {
     "These grades don't record how they were made, so raftlab can't check that all shards used the same salt and kit.",
   );
   if (ungraded !== "") listener.note(`No grades for: ${ungraded}. A shard may be missing.`);
+}
+
+export function gatherTimelines(
+  shards: readonly string[],
+  { provenance }: Merged,
+  wanted: readonly WantedTimeline[],
+  out: string,
+): void {
+  for (const shard of shards) {
+    if (provenance === undefined) for (const timeline of wanted) gatherOlderTimeline(shard, timeline, out);
+    else for (const pages of PAGE_FOLDERS) copyTimelines(join(shard, pages), join(out, pages));
+  }
+  if (provenance !== undefined) removeOtherTimelines(wanted, out);
+}
+
+/** Copies a file or a folder. It avoids `cpSync`, which garbles non-ASCII folder names on Windows in Node 22. */
+function copyAll(from: string, to: string): void {
+  mkdirSync(dirname(to), { recursive: true });
+  if (!lstatSync(from).isDirectory()) return copyFileSync(from, to);
+  mkdirSync(to, { recursive: true });
+  for (const name of readdirSync(from)) copyAll(join(from, name), join(to, name));
+}
+
+export function gatherSubmissions(shards: readonly string[], to: string, grades: readonly Grade[]): void {
+  const renamed = new Map(grades.map(({ submission }) => [olderFolderName(submission), folderName(submission)]));
+  for (const from of shards.map((shard) => join(shard, "submissions")))
+    for (const name of namesIn(from)) copyAll(join(from, name), join(to, renamed.get(name) ?? name));
+}
+
+function copyTimelines(from: string, to: string): void {
+  for (const name of namesIn(from)) {
+    const own = join(from, name, TIMELINES);
+    if (existsSync(own)) copyAll(own, join(to, name, TIMELINES));
+  }
+}
+
+/** Version 0.1 stored all timelines in `students`. Moves the timelines of hidden runs to the instructor's folder. */
+function gatherOlderTimeline(shard: string, { submission, file, reader }: WantedTimeline, out: string): void {
+  const pages = folderWithin(join(shard, "students"), submission);
+  const drawn = pages && join(pages, TIMELINES, basename(file));
+  if (drawn === undefined || !existsSync(drawn)) return;
+
+  writeWholeFile(join(out, file), timelineFor(reader, readFileSync(drawn, "utf8")));
+}
+
+/**
+ * Returns the folder names of the submissions without a grade. This works because each shard has a copy of every
+ * submission.
+ */
+export function ungradedIn(shards: readonly string[], grades: readonly Grade[]): string[] {
+  const graded = new Set(grades.flatMap(({ submission }) => [folderName(submission), olderFolderName(submission)]));
+  const kept = new Set(shards.flatMap((shard) => namesIn(join(shard, "submissions"))));
+  return [...kept].filter((name) => !graded.has(name)).sort();
 }

@@ -10,14 +10,13 @@ import { classFiles, type FormatContext } from "../formats/formats";
 import { gradesCsv } from "../formats/grades-csv";
 import { LEDGER_FILE, ledgerCsv } from "../intake/ledger";
 import { waysToDiffer } from "../provenance";
-import { withoutNames } from "../pages/anonymous";
-import { reportFiles } from "../pages/reports";
+import { withoutNames, reportFiles } from "../pages/reports";
 import { type GradesFile, testsOf } from "../result";
 import { removeOtherTimelines, type WantedTimeline } from "../pages/timelines";
 import { few } from "../../base/text/few";
 import { jsonFile } from "../../base/text/json";
 import { filledGradebook } from "./gradebook-file";
-import { type Listener, tellList } from "../listener";
+import { type Listener, tellList, tellSummary } from "../listener";
 import { tellFormat } from "./format-notes";
 import { type Choices, namesWith } from "../options";
 
@@ -156,13 +155,16 @@ export class Publication {
 
   private tellNewTotals(): void {
     const changes = this.past.before === undefined ? [] : compare(this.past.before.grades, this.graded.grades);
-    if (changes.length === 0) return;
-    this.listener.note(`The total has changed for ${counted(changes.length, "submission")}:`);
+
     const lines = changes.map((change) => {
       const [first = "", ...more] = change.because;
       return `${totalsOf(change)}. ${first}${more.length === 0 ? "" : ` (and ${more.length} more)`}`;
     });
-    for (const each of few(lines, SHOWN_MAX)) this.listener.note(`  ${each}`);
+    tellSummary(
+      `The total has changed for ${counted(changes.length, "submission")}:`,
+      few(lines, SHOWN_MAX),
+      this.listener.note,
+    );
   }
 }
 

@@ -8,23 +8,21 @@ import { pastOf, type EarlierGrading } from "../folder/graded-folder";
 import { inheritedFrom } from "../folder/inheritance";
 import { AssignmentCheck, partsOf } from "../folder/one-assignment";
 import { SavedOptions, type MemoryAsked } from "../folder/saved-options";
-import { assignmentFrom, type Assignment } from "../hunt/assignment";
 import type { Listener } from "../listener";
-import type { GradingPlan } from "../plan";
+import { type GradingPlan, labsOf } from "../plan";
 import type { LateRule } from "../time/deadline";
 import type { Roster } from "../roster/roster";
 import { lateRuleFrom, type Defaults } from "../rules";
 import { rosterFrom } from "../roster/roster-options";
 import { courseSettings } from "../settings";
 import { contextFrom } from "../formats/formats";
-import { planFrom, tellOfUnusedCredit } from "./plan-options";
+import { planFrom, tellOfUnusedCredit, replicaFrom } from "./plan-options";
 import type { WantedOutputs } from "./publication";
-import { replicaFrom } from "./replica-option";
 import { choicesIn } from "../options";
+import { type Hunt, huntFrom } from "../hunt/hunt-grade";
 
 export interface TermsAsked extends MemoryAsked {
   env: Readonly<NodeJS.ProcessEnv>;
-  compare?: string;
 }
 
 /** Everything about a grading that doesn't depend on the submissions. */
@@ -33,7 +31,7 @@ export interface Terms extends WantedOutputs {
   options: TermsAsked & Defaults;
   past: EarlierGrading;
   check: AssignmentCheck;
-  assignment: Assignment;
+  hunt: Hunt | undefined;
   tests: GradingPlan;
   protocol: string | undefined;
   lent: LentReplica | undefined;
@@ -46,33 +44,35 @@ export interface Terms extends WantedOutputs {
 /** Reads the options and the files that they name, and writes nothing. @throws UsageError */
 export function termsOf(typed: TermsAsked, listener: Listener): Terms {
   const { past, earlier, savedOptions } = savedOptionsFor(typed, listener);
-  const assignment = assignmentFrom(savedOptions.options.hunt);
+  const asked = savedOptions.options;
+  const hunt = asked.hunt === undefined ? undefined : huntFrom(asked.hunt);
   const { salt = typed.env.RAFTLAB_SALT } = typed;
-  const tests = planFrom({ ...savedOptions.options, ...assignment.asked, salt }, listener);
+  const tests = planFrom({ ...asked, labs: hunt?.labs ?? asked.labs, salt }, listener);
   savedOptions.check(tests);
   const { options } = savedOptions;
   tellOfUnusedCredit(typed.credit, options, listener);
   if (typed.gradebookMatch !== undefined && options.gradebook === undefined)
     throw new UsageError("--gradebook-match needs --gradebook. For a roster, use --match.");
   const late = lateRuleFrom(options, savedOptions.zone);
-  const labs = { graded: tests.labs.map(({ lab }) => lab), all: labNames() };
-  const isIndividual = assignment.hunt !== undefined;
-  const roster = rosterFrom(options.roster, { ...late, labs, isIndividual }, listener) ?? assignment.roster;
-  const check = new AssignmentCheck(typed.out, past, partsOf(tests.labs, assignment.hunt));
+  const labs = { graded: labsOf(tests), all: labNames() };
+
+  const roster =
+    rosterFrom(options.roster, { ...late, labs, isIndividual: hunt !== undefined }, listener) ?? hunt?.roster;
+  const check = new AssignmentCheck(typed.out, past, partsOf(tests.labs, hunt?.id));
   check.checkOptions(savedOptions.reused, roster);
   const memory = { ...savedOptions.memory(tests.salt, late.dueMs), firstParts: check.firstParts };
   return {
     options,
     past,
     check,
-    assignment,
+    hunt,
     tests,
     protocol: protocolBuiltIn(labs.graded),
     lent: replicaFrom(options.replica, tests),
     roster,
     late,
     // If a lab part has been removed from the settings, it keeps its weight from the previous grading.
-    worth: assignment.worth({ ...earlier?.grades.at(0)?.worth, ...courseSettings().grading.labs }),
+    worth: hunt ? {} : { ...earlier?.grades.at(0)?.worth, ...courseSettings().grading.labs },
     memory,
     context: contextFrom(tests, options, typed.env),
   };

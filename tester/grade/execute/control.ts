@@ -25,7 +25,7 @@ import pLimit from "p-limit";
 import type { Problem, ScenarioResult } from "../../run/result";
 import { isEndedFromOutside, isTimedOut } from "../../run/child/runaway";
 
-export interface ControlConditions {
+interface ControlConditions {
   confinement: Confinement;
   signal: AbortSignal;
   /** The folder in which submissions are staged. The control program is staged there too, and removed afterward. */

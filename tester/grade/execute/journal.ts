@@ -9,7 +9,7 @@ import { planMismatch } from "./plan-mismatch";
 import { objectionIn, unitSchema, type Unit } from "../result";
 import { Journal } from "../../base/journal";
 
-export type UnitKey = Pick<Unit, "submission" | "submissionHash" | "groundHash"> & { lab: string };
+type UnitKey = Pick<Unit, "submission" | "submissionHash" | "groundHash"> & { lab: string };
 
 export interface Ground {
   /**

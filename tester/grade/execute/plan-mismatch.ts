@@ -3,6 +3,7 @@ import type { LabPlan, PlannedTest } from "../plan";
 import type { LabGrade, TestGrade } from "../result";
 import { scoredLab } from "./unit";
 import { earnedBySeeds } from "../../score/test-score";
+import { indexBy } from "../../base/group-by";
 
 /** Returns why a result from a file or from another machine doesn't match this plan, or undefined if it matches. */
 export function planMismatch(result: LabGrade, plan: LabPlan): string | undefined {
@@ -10,7 +11,7 @@ export function planMismatch(result: LabGrade, plan: LabPlan): string | undefine
   const points = sumBy(plan.tests, (test) => test.points);
   if (result.points !== points) return `its maximum is ${result.points} points instead of ${points}`;
   if (result.status !== "graded") return undefined;
-  const planned = new Map(plan.tests.map((test) => [test.name, test]));
+  const planned = indexBy(plan.tests, "name");
   const strange = result.tests.find(({ scenario }) => !planned.has(scenario));
   if (strange !== undefined) return `there is no test ${plan.lab}/${strange.scenario}`;
   if (result.tests.length !== plan.tests.length) return "tests are missing";

@@ -15,6 +15,8 @@ import type { ScenarioResult } from "../../run/result";
 import { line, paragraph, shown } from "../../base/text/shown";
 import { planHash, scheduleOf, type LabPlan } from "../plan";
 import type { TestGrade } from "../result";
+import { sumBy } from "../../base/sum";
+import { indexBy } from "../../base/group-by";
 
 /**
  * The number of runs to repeat for each lab part. They share one process, because starting one takes longer than a run.
@@ -64,7 +66,7 @@ export async function repeatSome(
   const repeat = async (chosen: readonly RunOutcome[]): Promise<RunOutcome[]> => {
     if (chosen.length === 0) return [];
     const again = await fresh(chosen.map(requestOf));
-    cpuMs += again.reduce((sum, run) => sum + run.cpuMs, 0);
+    cpuMs += sumBy(again, (run) => run.cpuMs);
     for (const run of chosen.filter((_, i) => !comparable(again[i]))) unfinished.add(run.scenario);
     return chosen.filter(({ traceHash }, i) => comparable(again[i]) && again[i].traceHash !== traceHash);
   };
@@ -80,7 +82,7 @@ export async function repeatSome(
     const last = others.flatMap(({ scenario }) => runs.filter((run) => run.scenario === scenario).slice(-1));
     for (const run of last.filter((each) => !sample.includes(each))) found.push(...(await repeat([run])));
   }
-  return { otherwise: new Map(found.map((run) => [run.scenario, run])), unfinished, cpuMs };
+  return { otherwise: indexBy(found, "scenario"), unfinished, cpuMs };
 }
 
 function requestOf({ lab, scenario, seed, edits }: RunOutcome): RunRequest {

@@ -9,8 +9,7 @@ import { languageOf } from "../../submission/languages";
 import { compiledHash } from "../../run/gate/compiled-hash";
 import { freshRuns } from "../../run/fresh-runs";
 import { thoroughnessOfTests } from "../../run/thoroughness";
-import { failureOf, failureInThread } from "./failure";
-import { withFirstTraces } from "./first-traces";
+import { failureOf, failureInThread, withFirstTraces } from "./failure";
 import { FURTHER_TRACE_MAX } from "../../run/limits";
 import { scheduleOf, type LabPlan, type PlannedTest } from "../plan";
 import { afterRepetition, plannedSample, repeatSome, type Repetition } from "./repetition";
@@ -23,6 +22,7 @@ import { scorePart, type NamedTestScore } from "../../score/part-score";
 import type { PartRules } from "../../score/rules";
 import { currentCourse } from "../../course/course";
 import { scoreOf } from "../sheet";
+import { indexBy } from "../../base/group-by";
 
 /** The maximum number of attempts at a lab part before a machine or kit error is reported as a fault. */
 const ATTEMPTS_MAX = 3;
@@ -168,7 +168,7 @@ function unlessInDoubt(grade: LabGrade, plan: LabPlan, program: Program): LabGra
 
 /** Returns a lab part's result from the tests that have finished. The other tests count as unknown. */
 export function gradeSoFar(plan: LabPlan, ended: readonly TestGrade[]): LabGrade {
-  const byName = new Map(ended.map((test) => [test.scenario, test]));
+  const byName = indexBy(ended, "scenario");
   const tests = plan.tests.map((test) => ({
     ...(byName.get(test.name) ?? outOfTime(test)),
     ...(test.isHidden && { hidden: test.isHidden }),

@@ -1,8 +1,9 @@
 import { isDeepStrictEqual } from "node:util";
 import type { GraderContext } from "./grader";
-import { type Candidate } from "../candidate/candidate";
+import type { Candidate } from "../candidate/candidate";
 import { planFor, type GradingPlan } from "../plan";
 import type { Grade, LabGrade, TestGrade } from "../result";
+import { indexBy } from "../../base/group-by";
 
 /** A lab part whose result changed when it was graded again. */
 export interface ChangedPart {
@@ -25,7 +26,7 @@ export async function verify(
   { execute }: Pick<GraderContext, "execute">,
   signal: AbortSignal,
 ): Promise<ChangedPart[]> {
-  const known = new Map(grades.map((grade) => [grade.submission, grade]));
+  const known = indexBy(grades, "submission");
   const differences: ChangedPart[] = [];
   for (const candidate of sample) {
     for (const before of known.get(candidate.name)!.labs) {

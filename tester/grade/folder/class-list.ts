@@ -1,11 +1,11 @@
 /** Finds a submission by its name, or by a student's name, id or login. */
 import { groupBy } from "../../base/group-by";
 import { Directory, type KnownStudent } from "../roster/match/directory";
-import { fullLabelOf } from "../roster/match/match";
 import { handleOf } from "../roster/match/spellings";
 import type { GradesFile, Grade } from "../result";
+import { fullLabelsOf } from "../roster/match/match";
 
-export interface ClassEntry {
+interface ClassEntry {
   submission: string;
   students: readonly KnownStudent[];
 }
@@ -62,12 +62,12 @@ export class ClassList {
       owners.length > 1 &&
       this.directory.called(text).some((each) => each.entries.includes(entries[0]))
     )
-      return [`"${text}" selects the submission of a whole team: ${owners.map(fullLabelOf).join(" and ")}.`];
+      return [`"${text}" selects the submission of a whole team: ${fullLabelsOf(owners)}.`];
     const named = this.directory.byName(text);
     if (owners.length === 0 || named.length === 0) return [];
     if (named.some((student) => student.entries.some((entry) => entries.includes(entry)))) return [];
-    const [whose, others] = [owners, named].map((people) => people.map(fullLabelOf).join(" and "));
-    return [`"${text}" selects the submission of ${whose}, not that of ${others}.`];
+
+    return [`"${text}" selects the submission of ${fullLabelsOf(owners)}, not that of ${fullLabelsOf(named)}.`];
   }
 
   /**

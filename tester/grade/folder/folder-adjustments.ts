@@ -2,7 +2,7 @@
  * Finds a folder's table of adjustments, combines it with those carried over from other folders or from shards, and
  * reports any that don't count. Every other table in the folder is an output, an input, or reported.
  */
-import { groupBy } from "../../base/group-by";
+import { groupBy, indexBy } from "../../base/group-by";
 import { type Listener, noListener, tellList, tellSummary } from "../listener";
 import { hasTotal, type Grade } from "../result";
 import { listOf, Table } from "../roster/table/table";
@@ -60,7 +60,7 @@ export function adjustmentsFileIn(folder: string, choices: Choices, listener: Li
 export function adjustmentsFrom(file: string | undefined, list: ClassList, listener: Listener): Adjustments {
   if (file === undefined || (isFile(file) && statSync(file).size === 0)) return new Map();
   const { table, summary } = readTable(file, "table of adjustments", (source) => new AdjustmentsTable(source, list));
-  tellSummary(`Adjustments ${file}: ${counted(table.adjustments.size, "grade")}.`, summary, listener);
+  tellSummary(`Adjustments ${file}: ${counted(table.adjustments.size, "grade")}.`, summary, listener.note);
   return table.adjustments;
 }
 
@@ -123,7 +123,7 @@ export function adjustmentsIn(
 
 /** Reports the adjustments that reach no total. */
 export function tellUnusedAdjustments(adjustments: Adjustments, grades: readonly Grade[], listener: Listener): void {
-  const byName = new Map(grades.map((grade) => [grade.submission, grade]));
+  const byName = indexBy(grades, "submission");
   for (const [reason, names] of groupBy([...adjustments.keys()], (name) => whyUnused(byName.get(name))))
     if (reason !== undefined) listener.result(`These adjustments have no effect, because ${reason}: ${listOf(names)}.`);
 }

@@ -2,7 +2,7 @@ import { closeSync, fstatSync, ftruncateSync, openSync, readFileSync, rmSync, st
 import { hostname } from "node:os";
 import { resolve } from "node:path";
 import * as z from "zod";
-import { machineSentence, withFile, unlessRefused } from "../../base/machine-error";
+import { withFile, unlessRefused } from "../../base/machine-error";
 import { UsageError } from "../../base/usage-error";
 import { parsedJson } from "../../base/text/json";
 
@@ -89,12 +89,10 @@ function isAt(file: string, descriptor: number): boolean {
 /** Writes our identity into the lock file. A full disk is ignored, because the lock works anyway. */
 function sign(descriptor: number): void {
   const holder = { pid: process.pid, host: hostname(), since: new Date().toISOString() };
-  try {
+  unlessRefused(() => {
     ftruncateSync(descriptor, 0);
     writeSync(descriptor, `${JSON.stringify(holder)}\n`);
-  } catch (error) {
-    if (machineSentence(error) === undefined) throw error;
-  }
+  });
 }
 
 function lockedText(file: string): string {

@@ -19,7 +19,7 @@ export function inferredMemory(file: GradesFile, folder: string, outputs: readon
   const hasRoster = absent !== undefined || grades.some(({ students }) => students !== undefined);
   const tests = grades.flatMap(testsOf);
   const choices = choicesIn({
-    labs: isHunt ? undefined : labsOf(grades),
+    labs: isHunt ? undefined : labsOptionOf(grades),
     // A hunt's grade merges all tests into one, so take the number of seeds per test from the provenance.
     seeds: seedsOf(isHunt || tests.length === 0 ? averageSeeds(provenance) : fixedCounts(tests)),
     ...scoringOf(file),
@@ -45,7 +45,7 @@ function scoringOf({ grades, provenance }: GradesFile): Choices {
 }
 
 /** Infers --labs. If a lab part is worth fewer points than usual, only some of its tests were selected. */
-function labsOf(grades: readonly Grade[]): string[] | undefined {
+function labsOptionOf(grades: readonly Grade[]): string[] | undefined {
   const parts = (grades.at(0)?.labs ?? []).filter(({ lab }) => isLab(lab));
   const names = parts.flatMap(({ lab, points }) => {
     const run = grades.flatMap(({ labs }) => labs.find((each) => each.lab === lab)?.tests ?? []);

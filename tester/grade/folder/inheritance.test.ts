@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gradeOf, gradeWith, provenanceWith } from "../grade.fixture";
-import { assignmentFrom } from "../hunt/assignment";
+import { assignmentFrom } from "../hunt/hunt-grade";
 import { noListener } from "../listener";
 import type { Choices } from "../options";
 import type { EarlierGrading } from "./graded-folder";

@@ -1,7 +1,6 @@
 /** What a new folder takes over from the one that `--compare` names, so that only the tests can change a total. */
 import { UsageError } from "../../base/usage-error";
 import { chooseScenarios } from "../../course/choose-tests";
-import { assignmentFrom } from "../hunt/assignment";
 import { noListener, type Listener } from "../listener";
 import type { GradesFile } from "../result";
 import { adjustmentsOf, areSame } from "./adjustments-file";
@@ -13,6 +12,7 @@ import type { MemoryAsked, FolderOptions } from "./saved-options";
 import { adjustmentsFileIn, adjustmentsFrom } from "./folder-adjustments";
 import { choicesIn, namesWith } from "../options";
 import { classListOf } from "./class-list";
+import { huntFrom } from "../hunt/hunt-grade";
 
 /** Returns undefined if the command grades another assignment than `folder` has. */
 export function inheritedFrom(
@@ -66,7 +66,7 @@ function asksFor(
   parts: readonly string[],
   oldHunt: string | undefined,
 ): boolean {
-  if (hunt !== undefined) return oldHunt !== undefined && assignmentFrom(hunt).hunt === oldHunt;
+  if (hunt !== undefined) return oldHunt !== undefined && huntFrom(hunt).id === oldHunt;
   if (labs === undefined) return oldHunt === undefined && !forget.includes("labs");
   return partsOf(chooseScenarios(labs), undefined).join() === parts.join();
 }

@@ -55,7 +55,7 @@ export class Backup {
 }
 
 /** File contents by relative path, with forward slashes. */
-export type OutputFiles = ReadonlyMap<string, string>;
+type OutputFiles = ReadonlyMap<string, string>;
 
 /** The SHA-256 of each file in hex, by path. `null` marks a file from a version without outputs.json. */
 export type WrittenHashes = ReadonlyMap<string, string | null>;

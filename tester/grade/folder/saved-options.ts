@@ -22,17 +22,17 @@ import type { GradingPlan } from "../plan";
 import type { EarlierGrading } from "./graded-folder";
 import { withSettings, type Defaults, pinned } from "../rules";
 import { UsageError } from "../../base/usage-error";
-import type { Listener } from "../listener";
+import { type Listener, tellSummary } from "../listener";
 import { isFile } from "./files";
+import type { RegradeOptions } from "./regrading";
 
 /** The things that `--forget` can drop. */
 export type Forgettable = ChoiceName | "salt" | "adjustments";
 
-export interface MemoryAsked extends Choices {
+export interface MemoryAsked extends Choices, RegradeOptions {
   out: string;
   forget?: readonly Forgettable[];
   salt?: string | undefined;
-  only?: string[];
 }
 
 /** Saved options, and the folder that they come from. */
@@ -47,7 +47,6 @@ const COLUMNS = 80;
  * Resolves a command's options. Command-line options override remembered ones, which override the course's settings.
  */
 export class SavedOptions<T extends MemoryAsked> {
-  options: T & Defaults;
   /** The class's time zone: from the command line, or else the remembered one, or else the machine's. */
   readonly zone: Zone;
   private readonly zoneName: string;
@@ -69,8 +68,13 @@ export class SavedOptions<T extends MemoryAsked> {
     this.tell();
     this.zoneName = typed.timeZone ?? this.remembered.timeZone ?? machineZoneName();
     this.zone = zoneNamed(this.zoneName);
-    this.options = withSettings({ ...typed, ...this.remembered, ...this.lists() }, this.zone);
+
     this.tellOtherSettings();
+  }
+
+  /** The command's options, completed from the folder and the settings. @throws UsageError */
+  get options(): T & Defaults {
+    return withSettings({ ...this.typed, ...this.remembered, ...this.lists() }, this.zone);
   }
 
   /** Stops a command that would accidentally drop the folder's salt, roster or hunt. @throws UsageError */
@@ -100,7 +104,7 @@ export class SavedOptions<T extends MemoryAsked> {
       );
     if (this.remembered.showHiddenRuns && fingerprint !== past.memory.salt) {
       delete this.remembered.showHiddenRuns;
-      this.options = withSettings({ ...typed, ...this.remembered, ...this.lists() }, this.zone);
+
       this.listener.note("--show-hidden-runs no longer applies, because the salt has changed.");
     }
   }
@@ -148,29 +152,32 @@ export class SavedOptions<T extends MemoryAsked> {
     const name = this.saved.memory?.unnamed?.find(
       (each) => this.typed[each] === undefined && !this.forgotten.includes(each),
     );
-    if (name === undefined) return;
-    throw new UsageError(
-      `${this.saved.folder} was graded with --${name}, but the file wasn't recorded: pass --${name} again, or add --forget ${name} to grade without it.`,
-    );
+    if (name !== undefined) throw this.lostFile(name, ", but the file wasn't recorded");
   }
 
   private checkFiles(): void {
     for (const name of namesWith("file")) {
       const file = this.remembered[name];
       if (file === undefined || (name === "replica" ? existsSync(file) : isFile(file))) continue;
-      throw new UsageError(
-        `${this.saved.folder} was graded with --${name} ${file}, but that file no longer exists: pass --${name} again, or add --forget ${name} to grade without it.`,
-      );
+      throw this.lostFile(name, ` ${file}, but that file no longer exists`);
     }
+  }
+
+  private lostFile(name: string, how: string): UsageError {
+    return new UsageError(
+      `${this.saved.folder} was graded with --${name}${how}: pass --${name} again, or add --forget ${name} to grade without it.`,
+    );
   }
 
   private tell(): void {
     const words = argumentsOf(this.remembered).map((each) =>
       each.map((word) => (/\s/.test(word) ? `"${word}"` : word)).join(" "),
     );
-    if (words.length === 0) return;
-    this.listener.note(`Reusing the options saved in ${this.saved.folder} (--forget clears them):`);
-    for (const each of inLines(words, COLUMNS - 2)) this.listener.note(`  ${each}`);
+    tellSummary(
+      `Reusing the options saved in ${this.saved.folder} (--forget clears them):`,
+      inLines(words, COLUMNS - 2),
+      this.listener.note,
+    );
   }
 
   /** Warns if the settings have changed, because the folder keeps using the old values. */
@@ -244,7 +251,7 @@ export function reusedChoices(
   );
 }
 
-export interface SaltGiven {
+interface SaltGiven {
   fingerprint: string | undefined;
   /** The salt came from --salt, not from the environment. */
   isTyped: boolean;

@@ -5,10 +5,10 @@
  */
 import { Info } from "luxon";
 import { assignmentIn, keyOf } from "../roster/table/columns";
-import { isParticipant } from "../roster/table/person";
 import type { Row } from "../roster/table/sheet";
 import type { Column, Table } from "../roster/table/table";
 import { escape } from "../../report/markup";
+import { PARTICIPANT } from "../roster/table/person";
 
 const ENGLISH = { changeable: "gradecanbechanged", modified: "lastmodifiedgrade", feedback: "feedbackcomments" };
 
@@ -58,7 +58,7 @@ export class Worksheet {
     const ids = [...table.columnsOf("id"), ...(student === undefined ? [] : [student])];
     const isMoodle =
       table.columns.some(({ name }) => Object.values(ENGLISH).includes(keyOf(name))) ||
-      ids.some((id) => table.rows.some((row) => isParticipant(table.peek(row, id))));
+      ids.some((id) => table.hasCell(id, PARTICIPANT));
     return isMoodle ? new Worksheet(table, grade) : undefined;
   }
 

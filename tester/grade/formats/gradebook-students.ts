@@ -1,5 +1,5 @@
 /** Finds the students in a gradebook, and gives each the grades that belong to them. */
-import { groupBy } from "../../base/group-by";
+import { groupBy, indexBy } from "../../base/group-by";
 import { sharedStart, type AuthorInfo, type InGradebook } from "../intake/author-info";
 import { TOGETHER } from "../intake/gradescope-export";
 import { Confirmed } from "../roster/match/confirmed";
@@ -54,7 +54,7 @@ export interface GradebookEntry extends Person {
   submissions?: number | undefined;
 }
 
-export interface Gradebook {
+interface Gradebook {
   table: Table;
   /** The column that --gradebook-student names. */
   student: Column | undefined;
@@ -143,7 +143,7 @@ export function assign(
   const names = [...held.map(({ name }) => name), ...grades.map(({ submission }) => submission)];
   confirmed.checkStudents(names, directory, "gradebook");
   const start = sharedStart([...new Set(names)]);
-  const authorInfo = new Map(held.map((each) => [each.name, each]));
+  const authorInfo = indexBy(held, "name");
   const strays: Grade[] = [];
   const guesses = grades.flatMap((grade) => {
     const { submission, students = [] } = grade;

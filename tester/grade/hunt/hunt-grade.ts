@@ -11,12 +11,16 @@ import { HUNT_FILE } from "../../run/gate/compile";
 import { NODE_SPECIFIERS } from "../../engine/realm/node-modules/names";
 import { lookupAmong, withExactImports } from "../../submission/imports";
 import { Sources } from "../../submission/sources";
-import type { Exercise } from "./hunt-key";
+import { type Exercise, exerciseOf, huntOf, rosterOf, huntKeyIn } from "./hunt-key";
 import type { Grade, LabGrade, TestGrade } from "../result";
 import { stage } from "../candidate/candidates";
 import { scoredLab } from "../execute/unit";
 import { earnedBySeeds } from "../../score/test-score";
 import type { PartRules } from "../../score/rules";
+import type { Candidate } from "../candidate/candidate";
+import type { HandedIn } from "../intake/handed-in";
+import type { Roster } from "../roster/roster";
+import { indexBy } from "../../base/group-by";
 
 export const HUNT_POINTS = { fix: 70, rule: 30 } as const;
 
@@ -141,4 +145,29 @@ function huntedLab(lab: LabGrade, exercise: Exercise | undefined, impl: string):
  */
 export function huntGrade(graded: Grade, exercise: Exercise | undefined, impl: string): Grade {
   return { ...graded, labs: graded.labs.map((lab) => huntedLab(lab, exercise, impl)) };
+}
+
+/** What a bug hunt changes in a grading. */
+export interface Hunt {
+  /** The one lab part that is tested. */
+  labs: string[];
+  roster: Roster;
+  /** A hash that identifies the answer key. */
+  id: string;
+  /** Turns the results of the tests into the hunt's grades. */
+  judged: (tested: readonly Grade[], candidates: readonly Candidate[], held: readonly HandedIn[]) => readonly Grade[];
+}
+
+/** @param file the hunt's key @throws UsageError */
+export function huntFrom(file: string): Hunt {
+  const key = huntKeyIn(file);
+  const roster = rosterOf(key);
+  const judged: Hunt["judged"] = (tested, candidates, held) => {
+    const [authors, copies] = [indexBy(held, "name"), indexBy(candidates, "name")];
+    return tested.map((grade) => {
+      const exercise = exerciseOf(grade.submission, key, roster, authors.get(grade.submission));
+      return huntGrade(grade, exercise, copies.get(grade.submission)!.impl);
+    });
+  };
+  return { labs: [key.lab], roster, id: huntOf(key), judged };
 }

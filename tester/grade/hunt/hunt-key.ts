@@ -7,6 +7,11 @@ import * as z from "zod";
 import type { AuthorInfo } from "../intake/author-info";
 import { Roster } from "../roster/roster";
 import { studentSchema, type Student } from "../student";
+import { parseStored } from "../../base/text/stored";
+import { parsedJson } from "../../base/text/json";
+import { typedText } from "../../base/typed-path";
+import { UsageError } from "../../base/usage-error";
+import { objectionIn } from "../result";
 
 const exerciseSchema = z.strictObject({
   student: studentSchema,
@@ -65,4 +70,14 @@ export function exerciseOf(
   const isOwner = ({ name, id, login }: Student): boolean =>
     name === owner.name && id === owner.id && login === owner.login;
   return exercises.find(({ student }) => isOwner(student));
+}
+
+/** The size limit for an answer key, which takes about 20 KB per student. */
+const KEY_BYTES_MOST = 256 * 1024 * 1024;
+
+/** Reads the key that `raftlab hunt` wrote. @throws UsageError */
+export function huntKeyIn(file: string): HuntKey {
+  const read = parseStored(huntKeySchema, parsedJson(typedText(file, KEY_BYTES_MOST)));
+  if (read.success) return read.data;
+  throw new UsageError(`${file} isn't the key.json that raftlab hunt wrote (${objectionIn(read.error)}).`);
 }

@@ -35,7 +35,7 @@ function importsOf(path: string): string[] {
  *
  * @param uploads one student's files, oldest first
  */
-export function ownNames(uploads: readonly { file: string; path: string }[]): string[] {
+function ownNames(uploads: readonly { file: string; path: string }[]): string[] {
   const sources = uploads.filter(({ file }) => /\.ts$/i.test(originalName(file)));
   const imported = new Set(sources.flatMap(({ path }) => importsOf(path)));
   const files = uploads.map(({ file }) => (imported.has(stemOf(file)) || isDraft(file) ? file : originalName(file)));

@@ -18,7 +18,7 @@ const DAY_SECONDS = 86_400;
 /** Thai counts the years of the Buddhist era, in which 2026 is 2569. */
 const BUDDHIST_ERA = { offsetYears: 543, fromYear: 2500 };
 
-export interface WrittenTime {
+interface WrittenTime {
   /** Each way to read the date. */
   days: readonly Day[];
   /** The time of day, if it can be read. */
@@ -36,7 +36,7 @@ function secondsIn(text: string): number | undefined {
 }
 
 /** Replaces Arabic, Persian, Devanagari and Thai digits, and removes the marks for the direction of writing. */
-export function withPlainDigits(text: string): string {
+function withPlainDigits(text: string): string {
   return text
     .normalize("NFC")
     .replace(/\p{Cf}/gu, "")
@@ -46,7 +46,7 @@ export function withPlainDigits(text: string): string {
 }
 
 /** Returns undefined unless the text starts with a date. */
-export function writtenTimeIn(written: string): WrittenTime | undefined {
+function writtenTimeIn(written: string): WrittenTime | undefined {
   const text = withPlainDigits(written);
   for (const { index, 0: number } of text.matchAll(/\d+[日일]?/g)) {
     const end = index + number.length;
@@ -66,14 +66,14 @@ function dayStartOf(time: WrittenTime | undefined, dateOrder: DateOrder): number
 }
 
 /** Returns each way to read a time, as if it were in UTC. Without a time of day, these are the ends of the day. */
-export function datesOf(time: WrittenTime | undefined, dateOrders: readonly DateOrder[]): number[] {
+function datesOf(time: WrittenTime | undefined, dateOrders: readonly DateOrder[]): number[] {
   const seconds = time?.seconds === undefined ? [0, DAY_SECONDS - 1] : [time.seconds];
   const all = dateOrders.flatMap((order) => seconds.map((each) => 1_000 * (dayStartOf(time, order) + each)));
   return all.filter(Number.isFinite);
 }
 
 /** Returns the orders of day and month in which all of a download's dates are valid, or both if there is none. */
-export function dateOrdersOf(times: readonly (WrittenTime | undefined)[]): readonly DateOrder[] {
+function dateOrdersOf(times: readonly (WrittenTime | undefined)[]): readonly DateOrder[] {
   const fitting = DATE_ORDERS.filter((order) =>
     times.every((time) => time === undefined || dayStartOf(time, order) > 0),
   );
@@ -85,7 +85,7 @@ export function dateOrdersOf(times: readonly (WrittenTime | undefined)[]): reado
  * tied if one's time of day is unknown. The number is NaN if the day is unknown, or if the result depends on the order
  * of day and month.
  */
-export function ordersOf(times: readonly (WrittenTime | undefined)[], dateOrders: readonly DateOrder[]): number[] {
+function ordersOf(times: readonly (WrittenTime | undefined)[], dateOrders: readonly DateOrder[]): number[] {
   const [one, other = one] = dateOrders.map((dateOrder) => {
     const days = times.map((time) => dayStartOf(time, dateOrder));
     const vague = new Set(days.filter((_, i) => times[i]?.seconds === undefined));

@@ -26,7 +26,7 @@ export interface Upload extends AuthorInfo {
   source: NonNullable<AuthorInfo["platform"]> | "Gradescope" | "folders";
 }
 
-export interface UploadClues {
+interface UploadClues {
   roster: Directory<KnownStudent> | undefined;
   /** Whether a folder's name shows that it is a student's. */
   isStudentFolder: (name: string) => boolean;

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { FAILED_TEST, gradeWith, labWith, MIXED_GRADE, testWith } from "../grade.fixture";
 import type { Grade } from "../result";
-import { withoutNames } from "./anonymous";
+import { withoutNames } from "./reports";
 import { writeReports } from "./reports.fixture";
 import { sheetOf } from "../sheet";
 

@@ -8,12 +8,11 @@ import { adjustmentsSection } from "./sections/adjustments-section";
 import { attentionSection } from "./sections/attention-section";
 import { causesSection } from "./sections/causes-section";
 import { clustersOf } from "./failure-clusters";
-import { heatSection } from "./sections/heat-section";
+import { heatSection, lawsSection, testsSection } from "./sections/tests-section";
 import { pointsSection } from "./sections/points-section";
 import { classDataOf, columnsOf } from "./test-column";
 import { BANNER } from "./markup";
 import { submissionsSection } from "./sections/submissions-section";
-import { lawsSection, testsSection } from "./sections/tests-section";
 import { thoroughnessSection } from "./sections/thoroughness-section";
 import { nextSection, type FolderFacts } from "./sections/next-section";
 import { counted } from "../../base/text/counted";
@@ -22,7 +21,7 @@ import { medianOf } from "./distribution";
 import { hasAllPoints, sheetOf } from "../sheet";
 import { rounded } from "../../score/rounded";
 
-export interface ClassPageOptions extends PageParts {
+interface ClassPageOptions extends PageParts {
   /** Returns a submission's folder for use in commands, or undefined in an anonymous report. */
   implOf: (submission: string) => string | undefined;
   /** True if the report has no names, so anyone may see it. */

@@ -3,14 +3,15 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import type { OutputName } from "../../base/outputs";
 import { builtFile } from "../../run/kit-identity";
-import { withoutHiddenTests } from "../hidden";
+import { withoutHiddenTests, withholdRuns, labWithoutHiddenTests } from "../hidden";
 import { folderName } from "../candidate/folder-name";
-import type { Absent, Grade, TestGrade } from "../result";
+import { type Absent, type Grade, type TestGrade, isUnsettled, type LabGrade } from "../result";
 import { classPage } from "./class-page";
 import { PAGE_FOLDERS, pageFolder } from "./markup";
 import { studentPage } from "./student-page";
 import { codeIn, timelineFile } from "./timelines";
 import type { FolderFacts } from "./sections/next-section";
+import { sha256 } from "../../base/platform/sha256";
 
 export interface ReportOptions {
   /** Whether students' pages show the full details of runs with hidden seeds. */
@@ -49,15 +50,22 @@ export function reportFiles(
       const path = pageFolder(reader, grade.submission);
       const own = join(folder, path);
       const open = isInstructor ? `../../${pageFolder("students", grade.submission)}/` : "";
-      const timelineOf = (test: TestGrade) => timelineIn(own, "", test) ?? timelineIn(own, open, test);
+      // The instructor's page also uses the timelines in the student's folder.
+      const placesOf = ({ failure }: TestGrade): string[] => {
+        const file = failure && timelineFile(failure.token);
+        return file === undefined ? [] : [file, `${open}${file}`];
+      };
       const impl = isInstructor ? implOf(grade.submission) : undefined;
       const page = studentPage(isInstructor ? grade : withoutHiddenTests(grade), {
         style,
         version,
         showHidden: showHidden || isInstructor,
         impl,
-        timelineOf,
-        codeOf: (test) => codeOfTest(own, test) ?? codeOfTest(join(own, open), test),
+        timelineOf: (test) => placesOf(test).find((place) => existsSync(join(own, place))),
+        codeOf: (test) =>
+          placesOf(test)
+            .flatMap((place) => codeIn(join(own, place)) ?? [])
+            .at(0),
       });
       pages.set(`${path}/index.html`, page);
     }
@@ -65,17 +73,35 @@ export function reportFiles(
   return pages;
 }
 
-function codeOfTest(folder: string, { failure }: TestGrade): string | undefined {
-  const file = failure && timelineFile(failure.token);
-  return file && codeIn(join(folder, file));
+/** Stands for the authors of a submission whose total doesn't count, so that both reports have the same median. */
+const WITH_SEVERAL = { name: "", id: "", login: "", section: "", submissions: 2 };
+
+/** Returns a sort key that doesn't reveal the alphabetical order of the names. */
+function orderOf({ submission, submissionHash }: Grade): string {
+  return sha256([`${submissionHash}\n${submission}`]);
+}
+
+/** Replaces the names with numbers, and removes all text that came from the submissions. Points and verdicts stay. */
+export function withoutNames(grades: readonly Grade[]): Grade[] {
+  const digits = String(grades.length).length;
+  const inOrder = [...grades].sort((a, b) => (orderOf(a) < orderOf(b) ? -1 : 1));
+  return inOrder.map(({ labs, lateness, worth, adjustments, students }, i) => ({
+    submission: `student-${String(i + 1).padStart(digits, "0")}`,
+    submissionHash: "",
+    notes: [],
+    ...withholdRuns({ labs: labs.map(labWithoutHiddenTests).map(withoutReasons) }, () => true),
+    ...(isUnsettled({ students }) && { students: [WITH_SEVERAL] }),
+    lateness,
+    worth,
+    adjustments: adjustments?.map((each) => ({ ...each, reason: "" })),
+  }));
 }
 
 /**
- * Returns the link from a page in `folder` to a failed test's timeline, or undefined if there is no such file.
- *
- * @param beside the relative path to another page folder whose timelines to use, or "" to use those in `folder`
+ * Removes compiler errors, reasons, warnings and missed goals, because they quote code, and name files and hidden
+ * seeds.
  */
-function timelineIn(folder: string, beside: string, { failure }: TestGrade): string | undefined {
-  const file = failure && timelineFile(failure.token);
-  return file !== undefined && existsSync(join(folder, beside, file)) ? `${beside}${file}` : undefined;
+function withoutReasons({ because, ...lab }: LabGrade): LabGrade {
+  const tests = lab.tests.map(({ warnings, notExercised, ...test }) => test);
+  return { ...lab, tests, problems: [], ...(lab.status === "not-run" ? { because } : {}) };
 }

@@ -2,8 +2,7 @@ import { folderWith } from "../folder/files.fixture";
 import { tellGrades } from "../folder/grades-file";
 import { gradeOf } from "../grade.fixture";
 import { noListener } from "../listener";
-import { withoutNames } from "./anonymous";
-import { reportFiles } from "./reports";
+import { withoutNames, reportFiles } from "./reports";
 
 const students = [{ name: "Ada", id: "1", login: "ada", section: "", submissions: 2 }];
 const GRADES = ["ada", "1"].map((name) => ({ ...gradeOf(name), students }));

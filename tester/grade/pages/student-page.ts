@@ -13,7 +13,7 @@ import { lossesSection, warningsSection } from "./student/losses-section";
 import { noGradeSection } from "./student/no-grade-section";
 import { shownCorrections, totalTable } from "./student/total-table";
 
-export interface StudentPageOptions extends FailedTestOptions {
+interface StudentPageOptions extends FailedTestOptions {
   style: string;
   /** The version of the kit that made the grade. */
   version?: string | undefined;

@@ -12,6 +12,7 @@ import { Teams, type Ownership } from "./teams";
 import { longestExtension, timesOf, timingOf } from "./timing";
 import { unusedCells } from "./unused-cells";
 import { withCircumstances } from "../sheet";
+import { indexBy } from "../../base/group-by";
 
 interface Double {
   student: Student;
@@ -45,7 +46,7 @@ export interface Attributed {
 }
 
 /** The inputs to a grade that don't come from the tests. */
-export interface CourseRecords {
+interface CourseRecords {
   late: LateRule;
   roster?: Roster | undefined;
   /** The weight of each lab part in the total. A part that isn't listed is worth its own points. */
@@ -69,7 +70,7 @@ export function attribute(
     const students = each.owners.filter((owner) => byStudent.get(owner)!.includes(each));
     return { ...each, students, timing: timingOf(each, students, longestExtension(each.owners, late), late) };
   });
-  const byName = new Map(all.map((each) => [each.name, each]));
+  const byName = indexBy(all, "name");
   const submissionsOf = (student: Enrolled): typeof all =>
     byStudent.get(student)?.map(({ name }) => byName.get(name)!) ?? [];
   const studentOf = (enrolled: Enrolled): Student => {

@@ -42,7 +42,7 @@ export function rosterFrom(file: string | undefined, options: RosterOptions, lis
   // oxlint-disable-next-line raftlab/deterministic -- the clock is used only to warn about submission times in the future
   const nowMs = Date.now();
   const { table: roster, summary } = readTable(file, "roster", (source) => new Roster(source, { nowMs, ...options }));
-  tellSummary(`Roster ${file}: ${counted(roster.students.length, "student")}.`, summary, listener);
+  tellSummary(`Roster ${file}: ${counted(roster.students.length, "student")}.`, summary, listener.note);
   return roster;
 }
 
@@ -70,8 +70,7 @@ export function tellRoster(attributed: Attributed, listener: Listener): void {
   tellList(listener.result, "These submissions also count for their authors' teammates", listOf(shared.map(showName)));
   tellDoubles(attributed, listener);
   tellTimes(attributed, listener);
-  if (attributed.unused.length > 0) listener.result("These cells of the roster have no effect:");
-  for (const sentence of attributed.unused) listener.result(`  ${sentence}`);
+  tellSummary("These cells of the roster have no effect:", attributed.unused, listener.result);
 }
 
 function tellDoubles({ doubles }: Attributed, listener: Listener): void {
@@ -87,11 +86,11 @@ function tellDoubles({ doubles }: Attributed, listener: Listener): void {
 }
 
 function tellTimes({ disputes, remote, untimed }: Attributed, listener: Listener): void {
-  if (disputes.length > 0)
-    listener.result(
-      "These times differ, and the first one named counts. It may be missing, or belong to another attempt:",
-    );
-  for (const sentence of disputes) listener.result(`  ${sentence}`);
+  tellSummary(
+    "These times differ, and the first one named counts. It may be missing, or belong to another attempt:",
+    disputes,
+    listener.result,
+  );
   tellList(
     listener.result,
     "Check the deadline's year. These submissions are dated many months from the deadline",

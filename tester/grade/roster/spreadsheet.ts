@@ -11,7 +11,7 @@ const ZIP = /^504b0[35]0[46]/;
 const OLD_OFFICE = /^d0cf11e0/;
 const BYTE_ORDER_MARK = /^(efbbbf|fffe|feff)/;
 
-export interface Spreadsheet {
+interface Spreadsheet {
   /** CSV text keeps its byte order mark, so that a gradebook can be written back unchanged. */
   source: TableSource;
   /** The file isn't Unicode, so its encoding is a guess. */

@@ -15,13 +15,13 @@ function graded(hashes: string[], options: Partial<Parameters<typeof gradesOf>[1
   const provenance = provenanceWith([], { submissions: NAMES.map((name, i) => ({ name, hash: hashes[i] })) });
   return gradesOf(
     { ledger, candidates: [], tested: NAMES.map((name) => gradeOf(name)), provenance },
-    { judged: (tested) => tested, worth: {}, late: { percentADay: 0 }, adjustments: new Map(), ...options },
+    { worth: {}, late: { percentADay: 0 }, adjustments: new Map(), ...options },
   ).graded;
 }
 
 test("the assignment's own judgment is weighted, reduced for lateness, and adjusted", () => {
   const file = graded(["a", "a"], {
-    judged: (tested) => tested.map((grade) => ({ ...grade, labs: [labWith([testWith({ earned: 10 })])] })),
+    hunt: { judged: (tested) => tested.map((grade) => ({ ...grade, labs: [labWith([testWith({ earned: 10 })])] })) },
     worth: { "2a": 200 },
     late: { dueMs: 0, percentADay: 10 },
     adjustments: new Map([["bob", [{ kind: "add", points: 5, reason: "" }]]]),

@@ -2,12 +2,12 @@
 import { adjusted, type Adjustments } from "../folder/adjustments-file";
 import { markOutdated } from "../folder/resubmissions";
 import { withHandGrades } from "../hand-graded";
-import type { Assignment } from "../hunt/assignment";
 import type { GradesFile } from "../result";
 import { attribute, type Attributed } from "../roster/attribution";
 import { recordOf, type Ledger } from "./ledger";
 import type { ClassResults } from "./results";
 import type { Terms } from "../class/terms";
+import type { Hunt } from "../hunt/hunt-grade";
 
 export interface ClassGrades {
   ledger: Ledger;
@@ -17,7 +17,7 @@ export interface ClassGrades {
 }
 
 interface GradesOptions extends Pick<Terms, "worth" | "late"> {
-  judged: Assignment["judged"];
+  hunt?: Pick<Hunt, "judged"> | undefined;
   adjustments: Adjustments;
   /** The gradings that show which files the adjustments were made for. */
   earlier?: readonly (GradesFile | undefined)[];
@@ -25,11 +25,16 @@ interface GradesOptions extends Pick<Terms, "worth" | "late"> {
 
 export function gradesOf(
   { ledger, candidates, tested, provenance }: ClassResults,
-  { judged, worth, late, adjustments, earlier = [] }: GradesOptions,
+  { hunt, worth, late, adjustments, earlier = [] }: GradesOptions,
 ): ClassGrades {
   const { submissions, roster } = ledger;
   const hashes = new Map(provenance.submissions.map(({ name, hash }) => [name, hash]));
-  const attributed = attribute(judged(tested, candidates, submissions), submissions, { late, roster, worth, hashes });
+  const attributed = attribute(hunt?.judged(tested, candidates, submissions) ?? tested, submissions, {
+    late,
+    roster,
+    worth,
+    hashes,
+  });
   const grades = adjusted(attributed.grades, adjustments);
   const file = markOutdated(
     { format: "raftlab/grades/1", provenance, grades, ...recordOf(ledger, attributed) },

@@ -17,6 +17,7 @@ import type { Terms } from "../class/terms";
 import { textsOf, choicesIn } from "../options";
 import { tellSummary } from "../listener";
 import { saveFirstOptions } from "../folder/graded-folder";
+import { labsOf } from "../plan";
 
 export interface ClassResults {
   ledger: Ledger;
@@ -35,7 +36,7 @@ interface ResultsOptions extends Terms {
 /** Returns undefined if the command was interrupted. */
 export async function resultsOf(
   { ledger, tests, shard, again }: ClassPlan,
-  { staging, lent, past: { before }, late, assignment: { hunt }, protocol, memory }: ResultsOptions,
+  { staging, lent, past: { before }, late, hunt, protocol, memory }: ResultsOptions,
   context: ExecutorContext,
 ): Promise<ClassResults | undefined> {
   const { submissions, roster } = ledger;
@@ -43,16 +44,11 @@ export async function resultsOf(
   const all = withDialects(candidatesOf(submissions, staging, protocol, lent), roster, submissions);
   const candidates = await withVersions(shardOf(all, shard), before?.provenance?.kit);
   const part = shard?.of === 1 ? undefined : textsOf(choicesIn({ shard })).shard;
-  const circumstances = { late, shard: part, settings: courseSettings(), hunt };
+  const circumstances = { late, shard: part, settings: courseSettings(), hunt: hunt?.id };
   const provenance = provenanceOf(all, tests, graderKit(candidates), circumstances);
   const reasons = before === undefined ? [] : reasonsToRegrade(before, provenance, again);
-  if (reasons.length > 0)
-    tellSummary(`Replacing grades in ${options.out}, with a backup of the old ones. Reasons:`, reasons, listener);
-  noteEditions(
-    all,
-    tests.labs.map(({ lab }) => lab),
-    listener,
-  );
+  tellSummary(`Replacing grades in ${options.out}, with a backup of the old ones. Reasons:`, reasons, listener.note);
+  noteEditions(all, labsOf(tests), listener);
   noteOtherVersions(provenance.kit, listener);
   noteOwnReplicas(all, listener);
   noteOpenScope(all, listener);

@@ -32,7 +32,7 @@ const STALLED_MAX = 20;
 
 type WorkerExecutor = Pick<LocalExecutor, "check" | "execute" | "close">;
 
-export interface WorkerContext {
+interface WorkerContext {
   kit: GraderKit;
   atOnce: number;
   /** Creates the local executor, which stops when `signal` aborts. */

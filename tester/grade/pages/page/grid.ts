@@ -39,7 +39,12 @@ export function gridFor(
   return { widthPx, heightPx: fit(view.heightPx - topPx - 1, rows, SMALLEST.heightPx), leftPx, topPx, rows, columns };
 }
 
-export function cellAt(grid: Grid, xPx: number, yPx: number): { row: number; column: number } | undefined {
+export interface GridCell {
+  row: number;
+  column: number;
+}
+
+export function cellAt(grid: Grid, xPx: number, yPx: number): GridCell | undefined {
   const column = Math.floor((xPx - grid.leftPx) / grid.widthPx);
   const row = Math.floor((yPx - grid.topPx) / grid.heightPx);
   return row < 0 || column < 0 || row >= grid.rows || column >= grid.columns ? undefined : { row, column };

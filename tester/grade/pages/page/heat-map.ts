@@ -8,8 +8,9 @@ import {
   rowsBy,
   type ColumnOrder,
   type RowOrder,
+  type SubmissionData,
 } from "../class-data";
-import { cellAt, gridFor, type Grid, type GridSize } from "./grid";
+import { cellAt, gridFor, type Grid, type GridSize, type GridCell } from "./grid";
 import { HeatPainter } from "./heat-painter";
 import { linkTo } from "./names";
 
@@ -124,15 +125,15 @@ export class HeatMap {
     const step = STEPS[event.key];
     if (step === undefined || event.ctrlKey || event.altKey || event.metaKey) return;
     event.preventDefault();
-    const within = (at: number, count: number) => Math.min(count - 1, Math.max(0, at));
+
     const { row, column } = this.chosen;
     this.choose({
-      row: within(row + step[0], this.rows.length),
-      column: within(column + step[1], this.columns.length),
+      row: clamp(row + step[0], 0, this.rows.length - 1),
+      column: clamp(column + step[1], 0, this.columns.length - 1),
     });
   }
 
-  private choose(cell: { row: number; column: number }): void {
+  private choose(cell: GridCell): void {
     this.chosen = cell;
     const { frame, grid } = this;
     const xPx = grid.leftPx + cell.column * grid.widthPx;
@@ -143,11 +144,11 @@ export class HeatMap {
     this.drawSoon();
   }
 
-  private submissionAt(row: number): ClassData["submissions"][number] {
+  private submissionAt(row: number): SubmissionData {
     return this.data.submissions[this.rows[row]];
   }
 
-  private describe({ row, column }: { row: number; column: number }): void {
+  private describe({ row, column }: GridCell): void {
     const submission = this.submissionAt(row);
     const number = this.columns[column];
     const { lab, scenario, title, ran, passed } = this.data.tests[number];

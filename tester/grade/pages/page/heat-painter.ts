@@ -1,15 +1,15 @@
 /** Draws the visible part of the heat map on a canvas. */
 import { MARKS, type ClassData, type GradeMark } from "../class-data";
-import { LEGIBLE_PX, type Grid } from "./grid";
+import { LEGIBLE_PX, type Grid, type GridCell } from "./grid";
 
-export interface HeatPicture {
+interface HeatPicture {
   grid: Grid;
   /** The size and the scroll offset of the visible area. */
   view: { widthPx: number; heightPx: number; xPx: number; yPx: number };
   /** The indexes of the submissions and the tests, in display order. */
   rows: readonly number[];
   columns: readonly number[];
-  chosen: { row: number; column: number } | undefined;
+  chosen: GridCell | undefined;
   isByLab: boolean;
 }
 

@@ -53,7 +53,7 @@ function closingRows({ tested, deductions, earned, points: of, certainty }: LabS
 }
 
 /** Says why the tests have different numbers of seeds, if the scale gave them spare ones. */
-export function whySeedsDiffer(tests: readonly TestGrade[]): string | undefined {
+function whySeedsDiffer(tests: readonly TestGrade[]): string | undefined {
   if (!tests.some(({ verdict, seedsMax }) => verdict === "fail" && seedsMax === SEEDS_MAX)) return undefined;
   return "Each test earns the share of its seeds that pass, and after a failure the grader tries more seeds where the points are least certain.";
 }

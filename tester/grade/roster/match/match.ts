@@ -63,6 +63,10 @@ export function fullLabelOf(person: KnownStudent): string {
   return person.name === "" || handle === "" ? labelOf(person) : `${person.name} (${handle})`;
 }
 
+export function fullLabelsOf(people: readonly KnownStudent[]): string {
+  return people.map(fullLabelOf).join(" and ");
+}
+
 /** Returns whether an id, a login or the instructor decided the match. */
 export function isExact({ owners, reasons }: Match<unknown>): boolean {
   return owners.length > 0 && reasons.length === 0;
@@ -75,8 +79,10 @@ export function overruledInWords(
   identified: readonly KnownStudent[],
 ): string[] {
   if (owners.length === 0 || identified.length === 0 || identified.some((each) => owners.includes(each))) return [];
-  const [given, named] = [owners, identified].map((people) => people.map(fullLabelOf).join(" and "));
-  return [`${inQuotes(submission)} is credited to ${given}, although its id or login belongs to ${named}.`];
+
+  return [
+    `${inQuotes(submission)} is credited to ${fullLabelsOf(owners)}, although its id or login belongs to ${fullLabelsOf(identified)}.`,
+  ];
 }
 
 const CANDIDATES_SHOWN = 3;

@@ -57,7 +57,7 @@ export function keyOf(text: string): string {
 }
 
 /** The meaning of a column name. The column with the lower rank takes priority. */
-export interface KnownColumn {
+interface KnownColumn {
   meaning: Meaning;
   rank: number;
 }

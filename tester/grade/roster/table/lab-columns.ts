@@ -42,7 +42,7 @@ export class LabNames {
    */
   columnsOf(table: Table, meaning: Meaning): LabColumns[] {
     const all = table.columns.filter((column) => this.meaningOf(column) === meaning);
-    const filled = all.find((column) => table.rows.some((row) => /[1-9]/.test(table.peek(row, column))));
+    const filled = all.find((column) => table.hasCell(column, /[1-9]/));
     return this.labs.graded.map((lab) => {
       const columns = all.filter((column) => !this.isSpecial(column) || this.isFor(column, lab));
       if (columns.length > 0 || filled === undefined) return { lab, columns };

@@ -30,7 +30,7 @@ export const PERSONAL: readonly Meaning[] = ["name", "first", "last", "id", "log
  * Matches a word and a number, such as `Participant 40213`. The word has a minimum length, so that student ids don't
  * match.
  */
-const PARTICIPANT = /^(?:\p{L}[\p{L}\p{M}/*:.() ]{5,40}|\p{Lo}{2,6}) ?\d+$/u;
+export const PARTICIPANT = /^(?:\p{L}[\p{L}\p{M}/*:.() ]{5,40}|\p{Lo}{2,6}) ?\d+$/u;
 
 export function isParticipant(id: string): boolean {
   return PARTICIPANT.test(id);

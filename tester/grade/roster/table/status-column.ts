@@ -3,10 +3,10 @@
  */
 import { readingsOf } from "../../time/readings";
 import { keyOf } from "./columns";
-import { isParticipant } from "./person";
 import type { Row } from "./sheet";
 import type { Column, Table } from "./table";
 import { TimeColumn, type TimeOptions } from "./time-column";
+import { PARTICIPANT } from "./person";
 
 const NAMES = ["status", "statut", "estado", "estatus", "stato"];
 
@@ -32,7 +32,7 @@ function statusColumnOf(table: Table): Column | undefined {
 }
 
 function isWorksheet(table: Table): boolean {
-  return table.columnsOf("id").some((id) => table.rows.some((row) => isParticipant(table.peek(row, id))));
+  return table.columnsOf("id").some((id) => table.hasCell(id, PARTICIPANT));
 }
 
 /** Moodle separates the parts of a status with dashes. Older versions use newlines. */

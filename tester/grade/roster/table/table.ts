@@ -125,6 +125,11 @@ export class Table {
     return cleaned(cells.at(index)?.text ?? "");
   }
 
+  /** Whether any cell of a column matches. */
+  hasCell(column: Column, pattern: RegExp): boolean {
+    return this.rows.some((row) => pattern.test(this.peek(row, column)));
+  }
+
   /** Returns a cell's text after validating it. @throws RowError if it is a spreadsheet error or is too long */
   text(row: Row, column: Column): string {
     const text = this.peek(row, column);
@@ -176,7 +181,7 @@ export class Table {
   /** Returns sentences that report which columns were used, and which columns and rows were ignored. */
   summary(used: readonly Column[]): string[] {
     const nameOf = ({ name, index }: Column): string => name || `column ${lettersOf(index)}`;
-    const isThere = (column: Column): boolean => column.name !== "" || this.rows.some((row) => this.peek(row, column));
+    const isThere = (column: Column): boolean => column.name !== "" || this.hasCell(column, /./s);
     const isUsed = new Set(used);
     const taken = this.columns.filter((column) => isUsed.has(column));
     const ignored = this.columns.filter((column) => !isUsed.has(column) && isThere(column));

@@ -2,7 +2,7 @@
 import { SystemZone, type DateTime } from "luxon";
 import { few } from "../../../base/text/few";
 import { extendedTo, latenessOf } from "../../time/deadline";
-import { deadlineOf } from "../../time/readings";
+import { deadlineOf, type TimeReading } from "../../time/readings";
 import { assignmentIn, keyOf, remarkIn, type Meaning } from "./columns";
 import { LabNames, type LabColumns } from "./lab-columns";
 import { OddDates, TimeColumn, type TimeOptions } from "./time-column";
@@ -104,10 +104,8 @@ export class RosterTimes {
 
   /** Whether a column that names no lab part has times, which then apply to whatever is graded. */
   get hasGeneral(): boolean {
-    const isFilled = (column: Column): boolean =>
-      this.table.rows.some((row) => /[1-9]/.test(this.table.peek(row, column)));
     return (
-      this.timeColumns().some((column) => !this.labNames.isSpecial(column) && isFilled(column)) ||
+      this.timeColumns().some((column) => !this.labNames.isSpecial(column) && this.table.hasCell(column, /[1-9]/)) ||
       this.status !== undefined
     );
   }
@@ -213,10 +211,7 @@ export class RosterTimes {
         this.odd.checkDistance(row, column, extendedTo(span, dueMs, zone) - dueMs, { isDate: false });
       return span;
     }
-    const reading = times.read(row);
-    if (reading === undefined)
-      throw this.table.errorAt(row, column, "is neither a number of days nor a time such as 2026-12-07 23:59");
-    this.hasReadLocalTime ||= !reading.hasZone && times.zone === undefined;
+    const reading = this.timeIn(row, times, "is neither a number of days nor a time such as 2026-12-07 23:59");
     // A spreadsheet appends `:00` to a typed time, so treat zero seconds as if the seconds were omitted.
     const deadline = deadlineOf({ ...reading, hasSeconds: reading.moment.second > 0 });
     const afterMs = deadline.toMillis() - (dueMs ?? deadline.toMillis());
@@ -226,23 +221,23 @@ export class RosterTimes {
     return deadline.toISO({ suppressMilliseconds: true })!;
   }
 
+  /** @param otherwise the clause for a cell without a time @throws RowError */
+  private timeIn(row: Row, times: TimeColumn, otherwise: string): TimeReading {
+    const reading = times.read(row);
+    if (reading === undefined) throw this.table.errorAt(row, times.column, otherwise);
+    this.hasReadLocalTime ||= !reading.hasZone && times.zone === undefined;
+    return reading;
+  }
+
   private extensionInStatus(row: Row): string | undefined {
     if (!this.status?.hasExtension(row)) return undefined;
     const { times } = this.status;
-    if (times.read(row) === undefined)
-      throw this.table.errorAt(
-        row,
-        times.column,
-        'has an extension that can\'t be read: put it in a column named "extension"',
-      );
+    this.timeIn(row, times, 'has an extension that can\'t be read: put it in a column named "extension"');
     return this.extensionIn(row, times, { isGranted: true });
   }
 
   private submittedIn(row: Row, times: TimeColumn, extension: string): number {
-    const reading = times.read(row);
-    if (reading === undefined) throw this.table.errorAt(row, times.column, "is not a time such as 2026-12-07 23:59");
-    this.hasReadLocalTime ||= !reading.hasZone && times.zone === undefined;
-    const { moment, hasTime } = reading;
+    const { moment, hasTime } = this.timeIn(row, times, "is not a time such as 2026-12-07 23:59");
     const { dueMs, zone, nowMs = Infinity } = this.options;
     const daysLate = (at: DateTime): number | undefined =>
       latenessOf({ submittedAtMs: at.toMillis(), extension }, { ...this.options, percentADay: 0 })?.days;
@@ -281,10 +276,7 @@ export class RosterTimes {
    */
   private checkSuspects(meaning: keyof typeof SUSPECT, known: readonly ForLab[]): void {
     const isMissing = known.some(({ columns }) => columns.length === 0);
-    const hasValue = (column: Column): boolean =>
-      this.table.rows.some((row) =>
-        (meaning === "extension" ? /[1-9]/ : /\d{4}|\d:\d\d|\d\/\d+\/\d/).test(this.table.peek(row, column)),
-      );
+    const value = meaning === "extension" ? /[1-9]/ : /\d{4}|\d:\d\d|\d\/\d+\/\d/;
     const suspect = this.table.columns.find(
       (column) =>
         this.labNames.meaningOf(column) === undefined &&
@@ -292,7 +284,7 @@ export class RosterTimes {
         assignmentIn(column.name) === undefined &&
         !/(score|points|grade|birth)\b/i.test(column.name) &&
         SUSPECT[meaning].test(keyOf(column.name)) &&
-        hasValue(column),
+        this.table.hasCell(column, value),
     );
     if (suspect === undefined) return;
     const what = meaning === "extension" ? "extensions" : "submission times";

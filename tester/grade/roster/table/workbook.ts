@@ -96,7 +96,7 @@ function timeOf(value: Date, shown: string): string {
   return shown.includes(":") ? text : text.replace(" 00:00:00", "");
 }
 
-export const UNPACKED_BYTES_MAX = 32 * 2 ** 20;
+const UNPACKED_BYTES_MAX = 32 * 2 ** 20;
 const SHEETS_MAX = 200;
 const PARTS_MAX = 10_000;
 /** Excel's own limit on rows. */
@@ -107,7 +107,7 @@ const EXCEL_ROWS = 2 ** 20;
  */
 const PIECE_BYTES = 4_096;
 
-export function tooLargeUnpacked(): TableError {
+function tooLargeUnpacked(): TableError {
   return new TableError(`it exceeds the limit of ${UNPACKED_BYTES_MAX / 2 ** 20} MB when unpacked`);
 }
 
@@ -115,7 +115,7 @@ export function tooLargeUnpacked(): TableError {
  * Returns the parts (the files in the workbook's zip) that are needed to read its cells, keyed by path. @throws
  * TableError
  */
-export function workbookParts(bytes: Uint8Array): Record<string, Uint8Array> {
+function workbookParts(bytes: Uint8Array): Record<string, Uint8Array> {
   const parts = unpacked(bytes);
   if (!parts.has("xl/workbook.xml"))
     throw new TableError("it is neither CSV nor an Excel workbook: save it as .xlsx or as “CSV UTF-8”");
