@@ -116,3 +116,13 @@ test("every form of import is detected", () => {
     const e = () => import("./e"); type F = typeof import("./f");`;
   expect(targetsOf("x.ts", text).sort()).toEqual(["a.ts", "b.ts", "c.ts", "d.ts", "e.ts", "f.ts"]);
 });
+
+test("grading one submission may not reach the intake of a class, even through another file", () => {
+  const files = {
+    "tester/grade/execute/local.ts": 'import "../plan";',
+    "tester/grade/plan.ts": 'import "./intake/ledger";',
+  };
+  expect(violationsOf(files)).toEqual([
+    expect.stringContaining("local.ts → tester/grade/plan.ts → tester/grade/intake"),
+  ]);
+});

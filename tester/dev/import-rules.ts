@@ -204,17 +204,35 @@ function cycles(imports: ImportGraph): string[] {
   return found;
 }
 
-/**
- * Reports any chain of imports from a run's code to the current course. A run must get all its data from its scenario.
- */
-function waysToTheCourse(imports: ImportGraph): string[] {
-  const ways = new Map(RUNS.map((file) => [file, [file]]));
-  for (const [file, way] of ways)
+/** Returns the shortest chain of imports from one of `starts` to a file that `isGoal` accepts, if there is one. */
+function findChain(
+  imports: ImportGraph,
+  starts: readonly string[],
+  isGoal: (file: string) => boolean,
+): string | undefined {
+  const ways = new Map(starts.map((file) => [file, [file]]));
+  for (const [file, way] of ways) {
+    if (isGoal(file)) return way.join(" → ");
     for (const target of imports.get(file) ?? []) if (!ways.has(target)) ways.set(target, [...way, target]);
-  const way = ways.get(CURRENT_COURSE);
-  return way === undefined
-    ? []
-    : [`a run imports the course, but should get that data from its scenario: ${way.join(" → ")}`];
+  }
+  return undefined;
+}
+
+/** A run must get all its data from its scenario. */
+function waysToTheCourse(imports: ImportGraph): string[] {
+  const way = findChain(imports, RUNS, (file) => file === CURRENT_COURSE);
+  return way === undefined ? [] : [`a run imports the course, but should get that data from its scenario: ${way}`];
+}
+
+/** Grading one submission needs no download, roster, graded folder or queue. */
+function waysToTheClass(imports: ImportGraph): string[] {
+  const starts = [...imports.keys()].filter((file) =>
+    /^tester\/grade\/(class\/grade-one|execute\/[\w-]+)\.ts$/.test(file),
+  );
+  const way = findChain(imports, starts, (file) =>
+    /^tester\/grade\/(intake|roster|folder|execute\/queue)\//.test(file),
+  );
+  return way === undefined ? [] : [`grading one submission imports the code for a class: ${way}`];
 }
 
 function crowdedFolders(files: readonly string[]): string[] {
@@ -232,6 +250,7 @@ export function violationsIn(imports: ImportGraph): string[] {
     ...forbiddenImports(imports),
     ...cycles(imports),
     ...waysToTheCourse(imports),
+    ...waysToTheClass(imports),
     ...crowdedFolders([...imports.keys()]),
   ];
 }
