@@ -12,7 +12,7 @@ import { sha256 } from "../../tester/base/platform/sha256";
 import { findScenario, labPart } from "../../tester/course/registry";
 import { LoadedProgram } from "../../tester/engine/realm/realm";
 import { Randomness } from "../../tester/engine/sim/random";
-import { sampleOf } from "../../tester/grade/execute/verification";
+import { sampleOf } from "../../tester/grade/execute/grader";
 import { kitIdentity } from "../../tester/run/kit-identity";
 import { EXIT } from "../../tester/run/outcome";
 import { inQuickJS } from "../../tester/run/quickjs";

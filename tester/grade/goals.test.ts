@@ -1,5 +1,5 @@
 /** Tests how a grade spends its runs on a test with goals, from the plan to the pages. */
-import { planMismatch } from "./execute/plan-mismatch";
+import { planMismatch } from "./execute/journal";
 import { itemsOf } from "./formats/item";
 import { gradeWith } from "./grade.fixture";
 import { failedOnHiddenSeed, forStudents } from "./hidden";

@@ -1,7 +1,7 @@
 /** A test earns its points through its own runs. A safety violation, or a failed audit or walk, caps the lab part. */
 import fc from "fast-check";
 import { compare } from "./comparison";
-import { planMismatch } from "./execute/plan-mismatch";
+import { planMismatch } from "./execute/journal";
 import { formatted, type FormatContext } from "./formats/formats";
 import { gradesCsv } from "./formats/grades-csv";
 import { gradeWith } from "./grade.fixture";

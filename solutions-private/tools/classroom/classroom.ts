@@ -4,10 +4,9 @@
 import { cpSync, existsSync } from "node:fs";
 import { join } from "node:path";
 import { writeTexts } from "../../../tester/base/platform/files";
-import { sampleOf } from "../../../tester/grade/execute/verification";
-import { allMutants, allVariants, sourcesOf } from "../../programs/bank";
+import { sampleOf } from "../../../tester/grade/execute/grader";
+import { allMutants, allVariants, sourcesOf, REFERENCE } from "../../programs/bank";
 import type { Sources } from "../../programs/change";
-import { REFERENCE } from "../../programs/bank";
 import { beasts, folderOf } from "../../programs/hostile/zoo";
 import { starter, unfinished } from "./unfinished";
 import { UsageError } from "../../../tester/base/usage-error";

@@ -1,6 +1,6 @@
 /** Compares the laws with the specification on runs of the bank's programs, and prints the disagreements. */
 import { EXIT } from "../../../tester/run/outcome";
-import { sampleOf } from "../../../tester/grade/execute/verification";
+import { sampleOf } from "../../../tester/grade/execute/grader";
 import { LoadedProgram } from "../../../tester/engine/realm/realm";
 import { findScenario, labPart } from "../../../tester/course/registry";
 import { runOnce } from "../../../tester/run/run";

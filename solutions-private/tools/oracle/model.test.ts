@@ -1,4 +1,4 @@
-import { sampleOf } from "../../../tester/grade/execute/verification";
+import { sampleOf } from "../../../tester/grade/execute/grader";
 import { LoadedProgram } from "../../../tester/engine/realm/realm";
 import { runOnce } from "../../../tester/run/run";
 import { allMutants, REFERENCE } from "../../programs/bank";

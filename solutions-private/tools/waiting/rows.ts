@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { basename, join } from "node:path";
 import { medianOf } from "../../../tester/grade/pages/distribution";
-import { sampleOf } from "../../../tester/grade/execute/verification";
+import { sampleOf } from "../../../tester/grade/execute/grader";
 import { REFERENCE } from "../../programs/bank";
 import type { Mutant } from "../../programs/change";
 import { inBoth, type Bench, type Figure, type Pair, type Skipped } from "./figure";

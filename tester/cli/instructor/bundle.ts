@@ -15,7 +15,7 @@ import { EXIT } from "../../run/outcome";
 import { checkSandboxKind, memoryFrom } from "../../run/sandbox/choose-confinement";
 import { line, shown, shownLine } from "../../base/text/shown";
 import { writeWhole } from "../../grade/class/result-files";
-import { type ChoiceTexts, type Choices, argumentsOf, type Rules, choicesIn, namesWith } from "../../grade/options";
+import { type ChoiceTexts, type Choices, argumentsOf, choicesIn, namesWith } from "../../grade/options";
 import { secondsFrom, rulesFrom } from "./grade/options";
 import { scenariosOf } from "../../course/registry";
 import { type LabPlan, type GradingPlan, labsOf } from "../../grade/plan";
@@ -25,7 +25,7 @@ import { languageOfFiles, type ByLanguage } from "../../submission/languages";
 import { say } from "../say";
 import { UsageError } from "../../base/usage-error";
 import { printer } from "./grade/printer";
-import { noteOlderDefaults, tellList, type Listener } from "../../grade/listener";
+import { noteOlderDefaults, tellList } from "../../grade/listener";
 import { currentCourse } from "../../course/course";
 import { isFile } from "../../grade/folder/files";
 import { lateRuleFrom, pinned } from "../../grade/rules";
@@ -33,7 +33,7 @@ import { machineZoneName, zoneNamed } from "../../grade/time/zone";
 import { isWeighted } from "../../grade/settings";
 import { testsOf } from "../../grade/result";
 
-export interface Platform {
+interface Platform {
   title: string;
   /** The longest time limit that the platform allows for a job. */
   secondsMax: number;
@@ -43,7 +43,7 @@ export interface Platform {
   lateAdvice: string;
 }
 
-export const PLATFORMS = {
+const PLATFORMS = {
   gradescope: {
     title: "Gradescope",
     secondsMax: 2_400,
@@ -65,19 +65,8 @@ export const PLATFORMS = {
   },
 } as const satisfies Record<string, Platform>;
 
-/** @throws UsageError if the platform would kill the grader before its own time limit */
-export function checkTimeout(seconds: number, { title, secondsMax }: Platform): void {
-  if (seconds >= secondsMax)
-    throw new UsageError(`${title} allows a job at most ${secondsMax} s, so --timeout must be less than that.`);
-}
-
 /** Returns the rules as arguments of `raftlab grade-one`. @throws UsageError */
-export function ruleArguments(
-  options: Rules & { isPenaltyTyped?: boolean },
-  plan: GradingPlan,
-  platform: Platform,
-  listener: Listener,
-): string[] {
+function ruleArguments(options: BundleFlags, plan: GradingPlan, platform: Platform): string[] {
   const timeZone = options.timeZone ?? machineZoneName();
   const zone = zoneNamed(timeZone);
   const rules = pinned(choicesIn(options, namesWith("rule")), lateRuleFrom(options, zone).dueMs, zone, timeZone);
@@ -88,18 +77,12 @@ export function ruleArguments(
     ...(isLateLeftOut ? ["the late penalty"] : []),
   ];
   if (leftOut.length > 0)
-    noteOlderDefaults(`This bundle leaves out ${leftOut.join(" and ")} that raftlab grade applies.`, listener);
-  if (rules.latePenalty && !isLateLeftOut) tellLateRule(rules, platform, listener);
+    noteOlderDefaults(`This bundle leaves out ${leftOut.join(" and ")} that raftlab grade applies.`, printer);
+  if (rules.latePenalty && !isLateLeftOut) {
+    if (platform.hasTime) printer.note(`The deadline is ${rules.due}, and each late day costs ${rules.latePenalty} %.`);
+    printer.note(platform.lateAdvice);
+  }
   return argumentsOf(isLateLeftOut ? { ...rules, latePenalty: 0 } : rules).flat();
-}
-
-function tellLateRule(
-  { due = "", latePenalty = 0 }: Rules,
-  { hasTime, lateAdvice }: Platform,
-  listener: Listener,
-): void {
-  if (hasTime) listener.note(`The deadline is ${due}, and each late day costs ${latePenalty} %.`);
-  listener.note(lateAdvice);
 }
 
 /** The raw command-line options of `raftlab bundle`. */
@@ -214,9 +197,13 @@ function graderArgs(options: BundleFlags, plan: GradingPlan, platform: Platform)
   const { sandbox, memory } = options;
   const seconds = secondsFrom(options.timeout);
   checkSandboxKind(sandbox);
-  checkTimeout(seconds, platform);
+  // The platform would kill the grader before its own time limit.
+  if (seconds >= platform.secondsMax)
+    throw new UsageError(
+      `${platform.title} allows a job at most ${platform.secondsMax} s, so --timeout must be less than that.`,
+    );
   const limits = ["--sandbox", sandbox, ...(memory === undefined ? [] : ["--memory", String(memoryFrom(memory))])];
-  return [...ruleArguments(options, plan, platform, printer), ...limits, "--timeout", String(seconds)];
+  return [...ruleArguments(options, plan, platform), ...limits, "--timeout", String(seconds)];
 }
 
 function gradescopeArgs(options: BundleFlags, plan: GradingPlan, isSalted: boolean, hasHiddenTests: boolean): string[] {

@@ -15,7 +15,7 @@ import { LocalExecutor } from "../../grade/execute/local";
 import { QueueExecutor } from "../../grade/execute/queue/executor";
 import { NO_COST, ungraded } from "../../grade/execute/unit";
 import { folderWith, put } from "../../grade/folder/files.fixture";
-import { formatOf as fileEndingOf } from "../../grade/formats/formats";
+import { formatOf } from "../../grade/formats/formats";
 import type { LabPlan } from "../../grade/plan";
 import { played } from "../../grade/played.fixture";
 import { newSalt } from "../../grade/salt";
@@ -25,7 +25,7 @@ import { addInstructors } from "./instructors";
 import {
   anyCase,
   DUE,
-  formatOf,
+  endingOf,
   LABS,
   percentOf,
   READ_FORMATS,
@@ -75,7 +75,7 @@ async function execute(_: unknown, sent: LabPlan) {
   if ((mishap === "fault" || mishap === "rejected") && plan.lab === drawn.labs.at(-1))
     return { result: ungraded(plan, mishap, "It went wrong."), cost: NO_COST };
   return {
-    result: played(plan, (i, _, seed) => formatOf(drawn, `${plan.lab}/${plan.tests[i].name}`, seed)),
+    result: played(plan, (i, _, seed) => endingOf(drawn, `${plan.lab}/${plan.tests[i].name}`, seed)),
     cost: NO_COST,
   };
 }
@@ -180,7 +180,7 @@ function expectFormatsAgree(out: string): void {
   for (const format of READ_FORMATS.filter((each) => each !== "junit"))
     expectSame(
       `${out} ${format}`,
-      recordedIn(format, at(out, format, `ada.${fileEndingOf(format)}`), most),
+      recordedIn(format, at(out, format, `ada.${formatOf(format).ending}`), most),
       gradeIn(out),
     );
   expect(readFileSync(at(out, "junit", "junit.xml"), "utf8")).toContain('<testsuite name="ada: ');

@@ -3,13 +3,20 @@ import { join, resolve } from "node:path";
 import { counted } from "../../base/text/counted";
 import type { RegradeOptions } from "../folder/regrading";
 import { JOURNAL_FILE } from "../folder/outputs";
-import { doneBefore, gradeAll, groundHashOf, type GraderContext, withPreviews } from "../execute/grader";
+import {
+  doneBefore,
+  gradeAll,
+  groundHashOf,
+  type GraderContext,
+  withPreviews,
+  sampleOf,
+  verify,
+} from "../execute/grader";
 import type { Candidate } from "../candidate/candidate";
 import { graderKit, type GraderKit } from "../execute/grader-kit";
 import { GradeJournal } from "../execute/journal";
 import { planFor, type GradingPlan } from "../plan";
 import { type Grade, type LabGrade, isLabGraded } from "../result";
-import { sampleOf, verify } from "../execute/verification";
 import { labNames } from "../../course/registry";
 import type { Listener } from "../listener";
 import { hostname } from "node:os";
@@ -37,13 +44,10 @@ export interface ExecutorContext {
 
 type Executor = Pick<GraderContext, "atOnce" | "execute"> & { close(): Promise<void> };
 
-async function executorFor(
-  candidates: readonly Candidate[],
-  { options, confinement, signal, listener }: ExecutorContext,
-): Promise<Executor> {
-  if (options.queue !== undefined)
-    return queueExecutor(options.queue, options, graderKit(candidates), signal, listener);
-  const { jobs: atOnce, timeoutMs } = options;
+async function executorFor(candidates: readonly Candidate[], context: ExecutorContext): Promise<Executor> {
+  const { options, confinement, signal } = context;
+  const { queue, jobs: atOnce, timeoutMs } = options;
+  if (queue !== undefined) return queueExecutor(queue, graderKit(candidates), context);
   // In a small class, each submission gets several child processes, so that no core is idle.
   const jobs = Math.max(1, Math.floor(atOnce / candidates.length));
   const local = new LocalExecutor({ jobs, timeoutMs, confinement, signal });
@@ -53,10 +57,8 @@ async function executorFor(
 
 async function queueExecutor(
   url: string,
-  { out, env, timeoutMs }: ExecutorOptions,
   kit: GraderKit,
-  signal: AbortSignal,
-  listener: Listener,
+  { options: { out, env, timeoutMs }, signal, listener }: ExecutorContext,
 ): Promise<Executor> {
   const address = queueAddress(url, env.RAFTLAB_QUEUE_PASSWORD);
 

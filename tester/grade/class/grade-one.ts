@@ -12,7 +12,6 @@ import { type Grade, exitCodeOf } from "../result";
 import { candidateOf } from "../candidate/candidates";
 import { faultGrade, type UnitConditions } from "../execute/unit";
 import { inScratchFolder } from "../../base/platform/scratch-folder";
-import type { Confinement } from "../../run/sandbox/sandbox";
 import { graderKit } from "../execute/grader-kit";
 import { machineSentence } from "../../base/machine-error";
 import { protocolBuiltIn } from "../../course/registry";
@@ -51,13 +50,12 @@ export async function gradeOne(
   listener: Listener,
   signal: AbortSignal,
 ): Promise<GradedOne> {
-  const { targets, jobs, timeoutMs, env } = options;
+  const { targets, env, confined } = options;
   const plan = planFrom({ ...options, format: targets.map(({ format }) => format) }, listener);
   const lent = replicaFrom(options.replica, plan);
   const complete = circumstancesFrom(options, plan, listener);
   const files = new ResultFiles(targets, contextFrom(plan, options, env));
-  const { confinement, notice } = options.confined;
-  tellLines(notice, listener);
+  tellLines(confined.notice, listener);
   return inScratchFolder(async (scratch) => {
     const protocol = protocolBuiltIn(labsOf(plan));
     const staged = candidateOf(options.name ?? nameOf(path), path, join(scratch, "submission"), protocol, lent);
@@ -67,7 +65,7 @@ export async function gradeOne(
     const candidate = open === undefined ? staged : { ...staged, open, notes: [open, ...staged.notes] };
     const own = { ...plan, labs: plan.labs.map((lab) => planFor(candidate, lab)) };
     const session = new SingleGrading(candidate, own, (grade) => files.write(complete(grade)), scratch, listener);
-    const grade = complete(await session.grade(jobs, timeoutMs, confinement, signal));
+    const grade = complete(await session.grade(options, signal));
     files.write(grade);
     return { grade, printed: files.printed(grade), exitCode: exitCodeOf([grade]) };
   });
@@ -94,9 +92,9 @@ class SingleGrading {
   ) {}
 
   /** Returns the results of the tests. If the machine failed, every lab part is a fault. */
-  async grade(jobs: number, timeoutMs: number, confinement: Confinement, stop: AbortSignal): Promise<Grade> {
+  async grade(options: GradeOneOptions, stop: AbortSignal): Promise<Grade> {
     const signal = AbortSignal.any([stop, this.unwritable.signal]);
-    const local = new LocalExecutor(this.conditions(jobs, timeoutMs, confinement, signal));
+    const local = new LocalExecutor(this.conditions(options, signal));
     const draft = (this.draft = new Draft(this.candidate, this.plan));
     try {
       this.publish(draft.grade());
@@ -147,7 +145,10 @@ class SingleGrading {
   }
 
   /** The timeout covers all lab parts, so each part gets the remaining time. */
-  private conditions(jobs: number, timeoutMs: number, confinement: Confinement, signal: AbortSignal): UnitConditions {
+  private conditions(
+    { jobs, timeoutMs, confined: { confinement } }: GradeOneOptions,
+    signal: AbortSignal,
+  ): UnitConditions {
     const endsAtMs = this.beganAtMs + timeoutMs;
     return {
       jobs,

@@ -8,7 +8,7 @@ import { versionDifference } from "../../submission/course-version";
 import { languageOfFiles, loadLanguages, type ByLanguage } from "../../submission/languages";
 import { filesIn } from "../../submission/sources";
 import type { Candidate } from "../candidate/candidate";
-import { type Listener, tellList } from "../listener";
+import { type Listener, tellList, tellLines } from "../listener";
 
 function listOf(labs: readonly string[]): string {
   return labs.join(", ").toUpperCase();
@@ -42,8 +42,7 @@ export function noteEditions(candidates: readonly Candidate[], labs: readonly st
 export function noteOtherVersions(used: ByLanguage<string>, listener: Listener): void {
   for (const language of loadLanguages()) {
     const version = used[language.id];
-    const difference = version && versionDifference(language, version, "This grading");
-    if (difference) listener.note(difference);
+    if (version) tellLines(versionDifference(language, version, "This grading"), listener);
   }
 }
 

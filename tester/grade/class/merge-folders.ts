@@ -137,7 +137,7 @@ function warnOfOlder(ungraded: string, listener: Listener): void {
   if (ungraded !== "") listener.note(`No grades for: ${ungraded}. A shard may be missing.`);
 }
 
-export function gatherTimelines(
+function gatherTimelines(
   shards: readonly string[],
   { provenance }: Merged,
   wanted: readonly WantedTimeline[],
@@ -158,7 +158,7 @@ function copyAll(from: string, to: string): void {
   for (const name of readdirSync(from)) copyAll(join(from, name), join(to, name));
 }
 
-export function gatherSubmissions(shards: readonly string[], to: string, grades: readonly Grade[]): void {
+function gatherSubmissions(shards: readonly string[], to: string, grades: readonly Grade[]): void {
   const renamed = new Map(grades.map(({ submission }) => [olderFolderName(submission), folderName(submission)]));
   for (const from of shards.map((shard) => join(shard, "submissions")))
     for (const name of namesIn(from)) copyAll(join(from, name), join(to, renamed.get(name) ?? name));
@@ -184,7 +184,7 @@ function gatherOlderTimeline(shard: string, { submission, file, reader }: Wanted
  * Returns the folder names of the submissions without a grade. This works because each shard has a copy of every
  * submission.
  */
-export function ungradedIn(shards: readonly string[], grades: readonly Grade[]): string[] {
+function ungradedIn(shards: readonly string[], grades: readonly Grade[]): string[] {
   const graded = new Set(grades.flatMap(({ submission }) => [folderName(submission), olderFolderName(submission)]));
   const kept = new Set(shards.flatMap((shard) => namesIn(join(shard, "submissions"))));
   return [...kept].filter((name) => !graded.has(name)).sort();

@@ -6,19 +6,20 @@ import { compare, paired, type ChangedTotal } from "../comparison";
 import { type RememberedOptions, MEMORY_FILE, memoryText } from "../folder/memory-file";
 import type { Copies, EarlierGrading } from "../folder/graded-folder";
 import { Backup, CANVAS_FILE, GRADEBOOK_FILE, GRADES_FILE, Outputs } from "../folder/outputs";
-import { classFiles, type FormatContext } from "../formats/formats";
+import { classFiles, type FormatContext, canWrite, lacksWeights, type FormatName, formatOf } from "../formats/formats";
 import { gradesCsv } from "../formats/grades-csv";
 import { LEDGER_FILE, ledgerCsv } from "../intake/ledger";
 import { waysToDiffer } from "../provenance";
 import { withoutNames, reportFiles } from "../pages/reports";
-import { type GradesFile, testsOf } from "../result";
+import { type GradesFile, testsOf, type Grade } from "../result";
 import { removeOtherTimelines, type WantedTimeline } from "../pages/timelines";
 import { few } from "../../base/text/few";
 import { jsonFile } from "../../base/text/json";
 import { filledGradebook } from "./gradebook-file";
-import { type Listener, tellList, tellSummary } from "../listener";
-import { tellFormat } from "./format-notes";
+import { type Listener, tellList, tellSummary, noteOlderDefaults } from "../listener";
 import { type Choices, namesWith } from "../options";
+import { someNames } from "../intake/handed-in";
+import { visibilityOf, type GradescopeOptions } from "../formats/gradescope";
 
 interface PublishedContents extends Pick<GradebookOptions, "held" | "undecided"> {
   graded: GradesFile;
@@ -109,7 +110,7 @@ export class Publication {
         `Some situations weren't exercised in ${counted(missed.length, "submission")}. See the report.`,
       );
     if (anonymous) this.listener.result(`The report without names: ${join(out, ANONYMOUS, "report.html")}`);
-    for (const name of formats) tellFormat(name, this.graded.grades, { out, context: this.context }, this.listener);
+    for (const name of formats) this.tellFormat(name);
     if (this.gradebook === undefined) return;
     for (const note of this.gradebook.notes) this.listener.result(`gradebook: ${note}`);
     for (const each of this.gradebook.guesses) this.listener.result(`gradebook: ${each}`);
@@ -128,6 +129,29 @@ export class Publication {
     return this.outputs.replace(new Map([...this.files, ...pages]));
   }
 
+  /** Says where the files for a platform are, and where its numbers may differ from the grades. */
+  private tellFormat(name: FormatName): void {
+    const {
+      graded: { grades },
+      context,
+      listener,
+    } = this;
+    listener.result(`${name}: ${join(this.options.out, name)}`);
+    const unwritten = grades.filter((grade) => !canWrite(name, grade)).map(({ submission }) => submission);
+    if (unwritten.length > 0)
+      listener.result(
+        `${name}: no file for ${someNames(unwritten)}, because it would record a missing grade as a score.`,
+      );
+    if (formatOf(name).chargesLateness && grades.some(({ lateness }) => lateness?.percent))
+      listener.result(`${name}: the scores include the late penalty, so turn off the platform's own.`);
+    if (name === "gradescope" && grades.some((grade) => revealsSkippedPart(grade, context.gradescope)))
+      listener.result(
+        `${name}: a skipped lab part shows students that withheld results were bad. Add --run-all to hide that.`,
+      );
+    if (grades.some((grade) => lacksWeights(name, grade, context)))
+      noteOlderDefaults(`The files for ${name} leave out the weights that grades.csv applies.`, listener);
+  }
+
   private gradebookFiles(): [string, string][] {
     const { gradebook, options, past } = this;
     const hasOldName = options.canvas !== undefined || past.written.has(CANVAS_FILE);
@@ -136,8 +160,7 @@ export class Publication {
   }
 
   private formatFiles(): [string, string][] {
-    const { format: formats = [] } = this.options;
-    return formats.flatMap((format) =>
+    return (this.options.format ?? []).flatMap((format) =>
       classFiles(format, this.graded.grades, this.context).map(({ name, text }): [string, string] => [
         `${format}/${name}`,
         text,
@@ -183,4 +206,10 @@ export function tellComparison(before: GradesFile, after: GradesFile, listener: 
   }
   const all = paired(before.grades, after.grades);
   listener.result(`${changes.length} of ${counted(all.length, "grade")} changed.`);
+}
+
+/** With defaults before 0.6 there is no preview, so students see nothing of a lab part that wasn't run. */
+function revealsSkippedPart(grade: Grade, options: GradescopeOptions): boolean {
+  const isWithheld = !options.showsPreview && visibilityOf(grade, options) !== "visible";
+  return isWithheld && grade.labs.some(({ status }) => status === "not-run");
 }

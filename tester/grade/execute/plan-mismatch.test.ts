@@ -1,7 +1,7 @@
 import { labWith, testWith } from "../grade.fixture";
 import type { LabPlan } from "../plan";
 import type { LabGrade, TestGrade } from "../result";
-import { planMismatch } from "./plan-mismatch";
+import { planMismatch } from "./journal";
 
 const A = { lab: "2b", name: "a", title: "a", points: 20, seeds: [1, 2] };
 const PLAN: LabPlan = { lab: "2b", credit: "all", safetyCap: 80, tests: [A, { ...A, name: "b", isHidden: true }] };

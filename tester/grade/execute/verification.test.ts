@@ -3,7 +3,7 @@ import { asUnrepeatable, NOTE } from "./repetition";
 import type { LabGrade } from "../result";
 import { FAILED_TEST, gradeOf, labWith, testWith } from "../grade.fixture";
 import { outcomeWith } from "../../run/result.fixture";
-import { verify, type ChangedPart } from "./verification";
+import { verify, type ChangedPart } from "./grader";
 
 const PLAN: LabPlan = { lab: "2a", tests: [], credit: "all" };
 

@@ -18,7 +18,7 @@ import { makeFolder } from "../../base/make-folder";
 import { writeTyped } from "../../base/typed-path";
 import { writeWholeFile } from "../../base/whole-file";
 import { gradesFileIn, hasGrades } from "./grades-file";
-import type { Listener } from "../listener";
+import { type Listener, tellLines } from "../listener";
 import { OptionError } from "../options";
 import { withFile } from "../../base/machine-error";
 import { isFolder } from "./files";
@@ -82,7 +82,7 @@ export class HeldFolder {
   constructor(out: string, listener: Listener) {
     this.lock = FolderLock.take(join(out, "lock"));
     try {
-      if (this.lock.notice !== undefined) listener.note(this.lock.notice);
+      tellLines(this.lock.notice, listener);
       this.copies = new Copies(out);
     } catch (error) {
       this.lock.release();

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gradeOf, gradeWith, provenanceWith } from "../grade.fixture";
-import { assignmentFrom } from "../hunt/hunt-grade";
+import { huntFrom } from "../hunt/hunt-grade";
 import { noListener } from "../listener";
 import type { Choices } from "../options";
 import type { EarlierGrading } from "./graded-folder";
@@ -80,7 +80,7 @@ describe("with files", () => {
     const student = { name: "Ada", id: "1", login: "ada", section: "" };
     const exercises = [{ student, folder: "ada", bug: "", sin: "", rules: [""], token: "", program: "" }];
     writeFileSync(hunt, JSON.stringify({ format: "raftlab/hunt/1", lab: "2a", salt: "", exercises }));
-    const same = pastWith(LATE, assignmentFrom(hunt).hunt);
+    const same = pastWith(LATE, huntFrom(hunt).id);
     expect(inherited(same, { hunt })?.choices).toEqual(LATE);
     for (const other of ["another key", undefined]) expect(inherited(pastWith(LATE, other), { hunt })).toBeUndefined();
     for (const typed of [{}, { labs: ["2a"] }]) expect(inherited(same, typed)).toBeUndefined();

@@ -1,4 +1,4 @@
-/** Reshapes a score sheet for platforms that add up the lab parts themselves, and for courses with defaults before 0.6. */
+/** Reshapes a score sheet for platforms that add up the lab parts, and for courses with defaults before 0.6. */
 import { roundedTogether, rounded } from "../../score/rounded";
 import type { Sheet } from "../../score/sheet";
 import { sumBy } from "../../base/sum";

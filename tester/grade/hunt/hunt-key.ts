@@ -31,7 +31,7 @@ const exerciseSchema = z.strictObject({
 
 export type Exercise = z.infer<typeof exerciseSchema>;
 
-export const huntKeySchema = z.strictObject({
+const huntKeySchema = z.strictObject({
   format: z.literal("raftlab/hunt/1"),
   /** The lab part whose tests the fixed program must pass. */
   lab: z.string(),

@@ -4,7 +4,7 @@ import { displayed } from "../../base/text/displayed";
 import { type Grade, hasTotal } from "../result";
 import type { Student } from "../student";
 import { absentSection, goalsSection, leftOutSection } from "./sections/left-out-section";
-import { adjustmentsSection } from "./sections/adjustments-section";
+import { adjustmentsSection, submissionsSection } from "./sections/submissions-section";
 import { attentionSection } from "./sections/attention-section";
 import { causesSection } from "./sections/causes-section";
 import { clustersOf } from "./failure-clusters";
@@ -12,7 +12,6 @@ import { heatSection, lawsSection, testsSection } from "./sections/tests-section
 import { pointsSection } from "./sections/points-section";
 import { classDataOf, columnsOf } from "./test-column";
 import { BANNER } from "./markup";
-import { submissionsSection } from "./sections/submissions-section";
 import { thoroughnessSection } from "./sections/thoroughness-section";
 import { nextSection, type FolderFacts } from "./sections/next-section";
 import { counted } from "../../base/text/counted";

@@ -28,7 +28,7 @@ export interface Ledger {
 
 interface LedgerOptions extends Pick<Terms, "roster" | "protocol"> {
   options: Choices;
-  /** The options of this command alone. Only its matches are checked, as a saved one may name a submission that is gone. */
+  /** The options of this command alone. Only their matches are checked: a saved one may name a lost submission. */
   typed?: Choices;
   /** How to read the gradebook's times. */
   late?: RosterOptions;

@@ -21,8 +21,7 @@ export async function grade(folder: string, asked: GradeAsked): Promise<number> 
     verify: asked.verify === undefined ? undefined : countFrom(asked.verify, "verify"),
     ...resourcesFrom(asked),
   };
-  const { exitCode } = await gradeClass(folder, options, printer, interruptSignal());
-  return exitCode;
+  return (await gradeClass(folder, options, printer, interruptSignal())).exitCode;
 }
 
 export function merge(folders: readonly string[], options: MergeOptions): number {

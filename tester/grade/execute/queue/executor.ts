@@ -10,7 +10,7 @@ import { stagedFiles } from "../../candidate/candidates";
 import type { Done } from "../grader";
 import type { Candidate } from "../../candidate/candidate";
 import type { LabPlan } from "../../plan";
-import { planMismatch } from "../plan-mismatch";
+import { planMismatch } from "../journal";
 import type { EarlierResult } from "../reuse";
 import { doneSchema } from "../../result";
 import { faultGrade, withoutGrade } from "../unit";

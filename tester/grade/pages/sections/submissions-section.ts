@@ -1,11 +1,12 @@
-/** The class report's table of submissions. */
-import { escape, table } from "../../../report/markup";
+/** The class report's table of submissions, and its list of the totals that the instructor adjusted. */
+import { escape, table, isolated } from "../../../report/markup";
 import { statusOf } from "../../formats/grades-csv";
 import { TOGETHER } from "../../intake/gradescope-export";
 import { hasTotal, noGradeWords, type Grade, type LabGrade, isLabGraded } from "../../result";
 import { nameLink, visibleName, section, faint } from "../markup";
 import { hasAllPoints, sheetOf } from "../../sheet";
-import { sortHead, scrollable, numberCell } from "./section";
+import { sortHead, scrollable, numberCell, headCells } from "./section";
+import { adjustmentInWords } from "../../../score/corrections";
 
 export function submissionsSection(grades: readonly Grade[]): string {
   const labs = grades[0].labs.map(({ lab, points }) => ({ title: lab, most: points }));
@@ -78,4 +79,20 @@ function labCell(lab: LabGrade): string {
   if (lab.status === "graded") return numberCell(lab.earned, String(lab.earned));
   const word = lab.status === "rejected" ? "rejected" : "not run";
   return numberCell(0, `<span class="faint">${word}</span>`, lab.because);
+}
+
+const HEAD = headCells(["submission", "before", "after", "why"], ["before", "after"]);
+
+export function adjustmentsSection(grades: readonly Grade[]): string {
+  const rows = grades.filter(({ adjustments }) => adjustments !== undefined).map(adjustmentRow);
+  if (rows.length === 0) return "";
+  return section("adjustments", "Adjustments", scrollable("Adjustments", table('class="lines"', HEAD, rows)));
+}
+
+function adjustmentRow(grade: Grade): string {
+  const totals = [{ ...grade, adjustments: [] }, grade].map(
+    (each) => `<td class="number">${hasTotal(each) ? sheetOf(each).earned : "?"}</td>`,
+  );
+  const why = grade.adjustments!.map((each) => isolated(adjustmentInWords(each))).join("<br>");
+  return `<tr><td class="name">${nameLink(grade.submission)}</td>${totals.join("")}<td class="because">${why}</td></tr>`;
 }

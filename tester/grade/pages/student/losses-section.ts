@@ -27,9 +27,13 @@ export function lossesSection(grade: Grade, sheet: GradeSheet, options: FailedTe
     ...(rounding > 0 ? [`Rounding down also ${costInWords(rounding)}.`] : []),
     ...(shownCorrections(sheet).length > 0 ? [`Costs are counted before ${correctionsInWords(sheet)}.`] : []),
   ];
-  const introduction = remarks.length === 0 ? [] : [`<p class="faint">${remarks.join(" ")}</p>`];
+
   const articles = losses.map((loss) => articleOf(loss, options));
-  return [section("failed", "What went wrong", ...introduction, ...articles)];
+  return [section("failed", "What went wrong", ...remarksMarkup(remarks), ...articles)];
+}
+
+function remarksMarkup(remarks: readonly string[]): string[] {
+  return remarks.length === 0 ? [] : [`<p class="faint">${remarks.join(" ")}</p>`];
 }
 
 function isByRounding(loss: Loss): boolean {
@@ -63,8 +67,8 @@ function costInWords(cost: number): string {
 function testsArticle(loss: FailedTests, options: FailedTestOptions): string {
   const { anchor, heading, body } = explained(loss, options);
   const remarks = [...originOfCost(loss), ...loss.shared.map((each) => sharedInWords(loss, each))];
-  const origin = remarks.length === 0 ? [] : [`<p class="faint">${remarks.join(" ")}</p>`];
-  return article([anchor], heading, costOfTests(loss), [...origin, ...body]);
+
+  return article([anchor], heading, costOfTests(loss), [...remarksMarkup(remarks), ...body]);
 }
 
 function costOfTests({ cost, part, tests, shared }: FailedTests): string {
