@@ -11,7 +11,14 @@ import course4 from "./files/0.4/course.json";
 import course5 from "./files/0.5/course.json";
 import course6 from "./files/0.6/course.json";
 
-const COMMITS = { "0.1": "dee4477", "0.2": "c199cce4", "0.3": "fb025b1c", "0.4": "7326c468", "0.5": "22279ba5" };
+const COMMITS = {
+  "0.1": "dee4477",
+  "0.2": "c199cce4",
+  "0.3": "fb025b1c",
+  "0.4": "7326c468",
+  "0.5": "22279ba5",
+  "0.6": "80e2fd33",
+};
 const COURSES = { "0.3": course3, "0.4": course4, "0.5": course5, "0.6": course6 };
 const ENTRIES = {
   raftlab: "tester/api.ts",
@@ -71,7 +78,7 @@ test("the program that uses raftlab/testing", () => {
 
 withHistory.each([
   ["0.3 and 0.4", [COMMITS["0.3"], COMMITS["0.4"]], AS_IN_A_COURSE],
-  ["0.5", [COMMITS["0.5"]], AS_IN_THE_KIT],
+  ["0.5 and 0.6", [COMMITS["0.5"], COMMITS["0.6"]], AS_IN_THE_KIT],
 ])("the labs of %s, and every name and type that raftlab/kit exported then", (_, commits, config) => {
   for (const commit of commits) {
     checkOut(commit, "labs", "tester/kit.ts");
@@ -88,16 +95,19 @@ function namesExportedBy(source: string): string[] {
   return [...declared, ...lists.flatMap((list) => list.match(/\w+(?=\s*(?:,|$))/g) ?? [])];
 }
 
-withHistory("every name and type that the other entries exported in version 0.5", () => {
-  const commit = COMMITS["0.5"];
-  checkOut(commit, ...Object.values(ENTRIES));
-  for (const [entry, path] of Object.entries(ENTRIES)) {
-    const names = namesExportedBy(readFileSync(join(folder, commit, path), "utf8"));
-    expect(names).not.toEqual([]);
-    write(join(commit, path), `export { ${names.join(", ")} } from "${entry}";`);
-  }
-  expectToCompile(AS_IN_THE_KIT);
-});
+withHistory.each(["0.5", "0.6"] as const)(
+  "every name and type that the other entries exported in version %s",
+  (version) => {
+    const commit = COMMITS[version];
+    checkOut(commit, ...Object.values(ENTRIES));
+    for (const [entry, path] of Object.entries(ENTRIES)) {
+      const names = namesExportedBy(readFileSync(join(folder, commit, path), "utf8"));
+      expect(names).not.toEqual([]);
+      write(join(commit, path), `export { ${names.join(", ")} } from "${entry}";`);
+    }
+    expectToCompile(AS_IN_THE_KIT);
+  },
+);
 
 describe.each(["starter", "solutions-private/reference"])("%s", (path) => {
   withHistory.each(Object.entries(COMMITS))("of version %s", (_, commit) => {
