@@ -34,7 +34,7 @@ export function testNote({ lab, scenario, edits, auditedAtUs }: RunOutcome): Sho
   const kinds = parseEdits(edits).map(({ kind }) => kind);
   if (kinds.includes("moves")) return undefined;
   if (kinds.includes("walk"))
-    return line`This run is a walk: the tester replaced the test's script with random faults.`;
+    return line`This run is a walk: the tester replaced the test's script with faults that it chose at random.`;
   const test = findScenario(lab, scenario);
   if (test === undefined || test.isHidden) return undefined;
   const file = fileOfTest(test);

@@ -147,7 +147,7 @@ function testMessage(test: Displayed<TestGrade>): Shown {
       if (keepsPoints(test) && breaksOnlyUnchecked(test))
         return line`The test keeps its points, but a run broke a law that the course's own tests don't check:\n\n${message}`;
       if (keepsPoints(test))
-        return line`The test keeps its points, but a follow-up run (an audit, or a run with random faults) failed:\n\n${message}`;
+        return line`The test keeps its points, but a follow-up run (an audit or a walk) failed:\n\n${message}`;
       const rest = seedsRun < seedsPlanned ? line` Those that didn't run earn nothing.` : "";
       return line`${seedsPassed} of ${counted(seedsPlanned, "seed")} passed.${rest} The first failure:\n\n${message}`;
     }
