@@ -2,7 +2,7 @@
  * Chooses the sentences that explain a failure best. The terminal puts them above the code frame, and the page at its
  * top.
  */
-import type { Shown } from "../base/text/shown";
+import { shown, type Shown } from "../base/text/shown";
 import type { Failure, RunReport } from "../explain/index";
 import type { CodeContext } from "./code-context";
 
@@ -18,7 +18,7 @@ export interface BestSentences {
 
 /** A server exceeds its budget, but it may be a clerk that hasn't let the run end. */
 function clerkBehindBudget(run: RunReport["run"], { violation, origin, facts }: Failure, stuck: Shown[] | undefined) {
-  const clerk = facts.find((fact) => fact === run.stuckClerk);
+  const clerk = facts.length > 0 && run.stuckClerk && shown(run.stuckClerk);
   return clerk && origin === undefined && violation.law === "budget" ? (stuck ?? [clerk]) : undefined;
 }
 

@@ -54,12 +54,14 @@ function pidOf(node: NodeId): number {
   return FIRST_NODE + node;
 }
 
-function tidOf(pid: number, thread: Thread): number {
-  return pid * 10 + THREAD_NAMES.indexOf(thread);
+function threadOf(pid: number, thread: Thread = "events"): Pick<TraceRecord, "pid" | "tid"> {
+  return { pid, tid: pid * 10 + THREAD_NAMES.indexOf(thread) };
 }
 
 interface OpenSlice {
   name: string;
+  /** Whether it is drawn even if it takes no time. */
+  isKept?: boolean;
   fromUs: number;
 }
 
@@ -109,25 +111,22 @@ class TraceWriter {
 
   private instant(pid: number, cat: string, name: string, ts: number, s: "g" | "p" | "t", what?: string): void {
     const args = what === undefined ? {} : { what };
-    this.records.push({ name, ph: "i", cat, pid, tid: tidOf(pid, "events"), ts, s, args });
+    this.records.push({ name, ph: "i", cat, ...threadOf(pid), ts, s, args });
   }
 
   private counter(node: NodeId, name: string, ts: number, value: number): void {
-    const pid = pidOf(node);
-    this.records.push({ name, ph: "C", pid, tid: tidOf(pid, "events"), ts, args: { [name]: value } });
+    this.records.push({ name, ph: "C", ...threadOf(pidOf(node)), ts, args: { [name]: value } });
   }
 
   private interval(node: NodeId, thread: Thread, cat: string, { name, fromUs }: OpenSlice, toUs: number): void {
-    const pid = pidOf(node);
-    this.records.push({ name, ph: "X", cat, pid, tid: tidOf(pid, thread), ts: fromUs, dur: toUs - fromUs });
+    this.records.push({ name, ph: "X", cat, ...threadOf(pidOf(node), thread), ts: fromUs, dur: toUs - fromUs });
   }
 
   /**
    * Adds an async slice, which may overlap the node's other work. It shows a wait, such as an operation in progress.
    */
   private async(node: NodeId, cat: string, name: string, fromUs: number, toUs: number, args: object): void {
-    const pid = pidOf(node);
-    const common = { cat, name, pid, tid: tidOf(pid, "events"), id: ++this.lastId };
+    const common = { cat, name, ...threadOf(pidOf(node)), id: ++this.lastId };
     this.records.push({ ...common, ph: "b", ts: fromUs, args: { ...args } });
     this.records.push({ ...common, ph: "e", ts: toUs });
   }
@@ -155,10 +154,8 @@ class TraceWriter {
   }
 
   private slice({ atUs, n, kind }: TraceEvent, node: NodeId, name: string): TraceRecord {
-    const pid = pidOf(node);
     const args = { n, effects: [] };
-    const tid = tidOf(pid, "events");
-    const slice: TraceRecord = { name, ph: "X", cat: kind, pid, tid, ts: atUs, dur: SLICE_US, args };
+    const slice: TraceRecord = { name, ph: "X", cat: kind, ...threadOf(pidOf(node)), ts: atUs, dur: SLICE_US, args };
     this.slices.set(node, slice);
     this.records.push(slice);
     return slice;
@@ -179,13 +176,17 @@ class TraceWriter {
     const isOver = event.kind === "crash" || event.kind === "state";
     const before = this.roles.get(node);
     if (isOver && before !== undefined) {
-      const isSeen = event.atUs > before.fromUs || before.name.startsWith("leader");
+      const isSeen = event.atUs > before.fromUs || before.isKept;
       if (isSeen) this.interval(node, "role", "role", before, event.atUs);
       this.roles.delete(node);
     }
     if (event.kind !== "state") return;
     const { term, isLeader, atUs } = event;
-    this.roles.set(node, { name: isLeader ? `leader of term ${term}` : `term ${term}`, fromUs: atUs });
+    this.roles.set(node, {
+      name: isLeader ? `leader of term ${term}` : `term ${term}`,
+      fromUs: atUs,
+      isKept: isLeader,
+    });
     this.counter(node, "term", atUs, term);
   }
 
@@ -230,9 +231,9 @@ class TraceWriter {
   private flow(from: Departure | undefined, node: NodeId, atUs: number): void {
     if (from === undefined) return;
     const common = { cat: "message", name: from.method, id: ++this.lastId };
-    const [sender, receiver] = [pidOf(from.node), pidOf(node)];
-    this.records.push({ ...common, ph: "s", pid: sender, tid: tidOf(sender, "events"), ts: from.atUs });
-    this.records.push({ ...common, ph: "f", bp: "e", pid: receiver, tid: tidOf(receiver, "events"), ts: atUs });
+
+    this.records.push({ ...common, ph: "s", ...threadOf(pidOf(from.node)), ts: from.atUs });
+    this.records.push({ ...common, ph: "f", bp: "e", ...threadOf(pidOf(node)), ts: atUs });
   }
 
   private operation(event: TraceEvent, node: NodeId): void {
@@ -261,9 +262,7 @@ class TraceWriter {
     for (const [node, role] of this.roles) this.interval(node, "role", "role", role, atUs);
     for (const [node, outage] of this.outages) this.interval(node, "up", "fault", outage, atUs);
     for (const operation of [...this.operations.keys()]) this.endOperation(operation, atUs, { answer: "none" });
-    for (const node of new Set([...this.handlers.values()].flat().map((each) => each.node))) {
-      this.endHandlersOf(node, atUs);
-    }
+    for (const { node } of [...this.handlers.values()].flat()) this.endHandlersOf(node, atUs);
   }
 
   /** Sorts the records by time. Slices come first among records with the same time, so that arrows can bind to them. */
@@ -293,12 +292,11 @@ function metadata(nodes: number, servers: number): TraceRecord[] {
     ...Array.from({ length: nodes }, (_, node) => ({ pid: pidOf(node), name: nameOf(node, servers) })),
   ];
   return processes.flatMap(({ pid, name }): TraceRecord[] => {
-    const tid = tidOf(pid, "events");
     return [
-      { name: "process_name", ph: "M", pid, tid, args: { name } },
-      { name: "process_sort_index", ph: "M", pid, tid, args: { sort_index: pid } },
+      { name: "process_name", ph: "M", ...threadOf(pid), args: { name } },
+      { name: "process_sort_index", ph: "M", ...threadOf(pid), args: { sort_index: pid } },
       ...THREAD_NAMES.map((thread) => {
-        return { name: "thread_name", ph: "M" as const, pid, tid: tidOf(pid, thread), args: { name: THREADS[thread] } };
+        return { name: "thread_name", ph: "M" as const, ...threadOf(pid, thread), args: { name: THREADS[thread] } };
       }),
     ];
   });

@@ -2,7 +2,6 @@
 import type { Violation } from "../../laws/violation";
 import { COMMAND_DEMANDS, isAboutProgress } from "../ranking";
 import type { EventOf, NodeId } from "../../engine/trace/event";
-import { behaviors } from "../../protocols/px/behaviors";
 import { leadersAtEnd, RECENT_US, type RunView } from "../run-view";
 import { lastLifeOf, type Hint } from "../watch-explainer";
 import type { PaxosRuleName } from "./rule";
@@ -27,8 +26,8 @@ const DUEL = 5;
 
 type PaxosHint = Hint<PaxosRuleName> | undefined;
 
-export function ruleOf({ law, what }: Violation): PaxosRuleName | undefined {
-  return LAWS[what === behaviors.compaction.what ? "state-size" : law];
+export function ruleOf({ law, point }: Violation): PaxosRuleName | undefined {
+  return LAWS[point === "compaction" ? "state-size" : law];
 }
 
 function hint(rule: PaxosRuleName, servers: NodeId[], what: string): PaxosHint {

@@ -55,8 +55,8 @@ function evidenceOf({ violation: { evidence = [], evidenceAt = [] } }: Failure, 
 }
 
 /** Returns a failure's rule without a label that only introduces the terminal's next line. */
-export function ruleAlone({ rule }: Failure): string {
-  return rule.replace(/ ?Observed:$/, "");
+export function ruleAlone({ rule, layer, origin }: Failure): string {
+  return origin?.isCertain === false ? layer : rule;
 }
 
 function capitalized(text: string): string {

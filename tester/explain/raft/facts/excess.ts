@@ -2,15 +2,13 @@
 import { groupBy } from "../../../base/group-by";
 import { counted } from "../../../base/text/counted";
 import { methodName } from "../../../engine/trace/event";
-import type { Fact } from "../../diagnosis";
+import type { Fact, Variant } from "../../diagnosis";
 import { endOf } from "../message";
 import { lastIndex } from "../saved-state";
 import type { SeenCall } from "../seen";
 import { REPEATS_MIN, fact, LATELY, type Ending } from "./ending";
 import { refusals } from "./refusals";
 import { confirmedBy } from "./replication";
-
-const RESENT = "repeated entries that the receiver had already confirmed";
 
 /** Describes the recent traffic of the method and the link with the most requests. */
 export function trafficFacts(end: Ending): Fact[] {
@@ -22,14 +20,14 @@ export function trafficFacts(end: Ending): Fact[] {
   const onLink = end.rpcs.filter(({ send }) => send.server === server && send.to === to && send.method === method);
   const refused = refusals(end, { follower: end.world.server(to), sent: onLink });
   const sent = `${end.name(server)} sent ${lately.length} ${methodName(method)} requests to ${end.name(to)} ${LATELY}`;
-  const [count, what] = kindsOf(lately).find(([count]) => 2 * count >= lately.length) ?? [];
+  const [count, what, variant] = kindsOf(lately).find(([count]) => 2 * count >= lately.length) ?? [];
   const text = count === undefined ? sent : `${sent}, and ${count} of them ${what}`;
-  const variant = what === RESENT ? "resent-entries" : undefined;
+
   return [...fact("traffic", text, [server], { at: [lately.at(-1)!.send.n], variant }), ...refused];
 }
 
 /** Counts the calls of each kind, the most telling kind first. */
-function kindsOf(calls: readonly SeenCall[]): [count: number, what: string][] {
+function kindsOf(calls: readonly SeenCall[]): [count: number, what: string, variant?: Variant][] {
   const returnedUs = (call: SeenCall): number => (call.isReturned ? call.answer!.atUs : Infinity);
   const confirmations = calls.filter((call) => confirmedBy(call) > 0);
   const isRepeated = ({ request, send }: SeenCall): boolean =>
@@ -40,7 +38,7 @@ function kindsOf(calls: readonly SeenCall[]): [count: number, what: string][] {
   return [
     [count(({ isSettled, isReturned }) => isSettled === true && isReturned === undefined), "failed"],
     [count(({ request }) => request?.kind === "append" && endOf(request) === request.prevLogIndex), "had no entries"],
-    [count(isRepeated), RESENT],
+    [count(isRepeated), "repeated entries that the receiver had already confirmed", "resent-entries"],
   ];
 }
 
