@@ -16,7 +16,7 @@ export function sentForeignSnapshot(run: RunView, { law, n }: Violation): SentTe
   const text = last?.kind === "save" || last?.kind === "applySnapshot" ? last.snapshot : undefined;
   if (law !== "snapshots-cover-what-was-applied" || text === undefined) return undefined;
   if (run.events.some((event) => event.kind === "snapshot" && event.snapshot === text)) return undefined;
-  const message = run.sendingOf(run.turnOf(last)?.trigger);
+  const message = run.sendingOf(run.turnOf(last)!.trigger);
   if (message === undefined) return undefined;
   const json = message.kind === "send" ? message.args : message.reply;
   const saved = run.eventsOf("save", message.server, 0, message.n).findLast(({ snapshot }) => snapshot);

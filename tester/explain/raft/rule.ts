@@ -1,6 +1,6 @@
 /** The Raft rules that a program can break. They come from Figure 2 and the sections that it cites. */
 import { rule, type Rule } from "../diagnosis";
-import { Findings, type Finding } from "../finding";
+import type { Finding, Findings } from "../finding";
 
 export const RULES = {
   // Elections

@@ -32,7 +32,7 @@ export interface SeenCall {
   delivery?: SeenDelivery;
 }
 
-export interface SeenDelivery {
+interface SeenDelivery {
   at: EventOf<"deliver">;
   incarnation: number;
   before: ServerSummary;

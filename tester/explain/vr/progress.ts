@@ -5,7 +5,7 @@ import { replyOf } from "../../protocols/vr/message";
 import { lastLifeOf, type Hint } from "../watch-explainer";
 import type { VrRuleName } from "./rule";
 import { COMMAND_DEMANDS } from "../ranking";
-import { RECENT_US, RunView } from "../run-view";
+import { RECENT_US, type RunView } from "../run-view";
 
 type ProgressHint = Hint<VrRuleName>;
 

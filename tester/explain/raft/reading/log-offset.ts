@@ -87,7 +87,7 @@ export class IndexMapper {
   }
 
   /** Returns the number to add to a position before the first snapshot, or undefined if the saves disagree. */
-  private first(): number | undefined {
+  first(): number | undefined {
     const early = this.known.filter(({ sample }) => this.evidence.isBeforeSnapshots(sample.n));
     const shifts = early.flatMap(({ shift }) => (shift === undefined ? [] : [shift]));
     const proven = commonest(shifts.slice(0, EARLY));
@@ -100,9 +100,7 @@ export class IndexMapper {
    * Returns the mapping for the whole run. With snapshots, it looks for a saved number that tracks the start of the
    * log.
    */
-  place(): IndexOffset | undefined {
-    const add = this.first();
-    if (add === undefined) return undefined;
+  place(add: number): IndexOffset | undefined {
     const isKeyed = this.known.every(({ list }) => list.isKeyed);
     const hasSnapshot = ({ sample }: (typeof this.known)[0]): boolean =>
       this.evidence.hasSnapshot(sample.server, sample.n);
@@ -141,7 +139,7 @@ export class IndexMapper {
     return undefined;
   }
 
-  /** Whether the number at `path` is the term of the entry just before the log, in every save where that term is known. */
+  /** Whether the number at `path` is the term of the entry just before the log, wherever that term is known. */
   isTermBefore(path: string, place: IndexOffset): boolean {
     const matches = this.known.flatMap(({ sample: { root }, list }) => {
       const first = (list.items[0]?.[0] ?? 0) + shiftIn(root, list, place);

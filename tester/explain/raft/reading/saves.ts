@@ -142,7 +142,8 @@ function logShapeOf(
   term: string | undefined,
   found: IndexMapper,
 ): LogShape | undefined {
-  const place = found.place();
+  const add = found.first();
+  const place = add === undefined ? undefined : found.place(add);
   if (place === undefined) return undefined;
   const others = scalarPaths(samples).filter((each) => each !== term && !VOTE.test(nameAt(each)));
   const baseTerm =

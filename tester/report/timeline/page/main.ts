@@ -259,7 +259,7 @@ class Timeline {
     const term = find<HTMLInputElement>("term");
     term.addEventListener("input", () => this.setFilter({ term: term.value === "" ? undefined : Number(term.value) }));
     const words = find<HTMLInputElement>("words");
-    let timer = 0;
+    let timer: ReturnType<typeof setTimeout> | undefined;
     words.addEventListener("input", () => {
       clearTimeout(timer);
       timer = window.setTimeout(() => this.setFilter({ words: words.value.trim().toLowerCase() }), 150);

@@ -2,7 +2,7 @@
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import type { InstallRequest } from "../../message";
 import type { Seen } from "../../seen";
-import { World, type Scene } from "../../world";
+import type { Scene, World } from "../../world";
 import { Detector } from "../detector";
 import type { SavedState } from "../../saved-state";
 
