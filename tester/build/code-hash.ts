@@ -1,12 +1,13 @@
 /** Hashes code while ignoring comments, formatting, line endings, types and file paths. */
-import { existsSync, readFileSync, statSync } from "node:fs";
-import { isBuiltin } from "node:module";
-import { dirname, extname, resolve } from "node:path";
 import { tokenizer } from "acorn";
 import { transform, type Loader } from "esbuild";
+import { existsSync, statSync } from "node:fs";
+import { isBuiltin } from "node:module";
+import { dirname, extname, resolve } from "node:path";
 import { packagePath } from "../base/packages";
 import { sha256 } from "../base/platform/sha256";
 import { readSource } from "./entries";
+import { readJson, readUnixText } from "./read-text";
 
 interface HashedModule {
   /** The SHA-256, in hex, of the code without its import paths. */
@@ -30,7 +31,7 @@ export function hashOf(...parts: readonly unknown[]): string {
 
 /** Returns a file's lexical tokens. Use it to hash files whose types matter, since `CodeHasher` ignores types. */
 export function tokensOf(file: string): string[] {
-  const text = readFileSync(file, "utf8").replaceAll("\r\n", "\n");
+  const text = readUnixText(file);
   return [...tokenizer(text, { ecmaVersion: "latest" })].map(({ start, end }) => text.slice(start, end));
 }
 
@@ -99,5 +100,5 @@ function versionOf(name: string, importer: string): string {
   if (own === undefined || isBuiltin(name)) return "";
   const folder = packagePath(own, dirname(importer));
   if (folder === undefined) return "";
-  return (JSON.parse(readFileSync(resolve(folder, "package.json"), "utf8")) as { version: string }).version;
+  return (readJson(resolve(folder, "package.json")) as { version: string }).version;
 }

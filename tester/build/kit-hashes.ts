@@ -1,18 +1,19 @@
 /** Computes the kit's hashes, once per build. docs/internals/architecture.md explains what they cover. */
-import { existsSync, readFileSync } from "node:fs";
+import { build } from "esbuild";
+import { existsSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join, relative, sep } from "node:path";
 import { compileFunction } from "node:vm";
-import { build } from "esbuild";
 import { OUTPUTS } from "../base/outputs";
-import { insideFiles } from "./inside-files";
+import { resolveDefaults, type GivenDefaults } from "../course/defaults";
 import type { KitHashes } from "../run/kit-identity";
 import type { Bounds, TestSettings } from "../settings";
 import { LANGUAGES } from "../submission/language-list";
 import { DECLARATIONS } from "../submission/type-check/declarations";
 import { CodeHasher, hashOf, tokensOf } from "./code-hash";
 import { findLabs, type LabFiles } from "./course/lab-files";
-import { type GivenDefaults, resolveDefaults } from "../course/defaults";
+import { insideFiles } from "./inside-files";
+import { readUnixText } from "./read-text";
 
 /** Matches the modules that determine a verdict. */
 const JUDGING =
@@ -105,7 +106,7 @@ class KitHasher {
     return hashOf(
       code,
       DECLARATIONS.map((path) => tokensOf(join(this.kit, path))),
-      insideFiles(this.kit).map((path) => readFileSync(join(this.kit, path), "utf8").replaceAll("\r\n", "\n")),
+      insideFiles(this.kit).map((path) => readUnixText(this.kit, path)),
     );
   }
 

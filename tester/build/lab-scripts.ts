@@ -1,8 +1,9 @@
 /** Generates the labs' npm scripts, which package.json must list one by one. `npm run lab-scripts` regenerates them. */
-import { readFileSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { jsonFile } from "../base/text/json";
 import { findLabs } from "./course/lab-files";
+import { readJson } from "./read-text";
 
 type NpmScripts = Readonly<Record<string, string>>;
 
@@ -54,7 +55,7 @@ export function withLabScripts(parts: readonly string[], scripts: NpmScripts): N
 
 function rewrite(root: string): void {
   const file = join(root, "package.json");
-  const manifest = JSON.parse(readFileSync(file, "utf8")) as { scripts: NpmScripts };
+  const manifest = readJson(file) as { scripts: NpmScripts };
   const scripts = withLabScripts(labParts(root), manifest.scripts);
   writeFileSync(file, jsonFile({ ...manifest, scripts }));
 }

@@ -1,7 +1,8 @@
 /** Collects the license texts of the packages that are bundled into the built files. */
-import { readdirSync, readFileSync } from "node:fs";
-import { join, resolve } from "node:path";
 import type { Plugin } from "esbuild";
+import { readdirSync } from "node:fs";
+import { resolve } from "node:path";
+import { readUnixText } from "./read-text";
 
 export const LICENSES = "THIRD-PARTY-LICENSES.txt";
 
@@ -23,9 +24,7 @@ interface LicensedPackage {
 }
 
 function textAt(...path: string[]): string {
-  return readFileSync(join(...path), "utf8")
-    .replaceAll("\r\n", "\n")
-    .trim();
+  return readUnixText(...path).trim();
 }
 
 export function licenseSection(title: string, text: string): string {

@@ -2,10 +2,9 @@
  * Reads the kit's package.json and lock file, and derives smaller ones for a grader or tester that needs only some
  * packages.
  */
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { jsonFile } from "../base/text/json";
 import { lockFor, type LockFile } from "./lock-part.cjs";
+import { readJson } from "./read-text";
 
 type PackageVersions = Readonly<Record<string, string>>;
 
@@ -26,11 +25,11 @@ export interface KitManifest {
 }
 
 export function kitManifest(kit: string): KitManifest {
-  return JSON.parse(readFileSync(join(kit, "package.json"), "utf8")) as KitManifest;
+  return readJson(kit, "package.json") as KitManifest;
 }
 
 export function kitLock(kit: string): LockFile {
-  return JSON.parse(readFileSync(join(kit, "package-lock.json"), "utf8")) as LockFile;
+  return readJson(kit, "package-lock.json") as LockFile;
 }
 
 export interface RuntimeManifests {

@@ -1,8 +1,7 @@
 /** Passes the course's compiler versions on to new courses, handouts and images. */
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { jsonFile } from "../base/text/json";
 import { loadLanguages } from "../submission/languages";
+import { readJson } from "./read-text";
 
 const DEV_CONTAINER = ".devcontainer/devcontainer.json";
 
@@ -26,6 +25,6 @@ export function devContainerOf(kit: string, course: string): TextFile {
     const version = language.recordedVersion(course);
     return version === undefined ? [] : [[language.containerFeature, { version }] as const];
   });
-  const container = JSON.parse(readFileSync(join(kit, DEV_CONTAINER), "utf8")) as object;
+  const container = readJson(kit, DEV_CONTAINER) as object;
   return [DEV_CONTAINER, jsonFile({ ...container, features: Object.fromEntries(features) })];
 }

@@ -2,28 +2,24 @@
  * Generates the grader for Classroom 50. The Docker image must be public, so like a handout it contains only the public
  * tests.
  */
-import { readFileSync } from "node:fs";
-import { basename, join } from "node:path";
+import { basename } from "node:path";
 import { projectRoot } from "../../base/kit-root";
 import { outputsOf, packagesFor } from "../../base/outputs";
-import { insideFiles } from "../inside-files";
 import { kitVersion } from "../../run/kit-identity";
 import { DECLARATIONS } from "../../submission/type-check/declarations";
 import { bundled, shippedPath } from "../bundling";
 import type { Release } from "../course/release";
+import { insideFiles } from "../inside-files";
+import { readUnixText } from "../read-text";
 import { kitLock, manifestFiles, runtimeManifests } from "../runtime-lock";
 import { versionFiles } from "../version-files";
 
 const DOCKERFILE = "tester/build/classroom50/Dockerfile";
 const AUTOGRADER = "docs/instructors/recipes/classroom50-autograder.py";
 
-export function unixText(root: string, path: string): string {
-  return readFileSync(join(root, path), "utf8").replaceAll("\r\n", "\n");
-}
-
 /** Returns the Docker build context of an image without hidden tests. */
 export async function publicImageFiles(release: Release): Promise<Map<string, Buffer>> {
-  const textOf = (path: string): string => unixText(release.root, path);
+  const textOf = (path: string): string => readUnixText(release.root, path);
   // Build again, because the kit's own build includes all lab parts and the hidden tests.
   const built = await bundled(release.root, outputsOf("gradescope"), { plugins: [release.plugin] }, release.parts);
   const runtime = runtimeManifests(kitVersion(), packagesFor("gradescope"), kitLock(release.root));
@@ -44,6 +40,6 @@ export async function publicImageFiles(release: Release): Promise<Map<string, Bu
  */
 export async function classroom50Files(release: Release, args: readonly string[]): Promise<Map<string, Buffer>> {
   const options = [...args, "--write", "classroom50=result.json"].map((word) => JSON.stringify(word)).join(", ");
-  const script = unixText(release.root, AUTOGRADER).replace(/^options = .*$/m, () => `options = [${options}]`);
+  const script = readUnixText(release.root, AUTOGRADER).replace(/^options = .*$/m, () => `options = [${options}]`);
   return (await publicImageFiles(release)).set("autograder.py", Buffer.from(script));
 }

@@ -1,7 +1,7 @@
 /** Finds the imports and definitions of a course's source file, without running or compiling it. */
-import { readFileSync } from "node:fs";
-import { join, posix } from "node:path";
+import { posix } from "node:path";
 import { UsageError } from "../../base/usage-error";
+import { readText } from "../read-text";
 
 /** Matches the extensions of source files, including the `.txt` that some editors append. */
 export const CODE = /\.[cm]?[jt]sx?(\.txt)?$/i;
@@ -29,7 +29,7 @@ export class LabSource {
     root: string,
     readonly path: string,
   ) {
-    const text = readFileSync(join(root, path), "utf8").replace(/^\ufeff/, "");
+    const text = readText(root, path).replace(/^\ufeff/, "");
     if (text.includes("\0")) throw new UsageError(`${path} can't be read: save it as UTF-8 text.`);
     this.hasDefaultExport = DEFAULT_EXPORT.test(text);
     this.withoutComments = text.replace(COMMENT_OR_TEXT, (found) => (found.startsWith("/") ? "" : found));

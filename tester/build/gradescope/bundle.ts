@@ -1,20 +1,21 @@
 /** Packs the grader as a Gradescope autograder zip. */
+import { zipSync, type Zippable, type ZippableFile } from "fflate";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { zipSync, type Zippable, type ZippableFile } from "fflate";
 import { builtPath, outputsOf, packagesFor } from "../../base/outputs";
 import { UsageError } from "../../base/usage-error";
+import { currentCourse } from "../../course/course";
 import { kitVersion } from "../../run/kit-identity";
-import { insideFiles } from "../inside-files";
 import { versionDifference } from "../../submission/course-version";
 import { loadLanguages, type ByLanguage } from "../../submission/languages";
 import type { LentReplica } from "../../submission/lent";
-import { BUNDLED_NODE, withNode } from "./node";
-import { shippedPath } from "../bundling";
-import { LICENSES, licenseSection } from "../licenses";
-import { kitLock, manifestFiles, runtimeManifests } from "../runtime-lock";
 import { DECLARATIONS } from "../../submission/type-check/declarations";
-import { currentCourse } from "../../course/course";
+import { shippedPath } from "../bundling";
+import { insideFiles } from "../inside-files";
+import { LICENSES, licenseSection } from "../licenses";
+import { readUnixText } from "../read-text";
+import { kitLock, manifestFiles, runtimeManifests } from "../runtime-lock";
+import { BUNDLED_NODE, withNode } from "./node";
 
 const SCRIPTS = ["setup.sh", "run_autograder"];
 const PROGRAMS = [
@@ -55,7 +56,7 @@ export function gradescopeBundle(kit: string, { args, salt, compilers = {}, repl
     const license = licenseSection(`${language.name}, in the folder ${language.id}/`, release.license);
     files.set(LICENSES, Buffer.from(`${files.get(LICENSES)!.toString()}${license}`));
   }
-  for (const name of SCRIPTS) files.set(name, scriptOf(kit, name));
+  for (const name of SCRIPTS) files.set(name, Buffer.from(readUnixText(kit, "tester/build/gradescope", name)));
   const runtime = runtimeManifests(kitVersion(), packagesFor("gradescope"), kitLock(kit));
   const texts: Record<string, string> = {
     ...manifestFiles(withNode(runtime)),
@@ -68,11 +69,6 @@ export function gradescopeBundle(kit: string, { args, salt, compilers = {}, repl
   for (const { name, text } of replica?.files ?? []) texts[name] = text;
   for (const [name, text] of Object.entries(texts)) files.set(name, Buffer.from(text));
   return zipOf(files);
-}
-
-/** Reads a script with Unix line endings. A checkout on Windows may have CRLF, which bash rejects. */
-function scriptOf(kit: string, name: string): Buffer {
-  return Buffer.from(readFileSync(join(kit, "tester", "build", "gradescope", name), "utf8").replaceAll("\r\n", "\n"));
 }
 
 /**

@@ -12,11 +12,12 @@ import type { Release } from "../course/release";
 import { readSource } from "../entries";
 import { insideFiles } from "../inside-files";
 import { LAUNCHER } from "../lab-scripts";
+import { readJson, readText } from "../read-text";
 import { closureOf } from "../sources";
 import { devContainerOf, versionFiles } from "../version-files";
 import type { HandoutForm } from "./earlier";
 import { manifestsOf } from "./manifest";
-import { firstLab, readmeOf, readingsOf } from "./readings";
+import { firstLab, readingsOf, readmeOf } from "./readings";
 import { FORWARDER, INSTALLED, NAMING_CLI, NAMING_TESTER, TAKEN, withInstalledPaths } from "./selection";
 import { starterOf } from "./starter";
 import { testerPackageOf } from "./tester-package";
@@ -33,22 +34,18 @@ const TASKS = ".vscode/tasks.json";
 /** Lets an editor resolve the imports of the labs' tests. The jest suites import a bundle, which has no types. */
 const LABS_CONFIG = { extends: "../my-tests/tsconfig.json", include: ["**/*.ts"], exclude: ["**/*.test.ts"] };
 
-function textIn(root: string, path: string): string {
-  return readFileSync(join(root, path), "utf8");
-}
-
 function copiesOf(root: string, paths: Iterable<string>): HandoutFile[] {
   return [...paths].map((path) => [path, readFileSync(join(root, path))]);
 }
 
 function makefileOf(root: string): string {
-  const parts = textIn(root, "Makefile").split(KIT_TARGETS);
+  const parts = readText(root, "Makefile").split(KIT_TARGETS);
   if (parts.length !== 2) throw new Error(`the Makefile must contain the line "${KIT_TARGETS.trim()}" exactly once`);
-  return parts.join(textIn(root, OWN_TARGETS));
+  return parts.join(readText(root, OWN_TARGETS));
 }
 
 function tasksOf(release: Release): string {
-  const tasks = JSON.parse(textIn(release.root, TASKS)) as { inputs: object[] };
+  const tasks = readJson(release.root, TASKS) as { inputs: object[] };
   return jsonFile({ ...tasks, inputs: [{ ...tasks.inputs[0], options: release.labs, default: firstLab(release) }] });
 }
 
@@ -64,7 +61,7 @@ function toolFilesOf(release: Release): HandoutFile[] {
   return [
     ...versionFiles(projectRoot()),
     devContainerOf(root, projectRoot()),
-    ...NAMING_TESTER.map((path): HandoutFile => [path, withInstalledPaths(textIn(root, path))]),
+    ...NAMING_TESTER.map((path): HandoutFile => [path, withInstalledPaths(readText(root, path))]),
     ...labs.map(suiteOf),
     [TASKS, tasksOf(release)],
     ["Makefile", makefileOf(root)],

@@ -6,7 +6,7 @@ import { kitRoot } from "../../base/kit-root";
 import type { Bounds } from "../../settings";
 import { QUOTED_LIMITS, withBounds } from "./quoted-limits";
 
-const FILES = [...new Set(QUOTED_LIMITS.map(({ file }) => file))];
+const FILES = Object.keys(QUOTED_LIMITS);
 const textOf = (file: string): string => readFileSync(join(kitRoot(), file), "utf8");
 
 test.each(FILES)("%s states the limits that the tests use", (file) => {

@@ -1,35 +1,36 @@
 /** Keeps the limits that the handouts quote in sync with raftlab.config.ts. */
 import type { Bounds } from "../../settings";
 
-interface Limit {
-  file: string;
-  /** Matches the text right before the number. A space matches any whitespace. */
-  after: RegExp;
-  bound: keyof Bounds;
-}
+/** A quoted limit. `after` matches the text right before its number, and a space in it matches any whitespace. */
+type Limit = readonly [after: RegExp, bound: keyof Bounds];
 
-export const QUOTED_LIMITS: readonly Limit[] = [
-  { file: "labs/2a/README.md", after: /\*\*There is a leader within/, bound: "leaderWithinMs" },
-  { file: "labs/2a/README.md", after: /If messages are lost, you have/, bound: "leaderUnderLossWithinMs" },
-  { file: "labs/2a/README.md", after: /between 1 and/, bound: "quietMessagesASecond" },
-  { file: "labs/2a/README.md", after: /Several rounds of an election should fit into/, bound: "leaderWithinMs" },
-  { file: "labs/2b/README.md", after: /The limit is/, bound: "agreeWithinMs" },
-  { file: "labs/px-1/README.md", after: /\*\*There is a leader within/, bound: "leaderWithinMs" },
-  { file: "labs/px-1/README.md", after: /and a command is applied within/, bound: "agreeWithinMs" },
-  { file: "labs/px-1/README.md", after: /If messages are lost, you have/, bound: "leaderUnderLossWithinMs" },
-  { file: "labs/vr-1/README.md", after: /A view change may take/, bound: "leaderWithinMs" },
-  { file: "labs/vr-1/README.md", after: /you have/, bound: "leaderWithinMs" },
-  { file: "labs/vr-1/README.md", after: /for each replica that can be down, plus another/, bound: "leaderWithinMs" },
-  { file: "labs/vr-1/README.md", after: /at most/, bound: "quietMessagesASecond" },
-  { file: "docs/students/limits.md", after: /\| there is a leader \|/, bound: "leaderWithinMs" },
-  { file: "docs/students/limits.md", after: /\| there is a leader \| [^|]+\|/, bound: "leaderUnderLossWithinMs" },
-  { file: "docs/students/limits.md", after: /\| agreement, once there is a leader \|/, bound: "agreeWithinMs" },
-  {
-    file: "docs/students/limits.md",
-    after: /\| agreement, once there is a leader \| [^|]+\|/,
-    bound: "agreeUnderLossWithinMs",
-  },
-];
+/** The limits that each page quotes. */
+export const QUOTED_LIMITS: Readonly<Record<string, readonly Limit[]>> = {
+  "labs/2a/README.md": [
+    [/\*\*There is a leader within/, "leaderWithinMs"],
+    [/If messages are lost, you have/, "leaderUnderLossWithinMs"],
+    [/between 1 and/, "quietMessagesASecond"],
+    [/Several rounds of an election should fit into/, "leaderWithinMs"],
+  ],
+  "labs/2b/README.md": [[/The limit is/, "agreeWithinMs"]],
+  "labs/px-1/README.md": [
+    [/\*\*There is a leader within/, "leaderWithinMs"],
+    [/and a command is applied within/, "agreeWithinMs"],
+    [/If messages are lost, you have/, "leaderUnderLossWithinMs"],
+  ],
+  "labs/vr-1/README.md": [
+    [/A view change may take/, "leaderWithinMs"],
+    [/you have/, "leaderWithinMs"],
+    [/for each replica that can be down, plus another/, "leaderWithinMs"],
+    [/at most/, "quietMessagesASecond"],
+  ],
+  "docs/students/limits.md": [
+    [/\| there is a leader \|/, "leaderWithinMs"],
+    [/\| there is a leader \| [^|]+\|/, "leaderUnderLossWithinMs"],
+    [/\| agreement, once there is a leader \|/, "agreeWithinMs"],
+    [/\| agreement, once there is a leader \| [^|]+\|/, "agreeUnderLossWithinMs"],
+  ],
+};
 
 /**
  * Writes these limits into a page.
@@ -37,7 +38,7 @@ export const QUOTED_LIMITS: readonly Limit[] = [
  * @throws Error if the page no longer quotes a limit where `QUOTED_LIMITS` expects one
  */
 export function withBounds(file: string, text: string, bounds: Bounds): string {
-  return QUOTED_LIMITS.filter((promise) => promise.file === file).reduce((now, { after, bound }) => {
+  return (QUOTED_LIMITS[file] ?? []).reduce((now, [after, bound]) => {
     const place = new RegExp(`(${after.source.replaceAll(" ", "\\s+")}\\s+)[\\d.,]+(\\s+)(s|ms|a|messages)\\b`);
     if (!place.test(now))
       throw new Error(`${file} has no number after ${after}: tester/build/handout/quoted-limits.ts expects one there`);

@@ -1,10 +1,10 @@
 /** The files of a new course. */
-import { readFileSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { resolve } from "node:path";
 import { SETTINGS_FILE } from "../../base/kit-root";
 import { BUILT } from "../../base/outputs";
 import { jsonFile } from "../../base/text/json";
 import type { Scope } from "../../settings";
+import { readText } from "../read-text";
 import { versionFiles } from "../version-files";
 
 const TEMPLATES = {
@@ -56,7 +56,7 @@ function isUrl(spec: string): boolean {
 export function newCourse(kit: string, spec: string, scope: Scope = "auto"): Map<string, string> {
   const manifest = { name: "raft-course", private: true, scripts: SCRIPTS, dependencies: { raftlab: spec } };
   const textOf = (name: string) =>
-    readFileSync(join(kit, "tester/build/installed/template", name), "utf8").replace('= "auto";', `= "${scope}";`);
+    readText(kit, "tester/build/installed/template", name).replace('= "auto";', `= "${scope}";`);
   return new Map([
     ["package.json", jsonFile(manifest)],
     ["tsconfig.json", jsonFile(TSCONFIG)],

@@ -2,16 +2,17 @@
  * npm omits certain files from every package. A handout needs them, so the build copies them into a file that npm does
  * pack.
  */
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { BUILT } from "../../base/outputs";
+import { readJson, readText } from "../read-text";
 
 const NEVER_PACKED = ["package-lock.json", ".gitignore", ".npmrc"];
 const KEPT = `${BUILT}/unpacked.json`;
 
 function textsIn(kit: string): Record<string, string> {
   const there = NEVER_PACKED.filter((name) => existsSync(join(kit, name)));
-  return Object.fromEntries(there.map((name) => [name, readFileSync(join(kit, name), "utf8")]));
+  return Object.fromEntries(there.map((name) => [name, readText(kit, name)]));
 }
 
 export function keepUnpacked(kit: string): void {
@@ -21,6 +22,6 @@ export function keepUnpacked(kit: string): void {
 /** Returns the files that npm omits, from either a package or a checkout. */
 export function unpackedFiles(kit: string): [path: string, bytes: Buffer][] {
   const isCheckout = existsSync(join(kit, NEVER_PACKED[0]));
-  const texts = isCheckout ? textsIn(kit) : (JSON.parse(readFileSync(join(kit, KEPT), "utf8")) as object);
+  const texts = isCheckout ? textsIn(kit) : (readJson(kit, KEPT) as object);
   return Object.entries(texts).map(([path, text]) => [path, Buffer.from(text as string)]);
 }

@@ -4,12 +4,13 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { builtPath, outputsOf } from "../../base/outputs";
-import { shippedPath } from "../bundling";
-import { publicImageFiles, unixText } from "../classroom50/bundle";
-import type { Release } from "../course/release";
-import { zipOf } from "../gradescope/bundle";
 import { sha256 } from "../../base/platform/sha256";
 import { jsonFile } from "../../base/text/json";
+import { shippedPath } from "../bundling";
+import { publicImageFiles } from "../classroom50/bundle";
+import type { Release } from "../course/release";
+import { zipOf } from "../gradescope/bundle";
+import { readUnixText } from "../read-text";
 
 const RECIPES = "docs/instructors/recipes";
 const SCRIPT = "prairielearn-run.sh";
@@ -28,19 +29,19 @@ export async function prairielearnFiles(release: Release, args: readonly string[
     ...outputsOf("gradescope").map((name) => [shippedPath(name), readFileSync(join(root, builtPath(name)))] as const),
   ]);
   const options = args.map((word) => `'${word.replaceAll("'", "'\\''")}'`).join(" ");
-  const script = unixText(root, `${RECIPES}/${SCRIPT}`).replace(/^options=.*$/m, () => `options=(${options})`);
+  const script = readUnixText(root, `${RECIPES}/${SCRIPT}`).replace(/^options=.*$/m, () => `options=(${options})`);
   return new Map<string, Buffer>([
     ...image.map(([path, content]) => [`image/${path}`, content] as const),
     [`${COURSE_FILES}/kit.zip`, Buffer.from(zipOf(wholeKit))],
     [`${COURSE_FILES}/${SCRIPT}`, Buffer.from(script)],
     ["info.json", Buffer.from(questionInfo(release))],
-    ["question.html", Buffer.from(unixText(root, `${RECIPES}/prairielearn-question.html`))],
+    ["question.html", Buffer.from(readUnixText(root, `${RECIPES}/prairielearn-question.html`))],
   ]);
 }
 
 /** Each question of a course needs its own UUID. This one depends only on the lab parts, so a new bundle keeps it. */
 function questionInfo({ root, labs }: Release): string {
-  const info = JSON.parse(unixText(root, `${RECIPES}/prairielearn-info.json`)) as object;
+  const info = JSON.parse(readUnixText(root, `${RECIPES}/prairielearn-info.json`)) as object;
   const uuid = sha256([`raftlab ${labs.join()}`]).replace(/(.{8})(.{4}).(.{3}).(.{3})(.{12}).*/, "$1-$2-4$3-8$4-$5");
   return jsonFile({ ...info, uuid, title: `Raft, Lab ${labs.join(", ").toUpperCase()}` });
 }
