@@ -26,7 +26,7 @@ test("each message is extracted once and in full; names, types and imports are i
 test("the page lists the messages by file, with those for students first", () => {
   // Parsing the whole kit takes seconds. To check the order, one folder for instructors and one for students are
   // enough.
-  const folders = process.env.MESSAGES === undefined ? ["tester/grade/roster", "tester/laws"] : ["tester"];
+  const folders = process.env.MESSAGES === undefined ? ["tester/grade/time", "tester/laws"] : ["tester"];
   const files = folders
     .flatMap((folder) => sourcesUnder(kitRoot(), folder))
     .filter((file) => !/\.(test|fixture)\.ts$/.test(file));
