@@ -12,11 +12,15 @@ const RECORD = `import { SETTLE_MS } from "../../tester/cluster/bounds";
 import { laws } from "../../tester/checks/laws";
 import { reliable } from "../../tester/net/profile";
 import basic from "../../tester/scenarios/3a/basic";
+import { anotherLeads } from "../../tester/scenarios/change-of-leader";
+import { holdVote } from "../../tester/scenarios/held-vote";
+import { workloadUnderFaults } from "../../tester/scenarios/partitions-and-blackouts";
 import { worth, type LabPart } from "../../tester/scenarios/lab-part";
 import { scenario } from "../../tester/scenarios/scenario";
 import { SAVED_MS } from "../../tester/scenarios/steer";
 import { nameOf } from "../../tester/trace/event";
 
+export const steps = [anotherLeads, holdVote, workloadUnderFaults];
 const data = { points: 40, shows: [], servers: 3, network: reliable };
 const quiet = scenario(nameOf(0, laws.length), data, ({ cluster }) => cluster.sleep(SETTLE_MS + SAVED_MS));
 export default {

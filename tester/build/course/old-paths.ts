@@ -9,6 +9,9 @@ const MOVED: readonly [old: RegExp, now: string][] = [
   [/^tester\/checks\//, "tester/laws/"],
   [/^tester\/scenarios\/(scenario|lab-part)$/, "tester/course/$1"],
   [/^tester\/scenarios\/steer$/, "tester/kit"],
+  [/^tester\/scenarios\/change-of-leader$/, "labs/shared/cluster-steps"],
+  [/^tester\/scenarios\/held-vote$/, "labs/shared/candidates"],
+  [/^tester\/scenarios\/partitions-and-blackouts$/, "labs/shared/workload"],
   [/^tester\/scenarios\/([\w-]+)\//, "labs/$1/scenarios/"],
   [/^tester\/scenarios\//, "labs/shared/"],
 ];
