@@ -4,16 +4,11 @@ import "./load-course";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { Command, Option } from "commander";
-import { builtPath } from "./base/outputs";
-import { expandTildes } from "./base/platform/tilde";
-import { installRest } from "./build/install-rest";
-import { builtForCourse } from "./build/installed/delegate";
-import { DEFAULT_IMPL } from "./report/run-commands";
-import { TOPIC_NAMES } from "./report/topics";
-import { kitRoot } from "./base/kit-root";
-import { kitVersion } from "./run/kit-identity";
-import { SHRINK_WITHIN_S } from "./run/limits";
-import { BUDGET } from "./laws/linearizability/budget";
+import { builtPath, expandTildes, kitRoot, shownLines, UsageError } from "./base/index";
+import { builtForCourse, installRest } from "./build/index";
+import { DEFAULT_IMPL, TOPIC_NAMES } from "./report/index";
+import { kitVersion, SHRINK_WITHIN_S } from "./run/index";
+import { BUDGET } from "./laws/linearizability/index";
 import type { SubmissionAsked } from "./cli/submission";
 import type { SearchOptions } from "./cli/student/search";
 import type { TestOptions } from "./cli/student/test";
@@ -22,10 +17,8 @@ import { collect, exitsWith, jobsOf, MEMORY, SANDBOX } from "./cli/shared-option
 import { jestCall, runJest } from "./cli/jest/hand-over";
 import { addRenamed } from "./cli/renamed-option";
 import { printAside } from "./cli/say";
-import { UsageError } from "./base/usage-error";
 import { optionsIn, VARIABLES } from "./cli/make-variables";
-import { shownLines } from "./base/text/shown";
-import { LANGUAGES } from "./submission/language-list";
+import { LANGUAGES } from "./submission/index";
 
 /* oxlint-disable typescript/no-require-imports -- lazily, see above; import() would be asynchronous ESM */
 const load = {
@@ -45,7 +38,6 @@ const load = {
   submitCheck: () => require("./cli/student/submit-check") as typeof import("./cli/student/submit-check"),
   doctor: () => require("./cli/student/doctor") as typeof import("./cli/student/doctor"),
   scope: () => require("./cli/choose-scope") as typeof import("./cli/choose-scope"),
-  labs: () => require("./course/choose-tests") as typeof import("./course/choose-tests"),
   list: () => require("./cli/student/list") as typeof import("./cli/student/list"),
   live: () => require("./cli/live/live") as typeof import("./cli/live/live"),
   liveCommands: () => require("./cli/live/commands") as typeof import("./cli/live/commands"),
@@ -53,6 +45,11 @@ const load = {
   liveTest: () => require("./cli/live/compare") as typeof import("./cli/live/compare"),
   liveTorture: () => require("./cli/live/torture") as typeof import("./cli/live/torture"),
 };
+
+function findReleased(labs: readonly string[]): readonly string[] {
+  const { amongReleased } = require("./course/index") as typeof import("./course/index");
+  return amongReleased(labs);
+}
 /* oxlint-enable typescript/no-require-imports */
 
 const LANGUAGE_NAMES = LANGUAGES.map(({ name }) => name).join(" or ");
@@ -334,7 +331,7 @@ function addSearchCommands(raftlab: Command): void {
     .option("--json <file>", "write the search's results to a file")
     .addHelpText("after", EXIT_CODES)
     .action(async (what: string[], options: SearchOptions, command: Command) => {
-      const names = command.args.length > 0 ? what : load.labs().amongReleased(what);
+      const names = command.args.length > 0 ? what : findReleased(what);
       process.exitCode = await load.search().search(names, options);
     });
 
@@ -419,7 +416,7 @@ function rejectUnknownSubcommand(parent: Command, chosen: Command): void {
 function withReleasedLab(command: Command): object {
   const options = command.optsWithGlobals<{ lab: string }>();
   if (command.getOptionValueSourceWithGlobals("lab") !== "default") return options;
-  return { ...options, lab: load.labs().amongReleased([options.lab])[0] };
+  return { ...options, lab: findReleased([options.lab])[0] };
 }
 
 /** Adds the subcommands that start their own cluster. */

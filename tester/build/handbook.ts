@@ -5,11 +5,10 @@
 import { join, posix } from "node:path";
 import hljs from "highlight.js/lib/common";
 import MarkdownIt from "markdown-it";
-import type { FolderContents } from "../base/written-folder";
+import { writeWholeFile, type FolderContents } from "../base/index";
 import { anchorOf } from "./doc-page";
-import type { FoundSection } from "../playground/handbook/section";
-import { escape } from "../report/markup";
-import { writeWholeFile } from "../base/whole-file";
+import type { FoundSection } from "../playground/index";
+import { escape } from "../report/index";
 
 const SEARCH_DATA = "handbook-search.js";
 

@@ -2,7 +2,7 @@
  * Reads the kit's package.json and lock file, and derives smaller ones for a grader or tester that needs only some
  * packages.
  */
-import { jsonFile } from "../base/text/json";
+import { jsonFile } from "../base/index";
 import { lockFor, type LockFile } from "./lock-part.cjs";
 import { readJson } from "./read-text";
 

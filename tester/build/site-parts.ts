@@ -6,15 +6,11 @@ import { existsSync, readFileSync, renameSync, rmSync } from "node:fs";
 import { basename, join, relative } from "node:path";
 import { gzipSync } from "node:zlib";
 import type { Plugin } from "esbuild";
-import { outputsOf, SITE_PARTS } from "../base/outputs";
-import { packageFolder } from "../base/packages";
-import { sha256 } from "../base/platform/sha256";
-import { UsageError } from "../base/usage-error";
+import { outputsOf, packageFolder, sha256, SITE_PARTS, UsageError, writeWholeFile } from "../base/index";
 import { bundled, bundledPackage } from "./bundling";
 import { packedFiles } from "./installed/packed-files";
 import { LICENSES, Licenses } from "./licenses";
 import { withoutNode } from "./without-node";
-import { writeWholeFile } from "../base/whole-file";
 
 /** Packages that are prebundled for the course-specific part of the site's build, keyed by import name. */
 const FOR_HANDBOOK = { "markdown-it": "markdown-it", "highlight.js/lib/common": "highlight.js/lib/common" };

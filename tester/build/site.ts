@@ -4,29 +4,37 @@
 import "../load-course";
 import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, posix } from "node:path";
-import type { Kit } from "../playground/kit";
-import { SCENES, type DemoScene } from "../playground/scenes/scene";
-import { LANGUAGE, type Declarations } from "../playground/language/declarations";
-import { DECLARATIONS } from "../submission/type-check/declarations";
-import { LIB_FILES } from "../submission/type-check/lib";
-import { interfaceOf } from "../run/gate/compile";
-import { handRulesOf } from "../course/by-hand";
-import { defaultLabs, labNames, labPart, protocolOfLab, scenariosOf } from "../course/registry";
-import { Sources } from "../submission/sources";
-import type { FolderContents } from "../base/written-folder";
+import { LANGUAGE, SCENES, type Declarations, type DemoScene, type Kit } from "../playground/index";
+import { DECLARATIONS, LIB_FILES, Sources } from "../submission/index";
+import { interfaceOf } from "../run/index";
+import {
+  defaultLabs,
+  handRulesOf,
+  labNames,
+  labPart,
+  protocolOfLab,
+  scenariosOf,
+  serviceFiles,
+  services,
+} from "../course/index";
+import {
+  BUILT,
+  builtPath,
+  expandTilde,
+  kitRoot,
+  projectRoot,
+  SITE,
+  UsageError,
+  type FolderContents,
+} from "../base/index";
 import { bundled } from "./bundling";
 import { labsFrom, releaseOf, type Release } from "./course/release";
 import { readingsOf } from "./handout/readings";
 import { starterOf } from "./handout/starter";
 import { handbookPages, standalone, writeHandbook, type HandbookPage } from "./handbook";
 import { LICENSES, Licenses } from "./licenses";
-import { kitRoot, projectRoot } from "../base/kit-root";
-import { UsageError } from "../base/usage-error";
-import { BUILT, builtPath, SITE } from "../base/outputs";
-import { expandTilde } from "../base/platform/tilde";
 import { packedFile, siteParts } from "./site-parts";
 import { withoutNode } from "./without-node";
-import { serviceFiles, services } from "../course/roles";
 
 /**
  * A site with examples gets a separate folder. Students must not get the examples: a Raft with one bug is nearly a

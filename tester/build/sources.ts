@@ -3,7 +3,7 @@ import { statSync } from "node:fs";
 import { isBuiltin } from "node:module";
 import { join, posix } from "node:path";
 import ts from "typescript";
-import { UsageError } from "../base/usage-error";
+import { UsageError } from "../base/index";
 import { isSecret, secretImport } from "./course/lab-files";
 import { readSource } from "./entries";
 

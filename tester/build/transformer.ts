@@ -5,8 +5,7 @@
 import { dirname, join } from "node:path";
 import type { SyncTransformer, TransformedSource, TransformOptions as JestOptions } from "@jest/transform";
 import { transformSync, version, type TransformOptions } from "esbuild";
-import { kitRoot } from "../base/kit-root";
-import { sha256 } from "../base/platform/sha256";
+import { kitRoot, sha256 } from "../base/index";
 import { findLabs } from "./course/lab-files";
 import { LAB_LIST, labList } from "./course/lab-list";
 import { bypassEntries } from "./entries";

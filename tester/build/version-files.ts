@@ -1,6 +1,6 @@
 /** Passes the course's compiler versions on to new courses, handouts and images. */
-import { jsonFile } from "../base/text/json";
-import { loadLanguages } from "../submission/languages";
+import { jsonFile } from "../base/index";
+import { loadLanguages } from "../submission/index";
 import { readJson } from "./read-text";
 
 const DEV_CONTAINER = ".devcontainer/devcontainer.json";

@@ -1,11 +1,9 @@
 /**
  * Chooses a command's scope (which tests count) based on its submission, and finds the extra tests outside that scope.
  */
-import { UsageError } from "../base/usage-error";
-import type { ListedScenario } from "../course/choose-tests";
-import { currentCourse } from "../course/course";
-import { testsBeyond, useScope } from "../course/registry";
-import { languageOfFiles } from "../submission/languages";
+import { UsageError } from "../base/index";
+import { currentCourse, testsBeyond, useScope, type ListedScenario } from "../course/index";
+import { languageOfFiles } from "../submission/index";
 import { filesAt } from "./course-numbers";
 import type { SubmissionAsked } from "./submission";
 

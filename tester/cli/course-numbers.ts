@@ -3,14 +3,11 @@
  * ours.
  */
 import { existsSync, realpathSync } from "node:fs";
-import { KitGap } from "../base/fault";
-import { UsageError } from "../base/usage-error";
-import { gapOfEdition, numbersIn } from "../course/editions";
-import { labNames } from "../course/registry";
-import { collectSubmission, type SubmittedFile } from "../grade/candidate/submission";
-import { quoted } from "../report/run-commands";
-import type { CourseEdition } from "../submission/language";
-import { languageOfFiles, loadLanguages } from "../submission/languages";
+import { KitGap, UsageError } from "../base/index";
+import { gapOfEdition, labNames, numbersIn } from "../course/index";
+import { collectSubmission, type SubmittedFile } from "../grade/index";
+import { quoted } from "../report/index";
+import { languageOfFiles, loadLanguages, type CourseEdition } from "../submission/index";
 
 /**
  * Returns the files of the submission at `impl`. If the path names one package of a submission, the whole submission is

@@ -1,14 +1,9 @@
 /** Finishes a command: turns any error into a short message and an exit code, and exits the process. */
 import { CommanderError } from "commander";
-import { KitGap } from "../base/fault";
-import { machineSentence, systemCode } from "../base/machine-error";
-import { faultLine } from "../report/terminal/fault-text";
-import { fitted } from "../report/terminal/fitted";
-import { widthOf } from "../report/terminal/width";
-import { EXIT } from "../run/outcome";
-import { line, shown, type Shown } from "../base/text/shown";
+import { isUsageError, KitGap, line, machineSentence, shown, systemCode, type Shown } from "../base/index";
+import { faultLine, fitted, widthOf } from "../report/index";
+import { EXIT } from "../run/index";
 import { sayAside, whenPrinted } from "./say";
-import { isUsageError } from "../base/usage-error";
 
 /** Prints the error and returns its exit code. */
 export function explain(error: unknown): number {

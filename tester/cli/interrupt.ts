@@ -1,4 +1,4 @@
-import { EXIT } from "../run/outcome";
+import { EXIT } from "../run/index";
 
 /**
  * The time limit for a graceful shutdown. It can be short: children are killed at once, and only the results need

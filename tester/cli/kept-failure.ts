@@ -2,13 +2,11 @@
 import { existsSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { gunzipSync, gzipSync } from "node:zlib";
-import { writeWholeFile } from "../base/whole-file";
-import type { Program } from "../engine/realm/program";
-import { projectRoot } from "../base/kit-root";
-import { FAILURES } from "../report/run-commands";
+import { projectRoot, unlessRefused, writeWholeFile } from "../base/index";
+import type { Program } from "../engine/index";
+import { FAILURES } from "../report/index";
 import { fileNameOf, filePrefixOf } from "./failure-files";
-import { unlessRefused } from "../base/machine-error";
-import type { ScenarioResult, SuiteResult } from "../run/result";
+import type { ScenarioResult, SuiteResult } from "../run/index";
 
 /** A saved failure. Rerunning the program recovers all other details. */
 export interface KeptFailure {

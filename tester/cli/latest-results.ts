@@ -1,21 +1,11 @@
 /** Stores each test's latest result, for `raftlab progress` and for rerunning failed tests in `--watch`. */
 import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { sha256 } from "../base/platform/sha256";
-import { BUILT } from "../base/outputs";
-import { writeWholeFile } from "../base/whole-file";
-import { projectRoot } from "../base/kit-root";
-import { unlessRefused } from "../base/machine-error";
-import type { Verdict } from "../run/outcome";
-import type { ScenarioResult, SuiteResult } from "../run/result";
-import { findScenario, scenariosOf } from "../course/registry";
-import { seedCountOf } from "../course/tiers";
-import { languageIn, Sources } from "../submission/sources";
-import { serviceFiles } from "../course/roles";
-import { parsedJson } from "../base/text/json";
-import type { Family } from "../score/families";
-import { rounded } from "../score/rounded";
-import type { PenalizedRun, TestScore } from "../score/test-score";
+import { BUILT, parsedJson, projectRoot, sha256, unlessRefused, writeWholeFile } from "../base/index";
+import type { ScenarioResult, SuiteResult, Verdict } from "../run/index";
+import { findScenario, scenariosOf, seedCountOf, serviceFiles } from "../course/index";
+import { languageIn, Sources } from "../submission/index";
+import { rounded, type Family, type PenalizedRun, type TestScore } from "../score/index";
 
 export interface LatestResult {
   verdict: Verdict;

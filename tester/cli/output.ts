@@ -1,31 +1,24 @@
 import { writeFileSync } from "node:fs";
-import { marksText } from "../report/terminal/marks";
-import { progressOn } from "../report/terminal/progress";
-import { resultsOf } from "../report/results";
-import { kitIdentity, labHashes } from "../run/kit-identity";
-import { machineSentence, withFile } from "../base/machine-error";
-import type { SuiteResult } from "../run/result";
+import { marksText, pageParts, progressOn, resultsOf, rowsOf } from "../report/index";
+import { exitCodeOf, kitIdentity, labHashes, verdictOf, type SuiteResult } from "../run/index";
+import { jsonFile, line, machineSentence, shown, withFile, writeTyped, type Shown } from "../base/index";
 import {
-  electiveLabs,
   allLabsAbout,
+  electiveLabs,
+  isInEdition,
   isOnline,
   labsAbout,
+  numbersIn,
   pointsElsewhere,
   protocolOfLab,
   scenariosOf,
+  showSeeds,
   testsBeyond,
-} from "../course/registry";
-import { showSeeds, type SeedChoice } from "../course/tiers";
-import { exitCodeOf, verdictOf } from "../run/verdict";
-import { writeTyped } from "../base/typed-path";
-import { pageParts } from "../report/page-parts";
-import { line, shown, type Shown } from "../base/text/shown";
+  type SeedChoice,
+} from "../course/index";
 import { paintOfOutput, print, sayAside, takeAsides, widthOfOutput } from "./say";
-import { jsonFile } from "../base/text/json";
-import { rowsOf } from "../report/terminal/rows";
 import { firstGapIn } from "./order/unwritten";
-import { isInEdition, numbersIn } from "../course/editions";
-import type { CourseEdition } from "../submission/language";
+import type { CourseEdition } from "../submission/index";
 import { editionAt } from "./course-numbers";
 import { SuiteOutput, type SuiteOutputOptions } from "./suite-output";
 import { withRunReports } from "../explain/index";

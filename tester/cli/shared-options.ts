@@ -1,7 +1,6 @@
 /** The options and the action that the commands share. */
 import type { Command } from "commander";
-import { MEMORY_LIMIT_MB } from "../run/limits";
-import { JOBS_DEFAULT_MAX } from "../run/jobs";
+import { JOBS_DEFAULT_MAX, MEMORY_LIMIT_MB } from "../run/index";
 
 /** An option's flag and its help text. */
 export type Flag = readonly [flag: string, help: string];

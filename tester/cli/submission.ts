@@ -1,21 +1,12 @@
 /** Locates the submission for a command: any input that `raftlab grade` accepts, or an already graded submission. */
 import { existsSync, readdirSync, realpathSync } from "node:fs";
 import { join, relative } from "node:path";
-import { BUILT } from "../base/outputs";
-import { stage } from "../grade/candidate/candidates";
-import { collectSubmission, hashOf } from "../grade/candidate/submission";
-import { kitRoot, projectRoot } from "../base/kit-root";
-import { DEFAULT_IMPL } from "../report/run-commands";
-import { defaultProtocol } from "../course/registry";
-import type { RunOutcome } from "../run/outcome";
-import type { SuiteResult } from "../run/result";
-import { Sources } from "../submission/sources";
-import { UsageError } from "../base/usage-error";
-import { serviceFiles } from "../course/roles";
-import { line, shown } from "../base/text/shown";
-import { fitted } from "../report/terminal/fitted";
-import { widthOf } from "../report/terminal/width";
-import { languageOfFiles, loadLanguages } from "../submission/languages";
+import { BUILT, kitRoot, line, projectRoot, shown, UsageError } from "../base/index";
+import { collectSubmission, hashOf, stage } from "../grade/index";
+import { DEFAULT_IMPL, fitted, widthOf } from "../report/index";
+import { defaultProtocol, serviceFiles } from "../course/index";
+import type { RunOutcome, SuiteResult } from "../run/index";
+import { languageOfFiles, loadLanguages, Sources } from "../submission/index";
 import { sayAside } from "./say";
 
 /** The options that name a submission: `--impl PATH`, or `--grades DIR NAME`. */

@@ -3,9 +3,8 @@
  * report.
  */
 import { withRunReport } from "../explain/index";
-import { TerminalReport, type TerminalOptions } from "../report/terminal/terminal";
-import { WIDTH } from "../report/terminal/width";
-import type { ScenarioResult, SuiteResult } from "../run/result";
+import { TerminalReport, WIDTH, type TerminalOptions } from "../report/index";
+import type { ScenarioResult, SuiteResult } from "../run/index";
 import { timelinePath, writeTimeline, type FailureFiles } from "./failure-files";
 import { keepCoverage } from "./kept-coverage";
 import { forgetFixed } from "./kept-failure";

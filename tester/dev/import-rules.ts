@@ -6,7 +6,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { isBuiltin } from "node:module";
 import { join, posix, sep } from "node:path";
 import ts from "typescript";
-import { OUTPUTS, type OutputName } from "../base/outputs";
+import { OUTPUTS, type OutputName } from "../base/index";
 import { importsOf } from "../build/sources";
 
 /** The top-level modules of tester/, with their jobs. A module may import only from those listed above it. */

@@ -2,13 +2,9 @@
  * Chooses the failure that a student reads first. Tests are listed in the order in which students implement the
  * features.
  */
-import { LONG_EVENTS } from "../run/limits";
-import { isStuck } from "../run/order/early-stop";
-import type { Candidates } from "../run/order/first-failure";
-import { bySimplicity, isOwnError } from "../run/order/simplicity";
-import type { ScenarioResult } from "../run/result";
-import { isFailedFollowUp } from "../score/run";
-import { sumBy } from "../base/sum";
+import { bySimplicity, isOwnError, isStuck, LONG_EVENTS, type Candidates, type ScenarioResult } from "../run/index";
+import { isFailedFollowUp } from "../score/index";
+import { sumBy } from "../base/index";
 import { withRunReport, type ExplainedResult } from "./explain";
 
 /** How many events of later runs to search for a simpler failure. Unlike a time limit, a count is deterministic. */

@@ -1,6 +1,5 @@
-import { brief } from "../engine/trace/brief";
-import { secondsOf } from "../engine/trace/event";
-import type { Violation } from "../laws/violation";
+import { brief, secondsOf } from "../engine/trace/index";
+import type { Violation } from "../laws/index";
 import type { Finding } from "./finding";
 import type { RunView } from "./run-view";
 

@@ -1,7 +1,6 @@
 /** Splits a run into its groups of replicas, so that each can be diagnosed as if it ran alone. */
-import type { TraceEvent, EventOf } from "../engine/trace/event";
+import { groupsIn, GroupView, type EventOf, type TraceEvent } from "../engine/trace/index";
 import type { Broken } from "./diagnosis";
-import { GroupView, groupsIn } from "../engine/trace/groups";
 
 export interface GroupTrace {
   view: GroupView;

@@ -1,4 +1,4 @@
-/** The entry of the diagnosis. Other modules import only this file, and pictures.ts for what they draw. */
+/** The entry of the diagnosis: a failure's cause, its place in the code, and the servers' states to draw. */
 export { waitText, type Broken, type Diagnosis } from "./diagnosis";
 export { explain, withRunReport, withRunReports, type ExplainedResult, type ExplainedSuite } from "./explain";
 export { brokenRules, diagnose } from "./explainers";
@@ -7,6 +7,8 @@ export { wordsOfLaw } from "./law-words";
 export { findCode, type FoundCode, type InspectedResult } from "./locate/find-code";
 export type { Site } from "./locate/site";
 export { traceOf } from "./parsed-trace";
+export { roleWord, type Gist, type PeerProgress, type Picture, type StateFact } from "./picture";
+export { pictureOf } from "./pictures";
 export type { RuleName } from "./raft/rule";
 export { savedAt, withSavedLogs } from "./raft/saved-logs";
 export { linesOfFailure } from "./replay/failure-lines";
@@ -16,4 +18,6 @@ export { changedField } from "./replay/names";
 export type { ProbedValue } from "./replay/probed";
 export { conditionNote, isSameFunction } from "./replay/ran-line";
 export { runReportOf, withSource, type Failure, type RunReport } from "./run-report";
+export type { Known, ObservedEntry, ObservedState, ServerRole } from "./server-state";
+export type { Servers } from "./server-tracker";
 export { folded } from "./story";

@@ -1,7 +1,6 @@
 /** Defines how a protocol's runs are drawn: which server state is shown, and how messages are labeled. */
-import { abridged } from "../base/text/abridged";
-import { methodName, type JsonText, type NodeId, type RpcPart } from "../engine/trace/event";
-import type { Numbers } from "../engine/trace/numbers";
+import { abridged } from "../base/index";
+import { methodName, type JsonText, type NodeId, type Numbers, type RpcPart } from "../engine/trace/index";
 import type { Known, ServerRole, ObservedState } from "./server-state";
 import type { Servers } from "./server-tracker";
 

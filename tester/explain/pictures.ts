@@ -2,7 +2,7 @@
  * The picture of each protocol. This list is separate from protocols.ts because every timeline page bundles it, and the
  * laws and the diagnosis would make that bundle several times larger.
  */
-import { familyOf } from "../protocols/family";
+import { familyOf } from "../protocols/index";
 import type { Picture } from "./picture";
 import { picture as plain } from "./plain/picture";
 import { picture as px } from "./px/picture";
@@ -14,8 +14,3 @@ const pictures: readonly Picture[] = [raft, vr, px, plain];
 export function pictureOf(protocol: string): Picture {
   return pictures.find((each) => each.protocol === familyOf(protocol)) ?? plain;
 }
-
-// Pages can't load index.ts, because the diagnosis reaches Node.
-export { roleWord, type Gist, type PeerProgress, type Picture, type StateFact } from "./picture";
-export type { Known, ObservedEntry, ObservedState, ServerRole } from "./server-state";
-export type { Servers } from "./server-tracker";

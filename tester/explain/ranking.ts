@@ -1,12 +1,9 @@
 /** Decides which findings a diagnosis shows, and in what order. */
-import type { Violation } from "../laws/violation";
-import { budgets } from "../laws/budgets";
-import { endlessEvent } from "../laws/endless-event";
-import { showsItsPoint } from "../laws/shows-its-point";
+import { budgets, endlessEvent, showsItsPoint, type Violation } from "../laws/index";
 import { isSafetyLaw } from "./law-words";
 import type { Finding } from "./finding";
 import type { RunView } from "./run-view";
-import { serverOf, type NodeId } from "../engine/trace/event";
+import { serverOf, type NodeId } from "../engine/trace/index";
 
 const BROKEN_MAX = 6;
 

@@ -1,15 +1,12 @@
 /**
  * Turns a run and its diagnosis into text. The terminal, the timeline page, report files and grades all show this text.
  */
-import { counted } from "../base/text/counted";
-import { joined, line, listed, shown, shownLine, type Shown } from "../base/text/shown";
+import { counted, displayed, joined, line, listed, shown, shownLine, type Displayed, type Shown } from "../base/index";
 import { waitText, type Diagnosis, type StoryLine } from "./diagnosis";
 import { withOwnNames } from "./own-names";
-import { dialects } from "../protocols/protocols";
-import type { RunOutcome } from "../run/outcome";
-import type { Violation } from "../run/result";
-import { displayed, type Displayed } from "../base/text/displayed";
-import { nameOf, secondsOf } from "../engine/trace/event";
+import { dialects } from "../protocols/index";
+import type { RunOutcome, Violation } from "../run/index";
+import { nameOf, secondsOf } from "../engine/trace/index";
 
 /** The first rule that was broken, or that may have been. */
 interface FirstBrokenRule {

@@ -1,7 +1,15 @@
 /** A protocol-independent view of a trace: the servers' turns, and the request and reply of each RPC. */
-import { nameOf, serverOf, type EventOf, type TraceEvent, type NodeId } from "../engine/trace/event";
-import { turnsOf, isTurn, type Turn } from "../engine/trace/turns";
-import { groupBy } from "../base/group-by";
+import {
+  isTurn,
+  nameOf,
+  serverOf,
+  turnsOf,
+  type EventOf,
+  type NodeId,
+  type TraceEvent,
+  type Turn,
+} from "../engine/trace/index";
+import { groupBy } from "../base/index";
 
 export type NodeEvent = TraceEvent & { server: NodeId };
 

@@ -2,11 +2,9 @@
  * Replays a run's events and tracks each server's state as the interface shows it. A protocol's subclass can track
  * more.
  */
-import type { Fault, NodeId, TraceEvent } from "../engine/trace/event";
-import type { Inspected } from "../engine/trace/inspected";
-import { fieldsOf } from "../engine/trace/json-text";
+import { fieldsOf, type Fault, type Inspected, type NodeId, type TraceEvent } from "../engine/trace/index";
 import { inferred, type ObservedState } from "./server-state";
-import { Links } from "../engine/net/links";
+import { Links } from "../engine/index";
 
 export class Servers<S extends ObservedState = ObservedState> {
   states: S[];

@@ -1,7 +1,5 @@
 /** Explains a run whose stalls are named as its cause. */
-import type { EventOf, TraceEvent } from "../engine/trace/event";
-import { EventDescriber } from "../engine/trace/event-describer";
-import { stallsIn } from "../engine/trace/stalls";
+import { EventDescriber, stallsIn, type EventOf, type TraceEvent } from "../engine/trace/index";
 import type { Broken, Explanation } from "./diagnosis";
 
 const STALLS_MAX = 3;

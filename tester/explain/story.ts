@@ -1,9 +1,8 @@
-import type { Violation } from "../laws/violation";
-import { isIdle, EventDescriber, type MessageWords } from "../engine/trace/event-describer";
+import type { Violation } from "../laws/index";
+import { EventDescriber, isIdle, type MessageWords, type NodeId } from "../engine/trace/index";
 import type { StoryLine } from "./diagnosis";
 import type { Finding } from "./finding";
 import type { RunView } from "./run-view";
-import type { NodeId } from "../engine/trace/event";
 
 /** The maximum length of a story, which is the list of events under "What led to this". */
 const LINES_MAX = 12;

@@ -4,9 +4,8 @@
  */
 import { posix } from "node:path";
 import { OWN_COPY } from "./realm/warnings";
-import type { SubmittedFile } from "../submission/taken";
+import type { GoService, SubmittedFile } from "../submission/index";
 import { codeOf, headerOf } from "./header";
-import type { GoService } from "../submission/language-list";
 
 /** The course's packages for which the kit has no stand-in, matched by path suffix. */
 const OTHER_PACKAGES = /(^|\/)(models1?|porcupine|tester1\/\w+)$/;

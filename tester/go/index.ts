@@ -2,8 +2,7 @@
 import type { GoProgram } from "./realm/program";
 import { LoadedGo } from "./realm/realm";
 import { withGoNames, withGoWarnings } from "./realm/warnings";
-import type { Language } from "../submission/language";
-import { GO } from "../submission/language-list";
+import { GO, type Language } from "../submission/index";
 import { buildGo } from "./build/build";
 import { toolchain } from "./build/toolchain";
 import { GO_CONTROL_FILES } from "./control";

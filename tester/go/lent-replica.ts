@@ -1,14 +1,18 @@
 /** Reads the course's own Go Raft, and substitutes it for the student's package in a submission. */
 import { statSync } from "node:fs";
 import { posix } from "node:path";
-import { typedText } from "../base/typed-path";
-import { UsageError } from "../base/usage-error";
-import { FolderTree } from "../submission/folder-tree";
-import { asLent, type LentReplica } from "../submission/lent";
-import { MemoryTree } from "../submission/memory-tree";
-import { FILE_BYTES_MAX } from "../submission/source-text";
-import type { SubmittedFile } from "../submission/taken";
-import { byName, Refusal, type Tree } from "../submission/tree";
+import { typedText, UsageError } from "../base/index";
+import {
+  asLent,
+  byName,
+  FILE_BYTES_MAX,
+  FolderTree,
+  MemoryTree,
+  Refusal,
+  type LentReplica,
+  type SubmittedFile,
+  type Tree,
+} from "../submission/index";
 import { familyOf, raftFolderIn, skeletonOf } from "./edition";
 import { FolderListings, RAFT_FILE } from "./find";
 import { headerOf } from "./header";

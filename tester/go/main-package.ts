@@ -1,9 +1,8 @@
 /** Generates package main, which connects a submission's constructors to the simulator. */
-import type { SubmittedFile } from "../submission/taken";
+import type { GoClass, GoService, SubmittedFile } from "../submission/index";
 import { ADDED } from "./course-files";
 import { codeOf } from "./header";
 import type { GoOutline } from "./outline";
-import type { GoClass, GoService } from "../submission/language-list";
 import type { Skeleton } from "./skeletons/skeleton";
 
 /** The kit's own files import a course package by this prefix plus its folder. */

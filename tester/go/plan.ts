@@ -1,7 +1,6 @@
 /** Plans the build of a Go submission: its packages in dependency order, with the files that the kit adds. */
 import { posix } from "node:path";
-import type { Problem } from "../submission/compiler/problem";
-import type { SubmittedFile } from "../submission/taken";
+import type { GoService, Problem, SubmittedFile } from "../submission/index";
 import { ADDED, CourseFiles, type CoursePackage, type PlannedFile } from "./course-files";
 import { raftFolderIn, skeletonOf, type GoTarget } from "./edition";
 import { embedPatternsIn, isEmbedded } from "./embeds";
@@ -23,7 +22,6 @@ import {
   TESTER_FOLDER,
   type Imported,
 } from "./packages";
-import type { GoService } from "../submission/language-list";
 import { withOwnMethods } from "./service-table";
 import type { Skeleton } from "./skeletons/skeleton";
 

@@ -3,9 +3,7 @@ import { createRequire, SourceMap, type SourceMapPayload, type SourceMapping } f
 import { join, posix } from "node:path";
 import { compileFunction } from "node:vm";
 import { buildSync, type BuildOptions } from "esbuild";
-import { mistakeAt, mistakeIn } from "../base/mistake";
-import { BUILT } from "../base/outputs";
-import { isUsageError, UsageError } from "../base/usage-error";
+import { BUILT, isUsageError, mistakeAt, mistakeIn, UsageError } from "../base/index";
 
 /** The bundler options for course code. The source map traces an exception back to the line in the course's source. */
 export const MAPPED = { sourcemap: "inline", sourcesContent: false, logLevel: "silent" } satisfies BuildOptions;

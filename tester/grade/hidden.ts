@@ -2,8 +2,8 @@
  * Limits what students see. A run with a hidden seed, which is derived from the salt, shows only its outline. A hidden
  * test shows only its number, verdict and points.
  */
-import { outlineOf } from "../report/outline";
-import { parseToken } from "../course/token";
+import { outlineOf } from "../report/index";
+import { parseToken } from "../course/index";
 import type { Grade, TestGrade, LabGrade } from "./result";
 
 type GradedFailure = NonNullable<TestGrade["failure"]>;

@@ -1,15 +1,24 @@
 /** The grading plan: the tests, seeds and points for every submission of a class. */
 import { createHash, createHmac } from "node:crypto";
-import { dependenciesOf } from "../course/lab-part";
-import { currentScope, defaultProtocol, inScope, labPart, protocolOfLab } from "../course/registry";
-import type { PlannedScenario } from "../run/order/tally";
-import { ATTEMPTS, endsAtGoals, seedCountOf, SEEDS_MAX, type SeedSchedule, scheduleFor } from "../course/tiers";
-import type { PartRules } from "../score/rules";
-import { groupBy } from "../base/group-by";
-import { sumBy } from "../base/sum";
-import { loadLanguages, type ByLanguage } from "../submission/languages";
+import {
+  ATTEMPTS,
+  currentScope,
+  defaultProtocol,
+  dependenciesOf,
+  endsAtGoals,
+  inScope,
+  labPart,
+  protocolOfLab,
+  scheduleFor,
+  seedCountOf,
+  SEEDS_MAX,
+  type SeedSchedule,
+} from "../course/index";
+import type { PlannedScenario } from "../run/index";
+import { rounded, type PartRules } from "../score/index";
+import { groupBy, sumBy } from "../base/index";
+import { loadLanguages, type ByLanguage } from "../submission/index";
 import type { Candidate } from "./candidate/candidate";
-import { rounded } from "../score/rounded";
 
 /** A test, with all seeds that it may run. */
 export interface PlannedTest extends PlannedScenario {

@@ -1,13 +1,11 @@
 /** The provenance of grades: a record of how they were produced. Only grades with matching records can be merged. */
-import { sumBy } from "../base/sum";
-import { sha256 } from "../base/platform/sha256";
+import { indexBy, sha256, sumBy } from "../base/index";
 import * as z from "zod";
-import { LANGUAGES } from "../submission/language-list";
+import { LANGUAGES } from "../submission/index";
 import type { Candidate } from "./candidate/candidate";
 import { type LateRule, lateRuleSchema, lateInWords } from "./time/deadline";
 import { planHash, type LabPlan, type GradingPlan } from "./plan";
 import type { GraderKit } from "./execute/grader-kit";
-import { indexBy } from "../base/group-by";
 
 const count = z.number().int().nonnegative();
 

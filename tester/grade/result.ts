@@ -3,15 +3,13 @@
  * `cost` and `program` are the same on every machine.
  */
 import * as z from "zod";
-import { sumBy } from "../base/sum";
-import { problemSchema, thoroughnessSchema, violationSchema, deductionSchema } from "../report/results-schema";
+import { sumBy } from "../base/index";
+import { deductionSchema, problemSchema, thoroughnessSchema, violationSchema } from "../report/index";
 import { provenanceSchema } from "./provenance";
 import { studentSchema } from "./student";
-import { FAMILIES } from "../score/families";
-import { rounded } from "../score/rounded";
-import type { Adjustment, Lateness } from "../score/corrections";
+import { FAMILIES, rounded, type Adjustment, type Lateness } from "../score/index";
 import { OPEN_KINDS } from "./candidate/candidate";
-import { EXIT } from "../run/outcome";
+import { EXIT } from "../run/index";
 
 export const adjustmentSchema = z.object({
   kind: z.enum(["add", "total"]),

@@ -4,9 +4,7 @@ import { type Choices, OptionError, choicesIn, type Rules } from "./options";
 import type { LateRule } from "./time/deadline";
 import { deadlineFrom, instantOf, momentFrom } from "./time/parse-date";
 import { courseSettings } from "./settings";
-import { chooseScenarios } from "../course/choose-tests";
-import { currentCourse } from "../course/course";
-import { courseRules } from "../course/registry";
+import { chooseScenarios, courseRules, currentCourse } from "../course/index";
 
 /** The choices that come from the settings unless an option overrides them. */
 export type Defaults = Required<Pick<Choices, "labs" | "credit" | "safetyCap" | "timelines" | "showHiddenRuns">>;

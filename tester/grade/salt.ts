@@ -1,6 +1,6 @@
 /** The salt of a class: the secret from which hidden seeds are derived. */
 import { createHash, createHmac, randomBytes, scryptSync } from "node:crypto";
-import { UsageError } from "../base/usage-error";
+import { UsageError } from "../base/index";
 import type { Listener } from "./listener";
 import type { SeedPlan } from "./plan";
 

@@ -4,19 +4,14 @@ import { createRequire } from "node:module";
 import { join } from "node:path";
 import type { Zone } from "luxon";
 import * as z from "zod";
-import { sumBy } from "../base/sum";
-import { builtPath } from "../base/outputs";
+import { builtPath, kitRoot, nearest, SETTINGS_FILE, sumBy, UsageError } from "../base/index";
 import { momentFrom } from "./time/parse-date";
 import { objectionIn } from "./result";
 import { exportsOfSource } from "./course-code";
-import { kitRoot, SETTINGS_FILE } from "../base/kit-root";
-import { dialects } from "../protocols/protocols";
-import { everyTestOf, isLab, labNames, scenariosOf } from "../course/registry";
-import { RELEASES } from "../course/defaults";
-import { SCOPES } from "../course/scope";
+import { dialects } from "../protocols/index";
+import { everyTestOf, isLab, labNames, RELEASES, scenariosOf, SCOPES } from "../course/index";
 import type { Bounds, DefaultsRelease, Grading, RaftRules, Scope, TestSettings } from "../settings";
-import { nearest, UsageError } from "../base/usage-error";
-import { LAB_POINTS } from "../score/rules";
+import { LAB_POINTS } from "../score/index";
 
 export interface Settings {
   bounds: Bounds;

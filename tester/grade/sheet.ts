@@ -1,9 +1,17 @@
 /** The score sheet of a stored grade, and its sum in words. */
-import { capDeductions, type NamedTestScore, type Deduction } from "../score/part-score";
-import { scoreSheet, type PartResult, type PartSheet, type Sheet } from "../score/sheet";
+import {
+  capDeductions,
+  LAB_POINTS,
+  latenessInWords,
+  scoreSheet,
+  type Deduction,
+  type Lateness,
+  type NamedTestScore,
+  type PartResult,
+  type PartSheet,
+  type Sheet,
+} from "../score/index";
 import { isUnsettled, noGradeWords, type Grade, type LabGrade, type TestGrade, isLabGraded } from "./result";
-import { type Lateness, latenessInWords } from "../score/corrections";
-import { LAB_POINTS } from "../score/rules";
 
 export type GradeSheet = Sheet<TestGrade>;
 export type LabSheet = PartSheet<TestGrade>;

@@ -1,12 +1,17 @@
 /** Checks each key or register of a history for linearizability. */
-import { groupBy } from "../base/group-by";
+import { groupBy } from "../base/index";
 import type { ParsedHistory } from "./read/history";
 import { plainTexts } from "./read/key-value";
-import { anomalyOf } from "../laws/linearizability/anomalies";
-import type { CheckBudget } from "../laws/linearizability/budget";
-import { check, type Spent, type HistoryVerdict } from "../laws/linearizability/check";
-import type { KeyValueInput, KeyValueOutput } from "../laws/linearizability/model-operations";
-import type { Operation } from "../laws/linearizability/operation";
+import {
+  anomalyOf,
+  check,
+  type CheckBudget,
+  type HistoryVerdict,
+  type KeyValueInput,
+  type KeyValueOutput,
+  type Operation,
+  type Spent,
+} from "../laws/linearizability/index";
 import { clientName } from "./report/words";
 
 export type AnyOperation = Operation<unknown, unknown>;

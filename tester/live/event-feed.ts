@@ -2,10 +2,9 @@
  * Collects a running cluster's activity as trace events, only for the live page to animate. The laws don't use these
  * events.
  */
-import type { Effect, EventIn } from "../engine/realm/mailbox";
-import { brief } from "../engine/trace/brief";
-import type { EventData, NodeId, TraceEvent } from "../engine/trace/event";
-import { condensed } from "../report/cluster-view/condensed";
+import type { Effect, EventIn } from "../engine/index";
+import { brief, type EventData, type NodeId, type TraceEvent } from "../engine/trace/index";
+import { condensed } from "../report/index";
 import { opened, type FromNode } from "./frame";
 
 /**

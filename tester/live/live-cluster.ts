@@ -2,16 +2,29 @@
 import { randomBytes } from "node:crypto";
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import type { Calls } from "../engine/net/calls";
-import type { NetworkProfile } from "../engine/net/profile";
-import type { Program } from "../engine/realm/program";
-import type { Boot, Effect, EventIn } from "../engine/realm/mailbox";
-import { withFile } from "../base/machine-error";
-import { unreachableMaxMs } from "../run/playthrough";
-import { Randomness } from "../engine/sim/random";
-import { nameOf, type Fault, type EventData, type JsonText, type NodeId } from "../engine/trace/event";
-import { recordedFault } from "../engine/trace/fault-text";
-import { Majority } from "../engine/trace/majority";
+import {
+  eventOf,
+  Randomness,
+  type Boot,
+  type Calls,
+  type Effect,
+  type EventIn,
+  type NetworkProfile,
+  type Program,
+  type Started,
+} from "../engine/index";
+import { withFile } from "../base/index";
+import { unreachableMaxMs } from "../run/index";
+import {
+  Majority,
+  nameOf,
+  recordedFault,
+  type ClerkRequest,
+  type EventData,
+  type Fault,
+  type JsonText,
+  type NodeId,
+} from "../engine/trace/index";
 import { Boots } from "./boots";
 import { withGaps, type FromNode, type KillTrap } from "./frame";
 import { EventFeed } from "./event-feed";
@@ -25,10 +38,7 @@ import { SavedFile } from "./node/saved-file";
 import { DOWN, type ServerView } from "./cluster-status";
 import { Switchboard } from "./switchboard";
 import { steadyUs, WallClock } from "./node/wall-clock";
-import { protocolOf } from "../protocols/protocols";
-import { eventOf } from "../engine/cluster/clerk";
-import type { Started } from "../engine/cluster/host";
-import type { ClerkRequest } from "../engine/trace/operations";
+import { protocolOf } from "../protocols/index";
 
 export interface LiveOptions {
   program: Program;

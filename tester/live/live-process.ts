@@ -3,14 +3,9 @@ import { mkdirSync } from "node:fs";
 import type { Socket } from "node:net";
 import { join } from "node:path";
 import type { Readable } from "node:stream";
-import { deferred } from "../base/deferred";
-import { system } from "../base/platform/system";
-import { kitRoot } from "../base/kit-root";
-import { limitsOf, MEMORY_LIMIT_MB } from "../run/limits";
-import { liveCommand } from "../run/sandbox/child-command";
-import { launchOf } from "../run/sandbox/launch";
-import { endInWords, type ProcessEnd } from "../run/sandbox/process-end";
-import { ProcessGroup } from "../run/sandbox/process-group";
+import { deferred, kitRoot, system } from "../base/index";
+import { limitsOf, MEMORY_LIMIT_MB } from "../run/index";
+import { endInWords, launchOf, liveCommand, ProcessGroup, type ProcessEnd } from "../run/sandbox/index";
 import { SECRET, type ToNode } from "./frame";
 import { sendJson } from "./sockets";
 

@@ -1,14 +1,16 @@
 /** Runs a scenario's servers and clerks as real processes. It is the counterpart of the simulator's host. */
-import type { HostOptions, Hosting, Started } from "../engine/cluster/host";
-import { Server } from "../engine/cluster/server";
-import type { Disk } from "../engine/cluster/disk";
-import type { Calls } from "../engine/net/calls";
-import type { Effect } from "../engine/realm/mailbox";
-import type { JsonText, NodeId } from "../engine/trace/event";
+import {
+  Server,
+  type Calls,
+  type Disk,
+  type Effect,
+  type Hosting,
+  type HostOptions,
+  type Started,
+} from "../engine/index";
+import type { ClerkRequest, JsonText, MethodCall, NodeId } from "../engine/trace/index";
 import type { LiveCluster } from "./live-cluster";
 import { SavedFile } from "./node/saved-file";
-import type { ClerkRequest } from "../engine/trace/operations";
-import type { MethodCall } from "../engine/trace/replica-methods";
 
 class RealServer extends Server {
   /** True if the process has booted and isn't being killed. */

@@ -1,8 +1,6 @@
 /** Runs a test on real processes, and judges its runs. */
 import { rmSync } from "node:fs";
-import type { RunOutcome } from "../run/outcome";
-import type { ScenarioResult } from "../run/result";
-import { judged } from "../run/verdict";
+import { judged, type RunOutcome, type ScenarioResult } from "../run/index";
 import { judgeRecord, resultOfRecord } from "./record/judged-record";
 import { runReal, type RealRun } from "./real-run";
 

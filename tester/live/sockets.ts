@@ -1,8 +1,7 @@
 /** Helpers that listen on sockets, and send and receive lines of JSON. */
 import type { AddressInfo, Server } from "node:net";
 import type { Readable, Writable } from "node:stream";
-import { readLines } from "../base/lines";
-import { parsedJson } from "../base/text/json";
+import { parsedJson, readLines } from "../base/index";
 
 /** The maximum length of a line. It is large because a message may carry a whole log. */
 const FRAME_MAX_BYTES = 256 * 1_048_576;

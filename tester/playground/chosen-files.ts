@@ -1,10 +1,16 @@
 /** Reads the files that a user opens in the playground. It uses the grader's checks and messages. */
-import { isTestFile, isZip } from "../submission/file-name";
-import { placeOf } from "../submission/place";
-import { sourceText } from "../submission/source-text";
-import { takeFiles, whyNotName, type SubmittedFile } from "../submission/take";
-import { Refusal, Unreadable } from "../submission/tree";
-import { ZipTree } from "../submission/zip-tree";
+import {
+  isTestFile,
+  isZip,
+  placeOf,
+  Refusal,
+  sourceText,
+  takeFiles,
+  Unreadable,
+  whyNotName,
+  ZipTree,
+  type SubmittedFile,
+} from "../submission/index";
 
 interface Chosen {
   name: string;

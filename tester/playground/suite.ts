@@ -4,23 +4,22 @@
  */
 import { rmSync, writeFileSync } from "node:fs";
 import { initialize, transform } from "esbuild";
-import { shownLines } from "../base/text/shown";
-import { codeContextOf } from "../report/code-context";
-import { pageParts } from "../report/page-parts";
-import { endOf } from "../run/order/early-stop";
-import { DEFAULT_IMPL } from "../report/run-commands";
-import { paintFor } from "../report/terminal/paint";
-import { problemsText, warningsText } from "../report/problems";
-import { summaryText } from "../report/terminal/summary";
-import { widthOf } from "../report/terminal/width";
-import { pageOfRun } from "../report/timeline/run-page";
-import { compile, interfaceOf } from "../run/gate/compile";
-import { findScenario, labPart, protocolOfLab, scenariosOf } from "../course/registry";
-import { serviceFiles } from "../course/roles";
-import { runSuiteWith } from "../run/suite/suite";
-import { checkEdits } from "../stories/library";
-import { MemoryTree } from "../submission/memory-tree";
-import { Sources } from "../submission/sources";
+import { shownLines } from "../base/index";
+import {
+  codeContextOf,
+  DEFAULT_IMPL,
+  pageOfRun,
+  pageParts,
+  paintFor,
+  problemsText,
+  summaryText,
+  warningsText,
+  widthOf,
+} from "../report/index";
+import { compile, endOf, interfaceOf, runSuiteWith } from "../run/index";
+import { findScenario, labPart, protocolOfLab, scenariosOf, serviceFiles } from "../course/index";
+import { checkEdits } from "../stories/index";
+import { MemoryTree, Sources } from "../submission/index";
 import { drive } from "./hand/driver";
 import type {
   TestRequest,

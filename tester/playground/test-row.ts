@@ -1,14 +1,17 @@
 /** Turns a test's result into a row of the page's list of tests. */
-import { counted } from "../base/text/counted";
-import { line, paragraph } from "../base/text/shown";
+import { counted, line, paragraph } from "../base/index";
 import { traceOf, type ExplainedResult } from "../explain/index";
-import { codeContextOf } from "../report/code-context";
-import { briefBackground, briefEnding } from "../report/brief-failure";
-import { logSection, replayLine } from "../report/failure";
-import { DEFAULT_IMPL } from "../report/run-commands";
-import { notStartedText } from "../report/terminal/not-started";
-import { paintFor } from "../report/terminal/paint";
-import { printedIn } from "../report/terminal/server-logs";
+import {
+  briefBackground,
+  briefEnding,
+  codeContextOf,
+  DEFAULT_IMPL,
+  logSection,
+  notStartedText,
+  paintFor,
+  printedIn,
+  replayLine,
+} from "../report/index";
 import type { TestRow } from "./messages";
 
 const paint = paintFor(true);

@@ -1,11 +1,10 @@
 /** The playground's `Runner`, which uses web workers instead of child processes. */
 import pLimit from "p-limit";
-import type { Program } from "../engine/realm/program";
-import { GivenUp, KitFault } from "../base/fault";
-import type { RunReply, RunRequest } from "../run/child/child-messages";
+import type { Program } from "../engine/index";
+import { GivenUp, KitFault } from "../base/index";
+import type { Runner, RunReply, RunRequest } from "../run/index";
 import type { Assets, FromRunner, ToRunner } from "./messages";
 import { startWorker } from "./start-worker";
-import type { Runner } from "../run/runner";
 
 /** Idle workers. They are reused because a new worker spends half of its first suite on JIT warm-up. */
 const spare: Worker[] = [];

@@ -2,7 +2,7 @@
  * Chooses the sentences that explain a failure best. The terminal puts them above the code frame, and the page at its
  * top.
  */
-import { shown, type Shown } from "../base/text/shown";
+import { shown, type Shown } from "../base/index";
 import type { Failure, RunReport } from "../explain/index";
 import type { CodeContext } from "./code-context";
 

@@ -2,7 +2,7 @@
  * Fits the events that led to a failure, and the servers' output, into a number of rows. The events get their rows
  * first.
  */
-import { line, shown, type Shown } from "../base/text/shown";
+import { line, shown, type Shown } from "../base/index";
 import type { Failure } from "../explain/index";
 import { itemLine, logSection, storyOf, type FailureOptions } from "./failure";
 import { rowsOf, type ReportPart } from "./terminal/rows";

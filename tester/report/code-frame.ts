@@ -1,7 +1,7 @@
 /** Formats code frames: consecutive lines of one function, with a marker and a note under one of them. */
 import { codeFrameColumns } from "@babel/code-frame";
-import { cutShown, line, shownLine, type Shown } from "../base/text/shown";
-import { languageOfFile } from "../submission/languages";
+import { cutShown, line, shownLine, type Shown } from "../base/index";
+import { languageOfFile } from "../submission/index";
 import { secondFrame, windowsOf } from "./frame-windows";
 import { CODE_MAX, pathIn } from "./source-lines";
 import { columnsOf, cutTo, wrapped } from "./terminal/fitted";

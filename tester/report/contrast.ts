@@ -1,7 +1,7 @@
-import type { Contrast } from "../run/result";
+import type { Contrast } from "../run/index";
 import { fitted } from "./terminal/fitted";
-import { cutShown, line, shown, type Shown } from "../base/text/shown";
-import { secondsOf } from "../engine/trace/event";
+import { cutShown, line, shown, type Shown } from "../base/index";
+import { secondsOf } from "../engine/trace/index";
 import { replayCommand } from "./run-commands";
 import { WIDTH } from "./terminal/width";
 import type { TimelineMark } from "./timeline/timeline-data";

@@ -1,9 +1,8 @@
 /** Formats a failed run for the terminal. */
-import type { Contrast, Smaller } from "../run/result";
+import type { Contrast, Smaller } from "../run/index";
 import { fitted } from "./terminal/fitted";
-import { counted } from "../base/text/counted";
-import { cutShown, line, paragraph, shown, shownLine, type Shown } from "../base/text/shown";
-import { secondsOf } from "../engine/trace/event";
+import { counted, cutShown, line, paragraph, shown, shownLine, type Shown } from "../base/index";
+import { secondsOf } from "../engine/trace/index";
 import type { Failure, RunReport } from "../explain/index";
 import { linkCommand, replayCommand } from "./run-commands";
 import type { CodeContext } from "./code-context";

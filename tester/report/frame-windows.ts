@@ -1,5 +1,5 @@
 /** Chooses which lines the code frames show, so that they hold as much suspicion as their rows allow. */
-import { sumBy } from "../base/sum";
+import { sumBy } from "../base/index";
 import type { Site } from "../explain";
 
 /** The most lines of one window. */

@@ -1,9 +1,7 @@
 /** Scores the lab parts of a student's test run by the course's rules. */
-import { sumBy } from "../base/sum";
-import { courseRules, pointsElsewhere } from "../course/registry";
-import { scorePart, type NamedTestScore, type PartScore, areAuditsMoot } from "../score/part-score";
-import { LAB_POINTS } from "../score/rules";
-import { SAFETY } from "../score/scale";
+import { sumBy } from "../base/index";
+import { courseRules, pointsElsewhere } from "../course/index";
+import { areAuditsMoot, LAB_POINTS, SAFETY, scorePart, type NamedTestScore, type PartScore } from "../score/index";
 
 /** `points` leaves out the hidden tests, which a handout doesn't include. */
 export interface LabScore extends PartScore {

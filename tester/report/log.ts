@@ -1,5 +1,13 @@
-import { methodName, nameOf, secondsOf, type NodeId, type TraceEvent } from "../engine/trace/event";
-import { protocolIn } from "../protocols/protocols";
+import {
+  ALL,
+  EventDescriber,
+  methodName,
+  nameOf,
+  secondsOf,
+  type NodeId,
+  type TraceEvent,
+} from "../engine/trace/index";
+import { protocolIn } from "../protocols/index";
 import {
   aligned,
   cutShown,
@@ -12,9 +20,7 @@ import {
   shownLine,
   trimmed,
   type Shown,
-} from "../base/text/shown";
-import { EventDescriber } from "../engine/trace/event-describer";
-import { ALL } from "../engine/trace/turns";
+} from "../base/index";
 import { wrapped } from "./terminal/fitted";
 import { TOPIC_NAMES, topicOf, type Topic } from "./topics";
 

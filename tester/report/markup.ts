@@ -1,6 +1,5 @@
 /** Helpers for all HTML pages: escaping text, and building a self-contained document. */
-import { sha256 } from "../base/platform/sha256";
-import { shown, shownLines } from "../base/text/shown";
+import { sha256, shown, shownLines } from "../base/index";
 
 export interface PageParts {
   script: string;

@@ -1,6 +1,6 @@
 import { withSource, wordsOfLaw, type RunReport } from "../explain/index";
-import type { Violation } from "../run/result";
-import { line, paragraph, shown, type Shown } from "../base/text/shown";
+import type { Violation } from "../run/index";
+import { line, paragraph, shown, type Shown } from "../base/index";
 import { adviceSection } from "./failure";
 
 /**

@@ -1,11 +1,16 @@
-import type { Violation } from "../run/result";
-import { displayed } from "../base/text/displayed";
-import { shown } from "../base/text/shown";
-import { methodName, nameOf, type JsonText, type NodeId, type TraceEvent } from "../engine/trace/event";
-import { parseJson } from "../engine/trace/json-text";
-import { formatCall } from "../engine/trace/operations";
-import { EventDescriber } from "../engine/trace/event-describer";
-import { partOf } from "../engine/trace/turns";
+import type { Violation } from "../run/index";
+import { displayed, shown } from "../base/index";
+import {
+  EventDescriber,
+  formatCall,
+  methodName,
+  nameOf,
+  parseJson,
+  partOf,
+  type JsonText,
+  type NodeId,
+  type TraceEvent,
+} from "../engine/trace/index";
 
 /**
  * One record of the Trace Event Format, which Perfetto (ui.perfetto.dev) and chrome://tracing read. Times and durations

@@ -1,8 +1,8 @@
 /** Formats the problems that keep a submission from being tested: type errors, forbidden imports and missing files. */
-import type { Problem } from "../run/result";
+import type { Problem } from "../run/index";
 import { pathIn, quotedLine } from "./source-lines";
 import { fitted } from "./terminal/fitted";
-import { line as words, paragraph, shown, shownLine, type Shown } from "../base/text/shown";
+import { line as words, paragraph, shown, shownLine, type Shown } from "../base/index";
 import type { Paint } from "./terminal/paint";
 import { clipped, rowsOf } from "./terminal/rows";
 import { WIDTH } from "./terminal/width";

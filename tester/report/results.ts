@@ -1,7 +1,5 @@
 import { linesOfFailure, waitText, type ExplainedResult, type ExplainedSuite } from "../explain/index";
-import type { RunOutcome } from "../run/outcome";
-import type { KitIdentity } from "../run/result";
-import { thoroughnessOfTests } from "../run/thoroughness";
+import { thoroughnessOfTests, type KitIdentity, type RunOutcome } from "../run/index";
 // Import only the type, so that the schema library is loaded only by code that reads such a file.
 import type { Results } from "./results-schema";
 import { labScores } from "./lab-scores";

@@ -1,6 +1,5 @@
 /** The commands that a report suggests for a run. */
-import { BUILT } from "../base/outputs";
-import { line, shownLine, type Shown } from "../base/text/shown";
+import { BUILT, line, shownLine, type Shown } from "../base/index";
 
 export const DEFAULT_IMPL = "starter";
 

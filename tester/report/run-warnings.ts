@@ -1,8 +1,7 @@
 /** Formats the warnings of a suite's runs. */
-import { line, listed, paragraph, shown, type Shown } from "../base/text/shown";
-import type { SuiteResult } from "../run/result";
-import { warningsIn } from "../run/outcome";
-import { THREAD, untriedLocksIn } from "../engine/trace/stalls";
+import { line, listed, paragraph, shown, type Shown } from "../base/index";
+import { warningsIn, type SuiteResult } from "../run/index";
+import { THREAD, untriedLocksIn } from "../engine/trace/index";
 import { warningsText } from "./problems";
 
 /** More warnings would push the results off the screen. */

@@ -1,10 +1,8 @@
 /** Turns locations in a submission's files into clickable paths and quoted source lines. */
 import { existsSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
-import { decodeText } from "../base/text/decode";
-import { cutShown, dressed, line, paragraph, shownLine, trimmed, type Shown } from "../base/text/shown";
-import { languageOfFile } from "../submission/languages";
-import { isLent } from "../submission/lent";
+import { cutShown, decodeText, dressed, line, paragraph, shownLine, trimmed, type Shown } from "../base/index";
+import { isLent, languageOfFile } from "../submission/index";
 import { cutTo, wrapped } from "./terminal/fitted";
 
 /** A longer source line is cut, so that generated code can't fill the screen. */

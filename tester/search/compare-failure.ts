@@ -4,16 +4,19 @@
 import { contrastTo } from "./contrast/nearest-pass";
 import { shrinkRun } from "./shrink/shrinker";
 import { describeRunSize } from "./shrink/describe-run";
-import { GivenUp } from "../base/fault";
-import { COMPARE_TRACE_MAX, CONTRAST_SHARE, SHRINK_WITHIN_S } from "../run/limits";
-import type { Compared } from "../run/result";
-import type { Runner } from "../run/runner";
-import type { Comparer } from "../run/suite/options";
-import type { RunName } from "../course/run-name";
-import { parseToken } from "../course/token";
-import { SearchBudget } from "../run/search/budget";
-import type { SearchPlan } from "../run/search/search";
-import { isStuck } from "../run/order/early-stop";
+import { GivenUp } from "../base/index";
+import {
+  COMPARE_TRACE_MAX,
+  CONTRAST_SHARE,
+  isStuck,
+  SearchBudget,
+  SHRINK_WITHIN_S,
+  type Compared,
+  type Comparer,
+  type Runner,
+  type SearchPlan,
+} from "../run/index";
+import { parseToken, type RunName } from "../course/index";
 import { withRunReport, type ExplainedResult } from "../explain/index";
 
 interface CompareListener {

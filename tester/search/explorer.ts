@@ -1,17 +1,22 @@
 /** The strategy of `raftlab explore`, which runs every schedule within given bounds. A journal lets it resume. */
 import { join } from "node:path";
-import { projectRoot } from "../base/kit-root";
-import { BUILT } from "../base/outputs";
-import { labPart } from "../course/registry";
-import type { Program } from "../engine/realm/program";
-import { isSameEdit, printEdits } from "../engine/trace/edit";
-import type { RunReply, RunRequest } from "../run/child/child-messages";
-import type { Choice } from "../run/choices";
-import { kitHashes } from "../run/kit-identity";
-import type { RunOutcome } from "../run/outcome";
-import { batchesOf, search, type Strategy } from "../run/search/search";
+import { BUILT, projectRoot } from "../base/index";
+import { labPart } from "../course/index";
+import type { Program } from "../engine/index";
+import { isSameEdit, printEdits } from "../engine/trace/index";
+import {
+  batchesOf,
+  kitHashes,
+  search,
+  withPool,
+  type Choice,
+  type PoolOptions,
+  type RunOutcome,
+  type RunReply,
+  type RunRequest,
+  type Strategy,
+} from "../run/index";
 import { searchJournal } from "./journal";
-import { withPool, type PoolOptions } from "../run/child/with-pool";
 
 const BATCH = 100;
 

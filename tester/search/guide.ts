@@ -3,15 +3,10 @@
  * of the submission, and may break a diagnosis rule. The search replays a run up to a rare situation, branch or broken
  * rule, and then continues with new faults.
  */
-import { scenariosOf, scopeIn } from "../course/registry";
-import type { Situation } from "../run/situations";
-import { thoroughnessOf, type Thoroughness } from "../run/thoroughness";
-import type { RunName } from "../course/run-name";
-import { settingOf } from "../course/setting";
-import { isWalkable } from "../course/walks";
-import { drawWalk, walkEventsOf } from "../run/search/walks";
-import type { Stream } from "../engine/sim/random";
-import { parseEdits, printEdits } from "../engine/trace/edit";
+import { isWalkable, scenariosOf, scopeIn, settingOf, type RunName } from "../course/index";
+import { drawWalk, thoroughnessOf, walkEventsOf, type Situation, type Thoroughness } from "../run/index";
+import type { Stream } from "../engine/index";
+import { parseEdits, printEdits } from "../engine/trace/index";
 
 /** One out of every `FRESH_RUN_EVERY` runs starts from scratch, with a new seed. */
 const FRESH_RUN_EVERY = 2;

@@ -3,24 +3,24 @@
  * search.
  */
 import { join } from "node:path";
-import { BUILT } from "../base/outputs";
+import { BUILT, Checkpoint, projectRoot } from "../base/index";
 import { Guide, walksOf, type Knowledge, type Reached, type GuidedStory } from "./guide";
-import { projectRoot } from "../base/kit-root";
-import { kitIdentity } from "../run/kit-identity";
-import { NEVER } from "../run/branch-log";
-import type { RunReply, RunRequest } from "../run/child/child-messages";
-import { SearchBudget } from "../run/search/budget";
-import { search, type Strategy } from "../run/search/search";
-import { findScenario, scenariosOf } from "../course/registry";
-import type { Thoroughness } from "../run/thoroughness";
-import type { RunName } from "../course/run-name";
-import { Randomness, type Stream } from "../engine/sim/random";
-import type { ListedScenario } from "../course/choose-tests";
-import type { Program } from "../engine/realm/program";
-import { Checkpoint } from "../base/checkpoint";
+import {
+  kitIdentity,
+  NEVER,
+  search,
+  SearchBudget,
+  withPool,
+  type PoolOptions,
+  type RunReply,
+  type RunRequest,
+  type Strategy,
+  type Thoroughness,
+} from "../run/index";
+import { findScenario, scenariosOf, type ListedScenario, type RunName } from "../course/index";
+import { Randomness, type Program, type Stream } from "../engine/index";
 import { traceOf } from "../explain/index";
 import { auditAt, brokenRulesIn, type Suspicion } from "./suspicions";
-import { withPool, type PoolOptions } from "../run/child/with-pool";
 
 /**
  * The number of runs in a batch. The search learns only between batches, so its result doesn't depend on the number of

@@ -1,6 +1,8 @@
 /** Checks that a frame's values belong to the event that the sentence above it names. */
 import type { EventOf, TraceEvent } from "../../../tester/engine/trace/event";
-import { findCode, traceOf, type ExplainedResult } from "../../../tester/explain/index";
+import { findCode } from "../../../tester/explain/locate/find-code";
+import { traceOf } from "../../../tester/explain/parsed-trace";
+import type { ExplainedResult } from "../../../tester/explain/explain";
 
 /** Returns the entries that a server applied in one turn, which begins with event `n`. */
 function appliedIn(events: readonly TraceEvent[], n: number): EventOf<"apply">[] {

@@ -3,10 +3,9 @@
  * tests.
  */
 import { basename } from "node:path";
-import { projectRoot } from "../../base/kit-root";
-import { outputsOf, packagesFor } from "../../base/outputs";
-import { kitVersion } from "../../run/kit-identity";
-import { DECLARATIONS } from "../../submission/type-check/declarations";
+import { outputsOf, packagesFor, projectRoot } from "../../base/index";
+import { kitVersion } from "../../run/index";
+import { DECLARATIONS } from "../../submission/index";
 import { bundled, shippedPath } from "../bundling";
 import type { Release } from "../course/release";
 import { insideFiles } from "../inside-files";

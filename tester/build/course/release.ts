@@ -1,16 +1,21 @@
 /** Computes the students' view of the course: only the released lab parts, with no mention of the hidden tests. */
 import type { Plugin } from "esbuild";
-import { sumBy } from "../../base/sum";
-import { UsageError } from "../../base/usage-error";
-import { partsNamed, type ListedScenario } from "../../course/choose-tests";
-import { ELSEWHERE, everyTestOf, labNames, scenariosOf } from "../../course/registry";
-import { courseSettings, type Settings } from "../../grade/settings";
+import { sumBy, UsageError } from "../../base/index";
+import {
+  ELSEWHERE,
+  everyTestOf,
+  labNames,
+  partsNamed,
+  resolveDefaults,
+  scenariosOf,
+  type ListedScenario,
+} from "../../course/index";
+import { courseSettings, type Settings } from "../../grade/index";
 import type { TestSettings } from "../../settings";
 import { findLabs, type LabFiles } from "./lab-files";
 import { LAB_LIST, labList, withTexts } from "./lab-list";
 import { settingsText } from "./settings-text";
 import { only } from "../lock-part.cjs";
-import { resolveDefaults } from "../../course/defaults";
 
 export interface Release {
   root: string;

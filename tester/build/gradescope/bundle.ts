@@ -2,14 +2,16 @@
 import { zipSync, type Zippable, type ZippableFile } from "fflate";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { builtPath, outputsOf, packagesFor } from "../../base/outputs";
-import { UsageError } from "../../base/usage-error";
-import { currentCourse } from "../../course/course";
-import { kitVersion } from "../../run/kit-identity";
-import { versionDifference } from "../../submission/course-version";
-import { loadLanguages, type ByLanguage } from "../../submission/languages";
-import type { LentReplica } from "../../submission/lent";
-import { DECLARATIONS } from "../../submission/type-check/declarations";
+import { builtPath, outputsOf, packagesFor, UsageError } from "../../base/index";
+import { currentCourse } from "../../course/index";
+import { kitVersion } from "../../run/index";
+import {
+  DECLARATIONS,
+  loadLanguages,
+  versionDifference,
+  type ByLanguage,
+  type LentReplica,
+} from "../../submission/index";
 import { shippedPath } from "../bundling";
 import { insideFiles } from "../inside-files";
 import { LICENSES, licenseSection } from "../licenses";

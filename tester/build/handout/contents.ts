@@ -1,11 +1,8 @@
 /** Generates the students' repository from the kit's files alone, so the same kit always gives the same bytes. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { projectRoot } from "../../base/kit-root";
-import { builtPath, OUTPUTS, outputsOf } from "../../base/outputs";
-import { jsonFile } from "../../base/text/json";
-import type { FolderContents } from "../../base/written-folder";
-import { DECLARATIONS } from "../../submission/type-check/declarations";
+import { builtPath, jsonFile, OUTPUTS, outputsOf, projectRoot, type FolderContents } from "../../base/index";
+import { DECLARATIONS } from "../../submission/index";
 import { filesAt } from "../course/lab-files";
 import { LAB_LIST } from "../course/lab-list";
 import type { Release } from "../course/release";

@@ -1,7 +1,7 @@
 /** Generates the types of raftlab/kit and raftlab/testing, for editors in a handout that lacks the tester's sources. */
 import { join, posix } from "node:path";
 import ts from "typescript";
-import { DECLARATIONS } from "../../submission/type-check/declarations";
+import { DECLARATIONS } from "../../submission/index";
 import type { Release } from "../course/release";
 import { closureOf, importsOf } from "../sources";
 

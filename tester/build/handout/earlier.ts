@@ -1,12 +1,9 @@
 /** Reads the options of the handout in a folder, so that omitting a flag doesn't change what students have. */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { parsedJson } from "../../base/text/json";
-import { UsageError } from "../../base/usage-error";
-import { SUMS } from "../../base/written-folder";
-import { labNames } from "../../course/registry";
+import { parsedJson, SUMS, UsageError } from "../../base/index";
+import { currentCourse, labNames } from "../../course/index";
 import { labsFrom } from "../course/release";
-import { currentCourse } from "../../course/course";
 
 export interface HandoutOptions {
   labs?: string;

@@ -1,7 +1,7 @@
 /** Collects the pages and images that students get for the released lab parts. */
 import { readFileSync } from "node:fs";
 import { join, posix } from "node:path";
-import { defaultLabs, labPart } from "../../course/registry";
+import { defaultLabs, labPart } from "../../course/index";
 import { filesAt, isSecret } from "../course/lab-files";
 import { CODE } from "../course/lab-source";
 import type { Release } from "../course/release";

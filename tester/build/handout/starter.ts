@@ -1,10 +1,8 @@
 /** Chooses the starter files of the released lab parts. */
 import { existsSync, readFileSync } from "node:fs";
 import { join, posix } from "node:path";
-import { kitRoot, projectRoot } from "../../base/kit-root";
-import { UsageError } from "../../base/usage-error";
-import { dependenciesOf } from "../../course/lab-part";
-import { isLab, labPart, labNames } from "../../course/registry";
+import { kitRoot, projectRoot, UsageError } from "../../base/index";
+import { dependenciesOf, isLab, labNames, labPart } from "../../course/index";
 import { filesAt } from "../course/lab-files";
 import type { Release } from "../course/release";
 import { WHERE_THEY_BELONG } from "../course/unused-files";

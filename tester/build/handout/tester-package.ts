@@ -5,9 +5,8 @@
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
-import { outputsOf, packagesFor } from "../../base/outputs";
-import { jsonFile } from "../../base/text/json";
-import { DECLARATIONS } from "../../submission/type-check/declarations";
+import { jsonFile, outputsOf, packagesFor } from "../../base/index";
+import { DECLARATIONS } from "../../submission/index";
 import { bundled, shippedPath } from "../bundling";
 import type { Release } from "../course/release";
 import { insideFiles } from "../inside-files";

@@ -2,8 +2,7 @@
 import { existsSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join, resolve } from "node:path";
-import { kitRoot } from "../../base/kit-root";
-import { builtPath, type OutputName } from "../../base/outputs";
+import { builtPath, kitRoot, type OutputName } from "../../base/index";
 import { findCourse } from "./find-course";
 
 /**

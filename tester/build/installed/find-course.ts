@@ -1,9 +1,7 @@
 /** Finds the course folder that a command or a script belongs to. */
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join, resolve, sep } from "node:path";
-import { SETTINGS_FILE } from "../../base/kit-root";
-import { parsedJson } from "../../base/text/json";
-import { UsageError } from "../../base/usage-error";
+import { parsedJson, SETTINGS_FILE, UsageError } from "../../base/index";
 
 export interface Manifest {
   name?: string;

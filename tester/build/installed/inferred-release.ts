@@ -4,8 +4,8 @@
  */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { SETTINGS_FILE } from "../../base/kit-root";
-import { LAST_UNRECORDED } from "../../course/defaults";
+import { SETTINGS_FILE } from "../../base/index";
+import { LAST_UNRECORDED } from "../../course/index";
 import type { CourseSettings, DefaultsRelease } from "../../settings";
 import { filesAt } from "../course/lab-files";
 

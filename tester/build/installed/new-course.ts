@@ -1,8 +1,6 @@
 /** The files of a new course. */
 import { resolve } from "node:path";
-import { SETTINGS_FILE } from "../../base/kit-root";
-import { BUILT } from "../../base/outputs";
-import { jsonFile } from "../../base/text/json";
+import { BUILT, jsonFile, SETTINGS_FILE } from "../../base/index";
 import type { Scope } from "../../settings";
 import { readText } from "../read-text";
 import { versionFiles } from "../version-files";

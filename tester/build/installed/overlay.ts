@@ -2,11 +2,7 @@
 import { createHash } from "node:crypto";
 import { readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { SETTINGS_FILE } from "../../base/kit-root";
-import { makeFolder } from "../../base/make-folder";
-import { BUILT, SITE_PARTS } from "../../base/outputs";
-import { packageFolder } from "../../base/packages";
-import { UsageError } from "../../base/usage-error";
+import { BUILT, makeFolder, packageFolder, SETTINGS_FILE, SITE_PARTS, UsageError } from "../../base/index";
 import { filesAt } from "../course/lab-files";
 import { packedFiles } from "./packed-files";
 import { manifestIn, wantedBy } from "./find-course";

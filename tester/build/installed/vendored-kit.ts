@@ -2,8 +2,7 @@
 import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { basename, join } from "node:path";
-import { builtPath } from "../../base/outputs";
-import { UsageError } from "../../base/usage-error";
+import { builtPath, UsageError } from "../../base/index";
 import { packageTarball } from "../tarball";
 import { manifestIn } from "./find-course";
 import { pathOfSpec } from "./new-course";

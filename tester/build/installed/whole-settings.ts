@@ -2,16 +2,12 @@
 import { existsSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
-import { SETTINGS_FILE } from "../../base/kit-root";
-import { builtPath } from "../../base/outputs";
-import type { UsageError } from "../../base/usage-error";
-import { mistakeAt } from "../../base/mistake";
-import { exportsOfSource } from "../../grade/course-code";
-import type { Settings } from "../../grade/settings";
+import { builtPath, mistakeAt, SETTINGS_FILE, type UsageError } from "../../base/index";
+import { exportsOfSource, type Settings } from "../../grade/index";
 import type { CourseSettings, DefaultsRelease } from "../../settings";
 import { SETTING_NAMES, settingsText } from "../course/settings-text";
 import { inferredRelease } from "./inferred-release";
-import { resolveDefaults } from "../../course/defaults";
+import { resolveDefaults } from "../../course/index";
 
 type Values = Record<string, unknown>;
 

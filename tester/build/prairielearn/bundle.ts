@@ -3,9 +3,7 @@
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { builtPath, outputsOf } from "../../base/outputs";
-import { sha256 } from "../../base/platform/sha256";
-import { jsonFile } from "../../base/text/json";
+import { builtPath, jsonFile, outputsOf, sha256 } from "../../base/index";
 import { shippedPath } from "../bundling";
 import { publicImageFiles } from "../classroom50/bundle";
 import type { Release } from "../course/release";

@@ -3,35 +3,46 @@
  * carry.
  */
 import { readFileSync } from "node:fs";
-import { kitRoot } from "../../base/kit-root";
-import { counted } from "../../base/text/counted";
-import { classroom50Files } from "../../build/classroom50/bundle";
-import { releaseOf } from "../../build/course/release";
-import { droppedOptions } from "../../build/earlier-bundle";
-import { gradescopeBundle, zipOf } from "../../build/gradescope/bundle";
-import { BUNDLED_NODE } from "../../build/gradescope/node";
-import { prairielearnFiles } from "../../build/prairielearn/bundle";
-import { EXIT } from "../../run/outcome";
-import { checkSandboxKind, memoryFrom } from "../../run/sandbox/choose-confinement";
-import { line, shown, shownLine } from "../../base/text/shown";
-import { writeWhole } from "../../grade/class/result-files";
-import { type ChoiceTexts, type Choices, argumentsOf, choicesIn, namesWith } from "../../grade/options";
+import { counted, kitRoot, line, shown, shownLine, UsageError } from "../../base/index";
+import {
+  BUNDLED_NODE,
+  classroom50Files,
+  droppedOptions,
+  gradescopeBundle,
+  prairielearnFiles,
+  releaseOf,
+  zipOf,
+} from "../../build/index";
+import { EXIT } from "../../run/index";
+import { checkSandboxKind, memoryFrom } from "../../run/sandbox/index";
+import {
+  argumentsOf,
+  choicesIn,
+  isFile,
+  isWeighted,
+  labsOf,
+  lateRuleFrom,
+  machineZoneName,
+  namesWith,
+  noteOlderDefaults,
+  pinned,
+  planFrom,
+  replicaFrom,
+  tellList,
+  tellOfUnusedCredit,
+  testsOf,
+  writeWhole,
+  zoneNamed,
+  type Choices,
+  type ChoiceTexts,
+  type GradingPlan,
+  type LabPlan,
+} from "../../grade/index";
 import { secondsFrom, rulesFrom } from "./grade/options";
-import { scenariosOf } from "../../course/registry";
-import { type LabPlan, type GradingPlan, labsOf } from "../../grade/plan";
-import { planFrom, tellOfUnusedCredit, replicaFrom } from "../../grade/class/plan-options";
-import { LANGUAGES } from "../../submission/language-list";
-import { languageOfFiles, type ByLanguage } from "../../submission/languages";
+import { currentCourse, scenariosOf } from "../../course/index";
+import { languageOfFiles, LANGUAGES, type ByLanguage } from "../../submission/index";
 import { say } from "../say";
-import { UsageError } from "../../base/usage-error";
 import { printer } from "./grade/printer";
-import { noteOlderDefaults, tellList } from "../../grade/listener";
-import { currentCourse } from "../../course/course";
-import { isFile } from "../../grade/folder/files";
-import { lateRuleFrom, pinned } from "../../grade/rules";
-import { machineZoneName, zoneNamed } from "../../grade/time/zone";
-import { isWeighted } from "../../grade/settings";
-import { testsOf } from "../../grade/result";
 
 interface Platform {
   title: string;

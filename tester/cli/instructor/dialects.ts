@@ -4,16 +4,11 @@
  */
 import { createHmac } from "node:crypto";
 import { stringify } from "csv-stringify/sync";
-import { studentKey, type Student } from "../../grade/student";
-import { handleOf } from "../../grade/roster/match/spellings";
-import { dialects as all } from "../../protocols/protocols";
-import type { Dialect } from "../../protocols/raft/dialects/dialect";
-import { EXIT } from "../../run/outcome";
-import { rosterFrom } from "../../grade/roster/roster-options";
-import { saltFrom } from "../../grade/salt";
+import { dialectNamed, handleOf, rosterFrom, saltFrom, studentKey, type Student } from "../../grade/index";
+import { dialects as all, type Dialect } from "../../protocols/index";
+import { EXIT } from "../../run/index";
 import { printData } from "../say";
-import { UsageError } from "../../base/usage-error";
-import { dialectNamed } from "../../grade/class/dialects";
+import { UsageError } from "../../base/index";
 import { printer } from "./grade/printer";
 
 interface DialectsOptions {

@@ -1,17 +1,18 @@
 /** `raftlab handout`: writes the students' repository, or adds lab parts to it. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { kitRoot } from "../../base/kit-root";
-import { counted } from "../../base/text/counted";
-import { joined, line, shownLine, type Shown } from "../../base/text/shown";
-import { updateFolder, type KeptFile } from "../../base/written-folder";
-import { filesAt } from "../../build/course/lab-files";
-import { releaseOf } from "../../build/course/release";
-import { handoutOf } from "../../build/handout/contents";
-import { withEarlier, type HandoutOptions } from "../../build/handout/earlier";
-import { isStudents, withDependencies } from "../../build/handout/starter";
-import { labNames, scenariosOf } from "../../course/registry";
-import { EXIT } from "../../run/outcome";
+import { counted, joined, kitRoot, line, shownLine, updateFolder, type KeptFile, type Shown } from "../../base/index";
+import {
+  filesAt,
+  handoutOf,
+  isStudents,
+  releaseOf,
+  withDependencies,
+  withEarlier,
+  type HandoutOptions,
+} from "../../build/index";
+import { labNames, scenariosOf } from "../../course/index";
+import { EXIT } from "../../run/index";
 import { say } from "../say";
 
 function keptLines(out: string, kept: readonly KeptFile[]): Shown[] {

@@ -1,13 +1,9 @@
 /** `raftlab hunt`: gives each student a buggy program from the bank to debug. */
-import { Roster } from "../../grade/roster/roster";
-import { studentKey, type Student } from "../../grade/student";
-import { defaultProtocol } from "../../course/registry";
-import { chooseJobs } from "../../run/jobs";
+import { Roster, rosterFrom, saltFrom, studentKey, type Student } from "../../grade/index";
+import { defaultProtocol } from "../../course/index";
+import { chooseJobs } from "../../run/index";
 import { runBank } from "./mutants";
-import { rosterFrom } from "../../grade/roster/roster-options";
-import { saltFrom } from "../../grade/salt";
-import { UsageError } from "../../base/usage-error";
-import { checkFree } from "../../base/written-folder";
+import { checkFree, UsageError } from "../../base/index";
 import { printer } from "./grade/printer";
 
 interface HuntOptions {

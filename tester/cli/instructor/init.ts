@@ -1,17 +1,12 @@
 /** `raftlab init DIR`: creates a course, which is a folder that depends on raftlab. */
 import { existsSync, lstatSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve, sep } from "node:path";
-import { kitRoot, projectRoot } from "../../base/kit-root";
-import { makeFolder } from "../../base/make-folder";
-import { line, shownLine } from "../../base/text/shown";
-import { UsageError } from "../../base/usage-error";
-import { vendoredKit } from "../../build/installed/vendored-kit";
-import { manifestIn, ownerOf, wantedBy } from "../../build/installed/find-course";
-import { newCourse, pathOfSpec } from "../../build/installed/new-course";
-import { quoted } from "../../report/run-commands";
-import { EXIT } from "../../run/outcome";
+import { kitRoot, line, makeFolder, projectRoot, shownLine, UsageError } from "../../base/index";
+import { manifestIn, newCourse, ownerOf, pathOfSpec, vendoredKit, wantedBy } from "../../build/index";
+import { quoted } from "../../report/index";
+import { EXIT } from "../../run/index";
 import type { Scope } from "../../settings";
-import { loadLanguages } from "../../submission/languages";
+import { loadLanguages } from "../../submission/index";
 import { say } from "../say";
 
 interface InitOptions {

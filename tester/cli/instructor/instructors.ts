@@ -5,14 +5,13 @@
 import "../../load-course";
 import { Option, type Command } from "commander";
 import { addOldOptions } from "./grade/old-options";
-import { SCOPES } from "../../course/scope";
-import { LANGUAGES } from "../../submission/language-list";
+import { SCOPES } from "../../course/index";
+import { LANGUAGES } from "../../submission/index";
 import { collect, exitsWith, jobsOf, MEMORY, SANDBOX, type Flag } from "../shared-options";
 import type { SubmissionAsked } from "../submission";
-import { newSalt } from "../../grade/salt";
-import { shown } from "../../base/text/shown";
+import { CHOICES, HIDDEN_TESTS_HELP, namesWith, newSalt, optionOf, OPTIONS, type ChoiceName } from "../../grade/index";
+import { shown } from "../../base/index";
 import { say } from "../say";
-import { type ChoiceName, OPTIONS, optionOf, namesWith, CHOICES, HIDDEN_TESTS_HELP } from "../../grade/options";
 
 /* oxlint-disable typescript/no-require-imports -- lazily, see above; import() would be asynchronous ESM */
 const load = {

@@ -1,17 +1,12 @@
 /** `raftlab jplag-export`: copies each submission's graded files into the layout that JPlag 6 reads. */
 import { join } from "node:path";
-import { showName } from "../../submission/file-name";
-import { collectSubmission, type SubmittedFile } from "../../grade/candidate/submission";
-import { languageOfFiles, studentsFiles } from "../../submission/languages";
-import { kitRoot } from "../../base/kit-root";
-import { EXIT } from "../../run/outcome";
-import { line, shown } from "../../base/text/shown";
+import { languageOfFiles, showName, studentsFiles } from "../../submission/index";
+import { collectSubmission, submissionsIn, type SubmittedFile } from "../../grade/index";
+import { kitRoot, line, shown, UsageError, writeFolder } from "../../base/index";
+import { EXIT } from "../../run/index";
 import { say, sayAside } from "../say";
-import { submissionsIn } from "../../grade/intake/handed-in";
-import { UsageError } from "../../base/usage-error";
-import { writeFolder } from "../../base/written-folder";
 import { printer } from "./grade/printer";
-import { quoted } from "../../report/run-commands";
+import { quoted } from "../../report/index";
 
 /** The folder that JPlag compares. It must hold one folder per submission and nothing else. */
 const ROOT = "submissions";

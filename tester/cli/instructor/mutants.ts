@@ -1,12 +1,10 @@
 /** `raftlab mutants`: evaluates the tests on the bank of buggy and correct programs. */
-import { buildOutputs } from "../../build/bundling";
-import { builtPath, OUTPUTS, type OutputName } from "../../base/outputs";
+import { buildOutputs } from "../../build/index";
+import { builtPath, kitRoot, OUTPUTS, UsageError, type OutputName } from "../../base/index";
 import { fork } from "node:child_process";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { kitRoot } from "../../base/kit-root";
-import { EXIT } from "../../run/outcome";
-import { UsageError } from "../../base/usage-error";
+import { EXIT } from "../../run/index";
 
 export interface MutantsOptions {
   /** The protocol whose bank to run. Defaults to the protocol of `lab`, or Raft. */

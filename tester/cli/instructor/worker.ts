@@ -1,11 +1,7 @@
-import { installed } from "../../grade/execute/language-versions";
-import { graderKit } from "../../grade/execute/grader-kit";
-import { LocalExecutor } from "../../grade/execute/local";
-import { queueAddress } from "../../grade/execute/queue/redis";
-import { work } from "../../grade/execute/queue/worker";
-import { EXIT } from "../../run/outcome";
-import { shown, shownLine } from "../../base/text/shown";
-import { loadLanguages } from "../../submission/languages";
+import { graderKit, installed, LocalExecutor, queueAddress, work } from "../../grade/index";
+import { EXIT } from "../../run/index";
+import { shown, shownLine } from "../../base/index";
+import { loadLanguages } from "../../submission/index";
 import { resourcesFrom, type ResourceOptions } from "./grade/options";
 import { interruptSignal } from "../interrupt";
 import { say } from "../say";

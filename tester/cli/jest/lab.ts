@@ -1,19 +1,13 @@
 /** Runs a lab part as a jest suite, for `npx jest` and for editors. */
 import "../../load-course";
-import { codeContextOf } from "../../report/code-context";
-import { testNote } from "../../report/test-note";
-import { failureText } from "../../report/failure";
-import { notStartedText } from "../../report/terminal/not-started";
-import { paintFor } from "../../report/terminal/paint";
-import { problemsText } from "../../report/problems";
-import type { Problem, ScenarioResult } from "../../run/result";
-import { shown } from "../../base/text/shown";
+import { codeContextOf, failureText, notStartedText, paintFor, problemsText, testNote } from "../../report/index";
+import type { Problem, ScenarioResult } from "../../run/index";
+import { shown, UsageError } from "../../base/index";
 import { labOptions, type LabOptions } from "./lab-options";
 import { SELECTION, SKIP_REST, type Selection } from "./channel";
 import { isUnwritten } from "../order/unwritten";
 import { runForStudent } from "../order/student-suite";
 import { keepLatest } from "../latest-results";
-import { UsageError } from "../../base/usage-error";
 import { withRunReport, type ExplainedResult } from "../../explain/index";
 import { failing, NEVER_MS } from "./failing";
 

@@ -1,19 +1,26 @@
 /** The code behind `run`, `checkHistory` and `gradeClass` of raftlab/kit. run/library.ts documents them. */
 import "../../load-course";
-import { UsageError } from "../../base/usage-error";
-import { gradeClass as gradeFolder, type GradeOptions } from "../../grade/class/grade-class";
-import { formatFrom, choicesIn, OptionError, type Rules, namesWith, OPTIONS, within } from "../../grade/options";
-import { chooseJobs, JOBS_MAX } from "../../run/jobs";
-import { confinementFrom, SANDBOX_KINDS } from "../../run/sandbox/choose-confinement";
-import { noListener } from "../../grade/listener";
-import { hasTotal } from "../../grade/result";
-import { checkDefinition, COUNT, FUNCTION, listOf, optional, TEXT, type FieldRule } from "../../course/definition";
-import type { ClassOptions, Library, SubmissionGrade } from "../../run/library";
+import { shownLine, UsageError } from "../../base/index";
+import {
+  choicesIn,
+  formatFrom,
+  gradeClass as gradeFolder,
+  hasTotal,
+  namesWith,
+  noListener,
+  OptionError,
+  OPTIONS,
+  sheetOf,
+  within,
+  type GradeOptions,
+  type Rules,
+} from "../../grade/index";
+import { chooseJobs, JOBS_MAX, type ClassOptions, type Library, type SubmissionGrade } from "../../run/index";
+import { confinementFrom, SANDBOX_KINDS } from "../../run/sandbox/index";
+import { checkDefinition, COUNT, FUNCTION, listOf, optional, TEXT, type FieldRule } from "../../course/index";
 import { timeZoneFrom } from "../instructor/grade/options";
 import { historyResults } from "../student/check-history";
 import { runInTurn } from "./one-run";
-import { sheetOf } from "../../grade/sheet";
-import { shownLine } from "../../base/text/shown";
 
 const CLASS_OPTIONS: Readonly<Record<Exclude<keyof ClassOptions, keyof Rules>, FieldRule>> = {
   out: TEXT,

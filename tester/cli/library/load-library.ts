@@ -4,9 +4,8 @@
  */
 import { createRequire } from "node:module";
 import { join } from "node:path";
-import { kitRoot } from "../../base/kit-root";
-import { builtPath } from "../../base/outputs";
-import { useLibrary } from "../../run/library";
+import { builtPath, kitRoot } from "../../base/index";
+import { useLibrary } from "../../run/index";
 
 useLibrary(() => {
   const built = join(kitRoot(), builtPath("library.js"));

@@ -1,39 +1,33 @@
 /** `raftlab live test`: tests in the simulator and on real processes, side by side. */
 import { join, relative } from "node:path";
-import { counted } from "../../base/text/counted";
-import pLimit from "p-limit";
-import { BUILT } from "../../base/outputs";
-import { testReal, together } from "../../live/real-test";
-import type { Role } from "../../submission/compiler/compile";
-import type { Program } from "../../engine/realm/program";
-import { projectRoot } from "../../base/kit-root";
-import { progressOn } from "../../report/terminal/progress";
-import { labName } from "../../report/terminal/test-lines";
-import type { ScenarioResult, SuiteResult } from "../../run/result";
-import { runSuite } from "../../run/suite-in-children";
-import { seedsFor } from "../../course/tiers";
-import { exitCodeOf } from "../../run/verdict";
-import { canBeReal } from "../../course/scenario";
 import {
   aligned,
+  BUILT,
+  counted,
   cutShown,
   fixed,
   joined,
   line,
   padded,
   paragraph,
+  projectRoot,
   shownLine,
+  UsageError,
   type Shown,
-} from "../../base/text/shown";
+} from "../../base/index";
+import pLimit from "p-limit";
+import { testReal, together } from "../../live/index";
+import type { Role } from "../../submission/index";
+import type { Program } from "../../engine/index";
+import { labName, progressOn } from "../../report/index";
+import { chooseJobs, exitCodeOf, runSuite, type ScenarioResult, type SuiteResult } from "../../run/index";
+import { canBeReal, chooseScenarios, seedsFor, type ListedScenario } from "../../course/index";
 import { chooseSeeds, protocolFor } from "../choose";
-import { chooseScenarios, type ListedScenario } from "../../course/choose-tests";
-import { chooseJobs } from "../../run/jobs";
 import { interruptSignal } from "../interrupt";
 import { programFor } from "./options";
 import { terminalReport } from "../output";
 import { say } from "../say";
 import { checkImpl } from "../submission";
-import { UsageError } from "../../base/usage-error";
 
 interface LiveTestAsked {
   impl: string;

@@ -1,14 +1,11 @@
 /** `raftlab live host`: waits for a cluster on another machine, and runs servers for it. */
 import { join } from "node:path";
-import { BUILT } from "../../base/outputs";
-import { serveHost } from "../../live/remote/host-agent";
-import { projectRoot } from "../../base/kit-root";
-import { EXIT } from "../../run/outcome";
-import { line, shown, shownLine } from "../../base/text/shown";
+import { BUILT, line, projectRoot, shown, shownLine, UsageError } from "../../base/index";
+import { serveHost } from "../../live/index";
+import { EXIT } from "../../run/index";
 import { interruptSignal } from "../interrupt";
 import { sharedSecret } from "./options";
 import { say } from "../say";
-import { UsageError } from "../../base/usage-error";
 
 interface HostAsked {
   listen: string;

@@ -1,27 +1,17 @@
 /** `raftlab live`: runs the submission as real processes until Ctrl-C. */
-import { deferred } from "../../base/deferred";
-import { counted } from "../../base/text/counted";
-import type { LawResult } from "../../laws/violation";
-import { networkNamed } from "../../live/networks";
-import { Guard } from "../../live/record/guard";
-import type { HttpHandler } from "../../live/http-service";
-import { breachText, PageHandler } from "../../live/page-handler";
-import { Session } from "../../live/session";
-import type { Program } from "../../engine/realm/program";
-import { fitted } from "../../report/terminal/fitted";
-import { widthOf } from "../../report/terminal/width";
-import { EXIT } from "../../run/outcome";
-import { labPart, labNames } from "../../course/registry";
-import { line, paragraph, shown, shownLine, type Shown } from "../../base/text/shown";
-import { nameOf, secondsOf, type NodeId, type Thrown } from "../../engine/trace/event";
+import { counted, deferred, line, paragraph, shown, shownLine, UsageError, type Shown } from "../../base/index";
+import type { LawResult } from "../../laws/index";
+import { breachText, Guard, networkNamed, PageHandler, Session, type HttpHandler } from "../../live/index";
+import { thrownOf, type Effect, type Program } from "../../engine/index";
+import { fitted, widthOf } from "../../report/index";
+import { EXIT } from "../../run/index";
+import { labNames, labPart } from "../../course/index";
+import { nameOf, secondsOf, type NodeId, type Thrown } from "../../engine/trace/index";
 import { integerIn } from "../choose";
 import { interruptSignal } from "../interrupt";
 import { dataFolder, diskFor, factsFor, remoteServers, prepare, programFor, type LiveAsked } from "./options";
 import { pictureHandler } from "./picture";
 import { paintOfOutput, say } from "../say";
-import { UsageError } from "../../base/usage-error";
-import type { Effect } from "../../engine/realm/mailbox";
-import { thrownOf } from "../../engine/realm/thrown";
 
 const RESPAWN_MS = 1_000;
 const PORT_MAX = 65_535;

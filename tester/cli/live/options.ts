@@ -1,24 +1,24 @@
 /** Code shared by the live commands: options, compiling the program, and the data folder. */
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { BUILT } from "../../base/outputs";
-import { newClusterId } from "../../live/remote/remote-frame";
-import { RemoteProcess, type RemoteServer } from "../../live/remote/remote-process";
-import { SECRET } from "../../live/frame";
-import type { DiskKind } from "../../live/live-process";
-import { startedWith, type LiveFacts } from "../../live/record/record";
-import { ask } from "../../live/running";
-import type { Program } from "../../engine/realm/program";
-import { projectRoot } from "../../base/kit-root";
-import { compile } from "../../run/gate/compile";
-import { labPart, protocolOfLab } from "../../course/registry";
-import { line } from "../../base/text/shown";
+import { BUILT, line, projectRoot, UsageError } from "../../base/index";
+import {
+  ask,
+  newClusterId,
+  RemoteProcess,
+  SECRET,
+  startedWith,
+  type DiskKind,
+  type LiveFacts,
+  type RemoteServer,
+} from "../../live/index";
+import type { Program } from "../../engine/index";
+import { compile } from "../../run/index";
+import { checkLab, labPart, protocolOfLab } from "../../course/index";
 import { chooseProtocol, chooseSeed, integerIn } from "../choose";
-import { checkLab } from "../../course/choose-tests";
 import { terminalReport } from "../output";
 import { say } from "../say";
 import { checkImpl } from "../submission";
-import { UsageError } from "../../base/usage-error";
 
 export interface LiveAsked {
   impl: string;

@@ -1,27 +1,22 @@
 /** `raftlab replay FILE`: replays a live cluster's recording in the simulator, and checks the laws. */
 import { existsSync, statSync } from "node:fs";
-import { counted } from "../../base/text/counted";
+import { counted, line, paragraph, shown, shownLine, UsageError, type Shown } from "../../base/index";
 import {
+  headOf,
+  isWholeRun,
   judgeRecord,
+  replayApart,
+  replayRecord,
   resultOfRecord,
   traceOfRecord,
   turnsOfRecord,
   type RecordVerdict,
-} from "../../live/record/judged-record";
-import { headOf, isWholeRun } from "../../live/record/record";
-import { replayRecord, type Replayed } from "../../live/record/replay";
-import { replayApart } from "../../live/record/replay-process";
-import { compile } from "../../run/gate/compile";
-import { debuggable, type ChooseDelivery } from "../../run/debugger/in-process";
-import { EXIT } from "../../run/outcome";
-import type { SuiteResult } from "../../run/result";
-import { Stop } from "../../run/debugger/breakpoint";
-import { exitCodeOf } from "../../run/verdict";
-import { line, paragraph, shown, shownLine, type Shown } from "../../base/text/shown";
-import { nameOf, secondsOf } from "../../engine/trace/event";
+  type Replayed,
+} from "../../live/index";
+import { compile, debuggable, EXIT, exitCodeOf, Stop, type ChooseDelivery, type SuiteResult } from "../../run/index";
+import { nameOf, secondsOf } from "../../engine/trace/index";
 import { printRuns } from "../output";
 import { say } from "../say";
-import { UsageError } from "../../base/usage-error";
 
 /** Whether the token argument is actually the path of a live cluster's recording. */
 export function isLiveRecord(typed: string): boolean {

@@ -1,23 +1,15 @@
 /** `raftlab live torture`: starts a cluster, injects faults under client load, and checks the recording. */
 import { join, relative } from "node:path";
-import { counted } from "../../base/text/counted";
-import { BUILT } from "../../base/outputs";
-import { Guard } from "../../live/record/guard";
-import { loopback } from "../../live/networks";
-import { mergeRecords } from "../../live/record/merged-record";
-import { Session } from "../../live/session";
-import { torture } from "../../live/torture";
-import { protocolOf } from "../../protocols/protocols";
-import { projectRoot } from "../../base/kit-root";
-import { EXIT } from "../../run/outcome";
-import { labPart } from "../../course/registry";
-import { line, shownLine } from "../../base/text/shown";
+import { BUILT, counted, line, projectRoot, shownLine, UsageError } from "../../base/index";
+import { Guard, loopback, mergeRecords, Session, torture } from "../../live/index";
+import { protocolOf } from "../../protocols/index";
+import { EXIT } from "../../run/index";
+import { labPart } from "../../course/index";
 import { integerIn } from "../choose";
 import { diskFor, factsFor, prepare, programFor, type LiveAsked } from "./options";
 import { replayLive } from "./replay";
 import { say } from "../say";
 import { checkImpl } from "../submission";
-import { UsageError } from "../../base/usage-error";
 
 interface TortureAsked extends LiveAsked {
   minutes: string;

@@ -4,14 +4,8 @@
  */
 import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { projectRoot } from "../../base/kit-root";
-import { unlessRefused } from "../../base/machine-error";
-import { BUILT } from "../../base/outputs";
-import { sha256 } from "../../base/platform/sha256";
-import { writeWholeFile } from "../../base/whole-file";
-import type { ScenarioResult } from "../../run/result";
-import type { EarlyRun } from "../../run/order/early-runs";
-import { bySimplicity } from "../../run/order/simplicity";
+import { BUILT, projectRoot, sha256, unlessRefused, writeWholeFile } from "../../base/index";
+import { bySimplicity, type EarlyRun, type ScenarioResult } from "../../run/index";
 
 function fileOf(impl: string, project: string): string {
   return join(project, BUILT, "cache", "failed", `${sha256([resolve(impl)]).slice(0, 16)}.json`);

@@ -1,11 +1,15 @@
 /** Runs a suite interactively, and reports each result as soon as it is known. */
-import type { Program } from "../../engine/realm/program";
+import type { Program } from "../../engine/index";
 import { firstAmong } from "../../explain/index";
-import { compiledHash } from "../../run/gate/compiled-hash";
-import type { Chooser } from "../../run/order/first-failure";
-import type { ScenarioResult } from "../../run/result";
-import type { SuiteListener, SuiteOptions } from "../../run/suite/options";
-import { runSuite, type WarmProcesses } from "../../run/suite-in-children";
+import {
+  compiledHash,
+  runSuite,
+  type Chooser,
+  type ScenarioResult,
+  type SuiteListener,
+  type SuiteOptions,
+  type WarmProcesses,
+} from "../../run/index";
 import { comparedForFirst } from "../comparing-runs";
 import { keepFailure } from "../kept-failure";
 import type { StudentResult } from "../latest-results";

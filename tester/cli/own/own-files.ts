@@ -1,15 +1,22 @@
 /** Finds the files in my-tests/ and loads the scenarios among them. The grading commands never use this module. */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { projectRoot } from "../../base/kit-root";
-import { nearest, UsageError } from "../../base/usage-error";
-import { checkLab, chooseScenarios, scenarioNamed, type ListedScenario } from "../../course/choose-tests";
-import { NAME } from "../../course/definition";
-import { OWN_FOLDER, OWN_PREFIX } from "../../course/own-scenario";
-import { everyTestOf, isLab, labNames } from "../../course/registry";
-import { DEFAULT_IMPL } from "../../report/run-commands";
-import { loadOwnTest } from "../../run/own/own-test";
-import { isTestFile } from "../../submission/file-name";
+import { nearest, projectRoot, UsageError } from "../../base/index";
+import {
+  checkLab,
+  chooseScenarios,
+  everyTestOf,
+  isLab,
+  labNames,
+  NAME,
+  OWN_FOLDER,
+  OWN_PREFIX,
+  scenarioNamed,
+  type ListedScenario,
+} from "../../course/index";
+import { DEFAULT_IMPL } from "../../report/index";
+import { loadOwnTest } from "../../run/index";
+import { isTestFile } from "../../submission/index";
 import { compileOwn } from "./compile-own";
 
 /** The name that selects all of the student's own tests, as in `make test-mine`. */

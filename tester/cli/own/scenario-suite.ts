@@ -1,10 +1,8 @@
 /** Shows the student's own scenarios as jest tests, for an editor's test view. */
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
-import { kitRoot, projectRoot } from "../../base/kit-root";
-import { builtPath } from "../../base/outputs";
-import { isUsageError } from "../../base/usage-error";
-import type { ListedScenario } from "../../course/choose-tests";
+import { builtPath, isUsageError, kitRoot, projectRoot } from "../../base/index";
+import type { ListedScenario } from "../../course/index";
 import { ownScenarios } from "./own-files";
 import { failing, NEVER_MS } from "../jest/failing";
 

@@ -1,5 +1,4 @@
-import { DueQueue } from "../../engine/sim/queue";
-import { Scheduled } from "../../engine/sim/simulator";
+import { DueQueue, Scheduled } from "../../engine/index";
 
 /** Virtual time that advances only when a test says so. */
 export class SteppedClock {

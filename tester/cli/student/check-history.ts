@@ -1,22 +1,34 @@
-import { FileError, readFileUpTo, STANDARD_INPUT } from "../../base/platform/text-file";
-import { counted } from "../../base/text/counted";
-import { FILE_MOST } from "../../history/read/limits";
-import { HistoryReader, MODELS, type ParsedHistory, type ModelName } from "../../history/read/history";
-import { BUDGET } from "../../laws/linearizability/budget";
-import { historyPage } from "../../history/report/html";
-import type { HistoryReport, PageOperation } from "../../history/report/history-report";
-import type { HistoryResults } from "../../history/report/json";
-import { historyText } from "../../history/report/terminal";
-import { smallestOf, stuckOf } from "../../history/report/words";
-import { quoted } from "../../report/run-commands";
-import { EXIT } from "../../run/outcome";
-import { decodeInPieces } from "../../base/text/decode";
-import { line, shown, shownLine } from "../../base/text/shown";
-import { judgedHistory } from "../../history/judged-history";
+import {
+  counted,
+  decodeInPieces,
+  FileError,
+  line,
+  readFileUpTo,
+  shown,
+  shownLine,
+  STANDARD_INPUT,
+  UsageError,
+} from "../../base/index";
+import {
+  FILE_MOST,
+  historyPage,
+  HistoryReader,
+  historyText,
+  judgedHistory,
+  MODELS,
+  smallestOf,
+  stuckOf,
+  type HistoryReport,
+  type HistoryResults,
+  type ModelName,
+  type PageOperation,
+  type ParsedHistory,
+} from "../../history/index";
+import { BUDGET } from "../../laws/linearizability/index";
+import { pageParts, quoted } from "../../report/index";
+import { EXIT } from "../../run/index";
 import { writeAsked, writeJson } from "../output";
-import { pageParts } from "../../report/page-parts";
 import { paintOfOutput, print, sayAside } from "../say";
-import { UsageError } from "../../base/usage-error";
 
 /** The raw command-line options of `raftlab check-history`. */
 export interface CheckHistoryOptions {

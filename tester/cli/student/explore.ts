@@ -1,20 +1,15 @@
-import { counted } from "../../base/text/counted";
-import { line, listed, shownLines } from "../../base/text/shown";
+import { counted, line, listed, shownLines, UsageError } from "../../base/index";
 import { runReportOf } from "../../explain/index";
-import { failureText } from "../../report/failure";
-import { progressOn } from "../../report/terminal/progress";
-import { EXIT } from "../../run/outcome";
-import { labPart, labNames, protocolOfLab } from "../../course/registry";
+import { failureText, progressOn } from "../../report/index";
+import { chooseJobs, EXIT } from "../../run/index";
+import { checkLab, labNames, labPart, protocolOfLab, scenarioNamed } from "../../course/index";
 import { chooseProtocol, chooseSeed, integerIn } from "../choose";
-import { checkLab, scenarioNamed } from "../../course/choose-tests";
-import { chooseJobs } from "../../run/jobs";
 import { compiledFor } from "../compiled-program";
 import { interruptSignal } from "../interrupt";
 import { writeJson } from "../output";
 import { paintOfOutput, say } from "../say";
 import { submissionFolder, type SubmissionAsked } from "../submission";
-import { UsageError } from "../../base/usage-error";
-import { exploreProgram, type SearchSpace, type ExploredRuns } from "../../search/explorer";
+import { exploreProgram, type ExploredRuns, type SearchSpace } from "../../search/index";
 
 /** The raw command-line options of `raftlab explore`. */
 interface ExploreFlags extends SubmissionAsked {

@@ -1,12 +1,20 @@
 /** `raftlab list`: lists the tests with their points and seeds. */
-import { DEFAULT_IMPL } from "../../report/run-commands";
-import { labTitle } from "../../report/terminal/test-lines";
-import { fitted, hung } from "../../report/terminal/fitted";
-import { isInEdition, numbersIn } from "../../course/editions";
-import { allLabsAbout, defaultProtocol, labNames, scenariosOf, testsBeyond } from "../../course/registry";
-import { endsAtGoals, seedCountOf, type Tier } from "../../course/tiers";
-import { aligned, joined, line, padded, paragraph, shown, shownLine, type Shown } from "../../base/text/shown";
-import { chooseScenarios, type ListedScenario } from "../../course/choose-tests";
+import { DEFAULT_IMPL, fitted, hung, labTitle } from "../../report/index";
+import {
+  allLabsAbout,
+  chooseScenarios,
+  defaultProtocol,
+  endsAtGoals,
+  isInEdition,
+  labNames,
+  numbersIn,
+  scenariosOf,
+  seedCountOf,
+  testsBeyond,
+  type ListedScenario,
+  type Tier,
+} from "../../course/index";
+import { aligned, joined, line, padded, paragraph, shown, shownLine, type Shown } from "../../base/index";
 import { checkLabsSupported, editionAt } from "../course-numbers";
 import { say, widthOfOutput } from "../say";
 import { checkExists } from "../submission";

@@ -1,8 +1,7 @@
 /** `raftlab test --part-by-part`, which is `make test` in a handout: runs lab parts until one doesn't pass. */
-import { line } from "../../base/text/shown";
-import { isInEdition } from "../../course/editions";
-import { defaultLabs, labNames } from "../../course/registry";
-import { EXIT } from "../../run/outcome";
+import { line } from "../../base/index";
+import { defaultLabs, isInEdition, labNames } from "../../course/index";
+import { EXIT } from "../../run/index";
 import { editionAt } from "../course-numbers";
 import { interruptSignal } from "../interrupt";
 import { isMine } from "../own/own-files";

@@ -1,32 +1,49 @@
 /** `raftlab progress`: shows the points of all lab parts, based on each test's latest result. */
-import { KitGap } from "../../base/fault";
-import { counted } from "../../base/text/counted";
-import { EXIT } from "../../run/outcome";
-import { protocolOf } from "../../protocols/protocols";
+import {
+  aligned,
+  counted,
+  joined,
+  KitGap,
+  line,
+  padded,
+  paragraph,
+  shown,
+  shownLine,
+  type Shown,
+} from "../../base/index";
+import { EXIT } from "../../run/index";
+import { protocolOf } from "../../protocols/index";
 import {
   defaultLabs,
   defaultProtocol,
+  gapOfEdition,
+  isInEdition,
+  labNames,
   labPart,
   labsAbout,
-  labNames,
+  numbersIn,
   pointsElsewhere,
   protocolOfLab,
   scenariosOf,
-} from "../../course/registry";
-import { fitted } from "../../report/terminal/fitted";
-import type { Paint } from "../../report/terminal/paint";
-import { hiddenLines, HOW_TO_BE_EXACT } from "../../report/terminal/summary";
-import { labName, labTitle, type LabNumbers } from "../../report/terminal/test-lines";
-import { aligned, joined, line, padded, paragraph, shown, shownLine, type Shown } from "../../base/text/shown";
+} from "../../course/index";
+import {
+  fitted,
+  hiddenLines,
+  HOW_TO_BE_EXACT,
+  labName,
+  labScore,
+  labTitle,
+  type LabNumbers,
+  type LabScore,
+  type Paint,
+} from "../../report/index";
 import { chooseProtocol, labsFor } from "../choose";
-import { gapOfEdition, isInEdition, numbersIn } from "../../course/editions";
 import { editionAt } from "../course-numbers";
 import { checkImpl, starterFor } from "../submission";
 import { latestResults, storedScore } from "../latest-results";
 import { CurrentPrograms } from "../order/current-programs";
 import { paintOfOutput, say, widthOfOutput } from "../say";
-import { isRounding } from "../../score/scale";
-import { labScore, type LabScore } from "../../report/lab-scores";
+import { isRounding } from "../../score/index";
 
 /** The width of a progress bar, in columns. */
 const BAR = 20;

@@ -1,22 +1,15 @@
 /** `raftlab search`: searches for failures for a given duration, resuming the previous search. */
-import { counted } from "../../base/text/counted";
-import { progressOn } from "../../report/terminal/progress";
-import { EXIT } from "../../run/outcome";
-import { unseenText } from "../../run/thoroughness";
-import { line, paragraph, shownLine, shownLines, type Shown } from "../../base/text/shown";
+import { counted, line, paragraph, shownLine, shownLines, UsageError, type Shown } from "../../base/index";
+import { fitted, progressOn, replayCommand } from "../../report/index";
+import { chooseJobs, EXIT, unseenText } from "../../run/index";
 import { protocolFor } from "../choose";
-import { chooseScenarios } from "../../course/choose-tests";
-import { chooseJobs } from "../../run/jobs";
+import { chooseScenarios } from "../../course/index";
 import { compiledFor } from "../compiled-program";
 import { interruptSignal } from "../interrupt";
 import { writeJson } from "../output";
 import { say, widthOfOutput } from "../say";
 import { submissionFolder, type SubmissionAsked } from "../submission";
-import { UsageError } from "../../base/usage-error";
-import { searchGuided, type GuidedResult } from "../../search/guided";
-import type { Suspicion } from "../../search/suspicions";
-import { fitted } from "../../report/terminal/fitted";
-import { replayCommand } from "../../report/run-commands";
+import { searchGuided, type GuidedResult, type Suspicion } from "../../search/index";
 import { showFound } from "./failure/show-found";
 
 export interface SearchOptions extends SubmissionAsked {

@@ -1,23 +1,16 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { counted } from "../../base/text/counted";
-import { fitted } from "../../report/terminal/fitted";
-import { labName } from "../../report/terminal/test-lines";
-import { few } from "../../base/text/few";
-import type { Paint } from "../../report/terminal/paint";
-import { clickableLine } from "../../report/problems";
-import { EXIT } from "../../run/outcome";
-import type { Problem } from "../../run/result";
-import { line, padded, paragraph, shown, shownLine, type Shown } from "../../base/text/shown";
-import { labNames } from "../../course/registry";
+import { counted, few, line, padded, paragraph, shown, shownLine, type Shown } from "../../base/index";
+import { clickableLine, fitted, labName, type Paint } from "../../report/index";
+import { EXIT, type Problem } from "../../run/index";
+import { labNames, partsNamed } from "../../course/index";
 import { checkSubmission, chooseProtocol, labsFor, protocolOfParts } from "../choose";
-import { partsNamed } from "../../course/choose-tests";
-import { studentsFiles } from "../../submission/languages";
+import { studentsFiles } from "../../submission/index";
 import { starterFor } from "../submission";
 import { writeJson } from "../output";
 import { paintOfOutput, print, widthOfOutput } from "../say";
 import { acceptanceOf, type AcceptanceReport, type PartAcceptance } from "./submit-check/acceptance";
-import { hashOf, shortHash, type Submission } from "../../grade/candidate/submission";
+import { hashOf, shortHash, type Submission } from "../../grade/index";
 
 /** The raw command-line options of `raftlab submit-check`. */
 interface SubmitCheckOptions {

@@ -1,12 +1,10 @@
 /** `raftlab test … --watch`: reruns the tests after each change to the submission, reusing warm processes. */
 import { join } from "node:path";
 import { emitKeypressEvents, type Key } from "node:readline";
-import { projectRoot } from "../../base/kit-root";
-import { OWN_FOLDER, OWN_PREFIX } from "../../course/own-scenario";
-import { line, shownLine } from "../../base/text/shown";
-import { confinementFrom } from "../../run/sandbox/choose-confinement";
-import { WarmChecker } from "../../run/gate/warm-checker";
-import { WarmProcesses } from "../../run/suite-in-children";
+import { line, projectRoot, shownLine } from "../../base/index";
+import { OWN_FOLDER, OWN_PREFIX } from "../../course/index";
+import { confinementFrom } from "../../run/sandbox/index";
+import { WarmChecker, WarmProcesses } from "../../run/index";
 import { explain } from "../ending";
 import { latestResults } from "../latest-results";
 import { isMine, ownFilesIn } from "../own/own-files";

@@ -2,7 +2,7 @@
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { kitRoot } from "../../base/kit-root";
+import { kitRoot } from "../../base/index";
 import { markBuilt, sourceState } from "../../build/fresh.cjs";
 
 const LEFT_OUT = ["node_modules", ".git", ".raftlab", "solutions-private"];

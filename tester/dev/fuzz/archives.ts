@@ -5,8 +5,7 @@ import fc from "fast-check";
 import { zipSync, type Zippable } from "fflate";
 import { say } from "../../cli/say";
 import { candidateOf, stagedFiles } from "../../grade/candidate/candidates";
-import { displayed } from "../../base/text/displayed";
-import { line, shown } from "../../base/text/shown";
+import { displayed, line, shown } from "../../base/index";
 import type { Boundary } from "./boundary";
 import { anyEdits, anyTrickyText, mangled, type TextEdit } from "./mangle";
 

@@ -4,11 +4,9 @@
 import { createHash } from "node:crypto";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { writeWholeFile } from "../../base/whole-file";
-import { kitRoot } from "../../base/kit-root";
+import { jsonFile, kitRoot, writeWholeFile } from "../../base/index";
 import { BOUNDARIES, type DrawnCase } from "./boundaries";
 import type { CaseAnswer } from "./case-process";
-import { jsonFile } from "../../base/text/json";
 
 const FOLDER = join("tester", "dev", "fuzz", "corpus");
 

@@ -8,17 +8,13 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { interruptSignal } from "../../cli/interrupt";
 import { say, sayAside } from "../../cli/say";
-import { kitRoot } from "../../base/kit-root";
+import { Checkpoint, kitRoot, line, sha256, shown, shownLine } from "../../base/index";
 import { progressOn } from "../../report/terminal/progress";
-import { builtFile } from "../../run/kit-identity";
-import { EXIT } from "../../run/outcome";
-import { line, shown, shownLine } from "../../base/text/shown";
+import { builtFile, EXIT } from "../../run/index";
 import { Draws, type DrawnCase } from "./boundaries";
 import { judge } from "./boundary";
 import { CASES_FD, CaseProcess, type CaseAnswer } from "./case-process";
 import { keep } from "./corpus";
-import { Checkpoint } from "../../base/checkpoint";
-import { sha256 } from "../../base/platform/sha256";
 
 /** The combined CPU time limit for both runs of a case. Legitimate cases take less than a second. */
 const LIMIT_MS = 20_000;

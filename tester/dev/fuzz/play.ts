@@ -3,22 +3,15 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { pageParts } from "../../report/page-parts";
 import { print, say } from "../../cli/say";
-import type { Role } from "../../submission/compiler/compile";
-import { kitRoot } from "../../base/kit-root";
-import { LoadedProgram } from "../../engine/realm/realm";
+import type { Role } from "../../submission/index";
+import { kitRoot, line, shown } from "../../base/index";
+import { LoadedProgram } from "../../engine/index";
 import { logText } from "../../report/log";
 import { paintFor } from "../../report/terminal/paint";
-import { compile } from "../../run/gate/compile";
-import { findScenario, labPart } from "../../course/registry";
-import type { MailboxWrapper } from "../../run/playthrough";
-import { runOnce } from "../../run/run";
+import { compile, messageFrom, runOnce, type MailboxWrapper, type SuiteResult } from "../../run/index";
+import { findScenario, labPart, tokenOf, type RunName } from "../../course/index";
 import { resultWith, suiteWith } from "../../run/result.fixture";
-import type { RunName } from "../../course/run-name";
-import { tokenOf } from "../../course/token";
-import type { SuiteResult } from "../../run/result";
-import { messageFrom } from "../../run/child/checked-answer";
-import { line, shown } from "../../base/text/shown";
-import { Trace } from "../../engine/trace/trace";
+import { Trace } from "../../engine/trace/index";
 import { SuiteOutput } from "../../cli/suite-output";
 
 /** Short tests from each lab that together cover all kinds of effects. */

@@ -1,7 +1,6 @@
 /** Finds the places in a submission that may hold the mistake behind a failure. */
-import { throwsHiddenErrors } from "../../base/fault";
-import { shownLine, type Shown } from "../../base/text/shown";
-import type { Inspected } from "../../engine/trace/inspected";
+import { shownLine, throwsHiddenErrors, type Shown } from "../../base/index";
+import type { Inspected } from "../../engine/trace/index";
 import type { ExplainedResult } from "../explain";
 import { traceOf } from "../parsed-trace";
 import { Recording } from "../replay/recording";

@@ -1,7 +1,6 @@
 /** A place in a run from which to search for steps: a node and an event, given by a finding, a fact or a violation. */
-import type { Probe } from "../../engine/realm/program";
-import { REPORTS_MAX } from "../../engine/realm/wire";
-import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
+import { REPORTS_MAX, type Probe } from "../../engine/index";
+import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/index";
 import type { Variant } from "../diagnosis";
 import { causesOf, chooserOf, conditionsOf, deciderOf, inputsOf, useOf } from "../replay/flow";
 import type { LoggedTurn } from "../replay/logged-turns";

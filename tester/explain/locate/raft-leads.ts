@@ -1,5 +1,5 @@
 /** Says which steps to suspect for each rule and law of Raft. */
-import { fieldsOf } from "../../engine/trace/json-text";
+import { fieldsOf } from "../../engine/trace/index";
 import type { RuleName } from "../raft/rule";
 import { callerOf, conditionsOf, inputsOf, readsOf } from "../replay/flow";
 import type { Step } from "../replay/probed";

@@ -1,5 +1,5 @@
 /** The place in a submission that a code frame shows. */
-import type { Branch, Code } from "../../engine/realm/program";
+import type { Branch, Code } from "../../engine/index";
 import { LINE_BREAK } from "../replay/lines-that-ran";
 import type { ProbedValue } from "../replay/probed";
 import { conditionNote } from "../replay/ran-line";

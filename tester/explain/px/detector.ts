@@ -2,20 +2,19 @@
  * Records each rule that a Multi-Paxos server certainly breaks. It ignores messages whose format differs from the
  * starter's.
  */
-import { counted } from "../../base/text/counted";
-import { canonical } from "../../engine/trace/canonical";
-import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
+import { counted } from "../../base/index";
+import { canonical, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/index";
 import { Findings } from "../finding";
 import { Acceptor } from "./acceptor";
 import { Candidacy } from "./candidacy";
 import {
   replyOf,
   requestOf,
-  type Promised,
   type PaxosReply,
   type PaxosRequest,
+  type Promised,
   type SlotCommand,
-} from "../../protocols/px/message";
+} from "../../protocols/px/index";
 import type { PaxosRuleName } from "./rule";
 
 interface PaxosCall {

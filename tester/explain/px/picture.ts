@@ -1,10 +1,9 @@
 /** Defines how a Multi-Paxos run is drawn. It uses ballots and slots, and labels messages by their content. */
-import { methodName } from "../../engine/trace/event";
-import { fieldsOf } from "../../engine/trace/json-text";
+import { fieldsOf, methodName } from "../../engine/trace/index";
 import { inWords, plainLabel, type Gist, type Labelled, type Picture } from "../picture";
 import { BLANK_STATE } from "../server-state";
 import { Servers } from "../server-tracker";
-import { numbers } from "../../protocols/px/numbers";
+import { numbers } from "../../protocols/px/index";
 
 export const picture: Picture = {
   protocol: "px",

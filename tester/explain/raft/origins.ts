@@ -1,4 +1,4 @@
-import type { Violation } from "../../laws/violation";
+import type { Violation } from "../../laws/index";
 import { isAboutProgress } from "../ranking";
 import type { RaftFinding, RuleName } from "./rule";
 import type { World } from "./world";

@@ -2,8 +2,7 @@
  * Tracks each Raft server's state at each event. A value comes from the server's inspected fields if possible.
  * Otherwise it is inferred from what the server sends, saves and applies, or left unknown.
  */
-import type { EventOf, JsonText, NodeId, TraceEvent } from "../../engine/trace/event";
-import { fieldsOf } from "../../engine/trace/json-text";
+import { fieldsOf, type EventOf, type JsonText, type NodeId, type TraceEvent } from "../../engine/trace/index";
 import {
   BLANK_STATE,
   inferred,

@@ -1,7 +1,5 @@
 /** Maps each event of a trace to the logged turn that handled or produced it. */
-import type { NodeId, TraceEvent } from "../../engine/trace/event";
-import type { Inspected } from "../../engine/trace/inspected";
-import { isTrigger, partOf } from "../../engine/trace/turns";
+import { isTrigger, partOf, type Inspected, type NodeId, type TraceEvent } from "../../engine/trace/index";
 
 export interface LoggedTurn {
   server: NodeId;

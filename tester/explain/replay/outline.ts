@@ -1,6 +1,6 @@
 /** A program's structure, as its branches and probes show it: what encloses a step, and what calls a function. */
-import { groupBy } from "../../base/group-by";
-import type { Branch, Code, Probe } from "../../engine/realm/program";
+import { groupBy } from "../../base/index";
+import type { Branch, Code, Probe } from "../../engine/index";
 import { LINE_BREAK, type SourceLine } from "./lines-that-ran";
 import { changedField, pathOf } from "./names";
 

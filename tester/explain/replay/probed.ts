@@ -1,6 +1,5 @@
 /** Reads what the probes of an inspected run reported. */
-import type { Probe } from "../../engine/realm/program";
-import { EPOCH_MS } from "../../engine/realm/wire";
+import { EPOCH_MS, type Probe } from "../../engine/index";
 import type { LoggedTurn } from "./logged-turns";
 
 /** One evaluation of a probe. `Inspected.probed` describes the result. */

@@ -2,11 +2,9 @@
  * Adds service-level facts and events to an explanation, because messages between replicas don't explain what a client
  * saw.
  */
-import { brief } from "../../engine/trace/brief";
-import type { EventOf, TraceEvent } from "../../engine/trace/event";
-import { isIdle, EventDescriber } from "../../engine/trace/event-describer";
-import type { Violation } from "../../laws/violation";
-import { protocolIn } from "../../protocols/protocols";
+import { brief, EventDescriber, isIdle, type EventOf, type TraceEvent } from "../../engine/trace/index";
+import type { Violation } from "../../laws/index";
+import { protocolIn } from "../../protocols/index";
 import type { Explanation, StoryLine } from "../diagnosis";
 import { diagnose } from "../explainers";
 import { stopFacts } from "../stop-facts";

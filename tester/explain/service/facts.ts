@@ -1,10 +1,8 @@
 /** Collects observations about the failed operation. They name no cause, so they are true whatever the bug is. */
-import { counted } from "../../base/text/counted";
-import { brief } from "../../engine/trace/brief";
-import { secondsOf } from "../../engine/trace/event";
-import { fieldsOf } from "../../engine/trace/json-text";
-import type { Violation } from "../../laws/violation";
-import { stuckClerk } from "../../run/order/stuck-clerk";
+import { counted } from "../../base/index";
+import { brief, fieldsOf, secondsOf } from "../../engine/trace/index";
+import type { Violation } from "../../laws/index";
+import { stuckClerk } from "../../run/index";
 import type { Fact, Observation } from "../diagnosis";
 import { REFUSAL } from "./hints";
 import type { RpcAttempt, ServiceOperation, ServiceRun } from "./service-run";

@@ -1,8 +1,7 @@
 /** Guesses why a Viewstamped Replication run failed. */
-import type { Violation } from "../../laws/violation";
+import type { Violation } from "../../laws/index";
 import type { RunView } from "../run-view";
-import { canonical } from "../../engine/trace/canonical";
-import type { TraceEvent } from "../../engine/trace/event";
+import { canonical, type TraceEvent } from "../../engine/trace/index";
 import type { VrRuleName } from "./rule";
 import type { Hint } from "../watch-explainer";
 

@@ -4,9 +4,7 @@ import { isCourseName } from "../course-names";
 import { gapSentence, missingIn } from "../gaps";
 import { headerOf } from "../header";
 import { RAFT_FOLDERS } from "../packages";
-import type { Problem } from "../../submission/compiler/problem";
-import { isLent } from "../../submission/lent";
-import type { SubmittedFile } from "../../submission/taken";
+import { isLent, type Problem, type SubmittedFile } from "../../submission/index";
 
 export interface FailedBuild {
   files: readonly SubmittedFile[];

@@ -4,14 +4,21 @@
  */
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, posix } from "node:path";
-import { KitGap, MachineFault } from "../../base/fault";
-import { kitRoot } from "../../base/kit-root";
-import { inScratchFolder } from "../../base/platform/scratch-folder";
+import { inScratchFolder, KitGap, kitRoot, MachineFault } from "../../base/index";
 import { withClockNotes } from "../realm/clock-notes";
 import { withDirectJumps } from "../realm/direct-jumps";
 import type { GoProgram } from "../realm/program";
-import { showProblem, type Compiled, type Problem } from "../../submission/compiler/problem";
-import { checksumOf } from "../../submission/compiler/checksum";
+import {
+  byName,
+  checksumOf,
+  isLent,
+  showProblem,
+  type BuildRequest,
+  type Compiled,
+  type Problem,
+  type SubmittedFile,
+  type ToolRunner,
+} from "../../submission/index";
 import { isIncluded, MINOR_MIN } from "../constraints";
 import { ADDED } from "../course-files";
 import { cluesIn, targetOf, type GoTarget } from "../edition";
@@ -21,10 +28,6 @@ import { planOf, type GoPackage, type GoPlan, type GoWorld, type Use } from "../
 import { recordedVersion } from "../recorded-version";
 import { optionalClassesOf, withoutClasses } from "../service-table";
 import { hasRaft, unknownSkeleton } from "../unknown-skeleton";
-import type { BuildRequest, ToolRunner } from "../../submission/language";
-import { isLent } from "../../submission/lent";
-import type { SubmittedFile } from "../../submission/taken";
-import { byName } from "../../submission/tree";
 import { outlinesOf, rewrite, type Rewritten } from "./adapter";
 import { errorsIn, gapAmong, plainText, problemsAmong, type FailedBuild } from "./blame";
 import { keepModule, keptModule } from "./kept-modules";

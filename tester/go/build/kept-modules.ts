@@ -4,8 +4,7 @@
  */
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { projectRoot } from "../../base/kit-root";
-import { BUILT } from "../../base/outputs";
+import { BUILT, projectRoot } from "../../base/index";
 
 const KEPT = 8;
 

@@ -1,10 +1,8 @@
 /** Decides whether a name or a syntax that this Go lacks is a mistake, or may exist in a newer Go. */
 import { existsSync, readdirSync, statSync } from "node:fs";
 import { join, posix } from "node:path";
-import { KitGap, MachineFault, type KitFault } from "../../base/fault";
-import { distance } from "../../base/usage-error";
-import type { Problem } from "../../submission/compiler/problem";
-import type { SubmittedFile } from "../../submission/taken";
+import { distance, KitGap, MachineFault, type KitFault } from "../../base/index";
+import type { Problem, SubmittedFile } from "../../submission/index";
 import type { Use } from "../plan";
 import { isPublicPath, type Toolchain } from "./toolchain";
 

@@ -4,10 +4,8 @@ import { randomUUID } from "node:crypto";
 import { existsSync, readdirSync, readFileSync, realpathSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { MachineFault } from "../../base/fault";
-import { kitRoot, projectRoot } from "../../base/kit-root";
-import { BUILT } from "../../base/outputs";
-import { checksumOf } from "../../submission/compiler/checksum";
+import { BUILT, kitRoot, MachineFault, projectRoot } from "../../base/index";
+import { checksumOf } from "../../submission/index";
 import { MINOR_MIN } from "../constraints";
 import { recordedVersion } from "../recorded-version";
 

@@ -1,8 +1,10 @@
 /** A realm for a Go submission: an instance of its WebAssembly module, with a virtual clock and seeded randomness. */
 import { createHash } from "node:crypto";
 import { StringDecoder } from "node:string_decoder";
-import { EffectChecker } from "../../engine/realm/effects";
 import {
+  EFFECT_COUNT_MAX,
+  EffectChecker,
+  EFFECTS_MAX,
   misuse,
   type Boot,
   type Bootable,
@@ -10,8 +12,8 @@ import {
   type EventIn,
   type Mailbox,
   type RunWarning,
-} from "../../engine/realm/mailbox";
-import { EFFECT_COUNT_MAX, EFFECTS_MAX, type WireField } from "../../engine/realm/wire";
+  type WireField,
+} from "../../engine/index";
 import { GoClock } from "./clock";
 import { Descriptors } from "./descriptors";
 import { environmentWith } from "./environment";

@@ -1,6 +1,5 @@
 /** Converts the Go runtime's goroutine dumps to failures that cite the student's files and lines. */
-import type { Effect, ThrownHow } from "../../engine/realm/mailbox";
-import { THROWN_TEXT_MAX } from "../../engine/realm/wire";
+import { THROWN_TEXT_MAX, type Effect, type ThrownHow } from "../../engine/index";
 
 /** The maximum number of frames per goroutine, and of lines in a deadlock report. */
 const [FRAMES_MAX, LINES_MAX] = [10, 40];

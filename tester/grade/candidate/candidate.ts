@@ -1,5 +1,4 @@
-import type { LanguageId } from "../../submission/language-list";
-import type { ByLanguage } from "../../submission/languages";
+import type { ByLanguage, LanguageId } from "../../submission/index";
 
 /** What is in doubt about an open submission. Unlike the reason, this is safe to tell the student. */
 export const OPEN_KINDS = ["unreadable", "files", "attempts", "author"] as const;

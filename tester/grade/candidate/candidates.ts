@@ -1,16 +1,13 @@
 /** Copies a submission's graded files into a folder of the grader's own, where the tests run them. */
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join, dirname } from "node:path";
-import { few } from "../../base/text/few";
-import { machineSentence, systemCode, withFile } from "../../base/machine-error";
-import { changedFilesFault, verifyChecksum, fileNamesUnder } from "../../run/gate/checksum";
-import { languageOfFiles } from "../../submission/languages";
-import { asOwn, type LentReplica } from "../../submission/lent";
+import { few, machineSentence, makeFolder, systemCode, withFile } from "../../base/index";
+import { changedFilesFault, fileNamesUnder, verifyChecksum } from "../../run/index";
+import { asOwn, languageOfFiles, type LentReplica } from "../../submission/index";
 import { folderName } from "./folder-name";
 import type { Candidate } from "./candidate";
 import { collectSubmission, hashOf, type SubmittedFile, type UploadPath } from "./submission";
-import { currentCourse } from "../../course/course";
-import { makeFolder } from "../../base/make-folder";
+import { currentCourse } from "../../course/index";
 
 /** Empties `staging`, copies each submission's graded files into its own folder there, and returns the candidates. */
 export function candidatesOf(

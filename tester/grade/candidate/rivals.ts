@@ -1,15 +1,20 @@
 /**
  * Finds a second version of the main file, which the student may have meant instead of the one that the rules select.
  */
-import { kitRoot } from "../../base/kit-root";
-import { withPlainLineEnds } from "../../base/text/decode";
-import { folded, isDraft, isTestFile } from "../../submission/file-name";
-import { originalName } from "../../submission/restored-names";
-import { textAt } from "../../submission/source-text";
-import { filesIn } from "../../submission/sources";
-import { surveyOf } from "../../submission/survey";
-import { isMainFile, type SubmittedFile } from "../../submission/take";
-import type { Path, Tree } from "../../submission/tree";
+import { kitRoot, withPlainLineEnds } from "../../base/index";
+import {
+  filesIn,
+  folded,
+  isDraft,
+  isMainFile,
+  isTestFile,
+  originalName,
+  surveyOf,
+  textAt,
+  type Path,
+  type SubmittedFile,
+  type Tree,
+} from "../../submission/index";
 
 /** The maximum number of files that are compared with the main file. */
 const COMPARED_MAX = 50;

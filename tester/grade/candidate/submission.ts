@@ -4,25 +4,40 @@
  */
 import { lstatSync } from "node:fs";
 import { join, basename, dirname } from "node:path";
-import { few } from "../../base/text/few";
-import { interfaceOf } from "../../run/gate/compile";
-import { machineSentence, systemCode } from "../../base/machine-error";
-import { defaultProtocol } from "../../course/registry";
-import { checksumOf } from "../../run/gate/checksum";
-import { openArchive, openInnerArchive } from "../../submission/archive";
-import { pathOnDisk } from "../../submission/disk-name";
-import { archiveEnding, isDocument, isDraft, isTestFile, showName } from "../../submission/file-name";
-import { FolderTree, isMachineError, openBytes } from "../../submission/folder-tree";
-import { placeOf } from "../../submission/place";
-import { isMainFile, takeFiles, type SubmittedFile, type Taken } from "../../submission/take";
-import { Refusal, type Path, type Tree, Unreadable, type TreeItem } from "../../submission/tree";
-import { originalName, RestoredNames } from "../../submission/restored-names";
-import { surveyOf, type Survey } from "../../submission/survey";
-import { textAt } from "../../submission/source-text";
+import { few, machineSentence, systemCode } from "../../base/index";
+import { checksumOf, interfaceOf } from "../../run/index";
+import { defaultProtocol, serviceFiles } from "../../course/index";
+import {
+  archiveEnding,
+  FolderTree,
+  isDocument,
+  isDraft,
+  isMachineError,
+  isMainFile,
+  isTestFile,
+  openArchive,
+  openBytes,
+  openInnerArchive,
+  originalName,
+  pathOnDisk,
+  placeOf,
+  Refusal,
+  RestoredNames,
+  showName,
+  surveyOf,
+  takeFiles,
+  textAt,
+  Unreadable,
+  type Path,
+  type SubmittedFile,
+  type Survey,
+  type Taken,
+  type Tree,
+  type TreeItem,
+} from "../../submission/index";
 import { declaresRaft, hasNoWork, rivalIn } from "./rivals";
-import { serviceFiles } from "../../course/roles";
 
-export { isEntryFile, type SubmittedFile } from "../../submission/take";
+export { isEntryFile, type SubmittedFile } from "../../submission/index";
 
 const STRAYS_MAX = 20;
 /** The maximum number of text files that are searched for code. */

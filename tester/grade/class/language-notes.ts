@@ -1,12 +1,8 @@
 /** Notes for the instructor about submissions that aren't in TypeScript. */
 import { someNames } from "../intake/handed-in";
-import { groupBy } from "../../base/group-by";
-import { counted } from "../../base/text/counted";
-import { currentCourse } from "../../course/course";
-import { isInEdition } from "../../course/editions";
-import { versionDifference } from "../../submission/course-version";
-import { languageOfFiles, loadLanguages, type ByLanguage } from "../../submission/languages";
-import { filesIn } from "../../submission/sources";
+import { counted, groupBy } from "../../base/index";
+import { currentCourse, isInEdition } from "../../course/index";
+import { filesIn, languageOfFiles, loadLanguages, versionDifference, type ByLanguage } from "../../submission/index";
 import type { Candidate } from "../candidate/candidate";
 import { type Listener, tellList, tellLines } from "../listener";
 

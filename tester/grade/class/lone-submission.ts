@@ -12,12 +12,10 @@ import { lateRuleFrom } from "../rules";
 import type { Rules } from "../options";
 import { zoneNamed } from "../time/zone";
 import { courseSettings, isWeighted } from "../settings";
-import type { Lateness } from "../../score/corrections";
-import { currentCourse } from "../../course/course";
+import type { Lateness } from "../../score/index";
+import { currentCourse } from "../../course/index";
 import * as z from "zod";
-import { parsedJson } from "../../base/text/json";
-import { typedText } from "../../base/typed-path";
-import { UsageError } from "../../base/usage-error";
+import { parsedJson, typedText, UsageError } from "../../base/index";
 import { momentFrom } from "../time/parse-date";
 
 /**

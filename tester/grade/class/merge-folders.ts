@@ -1,6 +1,6 @@
 /** Combines the graded folders of shards into the folder of the whole class. */
 import { join, basename, dirname } from "node:path";
-import { realPath } from "../../base/real-path";
+import { realPath, UsageError, writeWholeFile } from "../../base/index";
 import { adjusted } from "../folder/adjustments-file";
 import { choicesIn } from "../options";
 import type { RememberedOptions } from "../folder/memory-file";
@@ -18,7 +18,6 @@ import { gradesFileIn, hasGrades, tellGrades } from "../folder/grades-file";
 import { isFile, namesIn } from "../folder/files";
 import { JOURNAL_FILE } from "../folder/outputs";
 import { Publication, type WantedOutputs } from "./publication";
-import { UsageError } from "../../base/usage-error";
 import { noListener, type Listener, tellList } from "../listener";
 import { GradeJournal } from "../execute/journal";
 import { type Grade, testsOf } from "../result";
@@ -27,7 +26,6 @@ import { classListOf } from "../folder/class-list";
 import { copyFileSync, existsSync, lstatSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { folderName, folderWithin, olderFolderName } from "../candidate/folder-name";
 import { PAGE_FOLDERS, timelineFor } from "../pages/markup";
-import { writeWholeFile } from "../../base/whole-file";
 
 export interface MergeOptions {
   showHiddenRuns?: boolean;

@@ -2,23 +2,23 @@
  * The options that determine the grading plan, and `--replica`: the course's own Raft, which the students' services run
  * on.
  */
-import { counted } from "../../base/text/counted";
+import { counted, typedText, UsageError } from "../../base/index";
 import { inEachScope, openSeedsOf, planLabs, type GradingPlan, planPreview } from "../plan";
 import { fingerprintOf, saltFrom } from "../salt";
-import { chooseScenarios } from "../../course/choose-tests";
+import { chooseScenarios, currentCourse, labPart, protocolOfLab } from "../../course/index";
 import type { Choices, Rules } from "../options";
 import { type Listener, noteOlderDefaults } from "../listener";
-import { partRulesOf } from "../../score/rules";
-import { currentCourse } from "../../course/course";
+import { partRulesOf } from "../../score/index";
 import { testsOf } from "../result";
-import { typedText } from "../../base/typed-path";
-import { UsageError } from "../../base/usage-error";
-import { labPart, protocolOfLab } from "../../course/registry";
-import { protocolOf } from "../../protocols/protocols";
-import { specifiersIn } from "../../submission/imports";
-import { FILE_BYTES_MAX } from "../../submission/source-text";
-import { languageOfFiles, loadLanguages } from "../../submission/languages";
-import { withLent, type LentReplica } from "../../submission/lent";
+import { protocolOf } from "../../protocols/index";
+import {
+  FILE_BYTES_MAX,
+  languageOfFiles,
+  loadLanguages,
+  specifiersIn,
+  withLent,
+  type LentReplica,
+} from "../../submission/index";
 
 export interface PlanOptions extends Rules, Pick<Choices, "replica" | "hiddenTests" | "format"> {
   salt?: string | undefined;

@@ -1,7 +1,7 @@
 /** Writes all outputs of a grades folder, and reports what it replaces. Both `grade` and `merge` use it. */
 import { join } from "node:path";
 import type { FilledGradebook, GradebookOptions } from "../formats/gradebook";
-import { counted } from "../../base/text/counted";
+import { counted, few, jsonFile } from "../../base/index";
 import { compare, paired, type ChangedTotal } from "../comparison";
 import { type RememberedOptions, MEMORY_FILE, memoryText } from "../folder/memory-file";
 import type { Copies, EarlierGrading } from "../folder/graded-folder";
@@ -13,8 +13,6 @@ import { waysToDiffer } from "../provenance";
 import { withoutNames, reportFiles } from "../pages/reports";
 import { type GradesFile, testsOf, type Grade } from "../result";
 import { removeOtherTimelines, type WantedTimeline } from "../pages/timelines";
-import { few } from "../../base/text/few";
-import { jsonFile } from "../../base/text/json";
 import { filledGradebook } from "./gradebook-file";
 import { type Listener, tellList, tellSummary, noteOlderDefaults } from "../listener";
 import { type Choices, namesWith } from "../options";

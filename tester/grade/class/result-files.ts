@@ -2,8 +2,7 @@
 import { existsSync, lstatSync, rmSync } from "node:fs";
 import { canWrite, formatted, type FormatContext, type FormatName } from "../formats/formats";
 import type { Grade } from "../result";
-import { writeTyped } from "../../base/typed-path";
-import { writeWholeFile } from "../../base/whole-file";
+import { writeTyped, writeWholeFile } from "../../base/index";
 
 /** A format and its destination: a file, or `-` for standard output. */
 export interface ResultTarget {

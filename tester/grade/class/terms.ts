@@ -1,9 +1,9 @@
 /**
  * Works out the terms of a grading from the command's options, the folder's saved options and the course's settings.
  */
-import { UsageError } from "../../base/usage-error";
-import { labNames, protocolBuiltIn } from "../../course/registry";
-import type { LentReplica } from "../../submission/lent";
+import { UsageError } from "../../base/index";
+import { labNames, protocolBuiltIn } from "../../course/index";
+import type { LentReplica } from "../../submission/index";
 import { pastOf, type EarlierGrading } from "../folder/graded-folder";
 import { inheritedFrom } from "../folder/inheritance";
 import { AssignmentCheck, partsOf } from "../folder/one-assignment";

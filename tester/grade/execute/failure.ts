@@ -2,24 +2,20 @@
  * Explains failed tests. Diagnosis takes an eighth of the CPU time needed to grade a class, so long traces go to worker
  * threads. Otherwise every submission's child processes would sit idle while they waited for their next run.
  */
-import { DEFAULT_IMPL } from "../../report/run-commands";
+import { DEFAULT_IMPL, failureText, fitted, outlineText, paintFor, WIDTH } from "../../report/index";
 import { explain, runReportOf, type RunReport } from "../../explain/index";
-import { failureText } from "../../report/failure";
-import { fitted } from "../../report/terminal/fitted";
-import { outlineText } from "../../report/outline";
-import { paintFor } from "../../report/terminal/paint";
-import { WIDTH } from "../../report/terminal/width";
-import type { RunOutcome } from "../../run/outcome";
-import type { ScenarioResult, SuiteResult } from "../../run/result";
-import { cutShown, paragraph, shown } from "../../base/text/shown";
+import {
+  builtFilePath,
+  GRADED_TRACE_MAX,
+  type Runner,
+  type RunOutcome,
+  type ScenarioResult,
+  type SuiteResult,
+} from "../../run/index";
+import { cutShown, GivenUp, groupBy, KitFault, paragraph, shown } from "../../base/index";
 import type { TestGrade } from "../result";
-import { GRADED_TRACE_MAX } from "../../run/limits";
 import { once } from "node:events";
 import { Worker } from "node:worker_threads";
-import { builtFilePath } from "../../run/kit-identity";
-import { GivenUp, KitFault } from "../../base/fault";
-import { groupBy } from "../../base/group-by";
-import type { Runner } from "../../run/runner";
 import { isHiddenSeed, type LabPlan } from "../plan";
 
 /** The maximum length of a line in a message. Some lines quote text from the submission. */

@@ -2,20 +2,18 @@
  * Grades each submission's lab parts in order, and reuses results from the journal. `verify` grades a sample again
  * without it.
  */
-import { sha256 } from "../../base/platform/sha256";
+import { indexBy, listed, sha256 } from "../../base/index";
 import pLimit from "p-limit";
 import type { GradeJournal } from "./journal";
 import { failedNeeds, planFor, planHash, type LabPlan, type GradingPlan, shareOfPrerequisite } from "../plan";
 import { type Grade, type LabGrade, type Unit, isLabGraded, type TestGrade } from "../result";
 import { faultGrade, ungraded, unsupportedGrade, withoutGrade } from "./unit";
-import type { ByLanguage } from "../../submission/languages";
+import type { ByLanguage } from "../../submission/index";
 import type { Candidate } from "../candidate/candidate";
 import { groundOf, versionsIn, type GraderKit } from "./grader-kit";
 import { failingRuns, withMessages, type EarlierResult } from "./reuse";
-import { listed } from "../../base/text/shown";
-import { labName } from "../../report/terminal/test-lines";
+import { labName } from "../../report/index";
 import { isDeepStrictEqual } from "node:util";
-import { indexBy } from "../../base/group-by";
 
 export type Done = Pick<Unit, "result" | "cost" | "program">;
 

@@ -3,17 +3,11 @@
  * is checked against its plan when it is read.
  */
 import { existsSync, readFileSync } from "node:fs";
-import { withFile } from "../../base/machine-error";
-import { parsedJson } from "../../base/text/json";
-import { MachineFault } from "../../base/fault";
-import { parseStored } from "../../base/text/stored";
+import { indexBy, Journal, MachineFault, parsedJson, parseStored, sumBy, withFile } from "../../base/index";
 import type { LabPlan, PlannedTest } from "../plan";
 import { objectionIn, unitSchema, type Unit, type LabGrade, type TestGrade } from "../result";
-import { Journal } from "../../base/journal";
-import { sumBy } from "../../base/sum";
 import { scoredLab } from "./unit";
-import { earnedBySeeds } from "../../score/test-score";
-import { indexBy } from "../../base/group-by";
+import { earnedBySeeds } from "../../score/index";
 
 type UnitKey = Pick<Unit, "submission" | "submissionHash" | "groundHash"> & { lab: string };
 

@@ -1,8 +1,6 @@
 /** Finds the compiler version for each submission. Traces depend on the compiler, so grades record its version. */
-import { faultText } from "../../run/suite/suite";
-import type { Language } from "../../submission/language";
-import type { ByLanguage } from "../../submission/languages";
-import { languageIn } from "../../submission/sources";
+import { faultText } from "../../run/index";
+import { languageIn, type ByLanguage, type Language } from "../../submission/index";
 import type { Candidate } from "../candidate/candidate";
 
 type Installed = ByLanguage<string> & Pick<Candidate, "fault">;

@@ -5,18 +5,12 @@
  * recursion depth depends on which functions V8 has optimized. Repeating runs ensures that such a program gains
  * nothing.
  */
-import { sha256 } from "../../base/platform/sha256";
+import { indexBy, line, paragraph, sha256, shown, sumBy } from "../../base/index";
 import { wordsOfLaw } from "../../explain/index";
-import { replayCommand, DEFAULT_IMPL } from "../../report/run-commands";
-import type { FreshRuns } from "../../run/fresh-runs";
-import type { RunRequest } from "../../run/child/child-messages";
-import type { RunOutcome } from "../../run/outcome";
-import type { ScenarioResult } from "../../run/result";
-import { line, paragraph, shown } from "../../base/text/shown";
+import { DEFAULT_IMPL, replayCommand } from "../../report/index";
+import type { FreshRuns, RunOutcome, RunRequest, ScenarioResult } from "../../run/index";
 import { planHash, scheduleOf, type LabPlan } from "../plan";
 import type { TestGrade } from "../result";
-import { sumBy } from "../../base/sum";
-import { indexBy } from "../../base/group-by";
 
 /**
  * The number of runs to repeat for each lab part. They share one process, because starting one takes longer than a run.

@@ -1,16 +1,17 @@
-import { sumBy } from "../../base/sum";
-import type { SuiteResult } from "../../run/result";
-import type { Confinement } from "../../run/sandbox/sandbox";
-import type { SuiteOptions } from "../../run/suite/options";
-import { runSuite } from "../../run/suite-in-children";
-import type { Program } from "../../engine/realm/program";
-import { GivenUp, KitFault } from "../../base/fault";
-import { languageOf } from "../../submission/languages";
-import { compiledHash } from "../../run/gate/compiled-hash";
-import { freshRuns } from "../../run/fresh-runs";
-import { thoroughnessOfTests } from "../../run/thoroughness";
+import { GivenUp, indexBy, KitFault, sumBy } from "../../base/index";
+import {
+  compiledHash,
+  freshRuns,
+  FURTHER_TRACE_MAX,
+  runSuite,
+  thoroughnessOfTests,
+  type SuiteOptions,
+  type SuiteResult,
+} from "../../run/index";
+import type { Confinement } from "../../run/sandbox/index";
+import type { Program } from "../../engine/index";
+import { languageOf } from "../../submission/index";
 import { failureOf, failureInThread, withFirstTraces } from "./failure";
-import { FURTHER_TRACE_MAX } from "../../run/limits";
 import { scheduleOf, type LabPlan, type PlannedTest } from "../plan";
 import { afterRepetition, plannedSample, repeatSome, type Repetition } from "./repetition";
 import { type LabGrade, type TestGrade, type Unit, isAwaited } from "../result";
@@ -18,11 +19,9 @@ import { outOfTime, testGrade } from "./test-grade";
 import type { WaitingChildren } from "./waiting-children";
 import type { Candidate } from "../candidate/candidate";
 import { controlReasonForTests, type ControlReason } from "./control";
-import { scorePart, type NamedTestScore } from "../../score/part-score";
-import type { PartRules } from "../../score/rules";
-import { currentCourse } from "../../course/course";
+import { scorePart, type NamedTestScore, type PartRules } from "../../score/index";
+import { currentCourse } from "../../course/index";
 import { scoreOf } from "../sheet";
-import { indexBy } from "../../base/group-by";
 
 /** The maximum number of attempts at a lab part before a machine or kit error is reported as a fault. */
 const ATTEMPTS_MAX = 3;

@@ -1,7 +1,6 @@
-import type { Program } from "../../engine/realm/program";
-import { Pool } from "../../run/child/pool";
-import { SpareChildren } from "../../run/child/spare-children";
-import type { Confinement } from "../../run/sandbox/sandbox";
+import type { Program } from "../../engine/index";
+import { Pool, SpareChildren } from "../../run/index";
+import type { Confinement } from "../../run/sandbox/index";
 
 /**
  * A child process that uses more memory than this is stopped between lab parts, to make room for the fresh process that

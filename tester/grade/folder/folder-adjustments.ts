@@ -2,7 +2,7 @@
  * Finds a folder's table of adjustments, combines it with those carried over from other folders or from shards, and
  * reports any that don't count. Every other table in the folder is an output, an input, or reported.
  */
-import { groupBy, indexBy } from "../../base/group-by";
+import { counted, groupBy, indexBy, realPath, UsageError } from "../../base/index";
 import { type Listener, noListener, tellList, tellSummary } from "../listener";
 import { hasTotal, type Grade } from "../result";
 import { listOf, Table } from "../roster/table/table";
@@ -10,12 +10,9 @@ import { areSame, type Adjustments, adjustmentsOf, ADJUSTMENTS_FILES, Adjustment
 import type { RememberedOptions } from "./memory-file";
 import type { ClassList } from "./class-list";
 import type { AssignmentCheck } from "./one-assignment";
-import { UsageError } from "../../base/usage-error";
 import type { EarlierGrading } from "./graded-folder";
 import { statSync } from "node:fs";
 import { join } from "node:path";
-import { realPath } from "../../base/real-path";
-import { counted } from "../../base/text/counted";
 import { LEDGER_FILE } from "../intake/ledger";
 import { readTable } from "../roster/roster-options";
 import { spreadsheetIn } from "../roster/spreadsheet";

@@ -2,9 +2,7 @@ import { closeSync, fstatSync, ftruncateSync, openSync, readFileSync, rmSync, st
 import { hostname } from "node:os";
 import { resolve } from "node:path";
 import * as z from "zod";
-import { withFile, unlessRefused } from "../../base/machine-error";
-import { UsageError } from "../../base/usage-error";
-import { parsedJson } from "../../base/text/json";
+import { parsedJson, unlessRefused, UsageError, withFile } from "../../base/index";
 
 /** The lock's holder, as recorded in the lock file. */
 const holderSchema = z.object({

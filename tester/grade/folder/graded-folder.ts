@@ -13,14 +13,10 @@ import {
 } from "./outputs";
 import { FolderLock } from "./folder-lock";
 import type { GradesFile } from "../result";
-import { MachineFault } from "../../base/fault";
-import { makeFolder } from "../../base/make-folder";
-import { writeTyped } from "../../base/typed-path";
-import { writeWholeFile } from "../../base/whole-file";
+import { MachineFault, makeFolder, withFile, writeTyped, writeWholeFile } from "../../base/index";
 import { gradesFileIn, hasGrades } from "./grades-file";
 import { type Listener, tellLines } from "../listener";
 import { OptionError } from "../options";
-import { withFile } from "../../base/machine-error";
 import { isFolder } from "./files";
 
 export interface EarlierGrading {

@@ -14,13 +14,9 @@ import {
   exitCodeOf,
   testsOf,
 } from "../result";
-import { MachineFault } from "../../base/fault";
-import { parseStored } from "../../base/text/stored";
-import { UsageError } from "../../base/usage-error";
-import { parsedJson } from "../../base/text/json";
+import { counted, MachineFault, parsedJson, parseStored, UsageError } from "../../base/index";
 import { UNSUPPORTED_ADVICE } from "../hand-graded";
 import type { Listener } from "../listener";
-import { counted } from "../../base/text/counted";
 import { hasAllPoints } from "../sheet";
 
 /** Returns whether a grading has finished in the folder. */

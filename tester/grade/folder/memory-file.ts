@@ -2,13 +2,10 @@
 import { existsSync, readFileSync, realpathSync } from "node:fs";
 import { join, relative, resolve, sep } from "node:path";
 import * as z from "zod";
-import { MachineFault } from "../../base/fault";
-import { withFile } from "../../base/machine-error";
-import { jsonFile, parsedJson } from "../../base/text/json";
-import { UsageError } from "../../base/usage-error";
+import { jsonFile, MachineFault, parsedJson, UsageError, withFile } from "../../base/index";
 import { adjustmentSchema, objectionIn } from "../result";
 import { CHOICES, textsOf, withValues, optionOf, type Choices, type ChoiceName, namesWith } from "../options";
-import type { Adjustment } from "../../score/corrections";
+import type { Adjustment } from "../../score/index";
 
 export const MEMORY_FILE = "grading.json";
 const FORMAT = "raftlab/grading/1";

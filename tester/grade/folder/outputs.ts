@@ -6,12 +6,8 @@
 import { existsSync, lstatSync, readdirSync, readFileSync, rmdirSync, rmSync, copyFileSync, renameSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import * as z from "zod";
-import { sha256 } from "../../base/platform/sha256";
-import { withFile } from "../../base/machine-error";
-import { jsonFile, parsedJson } from "../../base/text/json";
-import { writeWholeFile } from "../../base/whole-file";
+import { jsonFile, makeFolder, parsedJson, sha256, withFile, writeWholeFile } from "../../base/index";
 import { MEMORY_FILE } from "./memory-file";
-import { makeFolder } from "../../base/make-folder";
 import { folderName, olderFolderName } from "../candidate/folder-name";
 import { FORMAT_NAMES, formatOf } from "../formats/formats";
 import { PAGE_FOLDERS } from "../pages/markup";

@@ -21,7 +21,7 @@ import { machineZoneName, zoneNamed } from "../time/zone";
 import type { GradingPlan } from "../plan";
 import type { EarlierGrading } from "./graded-folder";
 import { withSettings, type Defaults, pinned } from "../rules";
-import { UsageError } from "../../base/usage-error";
+import { UsageError } from "../../base/index";
 import { type Listener, tellSummary } from "../listener";
 import { isFile } from "./files";
 import type { RegradeOptions } from "./regrading";

@@ -1,9 +1,8 @@
 /** Classroom 50's result.json (`classroom50/result/v1`; see "Advanced Autograding" in its wiki). */
 import { type Grade } from "../result";
 import { itemsOf, type ScoreItem } from "./item";
-import { shown } from "../../base/text/shown";
-import { jsonFile } from "../../base/text/json";
-import { rounded } from "../../score/rounded";
+import { jsonFile, shown } from "../../base/index";
+import { rounded } from "../../score/index";
 import { sheetOf, sheetLines, type GradeSheet } from "../sheet";
 
 /** Weights may leave too few points to round, or a fraction of one. The score is then out of this number. */

@@ -10,9 +10,9 @@ import { junit } from "./junit";
 import { prairielearn } from "./prairielearn";
 import { sheetOf, type GradeSheet } from "../sheet";
 import { sheetWithoutWeights, withPointsSoFar } from "./lab-scores";
-import { currentCourse } from "../../course/course";
+import { currentCourse } from "../../course/index";
 import { type GradingPlan, isHiddenSeed } from "../plan";
-import { DEFAULT_IMPL } from "../../report/run-commands";
+import { DEFAULT_IMPL } from "../../report/index";
 
 export interface FormatContext {
   gradescope: GradescopeOptions;

@@ -1,9 +1,18 @@
 /** Output for GitHub Actions: a Markdown summary, and annotations on lines of code. */
-import { displayed, type Displayed } from "../../base/text/displayed";
-import { dressed, joined, line, shown, shownLines, type Shown, paragraph } from "../../base/text/shown";
+import {
+  displayed,
+  dressed,
+  joined,
+  line,
+  paragraph,
+  shown,
+  shownLines,
+  type Displayed,
+  type Shown,
+} from "../../base/index";
 import type { Grade, LabGrade, TestGrade } from "../result";
 import { itemsOf, type ScoreItem, notesOf, cut, oneLine } from "./item";
-import { labTitle } from "../../report/terminal/test-lines";
+import { labTitle } from "../../report/index";
 import { sheetOf, sheetLines, totalInWords } from "../sheet";
 
 /**

@@ -8,7 +8,7 @@ import { sheetLines, sheetOf } from "../sheet";
 import { columnToFill, ColumnPoints } from "./gradebook-column";
 import { withSheet, Worksheet } from "./gradebook-moodle";
 import { assign, opened, teamNotes, whyNoGrade, type GradebookEntry, type MatchOptions } from "./gradebook-students";
-import { currentCourse } from "../../course/course";
+import { currentCourse } from "../../course/index";
 
 export { studentsIn } from "./gradebook-students";
 

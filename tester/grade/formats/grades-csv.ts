@@ -1,7 +1,7 @@
 /** grades.csv, the instructor's table of all grades. */
 import { stringify } from "csv-stringify/sync";
-import { problemLine } from "../../report/problems";
-import { shownLine } from "../../base/text/shown";
+import { problemLine } from "../../report/index";
+import { shownLine, sumBy } from "../../base/index";
 import { isHandGraded } from "../hand-graded";
 import { TOGETHER } from "../intake/gradescope-export";
 import {
@@ -18,8 +18,7 @@ import {
 import type { Student } from "../student";
 import { shortHash } from "../candidate/submission";
 import { sheetOf, deductionsInWords } from "../sheet";
-import { rounded } from "../../score/rounded";
-import { sumBy } from "../../base/sum";
+import { rounded } from "../../score/index";
 
 export function statusOf(grade: Grade): "graded" | "rejected" | "grade again" | "no grade" | "open" {
   if (whyOpen(grade) !== undefined) return "open";

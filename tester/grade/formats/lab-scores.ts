@@ -1,7 +1,6 @@
 /** Reshapes a score sheet for platforms that add up the lab parts, and for courses with defaults before 0.6. */
-import { roundedTogether, rounded } from "../../score/rounded";
-import type { Sheet } from "../../score/sheet";
-import { sumBy } from "../../base/sum";
+import { rounded, roundedTogether, type Sheet } from "../../score/index";
+import { sumBy } from "../../base/index";
 import type { Grade } from "../result";
 import { sheetOf, type GradeSheet } from "../sheet";
 

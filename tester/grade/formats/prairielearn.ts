@@ -1,10 +1,8 @@
 /** PrairieLearn's results.json (prairielearn.readthedocs.io, "External Grading"). */
-import { displayed } from "../../base/text/displayed";
-import { line, paragraph, type Shown } from "../../base/text/shown";
+import { displayed, jsonFile, line, paragraph, type Shown } from "../../base/index";
 import type { Grade } from "../result";
 import { itemsOf, type ScoreItem, notesOf, cut } from "./item";
-import { jsonFile } from "../../base/text/json";
-import { labTitle } from "../../report/terminal/test-lines";
+import { labTitle } from "../../report/index";
 import { sheetOf, sheetLines, type GradeSheet } from "../sheet";
 
 /** PrairieLearn rejects larger files. */

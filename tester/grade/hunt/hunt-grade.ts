@@ -1,26 +1,21 @@
 /** Grades a bug hunt. The fix must pass the lab part's tests, and the named rule must match the planted bug. */
-import { sumBy } from "../../base/sum";
-import { sha256 } from "../../base/platform/sha256";
+import { counted, indexBy, sha256, sumBy } from "../../base/index";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { counted } from "../../base/text/counted";
 import { buildSync, transformSync, type BuildOptions } from "esbuild";
-import { labName } from "../../report/terminal/test-lines";
-import { HUNT_FILE } from "../../run/gate/compile";
-import { NODE_SPECIFIERS } from "../../engine/realm/node-modules/names";
-import { lookupAmong, withExactImports } from "../../submission/imports";
-import { Sources } from "../../submission/sources";
+import { labName } from "../../report/index";
+import { HUNT_FILE } from "../../run/index";
+import { NODE_SPECIFIERS } from "../../engine/index";
+import { lookupAmong, Sources, withExactImports } from "../../submission/index";
 import { type Exercise, exerciseOf, huntOf, rosterOf, huntKeyIn } from "./hunt-key";
 import type { Grade, LabGrade, TestGrade } from "../result";
 import { stage } from "../candidate/candidates";
 import { scoredLab } from "../execute/unit";
-import { earnedBySeeds } from "../../score/test-score";
-import type { PartRules } from "../../score/rules";
+import { earnedBySeeds, type PartRules } from "../../score/index";
 import type { Candidate } from "../candidate/candidate";
 import type { HandedIn } from "../intake/handed-in";
 import type { Roster } from "../roster/roster";
-import { indexBy } from "../../base/group-by";
 
 export const HUNT_POINTS = { fix: 70, rule: 30 } as const;
 

@@ -1,16 +1,12 @@
 /**
  * A bug hunt's answer key, with each student's buggy program. `raftlab hunt` writes it, and `raftlab grade` reads it.
  */
-import { sha256 } from "../../base/platform/sha256";
+import { parsedJson, parseStored, sha256, typedText, UsageError } from "../../base/index";
 import { stringify } from "csv-stringify/sync";
 import * as z from "zod";
 import type { AuthorInfo } from "../intake/author-info";
 import { Roster } from "../roster/roster";
 import { studentSchema, type Student } from "../student";
-import { parseStored } from "../../base/text/stored";
-import { parsedJson } from "../../base/text/json";
-import { typedText } from "../../base/typed-path";
-import { UsageError } from "../../base/usage-error";
 import { objectionIn } from "../result";
 
 const exerciseSchema = z.strictObject({

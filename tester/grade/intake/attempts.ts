@@ -1,14 +1,20 @@
 /** Groups the entries of one student or team into attempts, and reads each attempt. */
-import { groupBy } from "../../base/group-by";
-import { folded, isDocument, isTestFile, showName, isDraft } from "../../submission/file-name";
-import { specifiersIn } from "../../submission/imports";
-import { languageOfFile } from "../../submission/languages";
-import { textAt } from "../../submission/source-text";
-import { isMainFile } from "../../submission/take";
+import { groupBy } from "../../base/index";
+import {
+  folded,
+  isDocument,
+  isDraft,
+  isMainFile,
+  isTestFile,
+  languageOfFile,
+  originalName,
+  showName,
+  specifiersIn,
+  textAt,
+} from "../../submission/index";
 import type { DownloadEntry } from "./download";
 import { LooseFiles, collectSubmission, type Submission, type UploadPath, isEntryFile } from "../candidate/submission";
 import { declaresRaft, mainFileOf } from "../candidate/rivals";
-import { originalName } from "../../submission/restored-names";
 
 /**
  * If a student uploads the same name again, Canvas appends `-1` to `-7`, and after that a UUID. But a suffix may be

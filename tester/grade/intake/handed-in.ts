@@ -2,9 +2,8 @@
  * Opens a download, accounts for each of its entries, and returns one submission for each student or team that uploaded
  * something.
  */
-import { groupBy } from "../../base/group-by";
-import { withoutArchiveEnding, archiveEnding, showName } from "../../submission/file-name";
-import { byName } from "../../submission/tree";
+import { few, groupBy, realPath, UsageError } from "../../base/index";
+import { archiveEnding, byName, showName, withoutArchiveEnding } from "../../submission/index";
 import type { Directory, KnownStudent } from "../roster/match/directory";
 import { isLooseDocument, type Attempt } from "./attempts";
 import { sharedStart, type AuthorInfo } from "./author-info";
@@ -14,9 +13,6 @@ import { byEntry } from "./ledger";
 import type { LedgerRow } from "../result";
 import type { OpenKind } from "../candidate/candidate";
 import { chooseAttempt, type ChosenAttempt } from "./newest-attempt";
-import { realPath } from "../../base/real-path";
-import { few } from "../../base/text/few";
-import { UsageError } from "../../base/usage-error";
 import { type Listener, tellList } from "../listener";
 import { isFile, isFolder } from "../folder/files";
 

@@ -2,14 +2,22 @@
  * Looks into a folder or an archive, and lists the uploads if it is a download for a class rather than one submission.
  */
 import { lstatSync } from "node:fs";
-import { systemCode } from "../../base/machine-error";
-import { FileError } from "../../base/platform/text-file";
-import { decodeText } from "../../base/text/decode";
-import { openArchive } from "../../submission/archive";
-import { pathOnDisk } from "../../submission/disk-name";
-import { archiveEnding, isDocument, isReadableArchive, withoutArchiveEnding } from "../../submission/file-name";
-import { FolderTree, openBytes } from "../../submission/folder-tree";
-import { Refusal, Unreadable, type TreeItem, type Path, type Tree } from "../../submission/tree";
+import { decodeText, FileError, systemCode } from "../../base/index";
+import {
+  archiveEnding,
+  FolderTree,
+  isDocument,
+  isReadableArchive,
+  openArchive,
+  openBytes,
+  pathOnDisk,
+  Refusal,
+  Unreadable,
+  withoutArchiveEnding,
+  type Path,
+  type Tree,
+  type TreeItem,
+} from "../../submission/index";
 import type { Directory, KnownStudent } from "../roster/match/directory";
 import type { AuthorInfo } from "./author-info";
 import { isHousekeeping } from "./download";

@@ -1,6 +1,6 @@
 /** Assembles the class report from its sections. */
-import { documentOf, escape, type PageParts } from "../../report/markup";
-import { displayed } from "../../base/text/displayed";
+import { documentOf, escape, type PageParts } from "../../report/index";
+import { counted, displayed } from "../../base/index";
 import { type Grade, hasTotal } from "../result";
 import type { Student } from "../student";
 import { absentSection, goalsSection, leftOutSection } from "./sections/left-out-section";
@@ -14,11 +14,10 @@ import { classDataOf, columnsOf } from "./test-column";
 import { BANNER } from "./markup";
 import { thoroughnessSection } from "./sections/thoroughness-section";
 import { nextSection, type FolderFacts } from "./sections/next-section";
-import { counted } from "../../base/text/counted";
 import { statusOf } from "../formats/grades-csv";
 import { medianOf } from "./distribution";
 import { hasAllPoints, sheetOf } from "../sheet";
-import { rounded } from "../../score/rounded";
+import { rounded } from "../../score/index";
 
 interface ClassPageOptions extends PageParts {
   /** Returns a submission's folder for use in commands, or undefined in an anonymous report. */

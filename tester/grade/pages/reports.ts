@@ -1,8 +1,8 @@
 /** Builds the class report and the submissions' pages. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import type { OutputName } from "../../base/outputs";
-import { builtFile } from "../../run/kit-identity";
+import { sha256, type OutputName } from "../../base/index";
+import { builtFile } from "../../run/index";
 import { withoutHiddenTests, withholdRuns, labWithoutHiddenTests } from "../hidden";
 import { folderName } from "../candidate/folder-name";
 import { type Absent, type Grade, type TestGrade, isUnsettled, type LabGrade } from "../result";
@@ -11,7 +11,6 @@ import { PAGE_FOLDERS, pageFolder } from "./markup";
 import { studentPage } from "./student-page";
 import { codeIn, timelineFile } from "./timelines";
 import type { FolderFacts } from "./sections/next-section";
-import { sha256 } from "../../base/platform/sha256";
 
 export interface ReportOptions {
   /** Whether students' pages show the full details of runs with hidden seeds. */

@@ -1,6 +1,5 @@
 /** Assembles the page with one submission's results. Its numbers come from the score sheet. */
-import { documentOf, escape, isolated } from "../../report/markup";
-import { DEFAULT_IMPL } from "../../report/run-commands";
+import { DEFAULT_IMPL, documentOf, escape, isolated } from "../../report/index";
 import { forStudents } from "../hidden";
 import { shortHash } from "../candidate/submission";
 import { hasTotal, isUnsettled, noGradeWords, type Grade } from "../result";

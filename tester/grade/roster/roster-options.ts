@@ -1,14 +1,12 @@
 /** Reads the roster and the late penalty from the options, and reports problems in matching submissions to students. */
 import type { Attributed } from "./attribution";
-import { showName } from "../../submission/file-name";
+import { showName } from "../../submission/index";
 import { Roster, type RosterOptions } from "./roster";
 import { studentKey, type Student } from "../student";
 import { spreadsheetIn } from "./spreadsheet";
 import { RowError, TableError } from "./table/sheet";
 import type { TableSource } from "./table/table";
-import { few } from "../../base/text/few";
-import { counted } from "../../base/text/counted";
-import { UsageError } from "../../base/usage-error";
+import { counted, few, UsageError } from "../../base/index";
 import { type Listener, tellSummary, tellList } from "../listener";
 import { labelOf } from "./match/match";
 

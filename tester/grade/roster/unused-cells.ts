@@ -1,6 +1,5 @@
 /** Accounts for a roster's cells: each one that is filled either reaches a grade, or is listed with the reason. */
-import { groupBy } from "../../base/group-by";
-import { few } from "../../base/text/few";
+import { few, groupBy } from "../../base/index";
 import type { LateRule } from "../time/deadline";
 import { fullLabelOf } from "./match/match";
 import type { Enrolled, Roster } from "./roster";

@@ -1,7 +1,12 @@
 /** Interprets a history's events as operations on a key/value store. */
-import { keyValueStore, keyValueStoreHints, formatKeyValue } from "../../laws/linearizability/key-value";
-import { type KeyValueInput, type KeyValueOutput } from "../../laws/linearizability/model-operations";
-import type { Operation } from "../../laws/linearizability/operation";
+import {
+  formatKeyValue,
+  keyValueStore,
+  keyValueStoreHints,
+  type KeyValueInput,
+  type KeyValueOutput,
+  type Operation,
+} from "../../laws/linearizability/index";
 import type { HistoryEvent } from "./event";
 import { held, spellHeld, textHeld, TEXT_MARK } from "./held";
 import { spell } from "./value";

@@ -1,4 +1,4 @@
-import { withPlainLineEnds } from "../../base/text/decode";
+import { withPlainLineEnds } from "../../base/index";
 import { grouped, LINE_MOST } from "./limits";
 
 /** Splits a stream of chunks into lines. It buffers at most {@link LINE_MOST} characters. */

@@ -1,6 +1,5 @@
 /** Interprets a history's events as operations on registers. */
-import { register, registerHints } from "../../laws/linearizability/register";
-import { type RegisterInput, type RegisterOutput } from "../../laws/linearizability/model-operations";
+import { register, registerHints, type RegisterInput, type RegisterOutput } from "../../laws/linearizability/index";
 import type { HistoryEvent } from "./event";
 import { NIL, spell, type Value } from "./value";
 import type { Vocabulary } from "./vocabulary";

@@ -1,7 +1,6 @@
-import { parsedJson } from "../../base/text/json";
+import { parsedJson } from "../../base/index";
 import * as z from "zod";
-import { nameOf } from "../../engine/trace/event";
-import { formatVersionError } from "../../engine/trace/shape";
+import { formatVersionError, nameOf } from "../../engine/trace/index";
 import { quote, type FormatReader, type HistoryEvent, type Sink } from "./event";
 import { DEPTH_MOST, TOO_DEEP } from "./limits";
 import { textValue } from "./value";

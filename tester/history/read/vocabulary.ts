@@ -1,6 +1,4 @@
-import type { SearchHints } from "../../laws/linearizability/search-hints";
-import type { Model } from "../../laws/linearizability/model";
-import type { Operation } from "../../laws/linearizability/operation";
+import type { Model, Operation, SearchHints } from "../../laws/linearizability/index";
 import type { HistoryEvent } from "./event";
 
 /** A model, and the rules for reading its operations from a file. */

@@ -1,7 +1,6 @@
 /** Formats a history's report for a terminal. */
-import { displayed } from "../../base/text/displayed";
-import { joined, line, padded, paragraph, shown, shownLine, trimmed, type Shown } from "../../base/text/shown";
-import type { Paint } from "../../report/terminal/paint";
+import { displayed, joined, line, padded, paragraph, shown, shownLine, trimmed, type Shown } from "../../base/index";
+import type { Paint } from "../../report/index";
 import type { HistoryReport, PageOperation } from "./history-report";
 import { countsOf, shorten, smallestOf, spanOf, stuckOf } from "./words";
 

@@ -1,5 +1,5 @@
 /** The live page's form for sending a command to the cluster. */
-import { button, element } from "../../report/element";
+import { button, element } from "../../report/page/index";
 
 type Request = [method: string, path: string, body?: string];
 

@@ -1,19 +1,18 @@
 /** Checks the record of a real run against the same laws as a simulated run. */
-import { judgeRun } from "../../protocols/judge-run";
-import { showsItsPoint } from "../../laws/shows-its-point";
-import type { LawResult } from "../../laws/violation";
-import { reliable } from "../../engine/net/profile";
-import { protocolOf } from "../../protocols/protocols";
-import type { RunOutcome } from "../../run/outcome";
-import type { ScenarioResult } from "../../run/result";
-import type { Scenario } from "../../course/scenario";
-import type { DeliveredEvent } from "../../run/debugger/deliveries";
-import { inheritedFields, findScenario } from "../../course/registry";
-import { firstEvent } from "../../run/playthrough";
-import { printedBefore, storyOf } from "../../run/story";
-import { verdictOfLawResult } from "../../run/verdict";
-import type { EventOf, EventData } from "../../engine/trace/event";
-import { Trace } from "../../engine/trace/trace";
+import { judgeRun, protocolOf } from "../../protocols/index";
+import { showsItsPoint, type LawResult } from "../../laws/index";
+import { reliable } from "../../engine/index";
+import {
+  firstEvent,
+  printedBefore,
+  storyOf,
+  verdictOfLawResult,
+  type DeliveredEvent,
+  type RunOutcome,
+  type ScenarioResult,
+} from "../../run/index";
+import { findScenario, inheritedFields, type Scenario } from "../../course/index";
+import { Trace, type EventData, type EventOf } from "../../engine/trace/index";
 import { TimerLateness } from "../lateness";
 import { headOf, readRecord, type LiveFacts, type RecordedHead } from "./record";
 import { TraceConverter } from "./trace-converter";

@@ -4,13 +4,9 @@
  */
 import { appendFileSync, closeSync, existsSync, fstatSync, ftruncateSync, openSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { readAt, readPart } from "../../base/read-part";
-import type { Program } from "../../engine/realm/program";
-import type { Effect, EventIn } from "../../engine/realm/mailbox";
-import { sha256 } from "../../base/platform/sha256";
-import { withFile } from "../../base/machine-error";
-import type { EventData, NodeId } from "../../engine/trace/event";
-import { withFault } from "../../engine/trace/fault-text";
+import { readAt, readPart, sha256, withFile } from "../../base/index";
+import type { Effect, EventIn, Program } from "../../engine/index";
+import { withFault, type EventData, type NodeId } from "../../engine/trace/index";
 import { withGaps } from "../frame";
 import { upgradedAction, upgradedEffect } from "./older-records";
 import { TextChanges } from "./text-changes";

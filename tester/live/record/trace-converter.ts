@@ -1,12 +1,8 @@
 /** Converts the record of a real run to the events of a simulator trace. */
-import { utf8Bytes } from "../../base/platform/utf8";
-import type { Effect } from "../../engine/realm/mailbox";
-import { thrownOf } from "../../engine/realm/thrown";
-import type { EventData, NodeId } from "../../engine/trace/event";
-import { recordOf } from "../../engine/trace/method-calls";
+import { utf8Bytes } from "../../base/index";
+import { answerOf, thrownOf, type Effect } from "../../engine/index";
+import { recordOf, type ClerkRequest, type EventData, type NodeId } from "../../engine/trace/index";
 import type { Recorded, RecordedAction, RecordedTurn } from "./record";
-import { answerOf } from "../../engine/cluster/clerk";
-import type { ClerkRequest } from "../../engine/trace/operations";
 
 interface RecordedCall {
   number: number;

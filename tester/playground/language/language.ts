@@ -1,14 +1,18 @@
 /** The editor's TypeScript service: completions, type information and errors for a submission. */
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import * as ts from "typescript";
-import { entriesOf, type ReplicaClass } from "../../engine/realm/entries";
-import type { Role } from "../../submission/compiler/compile";
-import type { Problem } from "../../submission/compiler/problem";
-import { engineLint } from "../../submission/compiler/engine-lint";
-import { findTypeErrors, optionsFor } from "../../submission/type-check/type-errors";
-import { OWN_FOLDER, resolverFor } from "../../submission/type-check/type-host";
-import { MemoryTree } from "../../submission/memory-tree";
-import { Sources } from "../../submission/sources";
+import { entriesOf, type ReplicaClass } from "../../engine/index";
+import {
+  engineLint,
+  findTypeErrors,
+  MemoryTree,
+  optionsFor,
+  OWN_FOLDER,
+  resolverFor,
+  Sources,
+  type Problem,
+  type Role,
+} from "../../submission/index";
 import type { Declarations } from "./declarations";
 import { useMemory } from "./typescript-system";
 

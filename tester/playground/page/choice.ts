@@ -1,7 +1,6 @@
 /** The form that selects the lab part, test and seeds. The browser remembers the selection. */
-import { find } from "../../report/element";
-import { serversByHand } from "../../course/hand-rules";
-import { SEED_FORMS } from "../../course/tiers";
+import { find } from "../../report/page/index";
+import { SEED_FORMS, serversByHand } from "../../course/index";
 import type { Kit, ListedLab } from "../kit";
 import type { TestRequest } from "../messages";
 import { seedsIn } from "../seeds";

@@ -1,9 +1,8 @@
 /**
  * The playground page: edit a submission, test it, drive it by hand, and view timelines. Nothing leaves the browser.
  */
-import type { Role } from "../../submission/compiler/compile";
-import { showProblem } from "../../submission/compiler/problem";
-import { find } from "../../report/element";
+import { showProblem, type Role } from "../../submission/index";
+import { find } from "../../report/page/index";
 import type { Kit } from "../kit";
 import type { EditedSubmission } from "../language/language";
 import { linkedIn, type Linked } from "../link";
@@ -18,7 +17,7 @@ import { loadAssets, loadKit, loadLanguage, loadWasm } from "./site-files";
 import { SuiteWorker } from "./suite-worker";
 import { Workspace } from "./workspace";
 import { isSameCode } from "./zip";
-import { counted } from "../../base/text/counted";
+import { counted } from "../../base/index";
 
 class Playground {
   /** Undefined until all assets are loaded. */

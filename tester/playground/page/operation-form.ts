@@ -1,7 +1,7 @@
 /** The form that makes a clerk send an operation to the lab part's service. */
-import type { Json } from "../../engine/trace/json-value";
-import type { HandRules } from "../../course/hand-rules";
-import { element, find } from "../../report/element";
+import type { Json } from "../../engine/trace/index";
+import type { HandRules } from "../../course/index";
+import { element, find } from "../../report/page/index";
 
 const SIMPLE = ["string", "number", "boolean"];
 

@@ -1,5 +1,5 @@
 /** The pane beside the code. It shows the cluster, the handout or a run's timeline. */
-import { find } from "../../report/element";
+import { find } from "../../report/page/index";
 import { fragmentOf, type Linked } from "../link";
 import { Tabs } from "./tabs";
 

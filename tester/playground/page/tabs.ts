@@ -1,4 +1,4 @@
-import { button } from "../../report/element";
+import { button } from "../../report/page/index";
 
 /** A row of tabs that supports the arrow keys. */
 export class Tabs {

@@ -1,7 +1,6 @@
 /** The submission's files: their tabs, the editor and their storage. */
-import { find } from "../../report/element";
-import { folded } from "../../submission/file-name";
-import { whyNotName } from "../../submission/take";
+import { find } from "../../report/page/index";
+import { folded, whyNotName } from "../../submission/index";
 import { filesIn } from "../chosen-files";
 import { gapsIn } from "../gaps";
 import type { Kit, ListedLab } from "../kit";

@@ -1,13 +1,18 @@
 /** Writes the caption of the cluster view: one sentence about the current event. */
-import { abridged } from "../../base/text/abridged";
-import { brief } from "../../engine/trace/brief";
-import { secondsOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
-import { formatCall } from "../../engine/trace/operations";
-import { isIdle, EventDescriber } from "../../engine/trace/event-describer";
+import { abridged, firstFrom } from "../../base/index";
+import {
+  brief,
+  EventDescriber,
+  formatCall,
+  isIdle,
+  secondsOf,
+  type EventOf,
+  type NodeId,
+  type TraceEvent,
+} from "../../engine/trace/index";
 import type { Film, FilmGroup } from "./film";
 import { titleOf } from "./moment";
 import type { Player, PlayerStep } from "./player";
-import { firstFrom } from "../../base/first-from";
 
 const LOSSES = {
   lost: "is lost",

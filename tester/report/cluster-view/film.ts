@@ -1,9 +1,14 @@
 /** The model that the cluster view plays. It grows as events are appended, and knows the state at each of them. */
-import { nameOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
-import { groupsIn } from "../../engine/trace/groups";
-import type { Inspected } from "../../engine/trace/inspected";
-import { partOf } from "../../engine/trace/turns";
-import { pictureOf, type Gist, type Picture } from "../../explain/pictures";
+import {
+  groupsIn,
+  nameOf,
+  partOf,
+  type EventOf,
+  type Inspected,
+  type NodeId,
+  type TraceEvent,
+} from "../../engine/trace/index";
+import { pictureOf, type Gist, type Picture } from "../../explain/index";
 import { AppliedLogs } from "./applied";
 import { Changes } from "./changes";
 import { ClientKinds } from "./client-kinds";

@@ -1,5 +1,5 @@
 /** Draws a frame around each group, with its name and the items that it owns. */
-import { rangesOf } from "../../engine/trace/ranges";
+import { rangesOf } from "../../engine/trace/index";
 import type { FilmGroup } from "./film";
 import type { Frame } from "./layout";
 import { box, clipped, text, widthOf, type Shape, type Sprite } from "./sprite";

@@ -1,9 +1,7 @@
 /** Draws the servers' logs, with one row for each server and one column for each index. */
-import { shownLine } from "../../base/text/shown";
-import { brief } from "../../engine/trace/brief";
-import type { NodeId } from "../../engine/trace/event";
-import { RAFT_NUMBERS } from "../../engine/trace/numbers";
-import type { PeerProgress } from "../../explain/pictures";
+import { shownLine } from "../../base/index";
+import { brief, RAFT_NUMBERS, type NodeId } from "../../engine/trace/index";
+import type { PeerProgress } from "../../explain/index";
 import type { Film } from "./film";
 import type { Area } from "./layout";
 import type { LogRow, ServerLook } from "./moment";

@@ -1,13 +1,12 @@
 /** Computes everything that the view draws at one cursor position, without any geometry. */
-import type { EventOf, NodeId } from "../../engine/trace/event";
-import { formatCall, formatResult } from "../../engine/trace/operations";
+import { formatCall, formatResult, type EventOf, type NodeId } from "../../engine/trace/index";
 import {
   roleWord,
   type ObservedEntry,
   type ObservedState,
   type PeerProgress,
   type ServerRole,
-} from "../../explain/pictures";
+} from "../../explain/index";
 import type { Applied } from "./applied";
 import type { IsOpen, Reach } from "./cuts";
 import type { Film, Flight, FilmGroup, FilmTimer } from "./film";

@@ -1,5 +1,5 @@
 /** Assembles one frame from the rings, the clerks, the messages and the logs. */
-import type { NodeId } from "../../engine/trace/event";
+import type { NodeId } from "../../engine/trace/index";
 import type { Film, FilmGroup } from "./film";
 import { frameSprites } from "./frames";
 import { CLERK, Layout } from "./layout";

@@ -1,7 +1,6 @@
 /** The building blocks of the cluster's picture. A page and an SVG file draw the same sprites. */
-import { abridged } from "../../base/text/abridged";
-import { shownLine } from "../../base/text/shown";
-import type { NodeId } from "../../engine/trace/event";
+import { abridged, shownLine } from "../../base/index";
+import type { NodeId } from "../../engine/trace/index";
 import { hueOf } from "./colours";
 import type { FilmTimer } from "./film";
 import type { Box } from "./free-space";

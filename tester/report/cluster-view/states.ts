@@ -1,7 +1,6 @@
 /** Tracks the state of each server at each event. */
-import type { ObservedState, Servers } from "../../explain/pictures";
-import type { NodeId, TraceEvent } from "../../engine/trace/event";
-import type { Inspected } from "../../engine/trace/inspected";
+import type { ObservedState, Servers } from "../../explain/index";
+import type { Inspected, NodeId, TraceEvent } from "../../engine/trace/index";
 import { Changes } from "./changes";
 
 function looksAlike(a: ObservedState, b: ObservedState): boolean {

@@ -1,10 +1,7 @@
 /** Says where a lab part's missing points went. It doesn't guess how many mistakes are behind them. */
-import { sumBy } from "../../base/sum";
-import { line, type Shown } from "../../base/text/shown";
-import type { Verdict } from "../../run/outcome";
-import type { ScenarioResult } from "../../run/result";
-import { rounded } from "../../score/rounded";
-import { isRounding, SAFETY } from "../../score/scale";
+import { line, sumBy, type Shown } from "../../base/index";
+import type { ScenarioResult, Verdict } from "../../run/index";
+import { isRounding, rounded, SAFETY } from "../../score/index";
 import type { LabScore } from "../lab-scores";
 
 type Loss = [cause: Shown, points: number];

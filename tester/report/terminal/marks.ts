@@ -2,12 +2,9 @@
  * Reports the goals that tests missed, and the table of `raftlab test --marks` with all goals and the steps toward
  * them.
  */
-import { counted } from "../../base/text/counted";
-import { aligned, line, paragraph, shownLine, type Shown } from "../../base/text/shown";
-import { marksOfRuns, type Mark } from "../../engine/cluster/marks";
-import { notExercisedIn } from "../../run/order/schedule";
-import type { RunOutcome } from "../../run/outcome";
-import type { ScenarioResult } from "../../run/result";
+import { aligned, counted, line, paragraph, shownLine, type Shown } from "../../base/index";
+import { marksOfRuns, type Mark } from "../../engine/index";
+import { notExercisedIn, type RunOutcome, type ScenarioResult } from "../../run/index";
 import { hung } from "./fitted";
 import type { Paint } from "./paint";
 

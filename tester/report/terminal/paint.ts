@@ -1,5 +1,5 @@
 import { createColors } from "picocolors";
-import { dressed, type Shown } from "../../base/text/shown";
+import { dressed, type Shown } from "../../base/index";
 import type { Topic } from "../topics";
 
 /** Colors text. The text must already be escaped, because escaping it afterward would destroy the color codes. */

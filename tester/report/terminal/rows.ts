@@ -1,5 +1,5 @@
 /** Counts the terminal rows that text needs, and divides the available rows among the parts of a report. */
-import { line, type Shown } from "../../base/text/shown";
+import { line, type Shown } from "../../base/index";
 import { columnsOf, cutTo, fitted } from "./fitted";
 
 /** The most rows that a lab part's report may use, unless it shows a failure. */

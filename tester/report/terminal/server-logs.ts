@@ -1,6 +1,5 @@
 /** Collects what the servers printed in a run. */
-import { nameOf, secondsOf } from "../../engine/trace/event";
-import type { Trace } from "../../engine/trace/trace";
+import { nameOf, secondsOf, type Trace } from "../../engine/trace/index";
 
 /** The output of one call, which may have several lines. */
 export interface Print {

@@ -1,11 +1,9 @@
 /** The last lines of a report: the points, the tests that were not run, and what to do next. */
-import { counted } from "../../base/text/counted";
-import { isOwnResult } from "../../course/own-scenario";
+import { counted, fixed, joined, line, paragraph, shownLine, type Shown } from "../../base/index";
+import { isOwnResult } from "../../course/index";
 import type { ExplainedResult } from "../../explain/index";
-import type { ScenarioResult, SuiteResult } from "../../run/result";
-import { fixed, joined, line, paragraph, shownLine, type Shown } from "../../base/text/shown";
-import { isStuck } from "../../run/order/early-stop";
-import { parseEdits } from "../../engine/trace/edit";
+import { isStuck, type ScenarioResult, type SuiteResult } from "../../run/index";
+import { parseEdits } from "../../engine/trace/index";
 import { auditNote } from "../audit-note";
 import { replayCommand, testCommand } from "../run-commands";
 import { fitted } from "./fitted";
@@ -15,8 +13,7 @@ import { clipped, isCopyable, rowsOf } from "./rows";
 import { WIDTH } from "./width";
 import { labName, labTitle, type LabNumbers } from "./test-lines";
 import type { Paint } from "./paint";
-import { LAB_POINTS } from "../../score/rules";
-import { isRounding } from "../../score/scale";
+import { isRounding, LAB_POINTS } from "../../score/index";
 import { labScores, type LabScore } from "../lab-scores";
 
 export interface SummaryOptions {

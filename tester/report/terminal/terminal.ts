@@ -1,9 +1,9 @@
 /** Prints a suite's results. The caller supplies the explanations, and this module writes no files. */
-import type { Problem, ScenarioResult, SuiteResult } from "../../run/result";
-import { isOwnResult } from "../../course/own-scenario";
+import type { Problem, ScenarioResult, SuiteResult } from "../../run/index";
+import { isOwnResult } from "../../course/index";
 import { faultLine } from "./fault-text";
 import { fitted } from "./fitted";
-import { line, paragraph, shownLine, type Shown } from "../../base/text/shown";
+import { line, paragraph, shownLine, type Shown } from "../../base/index";
 import { firstToFix, traceOf, type ExplainedResult } from "../../explain/index";
 import { codeContextOf } from "../code-context";
 import { briefBackground, briefEnding } from "../brief-failure";

@@ -1,9 +1,19 @@
 /** Formats tests as one line each: passed tests in a table, and the others grouped by cause. */
-import { groupBy } from "../../base/group-by";
-import { counted } from "../../base/text/counted";
-import type { ScenarioResult } from "../../run/result";
-import { aligned, cutShown, fixed, joined, line, padded, shown, shownLine, type Shown } from "../../base/text/shown";
-import { secondsOf } from "../../engine/trace/event";
+import {
+  aligned,
+  counted,
+  cutShown,
+  fixed,
+  groupBy,
+  joined,
+  line,
+  padded,
+  shown,
+  shownLine,
+  type Shown,
+} from "../../base/index";
+import type { ScenarioResult } from "../../run/index";
+import { secondsOf } from "../../engine/trace/index";
 import { fitted } from "./fitted";
 import type { Paint } from "./paint";
 import { WIDTH } from "./width";

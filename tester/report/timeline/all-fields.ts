@@ -1,7 +1,5 @@
 /** Tracks all fields of each server over a run, as text. */
-import type { NodeId, TraceEvent } from "../../engine/trace/event";
-import type { Inspected } from "../../engine/trace/inspected";
-import { fieldsOf } from "../../engine/trace/json-text";
+import { fieldsOf, type Inspected, type NodeId, type TraceEvent } from "../../engine/trace/index";
 import { Changes } from "../cluster-view/changes";
 
 export class AllFields {

@@ -1,7 +1,6 @@
 /** Collects the source lines that ran in each event, in the compact form that the page stores. */
-import type { Code } from "../../engine/realm/program";
-import type { TraceEvent } from "../../engine/trace/event";
-import type { Inspected } from "../../engine/trace/inspected";
+import type { Code } from "../../engine/index";
+import type { Inspected, TraceEvent } from "../../engine/trace/index";
 import { conditionNote, isSameFunction, LINE_BREAK, RunLines, type RanLine } from "../../explain/index";
 import type { CodeContext } from "../code-context";
 import { lineValuesOf, valuesText } from "./line-values";

@@ -1,11 +1,18 @@
 /** Chooses the events that the page marks. For a failure, they form a short story from the cause to the violation. */
-import { brief } from "../../engine/trace/brief";
-import { secondsOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
-import { isWrite, formatResult } from "../../engine/trace/operations";
-import { isIdle, EventDescriber } from "../../engine/trace/event-describer";
+import {
+  brief,
+  EventDescriber,
+  formatResult,
+  groupsIn,
+  isIdle,
+  isWrite,
+  secondsOf,
+  type EventOf,
+  type NodeId,
+  type TraceEvent,
+} from "../../engine/trace/index";
 import type { Diagnosis, Failure, RunReport } from "../../explain/index";
-import { protocolIn } from "../../protocols/protocols";
-import { groupsIn } from "../../engine/trace/groups";
+import { protocolIn } from "../../protocols/index";
 import { callOf, actionOf, groupNote } from "../cluster-view/captions";
 import { STORY_MAX, type TimelineMark } from "./timeline-data";
 import { TIMEOUTS } from "./wait";

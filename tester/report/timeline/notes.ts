@@ -1,9 +1,6 @@
 /** The notes beside a turn in the timeline. */
-import type { ObservedState } from "../../explain/pictures";
-import type { TraceEvent } from "../../engine/trace/event";
-import { perMethod } from "../../engine/trace/method-calls";
-import { formatCall, formatResult } from "../../engine/trace/operations";
-import type { EventDescriber } from "../../engine/trace/event-describer";
+import type { ObservedState } from "../../explain/index";
+import { formatCall, formatResult, perMethod, type EventDescriber, type TraceEvent } from "../../engine/trace/index";
 
 export interface Note {
   text: string;

@@ -1,5 +1,5 @@
 /** Turns the marks of a failed run into the story that the cluster view plays. */
-import type { TraceEvent } from "../../engine/trace/event";
+import type { TraceEvent } from "../../engine/trace/index";
 import { causeOf, type PlayerStep } from "../cluster-view/player";
 import { isBad, STORY_MAX, type TimelineMark, type TimelineData } from "./timeline-data";
 

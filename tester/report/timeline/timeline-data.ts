@@ -1,7 +1,6 @@
 /** The types of the data in a timeline page. */
 import type { PlayerStep } from "../cluster-view/player";
-import type { Inspected } from "../../engine/trace/inspected";
-import type { TraceEvent } from "../../engine/trace/event";
+import type { Inspected, TraceEvent } from "../../engine/trace/index";
 
 export interface TimelineMark extends Omit<PlayerStep, "place" | "kind"> {
   n: number;

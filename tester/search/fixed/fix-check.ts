@@ -2,16 +2,22 @@
  * Checks whether a code change fixed a failure. It reruns the failed run, then similar runs, then the lab part as in
  * grading.
  */
-import { KitFault, MachineFault } from "../../base/fault";
-import { sumBy } from "../../base/sum";
-import type { RunName } from "../../course/run-name";
-import { isAudit, parseEdits } from "../../engine/trace/edit";
+import { KitFault, MachineFault, sumBy } from "../../base/index";
+import type { RunName } from "../../course/index";
+import { isAudit, parseEdits } from "../../engine/trace/index";
 import { explain, type RunReport } from "../../explain/index";
-import type { RunReply, RunRequest } from "../../run/child/child-messages";
-import { workOf, type RunOutcome } from "../../run/outcome";
-import type { ScenarioResult, SuiteResult } from "../../run/result";
-import { isStuck } from "../../run/order/early-stop";
-import { batchesOf, search, type Strategy } from "../../run/search/search";
+import {
+  batchesOf,
+  isStuck,
+  search,
+  workOf,
+  type RunOutcome,
+  type RunReply,
+  type RunRequest,
+  type ScenarioResult,
+  type Strategy,
+  type SuiteResult,
+} from "../../run/index";
 import { passesWithoutItsStalls } from "./missed-stalls";
 import { neighboursOf } from "./neighbours";
 import { likenessOf, type Likeness } from "./same-cause";

@@ -1,10 +1,8 @@
 /** Describes a shrunk run for the student. */
-import { counted } from "../../base/text/counted";
-import { nameOf, secondsOf, type TraceEvent } from "../../engine/trace/event";
-import type { RunSize } from "../../run/run-size";
-import { formatCall } from "../../engine/trace/operations";
+import { counted } from "../../base/index";
+import { formatCall, nameOf, secondsOf, THREAD, type TraceEvent } from "../../engine/trace/index";
+import type { RunSize } from "../../run/index";
 import { folded } from "../../explain/index";
-import { THREAD } from "../../engine/trace/stalls";
 
 const LINES_MAX = 20;
 

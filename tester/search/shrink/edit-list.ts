@@ -1,5 +1,4 @@
-import { isAudit, ofKind, printEdits, type Edit, type EditOf } from "../../engine/trace/edit";
-import { rangesOf } from "../../engine/trace/ranges";
+import { isAudit, ofKind, printEdits, rangesOf, type Edit, type EditOf } from "../../engine/trace/index";
 
 /**
  * Formats edits, merging consecutive numbers into ranges. Edits of one kind are grouped together, and audits come last.

@@ -1,6 +1,6 @@
 /** Decides whether a smaller run still shows the original failure. */
-import type { RunReply } from "../../run/child/child-messages";
-import { Trace } from "../../engine/trace/trace";
+import type { RunReply } from "../../run/index";
+import { Trace } from "../../engine/trace/index";
 import { diagnose } from "../../explain/index";
 
 const certainRules = new WeakMap<RunReply, string | undefined>();

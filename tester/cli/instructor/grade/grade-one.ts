@@ -1,17 +1,18 @@
 /** `raftlab grade-one`. It loads none of the code that takes in a class. */
-import { type ChoiceTexts, formatFrom } from "../../../grade/options";
+import {
+  formatFrom,
+  gradeOne,
+  totalInWords,
+  type ChoiceTexts,
+  type Listener,
+  type ResultTarget,
+} from "../../../grade/index";
 import { type ResourceOptions, rulesFrom, resourcesFrom } from "./options";
 import { checkSubmission } from "../../choose";
-import type { Listener } from "../../../grade/listener";
 import { printer, lineOf } from "./printer";
 import { sayAside, printData } from "../../say";
-import { gradeOne } from "../../../grade/class/grade-one";
 import { interruptSignal } from "../../interrupt";
-import { line, shownLine } from "../../../base/text/shown";
-import { totalInWords } from "../../../grade/sheet";
-import type { ResultTarget } from "../../../grade/class/result-files";
-import { UsageError } from "../../../base/usage-error";
-import { readFileUpTo, STANDARD_INPUT, textIn } from "../../../base/platform/text-file";
+import { line, readFileUpTo, shownLine, STANDARD_INPUT, textIn, UsageError } from "../../../base/index";
 
 type GradeOneAsked = ChoiceTexts &
   ResourceOptions & { write?: string[]; name?: string; submitted?: string; salt?: string; saltFile?: string };

@@ -1,11 +1,16 @@
 /** `raftlab grade` and `merge`. These commands parse options and print; tester/grade/ does the work. */
-import { gradeClass, type GradeOptions } from "../../../grade/class/grade-class";
-import { mergeFolders, type MergeOptions } from "../../../grade/class/merge-folders";
-import { countFrom, type ChoiceTexts } from "../../../grade/options";
+import {
+  countFrom,
+  gradeClass,
+  mergeFolders,
+  withSettings,
+  type ChoiceTexts,
+  type GradeOptions,
+  type MergeOptions,
+} from "../../../grade/index";
 import { interruptSignal } from "../../interrupt";
 import { forgottenFrom, resourcesFrom, type ResourceOptions, valuesFrom } from "./options";
 import { printer } from "./printer";
-import { withSettings } from "../../../grade/rules";
 
 type GradeAsked = ChoiceTexts &
   ResourceOptions &

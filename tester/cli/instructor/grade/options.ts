@@ -1,21 +1,22 @@
 /** Parses the options of the grading commands. */
 import { IANAZone } from "luxon";
-import { nearest, UsageError } from "../../../base/usage-error";
+import { nearest, UsageError } from "../../../base/index";
 import {
   CHOICES,
   countFrom,
-  withValues,
-  type ChoiceTexts,
+  OptionError,
   optionOf,
+  withSettings,
+  withValues,
+  zoneNamed,
   type ChoiceName,
   type Choices,
-  OptionError,
-} from "../../../grade/options";
-import type { Forgettable } from "../../../grade/folder/saved-options";
-import { chooseJobs } from "../../../run/jobs";
-import { confinementFrom } from "../../../run/sandbox/choose-confinement";
-import { withSettings, type Defaults } from "../../../grade/rules";
-import { zoneNamed } from "../../../grade/time/zone";
+  type ChoiceTexts,
+  type Defaults,
+  type Forgettable,
+} from "../../../grade/index";
+import { chooseJobs } from "../../../run/index";
+import { confinementFrom } from "../../../run/sandbox/index";
 
 export interface ResourceOptions {
   jobs?: string;

@@ -1,11 +1,7 @@
 /** Prints a grading's results to standard output, and its notes and progress to standard error. */
-import { fixed, line, shown, shownLine, type Shown } from "../../../base/text/shown";
-import type { Listener } from "../../../grade/listener";
-import { type Unit, isLabGraded } from "../../../grade/result";
-import { counted } from "../../../base/text/counted";
-import { fitted } from "../../../report/terminal/fitted";
-import { widthOf } from "../../../report/terminal/width";
-import { progressOn } from "../../../report/terminal/progress";
+import { counted, fixed, line, shown, shownLine, type Shown } from "../../../base/index";
+import { isLabGraded, type Listener, type Unit } from "../../../grade/index";
+import { fitted, progressOn, widthOf } from "../../../report/index";
 import { say, sayAside } from "../../say";
 
 /** Shows progress as a bar on a terminal, and otherwise as one line per lab part. */

@@ -1,13 +1,9 @@
 /** Finds the files that were graded, by the hash in their grade. */
 import { basename, dirname, join, resolve } from "node:path";
-import { nearest, UsageError } from "../../../base/usage-error";
-import { protocolBuiltIn, isLab } from "../../../course/registry";
-import { folderWithin } from "../../../grade/candidate/folder-name";
-import { collectSubmission, hashOf, shortHash } from "../../../grade/candidate/submission";
-import { whyOpen, type Grade } from "../../../grade/result";
-import { mismatchOf } from "../../../submission/compiler/checksum";
-import { showName } from "../../../submission/file-name";
-import { namesIn } from "../../../grade/folder/files";
+import { nearest, UsageError } from "../../../base/index";
+import { isLab, protocolBuiltIn } from "../../../course/index";
+import { collectSubmission, folderWithin, hashOf, namesIn, shortHash, whyOpen, type Grade } from "../../../grade/index";
+import { mismatchOf, showName } from "../../../submission/index";
 
 interface Copy {
   impl: string;

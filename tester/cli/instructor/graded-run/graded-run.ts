@@ -2,24 +2,23 @@
 import { createRequire } from "node:module";
 import type { Command } from "commander";
 import { join } from "node:path";
-import { MachineFault } from "../../../base/fault";
-import { few } from "../../../base/text/few";
-import { line, shown, shownLine } from "../../../base/text/shown";
-import { isUsageError, UsageError } from "../../../base/usage-error";
-import { chooseScenarios } from "../../../course/choose-tests";
-import { defaultProtocol, isLab, protocolOfLab } from "../../../course/registry";
-import { parseToken } from "../../../course/token";
-import { graderKit } from "../../../grade/execute/grader-kit";
-import { installed } from "../../../grade/execute/language-versions";
-import { classListOf, type ClassList } from "../../../grade/folder/class-list";
-import { gradesFileIn, hasGrades } from "../../../grade/folder/grades-file";
-import { folderWithin, folderName } from "../../../grade/candidate/folder-name";
-import type { Provenance } from "../../../grade/provenance";
-import type { Grade, GradesFile } from "../../../grade/result";
-import { builtFilePath } from "../../../run/kit-identity";
-import { showName } from "../../../submission/file-name";
-import { languageOfFiles } from "../../../submission/languages";
-import { isLent } from "../../../submission/lent";
+import { few, isUsageError, line, MachineFault, shown, shownLine, UsageError } from "../../../base/index";
+import { chooseScenarios, defaultProtocol, isLab, parseToken, protocolOfLab } from "../../../course/index";
+import {
+  classListOf,
+  folderName,
+  folderWithin,
+  graderKit,
+  gradesFileIn,
+  hasGrades,
+  installed,
+  type ClassList,
+  type Grade,
+  type GradesFile,
+  type Provenance,
+} from "../../../grade/index";
+import { builtFilePath } from "../../../run/index";
+import { isLent, languageOfFiles, showName } from "../../../submission/index";
 import { chooseRun } from "../../choose";
 import { chooseScope } from "../../choose-scope";
 import { filesAt } from "../../course-numbers";

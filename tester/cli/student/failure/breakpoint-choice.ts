@@ -1,12 +1,8 @@
 /** Parses `--break`, which selects the event at which the debugger pauses. */
-import type { ChooseDelivery } from "../../../run/debugger/in-process";
-import { deliveryOf, type DeliveredEvent } from "../../../run/debugger/deliveries";
-import { nameOf, secondsOf, type TraceEvent } from "../../../engine/trace/event";
-import { line, shown } from "../../../base/text/shown";
-import { EventDescriber } from "../../../engine/trace/event-describer";
-import type { Trace } from "../../../engine/trace/trace";
+import { deliveryOf, type ChooseDelivery, type DeliveredEvent } from "../../../run/index";
+import { EventDescriber, nameOf, secondsOf, type Trace, type TraceEvent } from "../../../engine/trace/index";
+import { line, shown, UsageError } from "../../../base/index";
 import { sayAside } from "../../say";
-import { UsageError } from "../../../base/usage-error";
 
 const EVENT_FORMS = `an event number (n in the trace), "violation", or a time such as 1.204s`;
 

@@ -1,23 +1,25 @@
-import type { SuiteResult } from "../../../run/result";
-import { logText, type LogLayout } from "../../../report/log";
-import { isColoured, topicPaint } from "../../../report/terminal/paint";
-import { perfettoOf } from "../../../report/perfetto";
-import { TOPIC_NAMES, type Topic } from "../../../report/topics";
-import { exitCodeOf } from "../../../run/verdict";
-import { EXIT, type RunOutcome } from "../../../run/outcome";
-import { line, shownLine, shownLines } from "../../../base/text/shown";
-import { Trace } from "../../../engine/trace/trace";
-import { secondsOf } from "../../../engine/trace/event";
+import { EXIT, exitCodeOf, type RunOutcome, type SuiteResult } from "../../../run/index";
+import {
+  isColoured,
+  logText,
+  perfettoOf,
+  svgOfRun,
+  TOPIC_NAMES,
+  topicPaint,
+  type Between,
+  type DrawnRun,
+  type LogLayout,
+  type Topic,
+} from "../../../report/index";
+import { line, nearest, shownLine, shownLines, UsageError } from "../../../base/index";
+import { secondsOf, Trace } from "../../../engine/trace/index";
 import { explain } from "../../../explain/index";
-import type { DrawnRun } from "../../../report/timeline/page-content";
-import { svgOfRun, type Between } from "../../../report/timeline/run-svg";
 import { runAgain } from "../../rerun";
 import { chooseRepeatableRun } from "../../choose";
 import { printRuns, writeAsked } from "../../output";
 import { isLiveRecord, suiteOfRecord } from "../../live/replay";
 import { printData, say, sayAside } from "../../say";
 import { submissionFolder, type SubmissionAsked } from "../../submission";
-import { nearest, UsageError } from "../../../base/usage-error";
 
 /** The raw command-line options of `raftlab export`. */
 export interface ExportOptions extends SubmissionAsked {

@@ -1,10 +1,8 @@
-import type { FixFinding } from "../../../search/fixed/fix-check";
-import { fitted } from "../../../report/terminal/fitted";
-import { progressOn } from "../../../report/terminal/progress";
-import { EXIT } from "../../../run/outcome";
-import { parseToken, tokenOf } from "../../../course/token";
+import { checkEdit, type FixFinding } from "../../../search/index";
+import { fitted, problemsText, progressOn } from "../../../report/index";
+import { chooseJobs, EXIT, gate } from "../../../run/index";
+import { parseToken, tokenOf } from "../../../course/index";
 import { chooseRun } from "../../choose";
-import { chooseJobs } from "../../../run/jobs";
 import { interruptSignal } from "../../interrupt";
 import { answerText, whyNoAnswer } from "./fixed-answer";
 import { chooseFailure, keepLastShown, type FailureAsked } from "./last-shown";
@@ -12,9 +10,6 @@ import { failuresFolder, keepFailure, keptFailure } from "../../kept-failure";
 import { writeJson } from "../../output";
 import { paintOfOutput, say, widthOfOutput } from "../../say";
 import { submissionFolder } from "../../submission";
-import { checkEdit } from "../../../search/fixed/with-programs";
-import { problemsText } from "../../../report/problems";
-import { gate } from "../../../run/gate/gate";
 import { keepToken } from "../../failure-files";
 
 /** The raw command-line options of `raftlab fixed`. */

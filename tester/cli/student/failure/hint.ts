@@ -1,12 +1,10 @@
 /** `raftlab hint` reruns a failure, and prints its next hint. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { notStartedText } from "../../../report/terminal/not-started";
-import { problemsText } from "../../../report/problems";
-import { fitted } from "../../../report/terminal/fitted";
-import { EXIT } from "../../../run/outcome";
-import { tokenOf } from "../../../course/token";
-import { line, paragraph, shownLine } from "../../../base/text/shown";
+import { fitted, notStartedText, problemsText, replayCommand } from "../../../report/index";
+import { EXIT } from "../../../run/index";
+import { tokenOf } from "../../../course/index";
+import { line, paragraph, shownLine, UsageError } from "../../../base/index";
 import { runAgain } from "../../rerun";
 import { chooseRepeatableRun } from "../../choose";
 import { hintsFor, type Hints } from "./hints";
@@ -14,11 +12,9 @@ import { chooseFailure, type FailureAsked } from "./last-shown";
 import { followingPrints } from "./moved-audits";
 import { paintOfOutput, say, widthOfOutput } from "../../say";
 import { submissionFolder } from "../../submission";
-import { HUNT_FILE } from "../../../engine/realm/entries";
+import { HUNT_FILE } from "../../../engine/index";
 import { areHintsAllowed, HINTS_FILE, takeHint } from "./taken-hints";
-import { UsageError } from "../../../base/usage-error";
-import { replayCommand } from "../../../report/run-commands";
-import { languageIn } from "../../../submission/sources";
+import { languageIn } from "../../../submission/index";
 import { withRunReport } from "../../../explain/index";
 
 const NONE = line`The tester has no hint that the failure's report doesn't already give.`;

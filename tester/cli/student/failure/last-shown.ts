@@ -1,14 +1,9 @@
 /** Remembers the failure that the student saw last, so that `raftlab hint` and `raftlab fixed` need no token. */
 import { existsSync, readFileSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
-import { projectRoot } from "../../../base/kit-root";
-import { unlessRefused } from "../../../base/machine-error";
-import { BUILT } from "../../../base/outputs";
-import { parsedJson } from "../../../base/text/json";
-import { UsageError } from "../../../base/usage-error";
-import { writeWholeFile } from "../../../base/whole-file";
-import { parseToken } from "../../../course/token";
-import { DEFAULT_IMPL } from "../../../report/run-commands";
+import { BUILT, parsedJson, projectRoot, unlessRefused, UsageError, writeWholeFile } from "../../../base/index";
+import { parseToken } from "../../../course/index";
+import { DEFAULT_IMPL } from "../../../report/index";
 import type { SubmissionAsked } from "../../submission";
 
 /** The options of a command whose default submission is that of the last failure. */

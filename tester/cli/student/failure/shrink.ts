@@ -1,23 +1,14 @@
-import { counted } from "../../../base/text/counted";
-import { shrinkRun, type Shrunk } from "../../../search/shrink/shrinker";
-import { describeRunSize, remainingSteps } from "../../../search/shrink/describe-run";
-import { fitted } from "../../../report/terminal/fitted";
-import { progressOn } from "../../../report/terminal/progress";
-import type { RunReply } from "../../../run/child/child-messages";
-import { EXIT } from "../../../run/outcome";
-import { fixed, line, paragraph, shown, shownLine, type Shown } from "../../../base/text/shown";
-import { Trace } from "../../../engine/trace/trace";
+import { counted, cpuMs, fixed, line, paragraph, shown, shownLine, UsageError, type Shown } from "../../../base/index";
+import { describeRunSize, remainingSteps, shrinkRun, type Shrunk } from "../../../search/index";
+import { fitted, progressOn } from "../../../report/index";
+import { chooseJobs, EXIT, SearchBudget, withPool, type RunReply } from "../../../run/index";
+import { Trace } from "../../../engine/trace/index";
 import { chooseRepeatableRun } from "../../choose";
-import { chooseJobs } from "../../../run/jobs";
 import { compiledFor } from "../../compiled-program";
 import { interruptSignal } from "../../interrupt";
 import { writeJson } from "../../output";
 import { say, widthOfOutput } from "../../say";
 import { submissionFolder, type SubmissionAsked } from "../../submission";
-import { UsageError } from "../../../base/usage-error";
-import { withPool } from "../../../run/child/with-pool";
-import { SearchBudget } from "../../../run/search/budget";
-import { cpuMs } from "../../../base/platform/cpu-clock";
 import { showFound } from "./show-found";
 
 /** The raw command-line options of `raftlab shrink`. */

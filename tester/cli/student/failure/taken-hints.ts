@@ -2,11 +2,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import * as z from "zod";
-import { writeWholeFile } from "../../../base/whole-file";
-import { projectRoot } from "../../../base/kit-root";
-import { typedText } from "../../../base/typed-path";
-import { UsageError } from "../../../base/usage-error";
-import { jsonFile, parsedJson } from "../../../base/text/json";
+import { jsonFile, parsedJson, projectRoot, typedText, UsageError, writeWholeFile } from "../../../base/index";
 
 export const HINTS_FILE = "hints.json";
 

@@ -2,9 +2,8 @@
  * Replays a run with extra environment variables for the servers. These usually enable logging and don't change the
  * run.
  */
-import { line } from "../../../base/text/shown";
-import { UsageError } from "../../../base/usage-error";
-import type { SuiteResult } from "../../../run/result";
+import { line, UsageError } from "../../../base/index";
+import type { SuiteResult } from "../../../run/index";
 import type { ChosenRun } from "../../choose";
 import { runAgain } from "../../rerun";
 import { sayAside } from "../../say";

@@ -1,16 +1,12 @@
 /** Determines, for each lab part, whether the grader will accept a submission. */
 import { realpathSync } from "node:fs";
-import { stage } from "../../../grade/candidate/candidates";
-import { collectSubmission, type Submission, type SubmittedFile } from "../../../grade/candidate/submission";
-import { inScratchFolder } from "../../../base/platform/scratch-folder";
-import type { Problem } from "../../../submission/compiler/problem";
-import { Typecheck } from "../../../run/gate/typecheck";
-import { compileIn } from "../../../run/gate/compile-in-child";
-import { labPart, protocolBuiltIn } from "../../../course/registry";
+import { collectSubmission, stage, type Submission, type SubmittedFile } from "../../../grade/index";
+import { GAP_ADVICE, inScratchFolder, KitGap } from "../../../base/index";
+import type { Problem } from "../../../submission/index";
+import { compileIn, gapInLab, Typecheck } from "../../../run/index";
+import { labPart, protocolBuiltIn } from "../../../course/index";
 import { gapsIn, type RemainingGap } from "./gaps";
-import { GAP_ADVICE, KitGap } from "../../../base/fault";
-import { gapInLab } from "../../../run/gate/gate";
-import type { Program } from "../../../engine/realm/program";
+import type { Program } from "../../../engine/index";
 
 export interface PartAcceptance {
   lab: string;

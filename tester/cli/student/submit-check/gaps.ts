@@ -1,5 +1,5 @@
 import ts from "typescript";
-import type { SubmittedFile } from "../../../grade/candidate/submission";
+import type { SubmittedFile } from "../../../grade/index";
 
 /** A `todo` call that remains in a submission. */
 export interface RemainingGap {

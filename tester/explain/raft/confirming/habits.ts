@@ -1,8 +1,7 @@
 /** Tests every detector against the healthy part of a run, whichever fields it reads. */
-import { groupBy } from "../../../base/group-by";
-import type { NodeId, TraceEvent } from "../../../engine/trace/event";
-import { isTrigger } from "../../../engine/trace/turns";
-import type { Violation } from "../../../laws/violation";
+import { groupBy } from "../../../base/index";
+import { isTrigger, type NodeId, type TraceEvent } from "../../../engine/trace/index";
+import type { Violation } from "../../../laws/index";
 import type { RaftFinding } from "../rule";
 
 /**

@@ -1,9 +1,8 @@
 /** Compares the successes that we read with what leaders do next, and the saved votes with those that are cast. */
-import type { NodeId, TraceEvent, EventOf } from "../../../engine/trace/event";
+import { parseJson, type EventOf, type NodeId, type TraceEvent } from "../../../engine/trace/index";
 import type { VoteRequest, AppendRequest } from "../message";
 import type { Readings } from "../reading/readings";
 import { check, type Check } from "./check";
-import { parseJson } from "../../../engine/trace/json-text";
 import { scalarsIn } from "../reading/json";
 
 /**

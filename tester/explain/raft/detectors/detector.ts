@@ -1,5 +1,4 @@
-import type { EventOf, NodeId, TraceEvent } from "../../../engine/trace/event";
-import type { Turn } from "../../../engine/trace/turns";
+import type { EventOf, NodeId, TraceEvent, Turn } from "../../../engine/trace/index";
 import type { Observer, Scene, World } from "../world";
 import type { RaftFindings } from "../rule";
 import type { RaftReply, RaftRequest } from "../message";

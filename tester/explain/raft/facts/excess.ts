@@ -1,7 +1,6 @@
 /** Collects facts about exceeded limits: too many messages, or too many entries in a saved log. */
-import { groupBy } from "../../../base/group-by";
-import { counted } from "../../../base/text/counted";
-import { methodName } from "../../../engine/trace/event";
+import { counted, groupBy } from "../../../base/index";
+import { methodName } from "../../../engine/trace/index";
 import type { Fact, Variant } from "../../diagnosis";
 import { endOf } from "../message";
 import { lastIndex } from "../saved-state";

@@ -1,7 +1,6 @@
 /** Chooses which facts to collect for each law. */
-import { brief } from "../../../engine/trace/brief";
-import { secondsOf } from "../../../engine/trace/event";
-import type { Violation } from "../../../laws/violation";
+import { brief, secondsOf } from "../../../engine/trace/index";
+import type { Violation } from "../../../laws/index";
 import type { Fact } from "../../diagnosis";
 import { sentForeignSnapshot } from "../../foreign-snapshot";
 import type { World } from "../world";

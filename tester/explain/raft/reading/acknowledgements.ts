@@ -1,13 +1,11 @@
 /** Some followers acknowledge entries later, in a separate message. This module treats that message as the reply. */
-import type { EventOf, TraceEvent } from "../../../engine/trace/event";
-import { parseJson } from "../../../engine/trace/json-text";
-import { isTurn, turnsOf } from "../../../engine/trace/turns";
+import { isTurn, parseJson, turnsOf, type EventOf, type TraceEvent } from "../../../engine/trace/index";
 import { MOST, type Evidence } from "./evidence";
 import { isInteger, scalarsIn, varies } from "./json";
 import { endOf, type RaftRequest } from "../message";
 import type { Messages } from "./messages";
 import { answeredBy, isNothing } from "./one-way";
-import { groupBy } from "../../../base/group-by";
+import { groupBy } from "../../../base/index";
 
 /** A message from a follower to its leader that may be an acknowledgment. */
 interface PossibleAcknowledgement {

@@ -1,6 +1,5 @@
 /** The formats of a program's messages and saved states, as inferred from one run. */
-import type { EventOf, NodeId, TraceEvent } from "../../../engine/trace/event";
-import { isTurn, turnsOf, type Turn } from "../../../engine/trace/turns";
+import { isTurn, turnsOf, type EventOf, type NodeId, type TraceEvent, type Turn } from "../../../engine/trace/index";
 import { withAcknowledgements } from "./acknowledgements";
 import { Evidence } from "./evidence";
 import { Messages } from "./messages";

@@ -1,6 +1,5 @@
 /** Merges the events that reach a server at the same time into one turn. */
-import type { TraceEvent } from "../../../engine/trace/event";
-import { isTurn, type Trigger, type Turn } from "../../../engine/trace/turns";
+import { isTurn, type TraceEvent, type Trigger, type Turn } from "../../../engine/trace/index";
 
 const WAKES: readonly Trigger["kind"][] = ["deliver", "return", "noreply", "fire"];
 

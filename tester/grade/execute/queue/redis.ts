@@ -1,7 +1,6 @@
 /** The address of a queue's Redis, the connection to it, and the optional packages that talk to it. */
 import type { Redis, RedisOptions } from "ioredis";
-import { counted } from "../../../base/text/counted";
-import { UsageError } from "../../../base/usage-error";
+import { counted, UsageError } from "../../../base/index";
 
 export interface QueueAddress {
   /** The address as typed. It may contain the password, so use it only to connect. */

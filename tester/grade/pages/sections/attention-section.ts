@@ -1,7 +1,7 @@
 /** The first section of the class report: the students who need the instructor's attention, and why. */
-import { groupBy } from "../../../base/group-by";
-import { isolated, table } from "../../../report/markup";
-import { isRounding } from "../../../score/scale";
+import { groupBy } from "../../../base/index";
+import { isolated, table } from "../../../report/index";
+import { isRounding } from "../../../score/index";
 import { dependsOnMachine } from "../../execute/repetition";
 import { hasOutdatedAdjustment } from "../../folder/resubmissions";
 import { hasTotal, isGraded, unsupportedLabs, whyOpen, type Grade, hasRival, testsOf } from "../../result";

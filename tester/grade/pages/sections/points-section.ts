@@ -1,10 +1,10 @@
 /** The class report's histograms of points. */
-import { escape } from "../../../report/markup";
-import { counted } from "../../../base/text/counted";
+import { escape } from "../../../report/index";
+import { counted } from "../../../base/index";
 import { hasTotal, type Grade, isLabGraded } from "../../result";
 import { distributionOf, medianOf, type Bin } from "../distribution";
 import { sheetOf } from "../../sheet";
-import { rounded } from "../../../score/rounded";
+import { rounded } from "../../../score/index";
 import { section } from "../markup";
 
 interface PointsPanel {

@@ -1,12 +1,12 @@
 /** The class report's table of submissions, and its list of the totals that the instructor adjusted. */
-import { escape, table, isolated } from "../../../report/markup";
+import { escape, isolated, table } from "../../../report/index";
 import { statusOf } from "../../formats/grades-csv";
 import { TOGETHER } from "../../intake/gradescope-export";
 import { hasTotal, noGradeWords, type Grade, type LabGrade, isLabGraded } from "../../result";
 import { nameLink, visibleName, section, faint } from "../markup";
 import { hasAllPoints, sheetOf } from "../../sheet";
 import { sortHead, scrollable, numberCell, headCells } from "./section";
-import { adjustmentInWords } from "../../../score/corrections";
+import { adjustmentInWords } from "../../../score/index";
 
 export function submissionsSection(grades: readonly Grade[]): string {
   const labs = grades[0].labs.map(({ lab, points }) => ({ title: lab, most: points }));

@@ -2,8 +2,8 @@
  * The class report's estimate of how thoroughly the passing submissions were tested. It is hidden until a link is
  * clicked.
  */
-import { escape, table } from "../../../report/markup";
-import { unseenText, type Thoroughness } from "../../../run/thoroughness";
+import { escape, table } from "../../../report/index";
+import { unseenText, type Thoroughness } from "../../../run/index";
 import type { Grade } from "../../result";
 import { medianOf } from "../distribution";
 import { scrollable, headCells } from "./section";

@@ -1,7 +1,6 @@
 /** Explains a group of failed tests to their author: one run in full, and how to replay the others. */
-import { isOnline } from "../../../course/registry";
-import { escape, escapeLines, isolated } from "../../../report/markup";
-import { DEFAULT_IMPL, linkCommand } from "../../../report/run-commands";
+import { isOnline } from "../../../course/index";
+import { DEFAULT_IMPL, escape, escapeLines, isolated, linkCommand } from "../../../report/index";
 import { failedOnHiddenSeed, HIDDEN_TOKEN, HIDDEN_TEST_WORDS, isMasked } from "../../hidden";
 import type { LabGrade, TestGrade } from "../../result";
 import { keepsPoints } from "../../sheet";

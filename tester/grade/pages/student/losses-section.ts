@@ -2,11 +2,9 @@
  * The sections of a student's page that list what went wrong and what each thing costs, and the warnings that cost
  * nothing.
  */
-import { sumBy } from "../../../base/sum";
-import { escape, escapeLines, isolated } from "../../../report/markup";
-import { problemLine } from "../../../report/problems";
-import { rounded } from "../../../score/rounded";
-import { isRounding } from "../../../score/scale";
+import { sumBy } from "../../../base/index";
+import { escape, escapeLines, isolated, problemLine } from "../../../report/index";
+import { isRounding, rounded } from "../../../score/index";
 import { type Grade, type LabGrade, testsOf } from "../../result";
 import type { GradeSheet } from "../../sheet";
 import { explained, type FailedTestOptions } from "./failed-tests";
@@ -14,7 +12,7 @@ import { lossesOf, type FailedTests, type LoneDeduction, type Loss, type Unteste
 import { shownCorrections } from "./total-table";
 import { labAnchor, labsInWords, pointsInWords, testAnchor, weightInWords } from "./words";
 import { section, replayMarkup } from "../markup";
-import { firstOfEachLine } from "../../../run/outcome";
+import { firstOfEachLine } from "../../../run/index";
 
 /** Returns nothing if nothing went wrong. */
 export function lossesSection(grade: Grade, sheet: GradeSheet, options: FailedTestOptions): string[] {

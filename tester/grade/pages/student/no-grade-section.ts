@@ -3,9 +3,8 @@
  * may name other students, hidden tests or paths of the grader's machine, so students get fixed sentences instead. The
  * exception is the reason why the kit can't test their code, which they can often fix.
  */
-import { groupBy } from "../../../base/group-by";
-import { few } from "../../../base/text/few";
-import { escape, isolated } from "../../../report/markup";
+import { few, groupBy } from "../../../base/index";
+import { escape, isolated } from "../../../report/index";
 import type { OpenKind } from "../../candidate/candidate";
 import { hasTotal, isUnsettled, noGradeWords, type Grade, type LabGrade, isAwaited } from "../../result";
 import { labsInWords, NO_GRADE_ANCHOR } from "./words";

@@ -2,11 +2,9 @@
  * Tables that lay out a sum like an invoice, with the decimal points aligned. The one at the top of a student's page
  * leads from the lab parts' scores to the total.
  */
-import { counted } from "../../../base/text/counted";
-import { escape, isolated, table } from "../../../report/markup";
-import type { Correction } from "../../../score/corrections";
-import { rounded } from "../../../score/rounded";
-import type { Certainty } from "../../../score/sheet";
+import { counted } from "../../../base/index";
+import { escape, isolated, table } from "../../../report/index";
+import { rounded, type Certainty, type Correction } from "../../../score/index";
 import { isHandGraded } from "../../hand-graded";
 import { noGradeWords, type LabGrade } from "../../result";
 import type { GradeSheet, LabSheet } from "../../sheet";

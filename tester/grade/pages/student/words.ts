@@ -1,7 +1,6 @@
 /** The names, marks, anchors and amounts that the sections of a student's page share. */
-import { counted } from "../../../base/text/counted";
-import { listed } from "../../../base/text/shown";
-import { rounded } from "../../../score/rounded";
+import { counted, listed } from "../../../base/index";
+import { rounded } from "../../../score/index";
 import type { LabGrade, TestGrade } from "../../result";
 import { keepsPoints } from "../../sheet";
 import { MARKS, type GradeMark } from "../class-data";

@@ -1,6 +1,5 @@
 /** The matches that an instructor has confirmed with `--match` or `--gradebook-match`, such as `mary-ann=mstone`. */
-import { shownLine } from "../../../base/text/shown";
-import { nearest, UsageError } from "../../../base/usage-error";
+import { nearest, shownLine, UsageError } from "../../../base/index";
 import type { AuthorInfo } from "../../intake/author-info";
 import type { Directory, KnownStudent } from "./directory";
 import { confirmedOwners } from "./owners";

@@ -1,6 +1,5 @@
 /** A table of students. It finds the header below any title rows, and rejects rows whose cells may have shifted. */
-import { few } from "../../../base/text/few";
-import { counted } from "../../../base/text/counted";
+import { counted, few } from "../../../base/index";
 import { IDENTITY, keyOf, knownAs, type Meaning } from "./columns";
 import { csvSheet } from "./csv";
 import {

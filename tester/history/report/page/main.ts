@@ -2,7 +2,7 @@
 import type { PageData, PageOperation } from "../history-report";
 import { clientName } from "../words";
 import { Chart } from "./chart";
-import { element, find } from "../../../report/element";
+import { element, find } from "../../../report/page/index";
 
 const data = JSON.parse(find("data").textContent!) as PageData;
 const part = find("part") as HTMLSelectElement;

@@ -1,5 +1,5 @@
 /** Draws scenes into an SVG element. Each frame updates only the sprites that have changed. */
-import { shownLine } from "../../../base/text/shown";
+import { shownLine } from "../../../base/index";
 import type { SpriteScene } from "../scene";
 import { rounded, type Shape, type Sprite, type SpriteTarget } from "../sprite";
 

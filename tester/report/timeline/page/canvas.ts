@@ -1,6 +1,5 @@
 /** Constants and helpers for drawing on the timeline's canvas. */
-import { abridged } from "../../../base/text/abridged";
-import { shownLine } from "../../../base/text/shown";
+import { abridged, shownLine } from "../../../base/index";
 import { hueOf, type Palette } from "../../cluster-view/colours";
 import type { Box } from "../../cluster-view/free-space";
 

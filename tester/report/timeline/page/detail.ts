@@ -1,8 +1,5 @@
-import { parsedJson } from "../../../base/text/json";
-import { methodName, secondsOf, type TraceEvent } from "../../../engine/trace/event";
-import { shown } from "../../../base/text/shown";
-import { brief } from "../../../engine/trace/brief";
-import { ALL, nodeOf } from "../../../engine/trace/turns";
+import { parsedJson, shown } from "../../../base/index";
+import { ALL, brief, methodName, nodeOf, secondsOf, type TraceEvent } from "../../../engine/trace/index";
 import type { DrawnMessage } from "../../cluster-view/messages";
 import { element } from "../../element";
 import { isBad } from "../timeline-data";

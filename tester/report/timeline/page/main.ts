@@ -1,7 +1,6 @@
 /** The timeline page's script. It unpacks the run, draws it, and handles the mouse and the keyboard. */
-import { bytesOf } from "../../../base/text/base64";
-import { shownLine } from "../../../base/text/shown";
-import { ALL } from "../../../engine/trace/turns";
+import { bytesOf, shownLine } from "../../../base/index";
+import { ALL } from "../../../engine/trace/index";
 import { DARK, LIGHT } from "../../cluster-view/colours";
 import { find } from "../../element";
 import type { TimelineMark } from "../timeline-data";

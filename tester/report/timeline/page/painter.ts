@@ -1,7 +1,7 @@
-import type { NodeId } from "../../../engine/trace/event";
+import type { NodeId } from "../../../engine/trace/index";
 import type { Palette } from "../../cluster-view/colours";
 import { FreeSpace } from "../../cluster-view/free-space";
-import type { ObservedState } from "../../../explain/pictures";
+import type { ObservedState } from "../../../explain/index";
 import { Arrows } from "./arrows";
 import { colourOfTerm, fitting, FONT, line, plate, READABLE_PX, SMALL_FONT } from "./canvas";
 import { Periods } from "./periods";

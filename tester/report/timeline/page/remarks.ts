@@ -1,9 +1,9 @@
 import type { Palette } from "../../cluster-view/colours";
 import { boxAround, type Box, type FreeSpace } from "../../cluster-view/free-space";
 import { notesOf, type Note } from "../notes";
-import { firstFrom } from "../../../base/first-from";
+import { firstFrom } from "../../../base/index";
 import { isBad, type TimelineMark } from "../timeline-data";
-import { ALL } from "../../../engine/trace/turns";
+import { ALL } from "../../../engine/trace/index";
 import { colourOfTerm, fitting, FONT, LABEL_PX, line, plate, READABLE_PX, SMALL_FONT } from "./canvas";
 import type { PageRun } from "./run";
 import { GUTTER_PX, type View } from "./view";

@@ -1,8 +1,15 @@
-import type { ObservedState, StateFact } from "../../../explain/pictures";
-import { methodName, nameOf, type NodeId, type TraceEvent } from "../../../engine/trace/event";
-import { EventDescriber } from "../../../engine/trace/event-describer";
-import { stallsIn } from "../../../engine/trace/stalls";
-import { spansOf, type Span } from "../../../engine/trace/turns";
+import type { ObservedState, StateFact } from "../../../explain/index";
+import {
+  EventDescriber,
+  formatCall,
+  methodName,
+  nameOf,
+  spansOf,
+  stallsIn,
+  type NodeId,
+  type Span,
+  type TraceEvent,
+} from "../../../engine/trace/index";
 import type { DrawnMessage } from "../../cluster-view/messages";
 import { Film } from "../../cluster-view/film";
 import type { StatesOverTime } from "../../cluster-view/states";
@@ -11,7 +18,6 @@ import { AllFields } from "../all-fields";
 import type { Fold } from "../folds";
 import { stepsOf } from "../steps";
 import type { TimelineMark, TimelineData } from "../timeline-data";
-import { formatCall } from "../../../engine/trace/operations";
 
 /** A clerk's operation or a thread's stall, from the turn in which it started to the turn in which it ended. */
 export interface TimelineSpan {

@@ -1,5 +1,5 @@
-import type { Known, ObservedState } from "../../../explain/pictures";
-import { nodeOf } from "../../../engine/trace/turns";
+import type { Known, ObservedState } from "../../../explain/index";
+import { nodeOf } from "../../../engine/trace/index";
 import { element } from "../../element";
 import type { PageRun } from "./run";
 

@@ -1,9 +1,8 @@
-import type { NodeId } from "../../../engine/trace/event";
-import { firstFrom } from "../../../base/first-from";
+import { ALL, type NodeId, type Span } from "../../../engine/trace/index";
+import { firstFrom } from "../../../base/index";
 import type { DrawnMessage } from "../../cluster-view/messages";
 import { foldsOf, type Fold } from "../folds";
 import { rowsOf, type Axis, type Rows } from "../rows";
-import { ALL, type Span } from "../../../engine/trace/turns";
 import type { PageRun } from "./run";
 
 /** The width of the time column, to the left of the lanes. */

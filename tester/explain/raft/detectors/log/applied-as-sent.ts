@@ -2,9 +2,7 @@
  * Checks that a follower applies the command that its leader sends for that index, since a leader has all committed
  * entries.
  */
-import { brief } from "../../../../engine/trace/brief";
-import { canonical } from "../../../../engine/trace/canonical";
-import type { EventOf } from "../../../../engine/trace/event";
+import { brief, canonical, type EventOf } from "../../../../engine/trace/index";
 import type { Scene } from "../../world";
 import { Detector } from "../detector";
 

@@ -2,8 +2,7 @@
  * Checks that a leader's snapshot replaces the entries it covers. Later entries may stay only if the log matches
  * (Figure 13).
  */
-import type { EventOf } from "../../../../engine/trace/event";
-import { parseJson } from "../../../../engine/trace/json-text";
+import { parseJson, type EventOf } from "../../../../engine/trace/index";
 import type { InstallRequest } from "../../message";
 import { listsIn } from "../../reading/json";
 import { lastIndex, termOfEntry, type SavedState } from "../../saved-state";

@@ -1,0 +1,20 @@
+/** The entry of `live/`: a cluster of real processes, and its records. */
+export { SECRET } from "./frame";
+export { answer, type HttpHandler } from "./http-service";
+export type { DiskKind } from "./live-process";
+export { load } from "./load";
+export { loopback, networkNamed } from "./networks";
+export { breachText, PageHandler } from "./page-handler";
+export { testReal, together } from "./real-test";
+export { Guard } from "./record/guard";
+export { judgeRecord, resultOfRecord, traceOfRecord, turnsOfRecord, type RecordVerdict } from "./record/judged-record";
+export { mergeRecords } from "./record/merged-record";
+export { headOf, isWholeRun, startedWith, type LiveFacts } from "./record/record";
+export { replayApart } from "./record/replay-process";
+export { replayRecord, type Replayed } from "./record/replay";
+export { serveHost } from "./remote/host-agent";
+export { newClusterId } from "./remote/remote-frame";
+export { RemoteProcess, type RemoteServer } from "./remote/remote-process";
+export { ask, runningIn } from "./running";
+export { Session } from "./session";
+export { torture } from "./torture";
