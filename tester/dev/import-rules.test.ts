@@ -1,7 +1,7 @@
 import { build } from "esbuild";
 import { kitRoot } from "../base/kit-root";
 import { withoutEntries } from "../build/entries";
-import { violationsIn, importsIn, RUNS, targetsOf } from "./import-rules";
+import { CORE, violationsIn, importsIn, RUNS, targetsOf } from "./import-rules";
 
 function violationsOf(texts: Readonly<Record<string, string>>): string[] {
   return violationsIn(new Map(Object.entries(texts).map(([file, text]) => [file, targetsOf(file, text)])));
@@ -12,6 +12,14 @@ test("the kit follows the import rules", () => {
   expect(imports.get("tester/run/suite/suite.ts")).toContain("tester/run/suite/role-suite.ts");
   expect(RUNS.filter((file) => !imports.has(file))).toEqual([]);
   expect(violationsIn(imports)).toEqual([]);
+});
+
+test("at most 30 of the core's files are imported from outside it", () => {
+  const outside = [...importsIn(kitRoot())].filter(([file]) => !CORE.test(file) && !/\.(test|fixture)\.ts$/.test(file));
+  const imported = outside.flatMap(([, targets]) =>
+    targets.filter((file) => CORE.test(file) && !file.includes(".fixture")),
+  );
+  expect(new Set(imported).size).toBeLessThanOrEqual(30);
 });
 
 test("clusters, protocols, explanations and timelines reach Node only through platform/", async () => {
@@ -36,13 +44,18 @@ test("clusters, protocols, explanations and timelines reach Node only through pl
 test.each([
   ["tester/run/deep/x.ts", "../../explain/index", "only from modules listed above it"],
   ["tester/report/x.ts", "../explain/replay/flow", "through its entry"],
-  ["tester/grade/x.ts", "../cli/say", "only from modules listed above it"],
-  ["tester/api.ts", "./engine/trace/event", "only from modules listed above it"],
-  ["tester/grade/x.ts", "../history/report/words", "only cli/ and build/"],
-  ["tester/playground/x.ts", "../live/cluster", "only cli/ and build/"],
+  ["tester/go/x.ts", "../engine/realm/mailbox", "through its entry"],
+  ["tester/cli/x.ts", "../grade/plan", "through its entry"],
+  ["tester/dev/x.ts", "../run/outcome", "through its entry"],
+  ["tester/build/build.ts", "../base/index", "runs unbuilt"],
+  ["tester/submission/x.ts", "../go/index", "only from modules listed above it"],
+  ["tester/grade/x.ts", "../cli", "only from modules listed above it"],
+  ["tester/api.ts", "./engine/trace/index", "only from modules listed above it"],
+  ["tester/grade/x.ts", "../history/index", "only cli/ and build/"],
+  ["tester/playground/x.ts", "../live/index", "only cli/ and build/"],
   ["tester/dev/x.ts", "../playground/kit", "only cli/ and build/"],
   ["tester/run/x.ts", "#library", "a package.json alias"],
-  ["tester/cellar/x.ts", "../base/fault", "its module isn't listed in"],
+  ["tester/cellar/x.ts", "../base/index", "its module isn't listed in"],
   ["tester/course/x.ts", "../../labs/labs", "from the registry"],
   ["tester/cli/x.ts", "../../raftlab.config", "from the registry"],
   ["tester/cli/x.ts", "../load-course", "only entry points"],
@@ -60,8 +73,12 @@ test.each([
 });
 
 test.each([
-  ["tester/report/x.ts", "../run/outcome"],
-  ["tester/cli/x.ts", "../live/cluster"],
+  ["tester/report/x.ts", "../run/index"],
+  ["tester/cli/x.ts", "../live/index"],
+  ["tester/run/x.ts", "../engine/net/calls"],
+  ["tester/cli.ts", "./cli/say"],
+  ["tester/build/build.ts", "../base/outputs"],
+  ["tester/report/x.test.ts", "../run/outcome"],
   ["tester/live/page/x.ts", "../cluster"],
   ["tester/run/child/child.ts", "../../load-course"],
   ["tester/engine/cluster/bounds.ts", "../../../raftlab.config"],

@@ -58,6 +58,15 @@ const ENTRIES = [...Object.values(OUTPUTS).map(({ entry }) => entry), "tester/bu
 const IN_BROWSER =
   /^(labs\/|tester\/(api\.ts|base\/text\/|engine\/(sim|trace|net|cluster|faults|realm\/inside)\/|(laws|protocols|stories|explain|report\/(timeline|cluster-view))\/|(.*\/)?page\/))/;
 
+/** Matches the core: the code that decides a verdict. Its modules import each other's files directly. */
+export const CORE = /^tester\/((base|score|engine|submission|laws|protocols|stories|course|run)\/|kit\.ts|load-)/;
+
+/** Matches the files that other modules may import: each `index.ts`, and the files at the top of tester/. */
+const MODULE_ENTRY = /^tester\/([^/]+|.*\/index\.ts)$/;
+
+/** The scripts that run from their sources. Nothing bypasses an entry for them, so they import each file directly. */
+const UNBUILT = ["tester/build/build.ts", "tester/build/lab-scripts.ts", "tester/dev/knip.ts"];
+
 /** Matches the optional modules. The kit builds and grades without them. */
 const LEAF = /^tester\/(history|live|playground)\//;
 
@@ -126,11 +135,6 @@ const leavesAreLeaves: ImportRule = (file, target) => {
   return /^tester\/(cli|build)\//.test(file) ? undefined : "only cli/ and build/ may import an optional module";
 };
 
-const diagnosisHasAnEntry: ImportRule = (file, target) =>
-  /^tester\/(?!explain\/)/.test(file) && !isTest(file) && /^tester\/explain\/(?!(index|pictures)\.ts)/.test(target)
-    ? "import the diagnosis through its entry"
-    : undefined;
-
 const nothingHides: ImportRule = (file, target) =>
   target === COMPUTED && !isTest(file) && !(file in LOADS_BUILT || file in LOADS_FOREIGN)
     ? "the import rules can't check that, so use a literal path"
@@ -175,7 +179,6 @@ const RULES = [
   fixturesForTests,
   modulesInOrder,
   leavesAreLeaves,
-  diagnosisHasAnEntry,
   noNodeInBrowsers,
 ];
 
@@ -184,6 +187,36 @@ function forbiddenImports(imports: ImportGraph): string[] {
     targets.flatMap((target) => {
       const why = RULES.map((rule) => rule(file, target)).find((each) => each !== undefined);
       return why === undefined ? [] : [`${file} imports ${target}: ${why}`];
+    }),
+  );
+}
+
+/** Returns, for each file that `roots` import directly or indirectly, a shortest chain of imports that leads to it. */
+function chainsFrom(roots: readonly string[], imports: ImportGraph): Map<string, string[]> {
+  const chains = new Map(roots.map((file) => [file, [file]]));
+  for (const [file, chain] of chains)
+    for (const target of imports.get(file) ?? []) if (!chains.has(target)) chains.set(target, [...chain, target]);
+  return chains;
+}
+
+function moduleOf(file: string): string {
+  return CORE.test(file) ? "core" : posix.parse(file.split("/")[1]).name;
+}
+
+/** Reports each import that goes past a module's entry. The fuzzers in dev/ may go past all but the core's. */
+function importsPastEntries(imports: ImportGraph): string[] {
+  const unbuilt = chainsFrom(UNBUILT, imports);
+  const isPast = (file: string, target: string): boolean => {
+    if (!file.startsWith("tester/") || !target.startsWith("tester/") || isTest(file) || isTest(target)) return false;
+    const [from, to] = [moduleOf(file), moduleOf(target)];
+    const isExempt = from === "dev" ? to !== "core" : OUTPUTS[LOADS_BUILT[file]]?.entry === target;
+    return from !== to && !isExempt && !unbuilt.has(file) && !MODULE_ENTRY.test(target);
+  };
+  return [...imports].flatMap(([file, targets]) =>
+    targets.flatMap((target) => {
+      if (unbuilt.has(file) && target.endsWith("/index.ts"))
+        return [`${file} runs unbuilt, so it can't import ${target}`];
+      return isPast(file, target) ? [`${file} imports ${target}: import another module through its entry`] : [];
     }),
   );
 }
@@ -210,12 +243,7 @@ function findChain(
   starts: readonly string[],
   isGoal: (file: string) => boolean,
 ): string | undefined {
-  const ways = new Map(starts.map((file) => [file, [file]]));
-  for (const [file, way] of ways) {
-    if (isGoal(file)) return way.join(" → ");
-    for (const target of imports.get(file) ?? []) if (!ways.has(target)) ways.set(target, [...way, target]);
-  }
-  return undefined;
+  return [...chainsFrom(starts, imports)].find(([file]) => isGoal(file))?.[1].join(" → ");
 }
 
 /** A run must get all its data from its scenario. */
@@ -236,7 +264,9 @@ function waysToTheClass(imports: ImportGraph): string[] {
 }
 
 function crowdedFolders(files: readonly string[]): string[] {
-  const folders = files.filter((file) => !isTest(file)).map((file) => posix.dirname(file));
+  const folders = files
+    .filter((file) => !isTest(file) && !file.endsWith("/index.ts"))
+    .map((file) => posix.dirname(file));
   return [...new Set(folders)].flatMap((folder) => {
     const count = folders.filter((each) => each === folder).length;
     const isCrowded = count > FILES_MAX && !/^labs\/[^/]+\/scenarios$/.test(folder);
@@ -248,6 +278,7 @@ function crowdedFolders(files: readonly string[]): string[] {
 export function violationsIn(imports: ImportGraph): string[] {
   return [
     ...forbiddenImports(imports),
+    ...importsPastEntries(imports),
     ...cycles(imports),
     ...waysToTheCourse(imports),
     ...waysToTheClass(imports),

@@ -12,7 +12,7 @@ const VIOLATIONS = {
   output: ["raftlab(no-raw-output)", "process.stdout.write(a);", "console.log(a);", "f(a as Shown);"],
   node: ["eslint(no-restricted-globals)", "f(Buffer);", "process.stdout.write(a);"],
   name: ["eslint(no-restricted-imports)", 'export { b } from "../utils";'],
-  files: ["eslint(no-restricted-imports)", 'export { c } from "../platform/files";'],
+  files: ["eslint(no-restricted-imports)", 'export { writeTexts } from "../base/index";'],
   size: ["eslint(complexity)", `f(() => ${"a && ".repeat(15)}a);`],
   promise: ["typescript(no-floating-promises)", "Promise.resolve();"],
   width: ["raftlab(comment-width)", "// ".padEnd(121, "a"), `/** ${"a ".repeat(60)}*/`],
@@ -45,7 +45,7 @@ const EXPECTED: Record<string, ViolationKind[]> = {
   "tester/engine/realm/a.ts": [...KIT, "size", "promise"],
   "tester/explain/a.ts": [...PRODUCT, "output", "node"],
   "tester/explain/raft/a.ts": [...PRODUCT, "node"],
-  "tester/grade/page/a.ts": [...KIT, "chance", "size", "output"],
+  "tester/grade/page/a.ts": [...KIT, "chance", "size", "output", "node"],
   "tester/report/a.ts": [...PRODUCT, "output", "files"],
 };
 
