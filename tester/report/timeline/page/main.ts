@@ -261,7 +261,7 @@ class Timeline {
     let timer: ReturnType<typeof setTimeout> | undefined;
     words.addEventListener("input", () => {
       clearTimeout(timer);
-      timer = window.setTimeout(() => this.setFilter({ words: words.value.trim().toLowerCase() }), 150);
+      timer = setTimeout(() => this.setFilter({ words: words.value.trim().toLowerCase() }), 150);
     });
     const timers = find<HTMLInputElement>("timers");
     timers.addEventListener("change", () => this.setFilter({ timers: timers.checked }));
